@@ -178,7 +178,7 @@ cluster: {components: {identityProvider: {runs: management}}}
 management: {nodePool: brokers, manages: [cluster], identity: bundled}
 ```
 )"},
-    {"operations", R"(Who repairs the cluster, when, and by which procedures. [What fails, and who repairs it](commands.md#failures-and-backups) explains the choice.
+    {"operations", R"(Who repairs the cluster, when, and by which procedures. [What fails, and who repairs it](failures.md) explains the choice.
 
 ```yaml
 operations: {coverage: 8x5, maxUnavailable: 1, rebalance: daily, downtimeCost: 5000 USD/h}

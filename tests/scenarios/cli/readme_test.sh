@@ -5,6 +5,7 @@
 tree=${NINES_SOURCE_DIR:?the source tree}
 readme=$tree/README.md
 guide=$tree/scenarios/guide
+tasks=$(ls "$guide"/*.md | grep -v '/format.md$')
 
 # same PAGE: checks that the page is equal to the file `written`, which is the same page with the answers of this program.
 same() {
@@ -63,15 +64,15 @@ throughput.zone_lost >= 200
 cost.month <= 2000
 END
 
-# On the page of commands, the scenarios are valid, and the answers are right for them and for mine.yaml from above.
-awk '/^```/ { inside = $0 == "```yaml"; blocks += inside; next } inside { print >("block-" blocks) }' "$guide/commands.md"
+# On the pages of the manual, the scenarios are valid, and the answers are right for them and for mine.yaml from above.
+awk '/^```/ { inside = $0 == "```yaml"; blocks += inside; next } inside { print >("block-" blocks) }' $tasks
 for block in $(grep -l apiVersion block-*); do
   name=$(sed -n 's/.*name: \([a-z]*\).*/\1/p' "$block" | head -n 1).yaml
   mv "$block" "$name"
   expect 0 "the scenario $name" "$NINES" validate "$name"
 done
 rm advice.yaml   # The README's answer wrote it.
-answers "$guide/commands.md"
+for page in $tasks; do answers "$page"; done
 
 # The README fits on two screens and lists all pages of the manual. The links of all pages lead to files that exist.
 [ "$(wc -l <"$readme")" -le 100 ] || fail "README.md is longer than 100 lines"
@@ -88,7 +89,7 @@ done
 
 # Links to a section must name one that exists. GitHub writes its name in lower case, with '-' between words and without other signs.
 sections() { sed -n 's/^##* //p' "$1" | tr 'A-Z ' 'a-z-' | tr -cd 'a-z0-9_\n-'; }
-for page in "$readme" "$guide/commands.md"; do
+for page in "$readme" $tasks; do
   for link in $(grep -o ']([^)]*#[^)]*)' "$page" | sed 's/^](//; s/)$//'); do
     target=$(dirname "$page")/${link%#*}
     [ "${link%#*}" ] || target=$page
