@@ -392,6 +392,7 @@ std::vector<std::string> sentences(const ShortAnswer& answer) {
   std::vector<std::string> all = answer.alarms;
   all.insert(all.end(), answer.sentences.begin(), answer.sentences.end());
   for (const AnswerLine& line : answer.lines) all.push_back(line.figure + ' ' + line.words);
+  for (std::string& row : sentences(answer.table)) all.push_back(std::move(row));
   return all;
 }
 
@@ -411,6 +412,7 @@ std::string text(const ShortAnswer& answer, std::size_t columns, Color color) {
     const std::string words = wrapped(line.words, indent, columns);
     out += "  " + painted(code_of(line.mark), line.figure, color) + std::string(indent.size() - 2 - width(line.figure), ' ') + words.substr(indent.size());
   }
+  out += text(answer.table, columns);
   if (answer.next.empty()) return out;
   std::string next;
   for (const std::string& one : answer.next) next += (next.empty() ? "" : "      ") + one;
@@ -429,7 +431,7 @@ std::string markdown(const ShortAnswer& answer, const std::string& heading) {
   for (const std::string& sentence : answer.sentences) out += "**" + escaped(sentence) + "**\n\n";
   if (!answer.lines.empty()) out += "| | |\n|---:|---|\n";
   for (const AnswerLine& line : answer.lines) out += "| " + escaped(line.figure) + " | " + escaped(line.words) + " |\n";
-  return out + (answer.lines.empty() ? "" : "\n");
+  return out + (answer.lines.empty() ? "" : "\n") + markdown(answer.table);
 }
 
 std::string data_lost_with(const Subject::Cluster& cluster) {

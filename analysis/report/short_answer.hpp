@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/report/detail/answer_table.hpp"
 #include "analysis/report/report.hpp"
 
 namespace nines::analysis {
@@ -27,6 +28,7 @@ struct ShortAnswer {
   std::vector<std::string> sentences;  // The answer.
   std::vector<AnswerLine> lines;
   std::vector<std::string> next;  // What to type next, for what.
+  AnswerTable table{};            // Printed below the lines.
 };
 
 ShortAnswer short_answer(const Report& report);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/sweep/conditions.hpp"
 #include "scenarios/text/node.hpp"
 #include "scenarios/schema/resolve.hpp"
 #include "scenarios/text/measure.hpp"
@@ -141,9 +142,10 @@ Result<Space> Space::of(SpaceSource source, const Catalogs& catalogs) {
       for (const WrittenText& text : path.values) one.values.push_back(std::move(*value_of(text)));
     }
     parts->dimensions.push_back(dimension_of(axis, laid));
+    parts->dimensions.back().is_condition = is_condition(axis);
   }
   if (sweep.repeats > 1) {
-    Dimension repeats{.name = "repeat", .unit = "1", .labels = {}, .numbers = {}};
+    Dimension repeats{.name = "repeat", .unit = "1", .labels = {}, .numbers = {}, .is_condition = true};
     for (int i = 0; i < sweep.repeats; ++i) {
       repeats.labels.push_back(std::to_string(i));
       repeats.numbers.push_back(i);

@@ -22,6 +22,8 @@ struct Dimension {
   std::vector<double> numbers;      // The same values as numbers in `unit`. Empty if some value is not a number.
   // If the axis sets several paths: one dimension for each path. These have no further levels.
   std::vector<Dimension> also{};
+  // Whether nobody chooses its value, as for a failure rate or the load. Designs are compared only at equal values of such dimensions.
+  bool is_condition = false;
 };
 
 // A recorded history of faults that the scenario replays.

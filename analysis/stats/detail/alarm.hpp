@@ -17,6 +17,7 @@ struct Alarm {
     methods_disagree,  // Simulation and solution contradict each other.
     interrupted,       // The user stopped the run.
     broken,            // A replication broke an invariant of nines.
+    unsolved,          // The method cannot answer this point of a sweep.
   };
   Kind kind = Kind::too_small;
   std::string cluster;  // Empty if the alarm concerns the whole scenario.

@@ -1,0 +1,153 @@
+#include "analysis/report/detail/answer_table.hpp"
+
+#include <algorithm>
+#include <numeric>
+#include <string_view>
+
+#include "analysis/report/layout.hpp"
+#include "analysis/report/words.hpp"
+
+namespace nines::analysis {
+namespace {
+
+using CellLines = std::vector<std::string>;
+
+constexpr std::size_t column_gap = 2;
+constexpr std::size_t narrowest_cell = 16;  // Cells are not wrapped to fewer columns: short lines are hard to read.
+
+CellLines cell_lines(std::string_view cell, std::size_t columns) {
+  CellLines lines;
+  const std::string all = wrapped(plain(cell), "", columns);
+  for (std::size_t at = 0; at < all.size(); at = all.find('\n', at) + 1) lines.push_back(all.substr(at, all.find('\n', at) - at));
+  return lines;
+}
+
+std::size_t widest_line(const CellLines& lines) {
+  std::size_t most = 0;
+  for (const std::string& line : lines) most = std::max(most, width(line));
+  return most;
+}
+
+// Some columns of a table, with the widths at which they are printed.
+class TablePart {
+ public:
+  TablePart(const AnswerTable& table, std::vector<std::size_t> columns, std::size_t room) : table_(table), columns_(std::move(columns)) {
+    constexpr std::size_t unlimited = 1000;
+    set_widths(unlimited, unlimited);
+    if (total() > room) set_widths(1, unlimited);
+    for (std::size_t limit = room; total() > room && limit >= narrowest_cell; --limit) set_widths(1, limit);
+  }
+
+  std::size_t total() const { return std::accumulate(widths_.begin(), widths_.end(), column_gap * widths_.size()); }
+
+  std::string text() const {
+    std::vector<CellLines> titles, units;
+    for (std::size_t i = 0; i < columns_.size(); ++i) {
+      titles.push_back(cell_lines(table_.headings[columns_[i]].title, widths_[i]));
+      units.push_back({plain(table_.headings[columns_[i]].unit)});
+    }
+    const std::size_t height = height_of(titles);
+    for (CellLines& title : titles) title.insert(title.begin(), height - title.size(), "");
+    std::string out = row_text(titles) + row_text(units);
+    for (const std::vector<std::string>& row : table_.rows) {
+      std::vector<CellLines> cells;
+      cells.reserve(columns_.size());
+      for (std::size_t i = 0; i < columns_.size(); ++i) cells.push_back(cell_lines(row[columns_[i]], widths_[i]));
+      out += row_text(cells);
+    }
+    return out;
+  }
+
+ private:
+  static std::size_t height_of(const std::vector<CellLines>& cells) {
+    std::size_t height = 0;
+    for (const CellLines& cell : cells) height = std::max(height, cell.size());
+    return height;
+  }
+
+  void set_widths(std::size_t title_limit, std::size_t cell_limit) {
+    widths_.clear();
+    for (const std::size_t column : columns_) {
+      const AnswerTable::Heading& heading = table_.headings[column];
+      std::size_t most = std::max(widest_line(cell_lines(heading.title, title_limit)), width(heading.unit));
+      for (const std::vector<std::string>& row : table_.rows) most = std::max(most, widest_line(cell_lines(row[column], cell_limit)));
+      widths_.push_back(most);
+    }
+  }
+
+  // Lines without any text are left out.
+  std::string row_text(const std::vector<CellLines>& cells) const {
+    std::string out;
+    for (std::size_t l = 0; l < height_of(cells); ++l) {
+      std::string line;
+      for (std::size_t i = 0; i < cells.size(); ++i) {
+        const std::string cell = l < cells[i].size() ? cells[i][l] : std::string();
+        const std::string blanks(widths_[i] - std::min(widths_[i], width(cell)), ' ');
+        line.append(column_gap, ' ');
+        line += table_.headings[columns_[i]].align == AnswerTable::Align::right ? blanks + cell : cell + blanks;
+      }
+      line.resize(line.find_last_not_of(' ') + 1);
+      if (!line.empty()) out += line + '\n';
+    }
+    return out;
+  }
+
+  const AnswerTable& table_;
+  std::vector<std::size_t> columns_, widths_;
+};
+
+}  // namespace
+
+std::string text(const AnswerTable& table, std::size_t columns) {
+  if (table.rows.empty()) return {};
+  std::string out;
+  std::size_t next = std::min(table.keys, table.headings.size());
+  std::vector<std::size_t> keys(next);
+  std::iota(keys.begin(), keys.end(), std::size_t{0});
+  while (out.empty() || next < table.headings.size()) {
+    std::vector<std::size_t> part = keys;
+    for (; next < table.headings.size(); ++next) {
+      part.push_back(next);
+      if (part.size() == keys.size() + 1 || TablePart(table, part, columns).total() <= columns) continue;
+      part.pop_back();
+      break;
+    }
+    out += '\n' + TablePart(table, part, columns).text();
+  }
+  for (const std::string& note : table.notes) out += wrapped(plain(note), "  ", columns);
+  return out;
+}
+
+std::string markdown(const AnswerTable& table) {
+  if (table.rows.empty()) return {};
+  std::string out, rule;
+  for (const AnswerTable::Heading& heading : table.headings) {
+    out += "| " + escaped(heading.unit.empty() ? heading.title : heading.title + " (" + heading.unit + ')') + ' ';
+    rule += heading.align == AnswerTable::Align::right ? "|---:" : "|---";
+  }
+  out += "|\n" + rule + "|\n";
+  for (const std::vector<std::string>& row : table.rows) {
+    for (const std::string& cell : row) out += "| " + escaped(cell) + ' ';
+    out += "|\n";
+  }
+  for (const std::string& note : table.notes) out += '\n' + escaped(note) + '\n';
+  return out + '\n';
+}
+
+std::vector<std::string> sentences(const AnswerTable& table) {
+  std::vector<std::string> all;
+  for (const std::vector<std::string>& row : table.rows) {
+    std::string& sentence = all.emplace_back();
+    for (std::size_t c = 0; c < row.size(); ++c) {
+      if (row[c].empty()) continue;
+      const AnswerTable::Heading& heading = table.headings[c];
+      if (!sentence.empty()) sentence += "; ";
+      if (!heading.title.empty()) sentence += plain(heading.title) + ": ";
+      sentence += plain(heading.unit.empty() ? row[c] : row[c] + ' ' + heading.unit);
+    }
+  }
+  if (!all.empty()) all.insert(all.end(), table.notes.begin(), table.notes.end());
+  return all;
+}
+
+}  // namespace nines::analysis

@@ -1,0 +1,58 @@
+#include "scenarios/sweep/aims.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <numeric>
+#include <optional>
+
+#include "analysis/stats/known_metrics.hpp"
+#include "scenarios/sweep/conditions.hpp"
+#include "scenarios/sweep/rows.hpp"
+
+namespace nines::scenarios {
+
+const analysis::Metric* worst_of(const analysis::Metrics& metrics, std::string_view name) {
+  if (const analysis::Metric* own = find(metrics, name)) return own;
+  const analysis::Metric* worst = nullptr;
+  for (const analysis::Metric& metric : metrics) {
+    if (!metric.name.ends_with(name) || analysis::without_cluster(metric.name) != name) continue;
+    const analysis::KnownMetric* known = analysis::known_metric(name);
+    const double sign = known != nullptr && known->better == analysis::Better::higher ? -1 : 1;
+    if (worst == nullptr || (metric.value && (!worst->value || sign * *metric.value > sign * *worst->value))) worst = &metric;
+  }
+  return worst;
+}
+
+analysis::Aims aims_of(const analysis::Metrics& metrics) {
+  // What was never seen has only an upper limit, which is the cautious figure.
+  const auto at_most = [](const analysis::Metric* metric) {
+    return metric == nullptr ? analysis::Aims::unknown : metric->value.value_or(metric->high.value_or(analysis::Aims::unknown));
+  };
+  const auto value = [](const analysis::Metric* metric) {
+    return metric == nullptr ? analysis::Aims::unknown : metric->value.value_or(analysis::Aims::unknown);
+  };
+  return {.cost = value(find(metrics, analysis::named::cost_month)),
+          .downtime = at_most(most_down(metrics)),
+          .quorum_losses = at_most(worst_of(metrics, analysis::named::quorum_per_year)),
+          .throughput = value(worst_of(metrics, analysis::named::throughput_healthy))};
+}
+
+std::vector<bool> frontier_of(const Space& space, std::span<const std::uint64_t> points, std::span<const analysis::Aims> aims) {
+  const auto& dimensions = space.dimensions();
+  if (std::none_of(dimensions.begin(), dimensions.end(), [](const Dimension& one) { return one.is_condition; })) return analysis::pareto_frontier(aims);
+  const auto conditions = [&](std::size_t i) { return parts_of(space, points[i]).conditions; };
+  std::vector<std::size_t> order(points.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return conditions(a) < conditions(b); });
+  std::vector<bool> frontier(points.size());
+  std::vector<analysis::Aims> alike;
+  for (std::size_t first = 0; first < order.size(); first += alike.size()) {
+    alike.clear();
+    for (std::size_t i = first; i < order.size() && conditions(order[i]) == conditions(order[first]); ++i) alike.push_back(aims[order[i]]);
+    const std::vector<bool> marks = analysis::pareto_frontier(alike);
+    for (std::size_t i = 0; i < marks.size(); ++i) frontier[order[first + i]] = marks[i];
+  }
+  return frontier;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,23 @@
+// The figures by which the designs of a sweep are weighed against each other, and the frontier over them.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "analysis/choose/pareto.hpp"
+#include "analysis/stats/metric.hpp"
+#include "scenarios/sweep/space.hpp"
+
+namespace nines::scenarios {
+
+// The metric of this name. If there are several clusters and the name has no cluster's prefix, that of the worst cluster. Null if there is none.
+const analysis::Metric* worst_of(const analysis::Metrics& metrics, std::string_view name);
+
+analysis::Aims aims_of(const analysis::Metrics& metrics);
+
+// For each of `points`, whether it is on the frontier of the points that have the same conditions. `aims` has one element for each point.
+std::vector<bool> frontier_of(const Space& space, std::span<const std::uint64_t> points, std::span<const analysis::Aims> aims);
+
+}  // namespace nines::scenarios
