@@ -18,7 +18,7 @@
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/option_table.hpp"
 #include "scenarios/cli/output.hpp"
-#include "scenarios/cli/sweep_answer.hpp"
+#include "scenarios/cli/sweep_files.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/cli/words.hpp"
 #include "scenarios/sweep/result.hpp"
@@ -36,15 +36,15 @@ std::string free_name(const Arguments& arguments) {
   return name;
 }
 
-Exit print_advice(const analysis::Book& book, const Arguments& arguments) {
-  switch (arguments.format.value_or(Format::table)) {
-    case Format::json: return print(json(book));
-    case Format::markdown: return print(markdown(book));
-    default: return print(book, arguments);
+std::string advice_text(const analysis::Book& book, Format format) {
+  switch (format) {
+    case Format::json: return json(book);
+    case Format::markdown: return markdown(book);
+    default: return text(book);
   }
 }
 
-Exit write_designs(const AdviceInputs& inputs, const Relocation& relocated, Adviser& adviser, const Advice& advice) {
+Result<void> write_designs(const AnswerFile& file, const AdviceInputs& inputs, const Relocation& relocated, Adviser& adviser, const Advice& advice) {
   const Arguments& arguments = inputs.arguments;
   const SweepResult result(adviser.space(), [&](const std::function<void(Row &&)>& to) { adviser.each_row(to); });
   analysis::Provenance from;
@@ -57,10 +57,7 @@ Exit write_designs(const AdviceInputs& inputs, const Relocation& relocated, Advi
   from.scenario_text = adviser.text();
   from.fingerprint = result.fingerprint();
   from.stop_reason = "all designs were priced";
-  const auto written = result.write(arguments.out, *result_kind_of(arguments.out), from, adviser.text());
-  if (written) return Exit::fine;
-  log_errors(written.error());
-  return Exit::input_or_output;
+  return result.write(file.path, result_kind_of(file), from, adviser.text());
 }
 
 // Options that cannot be used together. Returns a sentence, or nothing.
@@ -113,13 +110,18 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
     book.answer.next.push_back(fmt::format("Written to {}{}. Next: {}", scenario_file, relocated.copy ? " and " + relocated.copy->name : "",
                                            command_line("explain", scenario_file)));
   }
-  if (const Exit printed = print_advice(book, arguments); printed != Exit::fine) return printed;
+  const Format format = arguments.format.value_or(Format::table);
+  if (const Exit printed = format == Format::table ? print(book, arguments) : print(advice_text(book, format)); printed != Exit::fine) return printed;
   if (!arguments.space.empty()) {
     const Relocation for_space = relocation(inputs, arguments.space);
     if (!write_with_trace(arguments.space, adviser.text_with(for_space.settings), for_space)) return Exit::input_or_output;
   }
-  if (!arguments.out.empty())
-    if (const Exit wrote = write_designs(inputs, relocated, adviser, advice); wrote != Exit::fine) return wrote;
+  const auto written = AnswerWriter(arguments).write([&](Format of_file) { return advice_text(book, of_file); },
+                                                     [&](const AnswerFile& file) { return write_designs(file, inputs, relocated, adviser, advice); });
+  if (!written) {
+    log_errors(written.error());
+    return Exit::input_or_output;
+  }
   const auto is_broken = [](const analysis::Alarm& alarm) { return alarm.kind == analysis::Alarm::Kind::broken; };
   if (std::any_of(advice.report.raised.begin(), advice.report.raised.end(), is_broken)) return Exit::internal_error;
   return advice.fits ? Exit::fine : Exit::expectation_failed;
@@ -139,11 +141,11 @@ Exit advise(const Arguments& typed) {
   const Relocation relocated = relocation(*inputs, scenario_file);
   const auto needs = needs_of(*inputs, relocated);
   if (!needs) return needs.error();
-  if (!arguments.out.empty() && !result_kind_of(arguments.out)) {
-    log_error("--out writes all designs, so its file ends in .h5, .csv or .jsonl");
-    return Exit::usage;
+  if (const auto probed = AnswerWriter::probe(arguments); !probed) {
+    log_errors(probed.error());
+    return Exit::input_or_output;
   }
-  for (const std::string& file : {arguments.out, arguments.space, scenario_file}) {
+  for (const std::string& file : {arguments.space, scenario_file}) {
     if (file.empty()) continue;
     if (const auto probed = analysis::PendingFile::probe(file); !probed) {
       log_errors(probed.error());

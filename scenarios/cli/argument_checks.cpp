@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/command_table.hpp"
 #include "scenarios/cli/words.hpp"
 
@@ -25,9 +26,7 @@ std::string check_operands(const Arguments& arguments) {
 }
 
 void check_compare(const Arguments& arguments, const Wrong& wrong) {
-  const auto kind = format_of_extension(arguments.out);
   if (arguments.operands.size() > 100) wrong("nines compare takes up to 100 scenarios");
-  if (kind == Format::jsonl || kind == Format::csv || kind == Format::hdf5) wrong("nines compare writes .json, .md, .xml or .txt");
   if (arguments.gate) {
     if (arguments.operands.size() != 2) wrong("--gate compares two scenarios");
     if (const auto checked = check_tolerances(arguments.gates); !checked) wrong(checked.error().front().what);
@@ -35,7 +34,7 @@ void check_compare(const Arguments& arguments, const Wrong& wrong) {
   }
   if (arguments.gates.named || !arguments.gates.tolerances.empty() || arguments.gates.strict)
     wrong("--fail-on, --tolerance and --strict need --gate");
-  if (arguments.format == Format::junit || arguments.format == Format::github || kind == Format::junit)
+  if (arguments.format == Format::junit || arguments.format == Format::github || writes(arguments, Format::junit))
     wrong("junit and github report the result of --gate: add --gate");
 }
 
@@ -61,17 +60,18 @@ void check_submit(const Arguments& arguments, const Wrong& wrong) {
   const SubmitOptions& submit = arguments.submit;
   if (!arguments.has_typed("engine")) wrong("for which engine? --engine slurm or kubernetes");
   if (!arguments.has_typed("shards")) wrong("in how many parts? --shards N");
-  if (arguments.out.empty()) wrong("where to? -o RESULT: the file that the shards and the merge write");
+  if (arguments.answer_paths.empty()) wrong("where to? -o RESULT: the file that the shards and the merge write");
   if (submit.engine == Engine::kubernetes && submit.image.empty()) wrong("which image? --image NAME, one that has nines in its PATH");
   if (submit.engine != Engine::kubernetes && !submit.image.empty()) wrong("--image needs --engine kubernetes");
   if (!arguments.operands.empty() && arguments.operands.front() == "-") wrong("the shards cannot read this standard input: give a file or a name");
-  const std::string script = arguments.canonical() + arguments.out + submit.image;
+  std::string script = arguments.canonical() + submit.image;
+  for (const std::string& path : arguments.answer_paths) script += path;
   if (std::any_of(script.begin(), script.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; }))
     wrong("a script cannot contain line breaks or other control characters");
 }
 
 void check_sweep(const Arguments& arguments, const Wrong& wrong) {
-  if (!arguments.out.empty()) return;
+  if (!arguments.answer_paths.empty()) return;
   if (arguments.sweep.shard && arguments.sweep.shard->of > 1)
     wrong("a shard needs -o, the file that 'nines merge' writes: its journal is stored next to it");
   if (arguments.sweep.resume) wrong("--resume needs -o: the journal is stored next to this file");
@@ -81,39 +81,19 @@ void check_sweep(const Arguments& arguments, const Wrong& wrong) {
 
 void check_arguments(const Arguments& arguments, Errors& errors) {
   const Wrong wrong = [&](std::string what) { errors.push_back({Place{}, std::move(what)}); };
-  const auto kind = format_of_extension(arguments.out);
   if (std::string what = check_operands(arguments); !what.empty()) wrong(std::move(what));
-  const auto needs_extension = [&] {
-    if (!arguments.out.empty() && !kind)
-      wrong("the extension of " + shown(arguments.out) + " must say what to write: .h5, .json, .jsonl, .csv, .md, .xml or .txt");
-  };
+  for (std::string& what : wrong_answer_files(arguments)) wrong(std::move(what));
   switch (arguments.command) {
     case Command::run:
-      if (!arguments.format) needs_extension();
       if (arguments.only_replication && arguments.method.value_or(Method::simulate) != Method::simulate)
         wrong("--only-replication repeats a simulated replication: --method simulate");
       break;
-    case Command::compare:
-      if (!arguments.format) needs_extension();
-      check_compare(arguments, wrong);
-      break;
+    case Command::compare: check_compare(arguments, wrong); break;
     case Command::incident:
-      if (!arguments.format && !is_page(arguments.out)) needs_extension();
-      if (kind == Format::jsonl || kind == Format::junit) wrong("nines incident writes .html, .h5, .json, .csv, .md or .txt");
       if (arguments.incident.rate && arguments.incident.clients) wrong("either --rate or --clients");
       break;
-    case Command::replay:
-      if (!arguments.out.empty() && !is_page(arguments.out) && kind != Format::json) wrong("nines replay writes .html or .json");
-      break;
-    case Command::submit:
-      check_submit(arguments, wrong);
-      needs_extension();
-      break;
-    case Command::sweep:
-      check_sweep(arguments, wrong);
-      needs_extension();
-      break;
-    case Command::merge: needs_extension(); break;
+    case Command::submit: check_submit(arguments, wrong); break;
+    case Command::sweep: check_sweep(arguments, wrong); break;
     case Command::import: check_import(arguments, wrong); break;
     case Command::fit:
       if (!arguments.has_typed("elements") || !arguments.has_typed("window"))

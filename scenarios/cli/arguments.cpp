@@ -19,6 +19,12 @@ namespace {
 
 namespace po = boost::program_options;
 
+// The first extension of a format is the one that help and messages name.
+constexpr std::pair<std::string_view, Format> extensions[] = {{".h5", Format::hdf5},     {".hdf5", Format::hdf5},   {".nc", Format::hdf5},
+                                                              {".json", Format::json},   {".jsonl", Format::jsonl}, {".csv", Format::csv},
+                                                              {".md", Format::markdown}, {".xml", Format::junit},   {".txt", Format::table},
+                                                              {".html", Format::html},   {".mmd", Format::mermaid}, {".dot", Format::dot}};
+
 tl::unexpected<Errors> usage(std::string what) { return fail(Place{}, std::move(what)); }
 
 // The command that the line names, as bit(); all_commands if it names none.
@@ -85,17 +91,16 @@ const char* word(Command command) { return text_of(command).name; }
 
 std::optional<Format> format_of_extension(const std::string& path) {
   const std::string extension = std::filesystem::path(path).extension().string();
-  if (extension == ".h5" || extension == ".hdf5" || extension == ".nc") return Format::hdf5;
-  if (extension == ".json") return Format::json;
-  if (extension == ".jsonl") return Format::jsonl;
-  if (extension == ".csv") return Format::csv;
-  if (extension == ".md") return Format::markdown;
-  if (extension == ".xml") return Format::junit;
-  if (extension == ".txt") return Format::table;
+  for (const auto& [known, format] : extensions)
+    if (extension == known) return format;
   return std::nullopt;
 }
 
-bool is_page(const std::string& path) { return std::filesystem::path(path).extension() == ".html"; }
+std::string_view extension_of(Format format) {
+  for (const auto& [extension, known] : extensions)
+    if (format == known) return extension;
+  return {};
+}
 
 Result<Arguments> read_arguments(int argc, const char* const* argv) {
   auto parsed = parse(argc, argv);
@@ -125,7 +130,8 @@ Result<Arguments> read_arguments(int argc, const char* const* argv) {
       wrong(std::string("nines ") + word(*command) + " takes no --" + name);
       continue;
     }
-    if (!option->value.may_repeat && arguments.has_typed(name)) wrong("--" + name + " is given twice");
+    if (!option->value.may_repeat && arguments.has_typed(name))
+      wrong("--" + name + " is given twice" + (name == "out" ? std::string(": nines ") + word(*command) + " writes one file" : ""));
     arguments.typed.push_back(name);
     if (std::string what = read_value(*option, one.value.empty() ? "" : one.value.front()); !what.empty()) wrong(std::move(what));
   }
@@ -163,11 +169,7 @@ std::vector<std::string> Arguments::canonical_words() const {
   return words;
 }
 
-std::string Arguments::canonical() const {
-  std::string line;
-  for (const std::string& one : canonical_words()) line += (line.empty() ? "" : " ") + quoted(one);
-  return line;
-}
+std::string Arguments::canonical() const { return shell_line(canonical_words()); }
 
 bool Arguments::has_typed(std::string_view option) const { return std::find(typed.begin(), typed.end(), option) != typed.end(); }
 

@@ -48,7 +48,7 @@ enum class Command : std::uint8_t {
   report
 };
 
-enum class Format : std::uint8_t { table, json, jsonl, csv, markdown, mermaid, dot, hdf5, junit, github };
+enum class Format : std::uint8_t { table, json, jsonl, csv, markdown, mermaid, dot, hdf5, junit, github, html };
 template <>
 struct Words<Format> {
   static constexpr std::pair<const char*, Format> words[] = {{"table", Format::table}, {"json", Format::json},         {"jsonl", Format::jsonl},
@@ -115,8 +115,9 @@ struct Arguments {
   std::vector<std::string> typed;  // The long names of all options that were typed.
 
   std::optional<Format> format;
-  std::string out;
-  std::vector<Setting> settings;  // Changes of the scenario, in the order in which they were typed: the last one wins.
+  std::vector<std::string> answer_paths;  // Each -o of a command that writes an answer: see answer_files.hpp.
+  std::string out;                        // The -o of a command that writes one file.
+  std::vector<Setting> settings;          // Changes of the scenario, in the order in which they were typed: the last one wins.
   std::optional<Duration> max_time;
   std::optional<Method> method;
   std::optional<double> relative_error;
@@ -174,10 +175,10 @@ Result<Arguments> read_arguments(int argc, const char* const* argv);
 
 const char* word(Command command);
 std::optional<Format> format_of_extension(const std::string& path);  // The format of "x.h5" is hdf5.
-bool is_page(const std::string& path);                               // "x.html", which only some commands write.
+std::string_view extension_of(Format format);                        // ".h5" for hdf5. Empty if the format has no extension.
 
-std::string first_steps();               // Printed when nines is started without arguments.
-std::string help_text();                 // For 'nines help'.
-std::string help_text(Command command);  // For 'nines help run'.
+std::string first_steps();                                    // Printed when nines is started without arguments.
+std::string help_text(std::size_t columns);                   // For 'nines help'.
+std::string help_text(Command command, std::size_t columns);  // For 'nines help run'.
 
 }  // namespace nines::scenarios

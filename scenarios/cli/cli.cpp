@@ -12,6 +12,7 @@
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/stored_design.hpp"
 #include "scenarios/cli/sweep_setup.hpp"
+#include "scenarios/cli/view.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -43,7 +44,10 @@ Exit dispatch(int argc, char** argv, Ranks* ranks) {
   }
   if (arguments->quiet) start_log(Loudness::errors_only);
   if (arguments->verbose) start_log(Loudness::verbose);
-  if (arguments->help) return print(arguments->command == Command::help ? help_text() : help_text(arguments->command));
+  if (arguments->help) {
+    const std::size_t columns = view_of(*arguments).columns;
+    return print(arguments->command == Command::help ? help_text(columns) : help_text(arguments->command, columns));
+  }
   arguments->ranks = ranks;
   return start_guarded(*arguments, start_command);
 }

@@ -1,13 +1,13 @@
 #include <algorithm>
 #include <optional>
-#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "analysis/export/pending_file.hpp"
+#include "analysis/report/csv.hpp"
 #include "analysis/report/gate.hpp"
 #include "analysis/stats/decision.hpp"
+#include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
@@ -125,6 +125,7 @@ std::string headline_of(const analysis::Book& book, const std::vector<analysis::
 std::string text_of(Format format, const analysis::Book& book, const Gated& gated, const analysis::Provenance& from) {
   switch (format) {
     case Format::json: return json(book);
+    case Format::csv: return csv(book.designs);
     case Format::markdown: return markdown(book);
     case Format::junit: return analysis::junit(gated.gates, from);
     case Format::github: return analysis::github(gated.gates, from, headline_of(book, gated.gates));
@@ -137,17 +138,13 @@ std::string text_of(Format format, const analysis::Book& book, const Gated& gate
 Exit compare(const Arguments& arguments) {
   auto all = contenders(arguments);
   if (!all) return all.error();
-  std::optional<analysis::PendingFile> out;
-  if (!arguments.out.empty()) {
-    auto opened = analysis::PendingFile::open(arguments.out);
-    if (!opened) {
-      log_errors(opened.error());
-      return Exit::input_or_output;
-    }
-    out.emplace(std::move(*opened));
+  auto out = AnswerWriter::open(arguments);
+  if (!out) {
+    log_errors(out.error());
+    return Exit::input_or_output;
   }
   const OtherVersions others = align_versions(*all, arguments);
-  if (arguments.format == Format::junit || arguments.format == Format::github)  // These formats show only the gates.
+  if (arguments.format == Format::junit || arguments.format == Format::github || arguments.format == Format::csv)  // These formats have no alarms.
     for (const std::string& sentence : others.mixed) log_warning(sentence);
   listen_to_signals();
   Request request = request_of(arguments, Request::Method::simulate);
@@ -170,14 +167,9 @@ Exit compare(const Arguments& arguments) {
   from.command = arguments.canonical();
   const Format format = arguments.format.value_or(Format::table);
   Exit exit = Exit::fine;
-  if (out) {
-    const std::string made = text_of(format_of_extension(arguments.out).value_or(format), book, gated, from);
-    auto written = out->write(std::as_bytes(std::span(made)));
-    if (written) written = out->commit();
-    if (!written) {
-      log_errors(written.error());
-      exit = Exit::input_or_output;
-    }
+  if (const auto written = out->write([&](Format of_file) { return text_of(of_file, book, gated, from); }); !written) {
+    log_errors(written.error());
+    exit = Exit::input_or_output;
   }
   std::string shown = format == Format::table ? text(book, view_of(arguments)) : text_of(format, book, gated, from);
   if (format == Format::markdown) shown = analysis::shortened(std::move(shown), analysis::most_of_a_comment);

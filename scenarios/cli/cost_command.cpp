@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "analysis/stats/text.hpp"
+#include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
@@ -74,11 +75,25 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   return answer;
 }
 
+std::string bill_text(const analysis::Book& book, Format format) {
+  switch (format) {
+    case Format::json: return json(book);
+    case Format::csv: return csv(book.sheets[1]);
+    case Format::markdown: return markdown(book);
+    default: return text(book);
+  }
+}
+
 }  // namespace
 
 Exit cost(const Arguments& arguments) {
   const auto loaded = load(arguments);
   if (!loaded) return loaded.error();
+  auto out = AnswerWriter::probe(arguments);
+  if (!out) {
+    log_errors(out.error());
+    return Exit::input_or_output;
+  }
   const Scenario& scenario = loaded->scenario;
   auto priced = bill_of(scenario, arguments.uptime ? std::optional(1 - *arguments.uptime) : std::nullopt);
   if (!priced) {
@@ -101,12 +116,11 @@ Exit cost(const Arguments& arguments) {
     book.headline.push_back("1 " + rate.from + " = " + cost::decimal(rate.rate.millionths, 2) + ' ' + rate.to + " on " + cost::text(rate.date) +
                             ", by " + rate.source);
   book.sheets = bill_sheets(bill);
-  switch (arguments.format.value_or(Format::table)) {
-    case Format::json: return print(json(book));
-    case Format::csv: return print(csv(book.sheets[1]));
-    case Format::markdown: return print(markdown(book));
-    default: return print(book, arguments);
-  }
+  const auto written = out->write([&](Format format) { return bill_text(book, format); });
+  if (!written) log_errors(written.error());
+  const Format format = arguments.format.value_or(Format::table);
+  const Exit printed = format == Format::table ? print(book, arguments) : print(bill_text(book, format));
+  return written ? printed : Exit::input_or_output;
 }
 
 }  // namespace nines::scenarios

@@ -15,6 +15,7 @@
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/terms.hpp"
+#include "scenarios/cli/view.hpp"
 #include "scenarios/run/resources.hpp"
 #include "scenarios/run/translate.hpp"
 #include "scenarios/schema/format_page.hpp"
@@ -238,13 +239,13 @@ Exit version(const Arguments& arguments) {
 }
 
 Exit help(const Arguments& arguments) {
-  if (arguments.operands.empty()) return print(help_text());
+  if (arguments.operands.empty()) return print(help_text(view_of(arguments).columns));
   const std::string& name = arguments.operands.front();
   if (name == "terms") return print(terms_text());
   const bool is_command = std::any_of(commands().begin(), commands().end(), [&](const CommandText& text) { return name == text.name; });
   if (const auto term = term_text(name); term && !is_command) return print(*term);
   const auto command = command_called(name);
-  return command ? print(help_text(*command)) : Exit::usage;
+  return command ? print(help_text(*command, view_of(arguments).columns)) : Exit::usage;
 }
 
 }  // namespace nines::scenarios

@@ -1,28 +1,56 @@
+#include <algorithm>
+
 #include "analysis/why/picture.hpp"
+#include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/load.hpp"
+#include "scenarios/cli/log.hpp"
 #include "scenarios/cli/request.hpp"
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/explain/explanation.hpp"
 
 namespace nines::scenarios {
+namespace {
+
+bool is_picture(Format format) { return format == Format::mermaid || format == Format::dot; }
+
+std::string explanation_text(const Evaluation& evaluation, const analysis::Book& book, Format format) {
+  switch (format) {
+    case Format::mermaid: return analysis::mermaid(evaluation.world());
+    case Format::dot: return analysis::dot(evaluation.world());
+    case Format::json: return json(book);
+    case Format::markdown: return markdown(book);
+    default: return text(book);
+  }
+}
+
+}  // namespace
 
 Exit explain(const Arguments& arguments) {
   const auto loaded = load(arguments);
   if (!loaded) return loaded.error();
+  auto out = AnswerWriter::probe(arguments);
+  if (!out) {
+    log_errors(out.error());
+    return Exit::input_or_output;
+  }
   const Request request = request_of(arguments, Request::Method::automatic);
   const Evaluation evaluation = Evaluator().evaluate(*loaded->source, request);
   const Format format = arguments.format.value_or(Format::table);
-  if (format == Format::mermaid) return print(analysis::mermaid(evaluation.world()));
-  if (format == Format::dot) return print(analysis::dot(evaluation.world()));
-  listen_to_signals();
-  Explained explained = arguments.against_reference ? against_reference(evaluation, request) : explain(*loaded->source, evaluation, request);
+  const std::vector<AnswerFile> files = answer_files(arguments);
+  Explained explained;
+  if (!is_picture(format) || !std::all_of(files.begin(), files.end(), [](const AnswerFile& file) { return is_picture(file.format); })) {
+    listen_to_signals();
+    explained = arguments.against_reference ? against_reference(evaluation, request) : explain(*loaded->source, evaluation, request);
+  }
   analysis::Book& book = explained.book;
   if (!arguments.full && !arguments.against_reference) book.answer.next.emplace_back("All causes, places and changes: --full");
-  const Exit printed = format == Format::json ? print(json(book)) : format == Format::markdown ? print(markdown(book)) : print(book, arguments);
+  const auto written = out->write([&](Format of_file) { return explanation_text(evaluation, book, of_file); });
+  if (!written) log_errors(written.error());
+  const Exit printed = format == Format::table ? print(book, arguments) : print(explanation_text(evaluation, book, format));
   const Exit ended = exit_after({explained.stop, explained.broken});
-  return ended != Exit::fine ? ended : printed;
+  return ended != Exit::fine ? ended : written ? printed : Exit::input_or_output;
 }
 
 }  // namespace nines::scenarios

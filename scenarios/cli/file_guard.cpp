@@ -35,6 +35,7 @@ bool replaces(const NamedOutput& output, const std::string& path) {
 
 std::vector<NamedOutput> outputs_of(const Arguments& arguments) {
   std::vector<NamedOutput> all{{"--write", arguments.write}, {"--space", arguments.space}, {"--out", arguments.out}};
+  for (const std::string& path : arguments.answer_paths) all.push_back({"--out", path});
   std::erase_if(all, [](const NamedOutput& output) { return output.path.empty(); });
   return all;
 }
@@ -47,7 +48,8 @@ std::vector<std::string> named_inputs(const Arguments& arguments) {
   } else if (arguments.command != Command::import) {
     all.insert(all.end(), arguments.operands.begin(), arguments.operands.end());
   }
-  if (arguments.command == Command::sweep && !arguments.out.empty()) journals.push_back(arguments.out + ".journal");
+  if (arguments.command == Command::sweep)
+    for (const std::string& path : arguments.answer_paths) journals.push_back(path + ".journal");
   std::error_code ignored;
   for (const std::string& folder : journals)
     for (const auto& file : std::filesystem::directory_iterator(folder, ignored))
@@ -67,7 +69,8 @@ void check_input(const std::vector<NamedOutput>& outputs, const std::string& inp
 void check_outputs(const std::vector<NamedOutput>& outputs) {
   for (const NamedOutput& one : outputs)
     for (const NamedOutput& other : outputs)
-      if (&one != &other && replaces(one, other.path)) throw FileClash{fmt::format("{} and {} name the same file", one.option, other.option)};
+      if (&one != &other && replaces(one, other.path))
+        throw FileClash{fmt::format("{} {} and {} {} name the same file", one.option, shown(one.path), other.option, shown(other.path))};
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "scenarios/cli/arguments.hpp"
 #include "scenarios/cli/command_table.hpp"
 #include "scenarios/cli/option_table.hpp"
+#include "scenarios/cli/words.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -18,28 +19,61 @@ std::string spelled(const Option& option) {
   return option.placeholder[0] == '\0' ? text : text + ' ' + option.placeholder;
 }
 
-// One line for each option. Options that are seldom needed are only named, so that the help fits on a screen.
-void append_options(std::string& out, Command command) {
-  std::vector<std::string> aside;
-  for (const Option& option : options()) {
-    if ((option.commands & bit(command)) == 0) continue;
-    if ((option.traits & Option::brief) != 0) {
-      aside.push_back(spelled(option) + ';');
-      continue;
+// A term and its meaning. The meaning begins at column `indent`: on the next line if the term leaves no room.
+std::string help_entry(const std::string& term, std::string_view meaning, std::size_t indent, std::size_t columns) {
+  const std::string left = "  " + term;
+  std::string text = analysis::wrapped(meaning, std::string(indent, ' '), columns);
+  return left.size() + 2 > indent ? left + '\n' + text : text.replace(0, left.size(), left);
+}
+
+struct OptionHeading {
+  unsigned trait;  // 0 for the options that have none of the other traits.
+  const char* title;
+};
+constexpr OptionHeading option_headings[] = {{0, "Options"},
+                                             {Option::in_requirements, "Requirements"},
+                                             {Option::in_designs, "Designs to consider"},
+                                             {Option::in_scenario, "Changes to the scenario"},
+                                             {Option::in_method, "Method and effort"},
+                                             {Option::in_output, "Output"},
+                                             {Option::in_general, "General"}};
+
+unsigned heading_trait(const Option& option) {
+  for (const OptionHeading& heading : option_headings)
+    if ((option.traits & heading.trait) != 0) return heading.trait;
+  return 0;
+}
+
+std::string options_text(Command command, std::size_t columns) {
+  const std::size_t indent = columns < 64 ? 6 : 26;  // On a narrow terminal, each meaning stands below its option.
+  std::string out;
+  for (const OptionHeading& heading : option_headings) {
+    std::string entries;
+    for (const Option& option : options())
+      if ((option.commands & bit(command)) != 0 && heading_trait(option) == heading.trait)
+        entries += help_entry(spelled(option), option.help, indent, columns);
+    if (!entries.empty()) out += std::string("\n") + heading.title + ":\n" + entries;
+  }
+  return out;
+}
+
+// One command a line. A long one continues after a backslash, so that it can be pasted into a shell.
+std::string examples_text(const std::string& examples, std::size_t columns) {
+  std::string out;
+  for (const std::string& command : split(examples, ';')) {
+    std::string line = " ";
+    for (std::size_t at = command.find_first_not_of(' '); at < command.size();) {
+      const std::size_t end = std::min(command.find(" -", at), command.size());  // An option stays with its value.
+      for (const std::string& piece : split(analysis::wrapped(command.substr(at, end - at), "", columns - 6), '\n')) {
+        if (piece.empty()) continue;
+        if (line.size() > 1 && line.size() + piece.size() + 3 > columns) out += std::exchange(line, "   ") + " \\\n";
+        line += ' ' + piece;
+      }
+      at = end + 1;
     }
-    std::string left = "  " + spelled(option);
-    left.resize(std::max<std::size_t>(left.size() + 1, 28), ' ');
-    out += left + option.help + '\n';
+    out += line + '\n';
   }
-  constexpr std::size_t columns = 130;
-  aside.back().back() = ' ';  // The last one needs no semicolon. Every command has --help.
-  aside.push_back(std::string("(nines manual ") + word(command) + ')');
-  std::string line = "  also";
-  for (const std::string& one : aside) {  // An option stays on one line with its value.
-    if (line.size() + 1 + one.size() > columns) out += std::exchange(line, " ") + '\n';
-    line += ' ' + one;
-  }
-  out += line + '\n';
+  return out;
 }
 
 }  // namespace
@@ -56,35 +90,29 @@ std::string first_steps() {
          "  nines help                                                 all commands; 'nines help terms': all terms\n";
 }
 
-std::string help_text() {
+std::string help_text(std::size_t columns) {
+  const auto paragraph = [&](std::string_view text) { return analysis::wrapped(text, "", columns); };
   std::string out =
-      "nines: how available is a Raft-replicated cluster, why not more, and at what price?\n"
-      "\n"
-      "usage: nines COMMAND [options]\n\n";
+      paragraph("nines: how available is a Raft-replicated cluster, why not more, and at what price?") + "\nusage: nines COMMAND [options]\n\n";
   std::string aside;
   for (const CommandText& text : commands()) {
-    if (text.brief) {
+    if (text.brief)
       aside += std::string(aside.empty() ? "" : ", ") + text.name;
-      continue;
-    }
-    std::string left = std::string("  ") + text.name;
-    left.resize(12, ' ');
-    out += left + text.summary + '\n';
+    else
+      out += help_entry(text.name, text.summary, 12, columns);
   }
-  out += "  and " + aside + '\n';
-  out +=
-      "\n'nines COMMAND --help' lists the options of a command, 'nines help terms' explains the terms.\n"
-      "Exit codes: 0 fine, 1 internal error, 2 usage, 3 scenario invalid, 4 expectation failed, 5 second scenario is worse,\n"
-      "6 interrupted, 7 expectation undecided, 8 input or output cannot be read or written.\n"
-      "\nexample: nines run camunda-three-zones\n";
-  return out;
+  out += analysis::wrapped("and " + aside, "  ", columns) + '\n';
+  out += paragraph("'nines COMMAND --help' lists the options of a command, 'nines help terms' explains the terms.");
+  out += paragraph(
+      "Exit codes: 0 fine, 1 internal error, 2 usage, 3 scenario invalid, 4 expectation failed, 5 second scenario is worse, 6 interrupted, "
+      "7 expectation undecided, 8 input or output cannot be read or written.");
+  return out + "\nexample: nines run camunda-three-zones\n";
 }
 
-std::string help_text(Command command) {
+std::string help_text(Command command, std::size_t columns) {
   const CommandText& text = text_of(command);
-  std::string out = std::string("usage: nines ") + text.synopsis + '\n' + text.summary + "\n\n";
-  append_options(out, command);
-  return out + "\nexample: " + text.example + '\n';
+  return analysis::wrapped(std::string("usage: nines ") + text.synopsis, "", columns) + analysis::wrapped(text.summary, "", columns) +
+         options_text(command, columns) + "\nExample:\n" + examples_text(text.example, columns);
 }
 
 }  // namespace nines::scenarios

@@ -1,11 +1,10 @@
 #include <algorithm>
-#include <optional>
-#include <span>
+#include <map>
 #include <string>
 #include <utility>
 
-#include "analysis/export/pending_file.hpp"
 #include "analysis/export/timeline_file.hpp"
+#include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/incident_choice.hpp"
 #include "scenarios/cli/load.hpp"
@@ -27,46 +26,24 @@ bool has_load(const Incident& incident) {
 std::string text_of(const Played& played, const Scenario& scenario, Format format) {
   switch (format) {
     case Format::json: return json(book_of(played, scenario, Readers::programs));
+    case Format::html: return html(film_of(scenario, played));
     case Format::csv: return csv_of(played);
     case Format::markdown: return markdown(book_of(played, scenario, Readers::people));
     default: return text(book_of(played, scenario, Readers::people));
   }
 }
 
-// The file of --out. It is opened before the simulation, so that an error is reported at once.
-class IncidentOutput {
- public:
-  static Result<IncidentOutput> open(const Arguments& arguments) {
-    IncidentOutput file;
-    if (arguments.out.empty()) return file;
-    file.is_film_ = is_page(arguments.out);
-    file.kind_ = format_of_extension(arguments.out).value_or(arguments.format.value_or(Format::table));
-    if (file.kind_ == Format::hdf5) {
-      auto opened = analysis::TimelineFile::create(arguments.out);
-      if (!opened) return fail(std::move(opened.error()));
-      file.timeline_.emplace(std::move(*opened));
-    } else {
-      auto opened = analysis::PendingFile::open(arguments.out);
-      if (!opened) return fail(std::move(opened.error()));
-      file.text_.emplace(std::move(*opened));
-    }
-    return file;
+// The HDF5 files of -o, by their paths.
+Result<std::map<std::string, analysis::TimelineFile>> create_timeline_files(const Arguments& arguments) {
+  std::map<std::string, analysis::TimelineFile> files;
+  for (const AnswerFile& file : answer_files(arguments)) {
+    if (!file.is_data) continue;
+    auto created = analysis::TimelineFile::create(file.path);
+    if (!created) return fail(std::move(created.error()));
+    files.emplace(file.path, std::move(*created));
   }
-
-  Result<void> finish(const Played& played, const Scenario& scenario, const analysis::Provenance& provenance) {
-    if (timeline_) return timeline_->finish(played.deployment, played.timeline, provenance);
-    if (!text_) return {};
-    const std::string written = is_film_ ? html(film_of(scenario, played)) : text_of(played, scenario, kind_);
-    if (auto done = text_->write(std::as_bytes(std::span(written))); !done) return done;
-    return text_->commit();
-  }
-
- private:
-  Format kind_ = Format::table;
-  bool is_film_ = false;
-  std::optional<analysis::TimelineFile> timeline_;
-  std::optional<analysis::PendingFile> text_;
-};
+  return files;
+}
 
 }  // namespace
 
@@ -87,9 +64,10 @@ Exit incident(const Arguments& arguments) {
     return Exit::scenario_invalid;
   }
   listen_to_signals();
-  auto out = IncidentOutput::open(arguments);
-  if (!out) {
-    log_errors(out.error());
+  auto out = AnswerWriter::open(arguments);
+  auto timeline_files = out ? create_timeline_files(arguments) : fail(out.error());
+  if (!timeline_files) {
+    log_errors(timeline_files.error());
     return Exit::input_or_output;
   }
   const auto played = play(scenario, *incident, scenario.simulation.seed, [] { return stop_asked(); });
@@ -110,7 +88,9 @@ Exit incident(const Arguments& arguments) {
   provenance.scenario_text = loaded->text;
   provenance.command = arguments.canonical();
   provenance.seed = scenario.simulation.seed;
-  const auto written = out->finish(*played, scenario, provenance);
+  const auto written =
+      out->write([&](Format format) { return text_of(*played, scenario, format); },
+                 [&](const AnswerFile& file) { return timeline_files->at(file.path).finish(played->deployment, played->timeline, provenance); });
   if (!written) log_errors(written.error());
   const Format format = arguments.format.value_or(Format::table);
   Exit printed = Exit::fine;
@@ -118,7 +98,7 @@ Exit incident(const Arguments& arguments) {
     analysis::Book book = book_of(*played, scenario, Readers::people);
     book.answer.next = {"How often this happens: " + command_line("run", arguments.operands.front())};
     if (!arguments.full) book.answer.next.emplace_back("Second by second: --full");
-    if (!is_page(arguments.out)) book.answer.next.emplace_back("As a film: -o film.html");
+    if (!writes(arguments, Format::html)) book.answer.next.emplace_back("As a film: -o film.html");
     printed = print(book, arguments);
   } else {
     printed = print(text_of(*played, scenario, format));

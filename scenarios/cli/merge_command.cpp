@@ -8,6 +8,7 @@
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/stoppable.hpp"
 #include "scenarios/cli/sweep_answer.hpp"
+#include "scenarios/cli/sweep_files.hpp"
 #include "scenarios/cli/sweep_setup.hpp"
 
 namespace nines::scenarios {
@@ -22,7 +23,7 @@ std::string folder_of(const std::string& operand) {
 Exit merged(const Arguments& arguments, const std::vector<std::string>& folders, const std::string& identity) {
   auto setup = recall_sweep(identity, folders.front());
   if (!setup) return setup.error();
-  if (const auto refused = refuse_target(arguments, *setup)) return *refused;
+  if (const auto refused = refuse_targets(arguments, *setup)) return *refused;
   auto journal = Journal::read(folders, setup->identity, is_same_sweep);
   if (!journal) {
     log_errors(journal.error());
@@ -53,9 +54,9 @@ Exit merge(const Arguments& typed) {
   std::vector<std::string> folders;
   for (const std::string& operand : typed.operands) folders.push_back(folder_of(operand));
   const std::string& first = folders.front();
-  if (arguments.out.empty()) arguments.out = first.substr(0, first.size() - std::string_view(".journal").size());
-  if (!format_of_extension(arguments.out)) {
-    log_error("the extension of '" + arguments.out + "' does not say what to write; name a file such as -o result.h5");
+  if (arguments.answer_paths.empty()) arguments.answer_paths = {first.substr(0, first.size() - std::string_view(".journal").size())};
+  if (!wrong_answer_files(arguments).empty()) {
+    log_error("the extension of '" + arguments.answer_paths.front() + "' does not say what to write; name a file such as -o result.h5");
     return Exit::usage;
   }
   const auto identity = Journal::identity_of(first);

@@ -16,8 +16,14 @@ constexpr unsigned all_commands = ~0u;
 struct Option {
   enum Trait : unsigned {
     recorded = 1,        // The option changes the answer, so it is part of the command line that a result stores.
-    brief = 2,           // The help of a command only names the option. The manual explains it.
-    shapes_designs = 4,  // A requirement of nines advise that changes the designs, not only the choice between them.
+    shapes_designs = 2,  // A requirement of nines advise that changes the designs, not only the choice between them.
+    // The heading under which help lists the option. Without one of these, the option is specific to its command and is listed first.
+    in_requirements = 4,
+    in_designs = 8,
+    in_scenario = 16,
+    in_method = 32,
+    in_output = 64,
+    in_general = 128,
   };
   const char* name;         // The long and the short name: "out,o".
   const char* placeholder;  // The name of the value in help, such as FILE. Empty if the option has no value.

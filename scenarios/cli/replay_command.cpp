@@ -2,14 +2,13 @@
 #include <cstddef>
 #include <numeric>
 #include <optional>
-#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "analysis/export/pending_file.hpp"
 #include "analysis/export/run_reading.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
@@ -110,20 +109,16 @@ Exit replay(const Arguments& arguments) {
   if (outages->empty()) return refuse(file + " has no outages: either none happened, or they were computed without a simulation");
   const auto source = recorded_run(arguments, *run);
   if (!source) return Exit::input_or_output;
-  if (!arguments.replay.outage && arguments.out.empty()) return print(list_of(file, *outages, source->scenario));
+  if (!arguments.replay.outage && arguments.answer_paths.empty()) return print(list_of(file, *outages, source->scenario));
   const std::uint64_t number = arguments.replay.outage.value_or(longest(*outages).front());
   if (number >= outages->size()) {
     log_error(file + " has no outage " + std::to_string(number) + ": the last one is " + std::to_string(outages->size() - 1));
     return Exit::usage;
   }
-  std::optional<analysis::PendingFile> out;
-  if (!arguments.out.empty()) {
-    auto opened = analysis::PendingFile::open(arguments.out);
-    if (!opened) {
-      log_errors(opened.error());
-      return Exit::input_or_output;
-    }
-    out.emplace(std::move(*opened));
+  auto out = AnswerWriter::open(arguments);
+  if (!out) {
+    log_errors(out.error());
+    return Exit::input_or_output;
   }
   listen_to_signals();
   const analysis::OutageRow& row = (*outages)[number];
@@ -133,14 +128,12 @@ Exit replay(const Arguments& arguments) {
     if (stop_asked()) return Exit::interrupted;
     return refuse(film.error().front().what + "; repeat the run with this program: " + command_line("run", file) + " -o again.h5");
   }
-  if (out) {
-    const std::string written = is_page(arguments.out) ? html(*film) : json(*film);
-    auto done = out->write(std::as_bytes(std::span(written)));
-    if (done) done = out->commit();
-    if (!done) {
-      log_errors(done.error());
-      return Exit::input_or_output;
-    }
+  const auto written = out->write([&](Format format) {
+    return format == Format::html ? html(*film) : format == Format::json ? json(*film) : text_of(*film);
+  });
+  if (!written) {
+    log_errors(written.error());
+    return Exit::input_or_output;
   }
   return print(text_of(*film));
 }

@@ -38,7 +38,8 @@ bool is_other_format(const std::string& path) {
                               ".tex", ".ppt", ".pptx", ".odp", ".xls",  ".xlsx", ".ods",  ".zip", ".gz",  ".yaml", ".yml"};
   std::string extension = std::filesystem::path(path).extension().string();
   for (char& letter : extension) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  return format_of_extension("page" + extension) || std::find(others.begin(), others.end(), extension) != others.end();
+  return format_of_extension("page" + extension).value_or(Format::html) != Format::html ||
+         std::find(others.begin(), others.end(), extension) != others.end();
 }
 
 Designs compared_answers(const std::vector<Findings>& findings) {

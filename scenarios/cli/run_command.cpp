@@ -1,17 +1,16 @@
 #include <algorithm>
-#include <optional>
-#include <span>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
 
-#include "analysis/export/pending_file.hpp"
 #include "analysis/export/run_file.hpp"
 #include "analysis/export/run_reading.hpp"
 #include "analysis/report/gate.hpp"
 #include "analysis/report/report.hpp"
 #include "analysis/report/short_answer.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/lines.hpp"
 #include "scenarios/cli/load.hpp"
@@ -61,54 +60,23 @@ std::string text_of(const analysis::Report& report, Format format) {
     case Format::table:
     case Format::mermaid:
     case Format::dot:
+    case Format::html:
     case Format::hdf5: break;
   }
   return analysis::text(analysis::short_answer(report), analysis::View{}.columns, analysis::Color::off) + analysis::figures(report, analysis::Color::off);
 }
 
-Format kind_of(const Arguments& arguments) {
-  if (const auto by_extension = format_of_extension(arguments.out)) return *by_extension;
-  return arguments.format.value_or(Format::table);
+// The HDF5 files of -o, by their paths. They receive each replication as it ends.
+Result<std::map<std::string, analysis::RunFile>> create_run_files(const Arguments& arguments, const world::Options& world) {
+  std::map<std::string, analysis::RunFile> files;
+  for (const AnswerFile& file : answer_files(arguments)) {
+    if (!file.is_data) continue;
+    auto created = analysis::RunFile::create(file.path, world);
+    if (!created) return fail(std::move(created.error()));
+    files.emplace(file.path, std::move(*created));
+  }
+  return files;
 }
-
-// The file of --out. It is opened before the simulation, so that an error is reported at once and not after hours.
-class RunOutput {
- public:
-  static Result<RunOutput> open(const Arguments& arguments, const world::Options& world) {
-    RunOutput file;
-    file.path_ = arguments.out;
-    file.kind_ = kind_of(arguments);
-    if (file.path_.empty()) return file;
-    if (file.kind_ == Format::hdf5) {
-      auto run = analysis::RunFile::create(file.path_, world);
-      if (!run) return fail(std::move(run.error()));
-      file.run_.emplace(std::move(*run));
-    } else {
-      auto text = analysis::PendingFile::open(file.path_);
-      if (!text) return fail(std::move(text.error()));
-      file.text_.emplace(std::move(*text));
-    }
-    return file;
-  }
-
-  void add(const world::Record& record) {
-    if (run_) run_->add(record);
-  }
-
-  Result<void> finish(const analysis::Report& report) {
-    if (run_) return run_->finish(report.provenance, report.metrics, report.self_checks, report.raised);
-    if (!text_) return {};
-    const std::string text = text_of(report, kind_);
-    if (auto written = text_->write(std::as_bytes(std::span(text))); !written) return written;
-    return text_->commit();
-  }
-
- private:
-  std::string path_;
-  Format kind_ = Format::table;
-  std::optional<analysis::RunFile> run_;
-  std::optional<analysis::PendingFile> text_;
-};
 
 std::vector<std::string> all_sections() {
   std::vector<std::string> keys;
@@ -171,13 +139,16 @@ Exit run_scenario(const Arguments& typed) {
   const Scenario& scenario = loaded->scenario;
 
   listen_to_signals();
-  auto out = RunOutput::open(arguments, to_world(scenario));
-  if (!out) {
-    log_errors(out.error());
+  auto out = AnswerWriter::open(arguments);
+  auto run_files = out ? create_run_files(arguments, to_world(scenario)) : fail(out.error());
+  if (!run_files) {
+    log_errors(run_files.error());
     return Exit::input_or_output;
   }
   Request request = request_of(arguments, Request::Method::simulate);
-  request.also = [&](std::uint64_t, const world::Record& record) { out->add(record); };
+  request.also = [&](std::uint64_t, const world::Record& record) {
+    for (auto& [path, file] : *run_files) file.add(record);
+  };
   if (arguments.only_replication) {
     request.first = *arguments.only_replication;
     request.replications = 1;
@@ -200,12 +171,14 @@ Exit run_scenario(const Arguments& typed) {
   report.provenance.command = arguments.canonical();
   report.provenance.answer = first_words(report);
 
-  const auto written = out->finish(report);
+  const auto written = out->write(
+      [&](Format format) { return text_of(report, format); },
+      [&](const AnswerFile& file) { return run_files->at(file.path).finish(report.provenance, report.metrics, report.self_checks, report.raised); });
   if (!written) log_errors(written.error());
   const Format format = arguments.format.value_or(Format::table);
   std::string text = format == Format::table ? shown(report, arguments) : text_of(report, format);
   if (format == Format::markdown) text = analysis::shortened(std::move(text), analysis::most_of_a_comment);
-  if ((format == Format::junit || format == Format::github || kind_of(arguments) == Format::junit) && scenario.expect.empty() && !arguments.quiet)
+  if ((format == Format::junit || format == Format::github || writes(arguments, Format::junit)) && scenario.expect.empty() && !arguments.quiet)
     log_warning("nothing is expected of this scenario, so nothing is checked: add 'expect:'");
   Exit printed = print(text);
   if (format == Format::github && !write_summary(analysis::markdown(report))) printed = Exit::input_or_output;

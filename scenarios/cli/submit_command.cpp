@@ -10,6 +10,7 @@
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/option_value.hpp"
+#include "scenarios/cli/sweep_files.hpp"
 #include "scenarios/cli/sweep_setup.hpp"
 #include "scenarios/cli/words.hpp"
 
@@ -18,37 +19,34 @@ namespace {
 
 using Words = std::vector<std::string>;
 
+void append_answer_paths(Words& words, const Arguments& arguments) {
+  for (const std::string& path : arguments.answer_paths) words.insert(words.end(), {"-o", path});
+}
+
 // The command of a shard. It always has --resume, so that a shard that is started again continues from its journal.
 Words sweep_words(const Arguments& arguments) {
   Arguments sweep = arguments;
   sweep.command = Command::sweep;
   Words words = sweep.canonical_words();
-  words.insert(words.end(), {"-o", arguments.out, "--resume"});
+  append_answer_paths(words, arguments);
+  words.emplace_back("--resume");
   if (arguments.max_time) words.insert(words.end(), {"--max-time", seconds_text(*arguments.max_time)});
   if (arguments.quiet) words.emplace_back("--quiet");
   return words;
 }
 
-Words merge_words(const Arguments& arguments) { return {"nines", "merge", arguments.out}; }
-
-std::string line_of(const Words& words) {
-  std::string line;
-  for (const std::string& word : words) line += (line.empty() ? "" : " ") + quoted(word);
-  return line;
-}
-
 std::string submitted(const Arguments& arguments) {
   Words words = arguments.canonical_words();
-  words.insert(words.end(),
-               {"-o", arguments.out, "--engine", Enum<Engine>::word(*arguments.submit.engine), "--shards", std::to_string(arguments.submit.shards)});
+  append_answer_paths(words, arguments);
+  words.insert(words.end(), {"--engine", Enum<Engine>::word(*arguments.submit.engine), "--shards", std::to_string(arguments.submit.shards)});
   if (!arguments.submit.image.empty()) words.insert(words.end(), {"--image", arguments.submit.image});
-  return line_of(words);
+  return shell_line(words);
 }
 
 // The name of the jobs, with characters that Kubernetes allows (RFC 1123). It is short enough for the suffixes that Kubernetes appends.
 std::string name_of(const Arguments& arguments) {
   std::string name = "nines-";
-  for (const char c : std::filesystem::path(arguments.out).stem().string()) {
+  for (const char c : std::filesystem::path(arguments.answer_paths.front()).stem().string()) {
     const bool letter = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
     if (letter)
       name += c;
@@ -77,13 +75,13 @@ std::string slurm_script(const Arguments& arguments) {
          " --requeue --open-mode=append --ntasks=1 --cpus-per-task=" + jobs + " <<'TASK'\n";
   out += "#!/bin/sh\n";
   out += "export NINES_SHARDS=" + shards + "   # Needed to submit a single task again: sbatch --array=3.\n";
-  out += "exec " + line_of(sweep_words(arguments)) + " --jobs \"${SLURM_CPUS_PER_TASK:-1}\"\n";
+  out += "exec " + shell_line(sweep_words(arguments)) + " --jobs \"${SLURM_CPUS_PER_TASK:-1}\"\n";
   out += "TASK\n";
   out += ")\n";
   out +=
       "merge=$(sbatch --parsable --job-name=" + name + "-merge --dependency=\"afterok:${tasks%%;*}\" --kill-on-invalid-dep=yes --ntasks=1 <<'MERGE'\n";
   out += "#!/bin/sh\n";
-  out += "exec " + line_of(merge_words(arguments)) + " --jobs 1\n";
+  out += "exec " + shell_line(merge_words(arguments, arguments.answer_paths.front())) + " --jobs 1\n";
   out += "MERGE\n";
   out += ")\n";
   out += "echo \"$tasks $merge\"\n";
@@ -166,7 +164,7 @@ std::string kubernetes_manifest(const Arguments& arguments) {
   out += "spec:\n";
   out += "  suspend: true\n";
   out += "  backoffLimit: 0   # An exit code such as 4, an expectation failed, is a result and needs no retry.\n";
-  out += pod(arguments, merge_words(arguments), "1", "");
+  out += pod(arguments, merge_words(arguments, arguments.answer_paths.front()), "1", "");
   return out;
 }
 
@@ -184,7 +182,9 @@ Exit submit(const Arguments& arguments) {
     return Exit::usage;
   }
   if (arguments.submit.engine == Engine::slurm) return print(slurm_script(arguments));
-  for (const std::string& path : {arguments.operands.front(), arguments.out}) {
+  std::vector<std::string> paths = arguments.answer_paths;
+  paths.insert(paths.begin(), arguments.operands.front());
+  for (const std::string& path : paths) {
     if (lies_in_the_volume(path)) continue;
     log_error("'" + path + "' is not in the volume that the pods mount: use a path relative to this volume");
     return Exit::usage;

@@ -15,6 +15,7 @@
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/summary.hpp"
+#include "scenarios/cli/sweep_files.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/cli/words.hpp"
 #include "scenarios/schema/rewrite.hpp"
@@ -89,16 +90,6 @@ analysis::Book book_of(const SweepSetup& setup, const SweepResult& result, const
   return all;
 }
 
-// The text for a file of --out that contains the answer instead of a row for each point: x.json, x.md, x.xml or x.txt.
-std::string file_text(Format format, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
-  switch (format) {
-    case Format::json: return json(book_of(setup, result, from, note));
-    case Format::markdown: return markdown(book_of(setup, result, from, note));
-    case Format::junit: return analysis::junit(gates_of(setup, result.overview()), from);
-    default: return text(book_of(setup, result, from, note));
-  }
-}
-
 Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
   const auto book = [&] { return book_of(setup, result, from, note); };
   const Format format = arguments.format.value_or(Format::table);
@@ -115,6 +106,7 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
     case Format::table:
     case Format::mermaid:
     case Format::dot:
+    case Format::html:
     case Format::hdf5: break;
   }
   analysis::Book shown = book();
@@ -159,33 +151,6 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
 
 }  // namespace
 
-std::optional<ResultKind> result_kind_of(const std::string& path) {
-  switch (format_of_extension(path).value_or(Format::table)) {
-    case Format::hdf5: return ResultKind::hdf5;
-    case Format::csv: return ResultKind::csv;
-    case Format::jsonl: return ResultKind::jsonl;
-    default: return std::nullopt;
-  }
-}
-
-std::optional<Exit> refuse_target(const Arguments& arguments, const SweepSetup& setup) {
-  if (arguments.out.empty()) return std::nullopt;
-  if (const auto probed = analysis::PendingFile::probe(arguments.out); !probed) {
-    log_errors(probed.error());
-    return Exit::input_or_output;
-  }
-  const auto kind = result_kind_of(arguments.out);
-  if (!kind) return std::nullopt;
-  const auto taken = taken_name(setup.points->space(), *kind);
-  if (!taken) return std::nullopt;
-  Place place;
-  for (const Axis& axis : setup.loaded.source.sweep.axes)
-    if (axis.name == *taken) place = axis.place;
-  log_plain(render({{place, "an axis cannot be called '" + *taken + "' in " + arguments.out + ": the result has another column of this name"}},
-                   setup.loaded.texts));
-  return Exit::scenario_invalid;
-}
-
 Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal& journal, const std::string& stop_reason, const std::string& note) {
   const SweepRows rows(*setup.points, journal, arguments.threads());
   const SweepResult result(setup.points->space(), rows, builds_of(journal));
@@ -195,15 +160,10 @@ Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal
   from.replications = result.overview().replications();
   from.years = result.overview().years();
   std::string unwritten;  // Empty, or what must change before the result can be written.
-  if (!arguments.out.empty()) {
-    const auto kind = result_kind_of(arguments.out);
-    const Format format = format_of_extension(arguments.out).value_or(Format::table);
-    const auto wrote = kind ? result.write(arguments.out, *kind, from, setup.loaded.text)
-                            : analysis::write_file(arguments.out, file_text(format, setup, result, from, note));
-    if (!wrote) {
-      log_errors(wrote.error());
-      unwritten = analysis::is_for_want_of_room(wrote.error()) ? "free some disk space" : "choose a file that can be written";
-    }
+  const SweepAnswer answer{.book = [&] { return book_of(setup, result, from, note); }, .gates = [&] { return gates_of(setup, result.overview()); }};
+  if (const auto wrote = write_sweep_files(arguments, setup, result, from, answer); !wrote) {
+    log_errors(wrote.error());
+    unwritten = analysis::is_for_want_of_room(wrote.error()) ? "free some disk space" : "choose a file that can be written";
   }
   const Exit printed = print_answer(arguments, setup, result, from, note);
   if (!unwritten.empty()) {

@@ -15,7 +15,9 @@
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/stoppable.hpp"
 #include "scenarios/cli/sweep_answer.hpp"
+#include "scenarios/cli/sweep_files.hpp"
 #include "scenarios/cli/sweep_setup.hpp"
+#include "scenarios/cli/words.hpp"
 #include "scenarios/run/progress.hpp"
 #include "scenarios/sweep/estimate.hpp"
 #include "sim/base/characters.hpp"
@@ -25,8 +27,6 @@ namespace {
 
 // Without --out there is no journal, and all results are kept in memory.
 constexpr std::uint64_t most_points_in_memory = 20'000;
-
-std::string journal_of(const Arguments& arguments) { return arguments.out.empty() ? std::string() : arguments.out + ".journal"; }
 
 std::string suffix_of(const Shard& shard) { return "-of-" + std::to_string(shard.of); }
 std::string name_of(const Shard& shard) { return shard.of == 1 ? "main" : std::to_string(shard.number + 1) + suffix_of(shard); }
@@ -108,7 +108,7 @@ Exit sweep(const Arguments& arguments) {
   auto setup = set_up_sweep(arguments);
   if (!setup) return setup.error();
   if (arguments.sweep.list) return list_points(*setup);
-  if (const auto refused = refuse_target(arguments, *setup)) return *refused;
+  if (const auto refused = refuse_targets(arguments, *setup)) return *refused;
   const std::string folder = journal_of(arguments);
   if (!folder.empty()) setup = as_begun(std::move(*setup), folder);
   if (!setup) return setup.error();
@@ -231,7 +231,7 @@ Exit sweep(const Arguments& arguments) {
       }
       if (!arguments.quiet)
         log_plain("Shard " + std::to_string(shard.number + 1) + " of " + std::to_string(shard.of) +
-                  " is finished. When all shards are finished: nines merge " + folder + '\n');
+                  " is finished. When all shards are finished: " + shell_line(merge_words(arguments, folder)) + '\n');
       return Exit::fine;
     }
     if (!course.complete() && !every_point_has_something(*setup, surveyed, *journal)) {

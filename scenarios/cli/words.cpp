@@ -29,4 +29,10 @@ std::string quoted(const std::string& word) {
   return out + '\'';
 }
 
+std::string shell_line(const std::vector<std::string>& words) {
+  std::string line;
+  for (const std::string& word : words) line += (line.empty() ? "" : " ") + quoted(word);
+  return line;
+}
+
 }  // namespace nines::scenarios

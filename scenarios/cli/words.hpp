@@ -18,4 +18,6 @@ std::string shown(const std::string& text);
 // Writes text as one word for a POSIX shell, with quotes if necessary.
 std::string quoted(const std::string& word);
 
+std::string shell_line(const std::vector<std::string>& words);  // The words, each quoted(), as one command.
+
 }  // namespace nines::scenarios

@@ -88,6 +88,6 @@ expect 2 "no region" "$NINES" advise --load 200/s
 says err "--region is missing"
 expect 2 "an unknown property" "$NINES" advise --region us-east-1 --only colour=red
 says err "PROPERTY=VALUE"
-expect 2 "a result that cannot hold designs" "$NINES" advise --region us-east-1 -o answer.txt
+expect 2 "a kind of file that advise does not write" "$NINES" advise --region us-east-1 -o answer.xml
 
 finish

@@ -8,6 +8,7 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/command_table.hpp"
 #include "scenarios/cli/manual.hpp"
 #include "scenarios/run/resources.hpp"
@@ -49,14 +50,46 @@ std::set<std::string> words_of(const std::string& text) {
   return {std::istream_iterator<std::string>(in), {}};
 }
 
-TEST(Completion, HelpNamesEveryOptionOfACommandAndNoOther) {
+// The text with single blanks between its words, and without the backslashes that continue a line.
+std::string in_one_line(const std::string& text) {
+  std::istringstream in(text);
+  std::string line;
+  for (std::string word; in >> word;)
+    if (word != "\\") line += word + ' ';
+  return line;
+}
+
+TEST(Completion, HelpExplainsEveryOptionOfACommandAndNoOther) {
+  for (const std::size_t columns : {40u, 80u, 140u})
+    for (const CommandText& text : commands()) {
+      const std::string help = help_text(text.command, columns), flowing = in_one_line(help);
+      EXPECT_EQ(matches(help, R"(^  (?:-\w, )?--([a-z-]+))"), in_table(text.command)) << text.name;
+      for (const Option& option : options()) {
+        if ((option.commands & bit(text.command)) == 0) continue;
+        const std::string entry = in_one_line("--" + std::string(long_name(option)) + ' ' + option.placeholder + ' ' + option.help);
+        EXPECT_NE(flowing.find(entry), std::string::npos) << text.name << ": " << entry;
+      }
+      EXPECT_TRUE(flowing.ends_with(in_one_line(std::regex_replace(text.example, std::regex(";"), "")))) << help;
+    }
+}
+
+TEST(Completion, HelpFitsTheWidthOfTheTerminal) {
+  for (const std::size_t columns : {64u, 80u, 140u}) {
+    std::string all = help_text(columns);
+    for (const CommandText& text : commands()) all += help_text(text.command, columns);
+    std::istringstream lines(all);
+    for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), columns) << line;
+  }
+}
+
+TEST(Completion, HelpNamesEveryKindOfFileThatACommandWrites) {
   for (const CommandText& text : commands()) {
-    const std::string help = help_text(text.command);
-    Names named = matches(help, R"(^  (?:-\w,)? *--([a-z-]+))");
-    std::string also = between(help, "\n  also ", "\n\n");
-    std::replace(also.begin(), also.end(), '\n', ' ');  // It may take several lines.
-    named.merge(matches(also, R"((?:^|; +)(?:-\w, )?--([a-z-]+))"));
-    EXPECT_EQ(named, in_table(text.command)) << text.name;
+    const std::vector<std::string> written = extensions_of(text.command);
+    if (written.empty()) continue;
+    const Option* out = option_named("out", bit(text.command));
+    ASSERT_NE(out, nullptr) << text.name;
+    EXPECT_EQ(matches(out->help, R"((\.[a-z0-9]+))"), Names(written.begin(), written.end())) << text.name;
+    EXPECT_TRUE(out->value.may_repeat) << text.name;
   }
 }
 
@@ -94,7 +127,7 @@ TEST(Completion, FishKnowsEveryOptionOfACommandAndNoOther) {
 
 TEST(Completion, EveryCommandIsOffered) {
   const std::string bash = completion_script(Shell::bash, built_in), zsh = completion_script(Shell::zsh, built_in);
-  const std::string fish = completion_script(Shell::fish, built_in), page = manual_page(), help = help_text();
+  const std::string fish = completion_script(Shell::fish, built_in), page = manual_page(), help = help_text(80);
   const Names in_bash = words_of(between(bash, "words='", "'"));
   for (const CommandText& text : commands()) {
     const std::string name = text.name;

@@ -1,14 +1,15 @@
 #!/bin/sh
-# Help fits on a screen, `nines init` writes a valid scenario, and `nines schema` and `nines list` print valid JSON.
+# Help fits the width of the terminal, `nines init` writes a valid scenario, and `nines schema` and `nines list` print valid JSON.
 . "$(dirname "$0")/common.sh"
 
 for command in "" run incident explain compare sweep advise report replay merge submit import cost fuzz fit validate list init schema completion manual version help; do
-  expect 0 "help $command" "$NINES" help $command
-  [ "$(wc -l <out)" -le 24 ] || fail "help $command is longer than a screen of 24 lines"
-  [ "$(wc -L <out)" -le 130 ] || fail "help $command is wider than 130 columns"
-  says out "example:"
+  expect 0 "help $command" env -u COLUMNS "$NINES" help $command
+  [ "$(wc -L <out)" -le 80 ] || fail "help $command is wider than 80 columns"
+  says out "xample:"
   silent err
 done
+expect 0 "help on a wide terminal" env COLUMNS=130 "$NINES" help
+[ "$(wc -l <out)" -le 24 ] || fail "the list of commands is longer than a screen of 24 lines"
 expect 0 "run --help" "$NINES" run --help
 cp out long
 expect 0 "help run" "$NINES" help run

@@ -11,7 +11,7 @@ silent err
 expect 0 "by time" "$NINES" fuzz --seconds 0.3 --profile etcd-3.5
 expect 0 "help" "$NINES" fuzz --help
 says out "example: nines fuzz"
-[ "$(wc -l <out)" -le 24 ] || fail "help does not fit a screen"
+says out "the same seed gives the same answer"
 
 for jobs in 1 3; do
   expect 0 "JSON with $jobs threads" "$NINES" fuzz --seeds 100 --seed 7 --jobs $jobs --format json

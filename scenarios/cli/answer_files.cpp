@@ -1,0 +1,122 @@
+#include "scenarios/cli/answer_files.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "scenarios/cli/words.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+struct WrittenFormats {
+  std::vector<Format> data, texts;  // See AnswerFile::is_data.
+  bool takes_any_name = false;      // A name without a known extension gets the format of --format.
+};
+
+// To let a command write another format, add it here, to the function that the command passes to AnswerWriter::write(), and to the help of its -o.
+WrittenFormats formats_of(Command command) {
+  using enum Format;
+  switch (command) {
+    case Command::run: return {{hdf5}, {json, jsonl, csv, markdown, junit, table, github}, true};
+    case Command::incident: return {{hdf5}, {html, json, csv, markdown, table}, true};
+    case Command::replay: return {{}, {html, json, table}};
+    case Command::explain: return {{}, {json, markdown, table, mermaid, dot}, true};
+    case Command::cost: return {{}, {json, csv, markdown, table}, true};
+    case Command::compare: return {{}, {json, csv, markdown, junit, table, github}, true};
+    case Command::advise: return {{hdf5, csv, jsonl}, {json, markdown, table}};
+    case Command::sweep:
+    case Command::merge:
+    case Command::submit: return {{hdf5, csv, jsonl}, {json, markdown, junit, table}};
+    default: return {};
+  }
+}
+
+bool is_among(const std::vector<Format>& formats, Format format) { return std::find(formats.begin(), formats.end(), format) != formats.end(); }
+
+std::optional<AnswerFile> answer_file(const Arguments& arguments, const std::string& path) {
+  const WrittenFormats formats = formats_of(arguments.command);
+  std::optional<Format> format = format_of_extension(path);
+  if (!format && formats.takes_any_name) format = arguments.format;
+  if (!format || !(is_among(formats.data, *format) || is_among(formats.texts, *format))) return std::nullopt;
+  return AnswerFile{path, *format, is_among(formats.data, *format)};
+}
+
+}  // namespace
+
+std::vector<std::string> extensions_of(Command command) {
+  const WrittenFormats formats = formats_of(command);
+  std::vector<std::string> all;
+  for (const auto* part : {&formats.data, &formats.texts})
+    for (const Format format : *part)
+      if (const std::string_view extension = extension_of(format); !extension.empty()) all.emplace_back(extension);
+  return all;
+}
+
+std::vector<std::string> wrong_answer_files(const Arguments& arguments) {
+  std::vector<std::string> messages;
+  for (const std::string& path : arguments.answer_paths)
+    if (!answer_file(arguments, path))
+      messages.push_back(fmt::format("the extension of {} must say what to write: nines {} writes {}", shown(path), word(arguments.command),
+                                     listed(extensions_of(arguments.command))));
+  return messages;
+}
+
+std::vector<AnswerFile> answer_files(const Arguments& arguments) {
+  std::vector<AnswerFile> files;
+  for (const std::string& path : arguments.answer_paths)
+    if (auto file = answer_file(arguments, path)) files.push_back(std::move(*file));
+  return files;
+}
+
+bool writes(const Arguments& arguments, Format format) {
+  const std::vector<AnswerFile> files = answer_files(arguments);
+  return std::any_of(files.begin(), files.end(), [&](const AnswerFile& file) { return file.format == format; });
+}
+
+AnswerWriter::AnswerWriter(const Arguments& arguments) {
+  for (AnswerFile& file : answer_files(arguments)) targets_.push_back({std::move(file)});
+}
+
+Result<AnswerWriter> AnswerWriter::probe(const Arguments& arguments) {
+  AnswerWriter writer(arguments);
+  Errors errors;
+  for (const Target& target : writer.targets_)
+    if (const auto probed = analysis::PendingFile::probe(target.file.path); !probed)
+      errors.insert(errors.end(), probed.error().begin(), probed.error().end());
+  if (!errors.empty()) return fail(std::move(errors));
+  return writer;
+}
+
+Result<AnswerWriter> AnswerWriter::open(const Arguments& arguments) {
+  auto writer = probe(arguments);
+  if (!writer) return writer;
+  for (Target& target : writer->targets_) {
+    if (target.file.is_data) continue;
+    auto opened = analysis::PendingFile::open(target.file.path);
+    if (!opened) return fail(std::move(opened.error()));
+    target.opened.emplace(std::move(*opened));
+  }
+  return writer;
+}
+
+Result<void> AnswerWriter::write(const TextOf& text_of, const WriteData& write_data) {
+  const auto write_one = [&](Target& target) -> Result<void> {
+    if (target.file.is_data) return write_data(target.file);
+    const std::string text = text_of(target.file.format);
+    if (!target.opened) return analysis::write_file(target.file.path, text);
+    if (auto written = target.opened->write(std::as_bytes(std::span(text))); !written) return written;
+    return target.opened->commit();
+  };
+  Errors errors;
+  for (Target& target : targets_) {
+    if (const auto written = write_one(target); !written) errors.insert(errors.end(), written.error().begin(), written.error().end());
+    target.opened.reset();  // A partly written file frees its disk space for the next one.
+  }
+  if (!errors.empty()) return fail(std::move(errors));
+  return {};
+}
+
+}  // namespace nines::scenarios
