@@ -141,8 +141,10 @@ std::vector<std::string> sentences(const AnswerTable& table) {
     for (std::size_t c = 0; c < row.size(); ++c) {
       if (row[c].empty()) continue;
       const AnswerTable::Heading& heading = table.headings[c];
-      if (!sentence.empty()) sentence += "; ";
-      if (!heading.title.empty()) sentence += plain(heading.title) + ": ";
+      // If the first column has no heading, its cells are labels.
+      const bool has_label = table.headings.front().title.empty() && !row.front().empty();
+      if (!sentence.empty()) sentence += has_label && sentence == plain(row.front()) ? ": " : "; ";
+      if (!heading.title.empty()) sentence += plain(heading.title) + (has_label ? " " : ": ");
       sentence += plain(heading.unit.empty() ? row[c] : row[c] + ' ' + heading.unit);
     }
   }

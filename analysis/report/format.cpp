@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 
@@ -52,30 +53,38 @@ std::string number(const Metric& metric, double value, Side side) {
       return rounded_tenth(100 * value, side) + " %";
     }
     if (quantity == Quantity::chance) return percent_of_periods(value, side);
-    return significant(value, 3);
+    return value > 0 && value < 1e-6 ? one_in(value) : significant(100 * value, 3) + " %";
   }
   if (metric.unit == "s") return human_time(value, 3);
-  if (metric.unit == "1/s")
-    return (value >= 1000 && value < 1e15 ? grouped(static_cast<std::uint64_t>(std::llround(value))) : significant(value, 3)) + " a second";
+  if (metric.unit == "1/s") return significant(value, 3) + " a second";
   if (metric.unit.ends_with("/month")) {
     const std::string amount = fixed(std::fabs(value), 2);
     const auto point = amount.find('.');  // 285.998 is 286.00: the whole part is rounded with the rest.
     const std::string whole = std::fabs(value) < 1e15 ? grouped(std::stoull(amount.substr(0, point))) + amount.substr(point) : amount;
     return (value < 0 ? "-" : "") + whole + ' ' + metric.unit.substr(0, metric.unit.size() - 6) + " a month";
   }
-  if (metric.unit == "1/year") return significant(value, 3) + " a year";
-  if (metric.unit == "min/year") return significant(value, 3) + " min a year";
+  if (metric.unit == "1/year") return value > 0 && value < 0.01 ? once_in(value) : significant(value, 3) + " a year";
+  if (metric.unit == "min/year") return (value > 0 && value < 1 ? human_time(60 * value, 2) : significant(value, value < 10 ? 2 : 3) + " min") + " a year";
   return significant(value, 4) + (metric.unit.empty() ? "" : " " + metric.unit);
 }
 
-// "3.1 s" and "7.5 s" become "3.1 to 7.5 s".
-std::string between(std::string low, const std::string& high) {
-  const auto unit = low.find(' ');
-  if (unit != std::string::npos && unit != 0 && high.size() > low.size() - unit && high.ends_with(low.substr(unit))) low.resize(unit);
-  return low + " to " + high;
+// Gets up to two more decimals if the limits would otherwise read the same.
+std::string uptime_range(double low, double high) {
+  int decimals = decimals_of(high);
+  for (int more = 0; more < 2 && low < high && fixed(100 * low, decimals) == fixed(100 * high, decimals); ++more) ++decimals;
+  return from_to(fixed(100 * low, decimals) + " %", high >= 1 ? "100 %" : fixed(100 * high, decimals) + " %");
 }
 
 }  // namespace
+
+std::string from_to(std::string first, const std::string& second) {
+  if (first == second) return first;
+  const auto unit = first.find(' ');
+  const bool begins_with_number = first.find_first_not_of("-0123456789.,") == unit;
+  if (unit != std::string::npos && unit != 0 && begins_with_number && second.substr(std::min(second.find(' '), second.size())) == first.substr(unit))
+    first.resize(unit);
+  return first + " to " + second;
+}
 
 std::string level_text(double level) { return shortest(std::round(1e11 * level) / 1e9) + " %"; }
 
@@ -86,15 +95,15 @@ Cells cells(const Metric& metric) {
   Cells cells;
   if (metric.band_low && metric.band_high && std::isfinite(*metric.band_low) && std::isfinite(*metric.band_high)) {
     const double most = metric.unit == "1" && is_uptime(metric.name) ? largest_below_one : *metric.band_high;
-    cells.band = between(show(*metric.band_low, Side::low), show(std::min(*metric.band_high, most), Side::high));
+    cells.band = from_to(show(*metric.band_low, Side::low), show(std::min(*metric.band_high, most), Side::high));
   }
   switch (metric.bound()) {
     case Bound::exact: cells.range = "exact"; break;
     case Bound::two_sided:
       if (metric.unit == "1" && is_uptime(metric.name)) {
-        cells.range = fixed(100 * *metric.low, decimals_of(*metric.high)) + " to " + percent_up(*metric.high);
+        cells.range = uptime_range(*metric.low, *metric.high);
       } else {
-        cells.range = between(show(*metric.low, Side::low), show(*metric.high, Side::high));
+        cells.range = from_to(show(*metric.low, Side::low), show(*metric.high, Side::high));
       }
       break;
     case Bound::at_least: cells.range = "≥ " + show(*metric.low, Side::low); break;

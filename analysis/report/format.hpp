@@ -21,6 +21,9 @@ Cells cells(const Metric& metric);
 // A downtime fraction shown as availability: as many decimals as its complement has, with two significant digits, so it never reads 100 %.
 std::string percent_up(double uptime);
 
+// "3.1 s" and "7.5 s" give "3.1 to 7.5 s". Two equal texts give one.
+std::string from_to(std::string first, const std::string& second);
+
 // A service level as people write it: "99.95 %".
 std::string level_text(double level);
 

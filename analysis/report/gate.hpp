@@ -20,6 +20,7 @@ struct Gate {
   Place place{};                       // The line that says so, or did it; no file: none is known.
   std::string suite{};                 // What it is about: a scenario, a point of a sweep. Empty: the scenario of the provenance.
   bool counts = true;                  // False: undecided, and nobody has asked for it: told, but no reason to stop.
+  std::string summary{};               // Of a failed comparison, in few words: "downtime rises from 116 to 178 min a year".
 };
 
 // A line of `expect:` is a gate.

@@ -50,6 +50,7 @@ std::string github(const std::vector<Gate>& gates, const Provenance& from, std::
     for (const Gate& gate : gates) {
       if (gate.verdict != verdict) continue;
       std::string message = gate.text + ' ' + word + ": " + gate.because;
+      if (!gate.summary.empty()) message = "Failed: " + gate.summary + '\n' + message;
       for (const std::string& detail : gate.details) message += '\n' + detail;
       out += line(command, gate.place, "nines: " + (gate.suite.empty() ? from.scenario : gate.suite), message);
     }

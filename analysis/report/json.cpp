@@ -21,6 +21,13 @@ const char* word(Verdict verdict) {
   return "undecided";
 }
 
+Json table_json(const AnswerTable& table) {
+  Json headings = Json::array();
+  for (const AnswerTable::Heading& heading : table.headings)
+    headings.push_back({{"title", heading.title}, {"unit", heading.unit}, {"align", heading.align == AnswerTable::Align::right ? "right" : "left"}});
+  return {{"headings", headings}, {"rows", table.rows}, {"keys", table.keys}, {"notes", table.notes}};
+}
+
 }  // namespace
 
 std::string json(const Report& report) {
@@ -56,6 +63,7 @@ std::string json(const Book& book) {
     all["build"] = book.build;
     Json& parts = all["answer_parts"] = {{"alarms", book.answer.alarms}, {"sentences", book.answer.sentences}, {"lines", Json::array()}};
     for (const AnswerLine& line : book.answer.lines) parts["lines"].push_back({{"figure", line.figure}, {"words", line.words}});
+    if (!book.answer.table.rows.empty()) parts["table"] = table_json(book.answer.table);
   }
   for (const Book::Design& design : book.designs)
     all["evaluations"].push_back({{"name", design.name}, {"alarms", json_of<Json>(design.alarms)}, {"metrics", json_of<Json>(design.metrics)}});

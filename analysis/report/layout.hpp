@@ -1,4 +1,4 @@
-// What the table and Markdown show, in which order: the same answer in two costumes.
+// What the table and Markdown show, in which order: the same answer in two formats.
 #pragma once
 
 #include <string>
@@ -41,7 +41,7 @@ std::vector<std::string> self_check_lines(const Report& report);
 
 // What tells sampling error and the catalogue's ranges apart, wherever both are shown.
 inline constexpr std::string_view bands_explained =
-    "95 %: what chance leaves open, less with every replication. "
+    "95 % interval: simulation noise; more replications narrow it. "
     "Catalogue's ranges: 90 % of the answers when its rates and durations are drawn between their bounds; only better data narrows them.";
 
 std::string provenance_line(const Report& report);

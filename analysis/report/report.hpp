@@ -47,7 +47,7 @@ struct Subject {
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.
-  std::string price_of;               // "a month: machines 420, traffic 144; no licence"
+  std::string price_of;               // "a month, without licence; machines 420, traffic 144"
   std::optional<double> asked_level;  // The service level that was asked about.
   // Where the clients are. `anywhere`: no failure mode makes a difference between them.
   enum class Clients : std::uint8_t { anywhere, inside, outside } clients = Clients::anywhere;

@@ -1,8 +1,9 @@
-// The answer in about ten lines that can be read aloud. The terminal, Markdown, JSON and pages take them from here.
+// The answer in about a dozen labelled lines. The terminal, Markdown, JSON and pages take them from here.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,11 +13,11 @@
 
 namespace nines::analysis {
 
-// "74 min   down in an average year; 45 to 202 if failures are rarer or more frequent"
+// "Availability  99.986 %: 74 min of downtime a year (range 45 to 202)"
 struct AnswerLine {
   enum class Mark : std::uint8_t { none, good, bad, open };
-  std::string figure;  // What it is about: a number, or a mark.
-  std::string words;   // The rest of the sentence.
+  std::string figure;  // The label, or "✓" or "✗" for an expectation. Comparisons of older releases stored a number here.
+  std::string words;   // What follows the label.
   Mark mark = Mark::none;
   enum class Topic : std::uint8_t { other, downtime, setting };  // A page shows some lines in a form of their own.
   Topic topic = Topic::other;
@@ -33,7 +34,7 @@ struct ShortAnswer {
 
 ShortAnswer short_answer(const Report& report);
 
-// Each as a sentence of its own, in their order, for programs and places that show no table.
+// The parts in their order, for programs and for places that show no table. A line becomes "Label: words".
 std::vector<std::string> sentences(const ShortAnswer& answer);
 
 std::string text(const ShortAnswer& answer, std::size_t columns, Color color);
@@ -41,14 +42,14 @@ std::string markdown(const ShortAnswer& answer);  // Its title is a heading.
 // Begins with "## " and `heading`, by which programs find the answer.
 std::string markdown(const ShortAnswer& answer, const std::string& heading);
 
-// "three-zones: 3 brokers in 3 zones of us-east-1, 3 partitions, 3 copies"
+// "three-zones: 3 brokers in 3 zones of us-east-1, 3 partitions, 3 replicas"
 std::string title_of(const std::string& scenario, const Subject& subject);
-// "all data lost once in 500 years": with the place where a cluster stands; empty where it stands in several.
+// "once in 500 years: all data lost (no backup), 4 days to recover". Empty if no single fault destroys the whole cluster.
 std::string data_lost_with(const Subject::Cluster& cluster);
-std::string availability_said(const Metric& up);  // "It is available 99.98 % of the time."
-// How uncertain a downtime is: "; 45 to 202 if failures are rarer or more frequent". The metric must have a value.
+std::string availability_said(const Metric& up);  // "99.98 %" or "at least 99.98 %"
+// How uncertain a downtime is: " (range 45 to 202)". The metric must have a value.
 std::string ranges_said(const Metric& down);
-// "62 %  of the downtime rests on assumed rates, ...", from the metric downtime.assumed. Absent if that is null or below half a percent.
+// "Assumed  failure rates behind 62 % of the downtime, ...", from the metric downtime.assumed. Absent if that is null or below half a percent.
 std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string& cluster = {});
 void add_clients(const Subject& subject, ShortAnswer& answer);     // Says where they are, if that makes a difference.
 std::string too_small(double carried_per_s, double needed_per_s);  // A cluster, for its load: a sentence.

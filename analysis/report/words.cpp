@@ -3,51 +3,85 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
+#include <span>
+#include <utility>
 
 #include "analysis/report/layout.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 
 namespace nines::analysis {
 
 namespace {
 
-// As significant(), but never with an exponent.
-std::string in_full(double value, int digits) {
-  const double size = std::fabs(value);
-  if (size >= 1e9) return fixed(value, 0);
-  if (size < 1e-12) return "0";
-  return size >= 1e-4 ? significant(value, digits) : fixed(value, digits - 1 - static_cast<int>(std::floor(std::log10(size))));
-}
-
-// "10", not "10.0".
-std::string without_zeros(std::string number) {
-  if (number.find('.') == std::string::npos) return number;
-  number.erase(number.find_last_not_of('0') + 1);
-  if (number.back() == '.') number.pop_back();
-  return number;
-}
-
 double to_digits(double value, int digits) {
   const double unit = std::pow(10, std::floor(std::log10(value)) + 1 - digits);
   return std::round(value / unit) * unit;
 }
 
+// Two digits: "500", "1.4 million". The value is below a trillion.
+std::string round_number(double value) {
+  const double rounded = to_digits(value, 2);
+  return rounded < 1e6 ? said(rounded) : rounded < 1e9 ? said(rounded / 1e6) + " million" : said(rounded / 1e9) + " billion";
+}
+
+using Naming = std::pair<std::string_view, std::string_view>;
+
+// Returns the words for a name, or an empty view if the table does not have it.
+std::string_view words_for(std::string_view name, std::span<const Naming> table) {
+  const auto found = std::find_if(table.begin(), table.end(), [&](const Naming& row) { return row.first == name; });
+  return found == table.end() ? std::string_view() : found->second;
+}
+
+std::string with_spaces(std::string_view name) {
+  std::string words = plain(name);
+  std::replace(words.begin(), words.end(), '-', ' ');
+  return words;
+}
+
+std::string plural_of_mode(std::string_view mode) {
+  static constexpr Naming own_words[] = {{"operator-error", "major operator errors"},
+                                         {"operator-slip", "minor operator errors"},
+                                         {"region-partition", "network cuts between regions"},
+                                         {"zone-partition", "network cuts between zones"},
+                                         {"site-loss", "lost regions"},
+                                         {"zone-loss", "lost zones"},
+                                         {"neighbours-loss", "lost pairs of regions"},
+                                         {"gray-network", "lossy networks"}};
+  if (const std::string_view words = words_for(mode, own_words); !words.empty()) return std::string(words);
+  std::string name = with_spaces(mode);
+  if (name.starts_with("vm ")) name.replace(0, 2, "VM");
+  const std::string last = name.substr(name.rfind(' ') == std::string::npos ? 0 : name.rfind(' ') + 1);
+  static constexpr std::string_view events[] = {"outage", "error",  "slip",        "crash",   "loss",    "pause",   "freeze", "partition", "reboot",
+                                                "fault",  "attack", "replacement", "upgrade", "failure", "restart", "fire",   "flood",     "cut"};
+  if (std::find(std::begin(events), std::end(events), last) != std::end(events)) return name + (last.ends_with('s') || last.ends_with("sh") ? "es" : "s");
+  if (last == "entry") return name + " outages";
+  return last.ends_with("ing") || last.ends_with('s') ? name : name + " faults";
+}
+
+// The end of the word that begins at `at`. A number and the word after it count as one word.
+std::size_t end_of_word(std::string_view text, std::size_t at) {
+  const std::size_t end = std::min(text.find(' ', at), text.size());
+  const std::string_view word = text.substr(at, end - at);
+  const bool is_number = !word.empty() && word.find_first_not_of("(0123456789.,") == std::string_view::npos && word.back() >= '0' && word.back() <= '9';
+  return is_number && end < text.size() ? std::min(text.find(' ', end + 1), text.size()) : end;
+}
+
 }  // namespace
 
-std::string said(double value) { return value >= 100 && value < 1e15 ? grouped(static_cast<std::uint64_t>(std::llround(value))) : in_full(value, 2); }
+std::string said(double value) { return significant(value, 2); }
 
 std::string once_in(double per_year) {
   if (per_year <= 0) return "never";
   if (per_year >= 0.95) {
     const double times = per_year < 10 ? std::round(per_year) : to_digits(per_year, 2);
     if (std::fabs(times - per_year) > 0.051 * times) return said(per_year) + " times a year";
-    return times == 1 ? "once a year" : times == 2 ? "twice a year" : without_zeros(said(times)) + " times a year";
+    return times == 1 ? "once a year" : times == 2 ? "twice a year" : said(times) + " times a year";
   }
-  const double years = to_digits(1 / per_year, 2);
-  if (years < 1e6) return "once in " + without_zeros(said(years)) + " years";
-  const double millions = to_digits(years / 1e6, 1);
-  return millions < 1000 ? "once in " + without_zeros(said(millions)) + " million years" : "at most once in a billion years";
+  return per_year > 1e-9 ? "once in " + round_number(1 / per_year) + " years" : "at most once in a billion years";
 }
+
+std::string one_in(double chance) { return chance > 1.01e-12 ? "1 in " + round_number(1 / chance) : "less than 1 in a trillion"; }
 
 Time time_of(double seconds) {
   constexpr double minute = 60, hour = 3600, day = 86400;
@@ -63,14 +97,41 @@ std::string time_said(double seconds) {
   return said(time.value) + ' ' + time.unit;
 }
 
+std::string exact_time_said(double seconds) {
+  if (seconds < 60) return human_time(seconds, 3);
+  static constexpr std::pair<std::int64_t, const char*> units[] = {{86400, " days"}, {3600, " h"}, {60, " min"}, {1, " s"}};
+  std::int64_t left = std::llround(seconds);
+  std::string words;
+  for (const auto& [length, unit] : units) {
+    if (left < (length == 86400 ? 2 * length : length)) continue;
+    words += (words.empty() ? "" : " ") + grouped(static_cast<std::uint64_t>(left / length)) + unit;
+    left %= length;
+  }
+  return words;
+}
+
+// A rate below one in three years counts as 0.
+std::string rate_number(double per_s) { return std::fabs(per_s) < 1e-8 ? "0" : significant(per_s, 3); }
+
 std::string rate_said(double per_s) {
-  if (std::fabs(per_s) < 1e-8) return "nothing";  // Less than one in three years.
-  return without_zeros(per_s >= 1000 ? said(per_s) : in_full(per_s, 3)) + "/s";
+  const std::string number = rate_number(per_s);
+  return number == "0" ? "nothing" : number + "/s";
+}
+
+std::string throughput_said(double per_s, std::string_view commands) {
+  const std::string_view noun = commands.substr(commands.rfind(' ') + 1);
+  return rate_number(per_s) + (noun.empty() ? "" : " ") + std::string(noun) + "/s";
 }
 
 std::string money_said(double amount, std::string_view currency) {
   const double size = std::fabs(amount);
-  return (amount < 0 ? "-" : "") + said(size < 10 ? size : std::round(size)) + ' ' + std::string(currency);
+  const std::string number = size >= 10 ? said(std::round(size)) : size < 0.01 || size == std::round(size) ? said(size) : fixed(size, 2);
+  return (amount < 0 ? "-" : "") + number + ' ' + std::string(currency);
+}
+
+std::string capitalized(std::string words) {
+  if (!words.empty() && words.front() >= 'a' && words.front() <= 'z') words.front() = static_cast<char>(words.front() - 'a' + 'A');
+  return words;
 }
 
 std::string number_of(std::size_t number, const char* one, const char* many) { return grouped(number) + ' ' + (number == 1 ? one : many); }
@@ -81,27 +142,52 @@ std::string listed(const std::vector<std::string>& words) {
   return text;
 }
 
+std::string function_called(std::string_view capability) {
+  static constexpr Naming functions[] = {{"start-process-instance", "starting process instances"},
+                                         {"complete-job", "completing jobs"},
+                                         {"call-out", "outbound connectors"},
+                                         {"be-called", "inbound connectors"},
+                                         {"work-on-user-tasks", "user tasks"},
+                                         {"monitor-in-operate", "monitoring in Operate"},
+                                         {"read-reports", "reports in Optimize"},
+                                         {"log-in", "login"},
+                                         {"administer-identities", "identity administration"},
+                                         {"manage-clusters", "cluster management"},
+                                         {"model", "modelling"}};
+  const std::string_view words = words_for(capability, functions);
+  return words.empty() ? with_spaces(capability) : std::string(words);
+}
+
+std::string metric_called(std::string_view name) {
+  static constexpr Naming metrics[] = {{named::uptime_all, "availability"},
+                                       {named::downtime, "downtime"},
+                                       {named::quorum_per_year, "quorum loss"},
+                                       {named::failover_mean, "mean failover time"},
+                                       {named::failover_p99, "failover time (p99)"},
+                                       {named::data_loss, "data loss"},
+                                       {named::throughput_healthy, "throughput"},
+                                       {named::throughput_long_run, "long-run throughput"},
+                                       {named::throughput_node_lost, "throughput after a node fails"},
+                                       {named::throughput_zone_lost, "throughput after a zone fails"},
+                                       {named::throughput_region_lost, "throughput after a region fails"},
+                                       {named::latency_p50, "latency (p50)"},
+                                       {named::latency_p99, "latency (p99)"},
+                                       {named::cost_month, "cost"}};
+  const std::string_view own = without_cluster(name), words = words_for(own, metrics);
+  if (words.empty()) return plain(name);
+  return std::string(words) + (own == name ? "" : " of " + plain(name.substr(0, name.size() - own.size() - 1)));
+}
+
 std::string faults_called(std::string_view mode) {
   const std::size_t slash = mode.rfind('/');  // "spot/node-loss" is one pool's own.
-  std::string name = plain(slash == std::string_view::npos ? mode : mode.substr(slash + 1));
-  std::replace(name.begin(), name.end(), '-', ' ');
-  if (name.starts_with("vm ")) name.replace(0, 2, "VM");
-  const std::string last = name.substr(name.rfind(' ') == std::string::npos ? 0 : name.rfind(' ') + 1);
-  static constexpr std::string_view events[] = {"outage", "error",  "slip",        "crash",   "loss",    "pause",   "freeze", "partition", "reboot",
-                                                "fault",  "attack", "replacement", "upgrade", "failure", "restart", "fire",   "flood",     "cut"};
-  if (std::find(std::begin(events), std::end(events), last) != std::end(events))
-    name += last.ends_with('s') || last.ends_with("sh") ? "es" : "s";
-  else if (last == "entry")
-    name += " outages";
-  else if (!last.ends_with("ing") && !last.ends_with('s'))
-    name += " faults";
-  return slash == std::string_view::npos ? name : name + " in pool " + plain(mode.substr(0, slash));
+  if (slash == std::string_view::npos) return plural_of_mode(mode);
+  return plural_of_mode(mode.substr(slash + 1)) + " in pool " + plain(mode.substr(0, slash));
 }
 
 std::string wrapped(std::string_view text, const std::string& indent, std::size_t columns) {
   std::string out, line = indent;
   for (std::size_t at = 0; at < text.size();) {
-    const std::size_t end = std::min(text.find(' ', at), text.size());
+    const std::size_t end = end_of_word(text, at);
     const std::string_view word = text.substr(at, end - at);
     if (width(line) > indent.size() && width(line) + 1 + width(word) > columns) {
       out += line + '\n';

@@ -22,10 +22,19 @@ std::string money_said(double amount, std::string_view currency);              /
 std::string number_of(std::size_t number, const char* one, const char* many);  // "3 brokers"
 std::string listed(const std::vector<std::string>& words);                     // "a, b and c"
 
+std::string exact_time_said(double seconds);                           // For a time that the user chose: "3 min 20 s", "4 h".
+std::string rate_number(double per_s);                                 // "292", "31,952"
+std::string throughput_said(double per_s, std::string_view commands);  // "292 instances/s" for "process instances"; "292/s" without a word.
+std::string one_in(double chance);                                     // "1 in 1.4 million"
+std::string capitalized(std::string words);
+
+std::string function_called(std::string_view capability);  // "call-out" gives "outbound connectors".
+std::string metric_called(std::string_view name);          // "orders.failover.p99" gives "failover time (p99) of orders".
+
 // Faults of a mode: "region-outage" gives "region outages", "spot/node-loss" "node losses in pool spot".
 std::string faults_called(std::string_view mode);
 
-// Lines of at most so many columns, each begun by `indent`. A word that is longer keeps its line.
+// Lines of at most so many columns, each begun by `indent`. A word that is longer keeps its line. A number stays with the word after it.
 std::string wrapped(std::string_view text, const std::string& indent, std::size_t columns);
 
 }  // namespace nines::analysis

@@ -73,7 +73,7 @@ Difference paired(std::span<const double> base, std::span<const double> head, do
   if (enough)
     difference.value = value / size;
   else
-    difference.method += ": too few or too uneven for more than bounds";
+    difference.method += ": the differences give only bounds, no estimate";
   return difference;
 }
 

@@ -54,13 +54,25 @@ std::string fixed(double value, int decimals) { return convert(value, std::chars
 
 std::string shortest(double value) { return convert(value); }
 
-std::string significant(double value, int digits) {
+std::string ungrouped(double value, int digits) {
   if (value == 0) return "0";
-  std::string scientific = convert(value, std::chars_format::scientific, digits - 1);
-  const auto mark = scientific.find('e');
-  const int exponent = std::stoi(scientific.substr(mark + 1));  // After rounding: 9.99 to two digits is 10.
-  if (exponent < -4 || exponent > 9) return scientific;
-  return fixed(value, std::max(0, digits - 1 - exponent));
+  if (!std::isfinite(value)) return shortest(value);
+  const std::string scientific = convert(value, std::chars_format::scientific, digits - 1);
+  const int exponent = std::stoi(scientific.substr(scientific.find('e') + 1));  // After rounding: 9.99 to two digits is 10.
+  std::string number = fixed(value, std::max(0, digits - 1 - exponent));
+  if (number.find('.') == std::string::npos) return number;
+  number.erase(number.find_last_not_of('0') + 1);
+  if (number.back() == '.') number.pop_back();
+  return number;
+}
+
+std::string significant(double value, int digits) {
+  if (value > 0 && value < 1e-12) return "almost 0";
+  if (value < 0 && value > -1e-12) return "0";
+  std::string number = ungrouped(value, digits);
+  const std::size_t sign = number.starts_with('-') ? 1 : 0;
+  for (std::size_t at = std::min(number.find('.'), number.size()); at > sign + 3; at -= 3) number.insert(at - 3, 1, ',');
+  return number;
 }
 
 std::string grouped(std::uint64_t value) {
@@ -78,7 +90,10 @@ std::string human_time(double seconds, int digits) {
   static constexpr std::array<std::pair<double, const char*>, 4> units{{{86400 * 2, " days"}, {3600 * 2, " h"}, {120, " min"}, {1, " s"}}};
   static constexpr std::array<double, 4> lengths{86400, 3600, 60, 1};
   for (std::size_t u = 0; u < units.size(); ++u) {
-    if (std::fabs(seconds) >= units[u].first) return significant(seconds / lengths[u], digits) + units[u].second;
+    if (std::fabs(seconds) < units[u].first) continue;
+    const double value = seconds / lengths[u];
+    // Only seconds get more than one decimal.
+    return significant(value, lengths[u] > 1 ? std::min(digits, std::fabs(value) < 10 ? 2 : 3) : digits) + units[u].second;
   }
   if (seconds == 0) return "0 s";
   return significant(seconds * 1e3, digits) + " ms";

@@ -7,7 +7,8 @@
 
 namespace nines::analysis {
 
-std::string significant(double value, int digits);                   // 3 digits: "0.0123", "12.3", "12345", "1.23e-07".
+std::string significant(double value, int digits);                   // 3 digits: "0.0123", "12.3", "10", "12,345". Never an exponent.
+std::string ungrouped(double value, int digits);                     // The same without commas, for values in a scenario.
 std::string fixed(double value, int decimals);                       // Plain notation: 2 decimals give "12.30".
 std::string shortest(double value);                                  // The fewest digits that read back as the same value.
 std::string grouped(std::uint64_t value);                            // "1,204"

@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
-#include "analysis/report/untested.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
@@ -23,7 +23,7 @@ using analysis::AnswerLine;
 
 std::string load_said(double per_s) { return analysis::rate_said(per_s); }
 
-// "Take 3 brokers in 3 zones of eu-central-1, with 3 partitions and 3 copies of each, on 3 machines of type m7g.large."
+// "Take 3 brokers in 3 zones of eu-central-1, with 3 partitions and 3 replicas of each, on 3 machines of type m7g.large."
 std::string recommendation(const Advice& advice) {
   const Design& design = advice.choice->design;
   const std::optional<Start>& start = advice.needs.start;
@@ -34,51 +34,52 @@ std::string recommendation(const Advice& advice) {
   std::string words = (cluster.empty() ? "Take " : fmt::format("For the cluster {}, take ", cluster)) + words_of(design, advice.needs);
   if (design.partitions > 1) words += ", with " + std::to_string(design.partitions) + " partitions";
   if (design.copies > 1)
-    words += (design.partitions > 1 ? " and " : ", with ") + std::to_string(design.copies) + " copies of " + (design.partitions > 1 ? "each" : "the data");
+    words += (design.partitions > 1 ? " and " : ", with ") + std::to_string(design.copies) + " replicas of " + (design.partitions > 1 ? "each" : "the data");
   return words + ", on " + analysis::number_of(static_cast<std::size_t>(machines), "machine", "machines") + " of type " + design.machine + '.';
 }
 
 std::string uptime_words(const Advice& advice) {
   const Needs& needs = advice.needs;
   if (needs.promise) return analysis::level_text(*needs.promise) + " must hold in 95 of 100 months";
-  return analysis::level_text(needs.asked_uptime()) + (needs.uptime ? " is asked for" : " is assumed to be enough");
+  return analysis::level_text(needs.asked_uptime()) + (needs.uptime ? " availability" : " availability is assumed to be enough");
 }
 
-const analysis::Metric* metric_of(const Advice& advice, const char* name) {
-  const std::string cluster = cluster_of(advice.needs);
-  return analysis::find(advice.report.metrics, cluster.empty() ? name : cluster + '.' + name);
+analysis::ClusterFigures figures_of_choice(const Advice& advice) {
+  const std::string name = cluster_of(advice.needs);
+  analysis::ClusterFigures figures{&advice.report.metrics, name.empty() ? name : name + '.'};
+  for (const analysis::Subject::Cluster& cluster : advice.report.subject.clusters)
+    if (name.empty() || cluster.name == name) figures.cluster = cluster;
+  return figures;
 }
 
-void add_uptime(const Advice& advice, std::vector<AnswerLine>& lines) {
-  const double minutes = advice.choice->down_minutes;
-  if (!std::isfinite(minutes)) return;
-  const analysis::Metric* down = metric_of(advice, analysis::named::downtime);
-  const bool is_bound = down != nullptr && !down->value && down->high;
-  lines.push_back({(is_bound ? "≥ " : "") + analysis::percent_up(1 - minutes / minutes_a_year), "available; " + uptime_words(advice)});
-  if (is_bound)
-    lines.push_back({"≤ " + analysis::time_said(60 * *down->high), "down in a year: a bound at 95 %"});
-  else
-    lines.push_back({analysis::time_said(60 * minutes), "down in a year" + (down != nullptr && down->value ? analysis::ranges_said(*down) : "")});
-  if (const analysis::Metric* recovery = metric_of(advice, recovery_metric); advice.needs.recovery && recovery != nullptr && recovery->value)
-    lines.push_back({analysis::time_said(*recovery->value), fmt::format("to recover from the loss of a region, on average; {} are allowed",
-                                                                        analysis::time_said(seconds(*advice.needs.recovery)))});
+void add_uptime(const Advice& advice, const analysis::ClusterFigures& figures, std::vector<AnswerLine>& lines) {
+  if (!std::isfinite(advice.choice->down_minutes)) return;
+  analysis::add_line(analysis::availability_line(figures), lines);
+  lines.push_back({"Target", uptime_words(advice)});
+  analysis::add_line(analysis::quorum_loss_line(figures), lines);
+  analysis::add_line(analysis::failover_line(figures), lines);
 }
 
 void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
   const Candidate& choice = *advice.choice;
   const Needs& needs = advice.needs;
-  add_uptime(advice, lines);
-  std::string carried = "carried";
-  if (choice.left.per_s > 0) carried += ", " + load_said(choice.left.per_s) + " without a " + choice.left.lost;
-  carried += "; " + load_said(needs.load()) + " are needed, " + load_said(needs.peak()) + " at peaks";
-  carried += analysis::beyond_measured_words(metric_of(advice, analysis::named::throughput_healthy), advice.report.metrics);
-  lines.push_back({load_said(choice.figures.healthy), carried});
+  const analysis::ClusterFigures figures = figures_of_choice(advice);
+  add_uptime(advice, figures, lines);
+  if (AnswerLine line = analysis::throughput_line(figures); !line.words.empty())
+    lines.push_back({line.figure, line.words + ", " + analysis::rate_number(needs.peak()) + " at peaks"});
+  analysis::add_line(analysis::latency_line(figures), lines);
+  analysis::add_line(analysis::site_loss_line(figures), lines);
+  if (const auto recovery = figures.value(recovery_metric); needs.recovery && recovery)
+    lines.push_back({"Recovery", fmt::format("{} on average after a region is lost; {} allowed", analysis::time_said(*recovery),
+                                             analysis::time_said(seconds(*needs.recovery)))});
+  if (std::isfinite(choice.figures.cost)) {
+    const std::string budget = needs.budget ? "; the budget is " + analysis::said(cost::value_of(needs.budget->micros)) : "";
+    lines.push_back({"Cost", analysis::money_said(choice.figures.cost, advice.currency) + " a month" + budget});
+  }
+  if (auto assumed = analysis::assumed_said(figures.find(analysis::named::downtime_assumed))) lines.push_back(std::move(*assumed));
+  analysis::add_line(analysis::extrapolation_line(figures), lines);
   if (!advice.estimated_trips.empty())
     lines.push_back({"Estimated", "from the distance, not measured: the round trip from " + analysis::listed(advice.estimated_trips)});
-  if (!std::isfinite(choice.figures.cost)) return;
-  const std::string allowed =
-      needs.budget ? "; " + analysis::grouped(static_cast<std::uint64_t>(cost::value_of(needs.budget->micros))) + " are allowed" : "";
-  lines.push_back({analysis::money_said(choice.figures.cost, advice.currency), "a month" + allowed});
 }
 
 analysis::Sheet sheet_of(const std::string& key, const std::string& title, const std::vector<Reason>& reasons) {
@@ -100,11 +101,11 @@ analysis::Sheet design_sheet(const Advice& advice) {
                       {"zones", "zones", "1"},
                       {"brokers", "brokers", "1"},
                       {"partitions", "partitions", "1"},
-                      {"copies", "copies", "1"},
+                      {"copies", "replicas", "1"},
                       {"machine", "machine", ""},
                       {"disk", "disk", ""},
                       {"uptime", "available", "1"},
-                      {"healthy", "carried", "1/s"},
+                      {"healthy", "throughput", "1/s"},
                       {"left", "after a loss", "1/s"},
                       {"cost", "a month", advice.currency + "/month"},
                       {"fits", "fits", ""}},
@@ -144,15 +145,14 @@ analysis::Book book_of(const Advice& advice) {
   if (!cluster_of(advice.needs).empty())
     answer.sentences.emplace_back("The other clusters keep their size, and the price includes them. To size another one, add --cluster NAME.");
   add_figures(advice, answer.lines);
-  if (auto assumed = analysis::assumed_said(metric_of(advice, analysis::named::downtime_assumed))) answer.lines.push_back(std::move(*assumed));
   if (advice.needs.start || !advice.needs.clients.empty()) analysis::add_clients(advice.report.subject, answer);
   for (const Reason& reason : fits ? advice.reasons : advice.ways_out) answer.lines.push_back({reason.subject, analysis::plain(reason.words)});
   if (!advice.changes.empty()) {
-    std::string changes = "changes if " + advice.changes.front();
+    std::string changes = "the advice changes if " + advice.changes.front();
     for (std::size_t i = 1; i < advice.changes.size(); ++i) changes += (i + 1 == advice.changes.size() ? ", or if " : ", if ") + advice.changes[i];
-    answer.lines.push_back({"This advice", changes + '.'});
+    answer.lines.push_back({"Limits", changes});
   }
-  if (const auto assumed = assumptions_of(advice.needs); !assumed.empty()) answer.lines.push_back({"Assumed:", analysis::listed(assumed)});
+  if (const auto assumed = assumptions_of(advice.needs); !assumed.empty()) answer.lines.push_back({"Defaults", analysis::listed(assumed)});
   if (advice.simulated_years > 0)
     book.notes.push_back(fmt::format("The exact method cannot answer this design, so it was simulated for {} years.", analysis::said(advice.simulated_years)));
   book.sheets.push_back(design_sheet(advice));

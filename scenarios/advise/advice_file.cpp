@@ -19,7 +19,7 @@ std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
   lines.insert(lines.end(),
                {"", "Available: " + (std::isfinite(choice.down_minutes) ? analysis::percent_up(1 - choice.down_minutes / minutes_a_year) + " of the time" : "not known"),
                 "Carried:   " + analysis::rate_said(choice.figures.healthy) + " when all brokers run",
-                "           " + analysis::rate_said(choice.always_carried) + " if one broker also leads every partition that it has a copy of"});
+                "           " + analysis::rate_said(choice.always_carried) + " if one broker also leads every partition that it has a replica of"});
   if (choice.left.per_s > 0) lines.insert(lines.end() - 1, "           " + analysis::rate_said(choice.left.per_s) + " without a " + choice.left.lost);
   if (std::isfinite(choice.figures.cost)) lines.push_back("Cost:      " + analysis::money_said(choice.figures.cost, advice.currency) + " a month");
   lines.insert(lines.end(),

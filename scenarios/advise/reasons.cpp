@@ -31,10 +31,6 @@ std::string rate_below(double per_s) {
   return analysis::rate_said(digit * std::floor(per_s / digit));
 }
 
-std::string capital(std::string words) {
-  if (!words.empty() && words.front() >= 'a' && words.front() <= 'z') words.front() = static_cast<char>(words.front() - 'a' + 'A');
-  return words;
-}
 Reasons::Number number_of(const Candidate& candidate) { return candidate.design.brokers == 1 ? Reasons::Number::one : Reasons::Number::many; }
 
 // Whether the difference in downtime is larger than its 95 % interval.
@@ -42,8 +38,8 @@ bool is_measurable(const Candidate& a, const Candidate& b) {
   return std::fabs(a.down_minutes - b.down_minutes) > std::hypot(a.down_error, b.down_error);
 }
 
-std::string question(const std::string& words) { return capital(words) + '?'; }
-std::string sentence(const std::string& words) { return capital(words) + '.'; }
+std::string question(const std::string& words) { return analysis::capitalized(words) + '?'; }
+std::string sentence(const std::string& words) { return analysis::capitalized(words) + '.'; }
 
 }  // namespace
 
@@ -62,7 +58,7 @@ std::string Reasons::rank(const Candidate& from, const Candidate& to) {
   if (!ranking) return {};
   const std::string advised = "the advised design";
   const std::string other =
-      from == to ? "the same on the other platform" : fmt::format("{}, {} copies", words_of(to.design, adviser_.needs_), to.design.copies);
+      from == to ? "the same on the other platform" : fmt::format("{}, {} replicas", words_of(to.design, adviser_.needs_), to.design.copies);
   rankings_.push_back({is_better ? other : advised, is_better ? advised : other, *ranking});
   return ranking_suffix(*ranking);
 }
@@ -201,7 +197,7 @@ void Reasons::add_copies(const Candidate& choice, std::vector<Reason>& reasons) 
   };
   auto other = cheapest(usual_aim(), among);
   if (!other) other = cheapest({.per_s = adviser_.needs_.load(), .carries = Aim::Carries::always}, among);
-  if (other) reasons.push_back({std::to_string(copies) + " copies?", sentence(difference(choice, *other))});
+  if (other) reasons.push_back({std::to_string(copies) + " replicas?", sentence(difference(choice, *other))});
 }
 
 void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons) {
@@ -212,7 +208,7 @@ void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons
   if (!other || !std::isfinite(other->figures.cost - choice.figures.cost)) return;
   std::string words = other->design.machine + " costs " + money(other->figures.cost - choice.figures.cost) + " a month more and carries ";
   words += other->left.per_s > 0
-               ? analysis::rate_said(other->left.per_s) + " without a " + other->left.lost + ", not " + analysis::rate_said(choice.left.per_s)
+               ? analysis::rate_said(other->left.per_s) + " after a " + other->left.lost + " fails, not " + analysis::rate_said(choice.left.per_s)
                : analysis::rate_said(other->figures.healthy) + ", not " + analysis::rate_said(choice.figures.healthy);
   reasons.push_back({"Larger machines?", words + '.'});
 }
@@ -304,7 +300,7 @@ std::vector<Reason> Reasons::ways_out(std::optional<Candidate>& nearest) {
   std::vector<Reason> reasons;
   for (const Way& way : ways) {
     const Candidate other = adviser_.option(way.design);
-    const std::string cluster = nearest == other ? std::string("The cluster above") : capital(words_of(other.design, adviser_.needs_));
+    const std::string cluster = nearest == other ? std::string("The cluster above") : analysis::capitalized(words_of(other.design, adviser_.needs_));
     const std::string price = std::isfinite(other.figures.cost) ? fmt::format(" for {} a month", money(other.figures.cost)) : "";
     reasons.push_back({way.subject, fmt::format("{}: {} available{}.{}", cluster, analysis::percent_up(1 - other.down_minutes / minutes_a_year),
                                                 price, allowed_by(other))});

@@ -6,6 +6,7 @@
 
 #include "analysis/report/csv.hpp"
 #include "analysis/report/gate.hpp"
+#include "analysis/report/layout.hpp"
 #include "analysis/stats/decision.hpp"
 #include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
@@ -94,6 +95,11 @@ void name_versions(const OtherVersions& others, const std::vector<Contender>& al
   book.build = is_stored ? all.back().provenance.build : program_sources();
 }
 
+std::string passed_sentence(const std::vector<analysis::Gate>& gates) {
+  const auto judged = std::count_if(gates.begin(), gates.end(), [](const analysis::Gate& gate) { return gate.verdict == analysis::Verdict::passed; });
+  return "Passed: no metric is significantly worse than allowed (" + std::to_string(judged) + " judged; see --section gates).";
+}
+
 analysis::Book book_of(const std::vector<Contender>& all, const Gated& gated, const Arguments& arguments) {
   std::vector<Side> answers;
   for (const Contender& one : all) answers.push_back(one.side);
@@ -102,12 +108,14 @@ analysis::Book book_of(const std::vector<Contender>& all, const Gated& gated, co
   std::vector<analysis::Sheet> sheets;
   if (arguments.gate) {
     for (const analysis::Gate& gate : gated.gates) {
+      if (gate.verdict == analysis::Verdict::undecided && gate.counts) book.answer.alarms.push_back("Undecided: " + gate.text + " (" + gate.because + ')');
       if (gate.verdict != analysis::Verdict::failed) continue;
-      book.answer.alarms.push_back("Not met: " + gate.text + " (" + gate.because + ')');
+      book.answer.alarms.push_back("Failed: " + analysis::plain(gate.summary));
       book.headline.push_back("Failed: " + gate.text + ": " + gate.because +
                               (gate.place.line > 0 ? "; see " + gate.place.file + ':' + std::to_string(gate.place.line) : ""));
       for (const std::string& detail : gate.details) book.headline.push_back("  " + detail);
     }
+    if (analysis::worst(gated.gates) == analysis::Verdict::passed) book.answer.sentences.push_back(passed_sentence(gated.gates));
     sheets.push_back(gates_sheet(gated.gates));
   }
   sheets.insert(sheets.end(), gated.sheets.begin(), gated.sheets.end());

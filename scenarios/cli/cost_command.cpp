@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
@@ -38,7 +39,7 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   if (!priced.missing.empty()) answer.alarms.push_back("The total is a lower bound: there is no price for " + listed(priced.missing) + ".");
   struct Part {
     std::int64_t micros = 0;
-    std::string words;
+    analysis::AnswerLine line;
   };
   std::vector<Part> parts;
   for (const Category category : cost::categories) {
@@ -52,15 +53,16 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
     const auto sum = cost::total(bill, category);
     if (category == Category::downtime || largest == nullptr || !sum || sum->micros == 0) continue;
     const std::string more = items == 1 ? "" : "; and " + std::to_string(items - 1) + (items == 2 ? " more item" : " more items");
-    parts.push_back({sum->micros, std::string(word(category)) + ": " + largest->what + more});
+    const std::string amount = cost::rounded(sum->micros, 0) + ' ' + bill.currency;
+    parts.push_back({sum->micros, {analysis::capitalized(word(category)), amount + ": " + largest->what + more}});
   }
   std::stable_sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) { return a.micros > b.micros; });
-  for (Part& part : parts) answer.lines.push_back({.figure = cost::rounded(part.micros, 0) + ' ' + bill.currency, .words = std::move(part.words)});
-  if (!priced.left_out.empty()) answer.lines.push_back({.figure = "Without", .words = listed(priced.left_out)});
-  if (priced.approximate) answer.lines.push_back({.figure = "About", .words = "because some prices are those of the nearest region that has one"});
+  for (Part& part : parts) answer.lines.push_back(std::move(part.line));
+  if (!priced.left_out.empty()) answer.lines.push_back({.figure = "Not included", .words = listed(priced.left_out)});
+  if (priced.approximate) answer.lines.push_back({.figure = "Approximate", .words = "some prices are those of the nearest region that has one"});
   const auto assumes_ratio = [](const Cluster& cluster) { return cluster.is_ratio_assumed; };
   if (priced.replication_micros > 0 && !scenario.costs.traffic.log && std::any_of(scenario.clusters.begin(), scenario.clusters.end(), assumes_ratio))
-    answer.lines.push_back({.figure = "Assumed", .words = "the ratio of compression; set compressionRatio to your own"});
+    answer.lines.push_back({.figure = "Assumed", .words = "the compression ratio; set compressionRatio to your own"});
   if (auto dates = dates_of_prices(bill)) {
     if (const std::size_t old = old_sources(bill, as_of).size(); old > 0)
       *dates += "; " + std::to_string(old) + (old == 1 ? " source is" : " sources are") + " older than half a year";

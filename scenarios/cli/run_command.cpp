@@ -85,12 +85,12 @@ std::vector<std::string> all_sections() {
   return keys;
 }
 
-// The first sentences of the short answer, for results and reports in GitHub.
+// The alarms and the availability, for results and reports in GitHub.
 std::string first_words(const analysis::Report& report) {
-  const analysis::ShortAnswer answer = analysis::short_answer(report);
+  analysis::ShortAnswer answer = analysis::short_answer(report);
+  answer.lines.resize(std::min<std::size_t>(answer.lines.size(), 1));
   std::string words;
-  for (const auto* sentences : {&answer.alarms, &answer.sentences})
-    for (const std::string& sentence : *sentences) words += (words.empty() ? "" : " ") + sentence;
+  for (const std::string& sentence : analysis::sentences(answer)) words += (words.empty() ? "" : " ") + sentence + (sentence.ends_with('.') ? "" : ".");
   return words;
 }
 

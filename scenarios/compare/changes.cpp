@@ -62,9 +62,9 @@ std::string subject_of(const ChangedSetting& changed) {
   if (has(".profile") || has(".raft")) return "the product, its version or its timers";
   if (has(".components")) return "the components";
   if (has(".load")) return "the load";
-  if (has(".replication")) return "the number of copies";
+  if (has(".replication")) return "the number of replicas";
   if (has(".brokers") || has(".partitions")) return number_of_brokers;
-  if (has(".spread") || has(".placement")) return "the placement of copies";
+  if (has(".spread") || has(".placement")) return "the placement of replicas";
   if (has(".nodePool")) return number_of_machines;
   return "other settings of the cluster";
 }

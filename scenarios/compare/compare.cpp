@@ -12,6 +12,7 @@
 #include "analysis/stats/text.hpp"
 #include "models/workload/capacity.hpp"
 #include "scenarios/compare/changes.hpp"
+#include "scenarios/compare/design_table.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/run/ranking_words.hpp"
 #include "scenarios/run/subject.hpp"
@@ -74,7 +75,7 @@ analysis::Sheet availability(const std::vector<Line>& lines) {
 
 analysis::Sheet load(const std::vector<Line>& lines) {
   analysis::Sheet sheet{.key = "load",
-                        .title = "What it carries",
+                        .title = "Throughput and latency",
                         .method = "bottleneck law; over the years: simulated",
                         .columns = {{"scenario", "scenario", ""},
                                     {"healthy", "healthy", "1/s"},
@@ -82,7 +83,7 @@ analysis::Sheet load(const std::vector<Line>& lines) {
                                     {"long_run", "over the years", "1/s"},
                                     {"node_lost", "without a node", "1/s"},
                                     {"zone_lost", "without a zone", "1/s"},
-                                    {"p99", "99 % within", "s"}},
+                                    {"p99", "latency p99", "s"}},
                         .rows = {},
                         .shown = 1000,
                         .notes = {}};
@@ -138,12 +139,12 @@ analysis::Sheet price(const std::vector<Line>& lines) {
       .key = "price",
       .title = "At what price",
       .method =
-          "cheapest first; a minute avoided: a year's difference in cost over the difference in downtime, against the next cheaper that is "
-          "worth its price; a price only where the whole 95 % interval of that difference has one sign",
+          "cheapest first; the extra cost for each minute saved refers to the next cheaper design that is worth its price, and is given only if "
+          "the difference in downtime is significant",
       .columns = {{"scenario", "scenario", ""},
                   {"cost", "a month", money + "/month"},
                   {"downtime_cost", has_downtime ? "downtime, a month" : "", money + "/month"},
-                  {"per_minute", "for a minute avoided", money + "/min"},
+                  {"per_minute", "for each minute saved", money + "/min"},
                   {"per_minute_limits", "95 %", ""},
                   {"per_minute_low", "", money + "/min"},
                   {"per_minute_high", "", money + "/min"},
@@ -163,7 +164,7 @@ analysis::Sheet price(const std::vector<Line>& lines) {
   };
   if (!all) {
     for (const Line& line : lines) row(line, {}, "-");
-    sheet.notes.push_back("No price of an avoided minute: " + why_not + '.');
+    sheet.notes.push_back("No cost for each minute saved: " + why_not + '.');
     return sheet;
   }
   for (const Worth& one : worth(*all, avoided_between(lines))) {
@@ -229,40 +230,43 @@ std::vector<RankedPair> rankings_of(const std::vector<Line>& lines) {
   return pairs;
 }
 
-// The data that are lost with the cluster's site or in other ways, as text: "up to 4 h of data lost once in 200 years, ...".
-std::string data_lost(const Line& line) {
-  const auto cluster = cluster_of(line);
-  if (!cluster) return {};
-  std::string words = analysis::data_lost_with(*cluster);
-  if (const auto others = analysis::frequent_losses(*cluster, line.find(named::data_loss)))
-    words += (words.empty() ? "" : "; ") + ("acknowledged commands lost " + analysis::once_in(*others));
-  return words;
-}
-
 // The longest period of data, in seconds, that a permanent loss of the cluster's site would destroy.
 double most_lost_s(const Line& line) {
   const auto cluster = cluster_of(line);
   return !cluster || cluster->site_losses_per_year <= 0 ? 0 : cluster->backup_every_s.value_or(infinity);
 }
 
-// Adds one line for a design: "99.986 %   camunda-three-zones: 74 min down in a year, 652 USD a month, 292/s carried".
-void add_line(const Line& line, const std::string& more, analysis::ShortAnswer& answer) {
-  const Metric *up = line.find(named::uptime_all), *down = line.find(named::downtime), *cost = line.cost(named::cost_month),
-               *carried = line.find(named::throughput_healthy), *met = line.find(named::demand_met);
-  std::vector<std::string> parts;
-  if (down != nullptr && down->value) parts.push_back(analysis::time_said(60 * *down->value) + " down in a year");
-  if (cost != nullptr && (cost->value || cost->low))
-    parts.push_back((cost->value ? "" : "at least ") + analysis::money_said(cost->value.value_or(cost->low.value_or(0)), money_of(*cost)) +
-                    " a month");
-  if (carried != nullptr && carried->value) parts.push_back(analysis::rate_said(*carried->value) + " carried");
-  if (std::string lost = data_lost(line); !lost.empty()) parts.push_back(std::move(lost));
-  std::string words = analysis::plain(line.name);
-  for (std::size_t i = 0; i < parts.size(); ++i) words += (i == 0 ? ": " : ", ") + parts[i];
-  answer.lines.push_back({up == nullptr ? "-" : analysis::cells(*up).value, words + more});
-  const bool is_too_small = met != nullptr && met->value == 0;
-  if (is_too_small || analysis::is_often_overloaded(up, met))
-    answer.alarms.push_back(analysis::plain(line.name) + (is_too_small ? " is too small for its load."
-                                                                       : " carries its load only " + analysis::percent_up(*met->value) + " of the time."));
+// Returns the design's column of the table, and adds an alarm if the design is too small for its load.
+DesignColumn column_of(const Line& line, analysis::ShortAnswer& answer) {
+  const Metric* met = line.find(named::demand_met);
+  if (met != nullptr && met->value == 0)
+    answer.alarms.push_back(analysis::plain(line.name) + " is too small for its load.");
+  else if (analysis::is_often_overloaded(line.find(named::uptime_all), met))
+    answer.alarms.push_back(analysis::plain(line.name) + " carries its load only " + analysis::percent_up(*met->value) + " of the time.");
+  return {line.name, {&line.side->metrics, line.prefix, cluster_of(line).value_or(analysis::Subject::Cluster{})}};
+}
+
+// What an hour of downtime costs the user (operations.downtimeCost). Absent unless the designs that give it agree, in the currency of the bills.
+std::optional<double> hourly_cost(const std::vector<Line>& lines, const std::string& currency) {
+  std::set<std::int64_t> amounts;
+  for (const Line& line : lines) {
+    const Scenario* scenario = line.side->scenario;
+    if (scenario == nullptr || !scenario->operations || !scenario->operations->downtime_cost_per_h) continue;
+    if (scenario->operations->downtime_cost_per_h->currency != currency) return std::nullopt;
+    amounts.insert(scenario->operations->downtime_cost_per_h->micros);
+  }
+  return amounts.size() == 1 ? std::optional(cost::value_of(*amounts.begin())) : std::nullopt;
+}
+
+// `saved` is in minutes a year, has a value and is certainly positive. `extra` is what that costs a month.
+std::string worth_sentence(const analysis::Difference& saved, double extra, std::optional<double> hourly, const std::string& currency) {
+  const auto even_at = [&](double minutes) { return 60 * per_minute(extra, minutes); };
+  const std::string limit = analysis::money_said(even_at(*saved.value), currency);
+  if (!hourly) return "It is worth the money where an hour of downtime costs you more than " + limit + '.';
+  const char* verdict = *hourly > even_at(*saved.low)                  ? "it is worth it"
+                        : saved.high && *hourly < even_at(*saved.high) ? "it is not worth it"
+                                                                       : "it is too close to call";
+  return "At your " + analysis::money_said(*hourly, currency) + " for an hour of downtime, " + verdict + ": it breaks even at " + limit + '.';
 }
 
 // Adds which of two designs is down less, and what the difference costs.
@@ -301,10 +305,9 @@ void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answ
     answer.sentences.push_back(sentence + (extra > -0.5 ? ", at the same price." : ", and costs " + analysis::money_said(-extra, money) + " a month less."));
     return;
   }
-  const double minute = per_minute(extra, minutes);
-  answer.sentences.push_back(sentence + ", for " + analysis::money_said(extra, money) + " a month more: " + analysis::money_said(minute, money) +
-                             " for each minute avoided.");
-  answer.sentences.push_back("It is worth the money where an hour of downtime costs you more than " + analysis::money_said(60 * minute, money) + '.');
+  answer.sentences.push_back(sentence + ", for " + analysis::money_said(extra, money) + " a month more: " + analysis::money_said(per_minute(extra, minutes), money) +
+                             " for each minute saved.");
+  answer.sentences.push_back(worth_sentence(scaled(more, head_is_better ? -1 : 1), extra, hourly_cost({base, head}, money), money));
 }
 
 // Names the subjects in which two designs differ, if there are several. The comparison cannot say what each change contributes.
@@ -315,10 +318,26 @@ void add_differences(const Side& base, const Side& head, analysis::ShortAnswer& 
     answer.sentences.push_back("They differ in " + analysis::listed(subjects) + ": the result is that of all these changes together.");
 }
 
+// Names the design for which the bill and the cost of downtime add up to the least.
+void add_lowest_total(const std::vector<Line>& lines, const std::vector<analysis::Choice>& choices, analysis::ShortAnswer& answer) {
+  const std::string currency = money_of(*lines.front().cost(named::cost_month));
+  const auto hourly = hourly_cost(lines, currency);
+  // A line of a scenario with several clusters is no alternative to the others.
+  if (!hourly || !answer.alarms.empty() || std::any_of(lines.begin(), lines.end(), [](const Line& line) { return !line.prefix.empty(); })) return;
+  const auto total = [&](const analysis::Choice& choice) { return choice.cost + *hourly * choice.downtime / 60 / 12; };
+  const auto best = std::min_element(choices.begin(), choices.end(), [&](const auto& a, const auto& b) { return total(a) < total(b); });
+  answer.sentences.push_back("At your " + analysis::money_said(*hourly, currency) + " for an hour of downtime, " +
+                             analysis::plain(lines[static_cast<std::size_t>(best - choices.begin())].name) + " has the lowest expected total: " +
+                             analysis::money_said(total(*best), currency) + " a month.");
+}
+
 analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vector<RankedPair>& rankings) {
   analysis::ShortAnswer answer;
+  std::vector<DesignColumn> columns;
+  columns.reserve(lines.size());
+  for (const Line& line : lines) columns.push_back(column_of(line, answer));
+  answer.table = design_table(columns);
   if (lines.size() == 2) {
-    for (const Line& line : lines) add_line(line, "", answer);
     add_verdict(lines[0], lines[1], answer);
     for (const RankedPair& pair : rankings) {
       const std::vector<std::string> sentences = ranking_sentences(pair);
@@ -330,23 +349,29 @@ analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vecto
   std::string why_not;
   const auto all = choices(lines, why_not);
   if (!all) {
-    for (const Line& line : lines) add_line(line, "", answer);
-    answer.sentences.push_back("What an avoided minute costs is not known: " + why_not + '.');
+    answer.sentences.push_back("The cost of each minute saved is not known: " + why_not + '.');
     return answer;
   }
   std::vector<std::string> worth_it;
+  std::vector<DesignColumn> by_cost;
   for (const Worth& one : worth(*all, avoided_between(lines))) {
     const Line& line = lines[one.index];
-    std::string more = one.beaten ? "; " + analysis::plain(lines[*one.beaten].name) + " is cheaper and as available" : "";
-    if (one.beaten && most_lost_s(lines[*one.beaten]) > most_lost_s(line)) more += ", but loses more data";
-    if (one.per_minute && one.against)
-      more = "; " + analysis::money_said(*one.per_minute, money_of(*line.cost(named::cost_month))) + " for each minute avoided, against " +
-             analysis::plain(lines[*one.against].name);
-    add_line(line, more, answer);
+    std::string& words = by_cost.emplace_back(columns[one.index]).worth;
+    if (one.beaten)
+      words = "no: " + lines[*one.beaten].name + " is cheaper and as available" +
+              (most_lost_s(lines[*one.beaten]) > most_lost_s(line) ? ", but loses more data" : "");
+    else if (!one.against)
+      words = "the cheapest";
+    else if (one.per_minute)
+      words = analysis::money_said(*one.per_minute, money_of(*line.cost(named::cost_month))) + " for each minute saved, against " + lines[*one.against].name;
+    else
+      words = (one.beyond_doubt ? "down less than " : "not measurably better than ") + lines[*one.against].name;
     if (!one.beaten) worth_it.push_back(analysis::plain(line.name));
   }
+  answer.table = design_table(by_cost);
   answer.sentences.push_back((worth_it.size() == 1 ? "No other is as cheap or as available as " : "No other is both cheaper and more available than ") +
                              analysis::listed(worth_it) + '.');
+  add_lowest_total(lines, *all, answer);
   return answer;
 }
 

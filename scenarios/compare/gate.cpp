@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "analysis/report/format.hpp"
+#include "analysis/report/words.hpp"
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/replication.hpp"
 #include "analysis/stats/text.hpp"
@@ -62,9 +63,14 @@ std::string range_text(const Metric& metric, const Worsening& by) {
   return "no interval";
 }
 
-std::string value_text(const Metric& metric) {
-  const analysis::Cells cells = analysis::cells(metric);
-  return cells.value;
+std::string value_text(const Metric& metric) { return analysis::cells(metric).value; }
+
+// "downtime rises from 116 to 178 min a year". `least` is the smallest worsening that the interval allows.
+std::string failure_summary(const Change& change, double least) {
+  const std::string was = value_text(*change.base), is = value_text(*change.head);
+  const std::string words = analysis::metric_called(change.head->name) + (worse_is(change.head->name) > 0 ? " rises" : " falls");
+  if (was == is || !change.head->value) return words + " by at least " + amount_text(*change.head, least) + ", from " + was;
+  return words + " from " + analysis::from_to(was, is);
 }
 
 const Tolerance* tolerance_of(const GateRules& rules, std::string_view name) {
@@ -201,21 +207,19 @@ class Judge {
     std::string numbers = value_text(*change.base) + " in BASE, " + value_text(metric) + " in HEAD";
     if (by.value) numbers += ": " + worse_text(metric, *by.value);
     numbers += change.sure ? " (" + change.by.method + ")" : " (95 %: " + range_text(metric, by) + "; " + change.by.method + ")";
-    std::string state;
     if (by.low && *by.low > limit + hair) {
       gate.verdict = Verdict::failed;
       gate.because = (limit > 0 ? "worse by more than is allowed: " : "worse: ") + numbers;
-      state = "worse";
+      gate.summary = failure_summary(change, *by.low) + (limit > 0 ? ", more than the tolerance of " + tolerance->text : "");
       constexpr std::size_t most = 12;
       for (std::size_t i = 0; i < std::min(most, changed_.size()); ++i) gate.details.push_back("changed: " + line_of(changed_[i]));
       if (changed_.size() > most) gate.details.push_back("and " + std::to_string(changed_.size() - most) + " more settings");
     } else if (by.high && *by.high <= limit + hair) {
       const bool better = *by.high < -hair;
-      state = better ? "better" : change.sure && by.value && std::fabs(*by.value) <= hair ? "the same" : "no worse";
+      const std::string state = better ? "better" : change.sure && by.value && std::fabs(*by.value) <= hair ? "the same" : "no worse";
       gate.because = state + (limit > 0 && !better ? " than is allowed: " : ": ") + numbers;
     } else {
       out_.decided = false;
-      state = "not distinguishable";
       if (rules_.strict) gate.verdict = Verdict::undecided;
       gate.because = "not distinguishable: " + numbers;
     }

@@ -123,7 +123,7 @@ void add_of(Variants& variants, std::size_t c, std::vector<Departure>& all) {
   else if (const std::vector<BetterLayout> better = better_layouts(scenario, c); !better.empty())
     add(std::to_string(cluster.brokers) + " brokers over " + std::to_string(zones.size()) + " zones",
         "They fill the zones unevenly: " + std::to_string(partitions_wasting_zones(scenario, c)) + " of " + counted_partitions +
-            " stop with a single zone that holds too many of their copies.",
+            " stop with a single zone that holds too many of their replicas.",
         better.front().spread ? "spread: zone" : std::to_string(better.front().brokers) + " brokers", with_layout(scenario, c, better.front()));
 }
 

@@ -65,13 +65,13 @@ class Changes {
     if (cluster_.replication >= copies) return;
     std::vector<Setting> settings{of_cluster("replication", std::to_string(copies))};
     spread(copies, settings);
-    add("keep " + std::string(copies == 3 ? "three" : "five") + " copies of each partition", std::move(settings));
+    add("keep " + std::string(copies == 3 ? "three" : "five") + " replicas of each partition", std::move(settings));
   }
 
   void add_zones() {
     if (regions_.size() != 1 || cluster_.replication < 3) return;
     if (zones_.size() >= 3) {
-      if (cluster_.spread == Spread::node) add("keep the copies of a partition apart by zone", {of_cluster("spread", "zone")});
+      if (cluster_.spread == Spread::node) add("keep the replicas of a partition apart by zone", {of_cluster("spread", "zone")});
       return;
     }
     const std::string& region = *regions_.begin();
@@ -94,7 +94,7 @@ class Changes {
   void add_layouts() {
     for (const BetterLayout& layout : better_layouts(scenario_, index_))
       if (!layout.spread)
-        add("use " + std::to_string(layout.brokers) + " brokers, so that no zone holds too many copies of a partition", settings_of(layout, scenario_, index_));
+        add("use " + std::to_string(layout.brokers) + " brokers, so that no zone holds too many replicas of a partition", settings_of(layout, scenario_, index_));
   }
 
   // Adds two other regions: the nearest ones whose round trips are listed or can be estimated.

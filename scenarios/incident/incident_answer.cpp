@@ -25,16 +25,15 @@ void add_latency(const Played& played, analysis::ShortAnswer& answer) {
   const workload::Timeline& timeline = played.timeline;
   if (timeline.latency.count() == 0) return;
   const std::optional<Duration> usual = usual_latency(played);
-  answer.lines.push_back({analysis::time_said(seconds(timeline.latency.quantile(0.99))),
-                          "is enough to answer 99 of 100 commands" + (usual ? "; " + analysis::time_said(seconds(*usual)) + " before the fault" : std::string())});
+  answer.lines.push_back({"Latency", "p99 " + analysis::time_said(seconds(timeline.latency.quantile(0.99))) + (usual ? "; " + analysis::time_said(seconds(*usual)) + " before the fault" : std::string())});
   if (!usual) return;
   for (const Normality& one : normal_again(played)) {
     const IncidentFault& fault = played.faults[one.fault];
     if (one.at_its_end) continue;
     if (!one.from)
-      answer.lines.push_back({"Never", "are commands as fast as before while " + analysis::plain(fault.label)});
+      answer.lines.push_back({"Recovery", "latency does not return to normal while " + analysis::plain(fault.label)});
     else
-      answer.lines.push_back({analysis::time_said(std::max(0.0, seconds(*one.from - fault.from))), "until commands are as fast as before"});
+      answer.lines.push_back({"Recovery", *one.from > fault.from ? "latency is normal again after " + analysis::time_said(seconds(*one.from - fault.from)) : "latency stays normal"});
     return;
   }
 }
@@ -44,17 +43,34 @@ void add_lost_data(const Played& played, analysis::ShortAnswer& answer) {
   const auto& restorations = played.record.restorations;
   for (const world::Restoration& one : restorations)
     if (one.cluster == played.incident.cluster && one.restored != never)
-      answer.lines.push_back({analysis::time_said(seconds(one.lost - one.backup)), "of data are lost: people go back to a backup"});
+      answer.lines.push_back({"Data loss", "the last " + analysis::time_said(seconds(one.lost - one.backup)) + ", because operators restore a backup"});
   if (!restorations.empty()) return;
   std::uint64_t entries = 0;
   for (const world::DataLoss& loss : played.record.data_losses) entries += loss.entries;
-  if (entries > 0) answer.lines.push_back({analysis::grouped(entries), "records that were acknowledged are lost"});
+  if (entries > 0) answer.lines.push_back({"Data loss", analysis::counted(entries, "acknowledged records")});
+}
+
+// "457 by back pressure", and how many of them were rejected while the cluster answered nothing.
+std::string rejected_words(const Played& played, const Gap& gap) {
+  using workload::Rejected;
+  const auto count = [&](Rejected reason) { return played.timeline.total.rejected[static_cast<std::size_t>(reason)]; };
+  std::vector<std::string> parts;
+  const auto add = [&](std::uint64_t number, const char* why) {
+    if (number > 0) parts.push_back(analysis::grouped(number) + ' ' + why);
+  };
+  add(count(Rejected::request_limit) + count(Rejected::write_limit), "by back pressure");
+  add(count(Rejected::no_leader), played.record.lockouts.empty() ? "for lack of a leader" : "for lack of a leader or while clients are locked out");
+  add(count(Rejected::disk_full), "because a disk is full");
+  std::uint64_t in_gap = 0;
+  for (const workload::Interval& interval : played.timeline.intervals)
+    if (interval.from >= gap.from && interval.to <= gap.to) in_gap += interval.counts.rejected_in_all();
+  return analysis::listed(parts) + (in_gap > 0 && gap.length() >= 1s ? "; " + analysis::grouped(in_gap) + " of them during the outage" : "");
 }
 
 }  // namespace
 
 std::string fault_line(const IncidentFault& fault) {
-  return "At " + clock_text(fault.from) + ' ' + fault.what + ", for " + analysis::human_time(seconds(fault.to - fault.from), 3) + '.';
+  return "At " + clock_text(fault.from) + ' ' + fault.what + ", for " + analysis::exact_time_said(seconds(fault.to - fault.from)) + '.';
 }
 
 analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) {
@@ -71,28 +87,19 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
     answer.sentences.emplace_back("Nobody sends a command.");
     return answer;
   }
-  answer.lines.push_back({percent(all.completed, all.offered), "of " + analysis::counted(all.offered, commands) + " are completed"});
-  std::vector<std::string> lost;
-  const auto add = [&](std::uint64_t number, const char* what) {
-    if (number > 0) lost.push_back(analysis::grouped(number) + ' ' + what);
-  };
-  add(all.timed_out, "get no answer in time");
-  add(all.failed, "fail");
-  const std::uint64_t rejected = all.rejected_in_all();
-  if (rejected > 0)
-    answer.lines.push_back({analysis::grouped(rejected),
-                            (played.record.lockouts.empty() ? "are rejected while the cluster has too much to do"
-                                                            : "are rejected while clients are locked out or the cluster has too much to do") +
-                                (lost.empty() ? "" : "; " + analysis::listed(lost))});
-  else if (!lost.empty())
-    answer.lines.push_back({analysis::grouped(all.timed_out + all.failed), "are lost: " + analysis::listed(lost)});
-  if (all.completed == 0) {
+  answer.lines.push_back({"Completed", percent(all.completed, all.offered) + " of " + analysis::counted(all.offered, commands)});
+  const Gap gap = longest_gap(played.timeline);
+  if (all.rejected_in_all() > 0) answer.lines.push_back({"Rejected", rejected_words(played, gap)});
+  std::vector<std::string> errors;
+  if (all.timed_out > 0) errors.push_back(analysis::number_of(all.timed_out, "times out", "time out"));
+  if (all.failed > 0) errors.push_back(analysis::number_of(all.failed, "fails", "fail"));
+  if (!errors.empty()) answer.lines.push_back({"Errors", analysis::listed(errors)});
+  if (all.completed == 0)
     answer.alarms.emplace_back("Nothing is completed.");
-  } else if (const Gap gap = longest_gap(played.timeline); gap.length() >= 1s) {
-    answer.lines.push_back({analysis::time_said(seconds(gap.length())), "pass without any answer, from " + clock_text(gap.from) + " on"});
-  } else {
-    answer.lines.push_back({"No second", "passes without an answer"});
-  }
+  else if (gap.length() >= 1s)
+    answer.lines.push_back({"Outage", analysis::time_said(seconds(gap.length())) + " without any answer, from " + clock_text(gap.from) + " on"});
+  else
+    answer.lines.push_back({"Outage", "none: the cluster never stops as a whole"});
   add_lost_data(played, answer);
   add_latency(played, answer);
   return answer;

@@ -108,7 +108,7 @@ std::string clock_text(Instant at) {
 
 std::vector<std::string> picture_of(const Played& played) {
   const std::vector<PictureColumn> columns = columns_of(played);
-  const auto per_s = [](double v) { return analysis::significant(v, 3) + " /s"; };
+  const auto per_s = [](double v) { return analysis::significant(v, 3) + "/s"; };
   std::vector<std::string> lines;
   for (std::size_t f = 0; f < std::min(most_faults, played.faults.size()); ++f) {
     const IncidentFault& fault = played.faults[f];

@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "analysis/stats/provenance.hpp"
+#include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/incident/incident_answer.hpp"
@@ -43,7 +44,7 @@ std::string share_text(std::uint64_t part, std::uint64_t whole) {
 std::string commands_line(const Played& played, const std::string& commands) {
   const Counts& all = played.timeline.total;
   const double per_s = static_cast<double>(all.offered) / seconds(played.incident.length);
-  std::string out = counted(all.offered, commands) + " offered (" + significant(per_s, 3) + " /s), " + grouped(all.completed) + " completed" +
+  std::string out = counted(all.offered, commands) + " offered (" + significant(per_s, 3) + "/s), " + grouped(all.completed) + " completed" +
                     share_text(all.completed, all.offered) + ", ";
   std::string reasons;
   for (std::size_t r = 0; r < workload::rejections; ++r)
@@ -56,7 +57,7 @@ std::string commands_line(const Played& played, const std::string& commands) {
 std::string gap_line(const Played& played) {
   if (played.timeline.total.completed == 0) return "Nothing was completed.";
   const Gap gap = longest_gap(played.timeline);
-  if (gap.length() < 1s && gap.length() + gap.blur <= 2s) return "No second passed without a completion.";
+  if (gap.length() < 1s && gap.length() + gap.blur <= 2s) return "The cluster never stopped as a whole.";
   return "The longest time without a completion: " + human_time(seconds(gap.length()), 3) + " from " + clock_text(gap.from) + " on" +
          (gap.blur > 0ns ? ", to within " + human_time(seconds(gap.blur), 2) : "") + '.';
 }
@@ -97,7 +98,7 @@ std::string limiter_line(const Played& played, const std::string& commands) {
   const Counts& with = played.timeline.total;
   const auto limit = static_cast<std::size_t>(Rejected::request_limit), writes = static_cast<std::size_t>(Rejected::write_limit);
   const double length = seconds(played.incident.length);
-  const auto per_s = [&](std::uint64_t n) { return significant(static_cast<double>(n) / length, 4) + " /s"; };
+  const auto per_s = [&](std::uint64_t n) { return significant(static_cast<double>(n) / length, 4) + "/s"; };
   const auto p99 = [](const workload::Timeline& of) {
     return of.latency.count() > 0 ? ", p99 " + human_time(seconds(of.latency.quantile(0.99)), 3) : std::string();
   };
@@ -363,7 +364,7 @@ analysis::Sheet law_sheet(const Played& played) {
 std::string law_line(const Played& played) {
   const std::vector<LawRow> rows = law_of(played);
   const auto say = [&](const LawRow& row) {
-    return significant(row.capacity.per_s, 3) + " /s (" + place_of(row.capacity.binding, played.deployment) + ")";
+    return significant(row.capacity.per_s, 3) + "/s (" + place_of(row.capacity.binding, played.deployment) + ")";
   };
   const LawRow& before = rows[1];
   const LawRow& least =
@@ -389,7 +390,7 @@ analysis::Book book_of(const Played& played, const Scenario& scenario, Readers r
   const Cluster& cluster = scenario.clusters[played.incident.cluster];
   const std::string commands = command_words(cluster);
   analysis::Book book;
-  book.title = scenario.metadata.name + ", incident " + played.incident.name + ": " + human_time(seconds(played.incident.length), 3) +
+  book.title = scenario.metadata.name + ", incident " + played.incident.name + ": " + analysis::exact_time_said(seconds(played.incident.length)) +
                (scenario.clusters.size() > 1 ? " of the cluster " + cluster.name : "") + " under load, every command simulated";
   for (std::size_t f = 0; f < std::min(most_told, played.faults.size()); ++f) book.headline.push_back(fault_line(played.faults[f]));
   if (played.faults.size() > most_told) book.headline.push_back("And " + counted(played.faults.size() - most_told, "faults") + " more.");

@@ -60,6 +60,19 @@ Overview overview_of(const Space& space, const std::vector<std::optional<analysi
   return overview;
 }
 
+analysis::AnswerTable stored_table(const nlohmann::json& stored) {
+  using Align = analysis::AnswerTable::Align;
+  analysis::AnswerTable table;
+  for (const auto& heading : stored.at("headings"))
+    table.headings.push_back(
+        {heading.at("title").get<std::string>(), heading.at("unit").get<std::string>(), heading.at("align") == "right" ? Align::right : Align::left});
+  stored.at("rows").get_to(table.rows);
+  stored.at("keys").get_to(table.keys);
+  stored.at("notes").get_to(table.notes);
+  for (std::vector<std::string>& row : table.rows) row.resize(table.headings.size());  // The file may have been edited.
+  return table;
+}
+
 analysis::ShortAnswer compared_answer(const nlohmann::json& result) {
   analysis::ShortAnswer answer;
   result.at("title").get_to(answer.title);
@@ -71,6 +84,7 @@ analysis::ShortAnswer compared_answer(const nlohmann::json& result) {
   parts->at("alarms").get_to(answer.alarms);
   parts->at("sentences").get_to(answer.sentences);
   for (const auto& line : parts->at("lines")) answer.lines.push_back({line.at("figure").get<std::string>(), line.at("words").get<std::string>()});
+  if (const auto table = parts->find("table"); table != parts->end()) answer.table = stored_table(*table);
   return answer;
 }
 

@@ -29,7 +29,8 @@ std::string input_said(const Ranking::Decider& decider) {
 }
 
 std::string input_value(const Ranking::Decider& decider, double value) {
-  return decider.of == DeciderOf::rate ? fmt::format("{:.2g} a year", value) : analysis::time_said(value);
+  if (decider.of != DeciderOf::rate) return analysis::time_said(value);
+  return value < 0.01 ? analysis::once_in(value) : analysis::said(value) + " a year";
 }
 
 }  // namespace

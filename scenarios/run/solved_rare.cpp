@@ -132,7 +132,7 @@ SolvedWorld estimate_rare(const Question& question, WallTime start, Outcome& out
   answer.report.provenance.replications = paths;
   answer.report.provenance.stop_reason =
       "lost quorums known to " + analysis::significant(100 * worst, 2) + " % after " + std::to_string(paths) + " excursions";
-  answer.report.warnings.push_back(has_gaps ? "Faults and repairs are independent of each other, and gaps in spite of a quorum add up fault by fault."
+  answer.report.warnings.push_back(has_gaps ? "Faults and repairs are independent of each other, and elections are assumed not to overlap."
                                             : "Quorums only: these figures leave out the downtime of elections.");
   return answer;
 }

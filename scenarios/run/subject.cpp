@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "analysis/report/words.hpp"
 #include "analysis/stats/replication.hpp"
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/run/site_loss.hpp"
@@ -23,6 +24,16 @@ void add_site(analysis::Subject::Cluster& cluster, const world::Options& world, 
   cluster.site_takes_s = loss.elsewhere_s + loss.restoring_s;
   cluster.loses_backups = loss.loses_backups;
   cluster.backup_every_s = loss.loses_at_most_s;
+}
+
+// The largest items that the bill lacks: ", without secondary storage and licence".
+std::string exclusions(const Scenario& scenario, const Priced& priced) {
+  std::vector<std::string> items;
+  const bool exports = std::any_of(scenario.clusters.begin(), scenario.clusters.end(), [](const Cluster& cluster) { return cluster.exports(); });
+  if (exports && std::find(priced.left_out.begin(), priced.left_out.end(), "secondary storage") != priced.left_out.end())
+    items.emplace_back("secondary storage");
+  if (!scenario.costs.licence) items.emplace_back("licence");
+  return (items.empty() ? "" : ", without " + analysis::listed(items)) + (priced.bill.gaps.empty() ? "" : "; " + no_price_for(priced.bill.gaps));
 }
 
 }  // namespace
@@ -60,12 +71,8 @@ analysis::Subject::Cluster subject_of(const Cluster& written, const world::Optio
 analysis::Subject subject_of(const Scenario& scenario, const world::Options& world, const CostAnswer& costs) {
   analysis::Subject subject;
   if (const auto price = costs.words()) {
-    // The total is shown in a narrow column. "about" is therefore removed there, and the description says "roughly" instead.
-    constexpr std::string_view about = "about ";
-    const bool is_rough = price->total.starts_with(about);
-    subject.price = is_rough ? price->total.substr(about.size()) : price->total;
-    subject.price_of = std::string(is_rough ? "a month, roughly" : "a month") + (price->parts.empty() ? "" : ": " + price->parts) +
-                       (price->left_out.empty() ? "" : "; " + price->left_out);
+    subject.price = price->total;
+    subject.price_of = "a month" + exclusions(scenario, *costs.bill()) + (price->parts.empty() ? "" : "; " + price->parts);
   }
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const failure::Mode& mode) { return mode.effect == failure::Effect::cut_clients; }))
     subject.clients = scenario.topology.clients == Clients::inside ? analysis::Subject::Clients::inside : analysis::Subject::Clients::outside;

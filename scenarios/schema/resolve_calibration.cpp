@@ -26,7 +26,7 @@ std::string where(const Place& place) {
   return place.line > 0 ? place.file + ':' + std::to_string(place.line) : place.file.substr(0, place.file.find('='));
 }
 std::string per_cent(double share) { return significant(100 * share, 2) + " %"; }
-std::string time_text(double s) { return s == 0 ? "0" : significant(1e6 * s, 4) + "us"; }
+std::string time_text(double s) { return s == 0 ? "0" : analysis::ungrouped(1e6 * s, 4) + "us"; }
 
 // The speed of a vCPU of the machines that were measured, while each broker kept `busy` of them busy.
 double speed_on(const NodePool& pool, const Cluster& cluster, double busy) {
@@ -90,7 +90,7 @@ class Laying {
   void idle_cores(double cores) {
     if (given_.idle_cores.given) return;
     cluster_.costs.service.idle_cores = cores;
-    explain("service.idleCores", significant(cores, 4), "");
+    explain("service.idleCores", analysis::ungrouped(cores, 4), "");
   }
   void whole_core() {
     if (given_.cpu_share.given) return;

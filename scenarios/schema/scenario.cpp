@@ -23,7 +23,7 @@ void warn_of_wasted_zones(const Scenario& scenario, Context& context) {
       remedy += (remedy.empty() ? "" : " or ") + (layout.spread ? std::string("'spread: zone'") : "'brokers: " + std::to_string(layout.brokers) + "'");
     context.warning(scenario.place_of(cluster.path + (cluster.spread == Spread::zone ? ".brokers" : ".spread")),
                     std::to_string(stopped) + " of " + std::to_string(cluster.partitions) +
-                        " partitions stop with a single zone that holds too many of their copies, although the cluster has enough zones" +
+                        " partitions stop with a single zone that holds too many of their replicas, although the cluster has enough zones" +
                         (remedy.empty() ? "" : "; write " + remedy + " ('nines explain' says what that saves)"));
   }
 }

@@ -1,0 +1,230 @@
+#include "analysis/report/cluster_lines.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "analysis/report/format.hpp"
+#include "analysis/report/layout.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/extrapolation.hpp"
+#include "analysis/stats/text.hpp"
+
+namespace nines::analysis {
+namespace {
+
+constexpr double seconds_in_a_year = 365.25 * 86400;
+
+// "45 to 202", in the unit of `seen_s`, which the reader has just seen. Limits that are far from it get units of their own.
+std::string time_range(double low_s, double high_s, double seen_s) {
+  const double factor = time_of(seen_s).value / seen_s;
+  const auto is_plain = [&](double seconds) { return seconds * factor >= 0.1 && seconds * factor < 10'000; };
+  if (seen_s > 0 && is_plain(low_s) && is_plain(high_s)) return said(low_s * factor) + " to " + said(high_s * factor);
+  return time_said(low_s) + " to " + time_said(high_s);
+}
+
+// A short answer leaves out narrow intervals: the failure rates are far less certain.
+bool has_wide_interval(const Metric& metric) { return metric.bound() == Bound::two_sided && relative_error(metric) > 0.1; }
+
+// "0.9 a year" or "once in 40 years".
+std::string frequency_words(double per_year) {
+  if (per_year < 0.25) return once_in(per_year);
+  return significant(per_year, per_year < 1 ? 1 : 2) + " a year";
+}
+
+// "a 2.3 % chance a year" or "a chance of 1 in 1.4 million a year".
+std::string yearly_chance(double per_year) {
+  const double chance = -std::expm1(-per_year);
+  return chance >= 0.01 ? said(100 * chance) + " % chance a year" : one_in(chance) + " chance a year";
+}
+
+// The throughput after the loss of the largest kind of place that the cluster spans.
+std::optional<std::pair<double, std::string>> throughput_left(const ClusterFigures& figures) {
+  for (const auto& [name, place] : {std::pair{named::throughput_region_lost, "region"}, std::pair{named::throughput_zone_lost, "zone"},
+                                    std::pair{named::throughput_node_lost, "node"}})
+    if (const auto left = figures.value(name)) return std::pair(*left, std::string(place));
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::string availability_said(const Metric& up) {
+  if (up.value) return percent_up(*up.value);
+  if (up.low) return "at least " + percent_up(*up.low);
+  if (up.high) return "at most " + percent_up(*up.high);
+  return "unknown: nothing fails in this model";
+}
+
+std::string ranges_said(const Metric& down) {
+  const double value_s = 60 * *down.value;
+  std::string words;
+  const auto add = [&](const std::string& part) { words += (words.empty() ? "" : "; ") + part; };
+  if (down.band_low && down.band_high) add("range " + time_range(60 * *down.band_low, 60 * *down.band_high, value_s));
+  if (down.bound() == Bound::two_sided && (!down.band_low || has_wide_interval(down)))
+    add("95 % interval " + time_range(60 * *down.low, 60 * *down.high, value_s));
+  else if (down.bound() == Bound::at_most)
+    add("at most " + time_said(60 * *down.high) + ": too few outages were simulated");
+  return words.empty() ? words : " (" + words + ')';
+}
+
+AnswerLine availability_line(const ClusterFigures& figures) {
+  AnswerLine line{.figure = "Availability", .words = {}};
+  const Metric *up = figures.find(named::uptime_all), *down = figures.find(named::downtime);
+  if (up == nullptr) {
+    if (const auto lost = figures.value(named::quorum_fraction))
+      line.words = "no quorum for " + time_said(*lost * seconds_in_a_year) + " a year; elections come on top";
+    return line;
+  }
+  line.words = availability_said(*up);
+  if (down != nullptr && down->value) {
+    line.words += ": " + time_said(60 * *down->value) + " of downtime a year" + ranges_said(*down);
+    line.topic = AnswerLine::Topic::downtime;
+    return line;
+  }
+  if (down != nullptr && down->high) line.words += ": at most " + time_said(60 * *down->high) + " of downtime a year";
+  if (!up->value && up->low) line.words += " (95 % bound: no outage was seen)";
+  return line;
+}
+
+std::string service_level_words(double level, double missed_share) {
+  const std::string words = level_text(level) + " is ";
+  if (missed_share <= 1e-3) return words + "met in almost every month";
+  if (missed_share >= 0.95) return words + "missed in almost every month";
+  if (missed_share > 0.1) return words + "met in " + fixed(10 * (1 - missed_share), 0) + " of 10 months";
+  const double unit = missed_share < 0.01 ? 10 : 1, months = std::round(1 / missed_share / unit) * unit;  // Two digits.
+  return words + "met in " + said(months - 1) + " of " + said(months) + " months";
+}
+
+AnswerLine quorum_loss_line(const ClusterFigures& figures) {
+  AnswerLine line{.figure = "Quorum loss", .words = {}};
+  const Metric* often = figures.find(named::quorum_per_year);
+  if (often == nullptr) return line;
+  if (!often->value) {
+    if (often->high) line.words = "none seen; at most " + frequency_words(*often->high) + " (95 % bound)";
+    return line;
+  }
+  line.words = frequency_words(*often->value);
+  if (*often->value <= 0) return line;
+  if (has_wide_interval(*often)) line.words += " (95 % interval " + significant(*often->low, 2) + " to " + significant(*often->high, 2) + " a year)";
+  // The method for rare events reports no mean.
+  const auto fraction = figures.value(named::quorum_fraction);
+  auto mean_s = figures.value("quorum_loss.cluster.mean");
+  if (!mean_s && fraction) mean_s = *fraction * seconds_in_a_year / *often->value;
+  if (mean_s) line.words += ", " + time_said(*mean_s) + " on average";
+  return line;
+}
+
+AnswerLine failover_line(const ClusterFigures& figures) {
+  AnswerLine line{.figure = "Failover", .words = {}};
+  if (const auto mean = figures.value(named::failover_mean)) line.words = time_said(*mean) + " on average";
+  if (const auto p99 = figures.value(named::failover_p99)) line.words += (line.words.empty() ? "p99 " : ", p99 ") + time_said(*p99);
+  return line;
+}
+
+AnswerLine throughput_line(const ClusterFigures& figures) {
+  AnswerLine line{.figure = "Throughput", .words = {}};
+  const auto healthy = figures.value(named::throughput_healthy);
+  if (!healthy) return line;
+  const double demand = figures.cluster.demand_per_s;
+  line.words = throughput_said(*healthy, figures.cluster.commands);
+  const auto left = throughput_left(figures);
+  if (left) {
+    const std::string number = rate_number(left->first);
+    line.words += ", " + (number == rate_number(*healthy) ? "also" : number == "0" ? "none" : number) + " after a " + left->second + " fails";
+  }
+  if (demand > 0) line.words += "; " + rate_number(demand) + " needed";
+  if ((left ? left->first : *healthy) < demand) line.mark = AnswerLine::Mark::bad;
+  return line;
+}
+
+AnswerLine latency_line(const ClusterFigures& figures) {
+  const Metric* latency = figures.find(named::latency_p99);
+  if (latency != nullptr && !latency->value) return {.figure = "Latency", .words = "overloaded", .mark = AnswerLine::Mark::bad};
+  return {.figure = "Latency", .words = latency == nullptr ? std::string() : "p99 " + time_said(*latency->value)};
+}
+
+AnswerLine extrapolation_line(const ClusterFigures& figures) {
+  AnswerLine line{.figure = "Extrapolated", .words = {}};
+  const Metric* healthy = figures.find(named::throughput_healthy);
+  if (healthy == nullptr || !is_beyond_measured(*healthy, *figures.metrics).value_or(false)) return line;
+  const double measured = measured_for(*healthy, *figures.metrics).value_or(0);
+  line.words = measured > 0 ? "throughput is untested above " + throughput_said(measured, figures.cluster.commands)
+                            : "throughput is untested: no load test is known";
+  return line;
+}
+
+std::string recovery_words(double seconds) {
+  constexpr double day = 86400;
+  return time_said(seconds < 3 * day ? seconds : std::round(seconds / day) * day) + " to recover";
+}
+
+std::string data_lost_with(const Subject::Cluster& cluster) {
+  if (cluster.site_losses_per_year <= 0) return {};
+  const std::string lost = cluster.backup_every_s  ? "up to " + time_said(*cluster.backup_every_s) + " of data lost"
+                           : cluster.loses_backups ? std::string("all data lost (backups too)")
+                                                   : std::string("all data lost (no backup)");
+  return once_in(cluster.site_losses_per_year) + ": " + lost + (cluster.site_takes_s > 0 ? ", " + recovery_words(cluster.site_takes_s) : "");
+}
+
+AnswerLine site_loss_line(const ClusterFigures& figures) {
+  const Subject::Cluster& cluster = figures.cluster;
+  const bool is_zone = cluster.regions.size() == 1 && cluster.site != cluster.regions.front();
+  return {.figure = is_zone ? "Zone lost" : cluster.regions.size() > 1 ? "Regions lost" : "Region lost",
+          .words = (cluster.regions.size() > 1 && cluster.site_losses_per_year > 0 ? plain(cluster.site) + ", " : "") + data_lost_with(cluster)};
+}
+
+AnswerLine data_loss_line(const ClusterFigures& figures) {
+  AnswerLine line{.figure = "Data loss", .words = {}};
+  const Metric* lost = figures.find(named::data_loss);
+  const double site_losses = figures.cluster.site_losses_per_year;
+  if (lost == nullptr) {
+    if (site_losses <= 0 && figures.cluster.brokers > 0 && !figures.cluster.may_lose_data) line.words = "none: no failure in this model empties a disk";
+    return line;
+  }
+  if (lost->high && !lost->detail.empty()) {
+    line.words = "at most a " + yearly_chance(*lost->high) + " (" + lost->detail + ')';
+    return line;
+  }
+  const double per_year = lost->value.value_or(0);
+  if (site_losses > 0 && per_year < 2 * site_losses) return line;
+  if (per_year >= 1) line.mark = AnswerLine::Mark::bad;
+  if (per_year > 0)
+    line.words = (per_year >= 1 ? once_in(per_year) : yearly_chance(per_year)) + (site_losses > 0 ? ", from all causes" : "");
+  else if (lost->high > 0)
+    line.words = "none seen; at most a " + yearly_chance(*lost->high);
+  else if (lost->high)
+    line.words = "none";
+  if (const auto restore = figures.value("rto.backup"); restore && !line.words.empty())
+    line.words += "; " + time_said(*restore) + " on average to restore a backup";
+  return line;
+}
+
+AnswerLine causes_line(const ClusterFigures& figures, std::size_t most_causes) {
+  AnswerLine line{.figure = "Main causes", .words = {}};
+  const std::string family = figures.prefix + named::downtime_share;
+  std::vector<const Metric*> shares;
+  for (const Metric& metric : *figures.metrics)
+    if (metric.value && metric.name.starts_with(family)) shares.push_back(&metric);
+  std::stable_sort(shares.begin(), shares.end(), [](const Metric* a, const Metric* b) { return *a->value > *b->value; });
+  for (std::size_t i = 0; i < std::min(most_causes, shares.size()) && *shares[i]->value >= (i == 0 ? 0.005 : 0.05); ++i)
+    line.words += (i == 0 ? "" : ", ") + faults_called(shares[i]->name.substr(family.size())) + ' ' + fixed(100 * *shares[i]->value, 0) + " %";
+  if (!line.words.empty() && shares.front()->origin == Origin::simulated && shares.front()->bound() != Bound::two_sided)
+    line.words += "; roughly, from few outages";
+  return line;
+}
+
+std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string& cluster) {
+  if (assumed == nullptr || assumed->value.value_or(0) < 0.005) return std::nullopt;
+  constexpr double wide = 0.2;
+  const bool is_rough = assumed->high.value_or(1) - assumed->low.value_or(0) > wide;
+  std::string words = std::string("failure rates behind ") + (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
+  if (!cluster.empty()) words += " of " + plain(cluster);
+  if (!assumed->detail.empty()) words += ", mainly " + assumed->detail;
+  return AnswerLine{"Assumed", words + "; set yours in 'faults:' or use 'nines fit'"};
+}
+
+void add_line(AnswerLine line, std::vector<AnswerLine>& lines) {
+  if (!line.words.empty()) lines.push_back(std::move(line));
+}
+
+}  // namespace nines::analysis

@@ -1,0 +1,44 @@
+// The words after each label of an answer, for one cluster. run, explain, advise and compare share them.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "analysis/report/short_answer.hpp"
+
+namespace nines::analysis {
+
+// The metrics of one cluster, among those of a whole answer.
+struct ClusterFigures {
+  const Metrics* metrics = nullptr;
+  std::string prefix;  // "orders."; empty if the answer has only one cluster.
+  Subject::Cluster cluster{};
+
+  const Metric* find(std::string_view name) const { return analysis::find(*metrics, prefix + std::string(name)); }
+  std::optional<double> value(std::string_view name) const {
+    const Metric* metric = find(name);
+    return metric == nullptr ? std::nullopt : metric->value;
+  }
+};
+
+// Each function returns a line without words if the metrics do not have its figure.
+AnswerLine availability_line(const ClusterFigures& figures);  // "99.989 %: 56 min of downtime a year (range 40 to 130)"
+AnswerLine quorum_loss_line(const ClusterFigures& figures);   // "0.9 a year, 46 min on average"
+AnswerLine failover_line(const ClusterFigures& figures);      // "3.7 s on average, p99 7.6 s"
+AnswerLine throughput_line(const ClusterFigures& figures);    // "268 instances/s, 240 after a zone fails; 100 needed"
+AnswerLine latency_line(const ClusterFigures& figures);       // "p99 51 ms"
+AnswerLine extrapolation_line(const ClusterFigures& figures);
+AnswerLine site_loss_line(const ClusterFigures& figures);  // "once in 500 years: all data lost (no backup), 4 days to recover"
+// Losses of acknowledged writes. If the whole site can be lost, the line has words only if other losses are more frequent.
+AnswerLine data_loss_line(const ClusterFigures& figures);
+AnswerLine causes_line(const ClusterFigures& figures, std::size_t most_causes);  // "major operator errors 23 %, lost regions 21 %"
+
+std::string service_level_words(double level, double missed_share);  // "99.95 % is met in 49 of 50 months"
+std::string recovery_words(double seconds);                          // "4 days to recover"
+
+// Appends the line if it has words.
+void add_line(AnswerLine line, std::vector<AnswerLine>& lines);
+
+}  // namespace nines::analysis
