@@ -16,7 +16,7 @@ sh "$NINES_SOURCE_DIR/scenarios/package/portable.sh" "$NINES_BINARY_DIR" nines.t
 
 mkdir debian/opt/test
 tar -C debian/opt/test -xzf nines.tar.gz
-chroot debian /opt/test/nines/bin/nines run camunda-three-zones --method exact | grep "down in a year"
+chroot debian /opt/test/nines/bin/nines run camunda-three-zones --method exact | grep "of downtime a year"
 rm -r debian/opt/test
 
 base=$(images from scratch)

@@ -4,6 +4,8 @@
 
 #include <gmock/gmock.h>
 
+#include "analysis/report/cluster_lines.hpp"
+#include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 
@@ -23,7 +25,7 @@ Report three_zones() {
   report.subject.clusters = {
       {.name = "cluster", .brokers = 3, .partitions = 3, .copies = 3, .nodes = 3, .zones = 3, .regions = {"us-east-1"}, .demand_per_s = 100, .commands = "process instances"}};
   report.subject.price = "652 USD";
-  report.subject.price_of = "a month: machines 420, traffic 144; no licence";
+  report.subject.price_of = "a month, without licence";
   report.metrics = {exactly("uptime.all", 0.99986, "1"),
                     exactly("downtime.minutes_per_year", 74, "min/year"),
                     exactly("uptime.promise", 0.9995, "1"),
@@ -32,27 +34,68 @@ Report three_zones() {
                     exactly("downtime.share.operator-error", 0.18, "1"),
                     exactly("throughput.healthy", 292, "1/s"),
                     exactly("throughput.zone_lost", 174, "1/s"),
-                    exactly("latency.p99", 0.08, "s")};
+                    exactly("latency.p99", 0.08, "s"),
+                    exactly("quorum_loss.cluster.per_year", 0.875, "1/year"),
+                    exactly("quorum_loss.cluster.mean", 46 * 60, "s"),
+                    exactly("failover.mean", 3.74, "s"),
+                    exactly("failover.p99", 7.6, "s")};
   report.metrics[1].band_low = 45;
   report.metrics[1].band_high = 202;
   report.expectations = {{.text = "uptime.all >= 99.95%", .verdict = Verdict::passed, .because = "the whole interval meets it"}};
   return report;
 }
 
-TEST(ShortAnswer, FitsIntoTenLinesOf80Columns) {
+TEST(ShortAnswer, PutsTheLabelFirstAndFitsInto80Columns) {
   const std::string shown = text(short_answer(three_zones()), 80, Color::off);
   EXPECT_EQ(shown,
-            "three-zones: 3 brokers in 3 zones of us-east-1, 3 partitions, 3 copies\n"
-            "It is available 99.986 % of the time.\n"
+            "three-zones: 3 brokers in 3 zones of us-east-1, 3 partitions, 3 replicas\n"
             "\n"
-            "  74 min   down in a year; 45 to 202 if failures are rarer or more frequent\n"
-            "  99.95 %  can be promised; about one month in 35 misses it\n"
-            "  292/s    carried, 174/s without a zone; 100/s are needed\n"
-            "  80 ms    is enough to answer 99 of 100 commands\n"
-            "  No data  is lost: no failure in this model empties a disk\n"
-            "  652 USD  a month: machines 420, traffic 144; no licence\n"
-            "  47 %     of the downtime comes from region outages, 18 % from operator errors\n"
-            "  ✓        uptime.all >= 99.95%\n");
+            "  Availability  99.986 %: 74 min of downtime a year (range 45 to 202)\n"
+            "  SLA           99.95 % is met in 34 of 35 months\n"
+            "  Quorum loss   0.9 a year, 46 min on average\n"
+            "  Failover      3.7 s on average, p99 7.6 s\n"
+            "  Throughput    292 instances/s, 174 after a zone fails; 100 needed\n"
+            "  Latency       p99 80 ms\n"
+            "  Data loss     none: no failure in this model empties a disk\n"
+            "  Cost          652 USD a month, without licence\n"
+            "  Main causes   region outages 47 %, major operator errors 18 %\n"
+            "\n"
+            "  ✓ uptime.all >= 99.95%\n");
+}
+
+TEST(ShortAnswer, ProgramsGetEachLineAsLabelAndWords) {
+  const ShortAnswer answer = short_answer(three_zones());
+  EXPECT_EQ(answer.lines.front().topic, AnswerLine::Topic::downtime);
+  EXPECT_THAT(sentences(answer), testing::IsSupersetOf({"Latency: p99 80 ms", "✓ uptime.all >= 99.95%"}));
+}
+
+TEST(ShortAnswer, WhatWasNeverSeenIsABound) {
+  Report report = three_zones();
+  report.metrics = {{.name = "uptime.all", .value = {}, .low = 0.9999, .high = {}, .unit = "1", .method = {}},
+                    {.name = "downtime.minutes_per_year", .value = {}, .low = {}, .high = 53, .unit = "min/year", .method = {}},
+                    {.name = "quorum_loss.cluster.per_year", .value = {}, .low = {}, .high = 0.03, .unit = "1/year", .method = {}},
+                    {.name = "data_loss.per_year", .value = {}, .low = {}, .high = 0.03, .unit = "1/year", .method = {}}};
+  const std::vector<std::string> lines = sentences(short_answer(report));
+  EXPECT_THAT(lines[0], testing::MatchesRegex("Availability: at least 99.990* %: at most 53 min of downtime a year .95 % bound: no outage was seen."));
+  EXPECT_EQ(lines[1], "Quorum loss: none seen; at most once in 33 years (95 % bound)");
+  EXPECT_EQ(lines[2], "Data loss: none seen; at most a 3 % chance a year");
+}
+
+TEST(ShortAnswer, ARareLossHasOddsAndAFrequentOneARate) {
+  const auto words = [](double per_year) {
+    const Metrics metrics{exactly("data_loss.per_year", per_year, "1/year")};
+    return data_loss_line({&metrics, ""}).words;
+  };
+  EXPECT_EQ(words(7.4e-7), "1 in 1.4 million chance a year");
+  EXPECT_EQ(words(0.023), "2.3 % chance a year");
+  EXPECT_EQ(words(1.96), "twice a year");
+}
+
+TEST(ShortAnswer, AServiceLevelIsCountedInWholeMonths) {
+  EXPECT_EQ(service_level_words(0.9995, 0.02), "99.95 % is met in 49 of 50 months");
+  EXPECT_EQ(service_level_words(0.9995, 0.28), "99.95 % is met in 7 of 10 months");
+  EXPECT_EQ(service_level_words(0.9995, 0.99), "99.95 % is missed in almost every month");
+  EXPECT_EQ(service_level_words(0.9995, 0), "99.95 % is met in almost every month");
 }
 
 TEST(ShortAnswer, NoLineIsWiderThanTheTerminal) {
@@ -98,9 +141,9 @@ TEST(ShortAnswer, LeavesOutWhatAMethodDoesNotKnow) {
   report.metrics = {exactly("throughput.healthy", 292, "1/s")};
   report.expectations.clear();
   const std::string shown = text(short_answer(report), 80, Color::off);
-  EXPECT_THAT(shown, HasSubstr("292/s"));
-  EXPECT_THAT(shown, Not(HasSubstr("available")));
-  EXPECT_THAT(shown, Not(HasSubstr("promised")));
+  EXPECT_THAT(shown, HasSubstr("292 instances/s"));
+  EXPECT_THAT(shown, Not(HasSubstr("Availability")));
+  EXPECT_THAT(shown, Not(HasSubstr("SLA")));
 }
 
 TEST(ShortAnswer, ClustersOfOneAnswerHaveALineEach) {
@@ -108,10 +151,13 @@ TEST(ShortAnswer, ClustersOfOneAnswerHaveALineEach) {
   report.subject.clusters.push_back(report.subject.clusters[0]);
   report.subject.clusters[0].name = "orders";
   report.subject.clusters[1].name = "claims";
-  report.metrics = {exactly("orders.uptime.all", 0.999, "1"), exactly("claims.uptime.all", 0.9999, "1")};
-  const ShortAnswer answer = short_answer(report);
-  EXPECT_THAT(answer.title, HasSubstr("2 clusters"));
-  EXPECT_EQ(std::count_if(answer.lines.begin(), answer.lines.end(), [](const AnswerLine& line) { return line.words.starts_with("of the time"); }), 2);
+  report.metrics = {exactly("orders.uptime.all", 0.998, "1"), exactly("claims.uptime.all", 0.9998, "1"), exactly("orders.latency.p99", 0.08, "s"),
+                    exactly("claims.latency.p99", 0.08, "s")};
+  EXPECT_THAT(text(short_answer(report), 80, Color::off), testing::StartsWith("three-zones: 2 clusters\n"
+                                                                              "\n"
+                                                                              "  Availability  orders: 99.80 %\n"
+                                                                              "                claims: 99.980 %\n"
+                                                                              "  Latency       each cluster: p99 80 ms\n"));
 }
 
 // What users call their scenarios reaches a terminal and a page.
@@ -124,6 +170,9 @@ TEST(ShortAnswer, NamesBringNoMarkupAndNoControlCodes) {
 
 TEST(Words, FaultsAreCalledAsPeopleCallThem) {
   EXPECT_EQ(faults_called("region-outage"), "region outages");
+  EXPECT_EQ(faults_called("operator-error"), "major operator errors");
+  EXPECT_EQ(faults_called("operator-slip"), "minor operator errors");
+  EXPECT_EQ(faults_called("region-partition"), "network cuts between regions");
   EXPECT_EQ(faults_called("node-loss"), "node losses");
   EXPECT_EQ(faults_called("broker-crash"), "broker crashes");
   EXPECT_EQ(faults_called("node-patching"), "node patching");
@@ -136,6 +185,20 @@ TEST(Words, TimesHaveTwoDigitsAndAUnitThatPeopleUse) {
   EXPECT_EQ(time_said(3.74), "3.7 s");
   EXPECT_EQ(time_said(4.1 * 3600), "4.1 h");
   EXPECT_EQ(time_said(0.08), "80 ms");
+  EXPECT_EQ(time_said(3), "3 s");
+  EXPECT_EQ(exact_time_said(200), "3 min 20 s");
+  EXPECT_EQ(exact_time_said(4 * 3600), "4 h");
+  EXPECT_EQ(exact_time_said(0.25), "250 ms");
+}
+
+TEST(Words, ANumberStaysWithItsUnitWhenLinesAreWrapped) { EXPECT_EQ(wrapped("lost regions 21 %", "", 15), "lost regions\n21 %\n"); }
+
+TEST(Words, ARangeNeverLiesBetweenEqualNumbers) {
+  Metric up{.name = "uptime.all", .value = 0.999332, .low = 0.999331, .high = 0.999334, .unit = "1", .method = {}};
+  EXPECT_EQ(cells(up).range, "99.9331 to 99.9334 %");
+  up.low = up.high = up.value;
+  EXPECT_EQ(cells(up).range, "99.933 %");
+  EXPECT_EQ(from_to("once in 900 years", "once in 500 years"), "once in 900 years to once in 500 years");
 }
 
 }  // namespace short_answer_test

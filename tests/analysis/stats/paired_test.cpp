@@ -114,7 +114,7 @@ TEST(Paired, NeverClaimsThatThereIsNoDifference) {
   ASSERT_TRUE(difference.low && difference.high);
   EXPECT_NEAR(*difference.high, 3.689 * 2 / 1000, 1e-5);
   EXPECT_EQ(*difference.low, -*difference.high);
-  EXPECT_EQ(difference.method, "paired, 1,000 replications, 0 of them differ: too few or too uneven for more than bounds");
+  EXPECT_EQ(difference.method, "paired, 1,000 replications, 0 of them differ: the differences give only bounds, no estimate");
   EXPECT_FALSE(paired(same, same, 0).high);
   EXPECT_FALSE(paired({}, same, 2).high);
 }

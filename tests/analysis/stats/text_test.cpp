@@ -7,19 +7,21 @@ namespace text_test {
 
 TEST(Text, SignificantDigitsSurviveRounding) {
   EXPECT_EQ(significant(0.0123456, 3), "0.0123");
-  EXPECT_EQ(significant(9.996, 3), "10.0");
-  EXPECT_EQ(significant(12345.6, 3), "12346");
-  EXPECT_EQ(significant(1.234e-7, 3), "1.23e-07");
+  EXPECT_EQ(significant(9.996, 3), "10");
+  EXPECT_EQ(significant(12345.6, 3), "12,346");
+  EXPECT_EQ(significant(1.234e-7, 3), "0.000000123");
+  EXPECT_EQ(significant(-123456.7, 3), "-123,457");
+  EXPECT_EQ(ungrouped(12345.6, 3), "12346");
   EXPECT_EQ(significant(0, 3), "0");
   EXPECT_EQ(significant(-2.5, 2), "-2.5");
 }
 
 TEST(Text, TimesTakeTheUnitTheyAreSpokenIn) {
   EXPECT_EQ(human_time(0.0502, 3), "50.2 ms");
-  EXPECT_EQ(human_time(5.0, 3), "5.00 s");
-  EXPECT_EQ(human_time(186, 3), "3.10 min");
-  EXPECT_EQ(human_time(7200, 3), "2.00 h");
-  EXPECT_EQ(human_time(86400 * 12, 3), "12.0 days");
+  EXPECT_EQ(human_time(5.0, 3), "5 s");
+  EXPECT_EQ(human_time(200, 3), "3.3 min");
+  EXPECT_EQ(human_time(7200, 3), "2 h");
+  EXPECT_EQ(human_time(86400 * 12, 3), "12 days");
   EXPECT_EQ(human_time(0, 3), "0 s");
 }
 

@@ -25,7 +25,7 @@ advises() {
   shift 2
   expect "$code" "advise $file $*" "$NINES" advise "$file" --machine m6i.xlarge --only brokers=3 --only copies=3 --only zones=3 "$@"
 }
-downtime() { sed -n 's/^ *\(.*[^ ]\)  *down in a year\(; [0-9.,]* to [0-9.,]*\)\{0,1\}.*/\1\2/p' out; }
+downtime() { sed -n 's/^ *Availability .*%: \(.*\) of downtime a year\( (range [0-9.,]* to [0-9.,]*\)\{0,1\}.*/\1\2/p' out; }
 # agrees FILE OPTION...: the file meets its expectations, with the downtime and the range of the last advice.
 agrees() {
   advised=$(downtime)
@@ -73,7 +73,7 @@ advises 0 two.yaml --cluster b --write new.yaml -o two.h5
 says out "For the cluster b"
 cost=$(sed -n 's/^ *\([0-9,]* USD\)  *a month.*/\1/p' out)
 expect 0 "its page" "$NINES" report two.h5 -o two.html
-for text in "of the time a is available" "of the time b is available" "$cost a month"; do says two.html "$text"; done
+for text in '"Availability","words":"' "for all 2 clusters" "$cost a month"; do says two.html "$text"; done
 expect 4 "too small for the other cluster" "$NINES" advise two.yaml --cluster b --machine m6i.large --only brokers=3 --only partitions=3 --write new.yaml
 says out "a: The cluster carries its load of 170/s only"
 expect 3 "an unknown cluster" "$NINES" advise two.yaml --cluster c

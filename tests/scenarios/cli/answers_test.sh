@@ -25,11 +25,11 @@ asks() {
 
 for columns in 80 140; do
   for file in sized imported; do
-    asks $columns "How many nines?" 'available 99\.[0-9]+ % of the time' run $file.yaml --method exact
-    for pattern in 'can be promised' 'carried.* without a zone' '[0-9] USD +a month'; do
-      head -n 10 out | grep -qE "$pattern" || fail "$file: '$pattern' does not stand in the first ten lines of $columns columns"
+    asks $columns "How many nines?" 'Availability +99\.[0-9]+ %' run $file.yaml --method exact
+    for pattern in 'SLA +99' 'Quorum loss +[0-9]' 'Throughput .* after a zone fails' 'Cost .*[0-9] USD a month'; do
+      head -n 12 out | grep -qE "$pattern" || fail "$file: '$pattern' is not in the first twelve lines of $columns columns"
     done
-    asks $columns "What is the weakest point?" '^ +Weakest +is ' explain $file.yaml
+    asks $columns "What is the weakest point?" '^ +Weak point +it stops ' explain $file.yaml
     asks $columns "What does it cost?" '[0-9] USD a month' cost $file.yaml --as-of 2026-12-01
   done
   asks $columns "Which is better, and is it worth the money?" 'USD' compare sized.yaml imported.yaml --method exact

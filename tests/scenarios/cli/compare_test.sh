@@ -7,7 +7,7 @@ sed 's/name: small/name: larger/; s/m6i.large/m6i.xlarge/; s/rate: 3/rate: 1/' p
 # With long repairs, quorum losses cause most of the downtime. They are solved exactly, so the difference is significant.
 expect 0 "two scenarios solved" "$NINES" compare --full priced.yaml larger.yaml --method exact -q --set "faults.node-loss.duration={exponential: {mean: 48h}}"
 says out "Compared: small, larger"
-says out "for a minute avoided"
+says out "for each minute saved"
 says out "the cheapest"
 "$NINES" compare priced.yaml larger.yaml --replications 60 --format json -q >one
 "$NINES" compare priced.yaml larger.yaml --replications 60 --format json -q --jobs 1 >two

@@ -28,7 +28,7 @@ awk 'NR == 1 { first = $1 } $1 > 0.98 * first && $1 < 1.02 * first { ++same } EN
 
 expect 0 "rare losses and a service level" "$NINES" run camunda-three-zones --method rare --slo 99.99% --set cluster.state=2GiB
 says out "was asked about"
-says out "if failures are rarer or more frequent"
+says out "of downtime a year (range "
 says out "nines explain camunda-three-zones --set cluster.state=2GiB"
 
 expect 0 "few years of what only a simulation knows" "$NINES" run small.yaml --verbose --set 'script=[{at: 1day, fault: stop, on: r, for: 1h}]'
@@ -48,7 +48,7 @@ for method in simulate:0 exact:7 rare:0; do
   expect "${method#*:}" "nothing fails, by $method" "$NINES" run camunda-eks --set catalogs.faults=none --replications 3 --method "${method%:*}" \
     --set 'expect=[uptime.all >= 99%]'
   says out "Nothing fails in this model"
-  ! grep -q "down in a year" out || fail "$method has a figure for a model in which nothing fails"
+  ! grep -q "of downtime a year" out || fail "$method has a figure for a model in which nothing fails"
 done
 for method in simulate exact rare; do
   expect 4 "the mean and the percentile, by $method" "$NINES" run small.yaml --method $method --section data --set faults.node-loss.scope=region \
@@ -56,7 +56,7 @@ for method in simulate exact rare; do
   grep -q "rto.node-loss.p95  .* 3.00 h" out && grep -q "✓  *rto.node-loss <= 2h" out || fail "$method lacks the mean or the percentile"
 done
 expect 0 "only a script" "$NINES" run camunda-three-zones --set catalogs.faults=none --replications 3 --set 'script=[{at: 1day, fault: stop, on: us-east-1, for: 1h}]'
-says out "down in a year"
+says out "of downtime a year"
 
 for command in explain "compare --method exact camunda-three-zones"; do
   expect 0 "the only disk is lost" "$NINES" $command camunda-single-node

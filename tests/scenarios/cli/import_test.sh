@@ -17,7 +17,7 @@ silent err
 cp out helm.yaml
 expect 0 "its scenario" "$NINES" validate helm.yaml
 expect 0 "a run of it" "$NINES" run helm.yaml -q --replications 2
-says out "It is available"
+says out "Availability  99."
 
 echo 'orchestration: {replicationFactor: 2}' >two.yaml
 expect 0 "a later file" "$NINES" import helm -f values.yaml -f two.yaml --zones 2 --machine m7i.xlarge --region eu-west-1 -o two-zones.yaml

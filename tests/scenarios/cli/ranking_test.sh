@@ -10,24 +10,24 @@ expect 0 "a certain ranking" "$NINES" compare camunda-single-node camunda-three-
 says_in_a_line "The ranking is certain: camunda-three-zones is down less in"
 
 expect 0 "explain" "$NINES" explain camunda-single-zone
-says_in_a_line "rests on assumed rates, most of all operator errors"
+says_in_a_line "% of the downtime, mainly major operator errors"
 says_in_a_line "holds in all 400 draws"
-says_in_a_line "Clients are inside the region"
+says_in_a_line "Clients inside the region"
 
 expect 0 "advise" "$NINES" advise --region eu-central-1 --machine m6i.xlarge --only partitions=3 --clients outside --write advised.yaml
 says_in_a_line "rests on assumed rates"
 says_in_a_line "draws of the failure rates"
-says_in_a_line "Clients are outside the region"
+says_in_a_line "Clients outside the region"
 says advised.yaml "clients: outside"
 
 # The values that the manual gives for an upgrade bring back the answer of the releases.
 expect 0 "a copy of the example" "$NINES" init camunda-three-zones -o pinned.yaml
 sed -n '/^Catalogues change with new evidence/,/^```$/p' "$NINES_SOURCE_DIR/scenarios/guide/install.md" | sed -n '/^faults:/,$p' | sed '$d' >>pinned.yaml
 expect 0 "pinned rates" "$NINES" run pinned.yaml --method exact
-says out "It is available 99.983 % of the time."
+says out "Availability  99.983 %"
 
 expect 0 "a lockout in an incident" "$NINES" incident camunda-three-zones --set cluster.load.processInstances=10/s \
   --set 'incidents={closed: [{at: 1min, fault: region-entry, on: us-east-1, for: 1min}]}'
 says_in_a_line "region us-east-1 lets no clients in"
-says_in_a_line "are rejected while clients are locked out"
+says_in_a_line "while clients are locked out"
 finish

@@ -49,7 +49,7 @@ awk '/^```/ { if (shown) while ((getline line <"printed") > 0) print line
 same "$readme"
 tr -s ' \n' ' ' <printed >verdict
 says verdict "mine.yaml is down"
-says verdict "for each minute avoided"
+says verdict "for each minute saved"
 
 # The design in mine.yaml meets the requirements. Its expectations hold, because `run` ended with 0. Its metrics are checked here.
 for part in eu-central-1 "processInstances: 200/s" "uptime.all >= 99.95%" "demand_met >= 99.95%" "cost.month <= 2000 USD"; do says mine.yaml "$part"; done

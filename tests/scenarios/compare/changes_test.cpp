@@ -23,7 +23,7 @@ TEST(Changes, PairsOfTheLibraryDifferInWhatTheyAsk) {
   EXPECT_EQ(between("camunda-three-zones", "camunda-six-brokers"), Subjects{"the number of brokers and partitions"});
   EXPECT_EQ(between("camunda-two-regions", "camunda-two-regions-failover"), Subjects{"failover between regions"});
   EXPECT_EQ(between("camunda-identity-bundled", "camunda-identity-external"), Subjects{"the components"});
-  EXPECT_EQ(between("camunda-replication-one", "camunda-replication-two"), Subjects{"the number of copies"});
+  EXPECT_EQ(between("camunda-replication-one", "camunda-replication-two"), Subjects{"the number of replicas"});
 }
 
 TEST(Changes, WhatElseDiffersIsNamed) {

@@ -26,7 +26,7 @@ bool has(const std::vector<Improvement>& all, const std::string& words) {
 
 TEST(Improve, OneZoneIsBetterAsThree) { EXPECT_TRUE(has(improvements("camunda-single-zone"), "three zones")); }
 
-TEST(Improve, TwoCopiesAreBetterAsThree) { EXPECT_TRUE(has(improvements("camunda-replication-two"), "three copies")); }
+TEST(Improve, TwoCopiesAreBetterAsThree) { EXPECT_TRUE(has(improvements("camunda-replication-two"), "three replicas")); }
 
 // The cluster already uses three zones. Only several regions protect it from faults that stop all zones at once.
 TEST(Improve, ThreeZonesAreBetterAsThreeRegionsIfTheReleaseSupportsThem) {
@@ -53,7 +53,7 @@ TEST(Improve, UnevenZonesAreBetterWithFewerBrokersAsLongAsTheyCarryTheLoad) {
 TEST(Improve, NamesTheRiskOfFiveCopiesInTwoRegionsAndKeepsARequiredRpo) {
   const Setting one{"cluster.partitions", "1"}, light{"cluster.load.processInstances", "1/s"};
   EXPECT_TRUE(has(improvements("camunda-two-regions-failover", {one, light}), "a failover can then lose the last writes"));
-  EXPECT_FALSE(has(improvements("camunda-two-regions-failover", {one, light, {"expect", "[rpo.site-loss <= 0s]"}}), "five copies"));
+  EXPECT_FALSE(has(improvements("camunda-two-regions-failover", {one, light, {"expect", "[rpo.site-loss <= 0s]"}}), "five replicas"));
 }
 
 TEST(Improve, SaysNothingWhereNothingFails) {

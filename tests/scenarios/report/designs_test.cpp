@@ -4,6 +4,8 @@
 
 #include "analysis/stats/known_metrics.hpp"
 
+#include "scenarios/compare/compare.hpp"
+
 namespace nines::scenarios {
 namespace designs_test {
 
@@ -36,6 +38,22 @@ TEST(Designs, AComparisonIsReadFromItsResult) {
   EXPECT_EQ(designs->answer.lines[0].figure, "99.9 %");
   EXPECT_EQ(find(designs->all[0].metrics, analysis::named::cost_month)->unit, "EUR/month");
   EXPECT_TRUE(designs->all[1].metrics.empty());
+}
+
+TEST(Designs, AComparisonKeepsItsTable) {
+  const auto side = [](const char* name, double downtime) {
+    const auto exactly = [](const char* metric, double value, const char* unit) {
+      return analysis::Metric{.name = metric, .value = value, .low = value, .high = value, .unit = unit, .method = "exact", .exact = true};
+    };
+    return Side{.name = name,
+                .operand = name,
+                .metrics = {exactly(analysis::named::downtime, downtime, "min/year"), exactly(analysis::named::throughput_healthy, 300, "1/s")}};
+  };
+  analysis::Book book = comparison({side("a", 60), side("b", 90)});
+  book.version = "1";
+  const auto designs = compared_designs(json(book));
+  ASSERT_TRUE(designs);
+  EXPECT_EQ(sentences(designs->answer.table), (std::vector<std::string>{"Downtime: a 60 min a year; b 90 min a year", "Throughput: a 300/s; b 300/s"}));
 }
 
 TEST(Designs, OtherTextsAreNoComparison) {

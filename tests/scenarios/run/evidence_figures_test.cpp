@@ -143,7 +143,7 @@ TEST(AssumedShare, AddsUpTheFaultsWithAssumedRatesAndNamesTheLargest) {
 TEST(AssumedShare, FallsWhenTheScenarioGivesItsOwnRate) {
   const Evaluation guessed = Evaluator().evaluate(library("camunda-three-zones"));
   const Evaluation own = Evaluator().evaluate(library("camunda-three-zones", {{"faults.operator-error.rate", "0.17/year"}}));
-  EXPECT_EQ(guessed.metric(0, "downtime.assumed")->detail, "operator errors");
+  EXPECT_EQ(guessed.metric(0, "downtime.assumed")->detail, "major operator errors");
   EXPECT_NEAR(figure(guessed, "downtime.assumed") - figure(own, "downtime.assumed"), figure(own, "downtime.share.operator-error"), 0.001);
 }
 

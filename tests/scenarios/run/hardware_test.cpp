@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/untested.hpp"
+#include "analysis/report/cluster_lines.hpp"
 #include "models/workload/capacity.hpp"
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/run/evaluation.hpp"
@@ -191,12 +191,12 @@ TEST(DiskSpeed, TheNewerDisksOfAzureAndGoogleHaveAPrice) {
 
 TEST(MeasuredThroughput, MarksACapacityThatNoTestReached) {
   const auto words = [](const analysis::Metrics& metrics) {
-    return analysis::beyond_measured_words(analysis::find(metrics, "throughput.healthy"), metrics);
+    return analysis::extrapolation_line({&metrics, ""}).words;
   };
   EXPECT_EQ(words(load_metrics({pool("type", "m6i.large")})), "");
-  EXPECT_EQ(words(load_metrics({pool("type", "m7i.2xlarge")})), "; untested above 274/s");
-  EXPECT_EQ(words(load_metrics({pool("nodes", "12"), {"cluster.brokers", "12"}, {"cluster.partitions", "12"}})), "; untested above 480/s");
-  EXPECT_EQ(words(load_metrics({}, "kraft-three-zones")), "; untested");
+  EXPECT_EQ(words(load_metrics({pool("type", "m7i.2xlarge")})), "throughput is untested above 274/s");
+  EXPECT_EQ(words(load_metrics({pool("nodes", "12"), {"cluster.brokers", "12"}, {"cluster.partitions", "12"}})), "throughput is untested above 480/s");
+  EXPECT_EQ(words(load_metrics({}, "kraft-three-zones")), "throughput is untested: no load test is known");
 }
 
 }  // namespace nines::scenarios::hardware_test

@@ -28,7 +28,7 @@ std::string warnings_of(const Scenario& scenario) {
 TEST(Layout, ANumberOfBrokersThatFillsZonesUnevenlyIsWarnedOfWithTheNextOnesThatDoNot) {
   EXPECT_EQ(
       warnings_of(sized("camunda-two-regions", 8)),
-      "3 of 8 partitions stop with a single zone that holds too many of their copies, although the cluster has enough zones; write 'brokers: 6' or "
+      "3 of 8 partitions stop with a single zone that holds too many of their replicas, although the cluster has enough zones; write 'brokers: 6' or "
       "'brokers: 10' ('nines explain' says what that saves)\n");
   EXPECT_NE(warnings_of(sized("camunda-three-zones", 5)).find("write 'brokers: 3' or 'brokers: 6'"), std::string::npos);
   EXPECT_NE(warnings_of(sized("camunda-three-zones", 7)).find("write 'brokers: 6' or 'brokers: 9'"), std::string::npos);
