@@ -30,6 +30,16 @@ install(FILES scenarios/schema/scenario.schema.json DESTINATION ${CMAKE_INSTALL_
 install(DIRECTORY scenarios/catalog/census DESTINATION ${doc}/nines/scenarios/catalog COMPONENT cli PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY scenarios/library DESTINATION ${doc}/nines COMPONENT cli)
 
+# The Python package, where Debian's python3 finds it, and the notebooks with the files that they read.
+install(DIRECTORY analysis/python/nines DESTINATION lib/python3/dist-packages COMPONENT cli PATTERN __pycache__ EXCLUDE)
+install(FILES analysis/python/README.md DESTINATION ${doc}/nines/analysis/python COMPONENT cli)
+install(DIRECTORY analysis/notebooks DESTINATION ${doc}/nines/analysis COMPONENT cli PATTERN .ipynb_checkpoints EXCLUDE)
+install(FILES scenarios/catalog/faults/public-cloud.yaml DESTINATION ${doc}/nines/scenarios/catalog/faults COMPONENT cli)
+install(FILES tests/reference/raft_paper/figure16.csv DESTINATION ${doc}/nines/tests/reference/raft_paper COMPONENT cli)
+foreach(recording n3_kill n3_kill_b n3_kill_hb50 n3_kill_prevote n5_kill)
+  install(FILES tests/reference/etcd/${recording}.csv DESTINATION ${doc}/nines/tests/reference/etcd COMPONENT cli)
+endforeach()
+
 # The public headers. A header that is not in the list is internal.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS scenarios/package/headers.txt)
 file(STRINGS ${PROJECT_SOURCE_DIR}/scenarios/package/headers.txt headers REGEX "^[^#]")
@@ -73,11 +83,13 @@ set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_CLI_PACKAGE_NAME nines)
 set(CPACK_DEBIAN_CLI_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_CLI_PACKAGE_SHLIBDEPS ON)
+set(CPACK_DEBIAN_CLI_PACKAGE_SUGGESTS "python3-matplotlib, python3-netcdf4, python3-pandas, python3-xarray, python3-yaml, jupyter-notebook")
 set(CPACK_COMPONENT_CLI_DESCRIPTION
 "How many nines does a Raft-replicated cluster have, why not more, and at what
 price? nines builds the cluster in memory, lets machines crash, zones fail and
 operators err as often as they do, and simulates every election message by
-message. This package holds the program, its manual pages and completions.")
+message. This package holds the program, its manual pages and completions,
+the Python package and notebooks.")
 set(CPACK_DEBIAN_DEV_PACKAGE_NAME libnines-dev)
 set(CPACK_DEBIAN_DEV_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS

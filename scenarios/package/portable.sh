@@ -18,7 +18,7 @@ ldd "$scratch/nines/libexec/nines" | awk '$2 == "=>" { print $3 }' | grep -vE '/
   while read -r library; do cp -L "$library" "$scratch/nines/lib"; done
 
 # The licences of the packed libraries.
-for library in "$scratch"/nines/lib/*; do
+for library in "$scratch"/nines/lib/*.so*; do
   package=$(dpkg -S "*/$(basename "$library")" 2>/dev/null | head -n 1 | cut -d: -f1)
   [ -z "$package" ] || cp -L "/usr/share/doc/$package/copyright" "$scratch/nines/share/doc/nines/copyright.$package"
 done

@@ -28,7 +28,9 @@ has() { grep -qx "./usr/$2" "$1.list" || fail "$1 lacks $2"; }
 lacks() { ! grep -q "$2" "$1.list" || fail "$1 holds $2"; }
 for path in bin/nines share/man/man1/nines.1.gz share/man/man1/nines-run.1.gz share/bash-completion/completions/nines \
   share/zsh/vendor-completions/_nines share/fish/vendor_completions.d/nines.fish share/doc/nines/copyright share/doc/nines/README.md \
-  share/doc/nines/library/camunda-three-zones.yaml share/nines/scenario.schema.json; do has cli $path; done
+  share/doc/nines/library/camunda-three-zones.yaml share/nines/scenario.schema.json lib/python3/dist-packages/nines/py.typed \
+  share/doc/nines/analysis/notebooks/sweep.ipynb share/doc/nines/scenarios/catalog/faults/public-cloud.yaml \
+  share/doc/nines/tests/reference/etcd/n5_kill.csv share/doc/nines/tests/reference/raft_paper/figure16.csv; do has cli $path; done
 for path in include/nines/sim/base/time.hpp include/nines/models/world/world.hpp include/nines/scenarios/run/answer.hpp lib/nines/libmodels_world.a \
   lib/nines/libscenarios_run.a lib/cmake/nines/ninesConfig.cmake lib/cmake/nines/ninesTargets.cmake share/doc/libnines-dev/copyright \
   share/doc/libnines-dev/examples/main.cpp; do has dev $path; done
@@ -69,6 +71,13 @@ grep -q camunda-three-zones list || fail "the packaged program has no library"
 if command -v man >/dev/null 2>&1; then
   MANWIDTH=100 man -l cli/usr/share/man/man1/nines-incident.1.gz 2>errors </dev/null | grep -q 'nines incident FILE|NAME' || fail "man shows no page"
   [ ! -s errors ] || fail "man complains: $(cat errors)"
+fi
+
+# The packaged notebooks import the packaged Python package, which finds the packaged program.
+if /usr/bin/python3 -c 'import importlib.util as u, sys; sys.exit(not all(map(u.find_spec, ["pandas", "netCDF4"])))' 2>/dev/null; then
+  (cd $documents/analysis/notebooks && env -u NINES PATH="$scratch/cli/usr/bin:$PATH" PYTHONPATH="$scratch/cli/usr/lib/python3/dist-packages" \
+    /usr/bin/python3 -c 'import nines; print(nines.__file__, nines.find_program())') >log 2>&1 || :
+  [ "$(cat log)" = "$scratch/cli/usr/lib/python3/dist-packages/nines/__init__.py $nines" ] || fail "the packaged Python package does not work: $(cat log)"
 fi
 
 # find_package() finds the libraries in the folder to which they were unpacked.

@@ -59,6 +59,7 @@ class Lint(unittest.TestCase):
         self.write("sim/new.hpp", "#pragma once\nstruct Header { int a; Header() {} };\n")
         self.write("tests/sim/new_test.cpp", "#include <vector>\nusing std::vector;\n" + HALF.replace("half", "other_half"))
         self.write("bench/new.py", "import os\n\n\ndef f(a):\n    return a\n")
+        self.write("analysis/python/nines/new.py", "def f(a: list) -> None:\n    pass\n")  # Only --strict reports this.
         self.commit()  # Whether a change is committed makes no difference.
         self.write("sim/untracked.cpp", "\n" + HALF)
         self.write("build/ignored.py", "import os\n")
@@ -70,7 +71,8 @@ class Lint(unittest.TestCase):
             ("tests/sim/new_test.cpp:2", "[misc-unused-using-decls]"),
             ("tests/sim/new_test.cpp:3", "[clang-analyzer-core.DivideZero]"),
             ("bench/new.py:1", "unused"),
-            ("bench/new.py:4", "[no-untyped-def]")], found)
+            ("bench/new.py:4", "[no-untyped-def]"),
+            ("analysis/python/nines/new.py:1", "[type-arg]")], found)
 
     def test_all_moves_the_linted_commit(self) -> None:
         linted = self.tree / "tests/house/linted"

@@ -203,11 +203,16 @@ def check_cpp(lines: Lines, nodes: int = SHORT) -> list[Finding]:
 
 
 def check_python(paths: list[str]) -> list[Finding]:
-    """Whole files: .flake8 and .mypy.ini name the older ones, which are not checked. Tests need no type annotations."""
+    """Whole files: .flake8 and .mypy.ini name the older ones, which are not checked. Tests need no type annotations.
+
+    The package in analysis/python must pass mypy --strict.
+    """
     findings = run(["flake8", *paths], r"^(.+?):(\d+):\d+: (.+)$") if paths else []
     typed = [path for path in paths if not path.startswith("tests/")]
-    if typed:
-        findings += run(["mypy", "--no-error-summary", f"--cache-dir={WORK}/mypy", *typed], r"^(.+?):(\d+): error: (.+)$")
+    package = [path for path in typed if path.startswith("analysis/python/")]
+    for chosen, cache, options in (([path for path in typed if path not in package], "mypy", []), (package, "mypy-strict", ["--strict"])):
+        if chosen:
+            findings += run(["mypy", "--no-error-summary", f"--cache-dir={WORK}/{cache}", *options, *chosen], r"^(.+?):(\d+): error: (.+)$")
     return findings
 
 

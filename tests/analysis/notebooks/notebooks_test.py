@@ -11,6 +11,7 @@ try:
     import matplotlib  # noqa: F401
     import nbconvert  # noqa: F401
     import nbformat
+    import netCDF4  # noqa: F401
     import pandas  # noqa: F401
     import xarray  # noqa: F401
     import yaml  # noqa: F401
@@ -22,7 +23,8 @@ seconds_each = 200
 root = os.path.abspath(os.environ.get("NINES_SOURCE_DIR", os.path.join(os.path.dirname(__file__), "../../..")))
 notebooks = sorted(glob.glob(os.path.join(root, "analysis/notebooks/*.ipynb")))
 # The distribution's Python first: its kernel is the one that has the distribution's modules.
-environment = dict(os.environ, NINES_SOURCE_DIR=root, PYDEVD_DISABLE_FILE_VALIDATION="1", PATH="/usr/bin:" + os.environ["PATH"])
+environment = dict(os.environ, NINES_SOURCE_DIR=root, PYDEVD_DISABLE_FILE_VALIDATION="1", PATH="/usr/bin:" + os.environ["PATH"],
+                   PYTHONPATH=os.path.join(root, "analysis/python"))
 failures = []
 
 
@@ -74,6 +76,8 @@ with tempfile.TemporaryDirectory() as scratch:
         with open(path, encoding="utf-8") as file:
             outputs = [output for cell in json.load(file)["cells"] for output in cell.get("outputs", [])]
         check(any("image/png" in output.get("data", {}) for output in outputs), name + ": draws something")
+        if name in ("read_a_run.ipynb", "sweep.ipynb"):
+            check(any("<pre" in "".join(output.get("data", {}).get("text/html", ""))[:200] for output in outputs), name + ": shows the answer of nines")
         check(not any(output.get("name") == "stderr" for output in outputs),
               name + ": warns: " + "".join("".join(output.get("text", "")) for output in outputs if output.get("name") == "stderr"))
 

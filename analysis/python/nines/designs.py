@@ -1,0 +1,143 @@
+"""Results with several designs: those of `sweep`, `advise` and `compare`."""
+import functools
+import warnings
+from typing import Any
+
+import numpy as np
+import pandas as pd
+
+from . import frames, stored
+from .errors import NinesWarning, unknown
+from .results import Result
+from .values import MAIN_METRICS, Alarm, Verdict, worst
+
+
+class Designs(Result):
+    """Several designs, one in each row of `to_dataframe()`. `designs["cost.month"]` is a column."""
+
+    def to_dataframe(self, intervals: bool = False) -> pd.DataFrame:
+        """One row for each design: its axes, `verdict`, `alarms` and its metrics. A metric that no design has is left out.
+
+        `intervals` adds METRIC.low and .high (95 %), and .band_low and .band_high (the range of the inputs).
+        `attrs["units"]` has the unit of each column. An axis with a unit holds seconds, bytes or a rate per second,
+        and AXIS.label holds the value as written.
+        """
+        return self._read(intervals)
+
+    def _read(self, intervals: bool) -> pd.DataFrame:
+        if self.hdf5 is None:
+            return frames.of_evaluations(self.json.get("evaluations") or frames.evaluations_of_tables(self.json), intervals)
+        with stored.opened(self.hdf5) as file:
+            return frames.of_grid(file, intervals)
+
+    @functools.cached_property
+    def _frame(self) -> pd.DataFrame:
+        return self._read(intervals=False)
+
+    @property
+    def units(self) -> dict[str, str]:
+        """The unit of each column that has one."""
+        return dict(self._frame.attrs["units"])
+
+    def __len__(self) -> int:
+        return len(self._frame)
+
+    def __getitem__(self, column: str) -> pd.Series:
+        frame = self._frame if self.hdf5 and column in self._frame else self.to_dataframe(intervals=True)
+        if column not in frame:
+            raise unknown("column", column, self._frame)
+        return frame[column].copy()
+
+    __iter__ = None  # Without this, Python would iterate with __getitem__(0), __getitem__(1) and so on.
+
+    def plot(self, x: str = "cost.month", y: str = "downtime.minutes_per_year", ax: Any = None) -> Any:
+        """Draws one axis or metric against another, with a marker for each verdict. Returns the matplotlib Axes."""
+        from .plot import scatter
+        return scatter(self.to_dataframe(intervals=True), x, y, self.title, ax)
+
+    def _alarms(self) -> list[Alarm]:
+        if self.hdf5 is None:
+            return super()._alarms()
+        with stored.opened(self.hdf5) as file:
+            return frames.alarms_of_grid(file)
+
+    def _summary(self) -> pd.DataFrame | None:
+        frame = self._frame
+        if frame.empty:
+            return None
+        axes = [axis + ".label" if axis + ".label" in frame else axis for axis in frame.attrs["axes"]]
+        metrics = [name for name in frame if name.endswith(MAIN_METRICS) and name not in axes]
+        summary = frame.filter([*axes, *metrics, "verdict", *(["alarms"] if self.alarms else [])])
+        names = {name: f"{name} ({self.units[name]})" for name in metrics if self.units.get(name, "1") != "1"}
+        return summary.rename(columns={**names, **dict(zip(axes, frame.attrs["axes"]))})
+
+
+class _Searched(Designs):
+    """The designs of a search. Only its HDF5 file has all of them."""
+
+    def to_dataframe(self, intervals: bool = False) -> pd.DataFrame:
+        if self.hdf5 is None:
+            warnings.warn("JSON holds only the designs that the answer names; an .h5 file holds all designs", NinesWarning, stacklevel=2)
+        return super().to_dataframe(intervals)
+
+    def _lines(self) -> list[str]:
+        if self.hdf5 is None or self.answer:
+            return self.answer
+        counts = self._frame.verdict.value_counts().drop("none", errors="ignore")
+        return [self.attrs["title"], ", ".join([f"Designs: {len(self):,}", *(f"{count:,} {verdict}" for verdict, count in counts.items())])]
+
+
+class Sweep(_Searched):
+    """All combinations of some values of a scenario."""
+
+    @property
+    def verdict(self) -> Verdict | None:
+        """The worst verdict of all designs. None for an opened .json file."""
+        return None if self.hdf5 is None else worst(set(self._frame.verdict))
+
+
+class Advice(_Searched):
+    """The cheapest cluster that meets some requirements, and all designs that the search priced."""
+
+    @property
+    def design(self) -> pd.Series | None:
+        """The row of the recommended design. If no design meets the requirements, this is the closest one, and `verdict` says so.
+
+        None if the search found none, or if an older file does not record it.
+        """
+        if self.hdf5 is None:
+            return self._frame.iloc[0] if len(self._frame) else None
+        with stored.opened(self.hdf5) as file:
+            group = file.groups.get("attached_files")
+            attached = dict(zip(group["name"][...], group["text"][...])) if group else {}
+            point = attached.get("number of the advised point")
+            return self._frame.iloc[np.count_nonzero(file["included"][...].ravel()[:int(point)])] if point else None
+
+    @property
+    def verdict(self) -> Verdict | None:
+        """"passed" if a design meets the requirements, otherwise "failed". None for an opened .json file."""
+        if self.exit_code in (0, 4):
+            return "passed" if self.exit_code == 0 else "failed"
+        if self.hdf5 is None:
+            return None
+        return "passed" if (self._frame.verdict == "passed").any() else "failed"
+
+    def _alarms(self) -> list[Alarm]:
+        """Those of the recommended design. The column `alarms` has those of the others."""
+        return Result._alarms(self) if self.json else super()._alarms()
+
+    def _summary(self) -> pd.DataFrame | None:
+        summary = None if self.answer else super()._summary()
+        if summary is None or (design := self.design) is None:
+            return summary
+        return summary.loc[design.name].to_frame("recommended design")
+
+
+class Comparison(Designs):
+    """Scenarios side by side; the column `design` has their names. `table("differences")` has the differences of two scenarios with their intervals."""
+
+    @property
+    def verdict(self) -> Verdict:
+        """The outcome of `gate=True`; "none" without a gate."""
+        by_exit_code: dict[int | None, Verdict] = {5: "failed", 7: "undecided"}
+        return by_exit_code.get(self.exit_code) or worst({row["verdict"] for row in self.json.get("gates", {}).get("rows", [])})

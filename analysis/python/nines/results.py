@@ -1,0 +1,243 @@
+"""What all results have in common, and the results of `run` and `incident`."""
+import collections
+import functools
+import html
+import json
+import os
+import pathlib
+import shutil
+import textwrap
+from collections.abc import Iterator, Mapping
+from dataclasses import asdict
+from typing import Any
+
+import pandas as pd
+
+from . import stored
+from .errors import FileError, UsageError, unknown
+from .values import LIMITS, MAIN_METRICS, Alarm, Expectation, Metric, Verdict, worst
+
+_SHOWN_ALARMS, _SHOWN_ROWS = 5, 30
+
+
+class Result:
+    """An answer of the program. It holds the program's JSON, its HDF5 file, or both, in memory.
+
+    A command returns both. `nines.open` returns the one that the file has.
+    """
+
+    def __init__(self, data: dict[str, Any] | None = None, hdf5: bytes | None = None, exit_code: int | None = None, text: str = "") -> None:
+        self.json = data or {}  # What `--format json` prints.
+        self.hdf5 = hdf5  # The bytes that `-o FILE.h5` writes.
+        self.exit_code = exit_code  # None for a file that was opened.
+        self._text = text  # What the program printed for a terminal. Without it, the result shows the answer of the JSON and a table.
+
+    @functools.cached_property
+    def attrs(self) -> dict[str, Any]:
+        """The attributes of the HDF5 file, such as `command`, `seed` and `scenario_text`."""
+        if self.hdf5 is None:
+            return {}
+        with stored.opened(self.hdf5) as file:
+            return dict(vars(file))
+
+    @property
+    def title(self) -> str:
+        return str(self.json.get("title") or self.json.get("scenario", {}).get("name") or self.attrs.get("scenario", ""))
+
+    @property
+    def answer(self) -> list[str]:
+        """The program's short answer, line by line. It is for people: the wording changes between releases."""
+        return list(self.json.get("answer") or self.json.get("headline") or str(self.attrs.get("answer", "")).splitlines())
+
+    @functools.cached_property
+    def alarms(self) -> list[Alarm]:
+        """Reasons not to rely on the figures."""
+        return self._alarms()
+
+    @property
+    def tables(self) -> list[str]:
+        """The names of the tables in the program's JSON."""
+        return [key for key, value in self.json.items() if isinstance(value, dict) and "rows" in value]
+
+    def table(self, name: str) -> pd.DataFrame:
+        """A table of the program's JSON. `attrs` has its `title`, `method`, `units` and `notes`."""
+        if name not in self.tables:
+            raise unknown("table", name, self.tables)
+        frame = pd.DataFrame(self.json[name]["rows"])
+        frame.attrs = {key: value for key, value in self.json[name].items() if key != "rows"}
+        return frame.astype({key: float for key in frame if frame[key].isna().all()})
+
+    def to_xarray(self, group: str | None = None) -> Any:
+        """The HDF5 file, or one of its groups, as an xarray.Dataset."""
+        import xarray
+        with stored.opened(self._file()) as file:
+            if group is not None and group not in file.groups:
+                raise unknown("group", group, file.groups)
+            store: Any = xarray.backends.NetCDF4DataStore
+            dataset = xarray.open_dataset(store(file, group=group)).load()
+        dataset.set_close(None)
+        return dataset
+
+    def save(self, path: "str | os.PathLike[str]") -> None:
+        """Writes the result as the program would, to a file that ends in .h5 or .json."""
+        target = pathlib.Path(path).expanduser()
+        contents = {".h5": self.hdf5, ".json": (json.dumps(self.json, indent=2, ensure_ascii=False) + "\n").encode() if self.json else None}
+        content = contents.get(target.suffix)
+        if content is None:
+            endings = " or ".join(ending for ending, there in contents.items() if there)
+            raise UsageError(f"cannot save this result as {target.name}: the name must end in {endings}")
+        pending = target.with_name(f".{target.name}.{os.getpid()}.tmp")  # A failed write must not destroy an older file.
+        try:
+            try:
+                pending.write_bytes(content)
+                pending.replace(target)
+            finally:
+                pending.unlink(missing_ok=True)
+        except OSError as error:
+            raise FileError(f"cannot write {target}: {error.strerror}") from error
+
+    def __repr__(self) -> str:
+        alarms = "\n".join(textwrap.fill(line, 80, subsequent_indent="  ") for line in self._alarm_lines())
+        if self._text:
+            return f"{alarms}\n\n{self._text}".lstrip()
+        parts = [self.title, alarms, "\n".join(textwrap.fill(line, 100, subsequent_indent="  ") for line in self._lines())]
+        if (summary := self._summary()) is not None:
+            parts.append(summary.to_string(max_rows=_SHOWN_ROWS, line_width=shutil.get_terminal_size().columns))
+        return "\n\n".join(part for part in parts if part)
+
+    def _repr_html_(self) -> str:
+        page = "" if self._text else f"<p><b>{html.escape(self.title)}</b></p>"
+        page += "".join(f'<p style="border-left: 4px solid #d55e00; padding-left: 0.5em">{html.escape(line)}</p>' for line in self._alarm_lines())
+        page += '<pre style="white-space: pre-wrap">' + html.escape(self._text or "\n".join(self._lines())) + "</pre>"
+        if not self._text and (summary := self._summary()) is not None:
+            page += summary.to_html(max_rows=_SHOWN_ROWS, escape=True)
+        return f'<div class="tex2jax_ignore mathjax_ignore">{page}</div>'
+
+    def _lines(self) -> list[str]:
+        return self.answer
+
+    def _summary(self) -> pd.DataFrame | None:
+        """The table that is shown below the answer."""
+        return None
+
+    def _alarms(self) -> list[Alarm]:
+        return [Alarm(one["kind"], one["text"], one.get("cluster") or "", design["name"])
+                for design in self.json.get("evaluations", []) for one in design["alarms"]]
+
+    def _alarm_lines(self) -> list[str]:
+        """All alarms, or the first of each kind if there are many."""
+        counts = collections.Counter(alarm.kind for alarm in self.alarms)
+        is_short = len(self.alarms) <= _SHOWN_ALARMS
+        lines = []
+        for alarm in self.alarms if is_short else {alarm.kind: alarm for alarm in reversed(self.alarms)}.values():
+            more = "" if is_short or counts[alarm.kind] == 1 else f" and {counts[alarm.kind] - 1:,} more"
+            lines.append(f"Alarm {alarm.kind}{f' ({alarm.design}{more})' if alarm.design else more}: {alarm.text}")
+        return lines
+
+    def _file(self) -> bytes:
+        if self.hdf5 is None:
+            raise UsageError("this result has no HDF5 file, only JSON")
+        return self.hdf5
+
+
+class Run(Result, Mapping[str, Metric]):
+    """The answer for one scenario. It maps the names of metrics to their values: `run["uptime.all"].value`."""
+
+    @functools.cached_property
+    def _metrics(self) -> dict[str, Metric]:
+        if self.json:
+            return {name: Metric.of(name, fields) for name, fields in self.json["metrics"].items()}
+        with stored.opened(self._file()) as file:
+            keys = ("metric", "value", *LIMITS, "unit", "method", "origin", "detail", "exact", "binding_resource")
+            columns = {key: file[key][...].tolist() for key in keys if key in file.variables}
+        rows = (dict(zip(columns, values)) for values in zip(*columns.values()))
+        return {row["metric"]: Metric.of(row["metric"], {**row, "binding": {"resource": row.get("binding_resource", "")}}) for row in rows}
+
+    def __getitem__(self, name: str) -> Metric:
+        if name not in self._metrics:
+            raise unknown("metric", name, self._metrics)
+        return self._metrics[name]
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._metrics)
+
+    def __len__(self) -> int:
+        return len(self._metrics)
+
+    @property
+    def expectations(self) -> list[Expectation] | None:
+        """None for an opened .h5 file, which does not record them."""
+        return [Expectation(one["text"], one["verdict"], one["because"]) for one in self.json["expect"]] if self.json else None
+
+    @property
+    def verdict(self) -> Verdict | None:
+        """The worst outcome of the expectations. None for an opened .h5 file."""
+        return None if self.expectations is None else worst({one.verdict for one in self.expectations})
+
+    def to_dataframe(self) -> pd.DataFrame:
+        """One row for each metric; the columns are the fields of `Metric`."""
+        frame = pd.DataFrame([asdict(metric) for metric in self.values()], columns=list(Metric.__dataclass_fields__))
+        return frame.rename(columns={"name": "metric"}).set_index("metric").astype({key: float for key in ("value", *LIMITS)})
+
+    def events(self, group: str = "outages") -> pd.DataFrame:
+        """One row for each event of a simulation, with words instead of codes. Times are seconds.
+
+        The groups are "outages", "quorum_losses", "failover_events", "broker_events" and "data_losses"; some scenarios have more.
+        """
+        with stored.opened(self._file()) as file:
+            if group not in file.groups:
+                raise unknown("group", group, file.groups)
+            variables = file[group].variables
+            frame = pd.DataFrame({name: stored.decoded(variable) for name, variable in variables.items()})
+            frame.attrs["units"] = {name: variable.units for name, variable in variables.items() if "units" in variable.ncattrs()}
+        return frame
+
+    def _alarms(self) -> list[Alarm]:
+        if self.json:
+            return [Alarm(one["kind"], one["text"], one.get("cluster") or "") for one in self.json.get("alarms", [])]
+        with stored.opened(self._file()) as file:
+            return alarms_in(file, "alarms")
+
+    def _lines(self) -> list[str]:
+        if "answer" in self.json:
+            return self.answer
+        # An .h5 file holds one line of the answer, and the oldest files none.
+        figures = [repr(metric) for name, metric in self.items() if name.endswith(MAIN_METRICS)]
+        return self.answer + figures + [f"{one.verdict}: {one.text}" for one in self.expectations or []]
+
+
+class Incident(Result):
+    """One simulated incident, second by second."""
+
+    def to_dataframe(self) -> pd.DataFrame:
+        """One row for each interval, which lasts `from` one second `to` another. Counts are totals of the interval, and intervals differ in length."""
+        if self.hdf5 is None:
+            return self.table("timeline")
+        with stored.opened(self.hdf5) as file:
+            names = {"time": "from", "time_end": "to"}
+            variables = {names.get(name, name): variable for name, variable in file.variables.items() if variable.dimensions == ("time",)}
+            columns = {name: variable[...] for name, variable in variables.items()}
+            units = {name: stored.attribute(variable, "units") for name, variable in variables.items()}
+            for reason, counts in zip(file["reason"][...], file["rejected"][...].T):
+                columns["rejected_" + reason.replace(" ", "_")] = counts
+            for partition, leaders in enumerate(file["leader"][...].T, start=1):
+                columns[f"leader_{partition}"] = leaders
+        frame = pd.DataFrame(columns)
+        frame.attrs["units"] = {name: units.get(name, "1") for name in columns}
+        return frame
+
+    def _summary(self) -> pd.DataFrame | None:
+        if "phases" in self.tables:
+            return self.table("phases").filter(["phase", "from", "length", "offered", "completed", "latency_p99"]).rename(columns=self._with_unit)
+        return self.to_dataframe().filter(["from", "to", "offered", "completed", "latency_p99"])
+
+    def _with_unit(self, column: str) -> str:
+        unit = self.json["phases"]["units"].get(column)
+        return f"{column} ({unit})" if unit else column
+
+
+def alarms_in(file: Any, group: str) -> list[Alarm]:
+    """The alarms of a group in an HDF5 file. Older files have none."""
+    if group not in file.groups or "kind" not in file[group].variables:
+        return []
+    return [Alarm(*fields) for fields in zip(*(file[group][key][...] for key in ("kind", "text", "cluster")))]
