@@ -92,8 +92,12 @@ class Sweep(_Searched):
 
     @property
     def verdict(self) -> Verdict | None:
-        """The worst verdict of all designs. None for an opened .json file."""
-        return None if self.hdf5 is None else worst(set(self._frame.verdict))
+        """The worst verdict of all designs, unless an option made the program judge otherwise. None for an opened .json file."""
+        if self.hdf5 is None:
+            return None
+        of_designs = worst(set(self._frame.verdict))
+        by_exit_code: dict[int | None, Verdict] = {0: "none" if of_designs == "none" else "passed", 4: "failed", 7: "undecided"}
+        return by_exit_code.get(self.exit_code, of_designs)
 
 
 class Advice(_Searched):

@@ -15,7 +15,7 @@ import pandas as pd
 
 from . import stored
 from .errors import FileError, UsageError, unknown
-from .values import LIMITS, MAIN_METRICS, Alarm, Expectation, Metric, Verdict, worst
+from .values import LIMITS, MAIN_METRICS, Alarm, Expectation, Metric, Verdict, as_text, worst
 
 _SHOWN_ALARMS, _SHOWN_ROWS = 5, 30
 
@@ -97,12 +97,12 @@ class Result:
             raise FileError(f"cannot write {target}: {error.strerror}") from error
 
     def __repr__(self) -> str:
-        alarms = "\n".join(textwrap.fill(line, 80, subsequent_indent="  ") for line in self._alarm_lines())
         if self._text:
-            return f"{alarms}\n\n{self._text}".lstrip()
+            return self._text  # It begins with the alarms.
+        alarms = "\n".join(textwrap.fill(line, 100, subsequent_indent="  ") for line in self._alarm_lines())
         parts = [self.title, alarms, "\n".join(textwrap.fill(line, 100, subsequent_indent="  ") for line in self._lines())]
         if (summary := self._summary()) is not None:
-            parts.append(summary.to_string(max_rows=_SHOWN_ROWS, line_width=shutil.get_terminal_size().columns))
+            parts.append(summary.to_string(max_rows=_SHOWN_ROWS, float_format=as_text, line_width=shutil.get_terminal_size().columns))
         return "\n\n".join(part for part in parts if part)
 
     def _repr_html_(self) -> str:
@@ -110,7 +110,7 @@ class Result:
         page += "".join(f'<p style="border-left: 4px solid #d55e00; padding-left: 0.5em">{html.escape(line)}</p>' for line in self._alarm_lines())
         page += '<pre style="white-space: pre-wrap">' + html.escape(self._text or "\n".join(self._lines())) + "</pre>"
         if not self._text and (summary := self._summary()) is not None:
-            page += summary.to_html(max_rows=_SHOWN_ROWS, escape=True)
+            page += summary.to_html(max_rows=_SHOWN_ROWS, float_format=as_text, escape=True)
         return f'<div class="tex2jax_ignore mathjax_ignore">{page}</div>'
 
     def _lines(self) -> list[str]:

@@ -44,15 +44,15 @@ class Metric:
         if self.exact:
             return "exact"
         if self.low is None:
-            return "no interval" if self.high is None else f"at most {_text(self.high)}"
-        return f"at least {_text(self.low)}" if self.high is None else f"{_text(self.low)} to {_text(self.high)}"
+            return "no interval" if self.high is None else f"at most {as_text(self.high)}"
+        return f"at least {as_text(self.low)}" if self.high is None else f"{as_text(self.low)} to {as_text(self.high)}"
 
     def __repr__(self) -> str:
         unit = "" if self.unit in ("", "1") else " " + self.unit
         if self.value is None:
             return f"{self.name}: " + ("unknown" if self.low is None and self.high is None else self.interval + unit)
-        band = "" if self.band_low is None or self.band_high is None else f"; range of the inputs {_text(self.band_low)} to {_text(self.band_high)}"
-        return f"{self.name}: {_text(self.value)}{unit} ({self.interval}{band})"
+        band = "" if self.band_low is None or self.band_high is None else f"; range of the inputs {as_text(self.band_low)} to {as_text(self.band_high)}"
+        return f"{self.name}: {as_text(self.value)}{unit} ({self.interval}{band})"
 
 
 @dataclass(frozen=True)
@@ -86,7 +86,7 @@ def _number(value: Any) -> float | None:
     return None if value is None or math.isnan(value) else float(value)
 
 
-def _text(number: float) -> str:
+def as_text(number: float) -> str:
     """Four significant digits without an exponent. A share near 1 gets four digits of its distance from 1, so it never rounds to 1."""
     size = 1 - number if 0.9 < number < 1 else abs(number)
     if size == 0 or not math.isfinite(size):

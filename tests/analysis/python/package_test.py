@@ -108,7 +108,7 @@ class Commands(Case):
             opened = nines.open("overloaded.h5")
         self.assertEqual(opened.alarms, run.alarms)
         for shown in (repr(run), run._repr_html_(), repr(opened), opened._repr_html_()):
-            self.assertIn("Alarm too_small", shown)
+            self.assertIn(run.alarms[0].text[:20], shown)
 
     def test_a_warning_of_the_program_is_a_python_warning(self):
         with self.assertWarnsRegex(nines.NinesWarning, "cluster.brokers"):
