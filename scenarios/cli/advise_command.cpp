@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -44,9 +45,9 @@ std::string advice_text(const analysis::Book& book, Format format) {
   }
 }
 
-Result<void> write_designs(const AnswerFile& file, const AdviceInputs& inputs, const Relocation& relocated, Adviser& adviser, const Advice& advice) {
+Result<void> write_designs(const AnswerFile& file, const SweepResult& result, const AdviceInputs& inputs, const Relocation& relocated,
+                           const Adviser& adviser, const Advice& advice) {
   const Arguments& arguments = inputs.arguments;
-  const SweepResult result(adviser.space(), [&](const std::function<void(Row &&)>& to) { adviser.each_row(to); });
   analysis::Provenance from;
   from.version = program_version();
   from.build = program_sources();
@@ -116,8 +117,12 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
     const Relocation for_space = relocation(inputs, arguments.space);
     if (!write_with_trace(arguments.space, adviser.text_with(for_space.settings), for_space)) return Exit::input_or_output;
   }
-  const auto written = AnswerWriter(arguments).write([&](Format of_file) { return advice_text(book, of_file); },
-                                                     [&](const AnswerFile& file) { return write_designs(file, inputs, relocated, adviser, advice); });
+  std::optional<SweepResult> designs;  // Collecting them takes seconds, so it is done once, and only if a file needs them.
+  const auto write_data = [&](const AnswerFile& file) {
+    if (!designs) designs.emplace(adviser.space(), EachRow([&](const std::function<void(Row &&)>& to) { adviser.each_row(to); }));
+    return write_designs(file, *designs, inputs, relocated, adviser, advice);
+  };
+  const auto written = AnswerWriter(arguments).write([&](Format of_file) { return advice_text(book, of_file); }, write_data);
   if (!written) {
     log_errors(written.error());
     return Exit::input_or_output;

@@ -62,7 +62,7 @@ std::string list_of(const std::string& file, const std::vector<analysis::OutageR
 }
 
 std::string text_of(const Film& film) {
-  std::string text = film.title + ".\n\n";
+  std::string text = film.scenario + ": " + film.title + ".\n" + film.subtitle + ".\n\n";
   for (const Film::Event& event : film.events) {
     std::string time = analysis::fixed(seconds(event.at - Instant{}), 3);
     text += std::string(time.size() < 10 ? 10 - time.size() : 0, ' ') + time + " s  " + event.text + '\n';

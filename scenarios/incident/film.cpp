@@ -1,8 +1,11 @@
 #include "scenarios/incident/film.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
+#include <numeric>
 #include <set>
+#include <utility>
 
 #include "analysis/stats/text.hpp"
 #include "scenarios/incident/film_cut.hpp"
@@ -45,6 +48,7 @@ class Cutter {
         world_(played.world),
         cluster_(scenario.clusters[played.incident.cluster]),
         first_broker_(first_broker(scenario, played.incident.cluster)) {
+    film_.scenario = scenario.metadata.name;
     for (std::size_t c = 0; c < played.incident.cluster; ++c) first_partition_ += world_.clusters[c].partitions.size();
     partitions_ = world_.clusters[played.incident.cluster].partitions.size();
     for (const world::Outage& outage : played.record.outages)
@@ -53,11 +57,12 @@ class Cutter {
   }
 
   Film film(Moment& moment) {
-    film_.title = capital(played_.faults.empty() ? cluster_.name : played_.faults.front().short_what);
+    film_.title = capital(played_.faults.empty() ? "no fault" : played_.faults.front().short_what);
     film_.cluster = cluster_.name;
     film_.length = played_.incident.length;
     film_.partition = static_cast<int>(shown_at(Instant{})) + 1;
     add_places();
+    film_.subtitle = subtitle();
     start_ = moment.at;
     const Instant end = start_ + film_.length;
     FilmRecorder recorder(moment, end, first_partition_, partitions_, first_broker_);
@@ -65,6 +70,7 @@ class Cutter {
     recorder.finish(film_);
     add_clients();
     add_events(recorder);
+    add_spans();
     thin_messages();
     return std::move(film_);
   }
@@ -86,8 +92,74 @@ class Cutter {
     }
   }
 
+  // "3 brokers in 3 zones, 3 partitions, 3 replicas"
+  std::string subtitle() const {
+    using analysis::counted;
+    const auto regions =
+        static_cast<std::size_t>(std::count_if(film_.places.begin(), film_.places.end(), [](const Film::Place& one) { return one.is_region; }));
+    return (world_.clusters.size() > 1 ? "Cluster " + cluster_.name + ": " : "") + counted(film_.brokers.size(), "brokers") + " in " +
+           counted(film_.places.size() - regions, "zones") + (regions > 1 ? " of " + counted(regions, "regions") : "") + ", " +
+           counted(partitions_, "partitions") + ", " + counted(static_cast<std::size_t>(cluster_.replication), "replicas");
+  }
+
+  // The outages of the partitions, in groups that overlap in time.
+  struct Overlapping {
+    Instant from{};
+    const world::Outage* last = nullptr;  // The one that ends last.
+    std::set<std::size_t> partitions{};
+    bool is_failover = true;
+  };
+  std::vector<Overlapping> overlapping_outages() const {
+    std::vector<Overlapping> groups;
+    for (const world::Outage& outage : outages_) {
+      if (groups.empty() || outage.start > groups.back().last->end) groups.push_back({outage.start, &outage});
+      Overlapping& group = groups.back();
+      if (outage.end > group.last->end) group.last = &outage;
+      group.partitions.insert(outage.partition.index());
+      group.is_failover = group.is_failover && outage.phase == world::Phase::election;
+    }
+    return groups;
+  }
+
+  void add_spans() {
+    using Kind = Film::Span::Kind;
+    const Instant end = Instant{} + film_.length;
+    for (const Overlapping& group : overlapping_outages()) {
+      const world::Outage& last = *group.last;
+      film_.spans.push_back({group.from, std::min(last.end, end), group.is_failover ? Kind::failover : Kind::outage});
+      if (last.recovery > 0ns && last.end < end && last.end - last.recovery > group.from)
+        film_.spans.push_back({last.end - last.recovery, last.end, Kind::recovery});
+    }
+  }
+
   bool is_down(Instant from, Instant to) const {
     return std::any_of(outages_.begin(), outages_.end(), [&](const world::Outage& one) { return one.start < to && one.end > from; });
+  }
+
+  // Spreads commands evenly over the rows from `from` to `to`, which may be finer than the interval in which the commands were counted. If a partition
+  // was down in some of these rows, only they get commands.
+  void spread_unanswered(std::uint64_t commands, Instant from, Instant to) {
+    const auto& intervals = played_.timeline.intervals;
+    const bool was_down = is_down(from, to);
+    const auto first = std::partition_point(intervals.begin(), intervals.end() - 1, [&](const workload::Interval& one) { return one.to <= from; });
+    std::vector<double> weights;
+    for (auto one = first; one != intervals.end() && one->from < to; ++one) {
+      const Instant begin = std::max(from, one->from), end = std::min(to, one->to);
+      weights.push_back(!was_down || is_down(begin, end) ? seconds(end - begin) : 0);
+    }
+    const double all = std::accumulate(weights.begin(), weights.end(), 0.0);
+    auto row = film_.clients.begin() + (first - intervals.begin());
+    if (all <= 0) {
+      row->unanswered += commands;
+      return;
+    }
+    double passed = 0;
+    std::uint64_t given = 0;
+    for (const double weight : weights) {
+      passed += weight;
+      const auto due = static_cast<std::uint64_t>(std::llround(static_cast<double>(commands) * passed / all));
+      (row++)->unanswered += due - std::exchange(given, due);
+    }
   }
 
   // A command without an answer counts at the instant at which it was sent: a client gives up after a fixed time.
@@ -96,12 +168,8 @@ class Cutter {
     const Duration timeout = played_.incident.load.timeout;
     for (const workload::Interval& interval : intervals)
       film_.clients.push_back({interval.from, interval.counts.completed, interval.counts.failed + interval.counts.rejected_in_all()});
-    const auto row_at = [&](Instant at) -> Film::Clients& {
-      const auto next = std::upper_bound(film_.clients.begin(), film_.clients.end(), at, [](Instant t, const Film::Clients& row) { return t < row.at; });
-      return next == film_.clients.begin() ? *next : *std::prev(next);
-    };
     for (const workload::Interval& interval : intervals)
-      if (interval.counts.timed_out > 0) row_at(interval.from - timeout).unanswered += interval.counts.timed_out;
+      if (interval.counts.timed_out > 0) spread_unanswered(interval.counts.timed_out, interval.from - timeout, interval.to - timeout);
     std::int64_t waiting = played_.timeline.in_flight;
     for (std::size_t i = intervals.size(); i-- > 0 && waiting > 0 && intervals[i].to + timeout > intervals.back().to;) {
       const std::int64_t open =
@@ -137,7 +205,7 @@ class Cutter {
     std::vector<std::string> before;
     for (const IncidentFault& fault : played_.faults)
       if (fault.from < Instant{}) before.push_back(fault.short_what);
-    if (!before.empty()) say({Instant{}, "", "Not everything works at the start.", capital(listed(before)) + '.'});
+    if (!before.empty()) say({Instant{}, "", "The film begins during a fault.", capital(listed(before)) + '.'});
     for (const IncidentFault& fault : played_.faults) {
       const std::string what = capital(fault.short_what);
       std::string why;
@@ -149,11 +217,11 @@ class Cutter {
         why += is_down(fault.from - 1ns, fault.from + 1ns) ? "No other partition loses its leader."
                                                            : "Every partition still has a leader, so clients can use all of them.";
       else if (all_are_stuck)
-        why += lost.with_verb(" loses", " lose") + " the majority of the copies and cannot be used until enough of them are back.";
+        why += lost.with_verb(" loses", " lose") + " the quorum and cannot be used until a majority of the replicas is back.";
       else
         why += lost.with_verb(" loses its leader.", " lose their leaders.") +
-               " The other copies have not noticed yet, and no command can be written there.";
-      if (!stuck.empty() && !all_are_stuck) why += ' ' + stuck.with_verb(" has", " have") + " no majority left and must wait until a broker returns.";
+               " The other replicas have not noticed yet, and commands get no answer until one of them takes over.";
+      if (!stuck.empty() && !all_are_stuck) why += ' ' + stuck.with_verb(" has", " have") + " no quorum left and must wait until a broker returns.";
       // A short fault has a name on the time axis only if it takes down a partition that the captions are about.
       const bool is_long = fault.to - fault.from >= film_.length / 100;
       const bool matters = std::any_of(outages_.begin(), outages_.end(), [&](const world::Outage& outage) {
@@ -164,16 +232,16 @@ class Cutter {
       const FilmSubject back = changed(fault.to, BrokerChangeKind::started);
       const FilmSubject resumed = changed(fault.to, BrokerChangeKind::resumed);
       const bool stay_down = !gone.empty() && back.empty() && resumed.empty();
-      const std::string returns = !resumed.empty() ? resumed.with_verb(" runs on.", " run on.")
+      const std::string returns = !resumed.empty() ? resumed.with_verb(" resumes.", " resume.")
                                   : stay_down      ? "The fault ends, but the brokers stay stopped."
                                   : back.empty()   ? "The fault ends: " + fault.short_label + "."
                                                    : back.with_verb(" runs again.", " run again.");
       say({fault.to, is_long ? "repaired" : "", returns,
-           !resumed.empty()                          ? "If another broker leads by now, it steps down as soon as it hears of that."
+           !resumed.empty()                          ? "A leader that was replaced during the pause steps down as soon as it learns of the new one."
            : stay_down                               ? "Operators have to start them again, or another fault still stops them."
            : back.empty()                            ? "Messages and disks work as before."
-           : is_down(fault.to - 1ns, fault.to + 1ns) ? "Some partitions still need a leader. Their copies can elect one now."
-                                                     : "The copies there get the commands that they missed. The leaders stay where they are."});
+           : is_down(fault.to - 1ns, fault.to + 1ns) ? "Some partitions still need a leader. Their replicas can elect one now."
+                                                     : "The replicas there fetch the commands that they missed. The leaders stay where they are."});
     }
   }
 
@@ -188,20 +256,20 @@ class Cutter {
       add(procedure.detected, "", "Operators know that " + region + " is lost.", "They have to decide whether the cluster continues without it.");
       add(procedure.decided, "", "Operators decide to continue without " + region + ".", "First they send the users to the other region.");
       add(procedure.forced, "region removed", "Operators remove the brokers of " + region + " by force.",
-          "The copies that are left are a majority of the new, smaller groups. Commands that only " + region + " had are lost.");
+          "The remaining replicas form a quorum on their own. Commands that only " + region + " had are lost.");
       add(procedure.rejoined, "", "The brokers of " + region + " run again, without data.",
-          "They get a copy of everything before they count for a majority.");
-      add(procedure.whole, "region back", "All copies have everything again.", "The cluster survives the loss of a region as before.");
+          "They copy all data before they count towards the quorum.");
+      add(procedure.whole, "region back", "All replicas have caught up.", "The cluster survives the loss of a region as before.");
     }
     for (const world::Restoration& restoration : played_.record.restorations) {
       if (restoration.cluster != played_.incident.cluster) continue;
-      add(restoration.detected, "", "Operators know that data are lost.", "A partition has lost the disks of a majority of its copies.");
-      add(restoration.decided, "", "Operators decide to restore the last backup.", "All brokers stop until it is installed.");
+      add(restoration.detected, "", "Operators know that data are lost.", "A partition has lost the disks of a majority of its replicas.");
+      add(restoration.decided, "", "Operators decide to restore the last backup.", "All brokers stay stopped until it is restored.");
       add(restoration.restored, "backup restored", "All brokers run with the data of the backup.", "Commands that came after the backup are lost.");
     }
   }
 
-  // Makes one caption of two: "Broker 0 runs on: clients can use partition 1 again."
+  // Makes one caption of two: "Broker 0 resumes: clients can use partition 1 again."
   static void join(Film::Event& fault, const Film::Event& event) {
     if (event.mark.empty()) {
       fault.why.append(" ").append(event.text);
@@ -211,6 +279,7 @@ class Cutter {
     fault.text.append(" ").append(1, static_cast<char>(std::tolower(static_cast<unsigned char>(event.text.front())))).append(event.text, 1);
     fault.why = event.why;
     fault.mark = event.mark;
+    fault.partition = event.partition;
   }
 
   void say(Film::Event event) { film_.events.push_back(std::move(event)); }
@@ -255,32 +324,21 @@ class Cutter {
       film_.events.insert(
           film_.events.begin(),
           {Instant{}, "", is_down(Instant{}, Instant{1ns}) ? "Not every partition can be used." : "All partitions work.",
-           film_.replicas.size() > partitions_ ? "Each partition has a leader on one broker and copies on others." : "Each partition is on one broker."});
+           film_.replicas.size() > partitions_ ? "Each partition has a leader on one broker and followers on others." : "Each partition is on one broker."});
   }
 
   // If several partitions were down at the same time, adds a caption at the instant at which the last one works again.
   void add_recoveries() {
-    Instant from = never, until = never;
-    std::set<std::size_t> down;
-    const auto close = [&] {
+    for (const Overlapping& group : overlapping_outages()) {
+      const Instant until = group.last->end;
+      if (group.partitions.size() == 1 || until >= Instant{} + film_.length) continue;
       Instant story_until{};  // The end of the outage that the captions have shown.
       for (const world::Outage& outage : outages_)
         if (outage.end <= until && outage.partition.index() - first_partition_ == shown_at(until)) story_until = std::max(story_until, outage.end);
-      if (down.size() > 1 && until < Instant{} + film_.length)
-        say({until, until > story_until + 1s ? "all writable" : "", "All partitions can be used again.",
-             std::to_string(down.size()) + " partitions were down. The last one works again after " + analysis::human_time(seconds(until - from), 2) + "."});
-    };
-    for (const world::Outage& outage : outages_) {
-      if (from == never || outage.start > until) {
-        if (from != never) close();
-        down.clear();
-        from = outage.start;
-        until = outage.end;
-      }
-      down.insert(outage.partition.index());
-      until = std::max(until, outage.end);
+      say({until, until > story_until + 1s ? "all writable" : "", "All partitions can be used again.",
+           std::to_string(group.partitions.size()) + " partitions were down. The last one works again after " +
+               analysis::human_time(seconds(until - group.from), 2) + "."});
     }
-    if (from != never) close();
   }
 
   // Keeps all rare messages of a long film, all messages near a caption, and a sample of the others.
@@ -322,6 +380,8 @@ Film film_of(const Scenario& scenario, const Played& played) {
   const failure::Change first = faults.next(Instant{});
   Moment moment{std::move(world), std::move(faults), first, Instant{}};
   Film film = cut(scenario, played, moment);
+  if (played.faults.size() > 1) film.title += ", and " + analysis::counted(played.faults.size() - 1, "more faults");
+  if (!played.incident.name.empty() && played.incident.name != "default") film.subtitle += "; incident " + played.incident.name;
   const std::uint64_t history = moment.world.finish(Instant{} + played.incident.length, 0).history;
   SIM_CHECK(history == played.record.history, "the recording of a film has changed what happens");
   return film;

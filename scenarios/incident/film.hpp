@@ -64,6 +64,17 @@ struct Film {
     Instant at{};
     std::string mark;  // A short name on the time axis, or empty.
     std::string text, why;
+    int partition = 0;  // The partition that the caption is about, from 1. 0: the whole cluster.
+  };
+  // A span that the page can zoom to. In a failover or an outage, at least one partition cannot be written all the time.
+  struct Span {
+    enum class Kind : std::uint8_t {
+      failover,
+      outage,    // A partition has lost more than its leader, for example its quorum.
+      recovery,  // The end of an outage, from the return of the quorum on.
+    };
+    Instant at{}, until{};
+    Kind kind = Kind::failover;
   };
 
   std::string title, cluster;
@@ -77,6 +88,9 @@ struct Film {
   std::vector<Entries> entries;
   std::vector<Clients> clients;
   std::vector<Event> events;
+  std::string scenario{};  // The scenario's name.
+  std::string subtitle{};  // Which incident or outage this is, and the size of the cluster.
+  std::vector<Span> spans{};
 };
 
 // Simulates the brokers of the incident again, event by event. They do the same as in `played`; the fingerprints are compared.

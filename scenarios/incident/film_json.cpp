@@ -11,6 +11,7 @@ namespace nines::scenarios {
 namespace {
 
 constexpr const char* role_names = R"(["follower","leader","asks","gone","waits","alone","paused","starts"])";
+constexpr const char* span_names = R"(["failover","outage","recovery"])";
 constexpr const char* kind_names = R"(["command","append","written","answer","heartbeat","poll","vote","yes","no","hand-over","snapshot"])";
 
 std::int64_t micros(Duration time) { return time / 1us; }
@@ -64,7 +65,9 @@ std::string json(const Film& film) {
   const auto replica = [](const auto& row) { return row.replica; };
   Writer out;
   out.text("format", "nines-film/1");
+  out.text("scenario", film.scenario);
   out.text("title", film.title);
+  out.text("subtitle", film.subtitle);
   out.text("cluster", film.cluster);
   out.number("partition", film.partition);
   out.number("length", micros(film.length));
@@ -111,6 +114,13 @@ std::string json(const Film& film) {
   out.column("mark", film.events, [](const Film::Event& e) { return e.mark; });
   out.column("text", film.events, [](const Film::Event& e) { return e.text; });
   out.column("why", film.events, [](const Film::Event& e) { return e.why; });
+  out.column("partition", film.events, [](const Film::Event& e) { return e.partition; });
+  out.close();
+  out.open("spans");
+  out.raw("names", span_names);
+  out.column("at", film.spans, at);
+  out.column("until", film.spans, [](const Film::Span& s) { return micros(s.until); });
+  out.column("kind", film.spans, [](const Film::Span& s) { return s.kind; });
   out.close();
   return out.finish();
 }

@@ -46,7 +46,7 @@ std::string FilmStory::Name(raft::Member member) const {
 void FilmStory::say(Instant at, const std::string& topic, std::string text, std::string why, std::string mark) {
   if (std::find(said_.begin(), said_.end(), topic) != said_.end()) return;
   said_.push_back(topic);
-  events_.push_back({at, std::move(mark), std::move(text), std::move(why)});
+  events_.push_back({at, std::move(mark), std::move(text), std::move(why), number_});
 }
 
 void FilmStory::leader_lost(Instant at) {
@@ -81,7 +81,7 @@ void FilmStory::see(const FilmStep& step) {
 void FilmStory::teach(const FilmStep& step) {
   if (lessons_ > 3 || step.writer == raft::nobody) return;
   const ReplicaView& leader = step.after[step.writer];
-  const std::string others = group_->members == 2 ? "the other copy" : "the other copies";
+  const std::string others = group_->members == 2 ? "the other replica" : "the other replicas";
   if (step.event.event == GroupEvent::proposal && lessons_ == 0 && leader.last > step.before[step.writer].last) {
     lesson_ = leader.last;
     lessons_ = group_->members > 1 ? 1 : 2;
@@ -90,17 +90,18 @@ void FilmStory::teach(const FilmStep& step) {
   } else if (lessons_ == 1 && step.event.event == GroupEvent::durable && step.event.member != step.writer && step.after[step.event.member].durable >= lesson_) {
     lessons_ = 2;
     say(step.event.at, "stored", Name(step.event.member) + " has stored the commands and tells the leader.",
-        "A command is safe as soon as " + std::to_string(majority()) + " of " + std::to_string(voters_) + " copies have it.");
+        "A command is committed as soon as " + std::to_string(majority()) + " of " + std::to_string(voters_) + " replicas have stored it.");
   } else if (lessons_ == 2 && leader.commit >= lesson_) {
     lessons_ = group_->members > 1 ? 3 : 4;
     const int may_go = voters_ - majority();
     say(step.event.at, "committed", "The commands are committed, and the clients get their answers.",
-        may_go == 0 ? "Every copy has them on its disk."
+        may_go == 0 ? "Every replica has them on its disk."
                     : "A majority has them, so they survive the loss of any " + (may_go == 1 ? std::string("single broker.") : std::to_string(may_go) + " brokers."));
   } else if (lessons_ == 3 && step.event.event == GroupEvent::proposal) {
     lessons_ = 4;
-    say(step.event.at, "heartbeats", "Every copy hears from its leader all the time.",
-        "If there are no commands, the leader sends a heartbeat every " + time_text(profile_->heartbeat) + ". Silence means that something is wrong.");
+    say(step.event.at, "heartbeats", "The leader stays in touch with its followers.",
+        "If there are no commands, the leader sends a heartbeat every " + time_text(profile_->heartbeat) +
+            ". If the followers hear nothing for too long, they elect another leader.");
   }
 }
 
@@ -111,44 +112,45 @@ void FilmStory::see_timeout(const FilmStep& step) {
   const int number = ++timeouts_[member];
   const Duration silence = step.event.at - heard_[member];
   const std::string unheard =
-      heard_[member] == long_ago ? "It hears no leader." : "It has heard nothing from a leader for " + time_text(silence) + ".";
+      heard_[member] == long_ago ? "It has not heard from a leader." : "It has heard nothing from a leader for " + time_text(silence) + ".";
   if (before.role == Role::follower && after.role == Role::follower && profile_->priority_election) {
     const int priority = group_->priorities[member], target = group_->top_priority - (number - 1);
     if (priority < target)
       say(step.event.at, "waits " + std::to_string(number),
-          Name(member) + " waits a " + ordinal(number + 1) + " timeout: its priority is " + std::to_string(priority) + ", the target is " +
-              std::to_string(target) + ".",
-          unheard + " Brokers with a higher priority may take over first. Each timeout lowers the target by 1.");
+          Name(member) + (number == 1 ? " waits, because another broker has the first turn." : " still waits, because another broker has an earlier turn."),
+          unheard + " Brokers take turns to start an election, in the order of their priority. Its own turn comes with the " +
+              ordinal(group_->top_priority - priority + 1) + " timeout.");
     return;
   }
   if (before.role != Role::follower || after.role == Role::follower) return;
   if (after.role != Role::pre_candidate) return;
   const bool is_first = std::none_of(said_.begin(), said_.end(), [](const std::string& topic) { return topic.starts_with("polls "); });
   const std::string noticed = lost_at_ == never || !is_first ? "" : "noticed after " + time_text(step.event.at - lost_at_);
-  say(step.event.at, "polls " + name(member), Name(member) + " asks the others: would you vote for me?",
-      unheard + " This poll changes nothing yet, so a broker that only lost its own connection cannot disturb a working leader.", noticed);
+  say(step.event.at, "polls " + name(member), Name(member) + " asks the others whether they would vote for it.",
+      unheard + " This pre-vote changes nothing yet, so a broker with a bad connection cannot unseat a working leader.", noticed);
 }
 
 std::string FilmStory::why_not(const FilmStep& step, const raft::Message& message) const {
   const ReplicaView& voter = step.before[message.to];
   if (voter.role == Role::leader) return "It leads the partition itself.";
-  if (message.term < voter.term || (message.pre && message.term == voter.term)) return "It already takes part in " + text_of(voter.term) + ".";
-  if (step.is_newer) return "Its own log is newer. " + Name(message.from) + " may lack commands that clients were told are safe.";
+  if (message.term < voter.term || (message.pre && message.term == voter.term)) return "It has already reached " + text_of(voter.term) + ".";
+  if (step.is_newer) return "Its own log is newer. " + Name(message.from) + " may lack commands that are committed.";
   if (!message.pre && voter.vote != raft::nobody && voter.vote != message.from && message.term == voter.term)
     return "It has already voted for " + name(voter.vote) + " in " + text_of(voter.term) + ".";
-  if (voter.leader != raft::nobody) return "It still trusts its leader, " + name(voter.leader) + ".";
-  return "Its rules do not allow this vote now.";
+  if (voter.leader != raft::nobody) return "It still believes that " + name(voter.leader) + " is the leader.";
+  return "The election rules do not allow this vote now.";
 }
 
 void FilmStory::see_vote(const FilmStep& step, const raft::Message& message) {
   if (!step.grants) return;
-  const std::string newer = "The log of " + name(message.from) + " has everything that the log of " + name(message.to) + " has.";
+  const std::string newer = "The log of " + name(message.from) + " is at least as up to date as that of " + name(message.to) + ".";
   const std::string topic = (message.pre ? "would " : "votes ") + name(message.from);
   if (!*step.grants)
     say(step.event.at, topic + " not " + name(message.to),
         Name(message.to) + (message.pre ? " would not vote for " : " does not vote for ") + name(message.from) + ".", why_not(step, message));
   else if (message.pre)
-    say(step.event.at, topic, Name(message.to) + " would vote for " + name(message.from) + ".", newer);
+    say(step.event.at, topic, Name(message.to) + " would vote for " + name(message.from) + ".",
+        newer + ' ' + Name(message.from) + " needs " + std::to_string(majority()) + " of " + std::to_string(voters_) + " votes, including its own.");
   else
     say(step.event.at, topic, Name(message.to) + " votes for " + name(message.from) + " in " + text_of(message.term) + ".",
         newer + " It stores its vote before it answers, because each broker has one vote in each term.");
@@ -168,10 +170,10 @@ void FilmStory::see_message(const FilmStep& step, const raft::Message& message) 
       if (lost_at_ != never && after.last > before.last && message.entries_term == message.term)
         say(step.event.at, "first entry " + text_of(message.term),
             Name(to) + " gets the first entry of " + text_of(message.term) + " from " + name(message.from) + ".",
-            "A new leader writes an entry of its own first. When a majority has stored it, everything before it is safe too.");
+            "A new leader writes an entry of its own first. When a majority has stored it, all earlier entries are committed too.");
       return;
     case MessageKind::timeout_now:
-      return say(step.event.at, "hands over", Name(message.from) + " hands the lead of " + partition() + " over to " + name(to) + ".",
+      return say(step.event.at, "hands over", Name(message.from) + " hands over the leadership of " + partition() + " to " + name(to) + ".",
                  Name(to) + " has the whole log, so it can take over at once and nobody has to wait for a timeout.");
     default: return;
   }
@@ -193,9 +195,8 @@ void FilmStory::see_roles(const FilmStep& step) {
     const bool hears = after.term > before.term && step.event.message;
     if (after.role != Role::leader && before.role == Role::leader && m == step.event.member && (hears || step.timed_out)) {
       say(at, "steps down " + name(m), Name(m) + " steps down as leader of " + partition() + ".",
-          hears
-              ? "It learns that there is " + text_of(after.term) + ". Commands that only it had are discarded; no client was told that they were safe."
-              : "No majority of the copies has answered it for " + time_text(profile_->check_quorum.window) + ", so it can commit nothing.");
+          hears ? "It learns that there is " + text_of(after.term) + ". Commands that only it had are discarded. No client had an answer for them."
+                : "It has not heard from a majority of the replicas for " + time_text(profile_->check_quorum.window) + ", so it can commit nothing.");
     }
     if (after.committed_in_term && !before.committed_in_term && lost_at_ != never && step.writer == raft::nobody) {
       const Duration start = profile_->services_start;
@@ -205,7 +206,7 @@ void FilmStory::see_roles(const FilmStep& step) {
     if (missing_[m] != 0 && after.durable >= missing_[m]) {
       missing_[m] = 0;
       say(at, "caught up " + name(m), Name(m) + " has caught up with " + partition() + ".",
-          "It has every command again, and counts for the majority like the other copies.");
+          "It has every command again, and counts towards the quorum like the other replicas.");
     }
   }
 }

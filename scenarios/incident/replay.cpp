@@ -182,6 +182,7 @@ Result<Film> replay(const Scenario& scenario, const OutageKey& outage, const std
     return fail(Place{}, complete.error().cause == NotPlayed::Cause::interrupted ? "interrupted: nothing is written" : complete.error().why);
   Film film = cut(scenario, *complete, moment, PartitionId{outage.partition});
   film.title = 'P' + partition_name(scenario, outage.partition).substr(1) + " is down for " + analysis::human_time(seconds(outage.end - outage.start), 2);
+  film.subtitle += "; an outage after " + analysis::human_time(seconds(outage.start), 3) + " of replication " + std::to_string(outage.replication);
   SIM_CHECK(moment.world.finish(end, 0).history == record.history, "the recording of a film has changed what happens");
   return film;
 }

@@ -1,4 +1,4 @@
-# Films of five scenarios and of an outage in a real browser.
+# Films of six incidents and of an outage in a real browser.
 . "$NINES_SOURCE_DIR/tests/browser/prepare.sh"
 set -eu
 films=$(mktemp -d)
@@ -24,6 +24,7 @@ script: [{at: 10s, fault: stop, on: us-east-1/a, for: 25s}]
 YAML
 "$NINES" incident "$films/crash.yaml" -o "$films/crash.html" >/dev/null
 "$NINES" incident "$films/many.yaml" -o "$films/many.html" >/dev/null
+"$NINES" incident camunda-three-zones --rate 5/s -o "$films/zone.html" >/dev/null
 "$NINES" incident camunda-three-regions-2-2-1 --length 1min -o "$films/regions.html" >/dev/null
 "$NINES" incident camunda-single-node --length 1min -o "$films/single.html" >/dev/null
 "$NINES" incident etcd-five-nodes --rate 100/s --length 1min -o "$films/etcd.html" >/dev/null

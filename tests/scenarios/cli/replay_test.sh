@@ -8,6 +8,7 @@ says out "The longest:"
 silent err
 longest=$(awk '/^  [0-9]/ {print $1; exit}' out)
 expect 0 "the longest outage" "$NINES" replay answer.h5 --outage "$longest" -o outage.html
+says out "camunda-three-zones: Partition"
 says out "Clients can use partition"
 says outage.html 'id="data">{"format"'
 says outage.html "default-src 'none'"

@@ -42,10 +42,11 @@ for design in small single; do
   says all.csv "$design,$("$NINES" run $design.yaml --method exact -q --format csv | grep '^uptime.all,' | cut -d, -f1-6)"
 done
 
-advice="advise --region us-east-1 --only machine=m7i.xlarge --only copies=3 --only brokers=3 --only partitions=3 --write advice.yaml -q"
-expect 0 "an advice" "$NINES" $advice --format json -o advice.json -o advice.md -o advice.txt -o designs.csv
-cmp -s out advice.json || fail "--format json and -o x.json of advise differ"
-for file in advice.md advice.txt designs.csv; do says $file m7i.xlarge; done
+advice="advise --region us-east-1 --profile etcd-3.5 --machine m7i.xlarge --write advice.yaml"
+together "h5 csv json" $advice
+expect 0 "an advice as JSON" "$NINES" $advice --format json -o advice.md -o advice.txt
+for file in advice.md advice.txt all.csv; do says $file m7i.xlarge; done
+cmp -s out all.json || fail "--format json and -o x.json of advise differ"
 
 # The journal belongs to the first file. Shards and their merge write the files of a single run.
 expect 0 "shard 1" "$NINES" sweep two.yaml -q --shard 1/2 -o part.h5 -o part.csv

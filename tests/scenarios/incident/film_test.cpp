@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -40,7 +41,7 @@ const Film::Event& event(const Film& film, const std::string& words, Instant fro
 TEST(Film, ShowsHowZeebeReplacesAPrimaryThatCrashed) {
   const Film crash = film("camunda-three-zones", {{.at = 5s, .mode = "stop", .on = {"cluster/0"}, .duration = 15s}});
   const char* story[] = {"Broker 0 crashes",
-                         "waits a second timeout: its priority is",
+                         "waits, because another broker has the first turn",
                          "Broker 1 asks the others",
                          "Broker 2 would vote for broker 1",
                          "Broker 1 starts term 2",
@@ -58,9 +59,9 @@ TEST(Film, ShowsHowZeebeReplacesAPrimaryThatCrashed) {
     last = one.at;
   }
   const Film::Event& poll = event(crash, "Broker 1 asks the others");
-  EXPECT_EQ(poll.mark, "noticed after 5.0 s");
-  EXPECT_NE(poll.why.find("It has heard nothing from a leader for 5.0 s."), std::string::npos) << poll.why;
-  EXPECT_EQ(event(crash, "Clients can use").mark, "writable again after 5.0 s");
+  EXPECT_EQ(poll.mark, "noticed after 5 s");
+  EXPECT_NE(poll.why.find("It has heard nothing from a leader for 5 s."), std::string::npos) << poll.why;
+  EXPECT_EQ(event(crash, "Clients can use").mark, "writable again after 5 s");
 }
 
 TEST(Film, HasTheMessagesAndRolesOfTheElection) {
@@ -86,15 +87,43 @@ TEST(Film, HasTheMessagesAndRolesOfTheElection) {
 
 TEST(Film, DescribesTheLossOfAMajority) {
   const Film lost = film("camunda-two-zones", {{.at = 5s, .mode = "stop", .on = {"us-east-1/a"}, .duration = 10s}});
-  EXPECT_NE(event(lost, "Zone a is lost").why.find("lose the majority of the copies"), std::string::npos) << event(lost, "Zone a is lost").why;
+  EXPECT_NE(event(lost, "Zone a is lost").why.find("lose the quorum"), std::string::npos) << event(lost, "Zone a is lost").why;
   EXPECT_GT(event(lost, "is elected").at, at(15s));
+}
+
+// With a timeout of 2.5 s, the broker that is told to wait for its second timeout starts the election after 5 s.
+TEST(Film, SaysWhenTheTurnOfAWaitingBrokerComes) {
+  const Film crash = film("camunda-three-zones", {{.at = 5s, .mode = "stop", .on = {"cluster/0"}, .duration = 15s}}, 12s);
+  const Film::Event& waits = event(crash, "waits, because another broker has the first turn");
+  const bool is_next = waits.text.starts_with("Broker 1");
+  EXPECT_NE(waits.why.find(is_next ? "with the second timeout" : "with the third timeout"), std::string::npos) << waits.text << waits.why;
+  EXPECT_EQ(waits.partition, 1);
+  EXPECT_EQ(event(crash, "Broker 0 crashes").partition, 0);
+}
+
+TEST(Film, NamesItsScenarioAndTheSpansToZoomTo) {
+  using Kind = Film::Span::Kind;
+  const Film twice = film("camunda-three-zones",
+                          {{.at = 1s, .mode = "stop", .on = {"cluster/0"}, .duration = 7s}, {.at = 10s, .mode = "stop", .on = {"cluster"}, .duration = 2s}},
+                          25s, {{"cluster.load", "{processInstances: 1/s}"}});
+  EXPECT_EQ(twice.scenario, "camunda-three-zones");
+  EXPECT_EQ(twice.title, "Broker 0 crashes, and 1 more fault");
+  EXPECT_EQ(twice.subtitle, "3 brokers in 3 zones, 3 partitions, 3 replicas");
+  ASSERT_EQ(twice.spans.size(), 3u);
+  const Film::Span &failover = twice.spans[0], &outage = twice.spans[1], &recovery = twice.spans[2];
+  EXPECT_EQ(std::tuple(failover.kind, failover.at), std::tuple(Kind::failover, at(1s)));
+  EXPECT_GE(failover.until, event(twice, "Clients can use").at);
+  EXPECT_LT(failover.until, at(7s));
+  const Instant writable = event(twice, "Clients can use", at(12s)).at;
+  EXPECT_EQ(std::tuple(outage.kind, outage.at, outage.until), std::tuple(Kind::outage, at(10s), writable));
+  EXPECT_EQ(std::tuple(recovery.kind, recovery.at, recovery.until), std::tuple(Kind::recovery, at(12s), writable));
 }
 
 TEST(Film, IsWrittenAsColumnsInWholeMicroseconds) {
   const Film crash = film("camunda-three-zones", {{.at = 2s, .mode = "stop", .on = {"cluster/0"}, .duration = 2s}}, 5s);
   const auto log = nlohmann::json::parse(json(crash));
   EXPECT_EQ(log["length"], 5'000'000);
-  for (const char* table : {"roles", "messages", "entries", "clients", "events"}) {
+  for (const char* table : {"roles", "messages", "entries", "clients", "events", "spans"}) {
     const auto& at = log[table]["at"];
     EXPECT_TRUE(std::is_sorted(at.begin(), at.end())) << table;
     EXPECT_GE(at.front(), 0) << table;
@@ -121,6 +150,21 @@ TEST(Film, CountsTheCommandsOfTheIncident) {
   EXPECT_EQ(answered, played->timeline.total.completed);
   const auto& total = played->timeline.total;
   EXPECT_EQ(unanswered, total.failed + total.timed_out + total.rejected_in_all());
+}
+
+// Clients give up after the fine rows have ended. Their commands were once put into every tenth row, which a zoomed time line showed as spikes.
+TEST(Film, SpreadsUnansweredCommandsOverTheFailover) {
+  const Film crash = film("camunda-three-zones", {{.at = 2500ms, .mode = "stop", .on = {"us-east-1/a"}, .duration = 30s}}, 25s);
+  int rows = 0;
+  for (const Film::Clients& row : crash.clients) {
+    if (row.at < at(2400ms)) {
+      EXPECT_EQ(row.unanswered, 0u) << seconds(row.at - Instant{});
+    } else if (row.at >= at(2500ms) && row.at < at(7s)) {
+      EXPECT_GT(row.unanswered, 0u) << seconds(row.at - Instant{});
+      ++rows;
+    }
+  }
+  EXPECT_EQ(rows, 45);
 }
 
 // Between changes the group sleeps; film_of() checks that the history stays the same.
@@ -157,6 +201,7 @@ TEST(Replay, ShowsAnOutageOfARun) {
     const std::string again = "lients can use partition " + std::to_string(outage.partition.index() + 1) + " again";
     const Instant end = std::min(at(5s), outage.start) + (outage.end - outage.start);
     EXPECT_EQ(event(*film, again).at, end);
+    EXPECT_TRUE(film->subtitle.ends_with(" of replication 3")) << film->subtitle;
   }
 }
 
@@ -178,7 +223,7 @@ TEST(Film, ShortensNamesAndNothingElse) {
   event(zone, "Broker 0 stops with it. Partitions 1 and 3 lose their leaders.");
   const Film all = film("camunda-three-zones", {{.at = 1s, .mode = "stop", .on = {"cluster"}, .duration = 1s}}, 3s, names);
   EXPECT_EQ(all.title, "The cluster is lost");
-  event(all, "Brokers 0, 1 and 2 stop with it. All partitions lose the majority");
+  event(all, "Brokers 0, 1 and 2 stop with it. All partitions lose the quorum");
 }
 
 }  // namespace film_test

@@ -1,5 +1,5 @@
 'use strict';
-// Captions, the time axis and the controls.
+// The title, the captions and the controls.
 function pace_in_words(factor) {
   if (factor > 0.7 && factor < 1.5) return 'real time';
   const rounded = value => Number(value.toPrecision(value < 10 ? 1 : 2)).toLocaleString('en-US');
@@ -20,11 +20,21 @@ function tell() {
   }
   by_id('clock').textContent = clock_text(state.now, digits);
   by_id('pace').textContent = pace_in_words(speed());
-  const slider = by_id('slider');
-  slider.value = state.now;
-  slider.setAttribute('aria-valuetext', clock_text(state.now, 3));
+  for (const slider of [by_id('slider'), by_id('position')]) {
+    slider.value = state.now;
+    slider.setAttribute('aria-valuetext', clock_text(state.now, 3));
+  }
+  by_id('slider').classList.toggle('away', !in_view(state.now));
 }
 function show() {
+  if (view.changed) {
+    view.changed = false;
+    Object.assign(by_id('slider'), {min: view.from, max: view.until});
+    draw_strip();
+    draw_overview();
+    make_marks();
+  }
+  show_zoom_buttons();
   draw_stage();
   tell();
 }
@@ -33,6 +43,7 @@ function frame(time) {
   if (!state.playing) return;
   state.now = Math.min(data.length, state.now + (Math.min(100, time - state.last) / 1000) * speed() * SECOND);
   state.last = time;
+  keep_in_view();
   show();
   if (state.now >= data.length) play(false);
   else requestAnimationFrame(frame);
@@ -54,6 +65,7 @@ function link() {
 }
 function go(time) {
   state.now = Math.max(0, Math.min(data.length, time));
+  keep_in_view();
   show();
   if (!state.playing) link();
 }
@@ -80,7 +92,6 @@ function faster(by) {
 }
 
 function make_controls() {
-  by_id('slider').max = data.length;
   by_id('slider').addEventListener('input', input => go(Number(input.target.value)));
   by_id('play').addEventListener('click', () => play(!state.playing));
   by_id('back').addEventListener('click', () => step(-1));
@@ -89,12 +100,13 @@ function make_controls() {
   by_id('speed').addEventListener('change', () => faster(0));
   const key = (fill, edge, words) => el('li', {}, el('i', {style: `--key:var(--${fill});--edge:var(--${edge})`}), words);
   by_id('legend').append(
-    key('works', 'works', 'leader, or a command'),
-    key('paper', 'works', 'copy, or an answer'),
+    el('li', {}, 'B0: broker 0'),
+    key('works', 'works', 'leader, command'),
+    key('paper', 'works', 'follower, answer'),
     key('soft', 'soft', 'heartbeat'),
-    key('ink', 'ink', 'poll or vote'),
-    key('lost', 'lost', 'lost, or without a leader'),
-    el('li', {}, el('i', {class: 'log'}), 'log, and what it lacks'),
+    key('ink', 'ink', 'vote'),
+    key('lost', 'lost', 'lost, no leader'),
+    el('li', {}, el('i', {class: 'log'}), 'log, missing entries'),
   );
   document.addEventListener('keydown', event => {
     const on = event.target;
@@ -103,7 +115,7 @@ function make_controls() {
       event.metaKey ||
       event.altKey ||
       on.closest('select, summary, a') ||
-      (on.id === 'slider' && event.key.startsWith('Arrow')) ||
+      (on.type === 'range' && event.key.startsWith('Arrow')) ||
       (event.key === ' ' && on.closest('button'))
     )
       return;
@@ -115,7 +127,11 @@ function make_controls() {
       '-': () => faster(-1),
       Home: () => go(0),
       End: () => go(data.length),
-    }[event.key];
+      i: () => zoom(2),
+      o: () => zoom(0.5),
+      f: zoom_to_span,
+      a: zoom_to_all,
+    }[event.key.length === 1 ? event.key.toLowerCase() : event.key];
     if (action) {
       event.preventDefault();
       action();
@@ -123,61 +139,25 @@ function make_controls() {
   });
 }
 
-// Names of instants. Where names would overlap, the earlier one goes a row higher, so that its line to the axis crosses no other name. A name without
-// room in five rows is left to the list below.
-function make_marks() {
-  const box = by_id('marks'),
-    width = box.clientWidth,
-    height = 28,
-    rows = [[], [], [], [], []],
-    lines = [];
-  const marks = data.events.at.flatMap((time, i) =>
-    data.events.mark[i]
-      ? [{time, x: (width * time) / data.length, button: el('button', {type: 'button', onclick: () => go(time)}, data.events.mark[i])}]
-      : [],
-  );
-  box.replaceChildren(...marks.map(mark => mark.button));
-  for (const mark of marks) {
-    mark.wide = mark.button.offsetWidth;
-    mark.before = mark.x + mark.wide > width; // Near the end, the name is left of its line.
-    mark.from = mark.before ? mark.x - mark.wide + 2 : mark.x;
-  }
-  marks.sort((a, b) => a.before - b.before || (a.before ? a.x - b.x : b.x - a.x));
-  const free = (mark, row) =>
-    rows[row].every(other => mark.from >= other.from + other.wide + 4 || mark.from + mark.wide + 4 <= other.from) &&
-    lines.every(line => line.row <= row || line.x < mark.from - 2 || line.x > mark.from + mark.wide + 2);
-  const crosses = (mark, row) => rows[row].some(other => mark.x > other.from + 3 && mark.x < other.from + other.wide - 3);
-  for (const mark of marks) {
-    let row = 0;
-    while (row < rows.length && !free(mark, row) && !crosses(mark, row)) ++row;
-    if (row === rows.length || !free(mark, row) || mark.from < 0) {
-      mark.button.remove();
-      continue;
-    }
-    rows[row].push(mark);
-    lines.push({x: mark.x, row});
-    mark.button.classList.toggle('before', mark.before);
-    mark.button.style.left = mark.from + 'px';
-    mark.button.style.bottom = row * height + 'px';
-    mark.button.style.setProperty('--drop', row * height + 'px');
-  }
-  box.style.height = height * Math.max(1, rows.filter(row => row.length).length) + 'px';
-}
-
 function make_list() {
   const keys = [
     ['Space', 'play, pause'],
-    ['←', 'event before'],
+    ['←', 'previous event'],
     ['→', 'next event'],
     ['+', 'faster'],
     ['−', 'slower'],
     ['Home', 'from the start'],
+    ['I', 'zoom in'],
+    ['O', 'zoom out'],
+    ['F', 'zoom to the failover or outage'],
+    ['A', 'show all'],
   ];
   by_id('list').append(
     el(
       'div',
       {class: 'keys'},
       keys.map(([key, does]) => el('span', {}, el('kbd', {}, key), ' ' + does)),
+      el('span', {}, 'On the time line, the wheel or two fingers zoom.'),
     ),
     el(
       'ol',
@@ -219,8 +199,7 @@ function read_colours() {
 let width = 0;
 function redraw() {
   read_colours();
-  draw_strip();
-  make_marks();
+  view.changed = true;
   if (width !== innerWidth) {
     width = innerWidth;
     reserve_room();
@@ -228,8 +207,11 @@ function redraw() {
   show();
 }
 
-document.title = data.title;
+document.title = `${data.scenario}: ${data.title}`;
+by_id('title').append(`${data.scenario}: `, el('span', {}, unbroken(data.title)));
+by_id('subtitle').textContent = data.subtitle;
 make_controls();
+make_zoom();
 make_list();
 redraw();
 follow();

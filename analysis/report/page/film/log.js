@@ -69,8 +69,9 @@ function bars_of(partition, time) {
   return now.map(([all, safe]) => [share(all), share(Math.min(all, safe))]);
 }
 
-// The partition of the captions comes first, then those that lose their leader, then others that change.
-const rank = one => (one.number === data.partition ? -1 : one.lost);
+// Which partitions get a row if not all fit: first those of the captions, then those that lose their leader, then others that change.
+const captioned = new Set(data.events.partition);
+const rank = one => (one.number === data.partition ? -2 : captioned.has(one.number) ? -1 : one.lost);
 const by_change = (a, b) => (a.lost === Infinity ? b.changes - a.changes : 0);
 const ranked = [...partitions.values()].sort((a, b) => (rank(a) === rank(b) ? by_change(a, b) || a.number - b.number : rank(a) - rank(b)));
 const longest_flight = data.messages.took.reduce((most, took) => Math.max(most, took), 1000);

@@ -1,8 +1,5 @@
 'use strict';
 // Draws the stage: a column for each zone, a row for each partition.
-const by_id = id => document.getElementById(id);
-const state = {now: 0, playing: false, speed: 0, last: 0, shown: -1, colours: {}, size: 15, font: ''}; // speed 0: guided
-const speed = () => state.speed || guided(state.now);
 let layout;
 
 // ---- Where things are ----
@@ -31,14 +28,15 @@ function arrange(width, height) {
   // All lengths grow with the size of small text.
   const narrow = width < 600,
     em = state.size,
-    left = (narrow ? 3.9 : 9) * em,
+    left = (!narrow ? 9 : zones.length > 3 ? 3.9 : 5.6) * em,
     head = (narrow ? 5.7 : 5) * em;
   const columns = zones.reduce((sum, zone) => sum + zone.slots, 0),
     column = (width - left) / columns;
   const least = (narrow ? 3.9 : 4.7) * em,
     fit = Math.max(1, Math.floor((height - head - 10) / least));
-  const rest = ranked.length > fit ? ranked.slice(Math.max(1, fit - 1)) : [],
-    rows = ranked.slice(0, ranked.length - rest.length);
+  const by_number = (a, b) => a.number - b.number,
+    rest = ranked.length > fit ? ranked.slice(Math.max(1, fit - 1)).sort(by_number) : [],
+    rows = ranked.slice(0, ranked.length - rest.length).sort(by_number);
   const foot = rest.length ? 3.4 * em : 0,
     row = (height - head - 10 - foot) / rows.length;
   const radius = Math.max(3, Math.min((narrow ? 1.05 : 1.4) * em, column * 0.3, row * 0.24));
@@ -54,7 +52,7 @@ function arrange(width, height) {
     rows,
     rest,
     foot,
-    client: (narrow ? 1.7 : 3.6) * em,
+    client: 6,
     lane: radius + Math.min(20, row * 0.2),
     spot: [],
   };
@@ -122,52 +120,6 @@ function along(way, share) {
 }
 
 // ---- Drawing ----
-function line(pen, way, colour, width = 2, dash = []) {
-  pen.strokeStyle = colour;
-  pen.lineWidth = width;
-  pen.setLineDash(dash);
-  pen.beginPath();
-  way.forEach(([x, y], i) => (i ? pen.lineTo(x, y) : pen.moveTo(x, y)));
-  pen.stroke();
-  pen.setLineDash([]);
-}
-function dot(pen, x, y, colour, radius, full) {
-  pen.beginPath();
-  pen.arc(x, y, radius, 0, 7);
-  pen.fillStyle = full ? colour : state.colours.paper;
-  pen.fill();
-  if (!full) {
-    pen.strokeStyle = colour;
-    pen.lineWidth = 2;
-    pen.stroke();
-  }
-}
-function box(pen, x, y, width, height, colour, fill) {
-  pen.beginPath();
-  pen.roundRect(x, y, width, height, 6);
-  if (fill) {
-    pen.fillStyle = fill;
-    pen.fill();
-  }
-  pen.strokeStyle = colour;
-  pen.lineWidth = 1;
-  pen.stroke();
-}
-// Writes the first of the texts that fits into `room`. With `cut`, the last one is shortened until it fits.
-function text(pen, words, x, y, colour, {bold, align = 'left', size = 1, room = Infinity, cut} = {}) {
-  pen.font = `${bold ? 600 : 400} ${state.size * size}px ${state.font}`;
-  pen.fillStyle = colour;
-  pen.textAlign = align;
-  pen.textBaseline = 'alphabetic';
-  let fits = [words].flat().find(one => pen.measureText(one).width <= room);
-  if (fits === undefined && cut)
-    for (fits = [words].flat().at(-1); fits.length > 1 && pen.measureText(fits + '…').width > room;) fits = fits.slice(0, -1);
-  if (cut && ![words].flat().includes(fits)) fits += '…';
-  if (fits === undefined) return 0;
-  pen.fillText(fits, x, y);
-  return pen.measureText(fits).width;
-}
-
 function draw_places(pen) {
   const c = state.colours,
     {narrow, em} = layout,
@@ -199,7 +151,7 @@ function draw_places(pen) {
       ? [many ? 'all brokers down' : `broker ${numbers[0]} down`, 'down', '✕']
       : gone.length
         ? [`${gone.length} of ${numbers.length} down`, `−${gone.length}`]
-        : [(many ? 'brokers ' : 'broker ') + numbers.join(', '), `${numbers.length} brokers`, numbers.join(', ')];
+        : [(many ? 'brokers ' : 'broker ') + numbers.join(', '), 'B' + numbers.join(', B'), `${numbers.length} brokers`];
     const room = narrow ? wide - 2 * inset : wide - 2 * inset - used - 10;
     text(pen, names, narrow ? x + inset : x + wide - inset, narrow ? title + 1.35 * em : title, gone.length ? c.lost : c.soft, {
       align: narrow ? 'left' : 'right',
@@ -207,7 +159,7 @@ function draw_places(pen) {
       room,
     });
   }
-  text(pen, 'Clients', layout.client, title, c.ink, {bold: true, align: 'center', size: narrow ? 0.87 : size});
+  text(pen, 'Clients', 0, title, c.ink, {bold: true, size: narrow ? 0.87 : size});
 }
 
 // The other partitions as small squares: blue if clients can use them.
@@ -223,7 +175,7 @@ function draw_rest(pen) {
     pen,
     [
       `${rest.length} more partitions: ${lost ? lost + ' without a leader' : 'all work'}`,
-      `${rest.length} more: ${lost ? lost + ' lost' : 'all work'}`,
+      `${rest.length} more: ${lost ? lost + ' down' : 'all work'}`,
     ],
     left,
     y + em,
@@ -238,6 +190,16 @@ function draw_rest(pen) {
   });
 }
 
+const role_words = {
+  starts: 'elected',
+  leader: 'leader',
+  follower: 'follower',
+  waits: 'no leader',
+  asks: 'candidate',
+  gone: 'down',
+  alone: 'cut-off leader',
+  paused: 'paused',
+};
 function draw_replicas(pen) {
   const c = state.colours,
     {radius, spot, em, narrow, column} = layout,
@@ -263,6 +225,11 @@ function draw_replicas(pen) {
         line(pen, route(mine[a], mine[b]), c.line, 2, [mine[a], mine[b]].some(i => role[i] === 'gone') ? [2, 5] : []);
     line(pen, route(-1, target), led ? c.works_soft : c.lost, 2, led ? [] : [2, 5]);
     dot(pen, layout.client, spot[mine[0]].y - layout.lane, led ? c.works : c.lost, 5, true);
+    text(pen, [`Partition ${partition.number}`, `Part. ${partition.number}`, `P${partition.number}`], 0, spot[mine[0]].y + 0.35 * em, led ? c.ink : c.lost, {
+      bold: partition.number === data.events.partition[event_at(now)],
+      size: narrow ? 0.87 : 1.07,
+      room: layout.left - 6,
+    });
   }
   draw_messages(pen);
   for (const partition of layout.rows) {
@@ -279,16 +246,18 @@ function draw_replicas(pen) {
       pen.setLineDash(gone ? [3, 4] : []);
       pen.stroke();
       pen.setLineDash([]);
-      text(pen, String(partition.number), x, y + 0.42 * Math.min(em, radius), ink, {
+      const broker = data.replicas.broker[replica],
+        name = data.brokers.name[broker],
+        word = role_words[role[replica]];
+      text(pen, [`B${broker}`, String(broker)], x, y + 0.36 * Math.min(em, radius), ink, {
         bold: role[replica] === 'leader',
         align: 'center',
-        size: Math.min(narrow ? 1 : 1.2, radius / em),
+        size: Math.min(1, (0.9 * radius) / em),
+        room: 2 * radius - 3,
       });
-      if (zone_of(replica).brokers.length > 1)
-        text(pen, [data.brokers.name[data.replicas.broker[replica]], ''], x + radius + 7, y + radius, c.soft, {
-          size: 0.87,
-          room: column / 2 - radius - 14,
-        });
+      // The title of a zone names its broker if there is only one.
+      const beside = zone_of(replica).brokers.length > 1 ? [`${name}, ${word}`, name] : [word];
+      text(pen, beside, x + radius + 7, y + radius, c.soft, {size: 0.87, room: column / 2 - radius - 16});
       const top = y + radius + 7,
         from = x - width / 2;
       pen.fillStyle = all < 0.98 && !gone ? c.lost_soft : c.line;
@@ -360,19 +329,6 @@ function draw_messages(pen) {
   }
 }
 
-function prepare(canvas) {
-  const width = canvas.clientWidth,
-    height = canvas.clientHeight,
-    scale = devicePixelRatio || 1,
-    pen = canvas.getContext('2d');
-  if (canvas.width !== Math.round(width * scale) || canvas.height !== Math.round(height * scale)) {
-    canvas.width = Math.round(width * scale);
-    canvas.height = Math.round(height * scale);
-  }
-  pen.setTransform(scale, 0, 0, scale, 0, 0);
-  pen.clearRect(0, 0, width, height);
-  return {pen, width, height};
-}
 function draw_stage() {
   const {pen, width, height} = prepare(by_id('stage'));
   if (layout?.width !== width || layout?.height !== height) arrange(width, height);
