@@ -72,6 +72,7 @@ Excess excess_of(const world::Record& record, Instant since, std::uint32_t first
     const double weight = thinning.weight(failover.start + failover.duration);
     excess.failovers += weight;
     excess.failover_s += weight * seconds(failover.duration);
+    excess.failover_times.emplace_back(seconds(failover.duration), weight);
   }
   const Covered out = covered(down, count, thinning), lost = covered(quorum, count, thinning);
   excess.some_s = out.some_s - lost.some_s;

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
+#include "analysis/exact/detail/failover_times.hpp"
 #include "models/world/record.hpp"
 #include "sim/base/time.hpp"
 
@@ -15,6 +17,7 @@ struct Excess {
   double mean_s = 0;      // Averaged over the partitions.
   double failovers = 0;   // Elections that partitions waited for.
   double failover_s = 0;  // And for how long, added up.
+  std::vector<FailoverTimes::Sample> failover_times{};  // Each of them. add() leaves this list unchanged.
   bool operator==(const Excess&) const = default;
   void add(const Excess& other, double times) {
     some_s += times * other.some_s;

@@ -166,7 +166,12 @@ void GapSampler::strike(const Rest& rest, const Trial& trial, const failure::Mod
   const world::Record record = inject(*scratch, at, trial, fault, thinning.followed_until());
   for (std::uint32_t c = 0, first = 0; c < clusters(); ++c) {
     const auto partitions = static_cast<std::uint32_t>(plan_->options.clusters[c].partitions.size());
-    sums[c].add(excess_of(record, rest.since, first, partitions, thinning), weight);
+    const Excess excess = excess_of(record, rest.since, first, partitions, thinning);
+    sums[c].add(excess, weight);
+    for (FailoverTimes::Sample sample : excess.failover_times) {
+      sample.weight *= static_cast<float>(weight);
+      sums[c].failover_times.push_back(sample);
+    }
     first += partitions;
   }
 }
@@ -281,6 +286,7 @@ void GapSum::add(const std::vector<Excess>& life) {
   for (std::size_t m = 0; m < by_mode_.size(); ++m) {
     Excess one;
     one.add(life[m * clusters_ + cluster_], per_s_[m]);
+    failover_times_.add(life[m * clusters_ + cluster_].failover_times, per_s_[m], lives_);
     total.add(one, 1);
     add_value(one, lives_, by_mode_[m], by_mode_squares_[m]);
   }

@@ -89,6 +89,7 @@ class GapSum {
   Mean of_mean() const { return mean(&Excess::mean_s); }
   Mean failovers() const { return mean(&Excess::failovers); }
   Mean failover_time() const { return mean(&Excess::failover_s); }
+  const FailoverTimes& failover_times() const { return failover_times_; }
   Mean some_of(std::size_t mode) const;  // One mode's part of some(); with the spread between lives only.
 
   // Where no fault left a gap: at most so many of them did (rule of three, each mode by itself). Infinity before the first life.
@@ -104,6 +105,7 @@ class GapSum {
   Excess total_, total_squares_;  // Running mean and sum of squared deviations (Welford), field by field.
   Excess largest_;                // Of one life.
   std::vector<Excess> by_mode_, by_mode_squares_;
+  FailoverTimes failover_times_;
 };
 
 inline constexpr std::uint32_t least_faults = 1;  // Of each mode in a life; one more where gaps of the pilot matter.

@@ -102,6 +102,21 @@ void add_failovers(const std::string& at, const GapSum& sum, const Gaps& gaps, a
   out.push_back(std::move(mean));
 }
 
+void add_failover_percentiles(const std::string& at, const GapSum& sum, analysis::Metrics& out) {
+  if (sum.lives() < 2 * analysis::FailoverTimes::batches) return;
+  for (const auto& [name, share] : {std::pair{"failover.p50", 0.5}, std::pair{named::failover_p99, 0.99}}) {
+    Metric metric{.name = at + name, .value = {}, .low = {}, .high = {}, .unit = "s", .method = "no failovers seen"};
+    metric.origin = analysis::Origin::simulated;
+    if (const auto found = sum.failover_times().percentile(share)) {
+      metric.value = found->value;
+      metric.low = found->low;
+      metric.high = found->high;
+      metric.method = "Woodruff interval over " + analysis::counted(sum.faults(), "single faults");
+    }
+    out.push_back(std::move(metric));
+  }
+}
+
 // Adds the uptime of each capability. There is no interval if processes can move to other machines, or if other components can do without a process
 // for a while.
 void add_capabilities(const world::Options& world, std::optional<std::uint32_t> cluster,
@@ -234,7 +249,10 @@ void put_availability(const world::Options& world, const Structure& structure, c
       put_band(analysis::catalogue_band(structure.model(), structure.solver(c), world.modes, by_mode, draws), prefix, report.metrics);
     }
     add_losses(prefix, approximation, solved[c], report.metrics);
-    if (gaps.lives() >= 2 && !world.modes.empty()) add_failovers(prefix, gaps.of[c], gaps, report.metrics);
+    if (gaps.lives() >= 2 && !world.modes.empty()) {
+      add_failovers(prefix, gaps.of[c], gaps, report.metrics);
+      add_failover_percentiles(prefix, gaps.of[c], report.metrics);
+    }
     add_capabilities(world, static_cast<std::uint32_t>(c), capabilities, report.metrics);
     if (const std::string& limits = structure.solver(c).limits(); !limits.empty()) report.warnings.push_back(limits);
   }

@@ -31,6 +31,7 @@ Part part_of(std::string_view metric) {
       Row{"quorum_loss.", Part::availability},
       Row{named::failover_per_year, Part::availability},
       Row{named::failover_mean, Part::availability},
+      Row{"failover.p", Part::availability},
       Row{"capability.", Part::availability},
       Row{named::demand_met, Part::demand},
   };

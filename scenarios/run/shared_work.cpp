@@ -26,6 +26,12 @@
 namespace nines::scenarios {
 namespace {
 
+std::size_t bytes_of(const std::vector<analysis::Excess>& life) {
+  std::size_t sum = sizeof(std::vector<analysis::Excess>);
+  for (const analysis::Excess& one : life) sum += sizeof(one) + one.failover_times.capacity() * sizeof(analysis::FailoverTimes::Sample);
+  return sum;
+}
+
 analysis::ForEach on_threads(int jobs) {
   if (jobs <= 1) return {};
   return [jobs](std::uint64_t count, const std::function<void(std::uint64_t)>& call) {
@@ -54,7 +60,7 @@ struct Kind {
 
   std::size_t bytes() const {
     std::size_t sum = structure.bytes();
-    for (std::size_t i = 0; i < lives.excess.size(); ++i) sum += lives.excess[i].size() * sizeof(analysis::Excess) + lives.rests[i]->world.bytes();
+    for (std::size_t i = 0; i < lives.excess.size(); ++i) sum += bytes_of(lives.excess[i]) + lives.rests[i]->world.bytes();
     return sum;
   }
 };
@@ -64,7 +70,11 @@ struct Kind {
 struct Struck {
   std::vector<std::vector<analysis::Excess>> excess;
 
-  std::size_t bytes() const { return excess.size() * (sizeof(std::vector<analysis::Excess>) + excess[0].size() * sizeof(analysis::Excess)); }
+  std::size_t bytes() const {
+    std::size_t sum = 0;
+    for (const std::vector<analysis::Excess>& life : excess) sum += bytes_of(life);
+    return sum;
+  }
 };
 
 // The failure modes for measuring gaps once for a whole kind of points (see shared_work.hpp). All modes have the durations of the base scenario, and

@@ -1,0 +1,43 @@
+// The distribution of the time that a failover takes, from weighted samples. The solver derives its percentiles from it.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+namespace nines::analysis {
+
+class FailoverTimes {
+ public:
+  // One failover. Its time is stored as a bin of a histogram: each bin is 2 % wider than the one before.
+  struct Sample {
+    Sample(double seconds, double times);
+    std::uint32_t bin;
+    float weight;
+    bool operator==(const Sample&) const = default;
+  };
+
+  // `run` numbers the sampled runs, which must be independent of each other.
+  void add(std::span<const Sample> samples, double times, std::uint64_t run);
+
+  // Seconds, with a 95 % interval by the method of Woodruff (1952, Journal of the American Statistical Association 47, 635): an interval for the
+  // share of longer failovers, from the spread between batches of runs, is mapped through the distribution. Absent without any failover.
+  struct Percentile {
+    double value = 0, low = 0, high = 0;
+  };
+  std::optional<Percentile> percentile(double share) const;
+  static constexpr std::size_t batches = 8;
+
+  std::size_t bytes() const { return bins_.capacity() * sizeof(Bin); }
+
+ private:
+  using Bin = std::array<float, batches>;
+  double position_of(double share) const;  // In bins.
+
+  std::vector<Bin> bins_;
+};
+
+}  // namespace nines::analysis
