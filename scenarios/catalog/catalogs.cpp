@@ -79,7 +79,7 @@ struct FaultsDocument {
 enum class Groups : std::uint8_t { one, many };
 
 struct SupportDocument {
-  Cited<int> regions;
+  Cited<int> regions, round_trips;
   Cited<bool> arm;
   Cited<std::string> more_regions_from, arm_from;
   Cited<double> least_iops;
@@ -301,6 +301,7 @@ struct Table<SupportDocument> {
         optional_field<Sourced<Flag>, &D::arm>("arm", "Whether brokers may run on Arm processors. Default: true."),
         optional_field<Sourced<Name>, &D::arm_from>("armFrom", "The profile of the first release that supports Arm processors."),
         optional_field<Sourced<Rate>, &D::least_iops>("minIops", "The least IOPS of a broker's disk. Default: any."),
+        optional_field<Sourced<Integer<1, 1000>>, &D::round_trips>("minRoundTrips", "The shortest election timeout, in round trips. Default: any."),
     };
     return all;
   }
@@ -369,6 +370,7 @@ void add_profile(const Node& root, Catalogs& catalogs, Context& context) {
   lay(document.support.arm, entry.support.arm);
   lay(document.support.arm_from, entry.support.arm_from);
   lay(document.support.least_iops, entry.support.least_iops);
+  lay(document.support.round_trips, entry.support.round_trips);
   lay(document.flushes_each_append, entry.costs.flushes_each_append);
   entry.measured = {*document.measured.total, *document.measured.per_broker, *document.measured.per_broker_without_exporting};
   for (const auto& alias : document.metadata.aliases) entry.aliases.push_back(*alias);

@@ -68,6 +68,7 @@ struct VendorSupport {
   // The profiles of the first releases without these limits, such as "camunda-8.10"; may be empty.
   std::string more_regions_from{}, arm_from{};
   double least_iops{};  // Of a broker's disk; 0: any.
+  int round_trips{};    // The election timeout must last at least so many round trips between replicas; 0: any.
 };
 
 struct ProfileEntry {

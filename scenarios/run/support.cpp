@@ -1,5 +1,6 @@
 #include "scenarios/run/support.hpp"
 
+#include <algorithm>
 #include <set>
 #include <vector>
 
@@ -7,10 +8,35 @@
 
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
+#include "models/topology/delay.hpp"
 #include "scenarios/catalog/hardware.hpp"
 #include "scenarios/schema/backup.hpp"
 
 namespace nines::scenarios {
+namespace {
+
+// The mean round trip between the two replicas of a partition that are furthest apart.
+double longest_round_trip_s(const world::Options& world, std::size_t cluster) {
+  const auto one_way_s = [&](const world::Replica& from, const world::Replica& to) {
+    return topology::mean_delay_s(world.topology.link(world.brokers[from.broker.index()].node, world.brokers[to.broker.index()].node));
+  };
+  double longest = 0;
+  for (const auto& replicas : world.clusters[cluster].partitions)
+    for (std::size_t a = 0; a < replicas.size(); ++a)
+      for (std::size_t b = 0; b < a; ++b) longest = std::max(longest, one_way_s(replicas[a], replicas[b]) + one_way_s(replicas[b], replicas[a]));
+  return longest;
+}
+
+std::optional<std::string> too_short_timeout(const Cluster& written, const world::Options& world, std::size_t cluster) {
+  if (written.support.round_trips == 0) return std::nullopt;
+  const double least_s = written.support.round_trips * longest_round_trip_s(world, cluster);
+  const double timeout_s = seconds(world.clusters[cluster].profile.election_timeout);
+  if (timeout_s >= least_s) return std::nullopt;
+  return fmt::format("The tuning guide of {} asks for an election timeout of at least {} round trips: {} here, not {}", written.profile_name,
+                     written.support.round_trips, analysis::time_said(least_s), analysis::time_said(timeout_s));
+}
+
+}  // namespace
 
 // Recognises Amazon's Graviton, Azure's Cobalt and Ampere, and Google's Axion and Tau T2A by their names: m7g.xlarge, Standard_D4ps_v6,
 // c4a-standard-4.
@@ -54,6 +80,7 @@ std::optional<std::string> unsupported(const Scenario& scenario, const world::Op
                                     analysis::grouped(static_cast<std::uint64_t>(iops))));
     break;
   }
+  if (const auto sentence = too_short_timeout(written, world, cluster)) sentences.push_back(*sentence);
   for (const std::string& sentence : obstacles_to_backups(scenario, written)) sentences.push_back(sentence);
   if (sentences.empty()) return std::nullopt;
   return fmt::format("{}.", fmt::join(sentences, ". "));
