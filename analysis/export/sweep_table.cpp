@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/metric_json.hpp"
 #include "analysis/stats/text.hpp"
 #include "sim/base/check.hpp"
@@ -56,6 +57,8 @@ std::string SweepLines::csv(std::uint64_t point, const SweepRow& row) const {
     out += begin + csv_field(metric.name) + ',' + csv_number(metric.value) + ',' + csv_number(metric.low) + ',' + csv_number(metric.high) + ',' +
            csv_field(metric.unit) + ',' + csv_field(metric.method) + ',' + csv_number(metric.band_low) + ',' + csv_number(metric.band_high) + end;
   }
+  // A point without figures still has a line. The column of the method says why.
+  if (row.metrics.empty() && !row.alarms.empty()) out = begin + named::uptime_all + ",,,,1," + csv_field(row.alarms.front().text) + ",," + end;
   return out;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 #include <string_view>
 
 #include "analysis/report/layout.hpp"
@@ -12,7 +13,7 @@ namespace {
 
 using CellLines = std::vector<std::string>;
 
-constexpr std::size_t column_gap = 2;
+constexpr std::size_t table_indent = 2;
 constexpr std::size_t narrowest_cell = 16;  // Cells are not wrapped to fewer columns: short lines are hard to read.
 
 CellLines cell_lines(std::string_view cell, std::size_t columns) {
@@ -28,17 +29,38 @@ std::size_t widest_line(const CellLines& lines) {
   return most;
 }
 
+// What the width of a column depends on. Most cells are never wrapped, so a long table is read only once.
+struct ColumnCells {
+  std::size_t unwrapped = 0;     // The width of the widest cell that is too short to wrap.
+  std::set<std::string> longer;  // The other cells.
+};
+
+std::vector<ColumnCells> cells_by_column(const AnswerTable& table) {
+  std::vector<ColumnCells> columns(table.headings.size());
+  for (const std::vector<std::string>& row : table.rows) {
+    for (std::size_t c = 0; c < columns.size(); ++c) {
+      if (const std::size_t own = width(plain(row[c])); own <= narrowest_cell)
+        columns[c].unwrapped = std::max(columns[c].unwrapped, own);
+      else
+        columns[c].longer.insert(row[c]);
+    }
+  }
+  return columns;
+}
+
 // Some columns of a table, with the widths at which they are printed.
 class TablePart {
  public:
-  TablePart(const AnswerTable& table, std::vector<std::size_t> columns, std::size_t room) : table_(table), columns_(std::move(columns)) {
+  TablePart(const AnswerTable& table, const std::vector<ColumnCells>& cells, std::vector<std::size_t> columns, std::size_t room)
+      : table_(table), cells_(cells), columns_(std::move(columns)) {
     constexpr std::size_t unlimited = 1000;
     set_widths(unlimited, unlimited);
     if (total() > room) set_widths(1, unlimited);
     for (std::size_t limit = room; total() > room && limit >= narrowest_cell; --limit) set_widths(1, limit);
+    if (total() > room) gap_ = 1;
   }
 
-  std::size_t total() const { return std::accumulate(widths_.begin(), widths_.end(), column_gap * widths_.size()); }
+  std::size_t total() const { return std::accumulate(widths_.begin(), widths_.end(), gap_ * (widths_.size() - 1) + table_indent); }
 
   std::string text() const {
     std::vector<CellLines> titles, units;
@@ -69,8 +91,8 @@ class TablePart {
     widths_.clear();
     for (const std::size_t column : columns_) {
       const AnswerTable::Heading& heading = table_.headings[column];
-      std::size_t most = std::max(widest_line(cell_lines(heading.title, title_limit)), width(heading.unit));
-      for (const std::vector<std::string>& row : table_.rows) most = std::max(most, widest_line(cell_lines(row[column], cell_limit)));
+      std::size_t most = std::max({widest_line(cell_lines(heading.title, title_limit)), width(heading.unit), cells_[column].unwrapped});
+      for (const std::string& cell : cells_[column].longer) most = std::max(most, widest_line(cell_lines(cell, cell_limit)));
       widths_.push_back(most);
     }
   }
@@ -83,7 +105,7 @@ class TablePart {
       for (std::size_t i = 0; i < cells.size(); ++i) {
         const std::string cell = l < cells[i].size() ? cells[i][l] : std::string();
         const std::string blanks(widths_[i] - std::min(widths_[i], width(cell)), ' ');
-        line.append(column_gap, ' ');
+        line.append(i == 0 ? table_indent : gap_, ' ');
         line += table_.headings[columns_[i]].align == AnswerTable::Align::right ? blanks + cell : cell + blanks;
       }
       line.resize(line.find_last_not_of(' ') + 1);
@@ -93,7 +115,9 @@ class TablePart {
   }
 
   const AnswerTable& table_;
+  const std::vector<ColumnCells>& cells_;
   std::vector<std::size_t> columns_, widths_;
+  std::size_t gap_ = 2;
 };
 
 }  // namespace
@@ -101,6 +125,7 @@ class TablePart {
 std::string text(const AnswerTable& table, std::size_t columns) {
   if (table.rows.empty()) return {};
   std::string out;
+  const std::vector<ColumnCells> cells = cells_by_column(table);
   std::size_t next = std::min(table.keys, table.headings.size());
   std::vector<std::size_t> keys(next);
   std::iota(keys.begin(), keys.end(), std::size_t{0});
@@ -108,11 +133,11 @@ std::string text(const AnswerTable& table, std::size_t columns) {
     std::vector<std::size_t> part = keys;
     for (; next < table.headings.size(); ++next) {
       part.push_back(next);
-      if (part.size() == keys.size() + 1 || TablePart(table, part, columns).total() <= columns) continue;
+      if (part.size() == keys.size() + 1 || TablePart(table, cells, part, columns).total() <= columns) continue;
       part.pop_back();
       break;
     }
-    out += '\n' + TablePart(table, part, columns).text();
+    out += '\n' + TablePart(table, cells, part, columns).text();
   }
   for (const std::string& note : table.notes) out += wrapped(plain(note), "  ", columns);
   return out;

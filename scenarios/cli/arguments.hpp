@@ -69,6 +69,12 @@ struct Words<Engine> {
   static constexpr std::pair<const char*, Engine> words[] = {{"slurm", Engine::slurm}, {"kubernetes", Engine::kubernetes}};
 };
 
+enum class Pass : std::uint8_t { all, any };
+template <>
+struct Words<Pass> {
+  static constexpr std::pair<const char*, Pass> words[] = {{"all", Pass::all}, {"any", Pass::any}};
+};
+
 struct FitOptions {
   std::uint64_t elements = 0;
   std::optional<Duration> window;
@@ -96,6 +102,9 @@ struct SweepOptions {
   bool keep_journal = false;
   bool list = false;
   bool dry_run = false;
+  std::vector<std::string> metrics;  // The columns of the table.
+  std::string sort;
+  std::optional<Pass> pass;  // Which designs must meet the expectations for exit code 0.
 };
 
 struct SubmitOptions {

@@ -23,6 +23,7 @@ std::string folder_of(const std::string& operand) {
 Exit merged(const Arguments& arguments, const std::vector<std::string>& folders, const std::string& identity) {
   auto setup = recall_sweep(identity, folders.front());
   if (!setup) return setup.error();
+  if (const auto refused = refuse_table(arguments, *setup)) return *refused;
   if (const auto refused = refuse_targets(arguments, *setup)) return *refused;
   auto journal = Journal::read(folders, setup->identity, is_same_sweep);
   if (!journal) {

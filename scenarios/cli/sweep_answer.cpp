@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <span>
 #include <utility>
 #include <vector>
@@ -19,6 +20,9 @@
 #include "scenarios/cli/view.hpp"
 #include "scenarios/cli/words.hpp"
 #include "scenarios/schema/rewrite.hpp"
+#include "scenarios/sweep/axis_words.hpp"
+#include "scenarios/sweep/conditions.hpp"
+#include "scenarios/sweep/design_table.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -38,7 +42,7 @@ Place place_of(const SweepSetup& setup, const std::string& text) {
 }
 
 // One gate for each expectation. It passes if the expectation holds at all points.
-std::vector<Gate> gates_of(const SweepSetup& setup, const Overview& overview) {
+std::vector<Gate> gates_for_all(const SweepSetup& setup, const Overview& overview) {
   std::vector<Gate> gates;
   for (const Overview::Line& line : overview.lines()) {
     Gate gate{.text = line.text, .verdict = line.failed > 0 ? Verdict::failed : line.undecided > 0 ? Verdict::undecided : Verdict::passed};
@@ -59,6 +63,28 @@ std::vector<Gate> gates_of(const SweepSetup& setup, const Overview& overview) {
     gates.push_back(std::move(gate));
   }
   return gates;
+}
+
+// One gate, which passes if some design meets every expectation.
+Gate gate_for_any(const SweepSetup& setup, const Overview& overview, const Overview::Pick& pick) {
+  Gate gate{.text = "some design meets every expectation", .verdict = overview.verdict_of_any()};
+  gate.because = (pick.missed.empty() ? "met by " : "the closest is ") + setup.points->space().label(pick.point);
+  for (const analysis::Expectation& missed : pick.missed) gate.details.push_back(missed.text + ": " + missed.because);
+  gate.place = place_of(setup, pick.missed.empty() ? overview.lines().front().text : pick.missed.front().text);
+  return gate;
+}
+
+std::vector<Gate> gates_of(const Arguments& arguments, const SweepSetup& setup, const Overview& overview) {
+  if (const auto& pick = overview.pick(); pick && arguments.sweep.pass == Pass::any) return {gate_for_any(setup, overview, *pick)};
+  return gates_for_all(setup, overview);
+}
+
+// A section of metrics, such as `--section failover`, shows these metrics for every design.
+TableChoice table_choice(const Arguments& arguments) {
+  TableChoice choice{.metrics = arguments.sweep.metrics, .sort = arguments.sweep.sort};
+  std::copy_if(arguments.sections.begin(), arguments.sections.end(), std::back_inserter(choice.metrics), is_metric_section);
+  if (arguments.full || choice.metrics.size() > arguments.sweep.metrics.size()) choice.rows = TableChoice::Rows::all;
+  return choice;
 }
 
 // "sizes: 27 points, 8,100 replications"
@@ -82,8 +108,11 @@ Exit print_rows(const SweepResult& result, ResultKind kind) {
   return exit;
 }
 
-analysis::Book book_of(const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
+analysis::Book book_of(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from,
+                       const std::string& note) {
   analysis::Book all = result.overview().book(setup.provenance.scenario);
+  all.answer.table = design_table(setup.points->space(), result.overview(), result.rows(), table_choice(arguments));
+  if (!note.empty()) all.answer.alarms.push_back(note);
   all.headline.push_back("Seed " + std::to_string(from.seed) + "; fingerprint " + from.fingerprint + "; stopped: " + from.stop_reason + ".");
   if (!note.empty()) all.headline.push_back(note);
   for (const std::string& made_by : result.notes()) all.notes.push_back(made_by);
@@ -91,16 +120,16 @@ analysis::Book book_of(const SweepSetup& setup, const SweepResult& result, const
 }
 
 Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
-  const auto book = [&] { return book_of(setup, result, from, note); };
+  const auto book = [&] { return book_of(arguments, setup, result, from, note); };
   const Format format = arguments.format.value_or(Format::table);
   switch (format) {
     case Format::csv: return print_rows(result, ResultKind::csv);
     case Format::jsonl: return print_rows(result, ResultKind::jsonl);
     case Format::json: return print(json(book()));
     case Format::markdown: return print(analysis::shortened(markdown(book()), analysis::most_of_a_comment));
-    case Format::junit: return print(analysis::junit(gates_of(setup, result.overview()), from));
+    case Format::junit: return print(analysis::junit(gates_of(arguments, setup, result.overview()), from));
     case Format::github: {
-      const Exit printed = print(analysis::github(gates_of(setup, result.overview()), from, headline_of(result.overview(), setup)));
+      const Exit printed = print(analysis::github(gates_of(arguments, setup, result.overview()), from, headline_of(result.overview(), setup)));
       return write_summary(markdown(book())) ? printed : Exit::input_or_output;
     }
     case Format::table:
@@ -113,8 +142,13 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
   const auto& pick = result.overview().pick();
   if (arguments.write.empty() && pick && arguments.command == Command::sweep)
     shown.answer.next.emplace_back("Write the best design as a scenario: --write best.yaml");
-  if (!arguments.full) shown.answer.next.emplace_back("All designs: --full");
-  return print(shown, arguments);
+  if (shown.answer.table.rows.size() < result.overview().points()) shown.answer.next.emplace_back("All rows: --full");
+  const Overview& overview = result.overview();
+  if (!arguments.sweep.pass && overview.verdict() != Verdict::passed && overview.verdict_of_any() == Verdict::passed)
+    shown.answer.next.emplace_back("Exit code 0 if one design fits: --pass any");
+  Arguments rest = arguments;
+  std::erase_if(rest.sections, is_metric_section);
+  return print(shown, rest);
 }
 
 // Writes the best design to the file of --write, as a scenario.
@@ -126,13 +160,14 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
   const Space& space = setup.points->space();
   const std::uint64_t point = overview.pick()->point;
   std::vector<Setting> settings = setup.loaded.source.settings;
-  for (Setting& setting : space.settings(point)) settings.push_back(std::move(setting));
+  for (Setting& setting : overview.has_conditions() ? design_settings(space, point) : space.settings(point)) settings.push_back(std::move(setting));
+  const std::string values = overview.has_conditions() ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
   const std::string comment =
       "# Out of " + setup.provenance.scenario + ": " +
       (!overview.pick()->missed.empty()       ? "no design meets every expectation; this one comes closest"
        : std::isfinite(overview.pick()->cost) ? "the cheapest design that meets every expectation"
-                                              : "the design with the least downtime that meets every expectation; no prices are known") +
-      ".\n# " + analysis::plain(space.label(point)) + '\n';
+                                              : "the best design that meets every expectation; no prices are known") +
+      ".\n# " + analysis::plain(values) + '\n';
   const auto text = rewritten(setup.loaded.source.text, setup.loaded.source.file, settings, comment);
   auto file = text ? analysis::PendingFile::open(arguments.write) : Result<analysis::PendingFile>(fail(text.error()));
   if (file) {
@@ -151,8 +186,16 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
 
 }  // namespace
 
-Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal& journal, const std::string& stop_reason, const std::string& note) {
-  const SweepRows rows(*setup.points, journal, arguments.threads());
+std::optional<Exit> refuse_table(const Arguments& arguments, const SweepSetup& setup) {
+  const auto checked = check(table_choice(arguments), setup.points->space());
+  if (checked) return std::nullopt;
+  log_errors(checked.error());
+  return Exit::usage;
+}
+
+Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal& journal, const std::string& stop_reason, const std::string& note,
+                    std::vector<Row> unfinished) {
+  const SweepRows rows(*setup.points, journal, arguments.threads(), std::move(unfinished));
   const SweepResult result(setup.points->space(), rows, builds_of(journal));
   analysis::Provenance from = setup.provenance;
   from.fingerprint = result.fingerprint();
@@ -160,7 +203,7 @@ Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal
   from.replications = result.overview().replications();
   from.years = result.overview().years();
   std::string unwritten;  // Empty, or what must change before the result can be written.
-  const SweepAnswer answer{.book = [&] { return book_of(setup, result, from, note); }, .gates = [&] { return gates_of(setup, result.overview()); }};
+  const SweepAnswer answer{.book = [&] { return book_of(arguments, setup, result, from, note); }, .gates = [&] { return gates_of(arguments, setup, result.overview()); }};
   if (const auto wrote = write_sweep_files(arguments, setup, result, from, answer); !wrote) {
     log_errors(wrote.error());
     unwritten = analysis::is_for_want_of_room(wrote.error()) ? "free some disk space" : "choose a file that can be written";
@@ -174,7 +217,7 @@ Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal
   if (printed != Exit::fine) return printed;
   if (!arguments.write.empty())
     if (const Exit wrote = write_pick(arguments, setup, result.overview()); wrote != Exit::fine) return wrote;
-  switch (result.overview().verdict()) {
+  switch (arguments.sweep.pass == Pass::any ? result.overview().verdict_of_any() : result.overview().verdict()) {
     case Verdict::failed: return Exit::expectation_failed;
     case Verdict::undecided: return Exit::expectation_undecided;
     case Verdict::passed: break;

@@ -1,7 +1,9 @@
 // The last steps of nines sweep and nines merge: write the result, print the answer and choose the exit code.
 #pragma once
 
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "scenarios/cli/arguments.hpp"
 #include "scenarios/cli/exit.hpp"
@@ -11,8 +13,13 @@
 
 namespace nines::scenarios {
 
+// Checks --metrics and --sort before the work begins. If a name is wrong, logs an error and returns the exit code.
+std::optional<Exit> refuse_table(const Arguments& arguments, const SweepSetup& setup);
+
 // Writes the files of -o and prints the answer. The exit code says whether the expectations hold. It is Exit::input_or_output if a file cannot be
 // written; the journal then still contains all finished work. `note` is an additional sentence for the answer, or empty.
-Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal& journal, const std::string& stop_reason, const std::string& note);
+// `unfinished` are the rows of points that the journal lacks.
+Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal& journal, const std::string& stop_reason, const std::string& note,
+                    std::vector<Row> unfinished = {});
 
 }  // namespace nines::scenarios

@@ -93,12 +93,6 @@ void say_broken(const SweepSetup& setup, const Arguments& arguments, const Worke
   }
 }
 
-// Whether the journal contains the first unit of every point.
-bool every_point_has_something(const SweepSetup& setup, const Survey& survey, Journal& journal) {
-  const std::vector<Unit> units = units_of(*setup.points, survey, setup.method);
-  return std::all_of(units.begin(), units.end(), [&](const Unit& unit) { return unit.first > 0 || journal.holds(unit); });
-}
-
 }  // namespace
 
 Exit sweep(const Arguments& arguments) {
@@ -108,6 +102,7 @@ Exit sweep(const Arguments& arguments) {
   auto setup = set_up_sweep(arguments);
   if (!setup) return setup.error();
   if (arguments.sweep.list) return list_points(*setup);
+  if (const auto refused = refuse_table(arguments, *setup)) return *refused;
   if (const auto refused = refuse_targets(arguments, *setup)) return *refused;
   const std::string folder = journal_of(arguments);
   if (!folder.empty()) setup = as_begun(std::move(*setup), folder);
@@ -234,7 +229,8 @@ Exit sweep(const Arguments& arguments) {
                   " is finished. When all shards are finished: " + shell_line(merge_words(arguments, folder)) + '\n');
       return Exit::fine;
     }
-    if (!course.complete() && !every_point_has_something(*setup, surveyed, *journal)) {
+    auto unfinished = course.complete() ? std::vector<Row>() : unfinished_rows(*setup->points, surveyed, setup->method, *journal);
+    if (!unfinished) {
       log_error("time was up before every point had a result" + left);
       return Exit::interrupted;
     }
@@ -247,7 +243,7 @@ Exit sweep(const Arguments& arguments) {
                 each(worked.journal_s) + "; " + analysis::significant(100 * worked.idle_s / std::max(1e-9, all), 2) + " % idle at the end\n");
     }
     if (!course.complete()) note = "Time was up: some points have fewer replications than were asked for.";
-    const Exit concluded = conclude_sweep(arguments, *setup, *journal, course.stop_reason(), note);
+    const Exit concluded = conclude_sweep(arguments, *setup, *journal, course.stop_reason(), note, std::move(*unfinished));
     if (course.complete() && !folder.empty() && !arguments.sweep.keep_journal && concluded != Exit::interrupted && concluded != Exit::input_or_output) {
       if (const auto removed = journal->remove(); !removed) log_errors(removed.error());
     }

@@ -48,4 +48,20 @@ PointParts parts_of(const Space& space, std::uint64_t point) {
   return parts;
 }
 
+std::vector<Setting> design_settings(const Space& space, std::uint64_t point) {
+  const std::vector<Setting> all = space.settings(point);
+  std::vector<Setting> chosen;
+  // The last setting of a path is that of its axis: the settings of the whole sweep come first.
+  const auto add = [&](const Dimension& path) {
+    const auto found = std::find_if(all.rbegin(), all.rend(), [&](const Setting& setting) { return setting.path == path.name; });
+    if (found != all.rend()) chosen.push_back(*found);
+  };
+  for (const Dimension& dimension : space.dimensions()) {
+    if (dimension.is_condition) continue;
+    if (dimension.also.empty()) add(dimension);
+    std::for_each(dimension.also.begin(), dimension.also.end(), add);
+  }
+  return chosen;
+}
+
 }  // namespace nines::scenarios

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "scenarios/schema/scenario.hpp"
 #include "scenarios/sweep/space.hpp"
@@ -16,5 +17,8 @@ struct PointParts {
   std::uint64_t design = 0, conditions = 0;
 };
 PointParts parts_of(const Space& space, std::uint64_t point);
+
+// The settings of a point's axes that are no conditions.
+std::vector<Setting> design_settings(const Space& space, std::uint64_t point);
 
 }  // namespace nines::scenarios

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <mutex>
 #include <utility>
 
 #include "analysis/stats/text.hpp"
+#include "scenarios/run/unrest.hpp"
 #include "scenarios/sweep/adaptive.hpp"
 #include "scenarios/parallel/in_order.hpp"
 #include "sim/base/check.hpp"
@@ -17,12 +19,16 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::size_t most_told = 10;
 
-// The time for a replication grows with the number of replicas and the simulated years.
-float guess_of(const Point& point) {
-  double replicas = 0;
+// The time for a replication grows with the simulated years, and with the number of replicas or, if the cluster is restless, of events.
+Survey::Of surveyed(const Point& point) {
+  constexpr double events_of_a_replica = 1e4;  // In a year of a cluster that sleeps between faults, roughly.
+  const std::optional<Unrest> unrest = unrest_of(point.world, point.scenario.simulation.seed);
+  double replicas = unrest ? unrest->events_per_year / events_of_a_replica : 0;
   for (const world::Cluster& cluster : point.world.clusters)
     for (const auto& partition : cluster.partitions) replicas += static_cast<double>(partition.size());
-  return static_cast<float>(replicas * point.scenario.simulation.years);
+  return {.replications = static_cast<std::uint32_t>(point.scenario.simulation.replications),
+          .guess = static_cast<float>(replicas * point.scenario.simulation.years),
+          .is_restless = !is_at_rest(point.world, point.scenario.simulation.seed)};
 }
 
 double points_in(const Unit& unit, const Survey& survey) {
@@ -49,8 +55,7 @@ Survey survey(const Points& points, Sweep::Method method, int jobs) {
   const auto read = [&](std::uint64_t index) {
     Read one;
     try {
-      if (const auto point = points.at(index))
-        one.of = {.replications = static_cast<std::uint32_t>(point->scenario.simulation.replications), .guess = guess_of(*point)};
+      if (const auto point = points.at(index)) one.of = surveyed(*point);
     } catch (const InvalidPoint& invalid) {
       one.invalid = invalid.errors;
     }
@@ -187,7 +192,18 @@ class Round {
 Course work_through(const Points& points, const Survey& survey, Sweep::Method method, Journal& journal, const Working& working) {
   Course course;
   Round round(points, survey, journal, working, Clock::now());
-  if (!round(units_of(points, survey, method), course) || method != Sweep::Method::adaptive) return course;
+  std::vector<Unit> first = units_of(points, survey, method), last;
+  // Restless points must not use up a limited time before the others have their results.
+  if (working.max_time && working.shard.of == 1 && method == Sweep::Method::simulate) {
+    const auto is_restless = [&](const Unit& unit) { return survey.points[static_cast<std::size_t>(unit.point)].is_restless; };
+    std::copy_if(first.begin(), first.end(), std::back_inserter(last), is_restless);
+    std::erase_if(first, is_restless);
+  }
+  if (!round(first, course)) {
+    course.units += last.size();
+    return course;
+  }
+  if (!round(last, course) || method != Sweep::Method::adaptive) return course;
   Adaptive adaptive(points, survey, journal, working.jobs);
   for (;;) {
     const std::vector<Unit> units = adaptive.next();
@@ -196,6 +212,20 @@ Course work_through(const Points& points, const Survey& survey, Sweep::Method me
     ++course.rounds;
     if (!round(units, course)) return course;
   }
+}
+
+std::optional<std::vector<Row>> unfinished_rows(const Points& points, const Survey& survey, Sweep::Method method, Journal& journal) {
+  std::vector<Row> rows;
+  for (const Unit& unit : units_of(points, survey, method)) {
+    if (unit.first > 0 || journal.holds(unit)) continue;
+    if (unit.count == 0 || !survey.points[static_cast<std::size_t>(unit.point)].is_restless) return std::nullopt;
+    const auto point = points.at(unit.point);
+    const std::string why = unrest_of(point->world, point->scenario.simulation.seed).value_or(Unrest{}).why;
+    rows.push_back(row_without_figures(
+        unit.point, *point,
+        {analysis::Alarm::Kind::unstable, {}, "Timers of this cluster can fire without any fault, because " + why + ". Time was up before it was simulated."}));
+  }
+  return rows;
 }
 
 namespace {
@@ -214,7 +244,9 @@ std::map<std::uint64_t, std::set<std::uint32_t>> builds_by_point(const std::vect
 
 }  // namespace
 
-SweepRows::SweepRows(const Points& points, Journal& journal, int jobs) : journal_(&journal) {
+SweepRows::SweepRows(const Points& points, Journal& journal, int jobs) : SweepRows(points, journal, jobs, {}) {}
+
+SweepRows::SweepRows(const Points& points, Journal& journal, int jobs, std::vector<Row> unfinished) : journal_(&journal) {
   const std::vector<Journal::Entry>& entries = journal.entries();
   std::vector<std::vector<Journal::Entry>> blocks;  // One list of blocks for each point.
   builds_ = builds_by_point(entries);
@@ -238,7 +270,12 @@ SweepRows::SweepRows(const Points& points, Journal& journal, int jobs) : journal
     SIM_CHECK(point != nullptr, "a point in the journal is one that counts");
     return points.row(which, *point, points.tally(*point, journal, own));
   };
-  in_order<Row>(blocks.size(), jobs, make, [&](std::uint64_t, Row&& row) { rows.add(row); });
+  auto other = unfinished.begin();
+  in_order<Row>(blocks.size(), jobs, make, [&](std::uint64_t, Row&& row) {
+    for (; other != unfinished.end() && other->point < row.point; ++other) rows.add(*other);
+    rows.add(row);
+  });
+  for (; other != unfinished.end(); ++other) rows.add(*other);
   simulated_ = rows.take();
 }
 
@@ -254,7 +291,7 @@ void SweepRows::each(const std::function<void(Row&&)>& to) const {
   const auto solved_before = [&](std::uint64_t point, bool and_it) {
     for (;;) {
       while (!waiting.empty() && (waiting.back().point < point || (and_it && waiting.back().point == point))) {
-        if (waiting.back().point < point && !waiting.back().metrics.empty()) to(std::move(waiting.back()));
+        if (waiting.back().point < point && !(waiting.back().metrics.empty() && waiting.back().alarms.empty())) to(std::move(waiting.back()));
         waiting.pop_back();
       }
       if (!waiting.empty() || next == solved_.size() || solved_[next].unit.point > point) return;

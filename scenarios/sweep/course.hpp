@@ -24,6 +24,7 @@ struct Survey {
   struct Of {
     std::uint32_t replications = 0;  // 0: the condition `where` excludes the point.
     float guess = 1;                 // The relative time that a replication takes, in an arbitrary unit.
+    bool is_restless = false;        // Its timers can fire without any fault, which makes its simulation slow.
   };
   std::vector<Of> points;      // One element for each point. Empty if all points are solved; they are then read only when they are solved.
   std::uint64_t included = 0;  // The number of points that `where` includes, among those that were read.
@@ -81,11 +82,15 @@ struct Course {
 // results of each other.
 Course work_through(const Points& points, const Survey& survey, Sweep::Method method, Journal& journal, const Working& working);
 
+// A row with an alarm for each point of which the journal has no unit, if all of them are restless. Absent if another point has no result.
+std::optional<std::vector<Row>> unfinished_rows(const Points& points, const Survey& survey, Sweep::Method method, Journal& journal);
+
 // The result of every point according to the journal, in the order of the points.
 class SweepRows {
  public:
   // If a block of a point is missing, the result uses only the blocks before it. A point without blocks has its solved result, or none.
   SweepRows(const Points& points, Journal& journal, int jobs);
+  SweepRows(const Points& points, Journal& journal, int jobs, std::vector<Row> unfinished);  // Adds the rows of unfinished_rows().
   // Throws UnreadableJournal, as the constructor does.
   void each(const std::function<void(Row&&)>& to) const;
   // The builds of nines that worked on a point, as indices in Journal::identities().

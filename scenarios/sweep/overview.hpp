@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -15,13 +16,22 @@
 #include "scenarios/sweep/rows.hpp"
 #include "scenarios/sweep/space.hpp"
 
+namespace nines::analysis {
+struct Aims;
+}
+
 namespace nines::scenarios {
+
+// Passes the results of all points to its argument, in the order of the points. It gives the same results each time.
+using EachRow = std::function<void(const std::function<void(Row&&)>& to)>;
 
 class Overview {
  public:
   explicit Overview(const Space& space) : space_(&space) {}
 
   void add(const Row& row);  // Rows must be added in the order of their points. Only a few numbers of each are kept.
+  // Call it once, after the last row. It finds the frontier, and chooses the pick again with regard to conditions (see conditions.hpp) and currencies.
+  void finish(const EachRow& rows);
 
   // An expectation that a point does not meet.
   struct Missed {
@@ -39,8 +49,10 @@ class Overview {
   std::uint64_t replications() const { return replications_; }
   double years() const { return years_; }
   analysis::Verdict verdict() const;  // The worst verdict over all expectations and points.
+  analysis::Verdict verdict_of_any() const;  // The best verdict of any design. A design must meet the expectations under all conditions.
 
-  // The recommended point: the cheapest one that meets every expectation. If there is none, the one that misses the fewest.
+  // The recommended point: the cheapest one that meets every expectation. If there is none, the one that misses the fewest. In a sweep
+  // with conditions, it is the worst point of the design that does best under all of them.
   struct Pick {
     std::uint64_t point = 0;
     std::vector<analysis::Expectation> missed;  // Empty if the point meets every expectation.
@@ -49,6 +61,11 @@ class Overview {
     std::vector<analysis::Alarm> alarms{};
   };
   const std::optional<Pick>& pick() const { return pick_; }  // Empty if the sweep has no expectations.
+
+  // For points that were added.
+  bool is_on_frontier(std::uint64_t point) const;
+  bool is_best(std::uint64_t point) const;  // The pick; with conditions, the best design under those of this point.
+  bool has_conditions() const;              // Whether the points differ in a condition other than the seed of a repeat.
 
   analysis::Book book(const std::string& name) const;
 
@@ -59,26 +76,45 @@ class Overview {
     // Values of the cluster with the most downtime, in minutes a year. Missing values are NaN.
     double downtime, low, high, nines, cost;
     std::uint64_t history = 0;  // A hash of the fingerprint. It is equal for equal simulated histories, and for all solved points.
+    double quorum_losses = 0, throughput = 0;
+    std::uint16_t missed = 0;  // The number of expectations that are failed or undecided.
+    std::uint8_t alarms = 0;
+    bool has_failed = false, is_on_frontier = false;
   };
-  void consider(const Figures& figures, const Row& row);
-  analysis::ShortAnswer answer(const std::string& name, const analysis::Sheet& front) const;
+  struct Standing;
+  Standing standing_of(const Figures& figures) const;
+  analysis::Aims aims_at(const Figures& figures) const;
+  const Figures& figures_at(std::uint64_t point) const;
+  void take_as_pick(const Figures& figures, const Row& row);
+  void mark_frontier();
+  void find_best_by_conditions();
+  const Figures* weigh_designs();
+
+  analysis::ShortAnswer answer(const std::string& name) const;
+  void add_pick(analysis::ShortAnswer& answer) const;
+  void add_changes(analysis::ShortAnswer& answer) const;
+  void add_alarms(analysis::ShortAnswer& answer) const;
+
   std::vector<const Figures*> comparable() const;
   std::vector<analysis::Cell> axes(std::uint64_t point) const;
   static analysis::Difference fewer_minutes(const Figures& from, const Figures& to);
-  analysis::Sheet front(const std::vector<const Figures*>& all) const;
+  analysis::Sheet front(std::vector<const Figures*> all) const;
+  analysis::Sheet frontier() const;
   analysis::Sheet best() const;
   analysis::Sheet misses() const;
   analysis::Sheet alarms() const;
 
   const Space* space_;
   std::deque<Figures> points_;  // A deque needs no free memory for a copy when it grows, which matters for millions of points.
-  std::uint64_t replications_ = 0, solved_ = 0;
+  std::uint64_t replications_ = 0, solved_ = 0, unanswered_ = 0;
   double years_ = 0;
   std::string money_;  // "USD/month". Empty if no point has a bill.
   bool one_currency_ = true;
   std::vector<Line> lines_;
   std::optional<Pick> pick_;
-  std::uint64_t good_ = 0;                                         // The number of points that meet every expectation.
+  std::uint64_t pick_left_out_ = 0;  // The number of conditions under which the pick's design has no point.
+  std::map<std::uint64_t, std::uint64_t> best_;  // The best point for each set of conditions.
+  std::uint64_t designs_ = 0, good_ = 0, open_ = 0;  // All designs, those that meet every expectation, and those that fail none.
   std::map<std::string, std::uint64_t> warnings_;                  // For each warning, the number of points that have it.
   std::vector<std::pair<std::uint64_t, analysis::Alarm>> alarms_;  // The first most_missed alarms, each with its point.
   std::uint64_t alarmed_ = 0;                                      // The number of points with alarms.

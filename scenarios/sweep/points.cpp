@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <cmath>
 #include <list>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "analysis/exact/model.hpp"
 #include "analysis/stats/decision.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/run/expect.hpp"
@@ -32,6 +34,11 @@ Row row_of(std::uint64_t index, analysis::Report report) {
   row.warnings = std::move(report.warnings);
   row.alarms = std::move(report.raised);
   return row;
+}
+
+std::string as_sentence(std::string text) {
+  text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
+  return text.ends_with('.') ? text : text + '.';
 }
 
 Scenario fitted(Scenario scenario) {
@@ -71,7 +78,8 @@ Points::Points(Space space, Selection selection, const world::Options& base, std
       kept_(std::make_shared<Kept>()),
       seen_(std::make_shared<Seen>()),
       solver_(std::make_shared<const ExactPoints>(base, seed, solver_bytes)),
-      method_(method) {}
+      method_(method),
+      can_solve_base_(analysis::expressible(base).has_value()) {}
 
 std::shared_ptr<const Point> Points::at(std::uint64_t point) const {
   if (!selection_.holds(space_, point)) return nullptr;
@@ -130,9 +138,19 @@ std::optional<double> Points::widest() const {
 
 Row Points::solved(std::uint64_t index, const Point& point) const {
   auto report = (*solver_)(point.scenario, point.world);
-  if (!report && method_ == Sweep::Method::exact) throw InvalidPoint(std::move(report.error()));
-  if (!report) return row_of(index, {});
-  return row_of(index, std::move(*report));
+  if (report) return row_of(index, std::move(*report));
+  if (method_ != Sweep::Method::exact) return row_of(index, {});
+  if (!can_solve_base_) throw InvalidPoint(std::move(report.error()));
+  const auto kind = analysis::expressible(point.world) ? analysis::Alarm::Kind::unstable : analysis::Alarm::Kind::unsolved;
+  return row_without_figures(index, point, {kind, {}, as_sentence(report.error().front().what)});
+}
+
+Row row_without_figures(std::uint64_t index, const Point& point, analysis::Alarm why) {
+  Row row = row_of(index, {});
+  for (const Expectation& line : point.scenario.expect)
+    row.expectations.push_back({.text = line.text, .because = "this design has no figures", .place = line.place});
+  row.alarms.push_back(std::move(why));
+  return row;
 }
 
 Tally Points::tally(const Point& point, const Journal& journal, std::span<const Journal::Entry> blocks) const {

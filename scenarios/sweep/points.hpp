@@ -57,8 +57,8 @@ class Points {
   std::shared_ptr<const Point> at(std::uint64_t point) const;
 
   // Processes a unit and returns what is stored in the journal: the bytes of a tally, or the rows of solved points. Some points cannot be solved, for
-  // example if repairs queue for each other. If the sweep only solves, this throws InvalidPoint; if it also simulates, the point gets a row without
-  // metrics. Can be called on any thread.
+  // example unstable ones. They get a row without metrics. If the sweep only solves, the row has an alarm with the reason, or this throws InvalidPoint
+  // if the base scenario cannot be solved either. Can be called on any thread.
   std::string work_on(const Unit& unit) const;
   // How this build can use the result of a unit that another build of nines stored.
   enum class Use : std::uint8_t {
@@ -90,6 +90,10 @@ class Points {
   std::shared_ptr<Seen> seen_;
   std::shared_ptr<const ExactPoints> solver_;
   Sweep::Method method_;
+  bool can_solve_base_;
 };
+
+// The row of a point that has no answer. Its expectations are undecided.
+Row row_without_figures(std::uint64_t index, const Point& point, analysis::Alarm why);
 
 }  // namespace nines::scenarios

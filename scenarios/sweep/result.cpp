@@ -104,6 +104,7 @@ void SweepResult::collect(const Space& space, const std::vector<std::string>& bu
     for (const analysis::Metric& metric : row.metrics)
       if (known.emplace(metric.name, metric.unit).second) shape_.metrics.push_back({.name = metric.name, .unit = metric.unit});
   });
+  overview_.finish(rows_);
   fingerprint_ = analysis::hexadecimal(hash.value());
   if (builds.size() < 2 || (points_by_build.size() == 1 && points_by_build.contains(builds.front()))) {
     made_by_.clear();

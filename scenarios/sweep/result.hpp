@@ -20,9 +20,6 @@ enum class ResultKind : std::uint8_t { hdf5, csv, jsonl };
 // Called before the sweep starts, to find an axis whose name would prevent a file of this kind from being written. Returns that name, or nothing.
 std::optional<std::string> taken_name(const Space& space, ResultKind kind);
 
-// Passes the results of all points to its argument, in the order of the points. It gives the same results each time.
-using EachRow = std::function<void(const std::function<void(Row&&)>& to)>;
-
 class SweepResult {
  public:
   SweepResult(const Space& space, EachRow rows);
@@ -31,6 +28,7 @@ class SweepResult {
   SweepResult(const Space& space, const SweepRows& rows, const std::vector<std::string>& builds = {});
 
   const Overview& overview() const { return overview_; }
+  const EachRow& rows() const { return rows_; }
   const std::string& fingerprint() const { return fingerprint_; }
   // A sentence for each other build that worked on the sweep.
   const std::vector<std::string>& notes() const { return notes_; }

@@ -21,7 +21,7 @@ struct AnswerTable {
   std::vector<std::string> notes{};              // Sentences below the table.
 };
 
-// Fits the table into `columns`. Headings wrap first, then cells. A table that is still too wide is printed in parts, and each part repeats the keys.
+// Fits the table into `columns`. Headings wrap first, then cells, then the gaps narrow. A table that is still too wide is printed in parts, and each part repeats the keys.
 // All three functions return nothing for a table without rows.
 std::string text(const AnswerTable& table, std::size_t columns);
 std::string markdown(const AnswerTable& table);

@@ -42,6 +42,14 @@ simulation: {years: 1, replications: 60}
 expect:
   - uptime.all >= 99%
 """
+DESIGNS = """\
+apiVersion: nines/v1
+kind: Sweep
+metadata: {name: designs}
+scenario: cluster.yaml
+axes: {cluster.replication: [1, 3]}
+expect: [uptime.all >= 99.99%]
+"""
 
 
 def commands(name):
@@ -74,6 +82,7 @@ def play(name, change, is_new=False):
         assert change[0] in SCENARIO
         (work / "architecture").mkdir(exist_ok=True)
         (work / "architecture/cluster.yaml").write_text(SCENARIO.replace(*change))
+        (work / "architecture/designs.yaml").write_text(DESIGNS)
         git(work, "add", ".")
         git(work, "commit", "-qm", "A change.")
         # The build's own folder may hold more than the program.
@@ -120,4 +129,14 @@ for name in ("github-actions.yml", "gitlab-ci.yml"):
     check(name, BROKEN_PROMISE, 4)
     code, said, reports, summary = play(name, HARMLESS, is_new=True)
     assert code == 0 and "nothing to compare with" in said and set(reports) == {"nines.xml"}, (name, code, said)
+
+# One of two designs is enough. The table of both is in the summary, also if the build fails.
+said, reports, summary = check("github-sweep.yml", HARMLESS, 0)
+rows = [[cell.strip() for cell in line.split("|")[1:-1]] for line in summary.splitlines() if line.startswith("| ")]
+head = next(i for i, row in enumerate(rows) if row[0] == "replicas")
+assert {"Uptime (%)", "Quorum losses (a year)", "Throughput (per s)", "Cost (USD/mo)"} <= set(rows[head]), rows[head]
+assert [(row[0], row[-1][:4]) for row in rows[head + 1:head + 3]] == [("1", "fail"), ("3", "best")], rows
+assert "::error" not in said and "<failure" not in reports["nines-sweep.xml"], said
+said, reports, summary = check("github-sweep.yml", BROKEN_PROMISE, 4)
+assert "::error file=" in said and "| replicas |" in summary, said
 print("the workflows do what they say")

@@ -1,0 +1,38 @@
+// Short names for the axes of a sweep and their values, for tables and sentences.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "scenarios/sweep/space.hpp"
+
+namespace nines::scenarios {
+
+class AxisWords {
+ public:
+  explicit AxisWords(const Space& space);
+
+  // The last key of the axis's path, with as many keys before it as tell it from the other axes: "zones", "zone-outage.rate".
+  const std::string& title(std::size_t axis) const { return axes_[axis].title; }
+  // "a, b" for [us-east-1/a, us-east-1/b], if all zones of the axis are in that region. Numbers that a range has generated are rounded.
+  const std::string& value(std::size_t axis, std::size_t index) const { return axes_[axis].values[index]; }
+  const std::string& region(std::size_t axis) const { return axes_[axis].region; }  // The region that value() leaves out; mostly empty.
+
+  std::string design(std::uint64_t point) const;      // "brokers 3, zones us-east-1/*"
+  std::string conditions(std::uint64_t point) const;  // "rate 0.2/year, duration 8h"
+
+ private:
+  struct Words {
+    std::string title, region;
+    std::vector<std::string> values;
+  };
+  template <class Wanted>
+  std::string said(std::uint64_t point, Wanted is_wanted) const;
+
+  const Space* space_;
+  std::vector<Words> axes_;
+};
+
+}  // namespace nines::scenarios

@@ -1,0 +1,299 @@
+#include "scenarios/sweep/design_table.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/report/layout.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/text.hpp"
+#include "scenarios/run/expect.hpp"
+#include "scenarios/sweep/aims.hpp"
+#include "scenarios/sweep/axis_words.hpp"
+#include "scenarios/sweep/conditions.hpp"
+#include "scenarios/sweep/metric_columns.hpp"
+#include "scenarios/text/suggest.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using analysis::AnswerTable;
+using analysis::Metric;
+
+constexpr std::size_t usual_rows = 15, usual_conditions = 24;  // More rows need --full.
+
+struct SortOrder {
+  std::string metric;
+  std::optional<std::size_t> axis{};
+  double sign = 1;
+};
+
+std::optional<SortOrder> sort_order(std::string name, const Space& space) {
+  std::optional<double> sign;
+  for (const auto& [suffix, its_sign] : {std::pair<std::string_view, double>{":asc", 1}, {":desc", -1}}) {
+    if (sign || !name.ends_with(suffix)) continue;
+    name.resize(name.size() - suffix.size());
+    sign = its_sign;
+  }
+  const AxisWords words(space);
+  for (std::size_t axis = 0; axis < space.dimensions().size(); ++axis)
+    if (words.title(axis) == name || ('.' + space.dimensions()[axis].name).ends_with('.' + name)) return SortOrder{{}, axis, sign.value_or(1)};
+  for (const auto& [word, metric] : {std::pair{"cost", analysis::named::cost_month}, std::pair{"downtime", analysis::named::downtime},
+                                     std::pair{"uptime", analysis::named::uptime_all}, std::pair{"throughput", analysis::named::throughput_healthy}})
+    if (name == word) name = metric;
+  const analysis::KnownMetric* known = analysis::known_metric(name);
+  if (known == nullptr) return std::nullopt;
+  return SortOrder{name, {}, sign.value_or(known->better == analysis::Better::higher ? -1 : 1)};
+}
+
+// An alarm says more than the expectations do.
+std::string verdict_cell(const Row& row) {
+  using Kind = analysis::Alarm::Kind;
+  for (const auto& [kind, word] : {std::pair{Kind::unstable, "unstable"}, std::pair{Kind::unsolved, "not solved"}})
+    if (std::any_of(row.alarms.begin(), row.alarms.end(), [of = kind](const analysis::Alarm& alarm) { return alarm.kind == of; })) return word;
+  const analysis::Verdict verdict = worst(row.expectations);
+  const std::string word = row.expectations.empty()               ? ""
+                           : verdict == analysis::Verdict::passed ? "pass"
+                           : verdict == analysis::Verdict::failed ? "fail"
+                                                                  : "open";
+  return row.alarms.empty() ? word : word + '!';
+}
+
+// A cluster in one node, zone or region has no metric for its throughput without that place. Nothing is left of it then.
+bool is_lost_with_its_place(const Row& row, std::string_view name) {
+  if (!name.starts_with("throughput.") || !name.ends_with("_lost")) return false;
+  const auto count = [&](std::string_view own) {
+    return std::count_if(row.metrics.begin(), row.metrics.end(), [&](const Metric& metric) { return metric.name.ends_with(own); });
+  };
+  return count(name) < count(analysis::named::throughput_healthy);
+}
+
+class DesignTable {
+ public:
+  DesignTable(const Space& space, const Overview& overview, const TableChoice& choice)
+      : space_(space), overview_(overview), choice_(choice), words_(space), shows_all_(choice.rows == TableChoice::Rows::all || overview.points() <= usual_rows) {
+    if (!choice.sort.empty()) order_ = sort_order(choice.sort, space);
+    std::vector<std::string> names = choice.metrics;
+    if (names.empty()) {
+      names = usual_metrics();
+      if (choice.rows == TableChoice::Rows::all || overview.has_conditions()) names.insert(names.begin() + 1, analysis::named::downtime);
+      const std::vector<std::string> more = metrics_of_axes(space);
+      names.insert(names.end() - 1, more.begin(), more.end());
+      hides_equal_columns_ = choice.rows == TableChoice::Rows::relevant && (!more.empty() || overview.has_conditions());
+    }
+    if (order_ && !order_->axis) names.push_back(order_->metric);
+    for (const std::string& name : names) {
+      if (is_metric_section(name))
+        sections_.push_back(name);
+      else
+        add_column(name);
+    }
+  }
+
+  void add(const Row& row) {
+    frontier_ += overview_.is_on_frontier(row.point) ? 1U : 0U;
+    Line line = line_of(row);
+    if (!shows_all_ && !order_ && line.rank > Rank::frontier) return;
+    const std::size_t most = overview_.has_conditions() && !order_ ? usual_conditions : usual_rows;
+    if (!shows_all_ && lines_.size() == most) {
+      const auto last = std::max_element(lines_.begin(), lines_.end(), is_more_relevant);
+      if (!is_more_relevant(line, *last)) return;
+      lines_.erase(last);
+    }
+    fill(row, line);
+    lines_.push_back(std::move(line));
+  }
+
+  AnswerTable table() {
+    std::sort(lines_.begin(), lines_.end(), [](const Line& a, const Line& b) { return a.order < b.order; });
+    AnswerTable table{.keys = space_.dimensions().size()};
+    table.rows.resize(lines_.size());
+    for (std::size_t axis = 0; axis < table.keys; ++axis) put_axis(axis, table);
+    for (std::size_t c = 0; c < columns_.size(); ++c) put_column(c, table);
+    table.headings.push_back({"Verdict"});
+    for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(lines_[r].verdict);
+    put_notes(table);
+    return table;
+  }
+
+ private:
+  enum class Rank : std::uint8_t { best, passed_frontier, frontier, other };
+  struct Line {
+    std::uint64_t point = 0;
+    Rank rank = Rank::other;
+    std::tuple<double, double, std::uint64_t> order{};
+    std::vector<std::string> cells{}, units{};  // By column. Later columns may be missing.
+    std::string verdict{};
+    double error = 0;  // The half width of the downtime's interval, relative to its value.
+  };
+  struct MetricColumn {
+    std::string name;
+    bool is_of_section = false;
+  };
+
+  static bool is_more_relevant(const Line& a, const Line& b) { return std::tie(a.rank, a.order) < std::tie(b.rank, b.order); }
+
+  void add_column(std::string_view name, bool is_of_section = false) {
+    if (std::none_of(columns_.begin(), columns_.end(), [&](const MetricColumn& column) { return column.name == name; }))
+      columns_.push_back({std::string(name), is_of_section});
+  }
+
+  Rank rank_of(const Row& row) const {
+    if (order_) return Rank::other;
+    if (overview_.is_best(row.point)) return Rank::best;
+    if (overview_.has_conditions()) return Rank::other;
+    if (row.metrics.empty()) return Rank::frontier;
+    if (!overview_.is_on_frontier(row.point)) return Rank::other;
+    return worst(row.expectations) == analysis::Verdict::passed ? Rank::passed_frontier : Rank::frontier;
+  }
+
+  Line line_of(const Row& row) const {
+    const auto figure = [&](std::string_view name, double sign) {
+      const Metric* metric = worst_of(row.metrics, name);
+      if (is_lost_with_its_place(row, name)) return 0.0;
+      const std::optional<double> value = metric == nullptr ? std::nullopt : metric->value ? metric->value : metric->high ? metric->high : metric->low;
+      return value && !std::isnan(*value) ? sign * *value : std::numeric_limits<double>::infinity();
+    };
+    double first = overview_.has_conditions() ? static_cast<double>(parts_of(space_, row.point).conditions) : 0;
+    if (order_ && order_->axis) {
+      const std::size_t index = space_.coordinates(row.point)[*order_->axis];
+      const std::vector<double>& numbers = space_.dimensions()[*order_->axis].numbers;
+      first = order_->sign * (numbers.empty() ? static_cast<double>(index) : numbers[index]);
+    } else if (order_) {
+      first = figure(order_->metric, order_->sign);
+    }
+    return {.point = row.point, .rank = rank_of(row), .order = {first, figure(analysis::named::cost_month, 1), row.point}};
+  }
+
+  void fill(const Row& row, Line& line) {
+    for (const Metric& metric : row.metrics) {
+      const analysis::KnownMetric* known = sections_.empty() ? nullptr : analysis::known_metric(metric.name);
+      if (known != nullptr && std::find(sections_.begin(), sections_.end(), known->section) != sections_.end())
+        add_column(analysis::without_cluster(metric.name), true);
+    }
+    for (const MetricColumn& column : columns_) {
+      const bool is_lost_with = is_lost_with_its_place(row, column.name);
+      const Metric* metric = is_lost_with ? nullptr : worst_of(row.metrics, column.name);
+      line.cells.push_back(metric != nullptr ? column_cell(*metric) : is_lost_with ? "0" : "-");
+      line.units.push_back(metric != nullptr ? metric->unit : is_lost_with ? "1/s" : "");
+      has_clusters_ = has_clusters_ || (metric != nullptr && metric->name != column.name);
+    }
+    line.verdict = verdict_cell(row);
+    if (overview_.is_best(row.point) && line.verdict.starts_with("pass")) line.verdict.replace(0, 4, "best");
+    const bool shows_only_best = overview_.has_conditions() && !shows_all_ && !order_;
+    if (!shows_only_best && overview_.is_on_frontier(row.point)) line.verdict += line.verdict.empty() ? "*" : " *";
+    const Metric* down = most_down(row.metrics);
+    if (down != nullptr && down->value.value_or(0) > 0)
+      line.error = std::max(down->high.value_or(0) / *down->value - 1, 1 - down->low.value_or(*down->value) / *down->value);
+  }
+
+  void put_axis(std::size_t axis, AnswerTable& table) const {
+    const bool has_numbers = !space_.dimensions()[axis].numbers.empty() || !space_.dimensions()[axis].also.empty();
+    table.headings.push_back({words_.title(axis), {}, has_numbers ? AnswerTable::Align::right : AnswerTable::Align::left});
+    for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(words_.value(axis, space_.coordinates(lines_[r].point)[axis]));
+  }
+
+  void put_column(std::size_t c, AnswerTable& table) {
+    std::vector<const Line*> filled;
+    for (const Line& line : lines_)
+      if (c < line.cells.size() && line.cells[c] != "-") filled.push_back(&line);
+    if (filled.empty()) {
+      if (!choice_.metrics.empty() && !columns_[c].is_of_section) missing_.push_back(columns_[c].name);
+      return;
+    }
+    const auto is_alike = [&](std::vector<std::string> Line::*what) {
+      return std::all_of(filled.begin(), filled.end(), [&](const Line* line) { return (line->*what)[c] == (filled.front()->*what)[c]; });
+    };
+    const bool has_one_unit = is_alike(&Line::units);
+    const AnswerTable::Heading heading = column_heading(columns_[c].name, has_one_unit ? filled.front()->units[c] : "");
+    const auto has_figures = [](const Line& line) { return std::any_of(line.cells.begin(), line.cells.end(), [](const auto& cell) { return cell != "-"; }); };
+    const bool is_complete = std::count_if(lines_.begin(), lines_.end(), has_figures) == std::ssize(filled);
+    if (hides_equal_columns_ && c > 0 && filled.size() > 1 && is_complete && has_one_unit && is_alike(&Line::cells)) {
+      equal_.push_back(heading.title + ' ' + filled.front()->cells[c] + (heading.unit.empty() ? "" : ' ' + heading.unit));
+      return;
+    }
+    table.headings.push_back(heading);
+    for (std::size_t r = 0; r < lines_.size(); ++r) {
+      const Line& line = lines_[r];
+      std::string& cell = table.rows[r].emplace_back(c < line.cells.size() ? line.cells[c] : "-");
+      if (!has_one_unit && cell != "-") cell += ' ' + line.units[c].substr(0, line.units[c].find('/'));
+    }
+  }
+
+  std::string rows_shown() const {
+    const std::string counts = fmt::format("{} of {}", analysis::grouped(lines_.size()), analysis::counted(overview_.points(), "rows"));
+    if (order_) return "The first " + counts + '.';
+    if (overview_.has_conditions()) return counts + ": the best design under each condition.";
+    const auto is_shown = [&](const Line& line) { return overview_.is_on_frontier(line.point); };
+    const auto hidden = frontier_ - static_cast<std::uint64_t>(std::count_if(lines_.begin(), lines_.end(), is_shown));
+    return hidden == 0 ? counts + '.' : fmt::format("{}; {} more are on the frontier.", counts, analysis::grouped(hidden));
+  }
+
+  void put_notes(AnswerTable& table) const {
+    const auto has_verdict = [&](std::string_view part) {
+      return std::any_of(lines_.begin(), lines_.end(), [&](const Line& line) { return line.verdict.find(part) != std::string::npos; });
+    };
+    std::vector<std::string>& notes = table.notes;
+    if (!equal_.empty()) notes.push_back(fmt::format("In all rows: {}.", fmt::join(equal_, "; ")));
+    if (has_verdict("*")) notes.emplace_back("* Frontier: no design beats it in cost, uptime, quorum losses and throughput.");
+    if (has_verdict("!")) notes.emplace_back("! It has an alarm: --section point_alarms lists them.");
+    if (has_verdict("open")) notes.emplace_back("open: the 95 % interval neither meets nor misses an expectation.");
+    if (!missing_.empty())
+      notes.push_back(fmt::format("No figures for {}. Some need a simulation, or a line under 'expect:'.", analysis::listed(missing_)));
+    std::vector<std::string> facts;
+    if (lines_.size() < overview_.points()) facts.push_back(rows_shown());
+    for (std::size_t axis = 0; axis < space_.dimensions().size(); ++axis)
+      if (const std::string fact = "Zones are in " + words_.region(axis) + '.'; !words_.region(axis).empty() && std::count(facts.begin(), facts.end(), fact) == 0)
+        facts.push_back(fact);
+    if (has_clusters_) facts.emplace_back("Each figure is that of the worst cluster.");
+    const auto widest = std::max_element(lines_.begin(), lines_.end(), [](const Line& a, const Line& b) { return a.error < b.error; });
+    if (widest != lines_.end() && widest->error > 0)
+      facts.push_back(fmt::format("{}; the 95 % intervals of downtime are within ±{:.0f} %.", overview_.replications() == 0 ? "Solved" : "Simulated",
+                                  std::ceil(100 * widest->error)));
+    if (!facts.empty()) notes.push_back(fmt::format("{}", fmt::join(facts, " ")));
+  }
+
+  const Space& space_;
+  const Overview& overview_;
+  const TableChoice& choice_;
+  AxisWords words_;
+  bool shows_all_, hides_equal_columns_ = false, has_clusters_ = false;
+  std::optional<SortOrder> order_;
+  std::vector<MetricColumn> columns_;
+  std::vector<std::string> sections_, missing_, equal_;
+  std::vector<Line> lines_;
+  std::uint64_t frontier_ = 0;
+};
+
+}  // namespace
+
+bool is_metric_section(std::string_view name) {
+  const auto sections = analysis::metric_sections();
+  return std::any_of(sections.begin(), sections.end(), [&](const analysis::MetricSection& section) { return section.key == name; });
+}
+
+Result<void> check(const TableChoice& choice, const Space& space) {
+  std::vector<std::string> names;
+  for (const analysis::KnownMetric& known : analysis::known_metrics()) names.emplace_back(known.name);
+  for (const std::string& name : choice.metrics)
+    if (!is_metric_section(name) && analysis::known_metric(name) == nullptr)
+      return fail(Place{}, "--metrics: there is no metric '" + analysis::plain(name) + '\'' + suggest(name, names));
+  for (const Dimension& dimension : space.dimensions()) names.push_back(dimension.name);
+  if (!choice.sort.empty() && !sort_order(choice.sort, space))
+    return fail(Place{}, "--sort: there is no metric or axis '" + analysis::plain(choice.sort) + '\'' + suggest(choice.sort, names));
+  return {};
+}
+
+analysis::AnswerTable design_table(const Space& space, const Overview& overview, const EachRow& rows, const TableChoice& choice) {
+  DesignTable table(space, overview, choice);
+  rows([&](Row&& row) { table.add(row); });
+  return table.table();
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,87 @@
+#include "scenarios/sweep/metric_columns.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <utility>
+
+#include "analysis/report/format.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+namespace named = analysis::named;
+
+analysis::Quantity column_quantity(std::string_view name) {
+  const analysis::KnownMetric* known = analysis::known_metric(name);
+  return known == nullptr ? analysis::Quantity::share : known->quantity;
+}
+
+std::string without_unit(const std::string& text, char separator) { return text.substr(0, text.find(separator)); }
+
+}  // namespace
+
+std::vector<std::string> usual_metrics() {
+  return {named::uptime_all, named::quorum_per_year, named::throughput_healthy, named::throughput_zone_lost, named::cost_month};
+}
+
+std::vector<std::string> metrics_of_axes(const Space& space) {
+  const auto has_axis = [&](std::string_view key) {
+    const auto sets_it = [&](const Dimension& path) { return (path.name + '.').find(key) != std::string::npos; };
+    return std::any_of(space.dimensions().begin(), space.dimensions().end(),
+                       [&](const Dimension& axis) { return sets_it(axis) || std::any_of(axis.also.begin(), axis.also.end(), sets_it); });
+  };
+  std::vector<std::string> metrics;
+  if (has_axis(".raft.")) metrics.insert(metrics.end(), {named::failover_p99, named::failover_per_year});
+  if (has_axis("operations.backup.") || has_axis("operations.standby.") || has_axis("operations.failover."))
+    metrics.insert(metrics.end(), {"rto.site-loss", "rpo.site-loss"});
+  if (has_axis(".load.")) metrics.emplace_back(named::latency_p99);
+  return metrics;
+}
+
+analysis::AnswerTable::Heading column_heading(std::string_view name, std::string_view unit) {
+  static constexpr std::array<std::pair<std::string_view, std::string_view>, 13> titles{{{named::uptime_all, "Uptime"},
+                                                                                         {named::downtime, "Downtime"},
+                                                                                         {named::quorum_per_year, "Quorum losses"},
+                                                                                         {named::throughput_healthy, "Throughput"},
+                                                                                         {named::throughput_zone_lost, "Zone lost"},
+                                                                                         {named::throughput_node_lost, "Node lost"},
+                                                                                         {named::throughput_region_lost, "Region lost"},
+                                                                                         {named::cost_month, "Cost"},
+                                                                                         {named::failover_p99, "Failover p99"},
+                                                                                         {named::failover_per_year, "Failovers"},
+                                                                                         {named::latency_p99, "Latency p99"},
+                                                                                         {"rto.site-loss", "Site lost: RTO"},
+                                                                                         {"rpo.site-loss", "Site lost: RPO"}}};
+  const auto* const known = std::find_if(titles.begin(), titles.end(), [&](const auto& one) { return one.first == name; });
+  analysis::AnswerTable::Heading heading{std::string(known == titles.end() ? name : known->second), {}, analysis::AnswerTable::Align::right};
+  switch (column_quantity(name)) {
+    case analysis::Quantity::uptime: heading.unit = "%"; break;
+    case analysis::Quantity::per_year: heading.unit = "a year"; break;
+    case analysis::Quantity::minutes_per_year: heading.unit = "min/year"; break;
+    case analysis::Quantity::rate: heading.unit = "per s"; break;
+    case analysis::Quantity::money: heading.unit = unit.empty() ? "a month" : without_unit(std::string(unit), '/') + "/mo"; break;
+    default: break;
+  }
+  return heading;
+}
+
+std::string column_cell(const analysis::Metric& metric) {
+  if (!metric.value && !metric.low && !metric.high) return analysis::without_cluster(metric.name).starts_with("latency.") ? "overloaded" : "-";
+  const bool is_at_most = !metric.value && metric.high && !metric.low;
+  const double value = metric.value.value_or(is_at_most ? metric.high.value_or(0) : metric.low.value_or(0));
+  const std::string bound = metric.value ? "" : is_at_most ? "≤ " : "≥ ";
+  switch (column_quantity(metric.name)) {
+    case analysis::Quantity::uptime: return bound + without_unit(analysis::percent_up(value), ' ');
+    case analysis::Quantity::per_year:
+    case analysis::Quantity::minutes_per_year: return bound + analysis::said(value);
+    case analysis::Quantity::rate: return bound + (value < 1e-8 ? "0" : without_unit(analysis::rate_said(value), '/'));
+    case analysis::Quantity::money: return bound + without_unit(analysis::money_said(value, ""), ' ');
+    case analysis::Quantity::duration: return bound + analysis::time_said(value);
+    default: return analysis::cells(metric).value;
+  }
+}
+
+}  // namespace nines::scenarios

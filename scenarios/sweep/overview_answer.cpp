@@ -1,0 +1,125 @@
+// The lines of a sweep's short answer: which design to take, and where the choice changes. design_table.hpp makes the table below them.
+#include "scenarios/sweep/overview.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/report/layout.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/text.hpp"
+#include "scenarios/explain/improve.hpp"
+#include "scenarios/sweep/axis_words.hpp"
+#include "scenarios/sweep/conditions.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// Two best points whose conditions differ only by one step along `axis`, and whose designs differ.
+struct ChangeOfChoice {
+  std::uint64_t before = 0, after = 0;
+};
+
+std::vector<ChangeOfChoice> changes_along(const Space& space, const std::map<std::uint64_t, std::uint64_t>& best, std::size_t axis) {
+  std::uint64_t stride = 1;
+  for (std::size_t later = axis + 1; later < space.dimensions().size(); ++later) stride *= space.dimensions()[later].labels.size();
+  std::vector<ChangeOfChoice> changes;
+  std::map<std::uint64_t, std::uint64_t> latest;  // The last best point for each value of the other conditions.
+  for (const auto& [conditions, point] : best) {
+    const std::uint64_t others = conditions - conditions / stride % space.dimensions()[axis].labels.size() * stride;
+    const std::uint64_t before = std::exchange(latest.try_emplace(others, point).first->second, point);
+    if (parts_of(space, before).design != parts_of(space, point).design) changes.push_back({before, point});
+  }
+  return changes;
+}
+
+}  // namespace
+
+void Overview::add_changes(analysis::ShortAnswer& answer) const {
+  constexpr std::size_t most_changes = 5;
+  const AxisWords words(*space_);
+  const std::uint64_t first = best_.begin()->second;
+  for (std::size_t axis = 0; axis < space_->dimensions().size(); ++axis) {
+    if (!space_->dimensions()[axis].is_condition) continue;
+    const std::vector<ChangeOfChoice> changes = changes_along(*space_, best_, axis);
+    if (changes.empty()) continue;
+    answer.lines.push_back({"Choice", fmt::format("{} at {}", words.design(first), words.conditions(first))});
+    for (std::size_t i = 0; i < std::min(most_changes, changes.size()); ++i) {
+      const std::string& before = words.value(axis, space_->coordinates(changes[i].before)[axis]);
+      answer.lines.push_back({"Changes", fmt::format("to {} at {}; not at {}", words.design(changes[i].after), words.conditions(changes[i].after),
+                                                     analysis::plain(before))});
+    }
+    if (changes.size() > most_changes) answer.lines.push_back({"Changes", analysis::counted(changes.size() - most_changes, "more times")});
+    return;
+  }
+  const auto is_same = [&](const auto& best) { return parts_of(*space_, best.second).design == parts_of(*space_, first).design; };
+  if (std::all_of(best_.begin(), best_.end(), is_same)) answer.lines.push_back({"Choice", words.design(first) + " under all conditions"});
+}
+
+void Overview::add_pick(analysis::ShortAnswer& answer) const {
+  if (!pick_) {
+    answer.lines.push_back({"Best design", std::string(has_conditions() ? "the one with the least downtime; " : "") +
+                                               "add 'expect:' to get the cheapest one that is good enough"});
+    return;
+  }
+  const bool is_priced = one_currency_ && std::isfinite(pick_->cost);
+  std::vector<std::string> figures;
+  if (std::isfinite(pick_->downtime)) figures.push_back(analysis::time_said(60 * pick_->downtime) + " of downtime a year");
+  if (is_priced) figures.push_back(analysis::money_said(pick_->cost, money_.substr(0, money_.find('/'))) + " a month");
+  const std::string where = has_conditions() ? " under all conditions" : "";
+  std::string words = !pick_->missed.empty() ? "no design meets every expectation" + where
+                      : good_ == 1           ? "the only one that meets every expectation" + where
+                                             : fmt::format("the {} of {} that meet every expectation{}", is_priced ? "cheapest" : "best",
+                                                           analysis::grouped(good_), where);
+  if (!pick_->missed.empty()) {
+    answer.alarms.push_back("No design meets every expectation" + where + '.');
+    words = "it misses the fewest expectations";
+  }
+  if (!figures.empty()) words += fmt::format("; {}{}", has_conditions() ? "at worst " : "", fmt::join(figures, ", "));
+  answer.lines.push_back({!pick_->missed.empty() ? "Closest" : has_conditions() ? "Safe choice" : "Best design", words});
+  for (const Setting& setting : design_settings(*space_, pick_->point))
+    answer.lines.push_back({.figure = "Write", .words = analysis::plain(as_written(setting)), .topic = analysis::AnswerLine::Topic::setting});
+  const std::string at = has_conditions() ? " at " + AxisWords(*space_).conditions(pick_->point) : "";
+  for (const analysis::Expectation& missed : pick_->missed) {
+    const bool has_failed = missed.verdict == analysis::Verdict::failed;
+    answer.lines.push_back({has_failed ? "Not met" : "Undecided", analysis::plain(missed.text + at + " (" + missed.because + ')'),
+                            has_failed ? analysis::AnswerLine::Mark::bad : analysis::AnswerLine::Mark::open});
+  }
+}
+
+// The alarms of the pick come first of all. Of other points, the first alarm of each kind gets a line.
+void Overview::add_alarms(analysis::ShortAnswer& answer) const {
+  if (!one_currency_) answer.alarms.emplace_back("The designs have prices in different currencies, so their costs are not compared: add --currency.");
+  if (pick_)
+    for (const analysis::Alarm& alarm : pick_->alarms) answer.alarms.push_back(alarm.text);
+  const AxisWords words(*space_);
+  std::set<analysis::Alarm::Kind> told;
+  for (const auto& [point, alarm] : alarms_) {
+    const auto is_of_kind = [kind = alarm.kind](const auto& other) { return other.second.kind == kind; };
+    if ((pick_ && pick_->point == point) || !told.insert(alarm.kind).second) continue;
+    const auto others = static_cast<std::uint64_t>(std::count_if(alarms_.begin(), alarms_.end(), is_of_kind)) - 1;
+    std::string place = words.design(point);
+    if (const std::string conditions = words.conditions(point); !conditions.empty()) place += (place.empty() ? "" : ", ") + conditions;
+    std::string text = fmt::format("With {}: {}", place, analysis::plain(alarm.text));
+    if (others > 0) text += fmt::format(" ({}{} of this kind)", alarms_.size() == most_missed ? "at least " : "", analysis::counted(others, "more alarms"));
+    if (pick_)
+      answer.lines.push_back({"Alarm", std::move(text), analysis::AnswerLine::Mark::open});
+    else
+      answer.alarms.push_back(std::move(text));
+  }
+}
+
+analysis::ShortAnswer Overview::answer(const std::string& name) const {
+  analysis::ShortAnswer answer;
+  answer.title = "Sweep: " + analysis::plain(name) + ", " + analysis::counted(designs_, "designs");
+  if (best_.size() > 1) answer.title += has_conditions() ? " under " + analysis::counted(best_.size(), "conditions") : ", " + analysis::counted(best_.size(), "repeats");
+  if (has_conditions() && designs_ > 1) add_changes(answer);
+  if (pick_ || designs_ > 1) add_pick(answer);
+  add_alarms(answer);
+  return answer;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,75 @@
+#!/bin/sh
+# The table of nines sweep: its columns, conditions, unstable points, and the exit code with --pass.
+. "$(dirname "$0")/common.sh"
+
+has_row() { grep -Eq -- "^ +$1\$" out || fail "no row matches: $1"; }
+lacks() { ! grep -qF -- "$1" out || fail "the answer says '$1'"; }
+
+expect 0 "one design is enough" "$NINES" sweep sweep-camunda-sizes --method exact --pass any -q
+[ "$(LC_ALL=C.UTF-8 wc -L <out)" -le 80 ] || fail "the answer is wider than 80 columns"
+has_row 'brokers +replicas +zones +Uptime +losses +Throughput +lost +Cost +Verdict'
+has_row '1 +1 +a +99\.9[0-9]+ +[0-9]+ +[0-9]+ +0 +[0-9]+ +best \*'
+has_row '3 +3 +all +99\.98[0-9] +0\.[0-9]+ +[0-9]+ +[1-9][0-9]+ +[0-9]+ +pass \*'
+
+# Three members on two continents. With 200 ms, timers fire without any fault.
+cat >timers.yaml <<'YAML'
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: timers}
+catalogs: {faults: none, distances: aws}
+topology:
+  regions: [{name: us-east-1, zones: [a]}, {name: us-west-2, zones: [a]}, {name: eu-west-1, zones: [a]}]
+  nodePools: {pool: {zones: [us-east-1/*, us-west-2/*, eu-west-1/*], nodes: 3}}
+cluster: {profile: etcd-3.5, brokers: 3, replication: 3}
+faults:
+  node-loss: {scope: node, effect: stop, rate: 20/year, duration: {exponential: {mean: 10min}}}
+expect: [uptime.all >= 99.9%]
+sweep: {axes: {cluster.raft.electionTimeout: [200ms, 500ms, 5s]}}
+YAML
+expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact -q -o timers.h5 -o timers.csv
+says out "Failover p99"
+has_row '200ms[ -]+unstable'
+has_row '500ms .* [12]\.[0-9] s .*pass!.*'
+has_row '5s .* ([6-9]\.[0-9]|1[0-9]) s .*best.*'
+tr -s ' \n' ' ' <out >flat
+says flat "at least 10 round trips"
+grep -q '^0,200ms,' timers.csv || fail "the unstable point has no row in the file"
+expect 0 "the page of such a sweep" "$NINES" report timers.h5 -o timers.html
+says timers.html "never quiet"
+expect 0 "an unstable point does not take the time of the others" \
+  "$NINES" sweep timers.yaml --years 1 --replications 20 --max-time 6s --jobs 1 --pass any -q
+has_row '200ms[ -]+unstable'
+has_row '5s +99\.9.*'
+
+cp small.yaml rates.yaml
+cat >>rates.yaml <<'YAML'
+expect: [uptime.all >= 99.9%]
+sweep: {axes: {faults.node-loss.rate: [1/year, 30/year], cluster.replication: [1, 3]}}
+YAML
+expect 4 "all designs must pass by default" "$NINES" sweep rates.yaml --method exact -q --write best.yaml
+says out "2 designs under 2 conditions"
+says out "--pass any"
+says best.yaml "rate: 3/year"
+expect 4 "no design fits" "$NINES" sweep rates.yaml --method exact -q --pass any --only replication=1 --format junit
+says out "some design meets every expectation"
+expect 0 "columns of one's choice" "$NINES" sweep rates.yaml --method exact -q --pass any --metrics failover.mean,rto.backup --sort downtime
+has_row 'rate +replicas +failover.mean +Downtime +Verdict'
+has_row '1/year +3 .*'
+says out "No figures for rto.backup"
+lacks Uptime
+expect 0 "a section of metrics" "$NINES" sweep rates.yaml --method exact -q --pass any --section failover
+says out failover.p50
+expect 2 "no such metric" "$NINES" sweep rates.yaml --metrics failover.p98
+says err "did you mean 'failover.p99'"
+expect 2 "nothing to sort by" "$NINES" sweep rates.yaml --sort colour
+for shard in 1/2 2/2; do expect 0 "shard $shard" "$NINES" sweep rates.yaml --method exact -q --shard $shard -o rates.h5; done
+expect 0 "a merge has the same options" "$NINES" merge rates.h5 --pass any --sort replicas:desc
+expect 0 "jobs pass the option on" "$NINES" submit rates.yaml --engine slurm --shards 2 -o jobs.h5 --pass any
+says out "nines merge jobs.h5 --pass any"
+
+# A design that needs a simulation is a row too.
+cp small.yaml spares.yaml
+echo 'sweep: {axes: {faults.node-loss.repair: [itself, {spares: 1, delivery: 10days}]}}' >>spares.yaml
+expect 0 "a point that cannot be solved" "$NINES" sweep spares.yaml --method exact -q
+says out "not solved"
+finish

@@ -1,0 +1,127 @@
+// Tests the table and the choice of a sweep with invented numbers.
+#include "scenarios/sweep/design_table.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "scenarios/schema/standalone.hpp"
+#include "scenarios/sweep/conditions.hpp"
+#include "tests/scenarios/schema/files.hpp"
+
+namespace nines::scenarios::design_table_test {
+
+using analysis::Verdict;
+using Texts = std::vector<std::string>;
+
+Space space_with(const std::string& axes) {
+  const std::string text = three_zones("sweep: {axes: {" + axes + "}}\n");
+  const Scenario scenario = read_scenario(text, "file.yaml", catalogs(), {}).value();
+  return Space::of({.text = text, .file = "file.yaml", .sweep = scenario.sweep.value()}, catalogs()).value();
+}
+
+struct Invented {
+  double cost, minutes;
+  Verdict verdict = Verdict::passed;
+  const char* currency = "USD/month";
+};
+
+// The points of a space have these figures, in their order.
+class Swept {
+ public:
+  Swept(const std::string& axes, const std::vector<Invented>& points) : space_(space_with(axes)), overview_(space_) {
+    for (const Invented& one : points) {
+      Row& row = rows_.emplace_back();
+      row.point = rows_.size() - 1;
+      row.metrics = {{.name = "downtime.minutes_per_year", .value = one.minutes, .low = {}, .high = {}, .unit = "min/year", .method = ""},
+                     {.name = "cost.month", .value = one.cost, .low = {}, .high = {}, .unit = one.currency, .method = ""}};
+      row.expectations = {{.text = "uptime.all >= 99.9%", .verdict = one.verdict, .because = "invented"}};
+      overview_.add(row);
+    }
+    overview_.finish(each());
+  }
+
+  const Overview& overview() const { return overview_; }
+  std::string answer() const { return text(overview_.book("x").answer, 200, analysis::Color::off); }
+  Texts column(const std::string& title, const TableChoice& choice = {}) const {
+    const analysis::AnswerTable table = design_table(space_, overview_, each(), choice);
+    const auto heading = std::find_if(table.headings.begin(), table.headings.end(), [&](const auto& one) { return one.title == title; });
+    Texts cells;
+    cells.reserve(table.rows.size());
+    for (const Texts& row : table.rows) cells.push_back(row.at(static_cast<std::size_t>(heading - table.headings.begin())));
+    return cells;
+  }
+
+ private:
+  EachRow each() const {
+    return [this](const std::function<void(Row&&)>& to) {
+      for (Row row : rows_) to(std::move(row));
+    };
+  }
+
+  Space space_;
+  Overview overview_;
+  std::vector<Row> rows_;
+};
+
+TEST(DesignTable, MarksTheFrontierAndTheBestDesign) {
+  const Swept swept("cluster.partitions: [1, 2, 3, 4]", {{900, 50}, {200, 900, Verdict::failed}, {500, 90}, {600, 200, Verdict::undecided}});
+  EXPECT_EQ(swept.column("partitions"), (Texts{"2", "3", "4", "1"}));
+  EXPECT_EQ(swept.column("Verdict"), (Texts{"fail *", "best *", "open", "pass *"}));
+  EXPECT_EQ(swept.column("partitions", {.sort = "downtime"}), (Texts{"1", "3", "4", "2"}));
+  EXPECT_EQ(swept.column("partitions", {.sort = "partitions:desc"}), (Texts{"4", "3", "2", "1"}));
+}
+
+TEST(DesignTable, ALongFrontierNeverHidesTheBestDesign) {
+  std::vector<Invented> points;
+  for (int i = 1; i <= 30; ++i) points.push_back({100.0 * i, 9000.0 / i, i < 30 ? Verdict::failed : Verdict::passed});
+  const Swept swept("cluster.partitions: {from: 1, to: 30, step: 1}", points);
+  EXPECT_EQ(swept.column("Verdict").size(), 15U);
+  EXPECT_EQ(swept.column("Verdict").back(), "best *");
+  EXPECT_EQ(swept.column("Verdict", {.rows = TableChoice::Rows::all}).size(), 30U);
+}
+
+TEST(SweepChoice, NeverChoosesAFailureRate) {
+  const Swept swept("faults.zone-outage.rate: [0.1/year, 1/year], cluster.replication: [1, 3]",
+                    {{200, 100}, {500, 50}, {200, 900, Verdict::failed}, {500, 70}});
+  EXPECT_EQ(swept.overview().pick().value().point, 3U) << "three replicas, at the higher rate";
+  EXPECT_EQ(swept.column("Verdict"), (Texts{"best *", "pass *", "fail *", "best *"}));
+  EXPECT_NE(swept.answer().find("to replicas 3 at rate 1/year; not at 0.1/year"), std::string::npos) << swept.answer();
+  EXPECT_EQ(swept.answer().find("faults."), std::string::npos) << swept.answer();
+  EXPECT_EQ(swept.overview().verdict_of_any(), Verdict::passed);
+}
+
+TEST(SweepChoice, OneDesignMustFitUnderAllConditions) {
+  const std::string axes = "faults.zone-outage.rate: [0.1/year, 1/year], cluster.replication: [1, 3]";
+  const Invented good{200, 100}, bad{200, 900, Verdict::failed}, open{200, 500, Verdict::undecided};
+  EXPECT_EQ(Swept(axes, {good, bad, bad, good}).overview().verdict_of_any(), Verdict::failed);
+  EXPECT_EQ(Swept(axes, {good, open, bad, good}).overview().verdict_of_any(), Verdict::undecided);
+  EXPECT_EQ(Swept(axes, {good, bad, good, bad}).overview().verdict_of_any(), Verdict::passed);
+  EXPECT_EQ(Swept(axes, {bad, good, bad}).overview().verdict_of_any(), Verdict::failed) << "the second design is left out at the higher rate";
+}
+
+TEST(SweepChoice, ComparesNoPricesInDifferentCurrencies) {
+  const Swept swept("cluster.partitions: [1, 2]", {{100, 90}, {9000, 50, Verdict::passed, "JPY/month"}});
+  EXPECT_EQ(swept.overview().pick().value().point, 1U);
+  EXPECT_EQ(swept.column("Cost"), (Texts{"100 USD", "9,000 JPY"}));
+  EXPECT_NE(swept.answer().find("different currencies"), std::string::npos);
+}
+
+TEST(SweepConditions, AreWhatNobodyChooses) {
+  const auto sets = [](const Texts& paths) {
+    Axis axis;
+    for (const std::string& path : paths) axis.paths.push_back({path, {}, {}});
+    return is_condition(axis);
+  };
+  for (const char* path : {"faults.zone-outage.rate", "cluster.load", "clusters.orders.load.payload", "topology.nodePools.spot.faults.eviction.rate"})
+    EXPECT_TRUE(sets({path})) << path;
+  for (const char* path : {"cluster.replication", "faults.node-loss.repair.crews", "clusters.load.brokers", "topology.nodePools.faults.nodes"})
+    EXPECT_FALSE(sets({path})) << path;
+  EXPECT_FALSE(sets({"topology.nodePools.a.disk.type", "faults.disk-loss.rate"}));
+  EXPECT_TRUE(sets({"cluster.brokers", "cluster.load.processInstances"}));
+}
+
+}  // namespace nines::scenarios::design_table_test
