@@ -51,11 +51,11 @@ def measured(name, text, jobs, folder):
         said = err.read()
     code = os.waitstatus_to_exitcode(status)
     assert code in (0, 4, 7), (code, said[-2000:])
-    found = re.search(r"Workers: ([\d,]+) units, .* handed out in ([\d.e-]+) us and written to the journal in ([\d.e-]+) us; ([\d.e-]+) % idle", said)
+    found = re.search(r"Workers: ([\d,]+) units, .* handed out in ([\d.,]+) us and written to the journal in ([\d.,]+) us; ([\d.]+) % idle", said)
     size = os.path.getsize(out)
     os.remove(out)
-    return {"cpu": usage.ru_utime + usage.ru_stime, "rss": usage.ru_maxrss / 1024, "units": int(found[1].replace(",", "")), "handing": float(found[2]),
-            "journal": float(found[3]), "idle": float(found[4]), "size": size / 1e6}
+    return {"cpu": usage.ru_utime + usage.ru_stime, "rss": usage.ru_maxrss / 1024, "units": int(found[1].replace(",", "")), "handing": float(found[2].replace(",", "")),
+            "journal": float(found[3].replace(",", "")), "idle": float(found[4]), "size": size / 1e6}
 
 
 def table(name, text, points, rounds, folder):

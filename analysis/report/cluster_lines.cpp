@@ -148,8 +148,7 @@ AnswerLine extrapolation_line(const ClusterFigures& figures) {
   const Metric* healthy = figures.find(named::throughput_healthy);
   if (healthy == nullptr || !is_beyond_measured(*healthy, *figures.metrics).value_or(false)) return line;
   const double measured = measured_for(*healthy, *figures.metrics).value_or(0);
-  line.words = measured > 0 ? "throughput is untested above " + throughput_said(measured, figures.cluster.commands)
-                            : "throughput is untested: no load test is known";
+  line.words = measured > 0 ? "throughput is untested above " + throughput_said(measured, figures.cluster.commands) : "throughput is untested: no load test is known";
   return line;
 }
 
@@ -169,7 +168,9 @@ std::string data_lost_with(const Subject::Cluster& cluster) {
 AnswerLine site_loss_line(const ClusterFigures& figures) {
   const Subject::Cluster& cluster = figures.cluster;
   const bool is_zone = cluster.regions.size() == 1 && cluster.site != cluster.regions.front();
-  return {.figure = is_zone ? "Zone lost" : cluster.regions.size() > 1 ? "Regions lost" : "Region lost",
+  return {.figure = is_zone                      ? "Zone lost"
+                    : cluster.regions.size() > 1 ? "Regions lost"
+                                                 : "Region lost",
           .words = (cluster.regions.size() > 1 && cluster.site_losses_per_year > 0 ? plain(cluster.site) + ", " : "") + data_lost_with(cluster)};
 }
 
@@ -178,7 +179,8 @@ AnswerLine data_loss_line(const ClusterFigures& figures) {
   const Metric* lost = figures.find(named::data_loss);
   const double site_losses = figures.cluster.site_losses_per_year;
   if (lost == nullptr) {
-    if (site_losses <= 0 && figures.cluster.brokers > 0 && !figures.cluster.may_lose_data) line.words = "none: no failure in this model empties a disk";
+    if (site_losses <= 0 && figures.cluster.brokers > 0 && !figures.cluster.may_lose_data)
+      line.words = "none: no failure in this model empties a disk";
     return line;
   }
   if (lost->high && !lost->detail.empty()) {

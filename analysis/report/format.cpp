@@ -64,7 +64,8 @@ std::string number(const Metric& metric, double value, Side side) {
     return (value < 0 ? "-" : "") + whole + ' ' + metric.unit.substr(0, metric.unit.size() - 6) + " a month";
   }
   if (metric.unit == "1/year") return value > 0 && value < 0.01 ? once_in(value) : significant(value, 3) + " a year";
-  if (metric.unit == "min/year") return (value > 0 && value < 1 ? human_time(60 * value, 2) : significant(value, value < 10 ? 2 : 3) + " min") + " a year";
+  if (metric.unit == "min/year")
+    return (value > 0 && value < 1 ? human_time(60 * value, 2) : significant(value, value < 10 ? 2 : 3) + " min") + " a year";
   return significant(value, 4) + (metric.unit.empty() ? "" : " " + metric.unit);
 }
 

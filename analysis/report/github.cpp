@@ -49,8 +49,7 @@ std::string github(const std::vector<Gate>& gates, const Provenance& from, std::
   const auto all_of = [&](Verdict verdict, const char* command, const char* word) {
     for (const Gate& gate : gates) {
       if (gate.verdict != verdict) continue;
-      std::string message = gate.text + ' ' + word + ": " + gate.because;
-      if (!gate.summary.empty()) message = "Failed: " + gate.summary + '\n' + message;
+      std::string message = (gate.summary.empty() ? gate.text + ' ' + word + ": " : "Failed: " + gate.summary + '\n') + gate.because;
       for (const std::string& detail : gate.details) message += '\n' + detail;
       out += line(command, gate.place, "nines: " + (gate.suite.empty() ? from.scenario : gate.suite), message);
     }

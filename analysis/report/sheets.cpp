@@ -88,7 +88,9 @@ ShortAnswer answer_of(const Book& book) {
   return answer;
 }
 
-bool has_answer(const Book& book) { return !book.answer.sentences.empty() || !book.answer.lines.empty() || !book.answer.alarms.empty() || !book.answer.table.rows.empty(); }
+bool has_answer(const Book& book) {
+  return !book.answer.sentences.empty() || !book.answer.lines.empty() || !book.answer.alarms.empty() || !book.answer.table.rows.empty();
+}
 
 }  // namespace
 

@@ -112,8 +112,7 @@ class Writer {
   AnswerLine asked_level(const ClusterFigures& figures) const {
     const std::optional<double> asked = subject_.asked_level, missed = figures.value(named::missed_month);
     if (!asked || !missed || asked == figures.value(named::uptime_promise)) return {};
-    return {"SLA", service_level_words(*asked, *missed) + " (the level that you asked about)",
-            *missed > 0.05 ? AnswerLine::Mark::bad : AnswerLine::Mark::none};
+    return {"SLA", service_level_words(*asked, *missed) + " (the level that you asked about)", *missed > 0.05 ? AnswerLine::Mark::bad : AnswerLine::Mark::none};
   }
 
   AnswerLine promised_level(const ClusterFigures& figures) const {
@@ -130,7 +129,8 @@ class Writer {
     const Metric* every = find(report_.metrics, uptime_of_capability(named::every_cluster));
     const Metric* some = find(report_.metrics, uptime_of_capability(named::some_cluster));
     if (every == nullptr || !every->value) return;
-    std::string words = percent_up(*every->value) + " for all " + std::to_string(clusters_.size()) + " clusters at once";
+    std::string words =
+        percent_up(*every->value) + " for " + (clusters_.size() == 2 ? "both" : "all " + grouped(clusters_.size())) + " clusters at once";
     if (some != nullptr && some->value) words += ", " + percent_up(*some->value) + " for at least one";
     answer_.lines.push_back({"Availability", words});
   }
@@ -150,8 +150,8 @@ class Writer {
     name.remove_prefix(std::string_view("capability.").size());
     name.remove_suffix(std::string_view(".uptime").size());
     const std::string cluster = prefix == 0 ? "" : " of " + plain(weakest->name.substr(0, prefix - 1));
-    answer_.lines.push_back({"Functions", (number > 1 ? "least available of " + grouped(number) + ": " : "") + function_called(name) + cluster + ", " +
-                                              percent_up(*weakest->value)});
+    answer_.lines.push_back({"Functions", (number > 1 ? "least available of " + grouped(number) + ": " : "") + function_called(name) + cluster +
+                                              ", " + percent_up(*weakest->value)});
   }
 
   // Of several clusters, the line names the one whose downtime depends most on assumptions.
@@ -160,7 +160,8 @@ class Writer {
       return a.value(named::downtime_assumed) < b.value(named::downtime_assumed);
     };
     const ClusterFigures& most = *std::max_element(clusters_.begin(), clusters_.end(), is_less);
-    if (auto line = assumed_said(most.find(named::downtime_assumed), has_several() ? most.cluster.name : "")) answer_.lines.push_back(std::move(*line));
+    if (auto line = assumed_said(most.find(named::downtime_assumed), has_several() ? most.cluster.name : ""))
+      answer_.lines.push_back(std::move(*line));
   }
 
   const Report& report_;

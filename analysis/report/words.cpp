@@ -54,7 +54,8 @@ std::string plural_of_mode(std::string_view mode) {
   const std::string last = name.substr(name.rfind(' ') == std::string::npos ? 0 : name.rfind(' ') + 1);
   static constexpr std::string_view events[] = {"outage", "error",  "slip",        "crash",   "loss",    "pause",   "freeze", "partition", "reboot",
                                                 "fault",  "attack", "replacement", "upgrade", "failure", "restart", "fire",   "flood",     "cut"};
-  if (std::find(std::begin(events), std::end(events), last) != std::end(events)) return name + (last.ends_with('s') || last.ends_with("sh") ? "es" : "s");
+  if (std::find(std::begin(events), std::end(events), last) != std::end(events))
+    return name + (last.ends_with('s') || last.ends_with("sh") ? "es" : "s");
   if (last == "entry") return name + " outages";
   return last.ends_with("ing") || last.ends_with('s') ? name : name + " faults";
 }

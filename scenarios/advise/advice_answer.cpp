@@ -130,7 +130,7 @@ analysis::Sheet design_sheet(const Advice& advice) {
 analysis::Book book_of(const Advice& advice) {
   analysis::Book book{.title = "Advice", .headline = {}, .sheets = {}, .notes = {}};
   analysis::ShortAnswer& answer = book.answer;
-  answer.title = "Advice for " + load_said(advice.needs.load()) + " (" + load_words(advice.needs) + ") in " + advice.needs.region + ", from " +
+  answer.title = "Advice for " + analysis::throughput_said(advice.needs.load(), load_words(advice.needs)) + " in " + advice.needs.region + ", from " +
                  analysis::counted(advice.designs, "designs");
   if (!advice.choice) {
     answer.alarms.emplace_back("No cluster carries this load: divide it among several clusters.");

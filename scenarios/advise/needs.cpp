@@ -7,7 +7,7 @@ namespace nines::scenarios {
 
 bool is_camunda(const Needs& needs) { return needs.profile.starts_with("camunda-") || needs.profile.starts_with("zeebe-"); }
 
-const char* load_words(const Needs& needs) { return is_camunda(needs) ? "process instances" : "log entries"; }
+const char* load_words(const Needs& needs) { return is_camunda(needs) ? "process instances" : "appends"; }
 
 std::vector<std::string> assumptions_of(const Needs& needs) {
   std::vector<std::string> all;

@@ -108,10 +108,11 @@ analysis::Book book_of(const std::vector<Contender>& all, const Gated& gated, co
   std::vector<analysis::Sheet> sheets;
   if (arguments.gate) {
     for (const analysis::Gate& gate : gated.gates) {
-      if (gate.verdict == analysis::Verdict::undecided && gate.counts) book.answer.alarms.push_back("Undecided: " + gate.text + " (" + gate.because + ')');
+      if (gate.verdict == analysis::Verdict::undecided && gate.counts)
+        book.answer.alarms.push_back("Undecided: " + gate.text + " (" + gate.because + ')');
       if (gate.verdict != analysis::Verdict::failed) continue;
       book.answer.alarms.push_back("Failed: " + analysis::plain(gate.summary));
-      book.headline.push_back("Failed: " + gate.text + ": " + gate.because +
+      book.headline.push_back("Failed: " + gate.summary + " (" + gate.because + ')' +
                               (gate.place.line > 0 ? "; see " + gate.place.file + ':' + std::to_string(gate.place.line) : ""));
       for (const std::string& detail : gate.details) book.headline.push_back("  " + detail);
     }

@@ -90,7 +90,8 @@ std::string first_words(const analysis::Report& report) {
   analysis::ShortAnswer answer = analysis::short_answer(report);
   answer.lines.resize(std::min<std::size_t>(answer.lines.size(), 1));
   std::string words;
-  for (const std::string& sentence : analysis::sentences(answer)) words += (words.empty() ? "" : " ") + sentence + (sentence.ends_with('.') ? "" : ".");
+  for (const std::string& sentence : analysis::sentences(answer))
+    words += (words.empty() ? "" : " ") + sentence + (sentence.ends_with('.') ? "" : ".");
   return words;
 }
 

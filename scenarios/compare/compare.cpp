@@ -305,8 +305,8 @@ void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answ
     answer.sentences.push_back(sentence + (extra > -0.5 ? ", at the same price." : ", and costs " + analysis::money_said(-extra, money) + " a month less."));
     return;
   }
-  answer.sentences.push_back(sentence + ", for " + analysis::money_said(extra, money) + " a month more: " + analysis::money_said(per_minute(extra, minutes), money) +
-                             " for each minute saved.");
+  answer.sentences.push_back(sentence + ", for " + analysis::money_said(extra, money) +
+                             " a month more: " + analysis::money_said(per_minute(extra, minutes), money) + " for each minute saved.");
   answer.sentences.push_back(worth_sentence(scaled(more, head_is_better ? -1 : 1), extra, hourly_cost({base, head}, money), money));
 }
 
@@ -324,11 +324,11 @@ void add_lowest_total(const std::vector<Line>& lines, const std::vector<analysis
   const auto hourly = hourly_cost(lines, currency);
   // A line of a scenario with several clusters is no alternative to the others.
   if (!hourly || !answer.alarms.empty() || std::any_of(lines.begin(), lines.end(), [](const Line& line) { return !line.prefix.empty(); })) return;
-  const auto total = [&](const analysis::Choice& choice) { return choice.cost + *hourly * choice.downtime / 60 / 12; };
+  const auto total = [&](const analysis::Choice& choice) { return choice.cost + *hourly * cost::hours_per_month * choice.downtime / minutes_a_year; };
   const auto best = std::min_element(choices.begin(), choices.end(), [&](const auto& a, const auto& b) { return total(a) < total(b); });
   answer.sentences.push_back("At your " + analysis::money_said(*hourly, currency) + " for an hour of downtime, " +
-                             analysis::plain(lines[static_cast<std::size_t>(best - choices.begin())].name) + " has the lowest expected total: " +
-                             analysis::money_said(total(*best), currency) + " a month.");
+                             analysis::plain(lines[static_cast<std::size_t>(best - choices.begin())].name) +
+                             " has the lowest expected total: " + analysis::money_said(total(*best), currency) + " a month.");
 }
 
 analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vector<RankedPair>& rankings) {
@@ -363,7 +363,8 @@ analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vecto
     else if (!one.against)
       words = "the cheapest";
     else if (one.per_minute)
-      words = analysis::money_said(*one.per_minute, money_of(*line.cost(named::cost_month))) + " for each minute saved, against " + lines[*one.against].name;
+      words =
+          analysis::money_said(*one.per_minute, money_of(*line.cost(named::cost_month))) + " for each minute saved, against " + lines[*one.against].name;
     else
       words = (one.beyond_doubt ? "down less than " : "not measurably better than ") + lines[*one.against].name;
     if (!one.beaten) worth_it.push_back(analysis::plain(line.name));

@@ -30,6 +30,7 @@ bool is_uptime(const Metric& metric) { return metric.unit == "1" && worse_is(met
 std::string amount_text(const Metric& metric, double amount) {
   if (metric.unit == "1") return analysis::significant(100 * amount, 3) + " percentage points";
   if (metric.unit == "nines") return analysis::significant(amount, 2) + " nines";
+  if (metric.unit == "1/year") return analysis::significant(amount, 3) + " a year";
   Metric shown{.name = "difference", .value = amount, .low = {}, .high = {}, .unit = metric.unit, .method = {}};
   return analysis::cells(shown).value;
 }
@@ -54,8 +55,8 @@ Worsening worsening(const Change& change, double further) {
 std::string range_text(const Metric& metric, const Worsening& by) {
   if (by.low && by.high) {
     const auto& [low, high] = std::pair(*by.low, *by.high);
-    if (low > 0 && high > 0) return amount_text(metric, low) + " to " + worse_text(metric, high);
-    if (low < 0 && high < 0) return amount_text(metric, -high) + " to " + worse_text(metric, low);
+    if (low > 0 && high > 0) return analysis::from_to(amount_text(metric, low), amount_text(metric, high)) + " worse";
+    if (low < 0 && high < 0) return analysis::from_to(amount_text(metric, -high), amount_text(metric, -low)) + " better";
     return worse_text(metric, low) + " to " + worse_text(metric, high);
   }
   if (by.low) return "at least " + worse_text(metric, *by.low);
@@ -251,7 +252,7 @@ void add_row(analysis::Sheet& sheet, const Change& change, double further) {
   if (change.sure)
     limits = change.is_one_answer || (change.base->exact && metric.exact) ? "exact" : "no interval";
   else if (low && high)
-    limits = signed_text(metric, *low) + " to " + signed_text(metric, *high);
+    limits = analysis::from_to(signed_text(metric, *low), signed_text(metric, *high));
   else if (low)
     limits = "≥ " + signed_text(metric, *low);
   else if (high)

@@ -1,5 +1,6 @@
 #include "scenarios/compare/worth.hpp"
 
+#include "analysis/report/format.hpp"
 #include "analysis/stats/text.hpp"
 
 namespace nines::scenarios {
@@ -62,7 +63,7 @@ analysis::Cell price_cell(const Worth& one, const std::string& money) {
 
 std::string price_limits(const Worth& one, const std::string& money) {
   const auto text = [&](double price) { return analysis::significant(price, 3) + ' ' + money; };
-  if (one.low && one.high) return *one.low == *one.high ? "exact" : analysis::significant(*one.low, 3) + " to " + text(*one.high);
+  if (one.low && one.high) return *one.low == *one.high ? "exact" : analysis::from_to(text(*one.low), text(*one.high));
   return one.high ? "≤ " + text(*one.high) : "-";
 }
 

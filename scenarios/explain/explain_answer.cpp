@@ -64,7 +64,8 @@ std::string price_said(std::optional<double> per_month, const std::string& curre
 }
 
 void add_settings(const std::vector<Setting>& settings, std::vector<analysis::AnswerLine>& lines) {
-  for (const Setting& setting : settings) lines.push_back({.figure = "Write", .words = as_written(setting), .topic = analysis::AnswerLine::Topic::setting});
+  for (const Setting& setting : settings)
+    lines.push_back({.figure = "Write", .words = as_written(setting), .topic = analysis::AnswerLine::Topic::setting});
 }
 
 void add_protection(const Protection& protection, const std::string& currency, std::vector<analysis::AnswerLine>& lines) {
@@ -124,8 +125,8 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
                                           : "none was tried, because the cluster has several node pools or its own placement"});
     if (auto assumed = analysis::assumed_said(figures.find(analysis::named::downtime_assumed))) lines.push_back(std::move(*assumed));
     if (auto untested = analysis::extrapolation_line(figures); !untested.words.empty() && figures.cluster.demand_per_s > 0) {
-      lines.push_back(analysis::throughput_line(figures));
-      lines.push_back(std::move(untested));
+      const double healthy = figures.value(analysis::named::throughput_healthy).value_or(0);
+      lines.push_back({untested.figure, analysis::throughput_said(healthy, figures.cluster.commands) + "; " + untested.words});
     }
     for (analysis::AnswerLine& line : lines) {
       if (clusters > 1 && line.topic != analysis::AnswerLine::Topic::setting) line.words = analysis::plain(figures.cluster.name) + ": " + line.words;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "analysis/report/format.hpp"
+#include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/people.hpp"
 
@@ -139,9 +140,10 @@ analysis::Sheet data_loss_sheet(const analysis::DataLoss& answer, const std::vec
                         .notes = {}};
   std::string names;
   for (const std::uint16_t m : answer.modes) names += (names.empty() ? "" : ", ") + modes[m];
+  const double per_year = answer.lost.per_s * seconds_a_year, chance = answer.within_a_year();
   sheet.rows.push_back({{names, {}},
-                        number(answer.lost.per_s * seconds_a_year),
-                        {significant(100 * answer.within_a_year(), 3) + " %", answer.within_a_year()},
+                        {per_year < 0.01 ? analysis::once_in(per_year) : significant(per_year, 3), per_year},
+                        {chance > 0 && chance < 0.001 ? analysis::one_in(chance) : significant(100 * chance, 3) + " %", chance},
                         {analysis::human_time(answer.reseed_s, 3), answer.reseed_s}});
   sheet.notes.emplace_back("Not in it: acknowledgement before the flush, the last writes before a forced failover.");
   return sheet;

@@ -17,6 +17,8 @@ namespace {
 
 using analysis::Atom;
 using analysis::significant;
+
+analysis::Cell minutes_cell(double minutes) { return {minutes > 0 && minutes < 0.001 ? "< 0.001" : significant(minutes, 3), minutes}; }
 using analysis::Unit;
 using failure::Scope;
 
@@ -175,8 +177,7 @@ void add_cuts(const world::Options& options, const analysis::Model& model, const
     single += pattern.example.size() == 1 ? pattern.sets : 0;
     sheet.rows.push_back(
         {{words(pattern, site, model, cuts, class_of_unit), {}}, count(static_cast<double>(pattern.example.size())), count(static_cast<double>(pattern.sets))});
-    if (numbers == Numbers::with)
-      sheet.rows.back().push_back({significant(pattern.probability * minutes_a_year, 3), pattern.probability * minutes_a_year});
+    if (numbers == Numbers::with) sheet.rows.back().push_back(minutes_cell(pattern.probability * minutes_a_year));
   }
   sheet.notes.push_back(single == 0 ? std::string("No single point of failure.")
                                     : std::to_string(single) + (single == 1 ? " single point of failure." : " single points of failure."));

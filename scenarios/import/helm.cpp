@@ -255,8 +255,9 @@ void warn_of_partitioning(const Node& values, const ChartDefaults& chart, Errors
   const Node* partitioning = brokers == nullptr ? nullptr : brokers->find("partitioning");
   const std::string path = chart.brokers + ".partitioning";
   if (partitioning == nullptr || partitioning->entries.empty() || !chart.keys.contains(path)) return;
-  warnings.push_back({partitioning->place, path + " is not imported, so the numbers of brokers, replicas and regions may be wrong: write its zones to "
-                                                  "topology.regions and cluster.placement.zoneAware"});
+  warnings.push_back({partitioning->place, path +
+                                               " is not imported, so the numbers of brokers, replicas and regions may be wrong: write its zones to "
+                                               "topology.regions and cluster.placement.zoneAware"});
 }
 
 std::string files_of(const std::vector<SourceFile>& files) {

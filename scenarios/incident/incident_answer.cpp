@@ -25,7 +25,8 @@ void add_latency(const Played& played, analysis::ShortAnswer& answer) {
   const workload::Timeline& timeline = played.timeline;
   if (timeline.latency.count() == 0) return;
   const std::optional<Duration> usual = usual_latency(played);
-  answer.lines.push_back({"Latency", "p99 " + analysis::time_said(seconds(timeline.latency.quantile(0.99))) + (usual ? "; " + analysis::time_said(seconds(*usual)) + " before the fault" : std::string())});
+  answer.lines.push_back({"Latency", "p99 " + analysis::time_said(seconds(timeline.latency.quantile(0.99))) +
+                                         (usual ? "; " + analysis::time_said(seconds(*usual)) + " before the fault" : std::string())});
   if (!usual) return;
   for (const Normality& one : normal_again(played)) {
     const IncidentFault& fault = played.faults[one.fault];
@@ -33,7 +34,8 @@ void add_latency(const Played& played, analysis::ShortAnswer& answer) {
     if (!one.from)
       answer.lines.push_back({"Recovery", "latency does not return to normal while " + analysis::plain(fault.label)});
     else
-      answer.lines.push_back({"Recovery", *one.from > fault.from ? "latency is normal again after " + analysis::time_said(seconds(*one.from - fault.from)) : "latency stays normal"});
+      answer.lines.push_back({"Recovery", *one.from > fault.from ? "latency is normal again after " + analysis::time_said(seconds(*one.from - fault.from))
+                                                                 : "latency stays normal"});
     return;
   }
 }

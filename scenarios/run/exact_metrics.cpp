@@ -151,8 +151,7 @@ std::string assumed_of_repairs(const world::Options& world) {
   if (crews.empty() && std::any_of(world.modes.begin(), world.modes.end(), analysis::waits_alone))
     return "Faults are independent of each other, and gaps add up fault by fault. An outage of the whole cluster that waits for working hours lasts "
            "longer by the mean wait; the intervals allow for that approximation.";
-  if (crews.empty())
-    return "Exact under independent repair: faults are independent of each other, and elections are assumed not to overlap.";
+  if (crews.empty()) return "Exact under independent repair: faults are independent of each other, and elections are assumed not to overlap.";
   const auto worst = std::max_element(crews.begin(), crews.end(), [](const auto& a, const auto& b) { return a.off < b.off; });
   if (worst->off > 0)
     return (worst->hours ? std::string("Repairs that wait for people's hours are approximated: what their faults cost may be off by ")

@@ -39,7 +39,8 @@ analysis::Aims aims_of(const analysis::Metrics& metrics) {
 
 std::vector<bool> frontier_of(const Space& space, std::span<const std::uint64_t> points, std::span<const analysis::Aims> aims) {
   const auto& dimensions = space.dimensions();
-  if (std::none_of(dimensions.begin(), dimensions.end(), [](const Dimension& one) { return one.is_condition; })) return analysis::pareto_frontier(aims);
+  if (std::none_of(dimensions.begin(), dimensions.end(), [](const Dimension& one) { return one.is_condition; }))
+    return analysis::pareto_frontier(aims);
   const auto conditions = [&](std::size_t i) { return parts_of(space, points[i]).conditions; };
   std::vector<std::size_t> order(points.size());
   std::iota(order.begin(), order.end(), std::size_t{0});

@@ -22,10 +22,19 @@ bool sets_load(const AxisPath& path) {
 }
 
 bool sets_condition(const AxisPath& path) {
-  constexpr std::array<std::string_view, 13> given{
-      ".faults.",           ".pool.faults.",      ".script.",          ".simulation.",      ".expect.",
-      ".topology.distances.", ".topology.clients.", ".catalogs.distances.", ".cluster.service.", ".cluster.compressionRatio.",
-      ".operations.downtimeCost.", ".costs.exchange.", ".costs.currency."};
+  constexpr std::array<std::string_view, 13> given{".faults.",
+                                                   ".pool.faults.",
+                                                   ".script.",
+                                                   ".simulation.",
+                                                   ".expect.",
+                                                   ".topology.distances.",
+                                                   ".topology.clients.",
+                                                   ".catalogs.distances.",
+                                                   ".cluster.service.",
+                                                   ".cluster.compressionRatio.",
+                                                   ".operations.downtimeCost.",
+                                                   ".costs.exchange.",
+                                                   ".costs.currency."};
   const std::string keys = keys_in(path.path);
   if (keys.find(".repair.") != std::string::npos) return false;  // Crews and spares are bought.
   return sets_load(path) || std::any_of(given.begin(), given.end(), [&](std::string_view start) { return keys.starts_with(start); });

@@ -76,7 +76,8 @@ TEST(ShortAnswer, WhatWasNeverSeenIsABound) {
                     {.name = "quorum_loss.cluster.per_year", .value = {}, .low = {}, .high = 0.03, .unit = "1/year", .method = {}},
                     {.name = "data_loss.per_year", .value = {}, .low = {}, .high = 0.03, .unit = "1/year", .method = {}}};
   const std::vector<std::string> lines = sentences(short_answer(report));
-  EXPECT_THAT(lines[0], testing::MatchesRegex("Availability: at least 99.990* %: at most 53 min of downtime a year .95 % bound: no outage was seen."));
+  EXPECT_THAT(lines[0],
+              testing::MatchesRegex("Availability: at least 99.990* %: at most 53 min of downtime a year .95 % bound: no outage was seen."));
   EXPECT_EQ(lines[1], "Quorum loss: none seen; at most once in 33 years (95 % bound)");
   EXPECT_EQ(lines[2], "Data loss: none seen; at most a 3 % chance a year");
 }

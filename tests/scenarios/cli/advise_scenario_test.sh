@@ -71,9 +71,10 @@ scenario plain.yaml 'clusters:' '  a: {profile: camunda-8.9, brokers: 3, partiti
 sed '/^cluster:/d' plain.yaml >two.yaml
 advises 0 two.yaml --cluster b --write new.yaml -o two.h5
 says out "For the cluster b"
-cost=$(sed -n 's/^ *\([0-9,]* USD\)  *a month.*/\1/p' out)
+cost=$(sed -n 's/^ *Cost  *\([0-9,]* USD\) a month.*/\1/p' out)
 expect 0 "its page" "$NINES" report two.h5 -o two.html
-for text in '"Availability","words":"' "for all 2 clusters" "$cost a month"; do says two.html "$text"; done
+[ -n "$cost" ] || fail "the advice has no cost"
+for text in '"words":"a: 99.' '"words":"b: 99.' "$cost a month"; do says two.html "$text"; done
 expect 4 "too small for the other cluster" "$NINES" advise two.yaml --cluster b --machine m6i.large --only brokers=3 --only partitions=3 --write new.yaml
 says out "a: The cluster carries its load of 170/s only"
 expect 3 "an unknown cluster" "$NINES" advise two.yaml --cluster c
@@ -88,7 +89,7 @@ agrees new.yaml --method exact
 for text in "failover: {}" "rto.site-loss <= 30min"; do says new.yaml "$text"; done
 
 # The printed options lead to the design whose price was named. On these machines it misses its load in rare states.
-price() { sed -n 's/^ *\([0-9]*\) USD  *a month.*/\1/p' out; }
+price() { sed -n 's/^ *Cost  *\([0-9]*\) USD a month.*/\1/p' out; }
 set -- advise --region eu-central-1 --load 120/s --machine m6g.large --only regions=1 --only copies=3 --write new.yaml
 expect 0 "three zones" "$NINES" "$@"
 named=$(($(price) - $(sed -n 's/.*One zone? *Saves \([0-9]*\) USD.*/\1/p' out)))

@@ -27,13 +27,13 @@ minutes main.html
 awk 'NR == 1 { first = $1 } $1 > 0.98 * first && $1 < 1.02 * first { ++same } END { exit same != 5 }' minutes || fail "several downtimes: $(cat minutes)"
 
 expect 0 "rare losses and a service level" "$NINES" run camunda-three-zones --method rare --slo 99.99% --set cluster.state=2GiB
-says out "was asked about"
+says out "that you asked"
 says out "of downtime a year (range "
 says out "nines explain camunda-three-zones --set cluster.state=2GiB"
 
 expect 0 "few years of what only a simulation knows" "$NINES" run small.yaml --verbose --set 'script=[{at: 1day, fault: stop, on: r, for: 1h}]'
 unwrap
-says text "a bound: at most"
+grep -qE "at most [0-9.]+ [a-z]+: too few outages were simulated" text || fail "the bound is missing"
 says err "debug: small: method simulate"
 
 expect 0 "the log" "$NINES" explain small.yaml --verbose --set 'script=[{at: 1day, fault: stop, on: r, for: 1h}]'
@@ -42,18 +42,18 @@ grep -q "simulating the replications took [0-9.]* s" err || fail "the log has no
 ! grep -q debug out || fail "the log is on standard output"
 
 expect 0 "nothing fails" "$NINES" explain camunda-three-zones --set catalogs.faults=none
-says out "Nothing fails in this model"
+says out "unknown: nothing fails in this model"
 # As in the releases, methods that simulate judge an expectation by their bound, and the exact method leaves it undecided.
 for method in simulate:0 exact:7 rare:0; do
   expect "${method#*:}" "nothing fails, by $method" "$NINES" run camunda-eks --set catalogs.faults=none --replications 3 --method "${method%:*}" \
     --set 'expect=[uptime.all >= 99%]'
-  says out "Nothing fails in this model"
+  says out "unknown: nothing fails in this model"
   ! grep -q "of downtime a year" out || fail "$method has a figure for a model in which nothing fails"
 done
 for method in simulate exact rare; do
   expect 4 "the mean and the percentile, by $method" "$NINES" run small.yaml --method $method --section data --set faults.node-loss.scope=region \
     --set 'expect=[rto.node-loss <= 2h, rto.node-loss.p95 <= 2h]'
-  grep -q "rto.node-loss.p95  .* 3.00 h" out && grep -q "✓  *rto.node-loss <= 2h" out || fail "$method lacks the mean or the percentile"
+  grep -q "rto.node-loss.p95  .* 3 h" out && grep -q "✓  *rto.node-loss <= 2h" out || fail "$method lacks the mean or the percentile"
 done
 expect 0 "only a script" "$NINES" run camunda-three-zones --set catalogs.faults=none --replications 3 --set 'script=[{at: 1day, fault: stop, on: us-east-1, for: 1h}]'
 says out "of downtime a year"
@@ -61,7 +61,7 @@ says out "of downtime a year"
 for command in explain "compare --method exact camunda-three-zones"; do
   expect 0 "the only disk is lost" "$NINES" $command camunda-single-node
   unwrap
-  says text "lost once in 10 years"
+  grep -qE "once in 10 years,? from all causes" text || fail "$command lacks the frequent losses"
 done
 
 # An expectation causes its figure to be computed, also in a solved sweep.

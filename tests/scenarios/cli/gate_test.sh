@@ -48,8 +48,11 @@ sed 's/m6i.large/m6i.xlarge/' base.yaml >dearer.yaml
 expect 0 "side by side, without a gate" "$NINES" compare --full base.yaml worse.yaml -q
 says out "paired, 30 replications"
 says out "cluster.replication"
+expect 0 "a gate that passes" "$NINES" compare base.yaml base.yaml --gate -q
+says out "Passed: no metric is"
 expect 5 "a regression" "$NINES" compare --full base.yaml worse.yaml --gate -q
-says out "Failed: downtime.minutes_per_year is no worse than in base.yaml: worse: "
+says out "! Failed: downtime rises from "
+says out " in BASE, "
 says out "changed: cluster.replication: 3 -> 1 (worse.yaml:8)"
 says out "; see worse.yaml:8"
 expect 5 "the same for a report of tests" "$NINES" compare base.yaml worse.yaml --gate -q --format junit -o gate.json

@@ -29,7 +29,7 @@ CASES: list[tuple[str, list[str], list[str]]] = [
     (f"run camunda-eks {PRODUCTION} --replications 10 --full", [*RUN_LABELS[:7], "Functions", "Cost"], ["up to 24 h of data lost", "least available"]),
     (f"run camunda-two-regions-failover {EXACT} --full", ["Availability", "Quorum loss", "Regions lost"], ["after a region fails"]),
     ("run etcd-three-zones --method rare --full", ["Availability", "Quorum loss", "Throughput"], ["appends/s, also after a zone fails"]),
-    (f"run etcd-three-zones {EXACT} --set faults.site-loss=off --format markdown", [], ["| Data loss | 1 in "]),
+    (f"run camunda-three-regions {EXACT} --format markdown", [], ["| Data loss | 1 in "]),
     (f"run camunda-three-zones {EXACT} --load 900/s", ["Throughput", "Latency"], ["Latency overloaded"]),
     ("explain camunda-three-regions --full", ["Availability", "Main causes", "Weak point"], ["it stops if any two of the three zones fail"]),
     ("incident camunda-three-zones --load 10/s --full", ["Completed", "Errors", "Outage", "Latency"], ["for 3 min 20 s", "time out"]),
