@@ -45,7 +45,7 @@ TEST(VendorSupport, EtcdAsksForAnElectionTimeoutOfTenRoundTrips) {
     return objection("camunda-three-regions", {{"cluster.profile", "etcd-3.5"}, {"cluster.partitions", "1"}, {"cluster.load", "none"}, {"cluster.raft.electionTimeout", timeout},
                                                {"topology.distances", "[{between: [eu-central-1, eu-west-1], rtt: {p50: 200ms, p99: 200ms}}]"}});
   };
-  EXPECT_EQ(with("1s"), "The tuning guide of etcd-3.5 asks for an election timeout of at least 10 round trips: 2.0 s here, not 1.0 s.");
+  EXPECT_EQ(with("1s"), "The tuning guide of etcd-3.5 asks for an election timeout of at least 10 round trips: 2 s here, not 1 s.");
   EXPECT_EQ(with("2100ms"), "");
 }
 

@@ -48,8 +48,8 @@ TEST(Overview, GivesNoPriceToPointsThatAreNotToldApart) {
   ASSERT_EQ(front.rows.size(), 3u);
   EXPECT_EQ(cell(front, 0, "per_minute"), "-");
   EXPECT_EQ(cell(front, 1, "per_minute"), "not distinguishable");
-  EXPECT_EQ(cell(front, 2, "per_minute"), "18.0 USD");  // Compared with the first point.
-  EXPECT_EQ(cell(front, 2, "per_minute_limits"), "14.4 to 24.0 USD");
+  EXPECT_EQ(cell(front, 2, "per_minute"), "18 USD");  // Compared with the first point.
+  EXPECT_EQ(cell(front, 2, "per_minute_limits"), "14.4 to 24 USD");
   ASSERT_EQ(front.notes.size(), 2u);
   EXPECT_EQ(front.notes[0], "1 further point is beaten, but not beyond doubt: the 95 % interval overlaps that of a better one.");
   EXPECT_EQ(front.notes[1],
