@@ -1,6 +1,7 @@
 #include "scenarios/sweep/axis_words.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <string_view>
 
@@ -11,16 +12,41 @@
 namespace nines::scenarios {
 namespace {
 
-std::string title_among(const std::vector<Dimension>& all, const Dimension& own) {
-  const std::string& path = own.name;
-  for (std::size_t dot = path.rfind('.'); dot != std::string::npos && dot > 0; dot = path.rfind('.', dot - 1)) {
-    const auto ends_alike = [&](const Dimension& other) { return &other != &own && ('.' + other.name).ends_with(path.substr(dot)); };
-    if (std::any_of(all.begin(), all.end(), ends_alike)) continue;
-    const std::string title = path.substr(dot + 1);
-    const bool is_taken = std::any_of(all.begin(), all.end(), [](const Dimension& other) { return other.name == "replicas" || other.name.ends_with(".replicas"); });
-    return title == "replication" && !is_taken ? "replicas" : title;
+// The last `keys` keys of a path as words, which a heading can wrap: "raft election timeout".
+std::string last_keys(std::string_view path, std::size_t keys) {
+  std::size_t begin = path.size();
+  for (; begin > 0 && (path[begin - 1] != '.' || --keys > 0); --begin) {}
+  std::string words;
+  for (const char c : path.substr(begin)) {
+    const bool begins_word = c >= 'A' && c <= 'Z' && !words.empty() && words.back() >= 'a' && words.back() <= 'z';
+    if (c == '.' || begins_word) words += ' ';
+    if (c != '.') words += begins_word ? static_cast<char>(c - 'A' + 'a') : c;
   }
-  return path;
+  return words;
+}
+
+std::string usual_title(const Dimension& axis) {
+  const std::string& path = axis.name;
+  if (!axis.also.empty()) return path;
+  std::string key = last_keys(path, 1);
+  if (key == "replication") return "replicas";
+  if (path.ends_with(".load.processInstances") || path.ends_with(".load.appends")) return "load";
+  if (key == "type" && !path.ends_with(".disk.type")) return "machine";
+  const bool needs_parent = key == "every" || key == "rate" || key == "kind" || key == "size" || key == "type";
+  return needs_parent ? last_keys(path, 2) : key;
+}
+
+// Titles that several axes would share get more keys of their paths.
+std::vector<std::string> titles_of(const std::vector<Dimension>& axes) {
+  std::vector<std::string> titles;
+  std::transform(axes.begin(), axes.end(), std::back_inserter(titles), usual_title);
+  constexpr std::size_t most_keys = 6;
+  for (std::size_t keys = 2; keys <= most_keys; ++keys) {
+    const std::vector<std::string> before = titles;
+    for (std::size_t i = 0; i < axes.size(); ++i)
+      if (std::count(before.begin(), before.end(), before[i]) > 1) titles[i] = last_keys(axes[i].name, keys);
+  }
+  return titles;
 }
 
 // The items of "[a, b]", or the text itself.
@@ -64,8 +90,9 @@ std::string with_fewer_digits(const std::string& label) {
 }  // namespace
 
 AxisWords::AxisWords(const Space& space) : space_(&space) {
+  const std::vector<std::string> titles = titles_of(space.dimensions());
   for (const Dimension& dimension : space.dimensions()) {
-    Words& words = axes_.emplace_back(Words{title_among(space.dimensions(), dimension), common_region(dimension), {}});
+    Words& words = axes_.emplace_back(Words{titles[axes_.size()], common_region(dimension), {}});
     for (const std::string& label : dimension.labels)
       words.values.push_back(!words.region.empty() ? zones_without(words.region, label) : dimension.numbers.empty() ? label : with_fewer_digits(label));
     if (std::set<std::string>(words.values.begin(), words.values.end()).size() == words.values.size()) continue;

@@ -14,14 +14,14 @@ class AxisWords {
  public:
   explicit AxisWords(const Space& space);
 
-  // The last key of the axis's path, with as many keys before it as tell it from the other axes: "zones", "zone-outage.rate".
+  // The end of the axis's path in words, long enough to tell it from the other axes: "zones", "zone-outage rate".
   const std::string& title(std::size_t axis) const { return axes_[axis].title; }
   // "a, b" for [us-east-1/a, us-east-1/b], if all zones of the axis are in that region. Numbers that a range has generated are rounded.
   const std::string& value(std::size_t axis, std::size_t index) const { return axes_[axis].values[index]; }
   const std::string& region(std::size_t axis) const { return axes_[axis].region; }  // The region that value() leaves out; mostly empty.
 
   std::string design(std::uint64_t point) const;      // "brokers 3, zones us-east-1/*"
-  std::string conditions(std::uint64_t point) const;  // "rate 0.2/year, duration 8h"
+  std::string conditions(std::uint64_t point) const;  // "zone-outage rate 0.2/year, duration 8h"
 
  private:
   struct Words {

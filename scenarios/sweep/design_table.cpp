@@ -194,7 +194,8 @@ class DesignTable {
   }
 
   void put_axis(std::size_t axis, AnswerTable& table) const {
-    const bool has_numbers = !space_.dimensions()[axis].numbers.empty() || !space_.dimensions()[axis].also.empty();
+    const std::vector<std::string>& labels = space_.dimensions()[axis].labels;
+    const bool has_numbers = std::all_of(labels.begin(), labels.end(), [](const std::string& label) { return label.find_first_of("0123456789") == 0; });
     table.headings.push_back({words_.title(axis), {}, has_numbers ? AnswerTable::Align::right : AnswerTable::Align::left});
     for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(words_.value(axis, space_.coordinates(lines_[r].point)[axis]));
   }

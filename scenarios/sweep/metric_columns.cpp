@@ -79,7 +79,7 @@ std::string column_cell(const analysis::Metric& metric) {
     case analysis::Quantity::minutes_per_year: return bound + analysis::said(value);
     case analysis::Quantity::rate: return bound + (value < 1e-8 ? "0" : without_unit(analysis::rate_said(value), '/'));
     case analysis::Quantity::money: return bound + without_unit(analysis::money_said(value, ""), ' ');
-    case analysis::Quantity::duration: return bound + analysis::time_said(value);
+    case analysis::Quantity::duration: return bound + (value == 0 ? "0 s" : analysis::time_said(value));
     default: return analysis::cells(metric).value;
   }
 }

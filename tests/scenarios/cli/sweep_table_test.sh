@@ -27,7 +27,7 @@ expect: [uptime.all >= 99.9%]
 sweep: {axes: {cluster.raft.electionTimeout: [200ms, 500ms, 5s]}}
 YAML
 expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact -q -o timers.h5 -o timers.csv
-says out "Failover p99"
+says out p99
 has_row '200ms[ -]+unstable'
 has_row '500ms .* [12]\.[0-9] s .*pass!.*'
 has_row '5s .* ([6-9]\.[0-9]|1[0-9]) s .*best.*'
@@ -53,7 +53,7 @@ says best.yaml "rate: 3/year"
 expect 4 "no design fits" "$NINES" sweep rates.yaml --method exact -q --pass any --only replication=1 --format junit
 says out "some design meets every expectation"
 expect 0 "columns of one's choice" "$NINES" sweep rates.yaml --method exact -q --pass any --metrics failover.mean,rto.backup --sort downtime
-has_row 'rate +replicas +failover.mean +Downtime +Verdict'
+has_row 'node-loss rate +replicas +failover.mean +Downtime +Verdict'
 has_row '1/year +3 .*'
 says out "No figures for rto.backup"
 lacks Uptime

@@ -89,7 +89,7 @@ TEST(SweepChoice, NeverChoosesAFailureRate) {
                     {{200, 100}, {500, 50}, {200, 900, Verdict::failed}, {500, 70}});
   EXPECT_EQ(swept.overview().pick().value().point, 3U) << "three replicas, at the higher rate";
   EXPECT_EQ(swept.column("Verdict"), (Texts{"best *", "pass *", "fail *", "best *"}));
-  EXPECT_NE(swept.answer().find("to replicas 3 at rate 1/year; not at 0.1/year"), std::string::npos) << swept.answer();
+  EXPECT_NE(swept.answer().find("to replicas 3 at zone-outage rate 1/year; not at 0.1/year"), std::string::npos) << swept.answer();
   EXPECT_EQ(swept.answer().find("faults."), std::string::npos) << swept.answer();
   EXPECT_EQ(swept.overview().verdict_of_any(), Verdict::passed);
 }
