@@ -116,8 +116,10 @@ class DesignTable {
     table.rows.resize(lines_.size());
     for (std::size_t axis = 0; axis < table.keys; ++axis) put_axis(axis, table);
     for (std::size_t c = 0; c < columns_.size(); ++c) put_column(c, table);
-    table.headings.push_back({"Verdict"});
-    for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(lines_[r].verdict);
+    if (!all_verdicts_are("*") && !all_verdicts_are("")) {
+      table.headings.push_back({"Verdict"});
+      for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(lines_[r].verdict);
+    }
     put_notes(table);
     return table;
   }
@@ -138,6 +140,10 @@ class DesignTable {
   };
 
   static bool is_more_relevant(const Line& a, const Line& b) { return std::tie(a.rank, a.order) < std::tie(b.rank, b.order); }
+
+  bool all_verdicts_are(std::string_view cell) const {
+    return std::all_of(lines_.begin(), lines_.end(), [&](const Line& line) { return line.verdict == cell; });
+  }
 
   void add_column(std::string_view name, bool is_of_section = false) {
     if (std::none_of(columns_.begin(), columns_.end(), [&](const MetricColumn& column) { return column.name == name; }))
@@ -242,7 +248,9 @@ class DesignTable {
     };
     std::vector<std::string>& notes = table.notes;
     if (!equal_.empty()) notes.push_back(fmt::format("In all rows: {}.", fmt::join(equal_, "; ")));
-    if (has_verdict("*")) notes.emplace_back("* Frontier: no design beats it in cost, uptime, quorum losses and throughput.");
+    if (has_verdict("*"))
+      notes.push_back(fmt::format("{} in cost, uptime, quorum losses and throughput.",
+                                  all_verdicts_are("*") ? "These are the frontier: no design beats one of them" : "* Frontier: no design beats it"));
     if (has_verdict("!")) notes.emplace_back("! It has an alarm: --section point_alarms lists them.");
     if (has_verdict("open")) notes.emplace_back("open: the 95 % interval neither meets nor misses an expectation.");
     if (!missing_.empty())
