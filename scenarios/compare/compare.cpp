@@ -320,6 +320,7 @@ void add_differences(const Side& base, const Side& head, analysis::ShortAnswer& 
 
 // Names the design for which the bill and the cost of downtime add up to the least.
 void add_lowest_total(const std::vector<Line>& lines, const std::vector<analysis::Choice>& choices, analysis::ShortAnswer& answer) {
+  if (lines.empty()) return;
   const std::string currency = money_of(*lines.front().cost(named::cost_month));
   const auto hourly = hourly_cost(lines, currency);
   // A line of a scenario with several clusters is no alternative to the others.

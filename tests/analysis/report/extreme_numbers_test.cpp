@@ -14,7 +14,7 @@ TEST(ExtremeNumbers, FrequenciesAreSaidAsPeopleSayThem) {
   EXPECT_EQ(once_in(0.99), "once a year");
   EXPECT_EQ(once_in(0.5), "once in 2 years");
   EXPECT_EQ(once_in(0.002), "once in 500 years");
-  EXPECT_EQ(once_in(3.2e-7), "once in 3 million years");
+  EXPECT_EQ(once_in(3.2e-7), "once in 3.1 million years");
   EXPECT_EQ(once_in(1e-30), "at most once in a billion years");
 }
 

@@ -251,9 +251,9 @@ TEST(Format, AShareThatIsThereIsNotZero) {
 
 TEST(Format, BothLimitsShareAUnitWhereTheyCan) {
   const Metric mean{.name = "failover.mean", .value = 3.1, .low = 2.9, .high = 3.3, .unit = "s", .method = ""};
-  EXPECT_EQ(cells(mean).range, "2.90 to 3.30 s");
+  EXPECT_EQ(cells(mean).range, "2.9 to 3.3 s");
   const Metric wide{.name = "failover.mean", .value = 3.1, .low = 0.9, .high = 130, .unit = "s", .method = ""};
-  EXPECT_EQ(cells(wide).range, "900 ms to 2.17 min");
+  EXPECT_EQ(cells(wide).range, "900 ms to 2.2 min");
 }
 
 TEST(Format, AColumnHasTheWholeMethod) {

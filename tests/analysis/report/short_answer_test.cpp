@@ -143,7 +143,7 @@ TEST(ShortAnswer, LeavesOutWhatAMethodDoesNotKnow) {
   report.expectations.clear();
   const std::string shown = text(short_answer(report), 80, Color::off);
   EXPECT_THAT(shown, HasSubstr("292 instances/s"));
-  EXPECT_THAT(shown, Not(HasSubstr("Availability")));
+  EXPECT_THAT(shown, HasSubstr("Availability  not known yet"));
   EXPECT_THAT(shown, Not(HasSubstr("SLA")));
 }
 

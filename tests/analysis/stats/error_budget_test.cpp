@@ -108,7 +108,7 @@ TEST(ErrorBudget, QuietYearsBoundItAndAQuietMonthDoesNot) {
   for (int r = 1; r < 1000; ++r) run.add({});
   EXPECT_FALSE(run.exhausted().value);
   EXPECT_NEAR(*run.exhausted().high, 2.9957e-3, 1e-6);
-  EXPECT_NE(run.exhausted().method.find("budget 8.77 h (99.9 %)"), std::string::npos) << run.exhausted().method;
+  EXPECT_NE(run.exhausted().method.find("budget 8.8 h (99.9 %)"), std::string::npos) << run.exhausted().method;
 }
 
 }  // namespace error_budget_test

@@ -114,7 +114,7 @@ TEST(Procedures, ThatLoseSomethingSayHowMuch) {
   EXPECT_DOUBLE_EQ(rpo.value.value_or(-1), 0.5);
   EXPECT_TRUE(rpo.low && rpo.high);
   EXPECT_FALSE(rpo.exact);
-  EXPECT_NE(rpo.method.find("50 lost something, 2.0 s at most"), std::string::npos) << rpo.method;
+  EXPECT_NE(rpo.method.find("50 lost something, 2 s at most"), std::string::npos) << rpo.method;
 }
 
 // Nothing seen is not nothing: where something can be lost, there is no value without a loss.

@@ -278,7 +278,7 @@ TEST(Summary, ErrorBudgetsAreThoseOfThePromise) {
   EXPECT_LT(*get(usual.metrics(), "budget.exhausted_year").value, 1e-6);
   EXPECT_DOUBLE_EQ(*get(strict.metrics(), "budget.exhausted_year").value, 1);
   EXPECT_DOUBLE_EQ(*get(strict.metrics(), "budget.exhausted_month").value, 1.0 / 12);
-  EXPECT_EQ(get(strict.metrics(), "budget.exhausted_year").method, "400 of 400 periods; budget 5.26 min (99.999 %)");
+  EXPECT_EQ(get(strict.metrics(), "budget.exhausted_year").method, "400 of 400 periods; budget 5.3 min (99.999 %)");
 }
 
 TEST(Summary, YearlyDowntimeIsRankedWithLimits) {

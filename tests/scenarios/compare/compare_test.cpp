@@ -70,7 +70,7 @@ TEST(Compare, GivesNoPriceToWhatChanceMayHaveAvoided) {
   EXPECT_DOUBLE_EQ(*three.rows[2][3].value, 12 * 600 / 400.0);
   EXPECT_DOUBLE_EQ(*three.rows[2][5].value, 12 * 600 / 500.0);
   EXPECT_DOUBLE_EQ(*three.rows[2][6].value, 12 * 600 / 300.0);
-  EXPECT_EQ(three.rows[2][4].text, "14.4 to 24.0 USD");
+  EXPECT_EQ(three.rows[2][4].text, "14.4 to 24 USD");
 }
 
 TEST(Compare, DoesNotMixCurrencies) {
@@ -96,7 +96,7 @@ TEST(Compare, HasARowForEachCluster) {
   ASSERT_EQ(availability.rows.size(), 3u);
   EXPECT_EQ(availability.rows[0][0].text, "two orders");
   EXPECT_EQ(availability.rows[1][0].text, "two billing");
-  EXPECT_EQ(availability.rows[1][2].text, "20.0 min a year");
+  EXPECT_EQ(availability.rows[1][2].text, "20 min a year");
 }
 
 }  // namespace compare_test

@@ -69,7 +69,8 @@ TEST(Gating, PairsWhatMetTheSameStorms) {
   const Gated gated = gate(side("base"), side("head", 120), {});
   const analysis::Gate& downtime = of(gated, "downtime.minutes_per_year");
   EXPECT_EQ(downtime.verdict, Verdict::failed);
-  EXPECT_NE(downtime.because.find("2.02 min a year worse"), std::string::npos) << downtime.because;
+  EXPECT_EQ(downtime.summary, "downtime rises from 35 to 37 min a year");
+  EXPECT_NE(downtime.because.find("2 min a year worse"), std::string::npos) << downtime.because;
   EXPECT_NE(downtime.because.find("paired, 200 replications, all of them differ"), std::string::npos) << downtime.because;
   // With different seeds, the answers cannot be paired. Their intervals overlap, so the difference is not significant.
   Side other = side("head", 120);
@@ -136,7 +137,7 @@ TEST(Gating, KnowsOneWorldWhenItMeetsItTwice) {
   const auto verdicts = [&] { return analysis::worst(gate(base, head, strict).gates); };
   EXPECT_EQ(verdicts(), Verdict::passed);
   EXPECT_EQ(of(gate(base, head, strict), "downtime").because,
-            "the same: 35.0 min a year in BASE, 35.0 min a year in HEAD: 0 (exact: one world under one seed)");
+            "the same: 35 min a year in BASE, 35 min a year in HEAD: 0 (exact: one world under one seed)");
   // A different load affects the throughput but not the downtime.
   head.storms->load.emplace_back().demand_per_s = 5;
   EXPECT_NE(of(gate(base, head, strict), "throughput.long_run").because.find("not distinguishable"), std::string::npos);
@@ -178,7 +179,7 @@ TEST(Gating, HoldsEachMetricTheRightWayRound) {
   head.metrics[2] = about("failover.p99", 7, 6.9, 7.1, "s");
   const Gated gated = gate(side("base"), head, {});
   EXPECT_EQ(of(gated, "throughput.long_run").verdict, Verdict::failed);
-  EXPECT_NE(of(gated, "throughput.long_run").because.find("30.0 a second worse (95 %: 26.0 a second to 34.0 a second worse; unpaired)"), std::string::npos)
+  EXPECT_NE(of(gated, "throughput.long_run").because.find("30 a second worse (95 %: 26 to 34 a second worse; unpaired)"), std::string::npos)
       << of(gated, "throughput.long_run").because;
   EXPECT_EQ(of(gated, "cost.month").because, "better: 652.39 USD a month in BASE, 600.00 USD a month in HEAD: 52.39 USD a month better (exact)");
   EXPECT_EQ(of(gated, "failover.p99").verdict, Verdict::failed);
@@ -311,7 +312,7 @@ TEST(Gating, NeverCallsAClosedFormExact) {
   rules.metrics = {"latency.p99"};
   const Gated gated = gate(base, head, rules);
   EXPECT_EQ(of(gated, "latency.p99").verdict, Verdict::failed);
-  EXPECT_NE(of(gated, "latency.p99").because.find("10.0 ms worse (closed form, no interval)"), std::string::npos) << of(gated, "latency.p99").because;
+  EXPECT_NE(of(gated, "latency.p99").because.find("10 ms worse (closed form, no interval)"), std::string::npos) << of(gated, "latency.p99").because;
   for (const auto& row : gated.sheets[0].rows) {
     if (row[0].text != "latency.p99") continue;
     EXPECT_EQ(row[5].text, "no interval");

@@ -3,7 +3,6 @@
 #include <gtest/gtest.h>
 
 #include "analysis/stats/known_metrics.hpp"
-
 #include "scenarios/compare/compare.hpp"
 
 namespace nines::scenarios {
