@@ -28,6 +28,6 @@ says out "over the years"
 
 expect 2 "one alone" "$NINES" compare priced.yaml
 says err "two or more"
-expect 2 "a format without a meaning" "$NINES" compare priced.yaml larger.yaml --format csv
+expect 2 "a format without a meaning" "$NINES" compare priced.yaml larger.yaml --format jsonl
 expect 8 "a file that is not there" "$NINES" compare priced.yaml nowhere.yaml
 finish

@@ -10,7 +10,7 @@ expect 0 "without a word" "$NINES" fuzz --seeds 5 -q
 silent err
 expect 0 "by time" "$NINES" fuzz --seconds 0.3 --profile etcd-3.5
 expect 0 "help" "$NINES" fuzz --help
-says out "example: nines fuzz"
+says out "  nines fuzz --seconds"
 says out "the same seed gives the same answer"
 
 for jobs in 1 3; do

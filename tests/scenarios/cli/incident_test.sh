@@ -65,7 +65,7 @@ expect 0 "the library" "$NINES" incident --full etcd-three-zones --length 30s
 
 expect 0 "help" "$NINES" incident --full --help
 says out "--incident NAME"
-says out "example: nines incident"
+says out "  nines incident camunda-three-zones"
 expect 2 "no scenario" "$NINES" incident
 expect 2 "an incident that is not there" "$NINES" incident busy.yaml --incident zone-lives
 says err "zone-dies, recorded"

@@ -1,7 +1,7 @@
 #!/bin/sh
 # -o may be repeated. Every file has the bytes that it gets alone, and all files are checked before the work starts.
 . "$(dirname "$0")/common.sh"
-sed 's/name: small/name: single/; s/replication: 3/replication: 1/' small.yaml >single.yaml
+sed 's/name: small/name: single/; s/brokers: 3, partitions: 3, replication: 3/brokers: 1, partitions: 1, replication: 1/' small.yaml >single.yaml
 cat >two.yaml <<'YAML'
 apiVersion: nines/v1
 kind: Sweep
@@ -26,8 +26,8 @@ mv all.h5 run.h5
 together "html json txt" replay run.h5 --outage 0
 cmp -s out all.txt || fail "the text of a replay differs from its output"
 together "html h5 csv" incident small.yaml --rate 5/s --length 2min
-together "json mmd dot" explain small.yaml
-expect 0 "a picture on the terminal" "$NINES" explain small.yaml -q --format dot -o explained.json
+together "json mmd dot" explain single.yaml
+expect 0 "a picture on the terminal" "$NINES" explain single.yaml -q --format dot -o explained.json
 cmp -s out all.dot && cmp -s explained.json all.json || fail "--format changes the files of explain"
 together "json csv md txt" cost camunda-three-zones
 together "csv h5 md" sweep two.yaml
