@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <map>
+#include <memory>
 #include <utility>
 
 #include "analysis/export/guarded_reading.hpp"
@@ -108,22 +110,23 @@ Metric metric_at(const Series& series, std::size_t row, const std::vector<std::s
   return metric;
 }
 
-std::vector<std::optional<SweepRow>> rows_in(const SweepColumns& columns) {
-  std::vector<std::optional<SweepRow>> points(columns.points);
+void each_row_in(const SweepColumns& columns, const SweepStream::Receiver& to) {
+  std::map<std::size_t, std::vector<Alarm>> alarms;
+  for (std::size_t r = 0; r < columns.alarm_points.size(); ++r) {
+    const auto point = index_at(columns.alarm_points, r, columns.points), alarm = index_at(columns.alarm_indices, r, columns.alarms.size());
+    if (point && alarm) alarms[*point].push_back(columns.alarms[*alarm]);
+  }
   for (std::size_t r = 0; r < columns.counted.size(); ++r) {
-    SweepRow& row = points[columns.counted[r]].emplace();
+    SweepRow row;
     row.replications = static_cast<std::uint64_t>(std::max(0.0, columns.runs[r]));
     row.expectations = verdict_of(columns.verdicts[r]);
     for (const Series& one : columns.series) {
       Metric metric = metric_at(one, r, columns.texts);
       if (metric.value || metric.low || metric.high) row.metrics.push_back(std::move(metric));
     }
+    if (const auto raised = alarms.find(columns.counted[r]); raised != alarms.end()) row.alarms = std::move(raised->second);
+    to(columns.counted[r], std::move(row));
   }
-  for (std::size_t r = 0; r < columns.alarm_points.size(); ++r) {
-    const auto point = index_at(columns.alarm_points, r, points.size()), alarm = index_at(columns.alarm_indices, r, columns.alarms.size());
-    if (point && alarm && points[*point]) points[*point]->alarms.push_back(columns.alarms[*alarm]);
-  }
-  return points;
 }
 
 }  // namespace
@@ -134,8 +137,8 @@ bool is_sweep(const std::string& path) {
   return stored && stored->kind == StoredInputs::Kind::sweep;
 }
 
-Result<SweepReading> read_sweep(const std::string& path) {
-  SweepReading out;
+Result<SweepStream> stream_sweep(const std::string& path) {
+  SweepStream out;
   SweepColumns columns;
   std::string missing;
   const bool is_whole = hdf5::read_guarded(path, [&](Reader& reader) {
@@ -149,7 +152,17 @@ Result<SweepReading> read_sweep(const std::string& path) {
   if (!is_whole) return fail(Place{}, "cannot read " + path + ": the file is damaged or incomplete");
   if (!missing.empty())
     return fail(Place{}, "cannot read " + path + ": it is not the file of a sweep: '" + missing + "' is not there, or not as nines sweep writes it");
-  out.points = rows_in(columns);
+  out.points = columns.points;
+  out.each = [all = std::make_shared<const SweepColumns>(std::move(columns))](const SweepStream::Receiver& to) { each_row_in(*all, to); };
+  return out;
+}
+
+Result<SweepReading> read_sweep(const std::string& path) {
+  auto stream = stream_sweep(path);
+  if (!stream) return fail(std::move(stream.error()));
+  SweepReading out{.provenance = std::move(stream->provenance), .sweep_text = std::move(stream->sweep_text), .points = {}, .has_other_builds = stream->has_other_builds};
+  out.points.resize(stream->points);
+  stream->each([&](std::uint64_t point, SweepRow&& row) { out.points[point] = std::move(row); });
   return out;
 }
 

@@ -19,6 +19,7 @@
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/option_table.hpp"
 #include "scenarios/cli/output.hpp"
+#include "scenarios/cli/report_page.hpp"
 #include "scenarios/cli/sweep_files.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/cli/words.hpp"
@@ -45,8 +46,8 @@ std::string advice_text(const analysis::Book& book, Format format) {
   }
 }
 
-Result<void> write_designs(const AnswerFile& file, const SweepResult& result, const AdviceInputs& inputs, const Relocation& relocated,
-                           const Adviser& adviser, const Advice& advice) {
+// Writes the files of -o.
+Result<void> write_advice_files(const AdviceInputs& inputs, const Relocation& relocated, Adviser& adviser, const Advice& advice, const analysis::Book& book) {
   const Arguments& arguments = inputs.arguments;
   analysis::Provenance from;
   from.version = program_version();
@@ -56,9 +57,16 @@ Result<void> write_designs(const AnswerFile& file, const SweepResult& result, co
   from.question = "Which cluster meets the requirements?";
   from.command = arguments.canonical();
   from.scenario_text = adviser.text();
-  from.fingerprint = result.fingerprint();
   from.stop_reason = "all designs were priced";
-  return result.write(file.path, result_kind_of(file), from, adviser.text());
+  std::optional<SweepResult> result;  // Collecting the designs takes seconds, so it is done once, and only if a file needs them.
+  const auto designs = [&]() -> const SweepResult& {
+    if (!result) result.emplace(adviser.space(), EachRow([&](const std::function<void(Row &&)>& to) { adviser.each_row(to); }));
+    from.fingerprint = result->fingerprint();
+    return *result;
+  };
+  return AnswerWriter(arguments).write([&](Format format) { return advice_text(book, format); },
+                                       [&](const AnswerFile& file) { return designs().write(file.path, result_kind_of(file), from, adviser.text()); },
+                                       [&] { return page_of_sweep(arguments, designs().stream(from, adviser.text())); });
 }
 
 // Options that cannot be used together. Returns a sentence, or nothing.
@@ -117,13 +125,7 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
     const Relocation for_space = relocation(inputs, arguments.space);
     if (!write_with_trace(arguments.space, adviser.text_with(for_space.settings), for_space)) return Exit::input_or_output;
   }
-  std::optional<SweepResult> designs;  // Collecting them takes seconds, so it is done once, and only if a file needs them.
-  const auto write_data = [&](const AnswerFile& file) {
-    if (!designs) designs.emplace(adviser.space(), EachRow([&](const std::function<void(Row &&)>& to) { adviser.each_row(to); }));
-    return write_designs(file, *designs, inputs, relocated, adviser, advice);
-  };
-  const auto written = AnswerWriter(arguments).write([&](Format of_file) { return advice_text(book, of_file); }, write_data);
-  if (!written) {
+  if (const auto written = write_advice_files(inputs, relocated, adviser, advice, book); !written) {
     log_errors(written.error());
     return Exit::input_or_output;
   }

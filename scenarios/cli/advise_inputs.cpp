@@ -9,6 +9,8 @@
 
 #include "analysis/export/run_reading.hpp"
 #include "analysis/export/sweep_reading.hpp"
+#include "scenarios/advise/advice_answer.hpp"
+#include "scenarios/advise/lines.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/recall.hpp"
@@ -24,6 +26,7 @@ namespace {
 
 constexpr const char* start_attachment = "scenario to improve";
 constexpr const char* choice_attachment = "number of the advised point";
+constexpr const char* answer_attachment = "answer of the advice";
 
 tl::expected<AdviceInputs, Exit> with_start(AdviceInputs inputs, Source source) {
   for (const char* name : {"cloud", "region", "regions", "profile", "platform", "coverage", "clients", "max-loss", "max-recovery"}) {
@@ -88,7 +91,7 @@ tl::expected<AdviceInputs, Exit> from_designs(const Arguments& typed) {
   for (const auto& [name, text] : from.attachments) {
     if (name == start_attachment)
       texts.scenario.text = text;
-    else if (name != choice_attachment)
+    else if (name != choice_attachment && name != answer_attachment)
       texts.trace = SourceFile{name, text};
   }
   auto source = Source::of(std::move(texts));
@@ -149,6 +152,8 @@ Relocation relocation(const AdviceInputs& inputs, const std::string& new_file) {
 std::vector<analysis::Provenance::Attachment> attachments_of(const AdviceInputs& inputs, const Relocation& relocated, const Advice& advice) {
   std::vector<analysis::Provenance::Attachment> all;
   if (advice.choice) all.push_back({choice_attachment, std::to_string(advice.choice->index)});
+  const StoredAdvice stored{.answer = book_of(advice).answer, .cluster = cluster_of(advice.needs), .peak_per_s = advice.needs.peak()};
+  all.push_back({answer_attachment, stored_text(stored)});
   if (!inputs.start) return all;
   const Inputs& texts = inputs.start->inputs();
   if (texts.trace) all.push_back({relocated.trace, texts.trace->text});
@@ -160,6 +165,20 @@ std::optional<std::uint64_t> advised_design(const analysis::Provenance& from) {
   const auto stored = attached(from.attachments, choice_attachment);
   const auto point = stored ? read_whole(stored->text).value_or(-1) : -1;
   return point < 0 ? std::nullopt : std::optional(static_cast<std::uint64_t>(point));
+}
+
+StoredAdvice stored_advice(const analysis::Provenance& from) {
+  const auto text = attached(from.attachments, answer_attachment);
+  StoredAdvice advice = text ? read_advice(text->text) : StoredAdvice{};
+  advice.point = advised_design(from);
+  return advice;
+}
+
+bool has_same_start(const analysis::Provenance& from, const std::string& operand) {
+  if (!can_be_read_again(operand)) return false;
+  const auto now = read_inputs(operand);
+  const auto start = attached(from.attachments, start_attachment);
+  return now && (start ? now->scenario.text == start->text : is_requirements(now->scenario.text));
 }
 
 }  // namespace nines::scenarios

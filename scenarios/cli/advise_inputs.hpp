@@ -8,6 +8,7 @@
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/cli/arguments.hpp"
 #include "scenarios/cli/exit.hpp"
+#include "scenarios/report/stored_advice.hpp"
 #include "scenarios/run/source.hpp"
 
 namespace nines::scenarios {
@@ -33,5 +34,8 @@ Relocation relocation(const AdviceInputs& inputs, const std::string& new_file);
 std::vector<analysis::Provenance::Attachment> attachments_of(const AdviceInputs& inputs, const Relocation& relocated, const Advice& advice);
 // The point of the design that an advice wrote as a scenario: its choice, or the nearest miss. Absent for sweeps and for files of earlier releases.
 std::optional<std::uint64_t> advised_design(const analysis::Provenance& from);
+StoredAdvice stored_advice(const analysis::Provenance& from);  // Its members are empty if an earlier release wrote the result.
+// Whether the operand of a stored advice still names the scenario that it improved, or a file of requirements.
+bool has_same_start(const analysis::Provenance& from, const std::string& operand);
 
 }  // namespace nines::scenarios

@@ -20,16 +20,16 @@ struct WrittenFormats {
 WrittenFormats formats_of(Command command) {
   using enum Format;
   switch (command) {
-    case Command::run: return {{hdf5}, {json, jsonl, csv, markdown, junit, table, github}, true};
+    case Command::run: return {{hdf5}, {html, json, jsonl, csv, markdown, junit, table, github}, true};
     case Command::incident: return {{hdf5}, {html, json, csv, markdown, table}, true};
     case Command::replay: return {{}, {html, json, table}};
     case Command::explain: return {{}, {json, markdown, table, mermaid, dot}, true};
     case Command::cost: return {{}, {json, csv, markdown, table}, true};
-    case Command::compare: return {{}, {json, csv, markdown, junit, table, github}, true};
-    case Command::advise: return {{hdf5, csv, jsonl}, {json, markdown, table}};
+    case Command::compare: return {{}, {html, json, csv, markdown, junit, table, github}, true};
+    case Command::advise: return {{hdf5, csv, jsonl}, {html, json, markdown, table}};
     case Command::sweep:
     case Command::merge:
-    case Command::submit: return {{hdf5, csv, jsonl}, {json, markdown, junit, table}};
+    case Command::submit: return {{hdf5, csv, jsonl}, {html, json, markdown, junit, table}};
     default: return {};
   }
 }
@@ -77,7 +77,10 @@ bool writes(const Arguments& arguments, Format format) {
 }
 
 AnswerWriter::AnswerWriter(const Arguments& arguments) {
-  for (AnswerFile& file : answer_files(arguments)) targets_.push_back({std::move(file)});
+  std::vector<AnswerFile> files = answer_files(arguments);
+  // A page needs further evaluations, so it comes last.
+  std::stable_partition(files.begin(), files.end(), [](const AnswerFile& file) { return file.format != Format::html; });
+  for (AnswerFile& file : files) targets_.push_back({std::move(file)});
 }
 
 Result<AnswerWriter> AnswerWriter::probe(const Arguments& arguments) {
@@ -102,10 +105,12 @@ Result<AnswerWriter> AnswerWriter::open(const Arguments& arguments) {
   return writer;
 }
 
-Result<void> AnswerWriter::write(const TextOf& text_of, const WriteData& write_data) {
+Result<void> AnswerWriter::write(const TextOf& text_of, const WriteData& write_data, const PageOf& page_of) {
   const auto write_one = [&](Target& target) -> Result<void> {
     if (target.file.is_data) return write_data(target.file);
-    const std::string text = text_of(target.file.format);
+    const Result<std::string> made = target.file.format == Format::html && page_of ? page_of() : text_of(target.file.format);
+    if (!made) return fail(made.error());
+    const std::string& text = *made;
     if (!target.opened) return analysis::write_file(target.file.path, text);
     if (auto written = target.opened->write(std::as_bytes(std::span(text))); !written) return written;
     return target.opened->commit();

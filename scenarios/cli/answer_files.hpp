@@ -33,6 +33,7 @@ class AnswerWriter {
  public:
   using TextOf = std::function<std::string(Format)>;
   using WriteData = std::function<Result<void>(const AnswerFile&)>;
+  using PageOf = std::function<Result<std::string>()>;  // For .html, if making the page can fail: see report_page.hpp.
 
   explicit AnswerWriter(const Arguments& arguments);  // Checks nothing. For a command that called probe() earlier.
 
@@ -42,7 +43,7 @@ class AnswerWriter {
   static Result<AnswerWriter> open(const Arguments& arguments);
 
   // Writes each file whole or not at all. A file that fails does not keep the others from being written.
-  Result<void> write(const TextOf& text_of, const WriteData& write_data = {});
+  Result<void> write(const TextOf& text_of, const WriteData& write_data = {}, const PageOf& page_of = {});
 
  private:
   struct Target {

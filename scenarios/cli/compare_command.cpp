@@ -13,6 +13,7 @@
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/recall.hpp"
+#include "scenarios/cli/report_page.hpp"
 #include "scenarios/cli/request.hpp"
 #include "scenarios/cli/result_file.hpp"
 #include "scenarios/cli/signals.hpp"
@@ -176,7 +177,8 @@ Exit compare(const Arguments& arguments) {
   from.command = arguments.canonical();
   const Format format = arguments.format.value_or(Format::table);
   Exit exit = Exit::fine;
-  if (const auto written = out->write([&](Format of_file) { return text_of(of_file, book, gated, from); }); !written) {
+  const auto page = [&] { return page_of_comparison(arguments, *all, book); };
+  if (const auto written = out->write([&](Format of_file) { return text_of(of_file, book, gated, from); }, {}, page); !written) {
     log_errors(written.error());
     exit = Exit::input_or_output;
   }

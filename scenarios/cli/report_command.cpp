@@ -9,14 +9,13 @@
 #include <vector>
 
 #include "analysis/export/pending_file.hpp"
-#include "analysis/report/page.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/recall.hpp"
 #include "scenarios/cli/report_inputs.hpp"
+#include "scenarios/cli/report_page.hpp"
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/words.hpp"
-#include "scenarios/report/page_data.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -42,7 +41,10 @@ bool is_other_format(const std::string& path) {
          std::find(others.begin(), others.end(), extension) != others.end();
 }
 
-Designs compared_answers(const std::vector<Findings>& findings) {
+Designs compared_answers(const std::vector<Reported>& subjects) {
+  std::vector<Findings> findings;
+  for (const Reported& subject : subjects)
+    if (subject.findings) findings.push_back(*subject.findings);
   Designs designs = designs_of(findings);
   const auto has_first_build = [&](const Findings& one) { return one.report.provenance.build == findings.front().report.provenance.build; };
   if (std::all_of(findings.begin(), findings.end(), has_first_build)) return designs;
@@ -70,28 +72,23 @@ Exit report(const Arguments& arguments) {
     return Exit::input_or_output;
   }
   listen_to_signals();
-  std::vector<std::optional<Source>> sources;  // Findings point to their scenarios.
-  std::vector<Findings> findings;
-  std::optional<Designs> designs;
+  std::vector<Reported> subjects;
+  std::string said;
   for (const std::string& operand : arguments.operands) {
     auto found = reported(operand, arguments);
     if (!found) return found.error();
-    sources.push_back(found->source);
-    if (found->findings) findings.push_back(std::move(*found->findings));
-    designs = std::move(found->designs);
+    if (found->findings && !found->findings->version_note.empty()) said += found->findings->version_note + '\n';
+    subjects.push_back(std::move(*found));
   }
-  if (findings.size() > 1) designs = compared_answers(findings);
+  std::optional<Designs> designs = subjects.size() > 1 ? compared_answers(subjects) : std::move(subjects.front().designs);
   if (stop_asked()) {
     log_error("interrupted: nothing is written");
     return Exit::interrupted;
   }
-  if (const auto written = analysis::write_file(path, analysis::page("report", page_data(findings, designs ? &*designs : nullptr))); !written) {
+  if (const auto written = analysis::write_file(path, report_page(std::move(subjects), std::move(designs))); !written) {
     log_errors(written.error());
     return Exit::input_or_output;
   }
-  std::string said;
-  for (const Findings& one : findings)
-    if (!one.version_note.empty()) said += one.version_note + '\n';
   return print(said + "Written: " + path + "\n");
 }
 

@@ -17,6 +17,7 @@
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/recall.hpp"
+#include "scenarios/cli/report_page.hpp"
 #include "scenarios/cli/request.hpp"
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/summary.hpp"
@@ -174,7 +175,8 @@ Exit run_scenario(const Arguments& typed) {
 
   const auto written = out->write(
       [&](Format format) { return text_of(report, format); },
-      [&](const AnswerFile& file) { return run_files->at(file.path).finish(report.provenance, report.metrics, report.self_checks, report.raised); });
+      [&](const AnswerFile& file) { return run_files->at(file.path).finish(report.provenance, report.metrics, report.self_checks, report.raised); },
+      [&] { return page_of_run(arguments, *loaded->source, report); });
   if (!written) log_errors(written.error());
   const Format format = arguments.format.value_or(Format::table);
   std::string text = format == Format::table ? shown(report, arguments) : text_of(report, format);

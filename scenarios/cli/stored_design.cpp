@@ -14,7 +14,7 @@
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/recall.hpp"
-#include "scenarios/report/designs.hpp"
+#include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/run/resources.hpp"
 
 namespace nines::scenarios {
@@ -23,10 +23,9 @@ namespace {
 // Advice of earlier releases does not name its choice. It is the cheapest design that met the requirements.
 std::optional<std::uint64_t> advised_point(const std::string& file, const analysis::Provenance& from, const Space& space) {
   if (const auto point = advised_design(from); point && *point < space.points()) return point;
-  auto read = analysis::read_sweep(file);
-  if (!read || read->points.size() != space.points()) return std::nullopt;
-  keep_most_relevant(read->points);
-  const Designs designs = designs_of(space, from.scenario, from.question, std::move(read->points));
+  const auto stream = analysis::stream_sweep(file);
+  if (!stream || stream->points != space.points()) return std::nullopt;
+  const Designs designs = sweep_designs(space, *stream, StoredAdvice{});
   return designs.chosen ? std::optional(designs.all[*designs.chosen].point) : std::nullopt;
 }
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/cli/log.hpp"
+#include "scenarios/cli/report_page.hpp"
 #include "scenarios/cli/words.hpp"
 #include "scenarios/sweep/journal.hpp"
 
@@ -73,7 +74,8 @@ Result<void> write_sweep_files(const Arguments& arguments, const SweepSetup& set
     }
   };
   return AnswerWriter(arguments).write(
-      text_of, [&](const AnswerFile& file) { return result.write(file.path, result_kind_of(file), from, setup.loaded.text); });
+      text_of, [&](const AnswerFile& file) { return result.write(file.path, result_kind_of(file), from, setup.loaded.text); },
+      [&] { return page_of_sweep(arguments, result.stream(from, setup.loaded.text)); });
 }
 
 }  // namespace nines::scenarios

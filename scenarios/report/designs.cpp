@@ -1,136 +1,94 @@
 #include "scenarios/report/designs.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <set>
 #include <utility>
 
 #include <nlohmann/json.hpp>
 
-#include "analysis/choose/frontier.hpp"
+#include "analysis/export/sweep_reading.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/report/answer_parts.hpp"
+#include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/compare/compare.hpp"
 #include "scenarios/run/expect.hpp"
-#include "scenarios/sweep/overview.hpp"
+#include "scenarios/sweep/aims.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
 namespace {
 
-// Marks the designs that another one beats in cost and downtime. Designs without a price or a downtime are not compared.
-void mark_beaten(std::vector<DesignRow>& designs) {
-  std::vector<analysis::Choice> choices;
-  std::vector<std::size_t> compared;
+// Marks the designs of a comparison that are not on the frontier, and counts them. Costs in different currencies are not compared.
+void mark_beaten(Designs& designs) {
+  std::vector<analysis::Aims> aims;
   std::set<std::string> currencies;
-  for (std::size_t i = 0; i < designs.size(); ++i) {
-    const analysis::Metric *cost = find(designs[i].metrics, analysis::named::cost_month), *down = most_down(designs[i].metrics);
-    if (cost == nullptr || down == nullptr || !cost->value || !down->value) continue;
-    if (!std::isfinite(*cost->value) || !std::isfinite(*down->value)) continue;
-    currencies.insert(cost->unit);
-    choices.push_back({.cost = *cost->value, .downtime = *down->value});
-    compared.push_back(i);
+  for (const DesignRow& design : designs.all) {
+    aims.push_back(aims_of(design.metrics));
+    if (const analysis::Metric* cost = find(design.metrics, analysis::named::cost_month)) currencies.insert(cost->unit);
   }
-  if (currencies.size() != 1) return;
-  for (const analysis::Ranked& one : analysis::ranked(choices)) designs[compared[one.index]].is_beaten = one.beaten.has_value();
-}
-
-// "replication" for the axis cluster.replication.
-std::string title_of(const Dimension& dimension) { return dimension.name.substr(dimension.name.rfind('.') + 1); }
-
-// The sweep as `nines sweep` sums it up.
-Overview overview_of(const Space& space, const std::vector<std::optional<analysis::SweepRow>>& points) {
-  Overview overview(space);
-  for (std::uint64_t point = 0; point < points.size(); ++point) {
-    if (!points[point]) continue;
-    const auto scenario = space.scenario(point);
-    Row row{.point = point, .replications = points[point]->replications, .years = 0, .fingerprint = {}, .metrics = points[point]->metrics, .expectations = {}, .warnings = {}};
-    row.alarms = points[point]->alarms;
-    if (row.replications > 0) row.fingerprint = std::to_string(point);  // Simulated histories differ from each other.
-    if (scenario && *scenario) row.expectations = judge((*scenario)->expect, row.metrics);
-    // The designs of an advice also have requirements that no expectation contains, such as the number of zones.
-    const analysis::SweepVerdict recorded = points[point]->expectations;
-    if (worst(row.expectations) == analysis::Verdict::passed && (recorded == analysis::SweepVerdict::failed || recorded == analysis::SweepVerdict::undecided))
-      row.expectations.push_back({.text = "all requirements",
-                                  .verdict = recorded == analysis::SweepVerdict::failed ? analysis::Verdict::failed : analysis::Verdict::undecided,
-                                  .because = "see nines advise"});
-    if (row.expectations.empty() && recorded == analysis::SweepVerdict::passed)
-      row.expectations.push_back({.text = "all requirements", .verdict = analysis::Verdict::passed, .because = "see nines advise"});
-    overview.add(row);
+  if (currencies.size() > 1)
+    for (analysis::Aims& one : aims) one.cost = analysis::Aims::unknown;
+  const std::vector<bool> frontier = analysis::pareto_frontier(aims);
+  for (std::size_t i = 0; i < aims.size(); ++i) {
+    designs.all[i].is_beaten = !frontier[i];
+    count(aims[i], frontier[i], designs.all[i].expectations, designs.counts);
   }
-  return overview;
-}
-
-analysis::AnswerTable stored_table(const nlohmann::json& stored) {
-  using Align = analysis::AnswerTable::Align;
-  analysis::AnswerTable table;
-  for (const auto& heading : stored.at("headings"))
-    table.headings.push_back(
-        {heading.at("title").get<std::string>(), heading.at("unit").get<std::string>(), heading.at("align") == "right" ? Align::right : Align::left});
-  stored.at("rows").get_to(table.rows);
-  stored.at("keys").get_to(table.keys);
-  stored.at("notes").get_to(table.notes);
-  for (std::vector<std::string>& row : table.rows) row.resize(table.headings.size());  // The file may have been edited.
-  return table;
 }
 
 analysis::ShortAnswer compared_answer(const nlohmann::json& result) {
   analysis::ShortAnswer answer;
-  result.at("title").get_to(answer.title);
-  const auto parts = result.find("answer_parts");
-  if (parts == result.end()) {  // Earlier releases store only sentences.
+  if (const auto parts = result.find("answer_parts"); parts != result.end())
+    answer = answer_from(*parts);
+  else  // Earlier releases store only sentences.
     result.at("answer").get_to(answer.sentences);
-    return answer;
-  }
-  parts->at("alarms").get_to(answer.alarms);
-  parts->at("sentences").get_to(answer.sentences);
-  for (const auto& line : parts->at("lines")) answer.lines.push_back({line.at("figure").get<std::string>(), line.at("words").get<std::string>()});
-  if (const auto table = parts->find("table"); table != parts->end()) answer.table = stored_table(*table);
+  result.at("title").get_to(answer.title);
   return answer;
+}
+
+analysis::Metrics evaluated_metrics(const nlohmann::json& stored) {
+  analysis::Metrics metrics;
+  for (const auto& [name, metric] : stored.items()) {
+    const auto part = [&from = metric](const char* key) {
+      return from.contains(key) && from[key].is_number() ? std::optional(from[key].get<double>()) : std::nullopt;
+    };
+    metrics.push_back({.name = name,
+                       .value = part("value"),
+                       .low = part("low"),
+                       .high = part("high"),
+                       .unit = metric.at("unit").get<std::string>(),
+                       .method = {},
+                       .band_low = part("band_low"),
+                       .band_high = part("band_high")});
+  }
+  return metrics;
 }
 
 }  // namespace
 
 void keep_most_relevant(std::vector<std::optional<analysis::SweepRow>>& points) {
-  const auto count = static_cast<std::uint64_t>(std::count_if(points.begin(), points.end(), [](const auto& row) { return row.has_value(); }));
-  if (count <= most_designs) return;
-  std::vector<analysis::Choice> choices;
-  std::vector<std::size_t> compared;
+  std::vector<analysis::Aims> aims;
+  std::vector<std::size_t> included;
   for (std::size_t i = 0; i < points.size(); ++i) {
     if (!points[i]) continue;
-    const analysis::Metric *cost = find(points[i]->metrics, analysis::named::cost_month), *down = most_down(points[i]->metrics);
-    if (cost == nullptr || down == nullptr || !cost->value || !down->value) {
-      points[i].reset();
-      continue;
-    }
-    choices.push_back({.cost = *cost->value, .downtime = *down->value});
-    compared.push_back(i);
+    aims.push_back(aims_of(points[i]->metrics));
+    included.push_back(i);
   }
-  std::vector<analysis::Ranked> order = analysis::ranked(choices);  // The cheapest first.
-  const auto is_important = [&](const analysis::Ranked& one) {
-    return !one.beaten || points[compared[one.index]]->expectations == analysis::SweepVerdict::passed;
-  };
-  std::stable_partition(order.begin(), order.end(), is_important);
-  for (std::size_t i = most_designs; i < order.size(); ++i) points[compared[order[i].index]].reset();
+  const std::vector<bool> kept = sample_for_page(aims, {analysis::pareto_frontier(aims)});
+  for (std::size_t i = 0; i < included.size(); ++i)
+    if (!kept[i]) points[included[i]].reset();
 }
 
 Designs designs_of(const Space& space, const std::string& name, const std::string& question, std::vector<std::optional<analysis::SweepRow>> points) {
   SIM_CHECK(points.size() == space.points(), "the result has a row for every point of the sweep");
-  const Overview overview = overview_of(space, points);
-  Designs designs{.name = name, .question = question, .answer = overview.book(name).answer, .axes = {}, .all = {}};
-  for (const Dimension& dimension : space.dimensions()) designs.axes.push_back(title_of(dimension));
-  for (std::uint64_t point = 0; point < points.size(); ++point) {
-    if (!points[point]) continue;
-    if (overview.pick() && overview.pick()->point == point) designs.chosen = designs.all.size();
-    DesignRow& design = designs.all.emplace_back();
-    const std::vector<std::size_t> at = space.coordinates(point);
-    for (std::size_t d = 0; d < at.size(); ++d) design.values.push_back(space.dimensions()[d].labels[at[d]]);
-    design.metrics = std::move(points[point]->metrics);
-    design.expectations = points[point]->expectations;
-    design.alarms = std::move(points[point]->alarms);
-    design.point = point;
-    design.replications = points[point]->replications;
-  }
-  mark_beaten(designs.all);
+  analysis::SweepStream stream;
+  stream.provenance.scenario = name;
+  stream.points = points.size();
+  stream.each = [&](const analysis::SweepStream::Receiver& to) {
+    for (std::uint64_t point = 0; point < points.size(); ++point)
+      if (points[point]) to(point, analysis::SweepRow(*points[point]));
+  };
+  Designs designs = sweep_designs(space, stream, std::nullopt);
+  designs.question = question;
   return designs;
 }
 
@@ -156,31 +114,35 @@ std::optional<Designs> compared_designs(const std::string& json) {
       add("availability", "downtime", analysis::named::downtime, "min/year");
       add("price", "cost", analysis::named::cost_month, money);
       add("load", "healthy", analysis::named::throughput_healthy, "1/s");
+      for (const Json& evaluation : result.value("evaluations", Json::array()))  // Earlier releases store only the tables.
+        if (evaluation.at("name").get<std::string>() == name) design.metrics = evaluated_metrics(evaluation.at("metrics"));
     }
   } catch (const Json::exception&) {
     return std::nullopt;
   }
-  mark_beaten(designs.all);
+  mark_beaten(designs);
+  return designs;
+}
+
+Designs compared_designs(const std::vector<Side>& sides, analysis::ShortAnswer answer) {
+  Designs designs{.name = "Comparison", .question = {}, .answer = std::move(answer), .axes = {"scenario"}, .all = {}};
+  for (const Side& side : sides) {
+    designs.all.push_back({.values = {side.name}, .metrics = side.metrics, .alarms = side.alarms});
+    if (side.scenario == nullptr) continue;
+    designs.all.back().expectations = sweep_verdict(judge(side.scenario->expect, side.metrics));
+    designs.all.back().limits = limits_of(*side.scenario);
+  }
+  mark_beaten(designs);
   return designs;
 }
 
 Designs designs_of(const std::vector<Findings>& answers) {
   std::vector<Side> sides;
-  Designs designs{.name = "Comparison", .question = {}, .answer = {}, .axes = {"scenario"}, .all = {}};
   for (const Findings& found : answers) {
     const std::string& name = found.report.provenance.scenario;
     sides.push_back({.name = name, .operand = name, .metrics = found.report.metrics, .scenario = found.scenario, .alarms = found.report.raised});
-    designs.all.push_back({.values = {name}, .metrics = found.report.metrics, .alarms = found.report.raised});
-    const auto& expected = found.report.expectations;
-    if (expected.empty()) continue;
-    const analysis::Verdict worst_of = worst(expected);
-    designs.all.back().expectations = worst_of == analysis::Verdict::passed   ? analysis::SweepVerdict::passed
-                                      : worst_of == analysis::Verdict::failed ? analysis::SweepVerdict::failed
-                                                                              : analysis::SweepVerdict::undecided;
   }
-  designs.answer = comparison(sides).answer;
-  mark_beaten(designs.all);
-  return designs;
+  return compared_designs(sides, comparison(sides).answer);
 }
 
 }  // namespace nines::scenarios

@@ -73,6 +73,11 @@ Findings findings_of(const Source& source, const Evaluation& evaluation, const R
 
 void show_stored(analysis::Report stored, const Evaluation& evaluation, Findings& findings) {
   stored.subject = evaluation.report().subject;
+  // The file of a sweep stores a method only if all points share it.
+  for (analysis::Metric& metric : stored.metrics)
+    if (const analysis::Metric* again = find(evaluation.report().metrics, metric.name);
+        metric.method.empty() && again != nullptr && again->value == metric.value)
+      metric.method = again->method;
   stored.expectations = judge(evaluation.scenario().expect, stored.metrics);
   note_guesses(evaluation.scenario().expect, stored.metrics, stored.expectations);
   findings.report = std::move(stored);

@@ -18,11 +18,12 @@
 #include "models/quorum/quorum.hpp"
 #include "scenarios/explain/explain_load.hpp"
 #include "scenarios/incident/incident_answer.hpp"
+#include "scenarios/report/answer_parts.hpp"
+#include "scenarios/report/designs_json.hpp"
 #include "scenarios/run/bill_metrics.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/run/load_study.hpp"
-#include "scenarios/sweep/rows.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -33,24 +34,6 @@ constexpr std::size_t most_brokers = 200, most_replicas = 20'000;  // More do no
 constexpr std::size_t most_bars = 120;                             // Of an incident's chart.
 
 Json number(double value) { return std::isfinite(value) ? Json(value) : Json(nullptr); }
-
-const char* word(analysis::AnswerLine::Mark mark) {
-  switch (mark) {
-    case analysis::AnswerLine::Mark::good: return "good";
-    case analysis::AnswerLine::Mark::bad: return "bad";
-    case analysis::AnswerLine::Mark::open: return "open";
-    case analysis::AnswerLine::Mark::none: break;
-  }
-  return "";
-}
-
-Json answer_json(const analysis::ShortAnswer& answer) {
-  constexpr std::array topics{"", "downtime", "setting"};
-  Json lines = Json::array();
-  for (const analysis::AnswerLine& line : answer.lines)
-    lines.push_back({{"figure", line.figure}, {"words", line.words}, {"mark", word(line.mark)}, {"topic", topics.at(static_cast<std::size_t>(line.topic))}});
-  return {{"title", answer.title}, {"alarms", answer.alarms}, {"sentences", answer.sentences}, {"lines", std::move(lines)}};
-}
 
 // The tables of a book by their keys.
 Json tables_json(std::vector<analysis::Sheet> sheets) {
@@ -251,36 +234,14 @@ Json words_json(const Findings& found) {
   return words;
 }
 
-// --- Several designs ---
-
-Json designs_json(const Designs& designs) {
-  Json rows = Json::array();
-  for (const DesignRow& design : designs.all) {
-    const analysis::Metric *down = most_down(design.metrics), *cost = find(design.metrics, analysis::named::cost_month),
-                           *carries = find(design.metrics, analysis::named::throughput_healthy);
-    const auto of = [](const analysis::Metric* metric, std::optional<double> analysis::Metric::*part) {
-      return metric != nullptr && metric->*part ? number(*(metric->*part)) : Json(nullptr);
-    };
-    rows.push_back({{"values", design.values},
-                    {"downtime", of(down, &analysis::Metric::value)},
-                    {"low", of(down, &analysis::Metric::low)},
-                    {"high", of(down, &analysis::Metric::high)},
-                    {"rare", of(down, &analysis::Metric::band_low)},
-                    {"frequent", of(down, &analysis::Metric::band_high)},
-                    {"cost", of(cost, &analysis::Metric::value)},
-                    {"carries", of(carries, &analysis::Metric::value)},
-                    {"currency", cost != nullptr ? Json(cost->unit.substr(0, cost->unit.find('/'))) : Json(nullptr)},
-                    {"expectations", analysis::word(design.expectations)},
-                    {"beaten", design.is_beaten}});
+// The availability of each cluster as people read it, by the prefix of the cluster's metrics.
+Json availability_json(const analysis::Metrics& metrics) {
+  Json all = Json::object();
+  for (const analysis::Metric& metric : metrics) {
+    const std::string_view name = analysis::without_cluster(metric.name);
+    if (name == analysis::named::uptime_all) all[metric.name.substr(0, metric.name.size() - name.size())] = analysis::availability_said(metric);
   }
-  return {{"name", designs.name},
-          {"question", designs.question},
-          {"answer", answer_json(designs.answer)},
-          {"version", designs.version},
-          {"build", designs.build},
-          {"axes", designs.axes},
-          {"chosen", designs.chosen ? Json(*designs.chosen) : Json(nullptr)},
-          {"rows", std::move(rows)}};
+  return all;
 }
 
 Json found_json(const Findings& found) {
@@ -289,6 +250,7 @@ Json found_json(const Findings& found) {
   out["name"] = from.scenario;
   out["question"] = from.question;
   out["years"] = from.years;
+  out["availability"] = availability_json(found.report.metrics);
   out["answer"] = answer_json(analysis::short_answer(found.report));
   out["run"] = Json::parse(analysis::json(found.report));
   out["raised"] = Json(out["run"]["alarms"]);

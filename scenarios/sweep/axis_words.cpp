@@ -36,19 +36,6 @@ std::string usual_title(const Dimension& axis) {
   return needs_parent ? last_keys(path, 2) : key;
 }
 
-// Titles that several axes would share get more keys of their paths.
-std::vector<std::string> titles_of(const std::vector<Dimension>& axes) {
-  std::vector<std::string> titles;
-  std::transform(axes.begin(), axes.end(), std::back_inserter(titles), usual_title);
-  constexpr std::size_t most_keys = 6;
-  for (std::size_t keys = 2; keys <= most_keys; ++keys) {
-    const std::vector<std::string> before = titles;
-    for (std::size_t i = 0; i < axes.size(); ++i)
-      if (std::count(before.begin(), before.end(), before[i]) > 1) titles[i] = last_keys(axes[i].name, keys);
-  }
-  return titles;
-}
-
 // The items of "[a, b]", or the text itself.
 std::vector<std::string> items_in(std::string_view label) {
   if (!label.starts_with('[') || !label.ends_with(']')) return {std::string(label)};
@@ -89,8 +76,21 @@ std::string with_fewer_digits(const std::string& label) {
 
 }  // namespace
 
+// Titles that several axes would share get more keys of their paths.
+std::vector<std::string> axis_titles(const std::vector<Dimension>& axes) {
+  std::vector<std::string> titles;
+  std::transform(axes.begin(), axes.end(), std::back_inserter(titles), usual_title);
+  constexpr std::size_t most_keys = 6;
+  for (std::size_t keys = 2; keys <= most_keys; ++keys) {
+    const std::vector<std::string> before = titles;
+    for (std::size_t i = 0; i < axes.size(); ++i)
+      if (std::count(before.begin(), before.end(), before[i]) > 1) titles[i] = last_keys(axes[i].name, keys);
+  }
+  return titles;
+}
+
 AxisWords::AxisWords(const Space& space) : space_(&space) {
-  const std::vector<std::string> titles = titles_of(space.dimensions());
+  const std::vector<std::string> titles = axis_titles(space.dimensions());
   for (const Dimension& dimension : space.dimensions()) {
     Words& words = axes_.emplace_back(Words{titles[axes_.size()], common_region(dimension), {}});
     for (const std::string& label : dimension.labels)

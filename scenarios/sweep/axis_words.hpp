@@ -10,6 +10,8 @@
 
 namespace nines::scenarios {
 
+std::vector<std::string> axis_titles(const std::vector<Dimension>& axes);  // As AxisWords::title() gives them.
+
 class AxisWords {
  public:
   explicit AxisWords(const Space& space);

@@ -144,6 +144,17 @@ Result<void> SweepResult::write(const std::string& path, ResultKind kind, const 
   return table->finish();
 }
 
+analysis::SweepStream SweepResult::stream(const analysis::Provenance& from, const std::string& sweep_text) const {
+  const auto each = [this](const analysis::SweepStream::Receiver& to) {
+    rows_([&](Row&& row) {
+      const std::uint64_t point = row.point;
+      std::erase_if(row.metrics, [](const analysis::Metric& metric) { return !metric.value && !metric.low && !metric.high; });
+      to(point, row_of(std::move(row)));
+    });
+  };
+  return {.provenance = from, .sweep_text = sweep_text, .points = shape_.points(), .each = each, .has_other_builds = !made_by_.empty()};
+}
+
 void SweepResult::print(ResultKind kind, const std::function<void(const std::string&)>& to) const {
   SIM_CHECK(kind != ResultKind::hdf5, "HDF5 is not text");
   const analysis::SweepLines lines(shape_, kind == ResultKind::csv ? analysis::SweepLines::Format::csv : analysis::SweepLines::Format::jsonl);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/export/sweep_reading.hpp"
 #include "analysis/export/sweep_shape.hpp"
 #include "analysis/stats/provenance.hpp"
 #include "scenarios/sweep/course.hpp"
@@ -37,6 +38,8 @@ class SweepResult {
   Result<void> write(const std::string& path, ResultKind kind, const analysis::Provenance& from, const std::string& sweep_text) const;
   // Produces the same content as text, in pieces. Only for CSV and JSON lines.
   void print(ResultKind kind, const std::function<void(const std::string&)>& to) const;
+  // The content of the HDF5 file without the file. The result must outlive the stream.
+  analysis::SweepStream stream(const analysis::Provenance& from, const std::string& sweep_text) const;
 
  private:
   // `rows` is null if only this build made the points.

@@ -23,10 +23,11 @@ function sources(data, answer) {
     items = [...(bill?.items.rows ?? [])].sort((a, b) => b.amount - a.amount);
   const levels = [clusters[0].promise, run.metrics['uptime.promise']?.value].map(level => (1 - level) * 525960),
     basis = clusters[0].explained_minutes,
-    summary = [answer.answer, answer.version_note, of('downtime.minutes', 'uptime'), levels];
+    summary = [answer.answer, answer.availability, answer.version_note, of('downtime.minutes', 'uptime'), levels];
   return {
     '': [...summary, data.designs],
-    'answer-of-one': summary,
+    'answer-of-all': [data.designs?.answer],
+    'answer-of-one': [...summary, data.designs?.dimensions],
     places: [clusters[0].places, of('throughput', 'failover', 'survival')],
     downtime: [of('attribution', 'downtime.share', 'improvements', 'protection'), minutes, rest(minutes, 'value', 7), down, basis],
     load: [
@@ -37,7 +38,7 @@ function sources(data, answer) {
       incident && 100 - (100 * incident.total.completed) / incident.total.offered,
     ],
     cost: [bill, answer.not_billed, rest(items, 'amount', 10)],
-    designs: [data.designs],
+    designs: [data.designs, data.designs?.rows.length],
     trust: [of('tornado', 'downtime'), run, answer.assumptions, answer.warnings, answer.commands, basis],
   };
 }
@@ -110,7 +111,7 @@ async function check_figures(page, result) {
   );
 }
 
-// By mouse and by keyboard: places are lost and restored, tables open and are sorted, scenarios and clusters change.
+// By mouse and by keyboard: places are lost and restored, tables open, scenarios and clusters change. designs.mjs tests the chart of designs.
 async function check_controls(page) {
   const name = page.title_of_test,
     places = page.locator('.place > button'),
@@ -123,7 +124,10 @@ async function check_controls(page) {
       `${name}: a click does not take a place away`,
     );
     if (name.startsWith('camunda-two-regions-failover'))
-      check(/back after \d+.min.*then carries [1-9]/.test(await meaning.textContent()), `${name}: the loss of a region does not show the failover`);
+      check(
+        /back after \d+.min.*Throughput after that: [1-9]/.test(await meaning.textContent()),
+        `${name}: the loss of a region does not show the failover`,
+      );
     await places.first().press('Enter');
     check((await meaning.textContent()) === before, `${name}: the Enter key does not restore a place`);
     await places.last().press('Space');
@@ -139,29 +143,7 @@ async function check_controls(page) {
   const link = page.locator('nav a').last();
   await link.press('Enter');
   check(page.url().endsWith(await link.getAttribute('href')), `${name}: a link leads nowhere`);
-  if ((await page.locator('#designs').count()) > 0) {
-    await page.locator('#designs summary').click();
-    const head = page.locator('#designs th').last(),
-      cell = page.locator('#designs tbody td').first();
-    const first = page.locator('#designs th').first(),
-      start = await cell.textContent();
-    await first.locator('button').click();
-    await first.locator('button').press('Enter');
-    check((await first.getAttribute('aria-sort')) === 'descending' && (await head.count()) > 0, `${name}: the table is not sorted`);
-    check(
-      (await page.locator('#designs tbody tr').count()) < 3 || (await cell.textContent()) !== start || start !== '1',
-      `${name}: sorting changes nothing`,
-    );
-  }
-  const point = page.locator('.point[tabindex="0"]');
-  if ((await point.count()) > 0) {
-    const readout = page.locator('.readout');
-    await point.focus();
-    const told = await readout.textContent();
-    await page.keyboard.press('ArrowRight');
-    check((await readout.textContent()) !== told, `${name}: an arrow key does not go to the next design`);
-  }
-  for (const select of await page.locator('select').all()) {
+  for (const select of await page.locator('.choose select').all()) {
     const shown = await page.locator('main').textContent();
     await select.focus();
     await page.keyboard.press('ArrowDown');

@@ -59,6 +59,9 @@ endforeach()
 file(WRITE ${OUT} "// Written by analysis/report/page/embed.cmake.
 #include \"analysis/report/page.hpp\"
 
+// A page may be longer than the 65,536 characters that every compiler must accept.
+#pragma GCC diagnostic ignored \"-Woverlength-strings\"
+
 namespace nines::analysis {
 
 const std::vector<Page>& pages() {

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/compare/compare.hpp"
 
@@ -23,6 +25,14 @@ TEST(Designs, OneIsBeatenByAnotherThatCostsLessAndIsDownLess) {
   EXPECT_TRUE(designs.all[1].is_beaten);
   EXPECT_FALSE(designs.all[2].is_beaten);
   EXPECT_EQ(designs.all[1].values, std::vector<std::string>{"dear"});
+}
+
+TEST(Designs, TheMostRelevantRowsIncludeTheWholeFrontier) {
+  std::vector<std::optional<analysis::SweepRow>> points;
+  for (int i = 0; i <= 2000; ++i) points.emplace_back(analysis::SweepRow{.metrics = found("", i == 1777 ? 1 : 60, 100 + i).report.metrics});
+  keep_most_relevant(points);
+  EXPECT_EQ(static_cast<std::uint64_t>(std::count_if(points.begin(), points.end(), [](const auto& row) { return row.has_value(); })), most_designs);
+  EXPECT_TRUE(points[0] && points[1777]);
 }
 
 TEST(Designs, AComparisonIsReadFromItsResult) {

@@ -18,14 +18,14 @@ const promise = () => cluster.promise ?? value_of('uptime.promise');
 // Expectations as people say them: "availability at least 99.95%" for "uptime.all >= 99.95%".
 const said_as = [
   [/\buptime\.all\b/g, 'availability'],
-  [/\buptime\.promise\b/g, 'level that can be promised'],
-  [/\bdemand_met\b/g, 'share of time in which the load is carried'],
-  [/\bcost\.month\b/g, 'cost a month'],
-  [/\bfailover\.p99\b/g, 'time of 99 of 100 failovers'],
+  [/\buptime\.promise\b/g, 'SLA that can be promised'],
+  [/\bdemand_met\b/g, 'time with the load met'],
+  [/\bcost\.month\b/g, 'monthly cost'],
+  [/\bfailover\.p99\b/g, 'p99 failover time'],
   [/>=/g, 'at least'],
   [/<=/g, 'at most'],
 ];
-const expected = text => tight(said_as.reduce((words, [name, plain]) => words.replace(name, plain), text));
+const expected = text => tight(said_as.reduce((words, [name, plain]) => words.replace(name, plain), text).replace(/(\d)%/g, '$1 %'));
 
 function alarms(list) {
   return list.length > 0 && el('ul', {class: 'alarms'}, ...list.map(alarm => el('li', null, expected(alarm))));
@@ -48,18 +48,28 @@ function lines(list) {
   );
 }
 function shown_lines(list) {
-  const figures = {'✓': 'Met', '✗': 'Not met'};
-  return el(
-    'ul',
-    {class: 'lines'},
-    ...list.map(line =>
-      el(
-        'li',
-        {class: line.mark === 'bad' && 'bad'},
-        el('b', null, figures[line.figure] ?? tight(line.figure)),
-        el('span', null, expected(line.words)),
-      ),
-    ),
+  const verdicts = {'✓': 'Met', '✗': 'Not met', '?': 'Undecided'};
+  const line = ({figure, words, mark}) =>
+    el(
+      'li',
+      {class: mark || null},
+      el('b', null, verdicts[figure] ?? tight(figure)),
+      el('span', null, figure in verdicts ? capital(expected(words)) : tight(words)),
+    );
+  return list.length > 0 && el('ul', {class: 'lines'}, list.map(line));
+}
+
+// The table inside an answer: one row or one column for each design.
+function answer_table({headings, rows, notes}) {
+  const columns = headings.map((heading, i) => ({...heading, right: heading.align === 'right', show: row => tight(row[i])}));
+  return (
+    rows.length > 0 &&
+    el(
+      'div',
+      {class: 'answer-table'},
+      table(columns, rows, {label: 'Table of the answer'}),
+      notes.map(note => el('p', null, el('small', null, note))),
+    )
   );
 }
 
@@ -72,7 +82,7 @@ function budget() {
   const most = Math.max(allowed ?? 0, down.value, has_range ? down.band_high : 0) || 1,
     at = minutes => ((100 * minutes) / most).toFixed(2) + '%';
   const range = has_range && `left:${at(down.band_low)};width:${at(down.band_high - down.band_low)};background:var(--lost-soft)`;
-  const said = minutes => (minutes >= 10 ? whole(minutes) : number(minutes, 2));
+  const label = (kind, title, value) => el('li', {class: kind}, title, el('b', null, value));
   return el(
     'div',
     {class: 'budget'},
@@ -86,45 +96,53 @@ function budget() {
     el(
       'ul',
       {class: 'labels'},
-      el('li', {class: 'down'}, el('b', null, `${said(down.value)} minutes`), 'down in an average year'),
-      has_range &&
-        el('li', {class: 'range'}, el('b', null, `${said(down.band_low)} to ${said(down.band_high)}`), 'if failures are rarer or more frequent'),
+      label('down', 'Downtime in an average year', `${rounded(down.value)}\u00a0min`),
+      has_range && label('range', 'If failures are rarer or more frequent', `${rounded(down.band_low)} to ${rounded(down.band_high)}\u00a0min`),
       is_number(down.high) &&
         down.high > down.value * (has_range ? 1.1 : 1) &&
-        el('li', null, el('b', null, `${is_number(down.low) ? said(down.low) : 'up'} to ${said(down.high)}`), 'at 95\u00a0% confidence'),
-      is_number(allowed) && el('li', {class: 'limit'}, el('b', null, `${said(allowed)} minutes`), `allowed by ${level(promise())}`),
+        label(null, '95\u00a0% interval', `${is_number(down.low) ? rounded(down.low) : 'up'} to ${rounded(down.high)}\u00a0min`),
+      is_number(allowed) && label('limit', `Allowed by ${level(promise())}`, `${rounded(allowed)}\u00a0min`),
     ),
   );
 }
 
-// The budget shows what the line about the downtime says.
-function budget_and_lines(answer) {
-  const drawing = budget();
-  return [drawing, lines(answer.lines.filter(line => !drawing || line.topic !== 'downtime'))];
+// "Availability 99.989 %". Of several clusters, the least available one is named.
+function availability_title() {
+  const prefixes = Object.keys(found.availability),
+    uptime = prefix => found.run.metrics[prefix + 'uptime.all'].value ?? found.run.metrics[prefix + 'uptime.all'].low ?? 1,
+    [worst] = prefixes.sort((a, b) => uptime(a) - uptime(b));
+  if (worst === undefined) return 'Availability unknown';
+  const figure = tight(found.availability[worst]);
+  return prefixes.length === 1 ? `Availability ${figure}` : `Lowest availability ${figure} (${worst.slice(0, -1)})`;
 }
 
-// The answer of a whole page.
-function headline(answer, question, with_budget) {
-  const [title, rest] = data.designs ? designs_headline() : [answer.sentences[0] ?? answer.title, answer.sentences.slice(1).join(' ')];
+// With one cluster, the budget shows what the line about the downtime says.
+function answer_body() {
+  const {answer} = found,
+    drawing = Object.keys(found.availability).length === 1 && budget();
+  return [alarms(answer.alarms), drawing, lines(answer.lines.filter(line => !drawing || line.topic !== 'downtime')), answer_table(answer.table)];
+}
+
+function scenario_header() {
+  const title = availability_title();
   return [
-    question && el('p', {class: 'question'}, question),
-    el('h1', {class: title.length > 50 && 'long'}, tight(title)),
-    rest && el('p', null, tight(rest)),
-    ...data.answers.map(one => one.version_note && el('p', null, one.version_note)),
-    alarms(answer.alarms),
-    ...(with_budget ? budget_and_lines(answer) : [lines(answer.lines)]),
+    found.question && el('p', {class: 'question'}, found.question),
+    el('h1', {class: title.length > 30 && 'long'}, title),
+    el('p', {class: 'subtitle'}, tight([found.answer.title + '.', ...found.answer.sentences].join(' '))),
+    found.version_note && el('p', {class: 'subtitle'}, found.version_note),
+    ...answer_body(),
   ];
 }
 
-// The answer of one of several scenarios.
+// The answer of one of several designs.
 function answer_section() {
-  const {sentences, title} = found.answer,
-    name = data.answers.length > 1 ? found.name : data.designs.chosen === null ? 'The first design' : 'The recommended design';
+  const row = designs.rows[designs.detailed],
+    name = !row ? found.name : row === chosen_row ? `${chosen_word()} design` : 'One design in detail';
   return section(
     'answer-of-one',
-    'Answer',
-    el('h2', null, tight(`${name}: ${sentences[0] ?? title}`)),
-    found.question && el('p', null, found.question),
-    el('div', {class: 'chart'}, alarms(found.answer.alarms), ...budget_and_lines(found.answer)),
+    'Details',
+    el('h2', null, `${name}: ${availability_title().replace(/^./, letter => letter.toLowerCase())}`),
+    el('p', null, tight([row ? capital(name_of(row)) + '.' : found.question, ...found.answer.sentences].join(' '))),
+    el('div', {class: 'chart'}, ...answer_body()),
   );
 }

@@ -17,7 +17,7 @@ function cost_section() {
     el(
       'h2',
       null,
-      `${is_bound ? 'At least ' : ''}${money(total, currency())} a month, ${percent(first.share)} of it for ${category(first.category)}`,
+      `Cost: ${is_bound ? 'at least ' : ''}${money(total, currency())} a month, ${percent(first.share)} of it for ${category(first.category)}`,
     ),
     found.not_billed.length > 0 && el('p', null, `Not on this bill: ${listed(found.not_billed)}.`),
     bars(
@@ -27,17 +27,22 @@ function cost_section() {
       ].filter(Boolean),
     ),
     behind(
-      'The table: every item with its source',
+      'Table: every item with its source',
       [
         {title: 'Item', key: 'what'},
         {title: 'Quantity', right: true, show: row => `${number(row.quantity, 4)} ${row.unit}`},
         {
           title: 'Price',
           right: true,
-          show: row => `${row.unit_price} ${row.unit_price_currency}${row.unit_price_months > 1 ? ` for ${row.unit_price_months} months` : ''}`,
+          show: row =>
+            `${row.unit_price.toLocaleString('en-US', {maximumFractionDigits: 12})} ${row.unit_price_currency}${row.unit_price_months > 1 ? ` for ${row.unit_price_months} months` : ''}`,
         },
-        {title: `${currency()} a month`, right: true, show: row => row.amount.toFixed(2)},
-        {title: 'Price of', key: 'date'},
+        {
+          title: `${currency()} a month`,
+          right: true,
+          show: row => row.amount.toLocaleString('en-US', {minimumFractionDigits: 2, maximumFractionDigits: 2}),
+        },
+        {title: 'Date', key: 'date'},
         {title: 'Source', key: 'source_title'},
       ],
       items,

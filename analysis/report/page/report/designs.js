@@ -1,177 +1,167 @@
 'use strict';
-// Several designs: the points of a sweep, or scenarios that are compared.
-const name_of_design = row =>
-  data.designs.axes.length === 1 && data.designs.axes[0] === 'scenario'
-    ? row.values[0]
-    : data.designs.axes.map((axis, i) => `${axis}\u00a0${row.values[i]}`).join(', ');
-const priced_designs = () => data.designs.rows.filter(row => is_number(row.cost) && is_number(row.downtime));
-const down_in_a_year = row => duration(60 * row.downtime);
+// The section of the designs: the controls, the chart and the table.
+const first_screen = 890; // Pixels. The chart ends above this line of the page if its panels can shrink enough.
+const paper_width = 860; // Pixels. Scaled to the width of A4, the text of the chart has about 8 points.
 
-// The first words of the page, where it shows several designs.
-function designs_headline() {
-  const {chosen, rows, answer} = data.designs,
-    best = chosen === null ? null : rows[chosen];
-  if (!best && answer.sentences[0] && data.answers.length !== 1) return [answer.sentences[0], answer.sentences.slice(1).join(' ')];
-  const worth = priced_designs().filter(row => !row.beaten).length;
-  if (!best) return [`${whole(worth)} of ${counted(rows.length, 'design is', 'designs are')} worth their price`, answer.sentences.join(' ')];
-  const price = is_number(best.cost) ? `${money(best.cost, best.currency)} a month` : '',
-    facts = `with ${name_of_design(best)}. It is down ${down_in_a_year(best)} in a year`;
-  if (best.expectations !== 'passed') return ['No design meets every expectation', `Closest is the one ${facts}${price && ` and costs ${price}`}.`];
+const tick_box = (label, is_on, choose) =>
+  el('label', {class: 'tick'}, el('input', {type: 'checkbox', checked: is_on, onchange: event => choose(event.target.checked)}), label);
+
+function axis_menus(view, update) {
+  const is_usual = one => one === view.across || view.panels.includes(one),
+    metrics = all_metrics.filter(one => is_usual(one) || varies(one)),
+    has_title = one => one.common in metric_titles;
+  const option = one => ({
+      value: one,
+      text: one.title + (one.currency && one.currency !== cost_variable?.currency ? `, ${one.currency}` : ''),
+      hint: one.meaning,
+    }),
+    options = [
+      ...metrics.filter(has_title),
+      ...all_axes.filter(one => is_usual(one) || one.labels.length > 1),
+      ...metrics.filter(one => !has_title(one)),
+    ].map(option);
   return [
-    price ? `The cheapest design that meets every expectation costs ${price}` : 'One design meets every expectation with the least downtime',
-    `It is the one ${facts}.`,
+    menu('Horizontal axis', options, view.across, one => update(() => (view.across = one))),
+    ...view.panels.map((up, i) => menu(`Chart ${i + 1}`, options, up, one => update(() => (view.panels[i] = one)))),
   ];
+}
+
+function filter_menus(view, update) {
+  const values = axis => axis.labels.map((text, value) => ({text, value})).sort((a, b) => axis.positions[a.value] - axis.positions[b.value]),
+    any = {text: 'All', value: ''},
+    verdicts = Object.keys(verdict_words).filter(verdict => designs.rows.some(row => row.verdict === verdict));
+  const held = axis =>
+      Object.assign(
+        menu(axis.title, values(axis), view.held.get(axis), value => update(() => view.held.set(axis, value))),
+        {axis},
+      ),
+    filter = axis =>
+      menu(axis.title, [any, ...values(axis)], '', value => update(() => (value === '' ? view.filters.delete(axis) : view.filters.set(axis, value))));
+  return [
+    ...conditions.map(held),
+    ...all_axes.filter(axis => !axis.condition && axis.labels.length > 1 && designs.kind !== 'comparison').map(filter),
+    verdicts.length > 1 &&
+      menu(capital(requirement_word) + 's', [any, ...verdicts.map(value => ({value, text: verdict_words[value]}))], '', value =>
+        update(() => (view.verdict = value)),
+      ),
+    designs.rows.some(row => !row.frontier) && tick_box('Only the frontier', false, is_on => update(() => (view.only_frontier = is_on))),
+  ].filter(Boolean);
+}
+
+// The chosen design comes first, then those with a letter, then the frontier, each in the order of the chart.
+function in_table_order({rows, view, group_of, series}) {
+  const rank = row => (series.length > 0 ? 0 : row === chosen_row ? 0 : group_of.has(row) ? 1 : row.frontier ? 2 : 3),
+    place = row => view.across.of(row) ?? Number.MAX_VALUE;
+  return [...rows].sort((a, b) => rank(a) - rank(b) || place(a) - place(b));
+}
+
+function designs_table(scene) {
+  const {view, rows} = scene,
+    has = test => rows.some(test),
+    fixed = view.panels.length > 0 ? held_conditions(view) : [],
+    usual = ['downtime.minutes_per_year', 'quorum_loss.cluster.per_year', 'throughput.healthy'].map(metric_called),
+    metrics = [...new Set([...usual, ...all_metrics.filter(one => one.name === 'cost.month'), view.across, ...view.panels])].filter(
+      one => one && !one.is_axis,
+    );
+  const range = (title, from, to) => {
+    const limits = row => [from, to].map(part => downtime_variable.figure(row)[part]),
+      text = row => (limits(row).every(is_number) && new Set(limits(row).map(rounded)).size > 1 ? limits(row).map(rounded).join(' to ') : '–');
+    return has(row => text(row) !== '–') && {title, unit: downtime_variable.unit, right: true, show: text, value: row => limits(row)[1]};
+  };
+  const column = one => ({title: one.title, unit: one.unit, right: !one.is_axis || one.has_numbers, show: one.cell, value: one.of});
+  const columns = [
+    scene.named.length > 0 && {title: 'Label', show: row => scene.group_of.get(row)?.letter ?? '', value: row => scene.group_of.get(row)?.letter},
+    ...own_axes.filter(axis => (axis.labels.length > 1 || own_axes.length === 1) && !fixed.includes(axis)).map(column),
+    ...metrics.flatMap(one =>
+      one === downtime_variable
+        ? [column(one), range('Range', 'rare', 'frequent'), has(row => row.replications > 0) && range('Simulation noise', 'low', 'high')]
+        : [column(one)],
+    ),
+    has(row => row.verdict !== 'none') && {
+      title: 'Verdict',
+      show: row => verdict_words[row.verdict],
+      value: row => row.verdict,
+      bad: row => row.verdict === 'failed',
+    },
+    {title: 'Frontier', show: row => (row.frontier ? 'Yes' : 'No'), value: row => !row.frontier},
+    has(row => row.alarms.length > 0) && {title: 'Alarms', show: row => row.alarms.join(' '), value: row => row.alarms.length},
+  ];
+  return table(columns.filter(Boolean), in_table_order(scene), {label: 'Table of the designs', sortable: true, chosen: is_ringed, first: 12});
+}
+
+// Says what the frontier is, and why the page holds fewer designs than the result.
+function designs_notes() {
+  const {counts, rows, kind} = designs,
+    kept = rows.filter(row => row.frontier).length,
+    of_frontier = kept === counts.frontier ? 'the whole frontier' : `${whole(kept)} of the ${whole(counts.frontier)} on the frontier`;
+  const is_advice = kind === 'advice' && counts.with_downtime < counts.all,
+    available = is_advice ? counts.with_downtime : counts.all;
+  return [
+    `A design is on the frontier if no other one is as good in cost, downtime, quorum losses and throughput, and better in one of them${conditions.length > 0 ? ', under the same conditions' : ''}.`,
+    downtime_variable &&
+      rows.some(row => downtime_variable.figure(row).rare !== null) &&
+      'The range is the downtime if failures are rarer or more frequent than assumed.',
+    is_advice &&
+      `The search priced ${whole(counts.all)} designs. It solved the availability of ${whole(counts.with_downtime)}, because it needed no more to find and explain its answer. Only these can be plotted, and the frontier is theirs.`,
+    kind === 'advice' &&
+      rows.some(row => row.verdict === 'undecided') &&
+      'Undecided: the search did not show that the design meets every requirement. It may, for example, carry the load only while its leaders are balanced.',
+    rows.length < available &&
+      `A page holds ${whole(rows.length)} of the ${whole(available)}: ${of_frontier}${kept < rows.length ? ', and a sample of the others across all costs' : ''}. A result that -o writes as .csv or .h5 has all rows.`,
+  ].filter(Boolean);
 }
 
 function designs_section() {
-  const {rows, chosen, axes} = data.designs,
-    priced = priced_designs(),
-    front = priced.filter(row => !row.beaten).sort((a, b) => a.cost - b.cost);
-  const title =
-    priced.length < 2
-      ? `${counted(rows.length, 'design', 'designs')} by downtime`
-      : front.length === 1
-        ? 'One design is both the cheapest and the most available'
-        : front.length === rows.length
-          ? 'Less downtime costs more: no design beats another'
-          : `${whole(front.length)} of ${whole(rows.length)} designs are worth their price`;
-  const is_small = rows.length <= 8 || priced.length < 2,
-    by_downtime = [...rows].filter(row => is_number(row.downtime)).sort((a, b) => a.downtime - b.downtime);
-  const picture = is_small
-    ? [
-        el('p', null, 'Minutes of downtime in an average year. Grey designs are beaten by another one in both downtime and price.'),
-        bars(
-          by_downtime.slice(0, 20).map(row => ({
-            name: name_of_design(row),
-            to: row.downtime,
-            value: number(row.downtime) + '\u00a0min',
-            price: is_number(row.cost) ? money(row.cost, row.currency) : priced.length > 0 && '–',
-            tone: row.beaten ? 'other' : 'lost',
-          })),
-          {wide: true},
-        ),
-      ]
-    : designs_picture(priced, front);
-  const numbers = axes.map((axis, i) => rows.every(row => row.values[i].trim() !== '' && Number.isFinite(+row.values[i])));
-  return section(
+  const view = first_view();
+  if (view.panels.length === 0)
+    return (
+      designs.rows.length > 0 &&
+      wide_section('designs', 'Designs', designs_table({view, rows: designs.rows, named: [], series: [], group_of: new Map()}))
+    );
+  let scene = scene_of(view);
+  const card = el('div', {class: 'card', hidden: true}),
+    chart = el('div', {class: 'figure', role: 'group', 'aria-label': 'Chart of the designs. Arrow keys go from design to design.'}),
+    holder = el('div', {class: 'holder'}, chart, card),
+    count = el('p', {class: 'count', 'aria-live': 'polite'}),
+    rows = el('div'),
+    filters = filter_menus(view, update),
+    zoom = tick_box('Whole range of costs', false, is_on => update(() => (view.whole_range = is_on)));
+  function draw(width = chart.clientWidth) {
+    const top = chart.getBoundingClientRect().top + scrollY,
+      room = designs.kind === 'comparison' ? Infinity : first_screen - top;
+    if (width > 0) chart.replaceChildren(figure(scene, {width, room, paint: name => `var(--${name})`, on_point: pointing(scene, card)}));
+  }
+  function update(change) {
+    change();
+    scene = scene_of(view);
+    for (const filter of filters) filter.hidden = filter.axis === view.across;
+    zoom.hidden = !scene.can_zoom;
+    count.textContent = `${whole(scene.rows.length)} of ${counted(designs.rows.length, conditions.length > 0 ? 'row' : 'design', conditions.length > 0 ? 'rows' : 'designs')}`;
+    rows.replaceChildren(designs_table(scene));
+    draw();
+  }
+  update(() => {});
+  on_width(chart, draw);
+  addEventListener('beforeprint', () => draw(paper_width));
+  addEventListener('afterprint', () => draw());
+  const button = (text, onclick) => el('button', {type: 'button', onclick}, text);
+  const buttons = el(
+    'div',
+    {class: 'buttons'},
+    button('Save SVG', () => save('.svg', 'image/svg+xml', chart_as_svg(scene))),
+    button('Save CSV', () => save('.csv', 'text/csv', rows_as_csv(in_table_order(scene)))),
+  );
+  return wide_section(
     'designs',
     'Designs',
-    el('h2', null, title),
-    ...picture,
-    behind(
-      'The table: all designs, which can be sorted',
-      [
-        ...axes.map((axis, i) => ({
-          title: capital(axis),
-          show: row => row.values[i],
-          value: row => (numbers[i] ? +row.values[i] : row.values[i]),
-          right: numbers[i],
-        })),
-        {title: 'Minutes down a year', right: true, value: row => row.downtime, show: row => number(row.downtime)},
-        {
-          title: '95 %',
-          value: row => row.low,
-          show: row => (is_number(row.low) && is_number(row.high) ? `${number(row.low)} to ${number(row.high)}` : '–'),
-        },
-        {
-          title: 'Rare to frequent failures',
-          value: row => row.frequent,
-          show: row => (is_number(row.rare) && is_number(row.frequent) ? `${whole(row.rare)} to ${whole(row.frequent)}` : '–'),
-        },
-        {title: 'A month', right: true, value: row => row.cost, show: row => (is_number(row.cost) ? money(row.cost, row.currency) : '–')},
-        {title: 'Carries a second', right: true, value: row => row.carries, show: row => rate(row.carries)},
-        {title: 'Expectations', value: row => row.expectations, show: row => (row.expectations === 'none' ? '–' : row.expectations)},
-      ],
-      rows,
-      {sortable: true, chosen: row => row === rows[chosen]},
-    ),
-  );
-}
-
-function designs_picture(priced, front) {
-  const {rows, chosen} = data.designs,
-    readout = el('p', {class: 'readout', 'aria-live': 'polite'}),
-    has_missed = priced.some(row => row.expectations === 'failed');
-  function tell(row) {
-    const range =
-      is_number(row.rare) && is_number(row.frequent) ? ` (${whole(row.rare)} to ${whole(row.frequent)} from rare to frequent failures)` : '';
-    const kept =
-      {passed: ' Meets every expectation.', failed: ' Misses an expectation.', undecided: ' An expectation is undecided.'}[row.expectations] ?? '';
-    readout.textContent = `${capital(name_of_design(row))}: ${number(row.downtime)} minutes down a year${range}, ${money(row.cost, row.currency)} a month.${kept}`;
-  }
-  tell(rows[chosen] ?? front[0]);
-  const key = (kind, words) => el('span', null, el('i', {class: 'dot-key ' + kind}), words);
-  return [
-    el(
-      'p',
-      null,
-      'The line joins the designs that no other one beats in both downtime and price. Upright lines reach from rare to frequent failures.',
-    ),
-    drawn('Cost and downtime of each design. Arrow keys go from design to design.', width => designs_chart(width, priced, front, tell), 'group'),
-    readout,
+    el('div', {class: 'controls axes screen'}, axis_menus(view, update), buttons),
+    holder,
+    el('div', {class: 'controls filters screen'}, filters, zoom, count),
+    rows,
     el(
       'div',
-      {class: 'legend'},
-      chosen !== null && key('chosen', 'recommended'),
-      key('front', 'worth its price'),
-      key('beaten', 'beaten'),
-      has_missed && key('missed', 'misses an expectation'),
+      {class: 'notes'},
+      designs_notes().map(note => el('p', null, note)),
     ),
-  ];
-}
-
-function designs_chart(width, priced, front, tell) {
-  const height = 420,
-    pad = {left: 56, right: 16, top: 34, bottom: 50},
-    {rows, chosen} = data.designs,
-    best = rows[chosen] ?? front[0];
-  const across = ticks(Math.max(...priced.map(row => row.cost)) * 1.04, width < 500 ? 3 : 7),
-    up = ticks(Math.max(...priced.map(row => row.downtime)) * 1.06, 4);
-  const x = cost => pad.left + ((width - pad.left - pad.right) * cost) / across.at(-1);
-  const y = down => height - pad.bottom - ((height - pad.top - pad.bottom) * Math.min(down, up.at(-1))) / up.at(-1);
-  const steps =
-    front.map((row, i) => (i ? `H${x(row.cost)}V${y(row.downtime)}` : `M${x(row.cost)},${y(row.downtime)}`)).join('') + `H${x(across.at(-1))}`;
-  const ordered = [...priced].sort((a, b) => a.cost - b.cost || a.downtime - b.downtime),
-    nodes = ordered.map((row, i) => {
-      const mine = row === rows[chosen],
-        kind = mine ? 'chosen' : row.expectations === 'failed' ? 'missed' : row.beaten ? 'beaten' : 'front';
-      const range = !row.beaten && is_number(row.rare) ? [row.rare, row.frequent] : [row.low ?? row.downtime, row.high ?? row.downtime];
-      return svg(
-        'g',
-        {
-          class: `point ${kind}${row.beaten ? '' : ' full'}`,
-          role: 'img',
-          tabindex: row === best ? 0 : -1,
-          'aria-label': `${name_of_design(row)}: ${whole(row.downtime)} minutes, ${money(row.cost, row.currency)}`,
-          onfocus: () => tell(row),
-          onmouseenter: () => tell(row),
-          onclick: () => tell(row),
-          onkeydown: event => step(event, i),
-        },
-        svg('circle', {cx: x(row.cost), cy: y(row.downtime), r: 13, fill: 'transparent'}),
-        svg('line', {x1: x(row.cost), x2: x(row.cost), y1: y(range[0]), y2: y(range[1])}),
-        svg('circle', {class: 'dot', cx: x(row.cost), cy: y(row.downtime), r: mine ? 9 : row.beaten ? 5 : 7}),
-      );
-    });
-  function step(event, i) {
-    const next = nodes[i + ({ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1}[event.key] ?? NaN)];
-    if (!next) return;
-    event.preventDefault();
-    nodes[i].setAttribute('tabindex', -1);
-    next.setAttribute('tabindex', 0);
-    next.focus();
-  }
-  return svg(
-    'svg',
-    {viewBox: `0 0 ${width} ${height}`, height},
-    ...axes(
-      width,
-      height,
-      pad,
-      {at: x, ticks: across, text: whole, title: `${priced[0].currency} a month`},
-      {at: y, ticks: up, text: whole, title: 'minutes down a year'},
-    ),
-    svg('path', {class: 'frontier', d: steps}),
-    ...nodes,
   );
 }

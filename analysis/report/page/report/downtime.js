@@ -18,13 +18,13 @@ function downtime_section() {
 function causes_part(causes, shares) {
   const known = shares.filter(share => is_number(share.value)).sort((a, b) => b.value - a.value);
   if (known.length === 0) return [];
-  const title = el('h2', null, `${percent(known[0].value)} of the downtime comes from ${faults(known[0].mode)}`);
+  const title = el('h2', null, `Main cause of downtime: ${faults(known[0].mode)} (${percent(known[0].value)})`);
   const by_share = behind(
-    'The table: all causes',
+    'Table: all causes',
     [
       {title: 'Cause', show: row => capital(faults(row.mode))},
       {title: 'Share of downtime', right: true, show: row => percent(row.value, 1)},
-      {title: '95 %', show: row => (is_number(row.low) ? `${percent(row.low, 1)} to ${percent(row.high, 1)}` : '–')},
+      {title: '95 % interval', show: row => (is_number(row.low) ? `${percent(row.low, 1)} to ${percent(row.high, 1)}` : '–')},
     ],
     known,
   );
@@ -36,7 +36,7 @@ function causes_part(causes, shares) {
       by_share,
     ];
   const minutes = rows => rows.reduce((sum, row) => sum + row.value * down, 0),
-    bar = (name, rows, tone) => ({name, to: minutes(rows), value: `${number(minutes(rows), 2)}\u00a0min`, tone}),
+    bar = (name, rows, tone) => ({name, to: minutes(rows), value: `${rounded(minutes(rows))}\u00a0min`, tone}),
     rest = known.slice(7),
     solved = causes.filter(row => is_number(row.but_for));
   return [
@@ -49,12 +49,12 @@ function causes_part(causes, shares) {
     other_basis(),
     solved.length === 0 && by_share,
     behind(
-      'The table: all causes',
+      'Table: all causes',
       [
         {title: 'Cause', show: row => capital(faults(row.mode))},
         {title: 'Share of downtime', right: true, show: row => percent(row.share, 1)},
-        {title: 'Minutes a year without it', right: true, show: row => '− ' + number(row.but_for)},
-        {title: 'Stops a partition, times a year', right: true, show: row => number(row.losses, 2)},
+        {title: 'Saved without it', unit: 'min a year', right: true, show: row => rounded(row.but_for)},
+        {title: 'Stops a partition', right: true, show: row => (is_number(row.losses) ? how_often(row.losses) : '–')},
       ],
       solved,
     ),
@@ -66,7 +66,7 @@ function other_basis() {
   const down = value_of('downtime.minutes_per_year'),
     basis = cluster.explained_minutes;
   if (!is_number(basis) || Math.abs(basis - down) <= 0.05 * basis) return false;
-  return el('p', null, `The result estimates ${number(down)} minutes a year. Savings and ranges refer to the ${number(basis)} of nines explain.`);
+  return el('p', null, `The result estimates ${rounded(down)} min a year. Savings and ranges refer to the ${rounded(basis)} min of nines explain.`);
 }
 
 function help_part(title) {
@@ -77,29 +77,25 @@ function help_part(title) {
   const cost = !is_number(price)
     ? ''
     : Math.abs(price) < 0.5
-      ? ' for no more money'
+      ? ' at no extra cost'
       : price > 0
         ? ` for ${money(price, currency())} more a month`
         : `, and ${money(-price, currency())} a month too`;
   return [
-    el(title, null, `One change saves ${whole(best.minutes_per_year)} minutes a year${cost}`),
-    el(
-      'p',
-      null,
-      changes.length === 1 ? capital(best.what) + '.' : 'Each change by itself, with everything else as it is.',
-    ),
+    el(title, null, `The best change saves ${rounded(best.minutes_per_year)}\u00a0min a year${cost}`),
+    el('p', null, changes.length === 1 ? capital(best.what) + '.' : 'Each change by itself, with everything else as it is.'),
     changes.length > 1 &&
       bars(
         changes.map(row => ({
           name: capital(row.what),
           to: row.minutes_per_year,
-          value: `−\u00a0${number(row.minutes_per_year, 2)}\u00a0min`,
+          value: `−\u00a0${rounded(row.minutes_per_year)}\u00a0min`,
           price: is_number(row.per_month) ? more_money(row.per_month, currency()) : 'unknown',
         })),
         {wide: true},
       ),
     behind(
-      'The table: what to write into the scenario',
+      'Table: what to write into the scenario',
       [
         {title: 'Change', show: row => capital(row.what)},
         {title: 'Write', key: 'write'},
@@ -116,12 +112,12 @@ function data_part(title) {
   const lost = row => (is_number(row) ? `up to ${duration(row)} of data` : 'all data');
   const price = is_number(remedy.per_month) ? `, for ${money(remedy.per_month, currency())} more a month` : '';
   return [
-    el(title, null, `${capital(lost(remedy.loses_s))} are lost with ${remedy.site} ${how_often(remedy.per_year)}`),
+    el(title, null, `If ${remedy.site} is destroyed (${how_often(remedy.per_year)}), ${lost(remedy.loses_s)} is lost`),
     el(
       'p',
       null,
-      `It takes ${duration(remedy.back_s)} to come back. ${capital(remedy.what)}${price}: then ${lost(remedy.then_loses_s)} are lost, and the cluster is back after ${duration(remedy.then_back_s)}.`,
+      `Recovery takes ${duration(remedy.back_s)}. ${capital(remedy.what)}${price}: then ${lost(remedy.then_loses_s)} is lost, and recovery takes ${duration(remedy.then_back_s)}.`,
     ),
-    behind('What to write against this loss', [{title: 'Write', key: 'write'}], [remedy]),
+    behind('What to write into the scenario against this loss', [{title: 'Write', key: 'write'}], [remedy]),
   ];
 }

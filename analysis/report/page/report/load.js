@@ -1,35 +1,35 @@
 'use strict';
-// What the cluster carries, how fast it answers, and what a failure under load does.
+// The throughput and the latency of the cluster, and what a failure under load does.
 function load_section() {
   const states = rows_of('capacity');
   const {demand, capacities = []} = cluster;
   if (capacities.length === 0) return false;
   const lost = capacities.at(-1),
     after_failover = lost.lost === 'region' && lost.capacity > 0 && cluster.places?.failover,
-    gone = after_failover ? 'After a failover' : lost.lost ? `Without a ${lost.lost}` : 'With all nodes';
-  const carried = lost.capacity === 0 ? `${gone} it carries nothing` : `${gone} it carries ${rate(lost.capacity)} a second`;
+    gone = after_failover ? 'after a failover' : lost.lost ? `without a ${lost.lost}` : 'with all nodes';
+  const carried = `Throughput ${gone}: ${lost.capacity === 0 ? 'none' : rate(lost.capacity) + '/s'}`;
   return section(
     'load',
     'Load',
-    el('h2', null, carried + (demand > 0 ? `; ${rate(demand)} are needed` : '')),
+    el('h2', null, carried + (demand > 0 ? `; ${rate(demand)}/s needed` : '')),
     el('p', null, `${capital(commands())} a second until the first resource is used up.`),
     bars(
       capacities.map(row => ({
-        name: row.lost ? `One ${row.lost} lost` : 'All run',
-        note: row.capacity > 0 ? `limit: ${row.limit}${row.beyond_measured ? '; beyond any load test' : ''}` : 'a partition has no leader',
+        name: row.lost ? `One ${row.lost} lost` : 'Healthy',
+        note: row.capacity > 0 ? `limit: ${row.limit}${row.beyond_measured ? '; higher than in any load test' : ''}` : 'a partition has no leader',
         to: row.capacity,
-        value: `${rate(row.capacity)} a second`,
+        value: `${rate(row.capacity)}/s`,
       })),
-      {rule: demand > 0 ? {at: demand, text: `${rate(demand)} needed`} : undefined},
+      {rule: demand > 0 ? {at: demand, text: `${rate(demand)}/s needed`} : undefined},
     ),
     behind(
-      'The table: capacity by state',
+      'Table: throughput by state',
       [
         {title: 'State', key: 'state'},
-        {title: 'Carries a second', right: true, show: row => rate(row.capacity)},
+        {title: 'Throughput', unit: 'a second', right: true, show: row => rate(row.capacity)},
         {title: 'Limit', key: 'binding'},
-        {title: 'Half within', right: true, show: row => duration(row.p50)},
-        {title: '99 of 100 within', right: true, show: row => duration(row.p99)},
+        {title: 'Median latency', right: true, show: row => duration(row.p50)},
+        {title: 'p99', right: true, show: row => duration(row.p99)},
       ],
       states,
     ),
@@ -46,25 +46,25 @@ function latency_part() {
     limit = +enough.toPrecision(1),
     within = curve.filter(row => row.p99 <= limit && !row.rejects).pop() ?? curve[0];
   return [
-    el('h3', null, `Answers take under ${duration(limit)} up to ${rate(within.load)} a second`),
+    el('h3', null, `Latency stays below ${duration(limit)} up to ${rate(within.load)} ${commands().replace('process ', '')}/s`),
     el(
       'p',
       null,
       is_number(usual) && cluster.demand > 0
-        ? `At the ${rate(cluster.demand)} a second that are needed, 99 of 100 commands are answered within ${duration(usual)}.`
-        : 'This is the time within which 99 of 100 commands are answered.',
+        ? `Latency (p99) at the load of ${rate(cluster.demand)}/s: ${duration(usual)}.`
+        : 'This is the p99: one command in 100 takes longer.',
     ),
     ...cluster.latency.notes.map(note => el('p', null, note)),
-    drawn('Answer time by load; the table below has the numbers', width => latency_chart(width, curve, 4 * limit)),
+    drawn('Latency by load; the table below has the numbers', width => latency_chart(width, curve, 4 * limit)),
     el('div', {class: 'legend'}, ...curves_of(curve).map(line => el('span', null, el('i', {class: 'stroke ' + line.tone}), line.text))),
     behind(
-      'The table: answer time by load',
+      'Table: latency by load',
       [
-        {title: 'Load a second', right: true, show: row => whole(row.load)},
-        {title: 'Half within', right: true, show: row => duration(row.p50)},
-        {title: '90 of 100 within', right: true, show: row => duration(row.p90)},
-        {title: '99 of 100 within', right: true, show: row => duration(row.p99)},
-        {title: 'A node lost: 99 of 100 within', right: true, show: row => duration(row.p99_node_lost)},
+        {title: 'Load', unit: 'a second', right: true, show: row => rate(row.load)},
+        {title: 'Median latency', right: true, show: row => duration(row.p50)},
+        {title: 'p90', right: true, show: row => duration(row.p90)},
+        {title: 'p99', right: true, show: row => duration(row.p99)},
+        {title: 'p99 without a node', right: true, show: row => duration(row.p99_node_lost)},
       ],
       curve,
     ),
@@ -111,12 +111,12 @@ function latency_chart(width, curve, top) {
       {at: x, ticks: across, text: whole, title: `${commands()} a second`},
       {at: y, ticks: up, text: tick => (tick ? duration(tick) : '0'), title: ''},
     ),
-    ...mark(end, `limit ${rate(limit)}`, 'limit', 0, width - end < 60 ? 'end' : 'middle'),
+    ...mark(end, `limit ${rate(limit)}/s`, 'limit', 0, width - end < 60 ? 'end' : 'middle'),
     ...(demand === null
       ? []
       : mark(
           demand,
-          `${rate(cluster.demand)} needed`,
+          `${rate(cluster.demand)}/s needed`,
           'rule',
           Math.abs(demand - end) < 150 ? 1 : 0,
           demand < 90 ? 'start' : width - demand < 90 ? 'end' : 'middle',
@@ -127,9 +127,9 @@ function latency_chart(width, curve, top) {
 function curves_of(curve) {
   const lost = curve.some(row => is_number(row.p99_node_lost));
   return [
-    {key: 'p99', text: '99 of 100 answers', tone: 'works'},
-    lost && {key: 'p99_node_lost', text: '99 of 100 answers, with a node lost', tone: 'lost'},
-    {key: 'p50', text: 'half of the answers', tone: 'other'},
+    {key: 'p99', text: 'p99', tone: 'works'},
+    lost && {key: 'p99_node_lost', text: 'p99 without a node', tone: 'lost'},
+    {key: 'p50', text: 'median', tone: 'other'},
   ].filter(Boolean);
 }
 
@@ -144,13 +144,13 @@ function incident_part() {
     el(
       'h3',
       null,
-      `When ${what} under load, ${lost === 0 ? 'no command fails' : `${number((100 * lost) / total.offered, 2)} % of the ${incident.commands} fail`}`,
+      `When ${what} under load, ${lost === 0 ? 'no command fails' : `${rounded((100 * lost) / total.offered)}\u00a0% of the ${incident.commands} fail`}`,
     ),
-    el('p', null, `One simulated history of ${duration(incident.length)}. Another seed gives another one.`),
+    el('p', null, `One simulated incident of ${duration(incident.length)}. Another seed gives another one.`),
     drawn(`${capital(incident.commands)} over time; the table below has the numbers`, width => incident_chart(width, seconds, incident)),
     lines(answer.lines),
     behind(
-      `The table: ${incident.commands} over time`,
+      `Table: ${incident.commands} over time`,
       [
         {title: 'From', right: true, show: row => whole(row.from) + ' s'},
         {title: 'To', right: true, show: row => whole(row.until) + ' s'},

@@ -1,14 +1,20 @@
 'use strict';
-// The page: the answer at the top, and below it the sections of one scenario and one of its clusters.
+// The page: the answer at the top, the designs if there are several, and below them the sections of one scenario and one of its clusters.
+const of_designs = designs ? [designs_section(), designs_answer_section()].filter(Boolean) : [],
+  of_scenario = el('div', {id: 'scenario'});
+
 function draw_sections() {
-  const of_scenario = found ? [data.designs && answer_section(), places_section(), downtime_section(), load_section(), cost_section()] : [];
-  const shown = [...of_scenario, data.designs && designs_section(), found && trust_section()].filter(Boolean);
-  document.getElementById('sections').replaceChildren(...shown, el('footer', null, source()));
-  document.getElementById('links').replaceChildren(...shown.map(one => el('a', {href: '#' + one.id}, one.getAttribute('aria-label'))));
+  const shown = found
+    ? [designs && answer_section(), places_section(), downtime_section(), load_section(), cost_section(), trust_section()].filter(Boolean)
+    : [];
+  of_scenario.replaceChildren(...shown, el('footer', null, source()));
+  document
+    .getElementById('links')
+    .replaceChildren(...[...of_designs, ...shown].map(one => el('a', {href: '#' + one.id}, one.getAttribute('aria-label'))));
 }
 
 function source() {
-  const {version, build, scenario, seed} = found?.run ?? data.designs,
+  const {version, build, scenario, seed} = found?.run ?? designs,
     program = build ? `nines ${version} (build ${build})` : 'an earlier version of nines';
   if (!found) return `Calculated by ${program}.`;
   return `Calculated by ${program}, scenario ${scenario.name}${scenario.hash && ` (${scenario.hash})`}, seed ${seed}.`;
@@ -16,13 +22,13 @@ function source() {
 
 // Lists of scenarios and clusters, where there are several.
 function choices() {
-  const list = (title, options, choose) =>
-    options.length > 1 &&
-    el(
-      'label',
-      null,
+  const list = (title, all, choose) =>
+    all.length > 1 &&
+    menu(
       title,
-      el('select', {onchange: event => choose(options[event.target.selectedIndex])}, ...options.map(one => el('option', null, one.name))),
+      all.map(one => ({text: one.name, value: one})),
+      all[0],
+      choose,
     );
   const clusters = el('span');
   function show_scenario(answer) {
@@ -36,16 +42,15 @@ function choices() {
   }
   const scenarios = list('Scenario', data.answers, show_scenario);
   show_scenario(found);
-  return (scenarios || clusters.firstElementChild) && el('div', {class: 'choose screen'}, scenarios, clusters);
+  return (scenarios || clusters.firstElementChild) && el('div', {class: 'choose controls screen'}, scenarios, clusters);
 }
 
-const page_name = data.designs?.name ?? found.name;
-const top_answer = data.designs?.answer ?? found.answer;
-document.title = `${page_name}: ${top_answer.sentences[0] ?? top_answer.title}`;
-const header = document.getElementById('answer');
+const page_name = designs?.name ?? found.name,
+  header = document.getElementById('answer');
+header.classList.toggle('brief', designs !== null && designs.kind !== 'comparison');
 header.append(
-  el('nav', {'aria-label': 'Sections'}, el('b', null, page_name), el('span', {id: 'links'})),
-  ...headline(top_answer, (data.designs ?? found).question, !data.designs && (found.clusters?.length ?? 1) === 1).filter(Boolean),
+  el('nav', {'aria-label': 'Sections'}, el('b', null, shortened(page_name, 60)), el('span', {id: 'links'})),
+  ...(designs ? designs_header() : scenario_header()).filter(Boolean),
 );
-const lists = choices();
-if (lists) header.append(lists);
+document.title = `${page_name}: ${header.querySelector('h1').textContent}`;
+document.getElementById('sections').append(...[...of_designs, choices(), of_scenario].filter(Boolean));

@@ -1,34 +1,59 @@
 'use strict';
 // Parts that several sections use.
 
-// A table. Columns are {title, key, show, value, right}: `show` makes the text of a row, `value` what it is sorted by.
-function table(columns, rows, {label, sortable, chosen} = {}) {
+// A list from which the reader chooses. Options are {text, value, hint}.
+function menu(label, options, value, choose) {
+  const select = el(
+    'select',
+    {onchange: () => choose(options[select.selectedIndex].value)},
+    options.map(option => el('option', {selected: option.value === value, title: option.hint}, option.text)),
+  );
+  return el('label', null, el('span', null, label), select);
+}
+
+// A table. Columns are {title, unit, key, show, value, right, bad}: `show` makes the text of a row, `value` what it is sorted by. Of more than twice
+// `first` rows, only the first are shown until the reader asks for all.
+function table(columns, rows, {label, sortable, chosen, first = Infinity} = {}) {
   const body = el('tbody');
+  let ordered = rows,
+    count = rows.length > 2 * first ? first : rows.length;
   const heads = columns.map(column => {
-    const head = el('th', {scope: 'col', class: column.right && 'right'});
+    const head = el(column.title ? 'th' : 'td', {scope: column.title ? 'col' : null, class: column.right && 'right'});
     head.append(sortable ? el('button', {type: 'button', onclick: () => sort(column, head)}, column.title) : column.title);
+    if (column.unit) head.append(el('small', null, column.unit));
     return head;
   });
   const cell = (column, row) => {
     const words = String((column.show ? column.show(row) : row[column.key]) ?? '–');
-    return el('td', {class: column.right ? 'right' : words.length < 24 ? 'short' : 'long'}, words);
+    return el('td', {class: (column.right ? 'right' : words.length < 28 ? 'short' : 'long') + (column.bad?.(row) ? ' bad' : '')}, words);
   };
-  const show = sorted =>
-    body.replaceChildren(...sorted.map(row => el('tr', {class: chosen?.(row) && 'chosen'}, ...columns.map(column => cell(column, row)))));
+  const show = () =>
+    body.replaceChildren(
+      ...ordered.slice(0, count).map(row => el('tr', {class: chosen?.(row) && 'chosen'}, ...columns.map(column => cell(column, row)))),
+    );
   function sort(column, head) {
     const down = head.getAttribute('aria-sort') === 'ascending',
       key = column.value ?? (row => row[column.key]);
     heads.forEach(other => other.removeAttribute('aria-sort'));
     head.setAttribute('aria-sort', down ? 'descending' : 'ascending');
     const order = (a, b) => (a === null) - (b === null) || (a > b ? 1 : a < b ? -1 : 0) * (down ? -1 : 1); // What is unknown comes last.
-    show([...rows].sort((a, b) => order(key(a) ?? null, key(b) ?? null)));
+    ordered = [...rows].sort((a, b) => order(key(a) ?? null, key(b) ?? null));
+    show();
   }
-  show(rows);
-  return el(
-    'div',
-    {class: 'scroll', tabindex: 0, role: 'region', 'aria-label': label},
-    el('table', null, el('thead', null, el('tr', null, ...heads)), body),
-  );
+  function show_all() {
+    count = rows.length;
+    show();
+    region.focus({preventScroll: true});
+    more.remove();
+  }
+  show();
+  const region = el(
+      'div',
+      {class: 'scroll', tabindex: 0, role: 'region', 'aria-label': label},
+      el('table', null, el('thead', null, el('tr', null, ...heads)), body),
+    ),
+    more = count < rows.length && el('button', {type: 'button', class: 'more', onclick: show_all}, `Show all ${whole(rows.length)} rows`);
+  return more ? el('div', null, region, el('p', {class: 'print'}, `The first ${count} of ${whole(rows.length)} rows.`), more) : region;
 }
 function behind(title, columns, rows, options) {
   return rows.length > 0 && el('details', null, el('summary', null, title), table(columns, rows, {label: title, ...options}));
@@ -80,18 +105,21 @@ function section(id, subject, ...children) {
   return el('section', {id, 'aria-label': subject}, el('div', {class: 'subject'}, subject), el('div', null, ...children));
 }
 
-// Draws at the width that there is, again whenever that changes: text keeps its size on every screen. A picture of which parts can be chosen is a
-// group, any other an image.
-function drawn(label, draw, role = 'img') {
-  const box = el('div', {class: 'chart', role, 'aria-label': label});
+const wide_section = (id, subject, ...children) => el('section', {id, class: 'wide', 'aria-label': subject}, ...children);
+
+// Calls `draw` whenever the element gets another width, so that text keeps its size on every screen.
+function on_width(box, draw) {
   let last = 0;
   new ResizeObserver(() => {
-    const width = box.clientWidth;
-    if (width && width !== last) {
-      last = width;
-      box.replaceChildren(draw(width));
-    }
+    if (box.clientWidth === 0 || box.clientWidth === last) return;
+    last = box.clientWidth;
+    draw(last);
   }).observe(box);
+}
+
+function drawn(label, draw) {
+  const box = el('div', {class: 'chart', role: 'img', 'aria-label': label});
+  on_width(box, width => box.replaceChildren(draw(width)));
   return box;
 }
 

@@ -24,12 +24,12 @@ function places_title() {
     survives = place => losses.some(row => row.lose === place) && losses.filter(row => row.lose === place).every(row => row.no_quorum === 0);
   const {brokers} = cluster.places,
     several = key => new Set(brokers.map(broker => broker[key])).size > 1;
-  if (several('region') && survives('region')) return 'Any one region may fail';
-  if (several('region') && cluster.places.failover?.carries > 0) return 'If a region fails, people fail over';
-  if (several('zone') && survives('two zones')) return 'Any two zones may fail';
-  if (several('zone') && survives('zone')) return 'Any one zone may fail. Two may not.';
+  if (several('region') && survives('region')) return 'It survives the loss of any one region';
+  if (several('region') && cluster.places.failover?.carries > 0) return 'If a region fails, operators fail over to the other';
+  if (several('zone') && survives('two zones')) return 'It survives the loss of any two zones';
+  if (several('zone') && survives('zone')) return 'It survives the loss of any one zone, but not of two';
   if (several('node') && survives('node'))
-    return several('zone') ? 'Any one node may fail. Not every zone may.' : 'Any one node may fail. The zone may not.';
+    return several('zone') ? 'It survives the loss of any node, but not of every zone' : 'It survives the loss of any node, but not of its zone';
   return brokers.length > 1 ? 'The failure of one node can stop partitions' : 'Everything depends on one node';
 }
 
@@ -54,7 +54,7 @@ function places_section() {
   }
   update();
   const key = (kind, words) => el('span', null, el('span', {class: 'replica ' + kind}), words);
-  const legend = el('div', {class: 'legend'}, key('leads', 'leads'), key('', 'has a copy'), key('stands', 'no majority'), key('gone', 'gone'));
+  const legend = el('div', {class: 'legend'}, key('leads', 'leads'), key('', 'follows'), key('stands', 'no quorum'), key('gone', 'gone'));
   return section(
     'places',
     'Places',
@@ -62,20 +62,20 @@ function places_section() {
     el('p', {class: 'screen'}, 'Choose a place to see what its loss means.'),
     el('div', {class: 'map' + (map.is_crowded ? ' many' : '')}, el('div', null, map.node, map.node.querySelector('.replica') && legend), meaning),
     behind(
-      'The table: what survives which loss',
+      'Table: what survives which loss',
       [
         {title: 'Lost', key: 'lose'},
         {title: 'Which', key: 'which'},
-        {title: 'Partitions without a majority', right: true, show: row => number(row.no_quorum)},
-        {title: 'Leader moves', right: true, show: row => number(row.leader_moves)},
-        {title: 'One copy fewer', right: true, show: row => number(row.degraded)},
+        {title: 'Partitions without a quorum', right: true, show: row => rounded(row.no_quorum)},
+        {title: 'Get a new leader', right: true, show: row => rounded(row.leader_moves)},
+        {title: 'Lose a replica', right: true, show: row => rounded(row.degraded)},
       ],
       rows_of('survival'),
     ),
   );
 }
 
-// Regions with their zones, nodes and copies. `toggle` is called with the place that is chosen.
+// Regions with their zones, nodes and replicas. `toggle` is called with the place that is chosen.
 function places_map(toggle) {
   const {brokers} = cluster.places,
     all = brokers.map((_, i) => i),
@@ -114,13 +114,13 @@ function places_map(toggle) {
   return {node, show, is_crowded};
 }
 
-// The copies that a broker holds: a circle for each, or their number if there are many.
+// The replicas that a broker holds: a circle for each, or their number if there are many.
 function copies_of(broker) {
   const held = cluster.places.partitions.flatMap((replicas, partition) => (replicas.includes(broker) ? [partition] : []));
   const kind_of = state => (!state.alive.includes(broker) ? 'gone' : !state.quorum ? 'stands' : state.leader === broker ? 'leads' : 'follows');
   if (held.length > 24) {
     const node = el('p', {class: 'counts'}),
-      words = {leads: 'leaders', follows: 'copies', stands: 'copies without a majority', gone: 'copies gone'};
+      words = {leads: 'leaders', follows: 'followers', stands: 'replicas without a quorum', gone: 'replicas gone'};
     const show = states => {
       const kinds = held.map(partition => kind_of(states[partition]));
       const parts = Object.entries(words).map(([kind, word]) => [kinds.filter(one => one === kind).length, word]);
@@ -129,7 +129,7 @@ function copies_of(broker) {
     return {node, show, number: 1};
   }
   const circles = held.map(partition => el('span', {class: 'replica', role: 'img'}, String(partition + 1)));
-  const words = {gone: 'is gone', stands: 'has no majority', leads: 'leads here', follows: 'has a copy here'};
+  const words = {gone: 'is gone', stands: 'has no quorum', leads: 'leads here', follows: 'has a follower here'};
   const show = states =>
     held.forEach((partition, i) => {
       const kind = kind_of(states[partition]);
@@ -142,12 +142,12 @@ function copies_of(broker) {
 
 function explain_loss(states, lost) {
   const {carries_without, outages, brokers, failover} = cluster.places,
-    wait = value_of('failover.p50') ?? value_of('failover.mean');
+    wait = value_of('failover.mean') ?? value_of('failover.p50');
   const healthy = value_of('throughput.healthy'),
-    needed = cluster.demand > 0 ? `; ${rate(cluster.demand)} are needed` : '';
+    needed = cluster.demand > 0 ? `; ${rate(cluster.demand)} needed` : '';
   if (lost.size === 0) {
-    const carried = is_number(healthy) && el('ul', null, el('li', null, `The cluster carries ${rate(healthy)} ${commands()} a second${needed}.`));
-    return [el('b', null, 'All places run'), carried].filter(Boolean);
+    const carried = is_number(healthy) && el('ul', null, el('li', null, `Throughput: ${rate(healthy)} ${commands()} a second${needed}.`));
+    return [el('b', null, 'The cluster is healthy'), carried].filter(Boolean);
   }
   const stopped = states.filter(state => !state.quorum).length,
     moved = states.filter(state => state.moved).length;
@@ -156,29 +156,29 @@ function explain_loss(states, lost) {
   const [place] = lost,
     kind = brokers.some(broker => broker.region === place) ? 'region' : brokers.some(broker => broker.zone === place) ? 'zone' : 'node';
   const fails_over = failover?.carries > 0 && lost.size === 1 && kind === 'region' && stopped > 0,
-    until = fails_over ? 'until people fail over.' : 'until a majority is back.';
+    until = fails_over ? 'until operators fail over.' : 'until a quorum is back.';
   const facts = [
     stopped > 0 && partitions(stopped, 'takes no writes ' + until, 'take no writes ' + until),
     fails_over && is_number(failover.back_s) && `The cluster is back after ${duration(failover.back_s)} on average.`,
-    fails_over && `It then carries ${rate(failover.carries)} ${commands()} a second${needed}.`,
+    fails_over && `Throughput after that: ${rate(failover.carries)} ${commands()} a second${needed}.`,
     moved > 0 && partitions(moved, 'gets a new leader', 'get new leaders') + (is_number(wait) ? `. Writes wait about ${duration(wait)}.` : '.'),
-    short > 0 && partitions(short, 'has one copy fewer and goes on.', 'have fewer copies and go on.'),
+    short > 0 && partitions(short, 'has fewer replicas and stays available.', 'have fewer replicas and stay available.'),
   ];
   if (lost.size === 1) {
     const carries = carries_without[place],
       often = outages[kind];
-    if (stopped < states.length && is_number(carries) && stopped === 0)
-      facts.push(`The cluster still carries ${rate(carries)} ${commands()} a second${needed}.`);
+    if (stopped < states.length && is_number(carries) && stopped === 0) facts.push(`Throughput: ${rate(carries)} ${commands()} a second${needed}.`);
     if (often.per_year > 0)
       facts.push(
-        `A ${kind} fails about ${how_often(often.per_year)}` + (is_number(often.mean_s) && !fails_over ? `, on average for ${duration(often.mean_s)}.` : '.'),
+        `A ${kind} fails about ${how_often(often.per_year)}` +
+          (is_number(often.mean_s) && !fails_over ? `, on average for ${duration(often.mean_s)}.` : '.'),
       );
   }
   const title =
     stopped === 0
-      ? 'The cluster goes on'
+      ? 'The cluster stays available'
       : stopped === states.length
-        ? 'The cluster stands still' + (fails_over ? ' until the failover' : '')
-        : `${stopped} of ${states.length} partitions stand still`;
+        ? 'The cluster is down' + (fails_over ? ' until the failover' : '')
+        : `${stopped} of ${states.length} partitions are down`;
   return [el('b', null, title), el('ul', null, ...facts.filter(Boolean).map(fact => el('li', null, fact)))];
 }

@@ -1,5 +1,9 @@
 'use strict';
 // How far to trust the answer.
+
+// Five digits. A share near 1 gets three of what it lacks, so that no availability reads as 1.0000.
+const in_full = value => number(value, value > 0.99 && value < 1 ? Math.min(12, 2 - Math.floor(Math.log10(1 - value))) : 5);
+
 function trust_section() {
   const uncertain = inputs_part(),
     methods = methods_part();
@@ -10,7 +14,7 @@ function trust_section() {
     ...methods,
     uncertain.length + methods.length === 0 && el('h2', null, 'Every figure of the result'),
     behind(
-      'The table: every assumption with its source',
+      'Table: every assumption with its source',
       [
         {title: 'Assumption', show: row => row[0]},
         {title: 'Value', show: row => row[1]},
@@ -19,15 +23,15 @@ function trust_section() {
       found.assumptions ?? [],
     ),
     behind(
-      'The table: every result with its interval and method',
+      'Table: every result with its interval and method',
       [
         {title: 'Result', show: ([name]) => name},
-        {title: 'Value', right: true, show: ([, one]) => number(one.value, 5)},
+        {title: 'Value', right: true, show: ([, one]) => in_full(one.value)},
         {
-          title: '95 %',
+          title: '95 % interval',
           show: ([, one]) =>
             is_number(one.low) || is_number(one.high)
-              ? `${is_number(one.low) ? number(one.low, 5) : 'at most'} ${is_number(one.low) && is_number(one.high) ? 'to ' : ''}${is_number(one.high) ? number(one.high, 5) : 'or more'}`
+              ? `${is_number(one.low) ? in_full(one.low) : 'at most'} ${is_number(one.low) && is_number(one.high) ? 'to ' : ''}${is_number(one.high) ? in_full(one.high) : 'or more'}`
               : '–',
         },
         {title: 'Unit', show: ([, one]) => (one.unit === '1' ? '' : one.unit)},
@@ -46,15 +50,10 @@ function inputs_part() {
   const [first] = rows,
     down = cluster.explained_minutes,
     often = row => (row.of === 'rate' ? 'how often' : 'how long');
-  const said = minutes => (minutes >= 10 ? whole(minutes) : number(minutes, 2)),
-    range = row => `${said(row.at_low)} to ${said(row.at_high)}`;
+  const range = row => `${rounded(row.at_low)} to ${rounded(row.at_high)}`;
   return [
-    el(
-      'h2',
-      null,
-      `Least certain is ${often(first)} ${faults(first.mode)} ${first.of === 'rate' ? 'occur' : 'last'}: ${range(first)} minutes a year`,
-    ),
-    el('p', null, 'Downtime in a year if one input lies at the lower or upper end of what its sources say.'),
+    el('h2', null, `Least certain input: ${often(first)} ${faults(first.mode)} ${first.of === 'rate' ? 'occur' : 'last'}`),
+    el('p', null, 'Downtime in minutes a year, if one input is at the low or the high end of what its sources say.'),
     bars(
       rows.slice(0, 7).map(row => ({
         name: capital(faults(row.mode)),
@@ -63,16 +62,16 @@ function inputs_part() {
         to: Math.max(row.at_low, row.at_high),
         value: range(row),
       })),
-      {rule: is_number(down) ? {at: down, text: `${said(down)} min expected`} : undefined},
+      {rule: is_number(down) ? {at: down, text: `${rounded(down)} min expected`} : undefined},
     ),
     behind(
-      'The table: all inputs',
+      'Table: all inputs',
       [
         {title: 'Input', show: row => `${capital(faults(row.mode))}: ${often(row)}`},
-        {title: 'From ×', right: true, show: row => number(row.low_factor, 2)},
-        {title: 'To ×', right: true, show: row => number(row.high_factor, 2)},
-        {title: 'Minutes at the low end', right: true, show: row => number(row.at_low)},
-        {title: 'Minutes at the high end', right: true, show: row => number(row.at_high)},
+        {title: 'Low factor', right: true, show: row => number(row.low_factor, 2)},
+        {title: 'High factor', right: true, show: row => number(row.high_factor, 2)},
+        {title: 'Low downtime', unit: 'min a year', right: true, show: row => rounded(row.at_low)},
+        {title: 'High downtime', unit: 'min a year', right: true, show: row => rounded(row.at_high)},
       ],
       rows,
     ),
@@ -83,7 +82,8 @@ function methods_part() {
   const checks = Object.values(found.run.self_check ?? {}),
     down = metric('downtime.minutes_per_year'),
     Title = rows_of('tornado').length > 0 ? 'h3' : 'h2';
-  const chance = is_number(down?.low) && is_number(down?.high) ? ` 95 % interval: ${number(down.low)} to ${number(down.high)} minutes a year.` : '';
+  const has_noise = is_number(down?.low) && is_number(down?.high) && rounded(down.low) !== rounded(down.high),
+    noise = has_noise ? ` Simulation noise: ${rounded(down.low)} to ${rounded(down.high)} minutes of downtime a year (95\u00a0% interval).` : '';
   if (checks.length > 0) {
     const differs = checks.some(check => check.flagged),
       least = Math.min(...checks.flatMap(check => [check.quorum_p, check.gaps_p]).filter(is_number));
@@ -92,16 +92,16 @@ function methods_part() {
       el(
         'p',
         null,
-        `${found.years > 0 ? `${whole(found.years)} simulated years are compared with an exact solution.` : ''} So large a difference has a probability of ${number(least, 2)}; below 0.0001 it would be a warning.${chance}`,
+        `${found.years > 0 ? `${whole(found.years)} simulated years are compared with an exact solution.` : ''} ${is_number(least) ? `The p-value of their difference is ${least < 1e-4 ? 'below 0.0001' : rounded(least)}; nines warns below 0.0001.` : ''}${noise}`,
       ),
     ];
   }
   if (!found.clusters) return [];
   const solved = found.years === 0,
-    years = found.years < 10 ? number(found.years, 2) : whole(found.years);
+    years = rounded(found.years);
   return [
     el(Title, null, solved ? 'The answer is solved, not simulated' : `The answer comes from ${years} simulated years`),
-    el('p', null, (found.warnings ?? []).join(' ') + chance),
+    el('p', null, (found.warnings ?? []).join(' ') + noise),
   ];
 }
 

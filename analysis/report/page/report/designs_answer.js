@@ -1,0 +1,103 @@
+'use strict';
+// The answer of a sweep, an advice or a comparison in words: the first lines of the page, and the section with the command's own answer.
+
+// "794 USD a month, 56 min of downtime a year"
+function price_and_downtime(row) {
+  const cost = all_metrics.find(one => one.name === 'cost.month' && one.of(row) !== null),
+    down = downtime_variable?.of(row) ?? null,
+    bound = down !== null && downtime_variable.figure(row).value === null ? 'at most ' : '';
+  return [cost?.text(row), down !== null && `${bound}${duration(60 * down)} of downtime a year`].filter(Boolean).join(', ');
+}
+
+function downtime_span() {
+  const all = designs.rows.map(row => downtime_variable?.of(row)).filter(is_number),
+    ends = [...new Set([Math.min(...all), Math.max(...all)].map(minutes => duration(60 * minutes)))];
+  return all.length === 0 ? 'No design has figures' : `Downtime: ${ends.join(' to ').replace(/(\u00a0\w+)( to .*\1)$/, '$2')} a year`;
+}
+
+// Nobody chooses a failure rate or the load, so the page recommends no value of them.
+function conditions_headline() {
+  const choices = own_axes.filter(axis => !conditions.includes(axis) && axis.labels.length > 1),
+    best = designs.rows.filter(row => row.best),
+    names = new Set(best.map(row => name_of(row, choices))),
+    cases = new Set(designs.rows.map(row => name_of(row, conditions))).size,
+    words = listed(conditions.filter(axis => axis.name !== 'repeat').map(axis => axis.word));
+  if (choices.length === 0) return [downtime_span(), `The sweep varies ${words}.`];
+  const rest = `Designs are compared at equal values of ${words}, which nobody chooses.`;
+  if (best.length === 0) return [designs.rows.some(row => row.verdict !== 'none') ? 'No design meets every expectation' : downtime_span(), rest];
+  if (names.size > 1) return ['The best design changes with the conditions', rest];
+  return [
+    best.length === cases ? 'One design is the best under all conditions' : 'One design is the best wherever any meets the expectations',
+    `It has ${[...names][0]}. ${rest}`,
+  ];
+}
+
+// The title of the page, and the sentence below it.
+function designs_headline() {
+  const {answer, counts, kind} = designs;
+  if (kind === 'comparison') return [answer.sentences[0] ?? answer.title, answer.sentences.slice(1).join(' ')];
+  if (conditions.some(axis => axis.name !== 'repeat')) return conditions_headline();
+  if (!chosen_row)
+    return [
+      kind === 'advice' ? 'No design meets every requirement' : downtime_span(),
+      counts.frontier > 0 && `On the frontier: ${whole(counts.frontier)} of ${counted(counts.all, 'design', 'designs')}.`,
+    ];
+  const name = name_of(chosen_row),
+    facts = price_and_downtime(chosen_row);
+  if (chosen_row.verdict !== 'passed') return [`No design meets every ${requirement_word}`, `Closest: ${name}${facts && ` (${facts})`}.`];
+  const best = (cost_variable?.of(chosen_row) ?? null) === null ? 'has the least downtime' : 'is the cheapest',
+    why =
+      kind === 'advice' || conditions.length > 0
+        ? `It ${best} that meets every ${requirement_word}.`
+        : `${whole(counts.passed)} of ${counted(counts.all, 'design', 'designs')} ${counts.passed === 1 ? 'meets' : 'meet'} every expectation, and this one ${best}.`;
+  return [`Recommended: ${facts}`, `${capital(name)}. ${why}`];
+}
+
+// Only the first alarm stands above the chart, so that the chart stays on the first screen.
+function first_alarm() {
+  const all = designs.answer.alarms;
+  if (all.length === 0) return false;
+  const text = shortened(expected(all[0]), 170),
+    link = (all.length > 1 || text !== expected(all[0])) && el('a', {href: '#answer-of-all'}, all.length > 1 ? `All ${all.length} alarms` : 'More');
+  return el('ul', {class: 'alarms'}, el('li', null, text, ' ', link));
+}
+
+function designs_header() {
+  const [title, rest] = designs_headline(),
+    {answer, question} = designs,
+    notes = data.answers.map(one => one.version_note && el('p', null, one.version_note));
+  if (designs.kind === 'comparison')
+    return [
+      el('h1', {class: 'long'}, tight(title)),
+      rest && el('p', null, tight(rest)),
+      ...notes,
+      alarms(answer.alarms),
+      answer_table(answer.table),
+      lines(answer.lines),
+    ];
+  return [
+    question && el('p', {class: 'question'}, shortened(question, 200)),
+    el('h1', null, tight(title)),
+    rest && el('p', null, shortened(tight(rest), 220)),
+    ...notes,
+    first_alarm(),
+  ];
+}
+
+// What the command printed.
+function designs_answer_section() {
+  const {answer, kind, question} = designs;
+  return (
+    kind !== 'comparison' &&
+    section(
+      'answer-of-all',
+      kind === 'advice' ? 'Advice' : 'Answer',
+      el('h2', null, tight(answer.title)),
+      question.length > 200 && el('p', null, question),
+      answer.sentences.length > 0 && el('p', null, tight(answer.sentences.join(' '))),
+      alarms(answer.alarms),
+      lines(answer.lines),
+      answer_table(answer.table),
+    )
+  );
+}

@@ -1,0 +1,124 @@
+'use strict';
+// The chart of designs as one SVG: its panels, the meaning of its marks, and the names behind its letters.
+
+// One large panel and two small ones next to it. On a narrow screen they stand below each other.
+function panel_boxes(count, width, top, height) {
+  const gap = 36;
+  if (width < 620)
+    return Array.from({length: count}, (_, i) => ({
+      x: 0,
+      y: top + (i ? 100 + 230 * i : 0),
+      width,
+      height: i ? 220 : 320,
+      has_title_below: true,
+      is_main: i === 0,
+    }));
+  const main = count === 1 ? width : Math.round((width - gap) * 0.6),
+    small = (height - 18) / (count - 1);
+  const side = i => ({
+    x: main + gap,
+    y: top + (i - 1) * small,
+    width: width - main - gap,
+    height: i === count - 1 ? small + 18 : small - 14,
+    has_title_below: i === count - 1,
+  });
+  return Array.from({length: count}, (_, i) => (i ? side(i) : {x: 0, y: top, width: main, height, has_title_below: true, is_main: true}));
+}
+
+// The marks that occur in the chart, each with a function that draws it.
+function legend_entries(scene, paint) {
+  const has = test => scene.plotted.some(test),
+    tone = scene.series.length > 1 ? 'soft' : null,
+    usual = has(row => row.verdict === 'passed') || !has(row => row.verdict !== 'none') ? 'passed' : scene.plotted[0]?.verdict;
+  const mark = (text, verdict, frontier) => ({text, draw: (x, y) => mark_shape(x, y, {verdict, frontier}, paint, tone)});
+  const stroke = (x, y) => svg('path', {d: `M${x - 8},${y - 4}h7v8h8`, fill: 'none', stroke: paint('works'), 'stroke-width': 1.5, opacity: 0.55});
+  return [
+    has(is_ringed) && {
+      text: has(row => row.best) ? `${cost_variable ? 'Cheapest' : 'Best'} that meets every expectation` : chosen_word(),
+      draw: (x, y) => ring(x, y, paint, 6.5),
+    },
+    has(row => row.frontier) && mark('On the frontier', usual, true),
+    has(row => !row.frontier) && mark('Hollow: beaten by another', usual, false),
+    has(row => row.verdict === 'failed') && mark(`Misses ${designs.kind === 'advice' ? 'a requirement' : 'an expectation'}`, 'failed', true),
+    has(row => row.verdict === 'undecided') && mark('Undecided', 'undecided', true),
+    scene.series.length === 0 &&
+      steps_of(scene.plotted, scene.view.across, scene.view.panels[0]).length > 0 && {
+        text: scene.view.across === cost_variable ? 'Best for the money' : 'Best trade-off',
+        draw: stroke,
+      },
+  ].filter(Boolean);
+}
+
+// What the chart holds fixed and what it leaves out.
+function figure_notes(scene) {
+  const {view} = scene,
+    fixed = [...held_conditions(view).map(axis => [axis, view.held.get(axis)]), ...view.filters].map(
+      ([axis, value]) => `${axis.word} ${axis.labels[value]}`,
+    );
+  if (view.verdict) fixed.push(`${requirement_word}s ${verdict_words[view.verdict].toLowerCase()}`);
+  if (view.only_frontier) fixed.push('only the frontier');
+  return [
+    fixed.length > 0 && `Shown for ${fixed.join(', ')}.`,
+    scene.outside > 0 && `Outside the chart: ${counted(scene.outside, 'design', 'designs')} above ${cost_variable.said(scene.end)}.`,
+    scene.without_figures > 0 && `Not plotted: ${counted(scene.without_figures, 'design', 'designs')} without these figures.`,
+    designs.rows.length < designs.counts.all && `The page holds ${whole(designs.rows.length)} of ${whole(designs.counts.all)} designs.`,
+  ].filter(Boolean);
+}
+
+// Everything below the panels, from y = 0 on.
+function figure_key(scene, width, paint) {
+  const nodes = [],
+    step = 21;
+  let x = 0,
+    y = 14;
+  function flow(room, draw) {
+    if (x > 0 && x + room > width) [x, y] = [0, y + step];
+    nodes.push(draw());
+    x += room;
+  }
+  for (const {text, draw} of legend_entries(scene, paint)) {
+    flow(22 + text_width(text), () => [draw(x + 8, y - 4.5), chart_text(x + 22, y, text, {fill: paint('soft')})]);
+    x += 22;
+  }
+  const widest = Math.max(0, ...scene.named.map(group => text_width(group.name))) + 44,
+    columns = Math.max(width < 620 ? 1 : 2, Math.min(4, Math.floor(width / widest))),
+    lines = Math.ceil(scene.named.length / columns);
+  scene.named.forEach((group, i) => {
+    const left = (Math.floor(i / lines) * width) / columns,
+      base = y + 8 + step * (1 + (i % lines));
+    nodes.push(
+      chart_text(left + 8, base, group.letter, {fill: paint(group.tone ?? 'ink'), 'font-weight': 600, 'text-anchor': 'middle'}),
+      chart_text(left + 22, base, fitted(group.name, width / columns - 30), {class: 'name', fill: paint('ink')}),
+    );
+  });
+  if (lines > 0) y += 8 + step * lines;
+  const notes = figure_notes(scene);
+  if (notes.length > 0) [x, y] = [0, y + step + 6];
+  for (const text of notes.flatMap(note => wrapped_lines(note, width))) {
+    flow(text_width(text), () => chart_text(x, y, text, {class: 'note', fill: paint('soft')}));
+    x += 8;
+  }
+  return {nodes: nodes.flat(), height: y + 8};
+}
+
+function wrapped_lines(text, width) {
+  const lines = [];
+  for (const word of text.split(' '))
+    if (lines.length > 0 && text_width(`${lines.at(-1)} ${word}`) <= width) lines.push(`${lines.pop()} ${word}`);
+    else lines.push(fitted(word, width));
+  return lines;
+}
+
+// `room` is the height that the figure should not exceed. The panels shrink to meet it, but stay readable.
+function figure(scene, {width, room = Infinity, paint, on_point}) {
+  const key = figure_key(scene, width, paint),
+    boxes = panel_boxes(scene.view.panels.length, width, 0, Math.max(320, Math.min(490, room - key.height - 8)));
+  const bottom = Math.max(...boxes.map(box => box.y + box.height)) + 8,
+    height = Math.ceil(bottom + key.height);
+  return svg(
+    'svg',
+    {viewBox: `0 0 ${width} ${height}`, width, height, 'font-family': chart_font, 'font-size': chart_size},
+    scene.view.panels.map((up, i) => panel(scene, up, boxes[i], paint, on_point)),
+    svg('g', {class: 'key', transform: `translate(0 ${bottom})`}, key.nodes),
+  );
+}

@@ -1,0 +1,257 @@
+'use strict';
+// One panel of the chart of designs. Colours and fonts are attributes, not classes, so that the saved SVG needs no style sheet. `paint` maps the name
+// of a colour to its value.
+
+const chart_text = (x, y, text, attributes) => svg('text', {x: +x.toFixed(1), y: +y.toFixed(1), ...attributes}, text);
+const halo = paint => ({stroke: paint('paper'), 'stroke-width': 4, 'stroke-linejoin': 'round', 'paint-order': 'stroke'});
+
+// The shape says whether a design meets its expectations. It is filled if the design is on the frontier.
+function mark_shape(x, y, {verdict, frontier}, paint, tone, radius = frontier ? 5.5 : 4) {
+  const colour = paint(tone ?? {failed: 'lost', undecided: 'soft'}[verdict] ?? 'works'),
+    look = {
+      fill: frontier ? colour : paint('paper'),
+      stroke: frontier ? paint('paper') : colour,
+      'stroke-width': frontier ? 1 : 1.4,
+      opacity: frontier ? null : 0.75,
+    };
+  const corners = {
+    failed: [
+      [-1.1, -0.8],
+      [1.1, -0.8],
+      [0, 1.2],
+    ],
+    undecided: [
+      [-1.2, 0],
+      [0, -1.2],
+      [1.2, 0],
+      [0, 1.2],
+    ],
+  }[verdict];
+  if (!corners) return svg('circle', {cx: x.toFixed(1), cy: y.toFixed(1), r: radius, ...look});
+  return svg('polygon', {points: corners.map(([dx, dy]) => `${(x + dx * radius).toFixed(1)},${(y + dy * radius).toFixed(1)}`).join(' '), ...look});
+}
+const ring = (x, y, paint, radius = 9.5) =>
+  svg('circle', {cx: x.toFixed(1), cy: y.toFixed(1), r: radius, fill: 'none', stroke: paint('ink'), 'stroke-width': 2});
+const is_ringed = row => row === chosen_row || row.best;
+const chosen_word = () => (chosen_row.verdict === 'passed' ? 'Recommended' : 'Closest');
+
+const title_with_unit = (variable, scale) => [scale.unit, scale.is_log && 'log scale'].filter(Boolean).join(', ');
+
+// The scales of a panel, and the area inside its ticks and titles.
+function panel_frame(scene, up, box) {
+  const {across} = scene.view,
+    rows = scene.plotted.filter(row => up.of(row) !== null),
+    all_up = lines_on(up, scene.rows),
+    // A requirement far above all designs would squeeze them together.
+    is_far = line => rows.length > 0 && !['uptime', 'level'].includes(up.quantity) && rows.every(row => line.value > 20 * up.of(row)),
+    lines = {across: lines_on(across, scene.rows), up: all_up.filter(line => !is_far(line)), above: all_up.filter(is_far)};
+  const values = (variable, list, own) => [...list.map(variable.of), ...own.map(line => line.value)];
+  const horizontal = scale_of(across, values(across, scene.plotted, lines.across), box.width < 460 ? 4 : 6, scene.end),
+    vertical = scale_of(up, values(up, rows, lines.up), box.height < 260 ? 3 : 5);
+  const margin = Math.min(box.width / 3, Math.max(36, ...vertical.ticks.map(tick => text_width(tick.text)))) + 10,
+    area = {left: box.x + margin, right: box.x + box.width - 4, top: box.y + 32, bottom: box.y + box.height - (box.has_title_below ? 42 : 24)};
+  const x = value => area.left + horizontal.share(value) * (area.right - area.left),
+    y = value => area.bottom - vertical.share(value) * (area.bottom - area.top);
+  return {box, area, across, up, rows, lines, horizontal, vertical, x, y, point: row => ({x: x(across.of(row)), y: y(up.of(row))})};
+}
+
+function panel_axes({box, area, across, up, horizontal, vertical, x, y}, paint) {
+  const soft = {fill: paint('soft')},
+    room = across.is_axis ? Math.max(90, (area.right - area.left) / Math.max(1, horizontal.ticks.length) - 12) : Infinity;
+  const below = horizontal.ticks.map(tick => {
+    const text = fitted(tick.text, room),
+      half = text_width(text) / 2;
+    return {text, half, at: x(tick.value), centre: Math.min(Math.max(x(tick.value), box.x + half), box.x + box.width - half)};
+  });
+  const beside = vertical.ticks.map(tick => ({text: fitted(tick.text, area.left - box.x - 9), at: y(tick.value)}));
+  const title = fitted(up.title, box.width - 4, 600, 15),
+    after = box.x + text_width(title, 600, 15) + 8,
+    unit = title_with_unit(up, vertical);
+  return [
+    chart_text(box.x, box.y + 15, title, {fill: paint('ink'), 'font-size': 15, 'font-weight': 600, class: 'panel-title'}),
+    after + text_width(unit) <= box.x + box.width && chart_text(after, box.y + 15, unit, soft),
+    ...readable_ticks(beside, tick => [tick.at - 9, tick.at + 9]).flatMap(tick => [
+      svg('line', {x1: area.left, x2: area.right, y1: tick.at, y2: tick.at, stroke: paint('line')}),
+      chart_text(area.left - 8, tick.at + 4, tick.text, {...soft, 'text-anchor': 'end'}),
+    ]),
+    svg('line', {x1: area.left, x2: area.right, y1: area.bottom, y2: area.bottom, stroke: paint('other')}),
+    ...readable_ticks(below, tick => [tick.centre - tick.half - 5, tick.centre + tick.half + 5]).flatMap(tick => [
+      svg('line', {x1: tick.at, x2: tick.at, y1: area.bottom, y2: area.bottom + 4, stroke: paint('other')}),
+      chart_text(tick.centre, area.bottom + 20, tick.text, {...soft, 'text-anchor': 'middle'}),
+    ]),
+    box.has_title_below &&
+      chart_text(
+        area.right,
+        area.bottom + 38,
+        fitted([across.title, title_with_unit(across, horizontal)].filter(Boolean).join(', '), box.width - 8),
+        {
+          fill: paint('ink'),
+          'text-anchor': 'end',
+          class: 'across-title',
+        },
+      ),
+  ];
+}
+
+// The requirements as dashed lines, and their labels.
+function panel_limits({area, lines, x, y}, placer, paint, is_main) {
+  const dashed = {class: 'limit', stroke: paint('ink'), 'stroke-dasharray': '5 4', 'stroke-width': 1.2},
+    strokes = [],
+    labels = [];
+  function label(text, corners) {
+    const width = text_width(text),
+      box = placer.take(corners(width).map(([left, top], i) => ({x: left, y: top, width, height: line_height, penalty: i / 4})));
+    if (box) labels.push(chart_text(box.x, box.y + 13, text, {fill: paint('ink'), ...halo(paint)}));
+  }
+  for (const line of lines.above) label(`Above the chart: ${line.text}`, () => [0, 1].map(row => [area.left + 4, area.top + line_height * row]));
+  for (const line of lines.up) {
+    const at = y(line.value);
+    strokes.push(svg('line', {x1: area.left, x2: area.right, y1: at, y2: at, ...dashed}));
+    label(line.text, width =>
+      [area.right - width - 2, (area.left + area.right - width) / 2, area.left + 4].flatMap(left => [
+        [left, at - line_height - 1],
+        [left, at + 2],
+      ]),
+    );
+  }
+  for (const line of lines.across.filter(one => x(one.value) <= area.right + 0.5)) {
+    const at = x(line.value);
+    strokes.push(svg('line', {x1: at, x2: at, y1: area.top, y2: area.bottom, ...dashed}));
+    if (is_main) label(line.text, width => [0, 1, 2, 3].flatMap(row => [at + 5, at - width - 5].map(left => [left, area.top + 2 + 22 * row])));
+  }
+  return {strokes, labels};
+}
+
+// The lines of a sweep along one axis, or the steps of the frontier. Each has its corners and its attributes.
+function panel_paths(scene, frame, paint) {
+  const {across, up, area, point} = frame;
+  if (scene.series.length === 0) {
+    const steps = steps_of(frame.rows, across, up).map(point),
+      edge = across.better === 'lower' ? area.right : area.left,
+      corners = steps.flatMap((step, i) => [step, {x: steps[i + 1]?.x ?? edge, y: step.y}]);
+    return steps.length === 0 ? [] : [{corners, look: {class: 'frontier', stroke: paint('works'), 'stroke-width': 1.5, opacity: 0.55}, weight: 1.5}];
+  }
+  if (!across.has_numbers && scene.series.length === 1) return [];
+  return [...scene.series].reverse().map(one => {
+    const tone = one.tone ?? (scene.series.length === 1 ? 'works' : 'line'),
+      look = {class: 'series', stroke: paint(tone), 'stroke-width': tone === 'line' ? 1 : 2};
+    return {corners: one.rows.filter(row => up.of(row) !== null).map(point), look, weight: tone === 'line' ? 0 : 1.5};
+  });
+}
+
+const path_shape = ({corners, look}) =>
+  svg('path', {
+    d: corners.map(({x, y}, i) => `${i ? 'L' : 'M'}${x.toFixed(1)},${y.toFixed(1)}`).join(''),
+    fill: 'none',
+    'stroke-linejoin': 'round',
+    ...look,
+  });
+
+// Points along a line, which labels should not cover.
+function marks_along({corners, weight}) {
+  return corners.slice(1).flatMap((to, i) => {
+    const from = corners[i],
+      count = weight > 0 ? Math.ceil(Math.hypot(to.x - from.x, to.y - from.y) / 6) : 0;
+    return Array.from({length: count}, (_, n) => ({
+      x: from.x + ((to.x - from.x) * n) / count,
+      y: from.y + ((to.y - from.y) * n) / count,
+      radius: 1,
+      weight,
+    }));
+  });
+}
+
+// Letters for the named designs and lines. The main panel also says in words which design is chosen, and names the steps where there is room.
+function panel_labels(scene, frame, placer, paint, is_main) {
+  const nodes = [];
+  // `most` is the highest penalty of a place that is still good enough.
+  function label(row, head, {after = '', below = '', tone = 'ink', most} = {}) {
+    const at = {...frame.point(row), radius: is_ringed(row) ? 11 : 6},
+      width = Math.max(text_width(head, 600) + (after && 6 + text_width(after)), text_width(below)),
+      box = placer.near(at, width, line_height * (below ? 2 : 1), most);
+    if (!box) return false;
+    const end = {x: Math.min(Math.max(at.x, box.x), box.x + box.width), y: Math.min(Math.max(at.y, box.y), box.y + box.height)},
+      start = at.radius / Math.hypot(end.x - at.x, end.y - at.y),
+      look = {class: 'label', fill: paint('soft'), ...halo(paint)};
+    const parts = [[head, {fill: paint(tone), 'font-weight': 600}], ...(after ? [[after, {}]] : [])];
+    if (box.x + width / 2 < at.x) parts.reverse(); // The letter stands next to its point.
+    nodes.push(
+      box.is_far && svg('line', {x1: at.x + (end.x - at.x) * start, y1: at.y + (end.y - at.y) * start, x2: end.x, y2: end.y, stroke: paint('soft')}),
+      svg(
+        'text',
+        {x: box.x.toFixed(1), y: (box.y + 13).toFixed(1), ...look},
+        parts.map(([text, style], i) => svg('tspan', {dx: i ? 6 : null, ...style}, text)),
+      ),
+      below !== '' && chart_text(box.x, box.y + 13 + line_height, below, look),
+    );
+    return true;
+  }
+  const shown = new Set(frame.rows),
+    has_lines = scene.series.length > 0,
+    room = 0.7 * (frame.area.right - frame.area.left),
+    steps = is_main ? steps_of(frame.rows, frame.across, frame.up) : [];
+  let waiting = scene.named;
+  if (is_main && shown.has(chosen_row)) {
+    const own = has_lines ? null : scene.group_of.get(chosen_row),
+      head = own ? `${own.letter}: ${chosen_word()}` : chosen_word(),
+      below = name_of(chosen_row);
+    const has_name = text_width(below) <= room && (label(chosen_row, head, {below, most: 2}) || label(chosen_row, head, {after: below, most: 2}));
+    if (has_name || label(chosen_row, head)) waiting = waiting.filter(group => group !== own);
+  }
+  const deserves_name = group =>
+    is_main && (has_lines || designs.kind === 'comparison' || steps.includes(group.rows[0])) && text_width(group.name) <= room;
+  for (const group of [...waiting.filter(deserves_name), ...waiting.filter(one => !deserves_name(one))]) {
+    const row = group.rows.findLast(one => shown.has(one)),
+      tone = group.tone ?? 'ink';
+    if (row && !(deserves_name(group) && label(row, group.letter, {after: group.name, tone, most: 2.5}))) label(row, group.letter, {tone});
+  }
+  return nodes;
+}
+
+// `on_point` may add attributes to the mark of a row.
+function panel(scene, up, box, paint, on_point) {
+  const frame = panel_frame(scene, up, box),
+    is_main = box.is_main,
+    is_crowded = frame.rows.length > 150,
+    weight = row => (is_ringed(row) ? 3 : scene.group_of.has(row) ? 2 : row.frontier ? 1 : 0),
+    rows = [...frame.rows].sort((a, b) => weight(a) - weight(b) || (b.verdict === 'failed') - (a.verdict === 'failed'));
+  const marks = rows.map(row => ({...frame.point(row), radius: is_ringed(row) ? 10 : 5.5, weight: weight(row) > 1 ? 12 : is_crowded ? 0.15 : 3})),
+    paths = panel_paths(scene, frame, paint),
+    {area} = frame,
+    dashes = [
+      ...frame.lines.up.map(line => ({corners: [area.left, area.right].map(x => ({x, y: frame.y(line.value)})), weight: 0.3})),
+      ...frame.lines.across.map(line => ({corners: [area.top, area.bottom].map(y => ({x: frame.x(line.value), y})), weight: 1})),
+    ];
+  const placer = label_placer({...area, top: area.top - 8}, [...marks, ...[...paths, ...dashes].flatMap(marks_along)]),
+    limits = panel_limits(frame, placer, paint, is_main);
+  const points = rows.map((row, i) => {
+    const {x, y} = marks[i],
+      tone = scene.series.length > 1 ? (scene.group_of.get(row)?.tone ?? 'other') : null,
+      radius = is_crowded && weight(row) < 2 ? (row.frontier ? 4 : 2.6) : undefined;
+    const opacity = is_crowded && weight(row) < 2 && row.verdict === 'failed' ? (row.frontier ? 0.7 : 0.4) : null;
+    return svg(
+      'g',
+      {class: 'point' + (is_ringed(row) ? ' chosen' : ''), opacity, ...on_point?.(row, is_main)},
+      mark_shape(x, y, row, paint, tone, radius),
+      is_ringed(row) && ring(x, y, paint),
+    );
+  });
+  const empty =
+    rows.length === 0 &&
+    chart_text((area.left + area.right) / 2, (area.top + area.bottom) / 2, 'No design to show', {
+      fill: paint('soft'),
+      'text-anchor': 'middle',
+      ...halo(paint),
+    });
+  return svg(
+    'g',
+    {class: 'panel'},
+    panel_axes(frame, paint),
+    limits.strokes,
+    paths.map(path_shape),
+    points,
+    limits.labels,
+    panel_labels(scene, frame, placer, paint, is_main),
+    empty,
+  );
+}

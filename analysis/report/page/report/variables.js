@@ -1,0 +1,141 @@
+'use strict';
+// What a chart of designs can plot and a table can list: the axes of the sweep and its metrics. Both are variables, which have a title and a number
+// for each row. scenarios/report/designs_json.cpp writes their data.
+const designs = data.designs ?? null;
+
+const metric_titles = {
+  'uptime.all': 'Availability',
+  'uptime.mean': 'Availability of a partition',
+  'uptime.promise': 'SLA that can be promised',
+  nines: 'Nines',
+  'downtime.minutes_per_year': 'Downtime',
+  'quorum_loss.cluster.per_year': 'Quorum losses',
+  'quorum_loss.cluster.mean': 'Length of a quorum loss',
+  'failover.per_year': 'Failovers',
+  'failover.mean': 'Failover time, mean',
+  'failover.p50': 'Failover time, median',
+  'failover.p99': 'Failover time, p99',
+  'rto.site-loss': 'RTO after the loss of a site',
+  'rpo.site-loss': 'RPO after the loss of a site',
+  'data_loss.per_year': 'Data losses',
+  'throughput.healthy': 'Throughput',
+  'throughput.long_run': 'Throughput in the long run',
+  'throughput.node_lost': 'Throughput without a node',
+  'throughput.zone_lost': 'Throughput without a zone',
+  'throughput.region_lost': 'Throughput without a region',
+  'latency.p50': 'Latency, median',
+  'latency.p99': 'Latency, p99',
+  demand_met: 'Time with the load met',
+  'cost.month': 'Cost',
+  'cost.downtime': 'Cost of downtime',
+};
+
+// How a quantity is written: the unit of a column, a number in that column, and a number with its unit.
+function notation_of({quantity, unit}) {
+  const with_unit = (words, cell) => ({unit: words, cell, said: value => `${cell(value)}\u00a0${words}`}),
+    alone = said => ({unit: '', cell: said, said});
+  if (quantity === 'money') return with_unit(unit.split('/')[0] + ' a month', whole);
+  if (quantity === 'minutes_per_year') return with_unit('min a year', rounded);
+  if (quantity === 'per_year') return with_unit('a year', rounded);
+  if (quantity === 'rate') return {unit: 'a second', cell: rate, said: value => rate(value) + '/s'};
+  if (quantity === 'duration') return alone(duration);
+  if (quantity === 'uptime') return alone(availability);
+  if (quantity === 'level') return alone(level);
+  return alone(quantity === 'nines' ? number : share => rounded(100 * share) + '\u00a0%');
+}
+
+function metric_variable(metric, column) {
+  const common = metric.cluster ? metric.name.slice(metric.cluster.length + 1) : metric.name,
+    title = metric_titles[common] ?? common;
+  const figure = row => {
+    const [value = null, low = null, high = null, rare = null, frequent = null] = [row.figures[column]].flat();
+    return {value, low, high, rare, frequent};
+  };
+  // What was never seen has only a bound. The cautious one is plotted.
+  const of = row => figure(row).value ?? (metric.better === 'lower' ? figure(row).high : figure(row).low);
+  const notation = notation_of(metric),
+    written = (row, write) =>
+      of(row) === null ? '–' : (figure(row).value !== null ? '' : metric.better === 'lower' ? '≤\u00a0' : '≥\u00a0') + write(of(row));
+  return {
+    ...metric,
+    common,
+    title: metric.cluster ? `${title} of ${metric.cluster}` : metric.worst ? `${title}, worst cluster` : title,
+    currency: metric.quantity === 'money' ? metric.unit.split('/')[0] : '',
+    unit: notation.unit,
+    said: notation.said,
+    figure,
+    of,
+    cell: row => written(row, notation.cell),
+    text: row => written(row, notation.said),
+  };
+}
+
+function axis_variable(axis, column) {
+  const are_numbers = designs.kind !== 'comparison' && axis.labels.every(label => /^\d+(\.\d+)?$/.test(label)),
+    numbers = are_numbers && axis.numbers.length === 0 ? axis.labels.map(Number) : axis.numbers,
+    has_numbers = numbers.length > 0,
+    {labels, written = labels} = axis,
+    text = row => labels[row.at[column]];
+  return {
+    ...axis,
+    is_axis: true,
+    column,
+    word: axis.title,
+    title: capital(axis.title),
+    unit: '',
+    has_numbers,
+    positions: has_numbers ? numbers : labels.map((_, i) => i),
+    of: row => (has_numbers ? numbers[row.at[column]] : row.at[column]),
+    as_written: row => written[row.at[column]],
+    cell: text,
+    text,
+  };
+}
+
+const all_axes = designs?.dimensions.map(axis_variable) ?? [],
+  all_metrics = designs?.metrics.map(metric_variable) ?? [];
+const own_axes = all_axes.filter(axis => !axis.part), // Without the paths that an axis sets together.
+  conditions = own_axes.filter(axis => axis.condition && axis.labels.length > 1);
+const metric_called = name => all_metrics.find(one => one.name === name);
+const cost_variable = metric_called('cost.month'),
+  downtime_variable = metric_called('downtime.minutes_per_year');
+const chosen_row = designs?.rows[designs.chosen] ?? null;
+const varies = variable => new Set(designs.rows.map(variable.cell).filter(cell => cell !== '–')).size > 1;
+
+// "brokers 3, replicas 3". A value that its author has labelled in words needs no title.
+function name_of(row, axes = own_axes) {
+  const telling = axes.filter(axis => axis.labels.length > 1 || designs.kind === 'advice'),
+    is_label = axis => designs.kind === 'comparison' || (axis.zipped && !/^[\d.]+$/.test(axis.text(row)));
+  return (telling.length > 0 ? telling : axes).map(axis => (is_label(axis) ? axis.text(row) : `${axis.word}\u00a0${axis.text(row)}`)).join(', ');
+}
+
+const requirement_word = designs?.kind === 'advice' ? 'requirement' : 'expectation';
+const verdict_words = {passed: 'Met', failed: 'Not met', undecided: 'Undecided', none: '–'};
+
+// A requirement as a line on a variable: {value, text}. Null if it concerns another one.
+function line_on(variable, limit) {
+  if (variable.is_axis || (limit.currency && limit.currency !== variable.currency)) return null;
+  const name = variable.cluster && limit.metric.startsWith(variable.cluster + '.') ? limit.metric.slice(variable.cluster.length + 1) : limit.metric;
+  const {value, kind} = limit;
+  if (kind !== 'expected') {
+    const applies = name === 'throughput.healthy' && variable.common.startsWith('throughput.');
+    return applies ? {value, text: `${rate(value)}/s ${kind === 'peak' ? 'at peaks' : 'needed'}`} : null;
+  }
+  if (name === 'uptime.all' && limit.minimum && variable.common === 'downtime.minutes_per_year')
+    return {value: (1 - value) * minutes_a_year, text: `${level(value)} allows ${rounded((1 - value) * minutes_a_year)}\u00a0min`};
+  if (name !== variable.common) return null;
+  if (name === 'cost.month' && !limit.minimum) return {value, text: `Budget ${money(value, variable.currency)}`, is_budget: true};
+  return {value, text: `At ${limit.minimum ? 'least' : 'most'} ${variable.quantity === 'uptime' ? level(value) : variable.said(value)}`};
+}
+
+// The lines that hold for all of these rows.
+function lines_on(variable, rows) {
+  // An advice for one of several clusters has only the metrics of that cluster.
+  const only = all_metrics.filter(one => one.cluster && one.common === variable.common),
+    subject = !variable.is_axis && !variable.cluster && only.length === 1 ? only[0] : variable;
+  const [first = [], ...others] = [...new Set(rows.map(row => row.limits))].map(set =>
+    designs.limits[set].map(limit => line_on(subject, limit)).filter(Boolean),
+  );
+  const has = (lines, line) => lines.some(one => one.value === line.value);
+  return first.filter((line, i) => !has(first.slice(0, i), line) && others.every(lines => has(lines, line)));
+}

@@ -1,0 +1,24 @@
+#include "scenarios/report/stored_advice.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "scenarios/report/answer_parts.hpp"
+
+namespace nines::scenarios {
+
+std::string stored_text(const StoredAdvice& advice) {
+  nlohmann::ordered_json all{{"cluster", advice.cluster}, {"peak_per_s", advice.peak_per_s}};
+  if (advice.answer) all["answer"] = answer_json(*advice.answer);
+  return all.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+}
+
+StoredAdvice read_advice(const std::string& text) {
+  try {
+    const auto all = nlohmann::json::parse(text);
+    return {.answer = answer_from(all.at("answer")), .cluster = all.at("cluster").get<std::string>(), .peak_per_s = all.at("peak_per_s").get<double>()};
+  } catch (const nlohmann::json::exception&) {
+    return {};
+  }
+}
+
+}  // namespace nines::scenarios

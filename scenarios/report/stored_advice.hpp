@@ -1,0 +1,22 @@
+// What the result of an advice stores in addition to its rows. The page needs it, and only the search itself can find it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "analysis/report/short_answer.hpp"
+
+namespace nines::scenarios {
+
+struct StoredAdvice {
+  std::optional<analysis::ShortAnswer> answer{};
+  std::string cluster{};  // The one that the advice sizes, if the scenario has several.
+  double peak_per_s = 0;
+  std::optional<std::uint64_t> point{};  // The advised design, or the nearest miss. It is stored on its own.
+};
+
+std::string stored_text(const StoredAdvice& advice);
+StoredAdvice read_advice(const std::string& text);  // Empty if the text has another format.
+
+}  // namespace nines::scenarios

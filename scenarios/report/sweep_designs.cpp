@@ -1,0 +1,256 @@
+#include "scenarios/report/sweep_designs.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <map>
+#include <utility>
+
+#include "analysis/stats/known_metrics.hpp"
+#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/expect.hpp"
+#include "scenarios/sweep/aims.hpp"
+#include "scenarios/sweep/axis_words.hpp"
+#include "scenarios/sweep/conditions.hpp"
+#include "scenarios/sweep/design_table.hpp"
+#include "scenarios/sweep/metric_columns.hpp"
+#include "scenarios/sweep/overview.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using analysis::SweepRow;
+using analysis::SweepVerdict;
+
+// Orders designs by cost, then by downtime. Unknown figures come last.
+std::pair<double, double> cost_order(const analysis::Aims& aims) {
+  const auto known = [](double value) { return std::isnan(value) ? std::numeric_limits<double>::infinity() : value; };
+  return {known(aims.cost), known(aims.downtime)};
+}
+
+bool sets_expectations(const Dimension& dimension) {
+  return dimension.name == "expect" || dimension.name.starts_with("expect.") || std::any_of(dimension.also.begin(), dimension.also.end(), sets_expectations);
+}
+
+// The lines of `expect:` at each point. Reading a scenario takes a millisecond, so they are read once unless an axis changes them.
+class PointExpectations {
+ public:
+  explicit PointExpectations(const Space& space)
+      : space_(&space), varies_(std::any_of(space.dimensions().begin(), space.dimensions().end(), sets_expectations)) {}
+
+  bool varies() const { return varies_; }
+
+  const std::vector<Expectation>& at(std::uint64_t point) {
+    if (is_read_ && !varies_) return lines_;
+    const auto scenario = space_->without_trace(point);
+    is_read_ = scenario && *scenario;
+    lines_ = is_read_ ? (*scenario)->expect : std::vector<Expectation>();
+    return lines_;
+  }
+
+ private:
+  const Space* space_;
+  bool varies_, is_read_ = false;
+  std::vector<Expectation> lines_;
+};
+
+// The row as `nines sweep` passed it to its overview.
+Row overview_row(std::uint64_t point, SweepRow stored, const std::vector<Expectation>& lines) {
+  Row row{.point = point, .replications = stored.replications, .years = 0, .fingerprint = {}, .metrics = std::move(stored.metrics), .expectations = {}, .warnings = {}};
+  row.alarms = std::move(stored.alarms);
+  if (row.replications > 0) row.fingerprint = std::to_string(point);  // Simulated histories differ from each other.
+  row.expectations = judge(lines, row.metrics);
+  if (stored.expectations == SweepVerdict::none || stored.expectations == sweep_verdict(row.expectations)) return row;
+  // The stored verdict counts. An advice also has requirements that no expectation contains, such as the number of zones.
+  const analysis::Verdict verdict = stored.expectations == SweepVerdict::passed   ? analysis::Verdict::passed
+                                    : stored.expectations == SweepVerdict::failed ? analysis::Verdict::failed
+                                                                                  : analysis::Verdict::undecided;
+  bool is_explained = false;
+  for (analysis::Expectation& line : row.expectations) {
+    if (line.verdict == analysis::Verdict::passed) continue;
+    line.verdict = verdict;
+    is_explained = true;
+  }
+  if (!is_explained) row.expectations.push_back({.text = "all requirements", .verdict = verdict, .because = "see nines advise"});
+  return row;
+}
+
+// An advice solves only the cluster that it sizes. Its advised row also has the other clusters, which must not make that row look worse.
+void keep_cluster(const std::string& cluster, analysis::Metrics& metrics) {
+  if (cluster.empty()) return;
+  std::erase_if(metrics, [&](const analysis::Metric& metric) {
+    return analysis::without_cluster(metric.name) != metric.name && !metric.name.starts_with(cluster + '.');
+  });
+}
+
+// The rows that a page could show, as an overview reads them. An advice has only a price and a throughput of most designs: these are left out.
+EachRow overview_rows(const analysis::SweepStream& stream, const std::optional<StoredAdvice>& advice, PointExpectations& lines, std::uint64_t& left_out) {
+  return [&](const std::function<void(Row &&)>& to) {
+    left_out = 0;
+    stream.each([&](std::uint64_t point, SweepRow&& row) {
+      if (advice) keep_cluster(advice->cluster, row.metrics);
+      if (advice && most_down(row.metrics) == nullptr && point != advice->point)
+        ++left_out;
+      else
+        to(overview_row(point, std::move(row), lines.at(point)));
+    });
+  };
+}
+
+// A few figures of each of these rows, in the order of the points.
+struct RowDigests {
+  std::vector<std::uint64_t> points;
+  std::vector<analysis::Aims> aims;
+  std::vector<SweepVerdict> verdicts;
+
+  std::optional<std::size_t> index_of(std::optional<std::uint64_t> point) const {
+    const auto found = std::lower_bound(points.begin(), points.end(), point.value_or(0));
+    return point && found != points.end() && *found == *point ? std::optional(static_cast<std::size_t>(found - points.begin())) : std::nullopt;
+  }
+};
+
+RowDigests digests_of(const EachRow& rows, Overview& overview) {
+  RowDigests digests;
+  rows([&](Row&& row) {
+    digests.points.push_back(row.point);
+    digests.aims.push_back(aims_of(row.metrics));
+    digests.verdicts.push_back(sweep_verdict(row.expectations));
+    overview.add(row);
+  });
+  overview.finish(rows);
+  return digests;
+}
+
+Designs without_rows(const Space& space, const analysis::Provenance& from, Designs::Kind kind) {
+  Designs designs{.name = from.scenario, .question = {}, .answer = {}, .axes = {}, .all = {}, .version = from.version, .build = from.build, .kind = kind};
+  designs.dimensions = space.dimensions();
+  designs.traded_metrics = metrics_of_axes(space);
+  const AxisWords words(space);
+  for (std::size_t d = 0; d < designs.dimensions.size(); ++d) {
+    const Dimension& dimension = designs.dimensions[d];
+    designs.axes.push_back(words.title(d));
+    std::vector<std::string>& values = designs.short_values.emplace_back(dimension.labels);
+    if (!words.region(d).empty()) continue;  // The name of a design needs its region.
+    for (std::size_t i = 0; i < values.size(); ++i) values[i] = words.value(d, i);
+  }
+  return designs;
+}
+
+// Gives each row its requirements. Rows with equal conditions share them.
+void add_limits(const Space& space, const PointExpectations& lines, const std::optional<StoredAdvice>& advice, std::vector<DesignRow>& rows) {
+  std::map<std::uint64_t, std::vector<DesignLimit>> known;
+  for (DesignRow& row : rows) {
+    const auto [found, is_new] = known.try_emplace(lines.varies() ? row.point : parts_of(space, row.point).conditions);
+    if (is_new)
+      if (const auto scenario = space.without_trace(row.point); scenario && *scenario) found->second = limits_of(**scenario);
+    row.limits = found->second;
+    if (!advice || advice->peak_per_s <= 0) continue;
+    const std::string prefix = advice->cluster.empty() ? "" : advice->cluster + '.';
+    row.limits.push_back({.kind = DesignLimit::Kind::peak, .metric = prefix + analysis::named::throughput_healthy, .value = advice->peak_per_s});
+  }
+}
+
+}  // namespace
+
+Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, const std::optional<StoredAdvice>& advice) {
+  PointExpectations lines(space);
+  Overview overview(space);
+  Designs designs = without_rows(space, stream.provenance, advice ? Designs::Kind::advice : Designs::Kind::sweep);
+  std::uint64_t only_priced = 0;
+  const EachRow rows = overview_rows(stream, advice, lines, only_priced);
+  const RowDigests digests = digests_of(rows, overview);
+  const std::size_t size = digests.points.size();
+  const bool has_conditions = overview.has_conditions();
+  if (advice && advice->answer)
+    designs.answer = *advice->answer;
+  else if (size > 0)
+    designs.answer = overview.book(designs.name).answer;
+  // Without conditions, the table of the answer would repeat that of the page.
+  if (has_conditions && !advice) designs.answer.table = design_table(space, overview, rows, {});
+
+  std::optional<std::size_t> picked = advice ? digests.index_of(advice->point) : std::nullopt;
+  if (!picked && overview.pick()) picked = digests.index_of(overview.pick()->point);
+  std::vector<bool> frontier(size), best(size);
+  for (std::size_t i = 0; i < size; ++i) {
+    frontier[i] = overview.is_on_frontier(digests.points[i]);
+    best[i] = has_conditions && digests.verdicts[i] == SweepVerdict::passed && overview.is_best(digests.points[i]);
+  }
+  // Without a recommendation, the first design on the frontier is shown in detail.
+  const auto detailed = picked.value_or(static_cast<std::size_t>(std::find(frontier.begin(), frontier.end(), true) - frontier.begin()));
+  std::vector<bool> required(size);
+  if (detailed < size) required[detailed] = true;
+  const std::vector<bool> kept = sample_for_page(digests.aims, {required, best, frontier});
+
+  designs.counts.all = only_priced;
+  for (std::size_t i = 0; i < size; ++i) count(digests.aims[i], frontier[i], digests.verdicts[i], designs.counts);
+  stream.each([&](std::uint64_t point, SweepRow&& row) {
+    const auto i = digests.index_of(point);
+    if (!i || !kept[*i]) return;
+    if (i == picked && !has_conditions) designs.chosen = designs.all.size();
+    if (*i == detailed && !std::isnan(digests.aims[*i].downtime)) designs.detailed = designs.all.size();
+    if (advice) keep_cluster(advice->cluster, row.metrics);
+    DesignRow design{.values = {},
+                     .metrics = std::move(row.metrics),
+                     .expectations = row.expectations,
+                     .point = point,
+                     .replications = row.replications,
+                     .is_beaten = !frontier[*i],
+                     .alarms = std::move(row.alarms),
+                     .coordinates = space.coordinates(point),
+                     .is_best = best[*i]};
+    for (std::size_t d = 0; d < designs.dimensions.size(); ++d) design.values.push_back(designs.dimensions[d].labels[design.coordinates[d]]);
+    designs.all.push_back(std::move(design));
+  });
+  add_limits(space, lines, advice, designs.all);
+  return designs;
+}
+
+std::vector<bool> sample_for_page(std::span<const analysis::Aims> aims, std::vector<std::vector<bool>> preferred) {
+  preferred.emplace_back(aims.size(), true);
+  std::vector<bool> kept(aims.size());
+  std::size_t room = most_designs;
+  for (const std::vector<bool>& is_member : preferred) {
+    std::vector<std::size_t> group;
+    for (std::size_t i = 0; i < aims.size(); ++i)
+      if (is_member[i] && !kept[i]) group.push_back(i);
+    std::stable_sort(group.begin(), group.end(), [&](std::size_t a, std::size_t b) { return cost_order(aims[a]) < cost_order(aims[b]); });
+    const std::size_t taken = std::min(room, group.size());
+    for (std::size_t n = 0; n < taken; ++n) kept[group[n * (group.size() - 1) / std::max<std::size_t>(1, taken - 1)]] = true;
+    room -= taken;
+  }
+  return kept;
+}
+
+std::vector<DesignLimit> limits_of(const Scenario& scenario) {
+  using Comparison = Expectation::Comparison;
+  std::vector<DesignLimit> limits;
+  limits.reserve(scenario.expect.size() + scenario.clusters.size());
+  for (const Expectation& line : scenario.expect)
+    limits.push_back({.metric = line.metric,
+                      .is_minimum = line.comparison == Comparison::at_least || line.comparison == Comparison::greater,
+                      .value = line.value,
+                      .currency = line.currency});
+  for (const Cluster& cluster : scenario.clusters) {
+    const std::string prefix = scenario.clusters.size() > 1 ? cluster.name + '.' : "";
+    if (const double demand = demand_of(cluster); demand > 0)
+      limits.push_back({.kind = DesignLimit::Kind::load, .metric = prefix + analysis::named::throughput_healthy, .value = demand});
+  }
+  return limits;
+}
+
+SweepVerdict sweep_verdict(const std::vector<analysis::Expectation>& judged) {
+  if (judged.empty()) return SweepVerdict::none;
+  const analysis::Verdict verdict = worst(judged);
+  return verdict == analysis::Verdict::passed   ? SweepVerdict::passed
+         : verdict == analysis::Verdict::failed ? SweepVerdict::failed
+                                                : SweepVerdict::undecided;
+}
+
+void count(const analysis::Aims& aims, bool is_on_frontier, SweepVerdict verdict, Designs::Counts& counts) {
+  ++counts.all;
+  if (!std::isnan(aims.downtime)) ++counts.with_downtime;
+  if (is_on_frontier) ++counts.frontier;
+  if (verdict == SweepVerdict::passed) ++counts.passed;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,27 @@
+// Chooses the rows of a sweep or an advice that a page holds. The answer, the frontier and the counts come from all rows.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "analysis/choose/pareto.hpp"
+#include "analysis/export/sweep_reading.hpp"
+#include "scenarios/report/designs.hpp"
+#include "scenarios/report/stored_advice.hpp"
+
+namespace nines::scenarios {
+
+// `advice` is absent for a sweep. Of an advice, only the designs whose availability the search solved become rows.
+Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, const std::optional<StoredAdvice>& advice);
+
+// Marks at most `most_designs` designs: those of each of `preferred` in turn, then the others. Of a group that does not fit, it takes a sample that is
+// evenly spread over the costs.
+std::vector<bool> sample_for_page(std::span<const analysis::Aims> aims, std::vector<std::vector<bool>> preferred);
+
+std::vector<DesignLimit> limits_of(const Scenario& scenario);  // Its lines of `expect:` and its load.
+analysis::SweepVerdict sweep_verdict(const std::vector<analysis::Expectation>& judged);
+void count(const analysis::Aims& aims, bool is_on_frontier, analysis::SweepVerdict verdict, Designs::Counts& counts);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,178 @@
+// The chart and the table of designs: node designs.mjs FOLDER. report_test.sh writes the pages into that folder.
+import {readFileSync, writeFileSync} from 'node:fs';
+import {check, check_layout, finish, launch, open} from './browser.mjs';
+
+const folder = process.argv[2],
+  browser = await launch();
+
+async function opened(name, options) {
+  const page = await open(browser, `${folder}/${name}.html`, {width: 1200, ...options});
+  await page.waitForSelector('.figure svg');
+  return page;
+}
+const texts = async (page, selector) => (await page.locator(selector).allTextContents()).map(text => text.replaceAll('\u00a0', ' '));
+const choose = (page, menu, label) => page.locator(`label:has(> span:text-is("${menu}")) select`).selectOption({label});
+const points = page => page.locator('.panel').first().locator('.point').count();
+const is = (page, got, wanted, what) =>
+  check(JSON.stringify(got) === JSON.stringify(wanted), `${page.title_of_test}: ${what}: ${JSON.stringify(got)}`);
+
+async function shows(page, selector, ...patterns) {
+  const all = await texts(page, selector);
+  for (const pattern of patterns)
+    check(
+      all.some(text => pattern.test(text)),
+      `${page.title_of_test}: no ${selector} says ${pattern}: ${all.join(' | ')}`,
+    );
+}
+
+async function check_first_screen(page) {
+  const bottom = await page.locator('.figure svg').evaluate(chart => chart.getBoundingClientRect().bottom + scrollY);
+  check(bottom <= 900, `${page.title_of_test}: the chart ends at ${bottom} pixels`);
+  await check_layout(page);
+}
+
+async function saved(page, button) {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', {name: button}).click()]);
+  return readFileSync(await download.path(), 'utf8');
+}
+
+// What a program that reads the saved SVG finds in it.
+const read_svg = (page, text) =>
+  page.evaluate(source => {
+    const picture = new DOMParser().parseFromString(source, 'image/svg+xml');
+    return {
+      elements: [...new Set([...picture.querySelectorAll('*')].map(one => one.localName))],
+      texts: [...picture.querySelectorAll('text')].map(one => one.textContent),
+      points: picture.querySelector('.panel')?.querySelectorAll('.point').length,
+    };
+  }, text);
+
+// Writes a copy of a page with changed data.
+function changed(name, copy, change) {
+  const html = readFileSync(`${folder}/${name}.html`, 'utf8').replace(/(id="data">)(.*?)(<\/script>)/s, (_, before, json, after) => {
+    const data = JSON.parse(json);
+    change(data.designs);
+    return before + JSON.stringify(data).replaceAll('<', '\\u003c') + after;
+  });
+  writeFileSync(`${folder}/${copy}.html`, html);
+  return copy;
+}
+
+async function sweep() {
+  const page = await opened('sizes', {theme: 'dark'});
+  await check_first_screen(page);
+  is(page, await texts(page, '.panel-title'), ['Downtime', 'Quorum losses', 'Throughput'], 'the panels');
+  await shows(page, '.figure text', /^Cost, USD a month$/, /^99\.95 % allows 263 min$/, /^100\/s needed$/, /Recommended/);
+  is(page, await points(page), 25, 'the points');
+
+  await page.locator('.point[tabindex="0"]').focus();
+  const first = await page.textContent('.card');
+  await page.keyboard.press('ArrowRight');
+  check(/Downtime/.test(first) && (await page.textContent('.card')) !== first, 'an arrow key does not go to the next design');
+  await page.keyboard.press('Escape');
+
+  await page.locator('#designs th button', {hasText: 'Cost'}).click();
+  await page.locator('#designs th button', {hasText: 'Cost'}).click();
+  await page.getByRole('button', {name: 'Show all 25 rows'}).click();
+  const column = (await texts(page, '#designs th button')).indexOf('Cost') + 1,
+    costs = (await texts(page, `#designs td:nth-child(${column})`)).map(text => +text.replace(',', ''));
+  check(costs.length === 25 && costs.every((cost, i) => i === 0 || cost <= costs[i - 1]), `the table is not sorted by cost: ${costs}`);
+
+  const frontier = await page.evaluate(() => JSON.parse(document.getElementById('data').textContent).designs.counts.frontier);
+  await page.getByLabel('Only the frontier').check();
+  is(page, [await points(page), (await texts(page, '.figure .name')).length], [frontier, frontier], 'the frontier and its names');
+  await page.getByLabel('Only the frontier').uncheck();
+  await choose(page, 'Expectations', 'Not met');
+  is(page, await points(page), 9, 'the designs that miss an expectation');
+  await choose(page, 'Brokers', '1');
+  await shows(page, '.figure text', /^No design to show$/);
+  await choose(page, 'Expectations', 'All');
+  await choose(page, 'Brokers', '3');
+  is(page, [await points(page), await page.locator('#designs tbody tr').count()], [6, 6], 'the designs with 3 brokers');
+
+  const [head, ...rows] = (await saved(page, 'Save CSV')).trimEnd().split('\n');
+  check(
+    head.startsWith('brokers,cluster.replication,') && head.includes(',downtime.minutes_per_year,downtime.minutes_per_year.low,'),
+    `the columns of the CSV: ${head}`,
+  );
+  check(rows.length === 6 && rows.every(row => row.startsWith('3,')), `the CSV does not follow the filter: ${rows}`);
+  const source = await saved(page, 'Save SVG'),
+    picture = await read_svg(page, source);
+  check(picture.points === 6 && picture.texts.includes('Shown for brokers 3.'), `the SVG does not follow the filter: ${picture.texts}`);
+  check(!source.includes('var(') && source.includes('fill="#ffffff"'), 'the SVG depends on the page, or is dark');
+
+  await choose(page, 'Brokers', 'All');
+  await choose(page, 'Chart 1', 'Availability');
+  await choose(page, 'Chart 2', 'Throughput without a zone');
+  await shows(page, '.figure text', /^Availability$/, /^Throughput without a zone$/, /^At least 99\.95 %$/);
+  await check_layout(page);
+  await choose(page, 'Horizontal axis', 'Replicas');
+  await shows(page, '.across-title', /^Replicas$/);
+  is(page, await page.locator('.panel').first().locator('.series').count(), 10, 'a line for each combination of brokers and zones');
+  await check_layout(page);
+}
+
+async function conditions() {
+  const page = await opened('rates');
+  await check_first_screen(page);
+  await shows(page, '.across-title', /^Zone-outage rate/);
+  is(page, await page.locator('.panel').first().locator('.series').count(), 2, 'a line for each design');
+  is(page, await page.locator('.panel').first().locator('.chosen').count(), 3, 'a best design for each rate');
+  check(!(await texts(page, 'h1, h2, .figure text')).some(text => /Recommended/.test(text)), 'a failure rate is recommended');
+  await choose(page, 'Horizontal axis', 'Cost');
+  await choose(page, 'Zone-outage rate', '2/year');
+  is(page, await points(page), 2, 'the designs at one rate');
+  await shows(page, '.note', /^Shown for zone-outage rate 2\/year\.$/);
+}
+
+async function user_texts() {
+  const page = await opened('texts');
+  await check_first_screen(page);
+  await shows(page, '.across-title', /^Partitions$/);
+  is(page, await page.locator('img, header b b').count(), 0, 'elements from texts');
+  const picture = await read_svg(page, await saved(page, 'Save SVG')),
+    drawing = ['svg', 'title', 'rect', 'text', 'tspan', 'g', 'line', 'path', 'circle', 'polygon'];
+  is(
+    page,
+    picture.elements.filter(name => !drawing.includes(name)),
+    [],
+    'other elements in the SVG',
+  );
+  check(picture.texts.includes('<img src=x>;@A1') && picture.texts[0].startsWith('<script>'), `the SVG lacks the user's texts: ${picture.texts}`);
+  const names = (await saved(page, 'Save CSV'))
+    .trimEnd()
+    .split('\n')
+    .slice(1)
+    .map(row => row.split(',')[0]);
+  is(page, [...new Set(names)].sort(), ["'=1+1", "<img src=x>;'@A1"], 'formulas in the CSV');
+}
+
+async function advice() {
+  const page = await opened('advice');
+  await check_first_screen(page);
+  await shows(page, '.figure text', /^Budget 1,200 USD$/, /^125\/s at peaks$/, /^Outside the chart: \d+ designs above 1,500 USD a month\.$/);
+  await shows(page, '#answer-of-all .lines b', /^One zone\?$/);
+  await shows(page, '.notes p', /^The search priced [\d,]+ designs\. It solved the availability of \d+/);
+  const near = await points(page);
+  await page.getByLabel('Whole range of costs').check();
+  check((await points(page)) > near, 'the whole range has no more designs');
+
+  const long = 'This sentence stands for a long text that somebody wrote. '.repeat(12),
+    crowded = changed('advice', 'alarms', designs => {
+      Object.assign(designs, {question: long});
+      designs.answer.alarms = [1, 2, 3, 4, 5].map(number => `Alarm ${number}. ${long}`);
+      Object.assign(designs.rows[0], {figures: designs.rows[0].figures.map(() => null), frontier: false, alarms: ['It is unstable.']});
+    });
+  const alarmed = await opened(crowded);
+  await check_first_screen(alarmed);
+  await shows(alarmed, 'header .alarms', /^Alarm 1\..*All 5 alarms$/);
+  is(alarmed, await alarmed.locator('#answer-of-all .alarms li').count(), 5, 'the alarms below the chart');
+  await shows(alarmed, '.note', /^Not plotted: 1 design without these figures\.$/);
+  await alarmed.setViewportSize({width: 390, height: 900});
+  await alarmed.waitForSelector('.figure svg[width="350"]');
+  await check_layout(alarmed);
+}
+
+await Promise.all([sweep(), conditions(), user_texts(), advice()]);
+await browser.close();
+finish();

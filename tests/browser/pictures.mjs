@@ -1,0 +1,22 @@
+// Takes the pictures of the manual: node pictures.mjs FOLDER. pictures.sh writes the pages into that folder, and takes the pictures from it.
+import {finish, launch, open} from './browser.mjs';
+
+const folder = process.argv[2],
+  browser = await launch();
+
+// The chart of a sweep, as the button saves it.
+const sweep = await open(browser, `${folder}/sweep.html`, {width: 1200});
+const [download] = await Promise.all([sweep.waitForEvent('download'), sweep.getByRole('button', {name: 'Save SVG'}).click()]);
+await download.saveAs(`${folder}/sweep.svg`);
+const chart = await open(browser, `${folder}/sweep.svg`, {width: 1200});
+await chart.locator('svg').screenshot({path: `${folder}/sweep.png`});
+
+// The answer of a scenario, and the loss of a zone.
+const report = await open(browser, `${folder}/report.html`, {width: 1200});
+await report.getByRole('button', {name: 'Zone b'}).click();
+await report.mouse.move(0, 0);
+const height = await report.locator('#places details').evaluate(table => table.getBoundingClientRect().top + scrollY);
+await report.screenshot({path: `${folder}/report.png`, fullPage: true, clip: {x: 0, y: 0, width: 1200, height}});
+
+await browser.close();
+finish();

@@ -1,0 +1,23 @@
+#!/bin/sh
+# Renews scenarios/guide/sweep.png, scenarios/guide/report.png and the sample data of the report. $NINES is the path of the program.
+set -e
+NINES=$(realpath "${NINES:?the path of the program}")
+NINES_SOURCE_DIR=$(realpath "$(dirname "$0")/../..")
+NINES_BINARY_DIR=$(dirname "$NINES")
+. "$NINES_SOURCE_DIR/tests/browser/prepare.sh"
+folder=$(mktemp -d)
+trap 'rm -rf "$folder"' EXIT
+cd "$folder"
+
+"$NINES" sweep sweep-camunda-sizes --method exact --pass any --quiet -o sweep.html >out
+"$NINES" report camunda-three-zones -o report.html >out
+node "$NINES_SOURCE_DIR/tests/browser/pictures.mjs" "$folder"
+# A palette makes the files a third as large. Pillow comes with matplotlib, which the notebooks need.
+/usr/bin/python3 - "$NINES_SOURCE_DIR/scenarios/guide" <<'PY'
+import sys
+from PIL import Image
+for name in ("sweep.png", "report.png"):
+    Image.open(name).convert("RGB").quantize(256, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE).save(f"{sys.argv[1]}/{name}", optimize=True)
+PY
+sed -n "s/.*id=\"data\">\(.*\)<.script>$/document.getElementById('data').textContent = JSON.stringify(\1);/p" sweep.html \
+  >"$NINES_SOURCE_DIR/analysis/report/page/report/sample.js"
