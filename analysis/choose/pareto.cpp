@@ -9,7 +9,7 @@
 namespace nines::analysis {
 namespace {
 
-using Penalties = std::array<float, 4>;  // Less is better in each.
+using Penalties = std::array<float, 4>;                          // Less is better in each.
 constexpr double minutes_in_a_percent = 365.25 * 24 * 60 / 100;  // Tables print the downtime as a percentage of uptime.
 
 // Rounds to `digits` significant digits, but to whole numbers at most, as tables do.
@@ -30,7 +30,8 @@ std::vector<bool> pareto_frontier(std::span<const Aims> designs) {
   for (std::size_t i = 0; i < designs.size(); ++i) {
     const Aims& aims = designs[i];
     if (std::isnan(aims.downtime)) continue;
-    order.push_back({{as_printed(aims.cost, 2), as_printed(aims.downtime / minutes_in_a_percent, 2), as_printed(aims.quorum_losses, 2), as_printed(-aims.throughput, 3)}, i});
+    order.push_back(
+        {{as_printed(aims.cost, 2), as_printed(aims.downtime / minutes_in_a_percent, 2), as_printed(aims.quorum_losses, 2), as_printed(-aims.throughput, 3)}, i});
   }
   std::sort(order.begin(), order.end());
   std::vector<bool> frontier(designs.size());

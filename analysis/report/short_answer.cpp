@@ -75,7 +75,7 @@ class Writer {
       if (line.words.empty()) continue;
       auto same = std::find_if(groups.begin(), groups.end(),
                                [&](const auto& group) { return group.first.figure == line.figure && group.first.words == line.words; });
-      if (same == groups.end()) same = groups.insert(groups.end(), {std::move(line), {}});
+      if (same == groups.end()) same = groups.emplace(groups.end(), std::move(line), std::vector<std::string>{});
       same->second.push_back(plain(figures.cluster.name));
     }
     for (const auto& [line, names] : groups)

@@ -131,7 +131,9 @@ std::vector<Option> options_into(Arguments& a) {
       {"image", "NAME", "the container image, with nines in its PATH", of_submit, text(a.submit.image)},
       {"write", "FILE", "write the cheapest design that meets every expectation to FILE, as a scenario", of_sweep, text(a.write), Option::in_output},
       {"metrics", "METRIC,...", "the columns of the table: metrics such as failover.p99, or sections such as load", of_sweeps,
-       list(a.sweep.metrics, [](std::string_view name) { return !name.empty(); }, "names of metrics with commas between them"), Option::in_output},
+       list(
+           a.sweep.metrics, [](std::string_view name) { return !name.empty(); }, "names of metrics with commas between them"),
+       Option::in_output},
       {"sort", "NAME", "sort the table by a metric (the best first) or an axis; add :asc or :desc to choose (default: cost)", of_sweeps,
        text(a.sweep.sort), Option::in_output},
       {"pass", "KIND", "end with exit code 0 if all designs meet the expectations (default), or if any does", of_sweeps | of_submit,

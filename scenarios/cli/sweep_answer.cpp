@@ -108,8 +108,7 @@ Exit print_rows(const SweepResult& result, ResultKind kind) {
   return exit;
 }
 
-analysis::Book book_of(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from,
-                       const std::string& note) {
+analysis::Book book_of(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
   analysis::Book all = result.overview().book(setup.provenance.scenario);
   all.answer.table = design_table(setup.points->space(), result.overview(), result.rows(), table_choice(arguments));
   if (!note.empty()) all.answer.alarms.push_back(note);
@@ -162,12 +161,11 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
   std::vector<Setting> settings = setup.loaded.source.settings;
   for (Setting& setting : overview.has_conditions() ? design_settings(space, point) : space.settings(point)) settings.push_back(std::move(setting));
   const std::string values = overview.has_conditions() ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
-  const std::string comment =
-      "# Out of " + setup.provenance.scenario + ": " +
-      (!overview.pick()->missed.empty()       ? "no design meets every expectation; this one comes closest"
-       : std::isfinite(overview.pick()->cost) ? "the cheapest design that meets every expectation"
-                                              : "the best design that meets every expectation; no prices are known") +
-      ".\n# " + analysis::plain(values) + '\n';
+  const std::string comment = "# Out of " + setup.provenance.scenario + ": " +
+                              (!overview.pick()->missed.empty()       ? "no design meets every expectation; this one comes closest"
+                               : std::isfinite(overview.pick()->cost) ? "the cheapest design that meets every expectation"
+                                                                      : "the best design that meets every expectation; no prices are known") +
+                              ".\n# " + analysis::plain(values) + '\n';
   const auto text = rewritten(setup.loaded.source.text, setup.loaded.source.file, settings, comment);
   auto file = text ? analysis::PendingFile::open(arguments.write) : Result<analysis::PendingFile>(fail(text.error()));
   if (file) {
@@ -203,7 +201,8 @@ Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal
   from.replications = result.overview().replications();
   from.years = result.overview().years();
   std::string unwritten;  // Empty, or what must change before the result can be written.
-  const SweepAnswer answer{.book = [&] { return book_of(arguments, setup, result, from, note); }, .gates = [&] { return gates_of(arguments, setup, result.overview()); }};
+  const SweepAnswer answer{.book = [&] { return book_of(arguments, setup, result, from, note); },
+                           .gates = [&] { return gates_of(arguments, setup, result.overview()); }};
   if (const auto wrote = write_sweep_files(arguments, setup, result, from, answer); !wrote) {
     log_errors(wrote.error());
     unwritten = analysis::is_for_want_of_room(wrote.error()) ? "free some disk space" : "choose a file that can be written";

@@ -241,7 +241,7 @@ DesignColumn column_of(const Line& line, analysis::ShortAnswer& answer) {
   const Metric* met = line.find(named::demand_met);
   if (met != nullptr && met->value == 0)
     answer.alarms.push_back(analysis::plain(line.name) + " is too small for its load.");
-  else if (analysis::is_often_overloaded(line.find(named::uptime_all), met))
+  else if (met != nullptr && analysis::is_often_overloaded(line.find(named::uptime_all), met))
     answer.alarms.push_back(analysis::plain(line.name) + " carries its load only " + analysis::percent_up(*met->value) + " of the time.");
   return {line.name, {&line.side->metrics, line.prefix, cluster_of(line).value_or(analysis::Subject::Cluster{})}};
 }

@@ -66,7 +66,9 @@ std::string rejected_words(const Played& played, const Gap& gap) {
   std::uint64_t in_gap = 0;
   for (const workload::Interval& interval : played.timeline.intervals)
     if (interval.from >= gap.from && interval.to <= gap.to) in_gap += interval.counts.rejected_in_all();
-  return analysis::listed(parts) + (in_gap > 0 && gap.length() >= 1s ? "; " + analysis::grouped(in_gap) + " of them during the outage" : "");
+  if (in_gap == 0 || gap.length() < 1s) return analysis::listed(parts);
+  const bool is_all = in_gap == played.timeline.total.rejected_in_all();
+  return analysis::listed(parts) + "; " + (is_all ? "all" : analysis::grouped(in_gap)) + " of them during the outage";
 }
 
 }  // namespace

@@ -15,7 +15,8 @@ namespace {
 // The last `keys` keys of a path as words, which a heading can wrap: "raft election timeout".
 std::string last_keys(std::string_view path, std::size_t keys) {
   std::size_t begin = path.size();
-  for (; begin > 0 && (path[begin - 1] != '.' || --keys > 0); --begin) {}
+  for (; begin > 0 && (path[begin - 1] != '.' || --keys > 0); --begin) {
+  }
   std::string words;
   for (const char c : path.substr(begin)) {
     const bool begins_word = c >= 'A' && c <= 'Z' && !words.empty() && words.back() >= 'a' && words.back() <= 'z';
@@ -94,7 +95,9 @@ AxisWords::AxisWords(const Space& space) : space_(&space) {
   for (const Dimension& dimension : space.dimensions()) {
     Words& words = axes_.emplace_back(Words{titles[axes_.size()], common_region(dimension), {}});
     for (const std::string& label : dimension.labels)
-      words.values.push_back(!words.region.empty() ? zones_without(words.region, label) : dimension.numbers.empty() ? label : with_fewer_digits(label));
+      words.values.push_back(!words.region.empty()       ? zones_without(words.region, label)
+                             : dimension.numbers.empty() ? label
+                                                         : with_fewer_digits(label));
     if (std::set<std::string>(words.values.begin(), words.values.end()).size() == words.values.size()) continue;
     words.values = dimension.labels;  // The short forms must not look alike.
     words.region.clear();

@@ -163,7 +163,10 @@ class DesignTable {
     const auto figure = [&](std::string_view name, double sign) {
       const Metric* metric = worst_of(row.metrics, name);
       if (is_lost_with_its_place(row, name)) return 0.0;
-      const std::optional<double> value = metric == nullptr ? std::nullopt : metric->value ? metric->value : metric->high ? metric->high : metric->low;
+      const std::optional<double> value = metric == nullptr ? std::nullopt
+                                          : metric->value   ? metric->value
+                                          : metric->high    ? metric->high
+                                                            : metric->low;
       return value && !std::isnan(*value) ? sign * *value : std::numeric_limits<double>::infinity();
     };
     double first = overview_.has_conditions() ? static_cast<double>(parts_of(space_, row.point).conditions) : 0;
@@ -219,7 +222,9 @@ class DesignTable {
     };
     const bool has_one_unit = is_alike(&Line::units);
     const AnswerTable::Heading heading = column_heading(columns_[c].name, has_one_unit ? filled.front()->units[c] : "");
-    const auto has_figures = [](const Line& line) { return std::any_of(line.cells.begin(), line.cells.end(), [](const auto& cell) { return cell != "-"; }); };
+    const auto has_figures = [](const Line& line) {
+      return std::any_of(line.cells.begin(), line.cells.end(), [](const auto& cell) { return cell != "-"; });
+    };
     const bool is_complete = std::count_if(lines_.begin(), lines_.end(), has_figures) == std::ssize(filled);
     if (hides_equal_columns_ && c > 0 && filled.size() > 1 && is_complete && has_one_unit && is_alike(&Line::cells)) {
       equal_.push_back(heading.title + ' ' + filled.front()->cells[c] + (heading.unit.empty() ? "" : ' ' + heading.unit));

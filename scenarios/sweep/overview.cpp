@@ -87,7 +87,8 @@ void Overview::add(const Row& row) {
   const analysis::Aims aims = aims_of(row.metrics);
   figures.quorum_losses = aims.quorum_losses;
   figures.throughput = aims.throughput;
-  figures.missed = static_cast<std::uint16_t>(std::min<std::ptrdiff_t>(UINT16_MAX, std::count_if(row.expectations.begin(), row.expectations.end(), is_missed)));
+  figures.missed =
+      static_cast<std::uint16_t>(std::min<std::ptrdiff_t>(UINT16_MAX, std::count_if(row.expectations.begin(), row.expectations.end(), is_missed)));
   figures.alarms = static_cast<std::uint8_t>(std::min<std::size_t>(UINT8_MAX, row.alarms.size()));
   figures.has_failed = worst(row.expectations) == Verdict::failed;
   points_.push_back(figures);
@@ -187,7 +188,9 @@ void Overview::finish(const EachRow& rows) {
       if (row.point == chosen->point) take_as_pick(*chosen, row);
     });
   if (pick_left_out_ > 0)
-    pick_->missed.push_back({.text = "all conditions", .verdict = Verdict::failed, .because = "'where' leaves it out under " + analysis::counted(pick_left_out_, "conditions")});
+    pick_->missed.push_back({.text = "all conditions",
+                             .verdict = Verdict::failed,
+                             .because = "'where' leaves it out under " + analysis::counted(pick_left_out_, "conditions")});
 }
 
 bool Overview::is_on_frontier(std::uint64_t point) const { return figures_at(point).is_on_frontier; }
@@ -200,7 +203,8 @@ bool Overview::is_best(std::uint64_t point) const {
 
 bool Overview::has_conditions() const {
   const auto& dimensions = space_->dimensions();
-  return best_.size() > 1 && std::any_of(dimensions.begin(), dimensions.end(), [](const Dimension& one) { return one.is_condition && one.name != "repeat"; });
+  return best_.size() > 1 &&
+         std::any_of(dimensions.begin(), dimensions.end(), [](const Dimension& one) { return one.is_condition && one.name != "repeat"; });
 }
 
 Verdict Overview::verdict_of_any() const {

@@ -48,7 +48,7 @@ class Overview {
   std::uint64_t points() const { return points_.size(); }
   std::uint64_t replications() const { return replications_; }
   double years() const { return years_; }
-  analysis::Verdict verdict() const;  // The worst verdict over all expectations and points.
+  analysis::Verdict verdict() const;         // The worst verdict over all expectations and points.
   analysis::Verdict verdict_of_any() const;  // The best verdict of any design. A design must meet the expectations under all conditions.
 
   // The recommended point: the cheapest one that meets every expectation. If there is none, the one that misses the fewest. In a sweep
@@ -112,9 +112,9 @@ class Overview {
   bool one_currency_ = true;
   std::vector<Line> lines_;
   std::optional<Pick> pick_;
-  std::uint64_t pick_left_out_ = 0;  // The number of conditions under which the pick's design has no point.
-  std::map<std::uint64_t, std::uint64_t> best_;  // The best point for each set of conditions.
-  std::uint64_t designs_ = 0, good_ = 0, open_ = 0;  // All designs, those that meet every expectation, and those that fail none.
+  std::uint64_t pick_left_out_ = 0;                                // The number of conditions under which the pick's design has no point.
+  std::map<std::uint64_t, std::uint64_t> best_;                    // The best point for each set of conditions.
+  std::uint64_t designs_ = 0, good_ = 0, open_ = 0;                // All designs, those that meet every expectation, and those that fail none.
   std::map<std::string, std::uint64_t> warnings_;                  // For each warning, the number of points that have it.
   std::vector<std::pair<std::uint64_t, analysis::Alarm>> alarms_;  // The first most_missed alarms, each with its point.
   std::uint64_t alarmed_ = 0;                                      // The number of points with alarms.

@@ -49,8 +49,8 @@ void Overview::add_changes(analysis::ShortAnswer& answer) const {
     answer.lines.push_back({"Choice", fmt::format("{} at {}", words.design(first), words.conditions(first))});
     for (std::size_t i = 0; i < std::min(most_changes, changes.size()); ++i) {
       const std::string& before = words.value(axis, space_->coordinates(changes[i].before)[axis]);
-      answer.lines.push_back({"Changes", fmt::format("to {} at {}; not at {}", words.design(changes[i].after), words.conditions(changes[i].after),
-                                                     analysis::plain(before))});
+      answer.lines.push_back(
+          {"Changes", fmt::format("to {} at {}; not at {}", words.design(changes[i].after), words.conditions(changes[i].after), analysis::plain(before))});
     }
     if (changes.size() > most_changes) answer.lines.push_back({"Changes", analysis::counted(changes.size() - most_changes, "more times")});
     return;
@@ -71,9 +71,9 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
   if (is_priced) figures.push_back(analysis::money_said(pick_->cost, money_.substr(0, money_.find('/'))) + " a month");
   const std::string where = has_conditions() ? " under all conditions" : "";
   std::string words = !pick_->missed.empty() ? "no design meets every expectation" + where
-                      : good_ == 1           ? "the only one that meets every expectation" + where
-                                             : fmt::format("the {} of {} that meet every expectation{}", is_priced ? "cheapest" : "best",
-                                                           analysis::grouped(good_), where);
+                      : good_ == 1
+                          ? "the only one that meets every expectation" + where
+                          : fmt::format("the {} of {} that meet every expectation{}", is_priced ? "cheapest" : "best", analysis::grouped(good_), where);
   if (!pick_->missed.empty()) {
     answer.alarms.push_back("No design meets every expectation" + where + '.');
     words = "it misses the fewest expectations";
@@ -104,7 +104,8 @@ void Overview::add_alarms(analysis::ShortAnswer& answer) const {
     std::string place = words.design(point);
     if (const std::string conditions = words.conditions(point); !conditions.empty()) place += (place.empty() ? "" : ", ") + conditions;
     std::string text = fmt::format("With {}: {}", place, analysis::plain(alarm.text));
-    if (others > 0) text += fmt::format(" ({}{} of this kind)", alarms_.size() == most_missed ? "at least " : "", analysis::counted(others, "more alarms"));
+    if (others > 0)
+      text += fmt::format(" ({}{} of this kind)", alarms_.size() == most_missed ? "at least " : "", analysis::counted(others, "more alarms"));
     if (pick_)
       answer.lines.push_back({"Alarm", std::move(text), analysis::AnswerLine::Mark::open});
     else
@@ -115,7 +116,8 @@ void Overview::add_alarms(analysis::ShortAnswer& answer) const {
 analysis::ShortAnswer Overview::answer(const std::string& name) const {
   analysis::ShortAnswer answer;
   answer.title = "Sweep: " + analysis::plain(name) + ", " + analysis::counted(designs_, "designs");
-  if (best_.size() > 1) answer.title += has_conditions() ? " under " + analysis::counted(best_.size(), "conditions") : ", " + analysis::counted(best_.size(), "repeats");
+  if (best_.size() > 1)
+    answer.title += has_conditions() ? " under " + analysis::counted(best_.size(), "conditions") : ", " + analysis::counted(best_.size(), "repeats");
   if (has_conditions() && designs_ > 1) add_changes(answer);
   if (pick_ || designs_ > 1) add_pick(answer);
   add_alarms(answer);

@@ -166,7 +166,9 @@ analysis::Sheet Overview::frontier() const {
   analysis::Sheet sheet{.key = "frontier",
                         .title = {},
                         .method = "designs that no other beats in cost, downtime, quorum losses and throughput together",
-                        .columns = columns_of(*space_, {{"downtime", "", "min/year"}, {"quorum_losses", "", "1/year"}, {"throughput", "", "1/s"},
+                        .columns = columns_of(*space_, {{"downtime", "", "min/year"},
+                                                        {"quorum_losses", "", "1/year"},
+                                                        {"throughput", "", "1/s"},
                                                         {"cost", "", one_currency_ && !money_.empty() ? money_ : "1/month"}}),
                         .rows = {},
                         .notes = {}};

@@ -10,7 +10,8 @@ namespace nines::analysis::answer_table_test {
 
 AnswerTable two_designs() {
   constexpr auto right = AnswerTable::Align::right;
-  return {.headings = {{"zones"}, {"Quorum losses", "a year", right}, {"Cost", "USD/mo", right}}, .rows = {{"a", "33", "218"}, {"all", "0.87", "1,251"}}};
+  return {.headings = {{"zones"}, {"Quorum losses", "a year", right}, {"Cost", "USD/mo", right}},
+          .rows = {{"a", "33", "218"}, {"all", "0.87", "1,251"}}};
 }
 
 TEST(AnswerTable, WrapsHeadingsOnlyIfItMust) {

@@ -42,7 +42,10 @@ TEST(VendorSupport, ArmProcessorsNeedCamunda89) {
 
 TEST(VendorSupport, EtcdAsksForAnElectionTimeoutOfTenRoundTrips) {
   const auto with = [](const char* timeout) {
-    return objection("camunda-three-regions", {{"cluster.profile", "etcd-3.5"}, {"cluster.partitions", "1"}, {"cluster.load", "none"}, {"cluster.raft.electionTimeout", timeout},
+    return objection("camunda-three-regions", {{"cluster.profile", "etcd-3.5"},
+                                               {"cluster.partitions", "1"},
+                                               {"cluster.load", "none"},
+                                               {"cluster.raft.electionTimeout", timeout},
                                                {"topology.distances", "[{between: [eu-central-1, eu-west-1], rtt: {p50: 200ms, p99: 200ms}}]"}});
   };
   EXPECT_EQ(with("1s"), "The tuning guide of etcd-3.5 asks for an election timeout of at least 10 round trips: 2 s here, not 1 s.");

@@ -57,7 +57,7 @@ class Swept {
 
  private:
   EachRow each() const {
-    return [this](const std::function<void(Row&&)>& to) {
+    return [this](const std::function<void(Row &&)>& to) {
       for (Row row : rows_) to(std::move(row));
     };
   }
@@ -85,8 +85,7 @@ TEST(DesignTable, ALongFrontierNeverHidesTheBestDesign) {
 }
 
 TEST(SweepChoice, NeverChoosesAFailureRate) {
-  const Swept swept("faults.zone-outage.rate: [0.1/year, 1/year], cluster.replication: [1, 3]",
-                    {{200, 100}, {500, 50}, {200, 900, Verdict::failed}, {500, 70}});
+  const Swept swept("faults.zone-outage.rate: [0.1/year, 1/year], cluster.replication: [1, 3]", {{200, 100}, {500, 50}, {200, 900, Verdict::failed}, {500, 70}});
   EXPECT_EQ(swept.overview().pick().value().point, 3U) << "three replicas, at the higher rate";
   EXPECT_EQ(swept.column("Verdict"), (Texts{"best *", "pass *", "fail *", "best *"}));
   EXPECT_NE(swept.answer().find("to replicas 3 at zone-outage rate 1/year; not at 0.1/year"), std::string::npos) << swept.answer();
