@@ -53,8 +53,9 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
     const auto sum = cost::total(bill, category);
     if (category == Category::downtime || largest == nullptr || !sum || sum->micros == 0) continue;
     const std::string more = items == 1 ? "" : "; and " + std::to_string(items - 1) + (items == 2 ? " more item" : " more items");
-    const std::string amount = cost::rounded(sum->micros, 0) + ' ' + bill.currency;
-    parts.push_back({sum->micros, {analysis::capitalized(word(category)), amount + ": " + largest->what + more}});
+    std::string line = cost::rounded(sum->micros, 0) + ' ' + bill.currency;
+    line.append(": ").append(largest->what).append(more);
+    parts.push_back({sum->micros, {analysis::capitalized(word(category)), std::move(line)}});
   }
   std::stable_sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) { return a.micros > b.micros; });
   for (Part& part : parts) answer.lines.push_back(std::move(part.line));

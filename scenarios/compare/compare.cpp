@@ -12,7 +12,7 @@
 #include "analysis/stats/text.hpp"
 #include "models/workload/capacity.hpp"
 #include "scenarios/compare/changes.hpp"
-#include "scenarios/compare/design_table.hpp"
+#include "scenarios/compare/comparison_table.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/run/ranking_words.hpp"
 #include "scenarios/run/subject.hpp"
@@ -337,7 +337,7 @@ analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vecto
   std::vector<DesignColumn> columns;
   columns.reserve(lines.size());
   for (const Line& line : lines) columns.push_back(column_of(line, answer));
-  answer.table = design_table(columns);
+  answer.table = comparison_table(columns);
   if (lines.size() == 2) {
     add_verdict(lines[0], lines[1], answer);
     for (const RankedPair& pair : rankings) {
@@ -370,7 +370,7 @@ analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vecto
       words = (one.beyond_doubt ? "down less than " : "not measurably better than ") + lines[*one.against].name;
     if (!one.beaten) worth_it.push_back(analysis::plain(line.name));
   }
-  answer.table = design_table(by_cost);
+  answer.table = comparison_table(by_cost);
   answer.sentences.push_back((worth_it.size() == 1 ? "No other is as cheap or as available as " : "No other is both cheaper and more available than ") +
                              analysis::listed(worth_it) + '.');
   add_lowest_total(lines, *all, answer);

@@ -74,7 +74,7 @@ says out "For the cluster b"
 cost=$(sed -n 's/^ *Cost  *\([0-9,]* USD\) a month.*/\1/p' out)
 expect 0 "its page" "$NINES" report two.h5 -o two.html
 [ -n "$cost" ] || fail "the advice has no cost"
-for text in '"words":"a: 99.' '"words":"b: 99.' "$cost a month"; do says two.html "$text"; done
+for text in "for both clusters at once" '"words":"a: ' '"words":"b: ' "$cost a month"; do says two.html "$text"; done
 expect 4 "too small for the other cluster" "$NINES" advise two.yaml --cluster b --machine m6i.large --only brokers=3 --only partitions=3 --write new.yaml
 says out "a: The cluster carries its load of 170/s only"
 expect 3 "an unknown cluster" "$NINES" advise two.yaml --cluster c

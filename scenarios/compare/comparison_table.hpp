@@ -15,6 +15,6 @@ struct DesignColumn {
 };
 
 // A row that no design has a figure for is left out.
-analysis::AnswerTable design_table(const std::vector<DesignColumn>& designs);
+analysis::AnswerTable comparison_table(const std::vector<DesignColumn>& designs);
 
 }  // namespace nines::scenarios

@@ -1,4 +1,4 @@
-#include "scenarios/compare/design_table.hpp"
+#include "scenarios/compare/comparison_table.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -40,7 +40,7 @@ std::string money_cell(const DesignColumn& design, const char* name) {
 
 }  // namespace
 
-analysis::AnswerTable design_table(const std::vector<DesignColumn>& designs) {
+analysis::AnswerTable comparison_table(const std::vector<DesignColumn>& designs) {
   analysis::AnswerTable table{.headings = {{""}}};
   for (const DesignColumn& design : designs) table.headings.push_back({design.name});
   const auto add = [&](const char* label, const std::function<std::string(const DesignColumn&)>& cell_of) {
