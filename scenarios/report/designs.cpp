@@ -73,7 +73,7 @@ void keep_most_relevant(std::vector<std::optional<analysis::SweepRow>>& points) 
     aims.push_back(aims_of(points[i]->metrics));
     included.push_back(i);
   }
-  const std::vector<bool> kept = sample_for_page(aims, {analysis::pareto_frontier(aims)});
+  const std::vector<bool> kept = sample_for_page(aims, {analysis::pareto_frontier(aims), std::vector<bool>(aims.size(), true)});
   for (std::size_t i = 0; i < included.size(); ++i)
     if (!kept[i]) points[included[i]].reset();
 }

@@ -36,7 +36,7 @@ struct DesignRow {
   std::vector<analysis::Alarm> alarms{};
   std::vector<std::size_t> coordinates{};  // For each of Designs::dimensions, the index of its value.
   std::vector<DesignLimit> limits{};
-  bool is_best = false;  // In a sweep with conditions: the cheapest design that meets every expectation under the conditions of this row.
+  bool is_best = false;  // In a sweep with conditions: the best design that meets every expectation under the conditions of this row.
 };
 
 struct Designs {
@@ -55,6 +55,8 @@ struct Designs {
   // The numbers of designs in the whole result, of which `all` may be a part.
   struct Counts {
     std::uint64_t all = 0, with_downtime = 0, frontier = 0, passed = 0;
+    // With conditions: the designs that are the best under some, and the sets of conditions under which none meets every expectation.
+    std::uint64_t best_designs = 0, unmet_conditions = 0;
   };
   Counts counts{};
   std::optional<std::size_t> detailed{};  // The design that the page shows in detail.

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "analysis/stats/known_metrics.hpp"
@@ -121,6 +122,55 @@ RowDigests digests_of(const EachRow& rows, Overview& overview) {
   return digests;
 }
 
+// Marks the points at a few evenly spread values of each condition. A sample of single points would leave no complete line and no complete frontier.
+std::vector<bool> at_sampled_conditions(const Space& space, const std::vector<std::uint64_t>& points) {
+  constexpr std::size_t fewest_values = 3;
+  const std::vector<std::size_t> lengths = space.shape();
+  std::vector<std::size_t> values(lengths.size());  // How many of each condition are kept; 0 for other axes.
+  for (std::size_t d = 0; d < lengths.size(); ++d)
+    if (space.dimensions()[d].is_condition) values[d] = lengths[d];
+  for (auto rows = static_cast<double>(points.size()); rows > most_designs && !values.empty();) {
+    std::size_t& most = *std::max_element(values.begin(), values.end());
+    if (most <= fewest_values) break;
+    rows *= static_cast<double>(most - 1) / static_cast<double>(most);
+    --most;
+  }
+  const auto is_kept = [&](std::size_t d, std::size_t index) {
+    if (values[d] == 0 || values[d] == lengths[d]) return true;
+    const std::size_t last = lengths[d] - 1, step = (index * (values[d] - 1) + last - 1) / last;  // The first kept value that is not below `index`.
+    return step * last / (values[d] - 1) == index;
+  };
+  std::vector<bool> marks(points.size(), true);
+  for (std::size_t i = 0; i < points.size(); ++i) {
+    const std::vector<std::size_t> at = space.coordinates(points[i]);
+    for (std::size_t d = 0; d < at.size(); ++d) marks[i] = marks[i] && is_kept(d, at[d]);
+  }
+  return marks;
+}
+
+// Which rows the page holds. `detailed` is always among them, if it is a row.
+std::vector<bool> kept_rows(const Space& space, const RowDigests& digests, std::size_t detailed, std::vector<bool> best, std::vector<bool> frontier) {
+  const std::vector<bool> sampled = at_sampled_conditions(space, digests.points);
+  std::vector<bool> required(sampled.size());
+  for (std::size_t i = 0; i < sampled.size(); ++i) {
+    required[i] = i == detailed;
+    best[i] = best[i] && sampled[i];
+    frontier[i] = frontier[i] && sampled[i];
+  }
+  return sample_for_page(digests.aims, {required, best, frontier, sampled});
+}
+
+void count_best(const Space& space, const RowDigests& digests, const std::vector<bool>& best, Designs::Counts& counts) {
+  std::set<std::uint64_t> conditions, designs;
+  for (std::size_t i = 0; i < best.size(); ++i) {
+    const PointParts parts = parts_of(space, digests.points[i]);
+    conditions.insert(parts.conditions);
+    if (best[i]) designs.insert(parts.design);
+  }
+  counts.best_designs = designs.size();
+  counts.unmet_conditions = conditions.size() - static_cast<std::size_t>(std::count(best.begin(), best.end(), true));
+}
+
 Designs without_rows(const Space& space, const analysis::Provenance& from, Designs::Kind kind) {
   Designs designs{.name = from.scenario, .question = {}, .answer = {}, .axes = {}, .all = {}, .version = from.version, .build = from.build, .kind = kind};
   designs.dimensions = space.dimensions();
@@ -177,11 +227,10 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
   }
   // Without a recommendation, the first design on the frontier is shown in detail.
   const auto detailed = picked.value_or(static_cast<std::size_t>(std::find(frontier.begin(), frontier.end(), true) - frontier.begin()));
-  std::vector<bool> required(size);
-  if (detailed < size) required[detailed] = true;
-  const std::vector<bool> kept = sample_for_page(digests.aims, {required, best, frontier});
+  const std::vector<bool> kept = kept_rows(space, digests, detailed, best, frontier);
 
   designs.counts.all = only_priced;
+  if (has_conditions) count_best(space, digests, best, designs.counts);
   for (std::size_t i = 0; i < size; ++i) count(digests.aims[i], frontier[i], digests.verdicts[i], designs.counts);
   stream.each([&](std::uint64_t point, SweepRow&& row) {
     const auto i = digests.index_of(point);
@@ -205,11 +254,10 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
   return designs;
 }
 
-std::vector<bool> sample_for_page(std::span<const analysis::Aims> aims, std::vector<std::vector<bool>> preferred) {
-  preferred.emplace_back(aims.size(), true);
+std::vector<bool> sample_for_page(std::span<const analysis::Aims> aims, const std::vector<std::vector<bool>>& groups) {
   std::vector<bool> kept(aims.size());
   std::size_t room = most_designs;
-  for (const std::vector<bool>& is_member : preferred) {
+  for (const std::vector<bool>& is_member : groups) {
     std::vector<std::size_t> group;
     for (std::size_t i = 0; i < aims.size(); ++i)
       if (is_member[i] && !kept[i]) group.push_back(i);

@@ -16,9 +16,9 @@ namespace nines::scenarios {
 // `advice` is absent for a sweep. Of an advice, only the designs whose availability the search solved become rows.
 Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, const std::optional<StoredAdvice>& advice);
 
-// Marks at most `most_designs` designs: those of each of `preferred` in turn, then the others. Of a group that does not fit, it takes a sample that is
-// evenly spread over the costs.
-std::vector<bool> sample_for_page(std::span<const analysis::Aims> aims, std::vector<std::vector<bool>> preferred);
+// Marks at most `most_designs` designs: the members of each group in turn. Of a group that does not fit, it takes a sample that is evenly spread over
+// the costs.
+std::vector<bool> sample_for_page(std::span<const analysis::Aims> aims, const std::vector<std::vector<bool>>& groups);
 
 std::vector<DesignLimit> limits_of(const Scenario& scenario);  // Its lines of `expect:` and its load.
 analysis::SweepVerdict sweep_verdict(const std::vector<analysis::Expectation>& judged);

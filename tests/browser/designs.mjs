@@ -125,6 +125,17 @@ async function conditions() {
   await shows(page, '.note', /^Shown for zone-outage rate 2\/year\.$/);
 }
 
+// Without prices, a sweep passes over a design that has an alarm. The page must not say that its choice is down least of all.
+async function alarm_of_better_design() {
+  const page = await opened(
+    changed('sizes', 'passed-over', designs => {
+      designs.metrics.find(metric => metric.name === 'cost.month').name = 'cost.compute';
+      designs.rows.find((row, i) => row.verdict === 'passed' && i !== designs.chosen).alarms = ['It is too small.'];
+    }),
+  );
+  await shows(page, 'header p', /has the least downtime of those with the fewest alarms\.$/);
+}
+
 async function user_texts() {
   const page = await opened('texts');
   await check_first_screen(page);
@@ -173,6 +184,6 @@ async function advice() {
   await check_layout(alarmed);
 }
 
-await Promise.all([sweep(), conditions(), user_texts(), advice()]);
+await Promise.all([sweep(), conditions(), alarm_of_better_design(), user_texts(), advice()]);
 await browser.close();
 finish();

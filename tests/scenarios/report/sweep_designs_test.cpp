@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <set>
 #include <string>
 
 #include "analysis/stats/known_metrics.hpp"
@@ -70,6 +71,25 @@ TEST(SweepDesigns, NoFailureRateIsRecommended) {
   }
   EXPECT_EQ(best, (std::vector<std::uint64_t>{0, 3}));
   EXPECT_EQ(designs.axes, (std::vector<std::string>{"zone-outage rate", "replicas"}));
+}
+
+TEST(SweepDesigns, OfManyConditionsAPageKeepsCompleteLines) {
+  const Space space = space_of(
+      "{faults.zone-outage.rate: {from: 0.1/year, to: 1/year, values: 40}, faults.operator-error.rate: {from: 0.1/year, to: 1/year, values: 30}, "
+      "cluster.replication: [1, 3]}");
+  // The cheap design is enough only at one pair of rates.
+  const Designs designs =
+      designs_with(space, [](std::uint64_t point) { return point % 2 == 1 ? row_with(50, 800) : row_with(point == 62 ? 90 : 300, 500); });
+  std::set<std::size_t> first, second;
+  for (const DesignRow& row : designs.all) {
+    first.insert(row.coordinates[0]);
+    second.insert(row.coordinates[1]);
+  }
+  EXPECT_EQ(designs.all.size(), first.size() * second.size() * 2);
+  EXPECT_GT(designs.all.size(), most_designs * 9 / 10);
+  EXPECT_TRUE(first.contains(0) && first.contains(39) && second.contains(0) && second.contains(29));
+  EXPECT_EQ(designs.counts.best_designs, 2U);
+  EXPECT_EQ(designs.counts.unmet_conditions, 0U);
 }
 
 TEST(SweepDesigns, APointWithoutMetricsIsARowButIsNotShownInDetail) {

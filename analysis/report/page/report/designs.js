@@ -94,6 +94,10 @@ function designs_notes() {
   const {counts, rows, kind} = designs,
     kept = rows.filter(row => row.frontier).length,
     of_frontier = kept === counts.frontier ? 'the whole frontier' : `${whole(kept)} of the ${whole(counts.frontier)} on the frontier`;
+  const sample =
+    conditions.length > 0
+      ? `a few evenly spread values of each condition, with ${of_frontier}`
+      : of_frontier + (kept < rows.length ? ', and a sample of the others across all costs' : '');
   const is_advice = kind === 'advice' && counts.with_downtime < counts.all,
     available = is_advice ? counts.with_downtime : counts.all;
   return [
@@ -107,7 +111,7 @@ function designs_notes() {
       rows.some(row => row.verdict === 'undecided') &&
       'Undecided: the search did not show that the design meets every requirement. It may, for example, carry the load only while its leaders are balanced.',
     rows.length < available &&
-      `A page holds ${whole(rows.length)} of the ${whole(available)}: ${of_frontier}${kept < rows.length ? ', and a sample of the others across all costs' : ''}. A result that -o writes as .csv or .h5 has all rows.`,
+      `A page holds ${whole(rows.length)} of the ${whole(available)} rows: ${sample}. A result that -o writes as .csv or .h5 has all rows.`,
   ].filter(Boolean);
 }
 

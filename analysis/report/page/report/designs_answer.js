@@ -18,17 +18,16 @@ function downtime_span() {
 // Nobody chooses a failure rate or the load, so the page recommends no value of them.
 function conditions_headline() {
   const choices = own_axes.filter(axis => !conditions.includes(axis) && axis.labels.length > 1),
-    best = designs.rows.filter(row => row.best),
-    names = new Set(best.map(row => name_of(row, choices))),
-    cases = new Set(designs.rows.map(row => name_of(row, conditions))).size,
+    {best_designs, unmet_conditions} = designs.counts,
+    best = designs.rows.find(row => row.best),
     words = listed(conditions.filter(axis => axis.name !== 'repeat').map(axis => axis.word));
   if (choices.length === 0) return [downtime_span(), `The sweep varies ${words}.`];
   const rest = `Designs are compared at equal values of ${words}, which nobody chooses.`;
-  if (best.length === 0) return [designs.rows.some(row => row.verdict !== 'none') ? 'No design meets every expectation' : downtime_span(), rest];
-  if (names.size > 1) return ['The best design changes with the conditions', rest];
+  if (best_designs === 0) return [designs.rows.some(row => row.verdict !== 'none') ? 'No design meets every expectation' : downtime_span(), rest];
+  if (best_designs > 1) return ['The best design changes with the conditions', rest];
   return [
-    best.length === cases ? 'One design is the best under all conditions' : 'One design is the best wherever any meets the expectations',
-    `It has ${[...names][0]}. ${rest}`,
+    unmet_conditions === 0 ? 'One design is the best under all conditions' : 'One design is the best wherever any meets the expectations',
+    best ? `It has ${name_of(best, choices)}. ${rest}` : rest,
   ];
 }
 
@@ -45,10 +44,13 @@ function designs_headline() {
   const name = name_of(chosen_row),
     facts = price_and_downtime(chosen_row);
   if (chosen_row.verdict !== 'passed') return [`No design meets every ${requirement_word}`, `Closest: ${name}${facts && ` (${facts})`}.`];
-  const best = (cost_variable?.of(chosen_row) ?? null) === null ? 'has the least downtime' : 'is the cheapest',
+  // At equal cost, a sweep prefers fewer alarms to less downtime. Costs in several currencies are not compared.
+  const is_priced = all_metrics.filter(one => one.name === 'cost.month').length === 1 && cost_variable.of(chosen_row) !== null,
+    avoids_alarms = kind === 'sweep' && designs.rows.some(row => row.verdict === 'passed' && row.alarms.length > chosen_row.alarms.length);
+  const best = is_priced ? 'is the cheapest' : 'has the least downtime' + (avoids_alarms ? ' of those with the fewest alarms' : ''),
     why =
       kind === 'advice' || conditions.length > 0
-        ? `It ${best} that meets every ${requirement_word}.`
+        ? `Of the designs that meet every ${requirement_word}, it ${best}.`
         : `${whole(counts.passed)} of ${counted(counts.all, 'design', 'designs')} ${counts.passed === 1 ? 'meets' : 'meet'} every expectation, and this one ${best}.`;
   return [`Recommended: ${facts}`, `${capital(name)}. ${why}`];
 }

@@ -34,7 +34,7 @@ function legend_entries(scene, paint) {
   const stroke = (x, y) => svg('path', {d: `M${x - 8},${y - 4}h7v8h8`, fill: 'none', stroke: paint('works'), 'stroke-width': 1.5, opacity: 0.55});
   return [
     has(is_ringed) && {
-      text: has(row => row.best) ? `${cost_variable ? 'Cheapest' : 'Best'} that meets every expectation` : chosen_word(),
+      text: has(row => row.best) ? 'Best that meets every expectation' : chosen_word(),
       draw: (x, y) => ring(x, y, paint, 6.5),
     },
     has(row => row.frontier) && mark('On the frontier', usual, true),
@@ -61,7 +61,8 @@ function figure_notes(scene) {
     fixed.length > 0 && `Shown for ${fixed.join(', ')}.`,
     scene.outside > 0 && `Outside the chart: ${counted(scene.outside, 'design', 'designs')} above ${cost_variable.said(scene.end)}.`,
     scene.without_figures > 0 && `Not plotted: ${counted(scene.without_figures, 'design', 'designs')} without these figures.`,
-    designs.rows.length < designs.counts.all && `The page holds ${whole(designs.rows.length)} of ${whole(designs.counts.all)} designs.`,
+    designs.rows.length < designs.counts.all &&
+      `The page holds ${whole(designs.rows.length)} of ${whole(designs.counts.all)} ${conditions.length > 0 ? 'rows' : 'designs'}.`,
   ].filter(Boolean);
 }
 

@@ -199,7 +199,7 @@ function panel_labels(scene, frame, placer, paint, is_main) {
     if (has_name || label(chosen_row, head)) waiting = waiting.filter(group => group !== own);
   }
   const deserves_name = group =>
-    is_main && (has_lines || designs.kind === 'comparison' || steps.includes(group.rows[0])) && text_width(group.name) <= room;
+    is_main && (has_lines || designs.kind === 'comparison' || (steps.length <= 5 && steps.includes(group.rows[0]))) && text_width(group.name) <= room;
   for (const group of [...waiting.filter(deserves_name), ...waiting.filter(one => !deserves_name(one))]) {
     const row = group.rows.findLast(one => shown.has(one)),
       tone = group.tone ?? 'ink';
