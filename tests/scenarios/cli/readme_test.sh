@@ -44,7 +44,7 @@ while read -r program words; do
 done <rest
 sed '1d;/^$/,$d' out >printed   # The verdict: below the names of the designs, above their figures.
 awk '/^```/ { if (shown) while ((getline line <"printed") > 0) print line
-              inside = !inside; shown = inside && $0 == "```" && ++blocks == 3 }
+              inside = !inside; shown = inside && $0 == "```" && ++blocks == 2 }
      !shown || /^```/' "$readme" >written
 same "$readme"
 tr -s ' \n' ' ' <printed >verdict
@@ -71,7 +71,6 @@ for block in $(grep -l apiVersion block-*); do
   mv "$block" "$name"
   expect 0 "the scenario $name" "$NINES" validate "$name"
 done
-rm advice.yaml   # The README's answer wrote it.
 for page in $tasks; do answers "$page"; done
 
 # The README fits on two screens and lists all pages of the manual. The links of all pages lead to files that exist.
