@@ -47,21 +47,23 @@ AnswerTable answer_table_from(const nlohmann::json& stored) {
 
 }  // namespace
 
-nlohmann::ordered_json answer_json(const analysis::ShortAnswer& answer) {
+std::string answer_json(const analysis::ShortAnswer& answer) {
   auto lines = nlohmann::ordered_json::array();
   for (const AnswerLine& line : answer.lines)
     lines.push_back({{"figure", line.figure},
                      {"words", line.words},
                      {"mark", mark_words.at(static_cast<std::size_t>(line.mark))},
                      {"topic", topic_words.at(static_cast<std::size_t>(line.topic))}});
-  return {{"title", answer.title},
-          {"alarms", answer.alarms},
-          {"sentences", answer.sentences},
-          {"lines", std::move(lines)},
-          {"table", answer_table_json(answer.table)}};
+  const nlohmann::ordered_json all{{"title", answer.title},
+                                   {"alarms", answer.alarms},
+                                   {"sentences", answer.sentences},
+                                   {"lines", std::move(lines)},
+                                   {"table", answer_table_json(answer.table)}};
+  return all.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
-analysis::ShortAnswer answer_from(const nlohmann::json& parts) {
+analysis::ShortAnswer answer_from(const std::string& json) {
+  const auto parts = nlohmann::json::parse(json);
   analysis::ShortAnswer answer;
   answer.title = parts.value("title", "");
   parts.at("alarms").get_to(answer.alarms);

@@ -1,15 +1,15 @@
 // A short answer as JSON for the page, and back.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
+#include <string>
 
 #include "analysis/report/short_answer.hpp"
 
 namespace nines::scenarios {
 
-nlohmann::ordered_json answer_json(const analysis::ShortAnswer& answer);  // Without the next commands.
+std::string answer_json(const analysis::ShortAnswer& answer);  // Without the next commands.
 
-// Also reads `answer_parts` in the JSON of a command. Throws nlohmann::json::exception if the value has another shape.
-analysis::ShortAnswer answer_from(const nlohmann::json& parts);
+// Also reads `answer_parts` in the JSON of a command. Throws nlohmann::json::exception if the text has another shape.
+analysis::ShortAnswer answer_from(const std::string& json);
 
 }  // namespace nines::scenarios

@@ -38,7 +38,7 @@ void mark_beaten(Designs& designs) {
 analysis::ShortAnswer compared_answer(const nlohmann::json& result) {
   analysis::ShortAnswer answer;
   if (const auto parts = result.find("answer_parts"); parts != result.end())
-    answer = answer_from(*parts);
+    answer = answer_from(parts->dump());
   else  // Earlier releases store only sentences.
     result.at("answer").get_to(answer.sentences);
   result.at("title").get_to(answer.title);

@@ -190,7 +190,7 @@ Json row_json(const DesignRow& design, const std::vector<PageMetric>& metrics) {
 
 }  // namespace
 
-nlohmann::ordered_json designs_json(const Designs& designs) {
+std::string designs_json(const Designs& designs) {
   constexpr std::array kinds{"comparison", "sweep", "advice"};
   const auto index = [](std::optional<std::size_t> row) { return row ? Json(*row) : Json(nullptr); };
   std::vector<std::vector<std::size_t>> at(designs.all.size());
@@ -207,27 +207,28 @@ nlohmann::ordered_json designs_json(const Designs& designs) {
     rows.back()["limits"] = set;
   }
   const Designs::Counts& counts = designs.counts;
-  return {{"kind", kinds.at(static_cast<std::size_t>(designs.kind))},
-          {"name", designs.name},
-          {"question", designs.question},
-          {"answer", answer_json(designs.answer)},
-          {"version", designs.version},
-          {"build", designs.build},
-          {"counts",
-           {{"all", counts.all},
-            {"with_downtime", counts.with_downtime},
-            {"frontier", counts.frontier},
-            {"passed", counts.passed},
-            {"best_designs", counts.best_designs},
-            {"unmet_conditions", counts.unmet_conditions}}},
-          {"axes", designs.axes},
-          {"dimensions", std::move(axes)},
-          {"metrics", std::move(columns)},
-          {"traded_metrics", designs.traded_metrics},
-          {"limits", std::move(limits)},
-          {"chosen", index(designs.chosen)},
-          {"detailed", index(designs.detailed)},
-          {"rows", std::move(rows)}};
+  const Json all{{"kind", kinds.at(static_cast<std::size_t>(designs.kind))},
+                 {"name", designs.name},
+                 {"question", designs.question},
+                 {"answer", Json::parse(answer_json(designs.answer))},
+                 {"version", designs.version},
+                 {"build", designs.build},
+                 {"counts",
+                  {{"all", counts.all},
+                   {"with_downtime", counts.with_downtime},
+                   {"frontier", counts.frontier},
+                   {"passed", counts.passed},
+                   {"best_designs", counts.best_designs},
+                   {"unmet_conditions", counts.unmet_conditions}}},
+                 {"axes", designs.axes},
+                 {"dimensions", std::move(axes)},
+                 {"metrics", std::move(columns)},
+                 {"traded_metrics", designs.traded_metrics},
+                 {"limits", std::move(limits)},
+                 {"chosen", index(designs.chosen)},
+                 {"detailed", index(designs.detailed)},
+                 {"rows", std::move(rows)}};
+  return all.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
 }  // namespace nines::scenarios

@@ -201,7 +201,7 @@ Json incident_json(const Played& played, const Scenario& scenario) {
     undone.back() = undone.back().get<std::uint64_t>() + counts.rejected_in_all() + counts.failed + counts.timed_out;
   }
   const workload::Counts& total = played.timeline.total;
-  return {{"answer", answer_json(answer_of(played, scenario))},
+  return {{"answer", Json::parse(answer_json(answer_of(played, scenario)))},
           {"commands", command_words(scenario.clusters[played.incident.cluster])},
           {"cluster", scenario.clusters[played.incident.cluster].name},
           {"length", length},
@@ -251,7 +251,7 @@ Json found_json(const Findings& found) {
   out["question"] = from.question;
   out["years"] = from.years;
   out["availability"] = availability_json(found.report.metrics);
-  out["answer"] = answer_json(analysis::short_answer(found.report));
+  out["answer"] = Json::parse(answer_json(analysis::short_answer(found.report)));
   out["run"] = Json::parse(analysis::json(found.report));
   out["raised"] = Json(out["run"]["alarms"]);
   out["version_note"] = found.version_note;
@@ -275,7 +275,7 @@ std::string page_data(const std::vector<Findings>& answers, const Designs* desig
   Json all = Json::array();
   for (const Findings& found : answers) all.push_back(found_json(found));
   Json page{{"format", "nines-report/1"}, {"answers", std::move(all)}};
-  if (designs != nullptr) page["designs"] = designs_json(*designs);
+  if (designs != nullptr) page["designs"] = Json::parse(designs_json(*designs));
   return page.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

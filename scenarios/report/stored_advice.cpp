@@ -8,14 +8,14 @@ namespace nines::scenarios {
 
 std::string stored_text(const StoredAdvice& advice) {
   nlohmann::ordered_json all{{"cluster", advice.cluster}, {"peak_per_s", advice.peak_per_s}};
-  if (advice.answer) all["answer"] = answer_json(*advice.answer);
+  if (advice.answer) all["answer"] = nlohmann::ordered_json::parse(answer_json(*advice.answer));
   return all.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
 StoredAdvice read_advice(const std::string& text) {
   try {
     const auto all = nlohmann::json::parse(text);
-    return {.answer = answer_from(all.at("answer")), .cluster = all.at("cluster").get<std::string>(), .peak_per_s = all.at("peak_per_s").get<double>()};
+    return {.answer = answer_from(all.at("answer").dump()), .cluster = all.at("cluster").get<std::string>(), .peak_per_s = all.at("peak_per_s").get<double>()};
   } catch (const nlohmann::json::exception&) {
     return {};
   }
