@@ -39,6 +39,8 @@ bool is_among(const std::vector<Format>& formats, Format format) { return std::f
 std::optional<AnswerFile> answer_file(const Arguments& arguments, const std::string& path) {
   const WrittenFormats formats = formats_of(arguments.command);
   std::optional<Format> format = format_of_extension(path);
+  const bool is_picture = format == Format::mermaid || format == Format::dot;
+  if (is_picture && !is_among(formats.texts, *format)) format.reset();  // Only nines explain knows these extensions.
   if (!format && formats.takes_any_name) format = arguments.format;
   if (!format || !(is_among(formats.data, *format) || is_among(formats.texts, *format))) return std::nullopt;
   return AnswerFile{path, *format, is_among(formats.data, *format)};

@@ -75,6 +75,20 @@ std::string with_fewer_digits(const std::string& label) {
   return rounded.size() + 2 <= end && rounded.find('e') == std::string::npos ? rounded + label.substr(end) : label;
 }
 
+// "3" for the label "3, 3" of an axis that gives the same value to several paths.
+std::string without_repeats(const Dimension& axis, std::size_t index) {
+  const std::string& first = axis.also.front().labels[index];
+  std::string repeated = first;
+  for (std::size_t path = 1; path < axis.also.size(); ++path) repeated += ", " + first;
+  return axis.labels[index] == repeated ? first : axis.labels[index];
+}
+
+std::string short_value(const Dimension& axis, const std::string& region, std::size_t index) {
+  if (!region.empty()) return zones_without(region, axis.labels[index]);
+  if (!axis.also.empty()) return without_repeats(axis, index);
+  return axis.numbers.empty() ? axis.labels[index] : with_fewer_digits(axis.labels[index]);
+}
+
 }  // namespace
 
 // Titles that several axes would share get more keys of their paths.
@@ -94,10 +108,7 @@ AxisWords::AxisWords(const Space& space) : space_(&space) {
   const std::vector<std::string> titles = axis_titles(space.dimensions());
   for (const Dimension& dimension : space.dimensions()) {
     Words& words = axes_.emplace_back(Words{titles[axes_.size()], common_region(dimension), {}});
-    for (const std::string& label : dimension.labels)
-      words.values.push_back(!words.region.empty()       ? zones_without(words.region, label)
-                             : dimension.numbers.empty() ? label
-                                                         : with_fewer_digits(label));
+    for (std::size_t i = 0; i < dimension.labels.size(); ++i) words.values.push_back(short_value(dimension, words.region, i));
     if (std::set<std::string>(words.values.begin(), words.values.end()).size() == words.values.size()) continue;
     words.values = dimension.labels;  // The short forms must not look alike.
     words.region.clear();
