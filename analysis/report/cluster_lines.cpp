@@ -118,6 +118,8 @@ AnswerLine failover_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Failover", .words = {}};
   if (const auto mean = figures.value(named::failover_mean)) line.words = time_said(*mean) + " on average";
   if (const auto p99 = figures.value(named::failover_p99)) line.words += (line.words.empty() ? "p99 " : ", p99 ") + time_said(*p99);
+  if (const Metric* p99 = figures.find(named::failover_p99); p99 != nullptr && p99->value && has_wide_interval(*p99))
+    line.words += " (95 % interval " + time_range(p99->low.value_or(0), p99->high.value_or(0), p99->value.value_or(0)) + ')';
   return line;
 }
 

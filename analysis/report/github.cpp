@@ -46,16 +46,19 @@ std::string line(const char* command, const Place& place, std::string_view title
 std::string github(const std::vector<Gate>& gates, const Provenance& from, std::string_view headline) {
   std::string out;
   // GitHub shows the first ten of a kind beside the lines: what failed is an error, the rest a warning.
-  const auto all_of = [&](Verdict verdict, const char* command, const char* word) {
+  const auto all_of = [&](Verdict verdict, const char* command) {
     for (const Gate& gate : gates) {
       if (gate.verdict != verdict) continue;
-      std::string message = (gate.summary.empty() ? gate.text + ' ' + word + ": " : "Failed: " + gate.summary + '\n') + gate.because;
+      std::string message = verdict == Verdict::undecided ? "Undecided whether " + gate.text + ": "
+                            : gate.summary.empty()        ? gate.text + " failed: "
+                                                          : "Failed: " + gate.summary + '\n';
+      message += gate.because;
       for (const std::string& detail : gate.details) message += '\n' + detail;
       out += line(command, gate.place, "nines: " + (gate.suite.empty() ? from.scenario : gate.suite), message);
     }
   };
-  all_of(Verdict::failed, "error", "failed");
-  all_of(Verdict::undecided, "warning", "is undecided");
+  all_of(Verdict::failed, "error");
+  all_of(Verdict::undecided, "warning");
   return out + line("notice", {}, "nines: " + from.scenario, headline);
 }
 

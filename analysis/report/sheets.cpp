@@ -30,7 +30,7 @@ void add_text(std::string& out, const Sheet& sheet) {
   const std::size_t rows = std::min(sheet.rows.size(), sheet.shown);
   std::vector<std::size_t> widths;
   for (std::size_t c = 0; c < sheet.columns.size(); ++c) {
-    widths.push_back(width(sheet.columns[c].title));
+    widths.push_back(width(plain(sheet.columns[c].title)));
     for (std::size_t r = 0; r < rows; ++r) widths[c] = std::max(widths[c], width(plain(sheet.rows[r][c].text)));
   }
   const auto line = [&](const auto& text_at) {
@@ -40,7 +40,7 @@ void add_text(std::string& out, const Sheet& sheet) {
     made.resize(made.find_last_not_of(' ') + 1);
     out += made + '\n';
   };
-  if (rows > 0) line([&](std::size_t c) { return sheet.columns[c].title; });
+  if (rows > 0) line([&](std::size_t c) { return plain(sheet.columns[c].title); });
   for (std::size_t r = 0; r < rows; ++r) line([&](std::size_t c) { return plain(sheet.rows[r][c].text); });
   if (const std::string left = more(sheet); !left.empty()) out += "  " + left + '\n';
   for (const std::string& note : sheet.notes) out += wrapped(plain(note), "  ");

@@ -28,16 +28,15 @@ std::string varied_scenario(const std::string& sweep_text, const std::string& sw
 }
 
 // The answer of one point as the result has it.
-analysis::Report stored_point(const analysis::SweepStream& stream, const DesignRow& design, Designs::Kind kind, const std::string& name) {
+analysis::Report stored_point(const analysis::SweepStream& stream, const DesignRow& design, const std::string& name) {
   analysis::Provenance from = stream.provenance;
   from.scenario = name;
   from.question.clear();
   if (from.replications > 0) from.years *= static_cast<double>(design.replications) / static_cast<double>(from.replications);
-  analysis::Metrics metrics = design.metrics;
-  if (kind == Designs::Kind::advice)  // Its row on the page lacks the other clusters.
-    stream.each([&](std::uint64_t point, analysis::SweepRow&& row) {
-      if (point == design.point) metrics = std::move(row.metrics);
-    });
+  analysis::Metrics metrics;  // The row on the page may lack other clusters.
+  stream.each([&](std::uint64_t point, analysis::SweepRow&& row) {
+    if (point == design.point) metrics = std::move(row.metrics);
+  });
   return stored_answer(std::move(from), std::move(metrics), design.alarms);
 }
 
@@ -97,8 +96,7 @@ MaybeReported reported_sweep(const Arguments& again, const analysis::SweepStream
   designs.question = is_advice ? stream.provenance.question : sweep->metadata.question;
   if (!designs.detailed) return Reported{.designs = std::move(designs)};
   const DesignRow& design = designs.all[*designs.detailed];
-  MaybeReported found =
-      of_sweep_point(again, stream, file, space->settings(design.point), stored_point(stream, design, designs.kind, sweep->scenario.metadata.name));
+  MaybeReported found = of_sweep_point(again, stream, file, space->settings(design.point), stored_point(stream, design, sweep->scenario.metadata.name));
   if (found) found->designs = std::move(designs);
   return found;
 }

@@ -153,14 +153,16 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
 // Writes the best design to the file of --write, as a scenario.
 Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overview& overview) {
   if (!overview.pick()) {
-    log_error("--write needs expectations to find the best design: add lines to 'expect:'");
-    return Exit::usage;
+    const bool is_judged = !overview.lines().empty();
+    log_error(is_judged ? "--write: no design has figures, so none is written" : "--write needs expectations to find the best design: add lines to 'expect:'");
+    return is_judged ? Exit::expectation_undecided : Exit::usage;
   }
   const Space& space = setup.points->space();
   const std::uint64_t point = overview.pick()->point;
   std::vector<Setting> settings = setup.loaded.source.settings;
-  for (Setting& setting : overview.has_conditions() ? design_settings(space, point) : space.settings(point)) settings.push_back(std::move(setting));
-  const std::string values = overview.has_conditions() ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
+  const bool leaves_conditions = overview.has_conditions() && !design_settings(space, point).empty();
+  for (Setting& setting : leaves_conditions ? design_settings(space, point) : space.settings(point)) settings.push_back(std::move(setting));
+  const std::string values = leaves_conditions ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
   const std::string comment = "# Out of " + setup.provenance.scenario + ": " +
                               (!overview.pick()->missed.empty()       ? "no design meets every expectation; this one comes closest"
                                : std::isfinite(overview.pick()->cost) ? "the cheapest design that meets every expectation"

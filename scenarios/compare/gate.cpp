@@ -143,7 +143,7 @@ class Judge {
         judge(change);
       else if (says_nothing(*pair.base) || says_nothing(*pair.head))
         cannot(known->name, std::string(says_nothing(*pair.head) ? "HEAD" : "BASE") +
-                                " says nothing of it: " + (says_nothing(*pair.head) ? pair.head->method : pair.base->method));
+                                " has no figure for it: " + (says_nothing(*pair.head) ? pair.head->method : pair.base->method));
       else if (pair.base->unit != pair.head->unit)
         cannot(known->name, "it is in " + pair.base->unit + " in BASE and in " + pair.head->unit + " in HEAD");
       else

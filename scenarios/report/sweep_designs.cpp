@@ -76,20 +76,12 @@ Row overview_row(std::uint64_t point, SweepRow stored, const std::vector<Expecta
   return row;
 }
 
-// An advice solves only the cluster that it sizes. Its advised row also has the other clusters, which must not make that row look worse.
-void keep_cluster(const std::string& cluster, analysis::Metrics& metrics) {
-  if (cluster.empty()) return;
-  std::erase_if(metrics, [&](const analysis::Metric& metric) {
-    return analysis::without_cluster(metric.name) != metric.name && !metric.name.starts_with(cluster + '.');
-  });
-}
-
 // The rows that a page could show, as an overview reads them. An advice has only a price and a throughput of most designs: these are left out.
 EachRow overview_rows(const analysis::SweepStream& stream, const std::optional<StoredAdvice>& advice, PointExpectations& lines, std::uint64_t& left_out) {
   return [&](const std::function<void(Row &&)>& to) {
     left_out = 0;
     stream.each([&](std::uint64_t point, SweepRow&& row) {
-      if (advice) keep_cluster(advice->cluster, row.metrics);
+      if (advice) keep_cluster(advice->cluster, row.metrics);  // Only the advised row has the other clusters, and it must not look worse.
       if (advice && most_down(row.metrics) == nullptr && point != advice->point)
         ++left_out;
       else
@@ -237,7 +229,7 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
     if (!i || !kept[*i]) return;
     if (i == picked && !has_conditions) designs.chosen = designs.all.size();
     if (*i == detailed && !std::isnan(digests.aims[*i].downtime)) designs.detailed = designs.all.size();
-    if (advice) keep_cluster(advice->cluster, row.metrics);
+    keep_cluster(advice ? advice->cluster : varied_cluster(space), row.metrics);
     DesignRow design{.values = {},
                      .metrics = std::move(row.metrics),
                      .expectations = row.expectations,

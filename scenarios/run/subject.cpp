@@ -29,7 +29,8 @@ void add_site(analysis::Subject::Cluster& cluster, const world::Options& world, 
 // The largest items that the bill lacks: ", without secondary storage and licence".
 std::string exclusions(const Scenario& scenario, const Priced& priced) {
   std::vector<std::string> items;
-  const bool exports = std::any_of(scenario.clusters.begin(), scenario.clusters.end(), [](const Cluster& cluster) { return cluster.exports(); });
+  const bool exports = std::any_of(scenario.clusters.begin(), scenario.clusters.end(),
+                                   [](const Cluster& cluster) { return cluster.exports() && cluster.costs.service.exported > 0; });
   if (exports && std::find(priced.left_out.begin(), priced.left_out.end(), "secondary storage") != priced.left_out.end())
     items.emplace_back("secondary storage");
   if (!scenario.costs.licence) items.emplace_back("licence");

@@ -51,6 +51,7 @@ struct MeasuredUnrest {
 }  // namespace
 
 std::string Unrest::sentence() const {
+  if (!is_unstable()) return "Timers of this cluster can fire without any fault, because " + why + '.';
   const double tenths = std::pow(10, std::max(0.0, std::floor(std::log10(std::max(1.0, failovers_per_year))) - 1));
   const auto rounded = static_cast<std::uint64_t>(std::round(failovers_per_year / tenths) * tenths);  // Rounded to two digits.
   return "The cluster is unstable: it changes its leaders about " + analysis::counted(rounded, "times") + " a year without any fault, because " + why + '.';
@@ -76,8 +77,7 @@ Result<void> is_at_rest(const world::Options& world, std::uint64_t seed) {
   const auto unrest = unrest_of(world, seed);
   constexpr double most_events = 1e7;  // The limit per year. The methods `exact` and `rare` simulate hundreds of years.
   if (!unrest || (!unrest->is_unstable() && unrest->events_per_year < most_events)) return {};
-  const std::string what = unrest->is_unstable() ? unrest->sentence() : "This cluster is never quiet, because " + unrest->why + '.';
-  return fail({}, what + " Only a simulation can follow that: leave out --method");
+  return fail({}, unrest->sentence() + " Only a simulation can follow that: leave out --method");
 }
 
 void fit_to_unrest(Scenario& scenario) {

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <numeric>
 #include <optional>
+#include <set>
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/sweep/conditions.hpp"
@@ -21,6 +22,26 @@ const analysis::Metric* worst_of(const analysis::Metrics& metrics, std::string_v
     if (worst == nullptr || (metric.value && (!worst->value || sign * *metric.value > sign * *worst->value))) worst = &metric;
   }
   return worst;
+}
+
+std::string varied_cluster(const Space& space) {
+  constexpr std::string_view section = "clusters.";
+  std::set<std::string> names;
+  const auto add = [&](const Dimension& path) {
+    if (path.name.starts_with(section)) names.insert(path.name.substr(section.size(), path.name.find('.', section.size()) - section.size()));
+  };
+  for (const Dimension& axis : space.dimensions()) {
+    add(axis);
+    std::for_each(axis.also.begin(), axis.also.end(), add);
+  }
+  return names.size() == 1 ? *names.begin() : std::string();
+}
+
+void keep_cluster(const std::string& cluster, analysis::Metrics& metrics) {
+  if (cluster.empty()) return;
+  std::erase_if(metrics, [&](const analysis::Metric& metric) {
+    return analysis::without_cluster(metric.name) != metric.name && !metric.name.starts_with(cluster + '.');
+  });
 }
 
 analysis::Aims aims_of(const analysis::Metrics& metrics) {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -14,6 +15,10 @@ namespace nines::scenarios {
 
 // The metric of this name. If there are several clusters and the name has no cluster's prefix, that of the worst cluster. Null if there is none.
 const analysis::Metric* worst_of(const analysis::Metrics& metrics, std::string_view name);
+
+// The cluster that the axes below `clusters.` change. Empty if they name none or several. Designs are weighed by the figures of this cluster.
+std::string varied_cluster(const Space& space);
+void keep_cluster(const std::string& cluster, analysis::Metrics& metrics);  // Removes the metrics of other clusters, unless `cluster` is empty.
 
 analysis::Aims aims_of(const analysis::Metrics& metrics);
 

@@ -131,8 +131,8 @@ std::string AxisWords::design(std::uint64_t point) const {
   return said(point, [](const Dimension& dimension) { return !dimension.is_condition; });
 }
 
-std::string AxisWords::conditions(std::uint64_t point) const {
-  return said(point, [](const Dimension& dimension) { return dimension.is_condition; });
+std::string AxisWords::conditions(std::uint64_t point, std::optional<std::size_t> except) const {
+  return said(point, [&](const Dimension& dimension) { return dimension.is_condition && !(except && &dimension == &space_->dimensions()[*except]); });
 }
 
 }  // namespace nines::scenarios

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -22,8 +23,8 @@ class AxisWords {
   const std::string& value(std::size_t axis, std::size_t index) const { return axes_[axis].values[index]; }
   const std::string& region(std::size_t axis) const { return axes_[axis].region; }  // The region that value() leaves out; mostly empty.
 
-  std::string design(std::uint64_t point) const;      // "brokers 3, zones us-east-1/*"
-  std::string conditions(std::uint64_t point) const;  // "zone-outage rate 0.2/year, duration 8h"
+  std::string design(std::uint64_t point) const;                                              // "brokers 3, zones us-east-1/*"
+  std::string conditions(std::uint64_t point, std::optional<std::size_t> except = {}) const;  // "zone-outage rate 0.2/year, duration 8h"
 
  private:
   struct Words {

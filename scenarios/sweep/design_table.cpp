@@ -28,6 +28,19 @@ using analysis::Metric;
 
 constexpr std::size_t usual_rows = 15, usual_conditions = 24;  // More rows need --full.
 
+// People leave out the second part of these names.
+std::string full_name(const std::string& metric) {
+  return metric == "uptime" ? analysis::named::uptime_all : metric == "throughput" ? analysis::named::throughput_healthy : metric;
+}
+
+// The larger distance from the value to a limit of its interval, relative to the value. 0 if there is none.
+double widest_side(const Metric* metric) {
+  const double value = metric == nullptr ? 0 : metric->value.value_or(0);
+  return value > 0 ? std::max(metric->high.value_or(0) / value - 1, 1 - metric->low.value_or(value) / value) : 0;
+}
+
+std::string error_words(double error) { return error > 1 ? "over ±100 %" : fmt::format("±{:.0f} %", std::ceil(100 * error)); }
+
 struct SortOrder {
   std::string metric;
   std::optional<std::size_t> axis{};
@@ -44,9 +57,7 @@ std::optional<SortOrder> sort_order(std::string name, const Space& space) {
   const AxisWords words(space);
   for (std::size_t axis = 0; axis < space.dimensions().size(); ++axis)
     if (words.title(axis) == name || ('.' + space.dimensions()[axis].name).ends_with('.' + name)) return SortOrder{{}, axis, sign.value_or(1)};
-  for (const auto& [word, metric] : {std::pair{"cost", analysis::named::cost_month}, std::pair{"downtime", analysis::named::downtime},
-                                     std::pair{"uptime", analysis::named::uptime_all}, std::pair{"throughput", analysis::named::throughput_healthy}})
-    if (name == word) name = metric;
+  name = name == "cost" ? analysis::named::cost_month : name == "downtime" ? analysis::named::downtime : full_name(name);
   const analysis::KnownMetric* known = analysis::known_metric(name);
   if (known == nullptr) return std::nullopt;
   return SortOrder{name, {}, sign.value_or(known->better == analysis::Better::higher ? -1 : 1)};
@@ -77,7 +88,12 @@ bool is_lost_with_its_place(const Row& row, std::string_view name) {
 class DesignTable {
  public:
   DesignTable(const Space& space, const Overview& overview, const TableChoice& choice)
-      : space_(space), overview_(overview), choice_(choice), words_(space), shows_all_(choice.rows == TableChoice::Rows::all || overview.points() <= usual_rows) {
+      : space_(space),
+        overview_(overview),
+        choice_(choice),
+        words_(space),
+        cluster_(varied_cluster(space)),
+        shows_all_(choice.rows == TableChoice::Rows::all || overview.points() <= usual_rows) {
     if (!choice.sort.empty()) order_ = sort_order(choice.sort, space);
     std::vector<std::string> names = choice.metrics;
     if (names.empty()) {
@@ -92,11 +108,15 @@ class DesignTable {
       if (is_metric_section(name))
         sections_.push_back(name);
       else
-        add_column(name);
+        add_column(full_name(name));
     }
   }
 
-  void add(const Row& row) {
+  void add(Row row) {
+    // Columns that name another cluster keep their figures.
+    const auto is_named = [&](const MetricColumn& column) { return analysis::without_cluster(column.name) != column.name; };
+    if (std::any_of(columns_.begin(), columns_.end(), is_named)) cluster_.clear();
+    keep_cluster(cluster_, row.metrics);
     frontier_ += overview_.is_on_frontier(row.point) ? 1U : 0U;
     Line line = line_of(row);
     if (!shows_all_ && !order_ && line.rank > Rank::frontier) return;
@@ -132,7 +152,8 @@ class DesignTable {
     std::tuple<double, double, std::uint64_t> order{};
     std::vector<std::string> cells{}, units{};  // By column. Later columns may be missing.
     std::string verdict{};
-    double error = 0;  // The half width of the downtime's interval, relative to its value.
+    double error = 0;              // widest_side() of the downtime.
+    std::vector<double> errors{};  // The same for each column.
   };
   struct MetricColumn {
     std::string name;
@@ -191,15 +212,14 @@ class DesignTable {
       const Metric* metric = is_lost_with ? nullptr : worst_of(row.metrics, column.name);
       line.cells.push_back(metric != nullptr ? column_cell(*metric) : is_lost_with ? "0" : "-");
       line.units.push_back(metric != nullptr ? metric->unit : is_lost_with ? "1/s" : "");
+      line.errors.push_back(widest_side(metric));
       has_clusters_ = has_clusters_ || (metric != nullptr && metric->name != column.name);
     }
     line.verdict = verdict_cell(row);
     if (overview_.is_best(row.point) && line.verdict.starts_with("pass")) line.verdict.replace(0, 4, "best");
     const bool shows_only_best = overview_.has_conditions() && !shows_all_ && !order_;
     if (!shows_only_best && overview_.is_on_frontier(row.point)) line.verdict += line.verdict.empty() ? "*" : " *";
-    const Metric* down = most_down(row.metrics);
-    if (down != nullptr && down->value.value_or(0) > 0)
-      line.error = std::max(down->high.value_or(0) / *down->value - 1, 1 - down->low.value_or(*down->value) / *down->value);
+    line.error = widest_side(most_down(row.metrics));
   }
 
   void put_axis(std::size_t axis, AnswerTable& table) const {
@@ -226,6 +246,10 @@ class DesignTable {
       return std::any_of(line.cells.begin(), line.cells.end(), [](const auto& cell) { return cell != "-"; });
     };
     const bool is_complete = std::count_if(lines_.begin(), lines_.end(), has_figures) == std::ssize(filled);
+    constexpr double wide = 0.2;
+    double error = 0;
+    for (const Line* line : filled) error = std::max(error, line->errors[c]);
+    if (error > wide && !columns_[c].name.ends_with(analysis::named::downtime)) uncertain_.push_back(heading.title + ' ' + error_words(error));
     if (hides_equal_columns_ && c > 0 && filled.size() > 1 && is_complete && has_one_unit && is_alike(&Line::cells)) {
       equal_.push_back(heading.title + ' ' + filled.front()->cells[c] + (heading.unit.empty() ? "" : ' ' + heading.unit));
       return;
@@ -265,11 +289,13 @@ class DesignTable {
     for (std::size_t axis = 0; axis < space_.dimensions().size(); ++axis)
       if (const std::string fact = "Zones are in " + words_.region(axis) + '.'; !words_.region(axis).empty() && std::count(facts.begin(), facts.end(), fact) == 0)
         facts.push_back(fact);
-    if (has_clusters_) facts.emplace_back("Each figure is that of the worst cluster.");
+    if (has_clusters_)
+      facts.push_back(cluster_.empty() ? "Each figure is that of the worst cluster." : "Figures are those of cluster " + cluster_ + '.');
     const auto widest = std::max_element(lines_.begin(), lines_.end(), [](const Line& a, const Line& b) { return a.error < b.error; });
-    if (widest != lines_.end() && widest->error > 0)
-      facts.push_back(fmt::format("{}; the 95 % intervals of downtime are within ±{:.0f} %.", overview_.replications() == 0 ? "Solved" : "Simulated",
-                                  std::ceil(100 * widest->error)));
+    std::vector<std::string> errors = uncertain_;
+    if (widest != lines_.end() && widest->error > 0) errors.insert(errors.begin(), "Downtime " + error_words(widest->error));
+    if (!errors.empty())
+      facts.push_back(fmt::format("{}. Widest 95 % intervals: {}.", overview_.replications() == 0 ? "Solved" : "Simulated", fmt::join(errors, ", ")));
     if (!facts.empty()) notes.push_back(fmt::format("{}", fmt::join(facts, " ")));
   }
 
@@ -277,10 +303,11 @@ class DesignTable {
   const Overview& overview_;
   const TableChoice& choice_;
   AxisWords words_;
+  std::string cluster_;
   bool shows_all_, hides_equal_columns_ = false, has_clusters_ = false;
   std::optional<SortOrder> order_;
   std::vector<MetricColumn> columns_;
-  std::vector<std::string> sections_, missing_, equal_;
+  std::vector<std::string> sections_, missing_, equal_, uncertain_;
   std::vector<Line> lines_;
   std::uint64_t frontier_ = 0;
 };
@@ -296,7 +323,7 @@ Result<void> check(const TableChoice& choice, const Space& space) {
   std::vector<std::string> names;
   for (const analysis::KnownMetric& known : analysis::known_metrics()) names.emplace_back(known.name);
   for (const std::string& name : choice.metrics)
-    if (!is_metric_section(name) && analysis::known_metric(name) == nullptr)
+    if (!is_metric_section(name) && analysis::known_metric(full_name(name)) == nullptr)
       return fail(Place{}, "--metrics: there is no metric '" + analysis::plain(name) + '\'' + suggest(name, names));
   for (const Dimension& dimension : space.dimensions()) names.push_back(dimension.name);
   if (!choice.sort.empty() && !sort_order(choice.sort, space))
@@ -306,7 +333,7 @@ Result<void> check(const TableChoice& choice, const Space& space) {
 
 analysis::AnswerTable design_table(const Space& space, const Overview& overview, const EachRow& rows, const TableChoice& choice) {
   DesignTable table(space, overview, choice);
-  rows([&](Row&& row) { table.add(row); });
+  rows([&](Row&& row) { table.add(std::move(row)); });
   return table.table();
 }
 

@@ -39,13 +39,13 @@ bool is_missed(const analysis::Expectation& line) { return line.verdict != Verdi
 struct Overview::Standing {
   std::uint64_t unmet = 0;  // Conditions under which it misses an expectation.
   std::size_t missed = 0, alarms = 0;
-  double cost = 0, downtime = 0;
-  bool is_judged = false;
+  double cost = 0, downtime = 0, throughput = 0;
+  bool is_judged = false, has_figures = true, is_too_small = false;
 
   // The price decides only among designs that meet expectations. Otherwise less downtime is more important.
   auto key() const {
     const bool is_good = is_judged && unmet == 0;
-    return std::tuple{unmet, std::isinf(downtime) && !is_good, missed, is_good ? cost : downtime, alarms, is_good ? downtime : cost};
+    return std::tuple{!has_figures, unmet, missed, is_too_small, is_good ? cost : downtime, alarms, is_good ? downtime : cost, -throughput};
   }
   bool operator<(const Standing& other) const { return key() < other.key(); }
 };
@@ -57,8 +57,13 @@ Overview::Standing Overview::standing_of(const Figures& figures) const {
           .alarms = figures.alarms,
           .cost = or_worst(aims.cost),
           .downtime = or_worst(aims.downtime),
-          .is_judged = !lines_.empty()};
+          .throughput = std::isfinite(figures.throughput) ? figures.throughput : 0,
+          .is_judged = !lines_.empty(),
+          .has_figures = figures.has_figures,
+          .is_too_small = figures.is_too_small};
 }
+
+Overview::Overview(const Space& space) : space_(&space), cluster_(varied_cluster(space)) {}
 
 analysis::Aims Overview::aims_at(const Figures& figures) const {
   return {.cost = one_currency_ ? figures.cost : none,
@@ -69,12 +74,15 @@ analysis::Aims Overview::aims_at(const Figures& figures) const {
 
 void Overview::add(const Row& row) {
   Figures figures{.point = row.point, .replications = row.replications, .downtime = none, .low = none, .high = none, .nines = none, .cost = none};
-  if (const Metric* down = most_down(row.metrics)) {
+  analysis::Metrics of_cluster = cluster_.empty() ? analysis::Metrics() : row.metrics;
+  keep_cluster(cluster_, of_cluster);
+  const analysis::Metrics& metrics = cluster_.empty() ? row.metrics : of_cluster;
+  if (const Metric* down = most_down(metrics)) {
     figures.downtime = down->value.value_or(none);
     figures.low = down->low.value_or(none);
     figures.high = down->high.value_or(none);
   }
-  for (const Metric& metric : row.metrics) {
+  for (const Metric& metric : metrics) {
     if (analysis::without_cluster(metric.name) == "nines") {
       figures.nines = std::fmin(figures.nines, metric.value.value_or(none));
     } else if (metric.name == analysis::named::cost_month) {
@@ -84,12 +92,15 @@ void Overview::add(const Row& row) {
     }
   }
   figures.history = hash_of(row.fingerprint);
-  const analysis::Aims aims = aims_of(row.metrics);
+  const analysis::Aims aims = aims_of(metrics);
   figures.quorum_losses = aims.quorum_losses;
   figures.throughput = aims.throughput;
   figures.missed =
       static_cast<std::uint16_t>(std::min<std::ptrdiff_t>(UINT16_MAX, std::count_if(row.expectations.begin(), row.expectations.end(), is_missed)));
   figures.alarms = static_cast<std::uint8_t>(std::min<std::size_t>(UINT8_MAX, row.alarms.size()));
+  figures.has_figures = !row.metrics.empty();
+  figures.is_too_small =
+      std::any_of(row.alarms.begin(), row.alarms.end(), [](const auto& alarm) { return alarm.kind == analysis::Alarm::Kind::too_small; });
   figures.has_failed = worst(row.expectations) == Verdict::failed;
   points_.push_back(figures);
   ++designs_;
@@ -158,7 +169,7 @@ const Overview::Figures* Overview::weigh_designs() {
   if (best_.size() > 1) std::stable_sort(order.begin(), order.end(), [&](const Figures* a, const Figures* b) { return design_of(a) < design_of(b); });
   const Figures* chosen = nullptr;
   Standing best;
-  designs_ = good_ = open_ = 0;
+  designs_ = good_ = good_but_small_ = open_ = 0;
   for (auto first = order.begin(); first != order.end();) {
     const auto last = std::find_if(first, order.end(), [&](const Figures* figures) { return design_of(figures) != design_of(*first); });
     const Figures* worst = *std::max_element(first, last, [&](const Figures* a, const Figures* b) { return standing_of(*a) < standing_of(*b); });
@@ -166,7 +177,8 @@ const Overview::Figures* Overview::weigh_designs() {
     Standing standing = standing_of(*worst);
     standing.unmet = left_out + static_cast<std::size_t>(std::count_if(first, last, [](const Figures* figures) { return figures->missed > 0; }));
     ++designs_;
-    if (standing.unmet == 0) ++good_;
+    if (standing.unmet == 0 && standing.has_figures) ++good_;
+    if (standing.unmet == 0 && standing.is_too_small) ++good_but_small_;
     if (left_out == 0 && std::none_of(first, last, [](const Figures* figures) { return figures->has_failed; })) ++open_;
     if (chosen == nullptr || standing < best) {
       chosen = worst;
@@ -182,6 +194,7 @@ void Overview::finish(const EachRow& rows) {
   mark_frontier();
   find_best_by_conditions();
   const Figures* chosen = weigh_designs();
+  if (chosen != nullptr && !chosen->has_figures) pick_.reset();
   if (!pick_) return;
   if (chosen->point != pick_->point)
     rows([&](Row&& row) {
@@ -208,12 +221,12 @@ bool Overview::has_conditions() const {
 }
 
 Verdict Overview::verdict_of_any() const {
-  if (lines_.empty() || good_ > 0) return Verdict::passed;
-  return open_ > 0 ? Verdict::undecided : Verdict::failed;
+  if (good_ > 0) return Verdict::passed;
+  return open_ > 0 || lines_.empty() ? Verdict::undecided : Verdict::failed;
 }
 
 Verdict Overview::verdict() const {
-  Verdict so_far = Verdict::passed;
+  Verdict so_far = unanswered_ > 0 ? Verdict::undecided : Verdict::passed;
   for (const Line& line : lines_) {
     if (line.failed > 0) return Verdict::failed;
     if (line.undecided > 0) so_far = Verdict::undecided;

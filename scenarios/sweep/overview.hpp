@@ -27,7 +27,7 @@ using EachRow = std::function<void(const std::function<void(Row&&)>& to)>;
 
 class Overview {
  public:
-  explicit Overview(const Space& space) : space_(&space) {}
+  explicit Overview(const Space& space);
 
   void add(const Row& row);  // Rows must be added in the order of their points. Only a few numbers of each are kept.
   // Call it once, after the last row. It finds the frontier, and chooses the pick again with regard to conditions (see conditions.hpp) and currencies.
@@ -51,7 +51,7 @@ class Overview {
   analysis::Verdict verdict() const;         // The worst verdict over all expectations and points.
   analysis::Verdict verdict_of_any() const;  // The best verdict of any design. A design must meet the expectations under all conditions.
 
-  // The recommended point: the cheapest one that meets every expectation. If there is none, the one that misses the fewest. In a sweep
+  // The recommended point: the cheapest one that meets every expectation, and if possible carries its load. If there is none, the one that misses the fewest. In a sweep
   // with conditions, it is the worst point of the design that does best under all of them.
   struct Pick {
     std::uint64_t point = 0;
@@ -79,7 +79,7 @@ class Overview {
     double quorum_losses = 0, throughput = 0;
     std::uint16_t missed = 0;  // The number of expectations that are failed or undecided.
     std::uint8_t alarms = 0;
-    bool has_failed = false, is_on_frontier = false;
+    bool has_figures = true, is_too_small = false, has_failed = false, is_on_frontier = false;
   };
   struct Standing;
   Standing standing_of(const Figures& figures) const;
@@ -105,6 +105,7 @@ class Overview {
   analysis::Sheet alarms() const;
 
   const Space* space_;
+  std::string cluster_;         // See varied_cluster().
   std::deque<Figures> points_;  // A deque needs no free memory for a copy when it grows, which matters for millions of points.
   std::uint64_t replications_ = 0, solved_ = 0, unanswered_ = 0;
   double years_ = 0;
@@ -114,6 +115,7 @@ class Overview {
   std::optional<Pick> pick_;
   std::uint64_t pick_left_out_ = 0;                                // The number of conditions under which the pick's design has no point.
   std::map<std::uint64_t, std::uint64_t> best_;                    // The best point for each set of conditions.
+  std::uint64_t good_but_small_ = 0;                               // Designs that meet every expectation and do not carry their load.
   std::uint64_t designs_ = 0, good_ = 0, open_ = 0;                // All designs, those that meet every expectation, and those that fail none.
   std::map<std::string, std::uint64_t> warnings_;                  // For each warning, the number of points that have it.
   std::vector<std::pair<std::uint64_t, analysis::Alarm>> alarms_;  // The first most_missed alarms, each with its point.

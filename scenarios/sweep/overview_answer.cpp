@@ -48,9 +48,10 @@ void Overview::add_changes(analysis::ShortAnswer& answer) const {
     if (changes.empty()) continue;
     answer.lines.push_back({"Choice", fmt::format("{} at {}", words.design(first), words.conditions(first))});
     for (std::size_t i = 0; i < std::min(most_changes, changes.size()); ++i) {
-      const std::string& before = words.value(axis, space_->coordinates(changes[i].before)[axis]);
-      answer.lines.push_back(
-          {"Changes", fmt::format("to {} at {}; not at {}", words.design(changes[i].after), words.conditions(changes[i].after), analysis::plain(before))});
+      const auto value_at = [&](std::uint64_t point) { return analysis::plain(words.value(axis, space_->coordinates(point)[axis])); };
+      const std::string others = words.conditions(changes[i].after, axis);
+      answer.lines.push_back({"Changes", fmt::format("to {} when {} goes from {} to {}{}", words.design(changes[i].after), analysis::plain(words.title(axis)),
+                                                     value_at(changes[i].before), value_at(changes[i].after), others.empty() ? "" : ", with " + others)});
     }
     if (changes.size() > most_changes) answer.lines.push_back({"Changes", analysis::counted(changes.size() - most_changes, "more times")});
     return;
@@ -70,16 +71,18 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
   if (std::isfinite(pick_->downtime)) figures.push_back(analysis::time_said(60 * pick_->downtime) + " of downtime a year");
   if (is_priced) figures.push_back(analysis::money_said(pick_->cost, money_.substr(0, money_.find('/'))) + " a month");
   const std::string where = has_conditions() ? " under all conditions" : "";
-  std::string words = !pick_->missed.empty() ? "no design meets every expectation" + where
-                      : good_ == 1
-                          ? "the only one that meets every expectation" + where
-                          : fmt::format("the {} of {} that meet every expectation{}", is_priced ? "cheapest" : "best", analysis::grouped(good_), where);
+  const bool is_too_small = figures_at(pick_->point).is_too_small;
+  const std::uint64_t rivals = is_too_small ? good_ : good_ - good_but_small_;
+  const bool says_load = rivals < good_;
+  std::string words = rivals == 1 ? fmt::format("the only one that meets every expectation{}{}", says_load ? " and carries its load" : "", where)
+                                  : fmt::format("the {} of {} that meet every expectation{}{}", is_priced ? "cheapest" : "best",
+                                                analysis::grouped(rivals), says_load ? " and carry their load" : "", where);
   if (!pick_->missed.empty()) {
-    answer.alarms.push_back("No design meets every expectation" + where + '.');
+    answer.alarms.push_back((open_ > 0 ? "It is undecided whether a design meets every expectation" : "No design meets every expectation") + where + '.');
     words = "it misses the fewest expectations";
   }
   if (!figures.empty()) words += fmt::format("; {}{}", has_conditions() ? "at worst " : "", fmt::join(figures, ", "));
-  answer.lines.push_back({!pick_->missed.empty() ? "Closest" : has_conditions() ? "Safe choice" : "Best design", words});
+  answer.lines.push_back({!pick_->missed.empty() || is_too_small ? "Closest" : has_conditions() ? "Safe choice" : "Best design", words});
   for (const Setting& setting : design_settings(*space_, pick_->point))
     answer.lines.push_back({.figure = "Write", .words = analysis::plain(as_written(setting)), .topic = analysis::AnswerLine::Topic::setting});
   const std::string at = has_conditions() ? " at " + AxisWords(*space_).conditions(pick_->point) : "";
@@ -98,7 +101,7 @@ void Overview::add_alarms(analysis::ShortAnswer& answer) const {
   const AxisWords words(*space_);
   std::set<analysis::Alarm::Kind> told;
   for (const auto& [point, alarm] : alarms_) {
-    const auto is_of_kind = [kind = alarm.kind](const auto& other) { return other.second.kind == kind; };
+    const auto is_of_kind = [&, kind = alarm.kind](const auto& other) { return other.second.kind == kind && !(pick_ && pick_->point == other.first); };
     if ((pick_ && pick_->point == point) || !told.insert(alarm.kind).second) continue;
     const auto others = static_cast<std::uint64_t>(std::count_if(alarms_.begin(), alarms_.end(), is_of_kind)) - 1;
     std::string place = words.design(point);
@@ -119,7 +122,8 @@ analysis::ShortAnswer Overview::answer(const std::string& name) const {
   if (best_.size() > 1)
     answer.title += has_conditions() ? " under " + analysis::counted(best_.size(), "conditions") : ", " + analysis::counted(best_.size(), "repeats");
   if (has_conditions() && designs_ > 1) add_changes(answer);
-  if (pick_ || designs_ > 1) add_pick(answer);
+  if (points_.empty()) answer.alarms.emplace_back("There is no design: 'where' or --only leaves out every point.");
+  if (pick_ || (lines_.empty() && good_ > 1)) add_pick(answer);
   add_alarms(answer);
   return answer;
 }

@@ -199,6 +199,9 @@ Row Points::row(std::uint64_t index, const Point& point, const Tally& tally) con
     for (analysis::Metric& metric : report.metrics) metric = analysis::stretched(std::move(metric));
     report.expectations = judge(point.scenario.expect, report.metrics);
   }
+  // Such a point is simulated for a short time only, in which its leaders may never change. It must not look like a calm one.
+  if (const auto unrest = unrest_of(point.world, from.seed); unrest && !unrest->is_unstable() && !is_at_rest(point.world, from.seed))
+    report.raised.push_back({analysis::Alarm::Kind::unstable, {}, unrest->sentence()});
   const std::uint64_t replications = report.provenance.replications;
   const double years = report.provenance.years;
   Row row = row_of(index, std::move(report));

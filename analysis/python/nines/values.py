@@ -5,7 +5,8 @@ from typing import Any, Literal
 
 Verdict = Literal["passed", "failed", "undecided", "none"]  # "none": nothing is expected.
 LIMITS = ("low", "high", "band_low", "band_high")
-MAIN_METRICS = ("uptime.all", "downtime.minutes_per_year", "quorum_loss.per_year", "throughput.healthy", "throughput.zone_lost", "cost.month")
+MAIN_METRICS = ("uptime.all", "downtime.minutes_per_year", "quorum_loss.cluster.per_year", "throughput.healthy", "throughput.zone_lost",
+                "cost.month")
 
 
 @dataclass(frozen=True)

@@ -74,7 +74,7 @@ TEST(Gate, TellsWhatDoesNotCountAndIsNotStoppedByIt) {
   const std::string xml = junit(gates, report.provenance);
   EXPECT_NE(xml.find("tests=\"3\" failures=\"0\" errors=\"0\" skipped=\"1\""), std::string::npos) << xml;
   EXPECT_NE(xml.find("<skipped message=\"cannot be compared: only BASE has it\"/>"), std::string::npos) << xml;
-  EXPECT_NE(github(gates, report.provenance, "").find("cost.month is no worse than in main is undecided: cannot be compared"), std::string::npos);
+  EXPECT_NE(github(gates, report.provenance, "").find("Undecided whether cost.month is no worse than in main: cannot be compared"), std::string::npos);
   gates.back().counts = true;
   EXPECT_EQ(worst(gates), Verdict::undecided);
 }

@@ -35,11 +35,13 @@ tr -s ' \n' ' ' <out >flat
 says flat "at least 10 round trips"
 grep -q '^0,200ms,' timers.csv || fail "the unstable point has no row in the file"
 expect 0 "the page of such a sweep" "$NINES" report timers.h5 -o timers.html
-says timers.html "never quiet"
+says timers.html "can fire without any fault"
 expect 0 "an unstable point does not take the time of the others" \
   "$NINES" sweep timers.yaml --years 1 --replications 20 --max-time 6s --jobs 1 --pass any -q
 has_row '200ms[ -]+unstable'
 has_row '5s +99\.9.*'
+expect 7 "no design has figures" "$NINES" sweep timers.yaml --method exact -q --only electionTimeout=200ms --pass any --write none.yaml
+[ ! -e none.yaml ] || fail "a design without figures is written"
 
 cp small.yaml rates.yaml
 cat >>rates.yaml <<'YAML'
@@ -70,6 +72,19 @@ says out "nines merge jobs.h5 --pass any"
 # A design that needs a simulation is a row too.
 cp small.yaml spares.yaml
 echo 'sweep: {axes: {faults.node-loss.repair: [itself, {spares: 1, delivery: 10days}]}}' >>spares.yaml
-expect 0 "a point that cannot be solved" "$NINES" sweep spares.yaml --method exact -q
+expect 7 "a point that cannot be solved" "$NINES" sweep spares.yaml --method exact -q
 says out "not solved"
+
+# Of two clusters, the table shows the one that the axis changes, although the other one is down more.
+sed '/^cluster:/d' small.yaml >both.yaml
+cat >>both.yaml <<'YAML'
+clusters:
+  orders: {profile: zeebe-8.9, nodePool: pool, brokers: 3, partitions: 1, replication: 3, load: none}
+  tests: {profile: zeebe-8.9, nodePool: pool, brokers: 3, partitions: 3, replication: 1, load: none}
+sweep: {axes: {clusters.orders.replication: [1, 3]}}
+YAML
+expect 0 "several clusters" "$NINES" sweep both.yaml --method exact -q -o both.html
+has_row '1 +99\.9[0-8].*'
+has_row '3 +99\.999.*'
+says out "those of cluster orders"
 finish

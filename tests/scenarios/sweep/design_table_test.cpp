@@ -27,6 +27,7 @@ struct Invented {
   double cost, minutes;
   Verdict verdict = Verdict::passed;
   const char* currency = "USD/month";
+  std::vector<analysis::Alarm> alarms{};
 };
 
 // The points of a space have these figures, in their order.
@@ -39,6 +40,7 @@ class Swept {
       row.metrics = {{.name = "downtime.minutes_per_year", .value = one.minutes, .low = {}, .high = {}, .unit = "min/year", .method = ""},
                      {.name = "cost.month", .value = one.cost, .low = {}, .high = {}, .unit = one.currency, .method = ""}};
       row.expectations = {{.text = "uptime.all >= 99.9%", .verdict = one.verdict, .because = "invented"}};
+      row.alarms = one.alarms;
       overview_.add(row);
     }
     overview_.finish(each());
@@ -88,7 +90,7 @@ TEST(SweepChoice, NeverChoosesAFailureRate) {
   const Swept swept("faults.zone-outage.rate: [0.1/year, 1/year], cluster.replication: [1, 3]", {{200, 100}, {500, 50}, {200, 900, Verdict::failed}, {500, 70}});
   EXPECT_EQ(swept.overview().pick().value().point, 3U) << "three replicas, at the higher rate";
   EXPECT_EQ(swept.column("Verdict"), (Texts{"best *", "pass *", "fail *", "best *"}));
-  EXPECT_NE(swept.answer().find("to replicas 3 at zone-outage rate 1/year; not at 0.1/year"), std::string::npos) << swept.answer();
+  EXPECT_NE(swept.answer().find("to replicas 3 when zone-outage rate goes from 0.1/year to 1/year"), std::string::npos) << swept.answer();
   EXPECT_EQ(swept.answer().find("faults."), std::string::npos) << swept.answer();
   EXPECT_EQ(swept.overview().verdict_of_any(), Verdict::passed);
 }
@@ -100,6 +102,13 @@ TEST(SweepChoice, OneDesignMustFitUnderAllConditions) {
   EXPECT_EQ(Swept(axes, {good, open, bad, good}).overview().verdict_of_any(), Verdict::undecided);
   EXPECT_EQ(Swept(axes, {good, bad, good, bad}).overview().verdict_of_any(), Verdict::passed);
   EXPECT_EQ(Swept(axes, {bad, good, bad}).overview().verdict_of_any(), Verdict::failed) << "the second design is left out at the higher rate";
+}
+
+TEST(SweepChoice, PassesOverADesignThatIsTooSmallForItsLoad) {
+  const Invented small{.cost = 200, .minutes = 50, .alarms = {{analysis::Alarm::Kind::too_small, "", "Too small."}}};
+  const Swept swept("cluster.partitions: [1, 2]", {small, {500, 90}});
+  EXPECT_EQ(swept.column("Verdict"), (Texts{"pass! *", "best"}));
+  EXPECT_NE(swept.answer().find("meets every expectation and carries its load"), std::string::npos) << swept.answer();
 }
 
 TEST(SweepChoice, ComparesNoPricesInDifferentCurrencies) {

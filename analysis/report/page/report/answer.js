@@ -142,7 +142,7 @@ function answer_section() {
     'answer-of-one',
     'Details',
     el('h2', null, `${name}: ${availability_title().replace(/^./, letter => letter.toLowerCase())}`),
-    el('p', null, tight([row ? capital(name_of(row)) + '.' : found.question, ...found.answer.sentences].join(' '))),
+    el('p', null, tight([row ? `Design: ${name_of(row)}.` : found.question, ...found.answer.sentences].join(' '))),
     el('div', {class: 'chart'}, ...answer_body()),
   );
 }

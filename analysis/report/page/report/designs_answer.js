@@ -27,7 +27,7 @@ function conditions_headline() {
   if (best_designs > 1) return ['The best design changes with the conditions', rest];
   return [
     unmet_conditions === 0 ? 'One design is the best under all conditions' : 'One design is the best wherever any meets the expectations',
-    best ? `It has ${name_of(best, choices)}. ${rest}` : rest,
+    best ? `Best design: ${name_of(best, choices)}. ${rest}` : rest,
   ];
 }
 
@@ -47,12 +47,13 @@ function designs_headline() {
   // At equal cost, a sweep prefers fewer alarms to less downtime. Costs in several currencies are not compared.
   const is_priced = all_metrics.filter(one => one.name === 'cost.month').length === 1 && cost_variable.of(chosen_row) !== null,
     avoids_alarms = kind === 'sweep' && designs.rows.some(row => row.verdict === 'passed' && row.alarms.length > chosen_row.alarms.length);
-  const best = is_priced ? 'is the cheapest' : 'has the least downtime' + (avoids_alarms ? ' of those with the fewest alarms' : ''),
+  const has_cheaper = is_priced && kind === 'sweep' && designs.rows.some(row => row.verdict === 'passed' && (cost_variable.of(row) ?? Infinity) < cost_variable.of(chosen_row));
+  const best = is_priced ? 'is the cheapest' + (has_cheaper ? ' that carries its load' : '') : 'has the least downtime' + (avoids_alarms ? ' of those with the fewest alarms' : ''),
     why =
       kind === 'advice' || conditions.length > 0
         ? `Of the designs that meet every ${requirement_word}, it ${best}.`
         : `${whole(counts.passed)} of ${counted(counts.all, 'design', 'designs')} ${counts.passed === 1 ? 'meets' : 'meet'} every expectation, and this one ${best}.`;
-  return [`Recommended: ${facts}`, `${capital(name)}. ${why}`];
+  return [`Recommended: ${facts}`, `Design: ${name}. ${why}`];
 }
 
 // Only the first alarm stands above the chart, so that the chart stays on the first screen.
