@@ -24,14 +24,15 @@ bool is_no_worse(const Penalties& a, const Penalties& b) { return a[1] <= b[1] &
 
 }  // namespace
 
+float printed_downtime(double minutes_per_year) { return as_printed(minutes_per_year / minutes_in_a_percent, 2); }
+
 std::vector<bool> pareto_frontier(std::span<const Aims> designs) {
   std::vector<std::pair<Penalties, std::size_t>> order;
   order.reserve(designs.size());
   for (std::size_t i = 0; i < designs.size(); ++i) {
     const Aims& aims = designs[i];
     if (std::isnan(aims.downtime)) continue;
-    order.push_back(
-        {{as_printed(aims.cost, 2), as_printed(aims.downtime / minutes_in_a_percent, 2), as_printed(aims.quorum_losses, 2), as_printed(-aims.throughput, 3)}, i});
+    order.push_back({{as_printed(aims.cost, 2), printed_downtime(aims.downtime), as_printed(aims.quorum_losses, 2), as_printed(-aims.throughput, 3)}, i});
   }
   std::sort(order.begin(), order.end());
   std::vector<bool> frontier(designs.size());

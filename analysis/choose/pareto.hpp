@@ -21,4 +21,7 @@ struct Aims {
 // An unknown figure counts as the worst. A design without a downtime is never on the frontier.
 std::vector<bool> pareto_frontier(std::span<const Aims> designs);
 
+// A downtime as the frontier compares it, in percent of the time.
+float printed_downtime(double minutes_per_year);
+
 }  // namespace nines::analysis

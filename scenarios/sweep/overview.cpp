@@ -45,7 +45,8 @@ struct Overview::Standing {
   // The price decides only among designs that meet expectations. Otherwise less downtime is more important.
   auto key() const {
     const bool is_good = is_judged && unmet == 0;
-    return std::tuple{!has_figures, unmet, missed, is_too_small, is_good ? cost : downtime, alarms, is_good ? downtime : cost, -throughput};
+    const auto printed = static_cast<double>(analysis::printed_downtime(downtime));  // Further digits decide last.
+    return std::tuple{!has_figures, unmet, missed, is_too_small, is_good ? cost : printed, alarms, is_good ? printed : cost, -throughput, downtime};
   }
   bool operator<(const Standing& other) const { return key() < other.key(); }
 };

@@ -38,7 +38,7 @@ for file in "$charts"/*/values*.yaml; do
   [ "$(grep -c '^    - {name: ' "$scratch/scenario.yaml")" = "${regions:-1}" ] || fail "$name: not ${regions:-1} region"
   grep -q "profile: camunda-$version " "$scratch/scenario.yaml" || fail "$name: another profile"
   timeout 120 "$NINES" run "$scratch/scenario.yaml" -q --replications 2 >"$scratch/out" 2>&1 || fail "$name does not run: $(cat "$scratch/out")"
-  grep -q "available .* of the time" "$scratch/out" || fail "$name: no answer"
+  grep -q "^  Availability .*[0-9] %" "$scratch/out" || fail "$name: no answer"
 done
 [ "$files" -ge 10 ] || fail "only $files files"
 echo "$files files of values imported and run, $failures failures"

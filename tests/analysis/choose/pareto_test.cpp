@@ -38,6 +38,7 @@ TEST(ParetoFrontier, AgreesWithTheComparisonOfAllPairs) {
     designs.push_back({30 - downtime - losses + throughput + draw(), 100 * downtime, losses, throughput});
   }
   std::vector<bool> expected;
+  expected.reserve(designs.size());
   for (const Aims& own : designs) {
     expected.push_back(std::none_of(designs.begin(), designs.end(), [&](const Aims& other) {
       return other.cost <= own.cost && other.downtime <= own.downtime && other.quorum_losses <= own.quorum_losses && other.throughput >= own.throughput &&

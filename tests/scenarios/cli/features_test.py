@@ -200,7 +200,13 @@ class Row:
         sweep = {"apiVersion": "nines/v1", "kind": "Sweep", "metadata": {"name": "one"}, "scenario": "design.yaml",
                  "axes": {"topology.nodePools.brokers.type": ["m6i.xlarge"]}}
         (self.folder / "sweep.yaml").write_text(json.dumps(sweep))
-        for method, book in self.by_methods(("simulate", "exact"), "sweep", "sweep.yaml"):
+        methods = ("simulate", "exact")
+        if "unstable" in self.feature.alarms:  # The solver leaves such a design as a row without figures.
+            methods = ("simulate",)
+            alarms = self.json("sweep", "sweep.yaml", "--method", "exact", exits=(7,))["point_alarms"]["rows"]
+            self.check([alarm["kind"] for alarm in alarms] == ["unstable"] and re.search(self.feature.reason, alarms[0]["text"]),
+                       f"sweep --method exact has no figures, and does not say why: {alarms}")
+        for method, book in self.by_methods(methods, "sweep", "sweep.yaml"):
             self.agrees("sweep " + method, book["evaluations"][0])
 
     def test_advise(self):

@@ -73,7 +73,7 @@ sed 's/^where:.*//' two.yaml >apart.yaml
 expect 3 "values that do not go together" "$NINES" sweep apart.yaml -q
 says err "cluster.replication=3, cluster.brokers=1"
 expect 2 "a result of another kind" "$NINES" sweep two.yaml -o two.docx
-says err "nines sweep writes .h5, .csv, .jsonl, .json"
+says err "nines sweep writes .h5, .csv, .jsonl, .html, .json"
 expect 2 "a shard without a file" "$NINES" sweep two.yaml --shard 1/2
 expect 2 "a shard beyond the last" "$NINES" sweep two.yaml --shard 3/2 -o two.h5
 expect 2 "a scenario's method" "$NINES" sweep two.yaml --method rare

@@ -48,7 +48,7 @@ TEST(LoadAnswer, ARunShowsNinesThroughputLatencyAndCostTogether) {
   EXPECT_NEAR(*downtime->band_high, (1 - *up->band_low) * 730 * 5000, 1e-6);
   const std::string table = analysis::table(answer.report, analysis::Color::off);
   for (const char* words : {"nines", "throughput 316 a second (partition thread", "over the years", "after a node fails", "after a zone fails",
-                            "answered within", "costs 794.42 USD a month", "expected"})
+                            "latency p99", "costs 794.42 USD a month", "expected"})
     EXPECT_NE(table.find(words), std::string::npos) << words;
 }
 

@@ -28,6 +28,7 @@ struct Invented {
   Verdict verdict = Verdict::passed;
   const char* currency = "USD/month";
   std::vector<analysis::Alarm> alarms{};
+  double throughput = 100;
 };
 
 // The points of a space have these figures, in their order.
@@ -40,6 +41,7 @@ class Swept {
       row.metrics = {{.name = "downtime.minutes_per_year", .value = one.minutes, .low = {}, .high = {}, .unit = "min/year", .method = ""},
                      {.name = "cost.month", .value = one.cost, .low = {}, .high = {}, .unit = one.currency, .method = ""}};
       row.expectations = {{.text = "uptime.all >= 99.9%", .verdict = one.verdict, .because = "invented"}};
+      row.metrics.push_back({.name = "throughput.healthy", .value = one.throughput, .low = {}, .high = {}, .unit = "1/s", .method = ""});
       row.alarms = one.alarms;
       overview_.add(row);
     }
@@ -109,6 +111,11 @@ TEST(SweepChoice, PassesOverADesignThatIsTooSmallForItsLoad) {
   const Swept swept("cluster.partitions: [1, 2]", {small, {500, 90}});
   EXPECT_EQ(swept.column("Verdict"), (Texts{"pass! *", "best"}));
   EXPECT_NE(swept.answer().find("meets every expectation and carries its load"), std::string::npos) << swept.answer();
+}
+
+TEST(SweepChoice, PrefersThroughputToADowntimeThatNoTableShows) {
+  const Swept swept("cluster.partitions: [1, 2]", {{.cost = 500, .minutes = 56.1, .throughput = 300}, {.cost = 500, .minutes = 56.2, .throughput = 450}});
+  EXPECT_EQ(swept.column("Verdict"), (Texts{"pass", "best *"}));
 }
 
 TEST(SweepChoice, ComparesNoPricesInDifferentCurrencies) {
