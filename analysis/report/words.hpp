@@ -24,7 +24,7 @@ std::string listed(const std::vector<std::string>& words);                     /
 
 std::string exact_time_said(double seconds);                           // For a time that the user chose: "3 min 20 s", "4 h".
 std::string rate_number(double per_s);                                 // "292", "31,952"
-std::string throughput_said(double per_s, std::string_view commands);  // "292 instances/s" for "process instances"; "292/s" without a word.
+std::string throughput_said(double per_s, std::string_view commands);  // "292 instances/s" for "process instances"; "292/s" if `commands` is empty.
 std::string one_in(double chance);                                     // "1 in 1.4 million"
 std::string capitalized(std::string words);
 

@@ -110,12 +110,12 @@ class DesignTable {
       else
         add_column(full_name(name));
     }
+    // A column that names a cluster needs the metrics of all clusters.
+    const auto names_cluster = [](const MetricColumn& column) { return analysis::without_cluster(column.name) != column.name; };
+    if (std::any_of(columns_.begin(), columns_.end(), names_cluster)) cluster_.clear();
   }
 
   void add(Row row) {
-    // Columns that name another cluster keep their figures.
-    const auto is_named = [&](const MetricColumn& column) { return analysis::without_cluster(column.name) != column.name; };
-    if (std::any_of(columns_.begin(), columns_.end(), is_named)) cluster_.clear();
     keep_cluster(cluster_, row.metrics);
     frontier_ += overview_.is_on_frontier(row.point) ? 1U : 0U;
     Line line = line_of(row);

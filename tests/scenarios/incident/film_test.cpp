@@ -91,7 +91,7 @@ TEST(Film, DescribesTheLossOfAMajority) {
   EXPECT_GT(event(lost, "is elected").at, at(15s));
 }
 
-// With a timeout of 2.5 s, the broker that is told to wait for its second timeout starts the election after 5 s.
+// The broker with the second turn waits for two timeouts of 2.5 s, so it starts the election after 5 s.
 TEST(Film, SaysWhenTheTurnOfAWaitingBrokerComes) {
   const Film crash = film("camunda-three-zones", {{.at = 5s, .mode = "stop", .on = {"cluster/0"}, .duration = 15s}}, 12s);
   const Film::Event& waits = event(crash, "waits, because another broker has the first turn");
