@@ -135,6 +135,7 @@ AnswerLine throughput_line(const ClusterFigures& figures) {
   if (left) {
     const std::string number = rate_number(left->first);
     line.words += ", " + (number == rate_number(*healthy) ? "also" : number == "0" ? "none" : number) + " after a " + left->second + " fails";
+    if (number != "0" && figures.cluster.has_fragile_storage) line.words += " (if the storage fails with it, only until the disks are full)";
   }
   if (const auto& limit = figures.find(named::throughput_healthy)->binding; limit && limit->resource == workload::Resource::secondary_storage)
     line.words += "; limited by the secondary storage" + (limit->place.empty() ? "" : " of " + limit->place);

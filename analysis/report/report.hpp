@@ -44,6 +44,7 @@ struct Subject {
     double site_takes_s = 0;                 // From then until it runs elsewhere, on average.
     std::optional<double> backup_every_s{};  // Of the last copy that is not lost with the site; nothing: there is none.
     bool loses_backups = false;              // With the site.
+    bool has_fragile_storage = false;        // The loss of one zone stops its secondary storage.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

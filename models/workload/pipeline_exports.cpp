@@ -112,7 +112,9 @@ void Pipeline::Flow::resume_exports() {
 // A new leader exports again what its predecessor exported after the last position that it sent. A broker that has restarted since then knows only
 // the position in its snapshot.
 void Pipeline::Flow::take_over_exports(Group& group) {
-  group.exported = std::min(group.exported, std::max(replicas_[group.lead].export_position, group.snapshot));
+  const std::int64_t known = std::min(group.exported, std::max(replicas_[group.lead].export_position, group.snapshot));
+  const auto again = static_cast<double>(std::exchange(group.exported, known) - known);
+  if (exports_) exported_again_ = std::max<std::int64_t>(exported_again_, std::llround(again * records_per_round(deployment_.service)));
   group.export_sent = group.exported_before = group.exported;
   group.least_backlog = group.processed - group.exported;
   group.export_waits = false;

@@ -352,6 +352,7 @@ class Pipeline::Flow {
   std::vector<Interval> intervals_;
   std::vector<Station> stations_;  // From the first edge to the last, once it has passed.
   std::uint64_t committed_ = 0, lost_ = 0, batches_ever_ = 0, replicated_ = 0;
+  std::int64_t exported_again_ = 0;
 };
 
 // What every event passes is inlined.

@@ -198,6 +198,7 @@ Timeline Pipeline::Flow::timeline() const {
   timeline.latency = latency_;
   timeline.stations = next_edge_ == options_.edges.size() ? stations_ : stations();
   timeline.committed = committed_;
+  timeline.exported_again = exported_again_;
   timeline.lost = lost_;
   timeline.batches = batches_ever_;
   timeline.replicated = replicated_;

@@ -11,7 +11,8 @@ namespace nines::workload {
 SecondaryStorage without_nodes_at(SecondaryStorage storage, StoragePlace place, std::size_t which) {
   const auto is_lost = [&](const SecondaryStorage::Node& node) { return node.*place == which; };
   const std::size_t all = storage.nodes.size(), lost = static_cast<std::size_t>(std::count_if(storage.nodes.begin(), storage.nodes.end(), is_lost));
-  if (lost == 0 || 2 * lost >= all) return storage;
+  if (lost == 0) return storage;
+  if (2 * lost >= all) return {};
   std::erase_if(storage.nodes, is_lost);
   storage.records_per_s *= static_cast<double>(all - lost) / static_cast<double>(all);
   return storage;
@@ -21,9 +22,14 @@ SecondaryStorage without_a_host(const SecondaryStorage& storage) {
   SecondaryStorage least = storage;
   for (const SecondaryStorage::Node& node : storage.nodes) {
     SecondaryStorage left = without_nodes_at(storage, &SecondaryStorage::Node::host, node.host);
-    if (left.nodes.size() < least.nodes.size()) least = std::move(left);
+    if (!left.nodes.empty() && left.nodes.size() < least.nodes.size()) least = std::move(left);
   }
   return least;
+}
+
+bool can_stop_with(const SecondaryStorage& storage, StoragePlace place) {
+  return std::any_of(storage.nodes.begin(), storage.nodes.end(),
+                     [&](const SecondaryStorage::Node& node) { return without_nodes_at(storage, place, node.*place).nodes.empty(); });
 }
 
 double export_capacity(const Deployment& deployment, const State& state, double commands_per_s) {

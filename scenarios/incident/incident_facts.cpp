@@ -56,6 +56,13 @@ std::optional<Instant> normal_from(const std::vector<workload::Interval>& interv
   return since;
 }
 
+// In all partitions together, and at least those of one command.
+double records_written_per_s(const Played& played) {
+  const workload::Service& service = played.deployment.service;
+  const double commands_per_s = static_cast<double>(played.timeline.total.accepted) / seconds(played.incident.length);
+  return service.rounds * workload::records_per_round(service) * std::max(1.0, commands_per_s);
+}
+
 }  // namespace
 
 Gap longest_gap(const workload::Timeline& timeline) {
@@ -106,8 +113,7 @@ std::optional<ExportLag> export_lag(const Played& played) {
     if (change.kind == Kind::export_stops) lag.stopped += end - change.at;
     if (change.kind == Kind::export_resumes) lag.stopped -= end - change.at;
   }
-  const double records = service.rounds * workload::records_per_round(service);
-  const double in_a_second = records * std::max(1.0, static_cast<double>(played.timeline.total.accepted) / seconds(played.incident.length));
+  const double in_a_second = records_written_per_s(played);
   for (const workload::Interval& interval : played.timeline.intervals) {
     if (interval.export_backlog > lag.most_records)
       lag = {lag.stopped, interval.export_backlog, interval.to, std::nullopt};
@@ -116,6 +122,11 @@ std::optional<ExportLag> export_lag(const Played& played) {
   }
   if (lag.stopped == 0ns && static_cast<double>(lag.most_records) <= notable_lag_s * in_a_second) return std::nullopt;
   return lag;
+}
+
+double exported_again_s(const Played& played) {
+  const auto partitions = static_cast<double>(played.deployment.partitions.size());
+  return static_cast<double>(played.timeline.exported_again) * partitions / records_written_per_s(played);
 }
 
 std::optional<Duration> usual_latency(const Played& played) {

@@ -44,4 +44,7 @@ struct ExportLag {
 // Absent if exports never stop and the backlog never exceeds the records that are written in 30 seconds.
 std::optional<ExportLag> export_lag(const Played& played);
 
+// The time in which a partition writes as many records as a new leader exported again, at the mean load of the incident.
+double exported_again_s(const Played& played);
+
 }  // namespace nines::scenarios

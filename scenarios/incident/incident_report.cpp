@@ -112,6 +112,11 @@ std::string limiter_line(const Played& played, const std::string& commands) {
          grouped(without.timed_out) + " timed out.";
 }
 
+std::string exported_again_line(const Played& played) {
+  return "A new leader exports up to " + grouped(static_cast<std::uint64_t>(played.timeline.exported_again)) + " records again, which is " +
+         fixed(exported_again_s(played), 1) + " s of its partition's log.";
+}
+
 std::string busiest_line(const Played& played) {
   const workload::Station* busiest = played.timeline.busiest();
   if (busiest == nullptr) return "";
@@ -380,6 +385,7 @@ analysis::Book book_of(const Played& played, const Scenario& scenario, Readers r
   book.headline.push_back(commands_line(played, commands));
   book.headline.push_back(gap_line(played));
   for (std::string& line : normality_lines(played)) book.headline.push_back(std::move(line));
+  if (played.timeline.exported_again > 0) book.headline.push_back(exported_again_line(played));
   book.headline.push_back(limiter_line(played, commands));
   if (std::string line = busiest_line(played); !line.empty()) book.headline.push_back(std::move(line));
   if (std::string line = law_line(played); !line.empty()) book.headline.push_back(std::move(line));

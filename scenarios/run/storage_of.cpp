@@ -7,7 +7,9 @@
 #include <fmt/format.h>
 
 #include "analysis/stats/text.hpp"
+#include "models/workload/storage.hpp"
 #include "scenarios/run/deployment_of.hpp"
+#include "scenarios/schema/writes.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -49,7 +51,8 @@ double tested_brokers(const Scenario& scenario, const world::Options& world, std
   return std::max(static_cast<double>(brokers.brokers()), sum / tested_vcpus_of_a_broker);
 }
 
-std::vector<workload::SecondaryStorage::Node> storage_nodes(const world::Options& world, const std::string& component_name) {
+std::vector<workload::SecondaryStorage::Node> storage_nodes(const Scenario& scenario, const world::Options& world, std::size_t index) {
+  const std::string component_name = (scenario.clusters.size() > 1 ? scenario.clusters[index].name + '.' : std::string()) + "secondaryStorage";
   std::vector<workload::SecondaryStorage::Node> nodes;
   for (const services::Component& component : world.services.components) {
     if (component.name != component_name) continue;
@@ -87,9 +90,14 @@ workload::SecondaryStorage storage_of(const Scenario& scenario, const world::Opt
     storage.records_per_s = lower_limit(by_cpu, size.iops * copies_per_operation / (size.is_relational ? 1 : size.copies));
     storage.is_assumed = is_storage_assumed(cluster) && storage.records_per_s == by_cpu;
   }
-  if (!storage.is_assumed && !size.is_relational)
-    storage.nodes = storage_nodes(world, (scenario.clusters.size() > 1 ? cluster.name + '.' : std::string()) + "secondaryStorage");
+  if (!storage.is_assumed && !size.is_relational) storage.nodes = storage_nodes(scenario, world, index);
   return storage;
+}
+
+bool stops_with_a_zone(const Scenario& scenario, const world::Options& world, std::size_t index) {
+  const Cluster& cluster = scenario.clusters[index];
+  return !cluster.storage.is_relational && exported_per_s(cluster) > 0 &&
+         workload::can_stop_with({.nodes = storage_nodes(scenario, world, index)}, &workload::SecondaryStorage::Node::zone);
 }
 
 std::optional<std::string> assumed_storage_note(const Cluster& cluster) {

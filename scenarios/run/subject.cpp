@@ -7,6 +7,7 @@
 #include "analysis/stats/replication.hpp"
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/run/site_loss.hpp"
+#include "scenarios/run/storage_of.hpp"
 
 namespace nines::scenarios {
 
@@ -77,7 +78,10 @@ analysis::Subject subject_of(const Scenario& scenario, const world::Options& wor
   }
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const failure::Mode& mode) { return mode.effect == failure::Effect::cut_clients; }))
     subject.clients = scenario.topology.clients == Clients::inside ? analysis::Subject::Clients::inside : analysis::Subject::Clients::outside;
-  for (std::size_t c = 0; c < scenario.clusters.size(); ++c) subject.clusters.push_back(subject_of(scenario.clusters[c], world, c));
+  for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
+    subject.clusters.push_back(subject_of(scenario.clusters[c], world, c));
+    subject.clusters.back().has_fragile_storage = stops_with_a_zone(scenario, world, c);
+  }
   return subject;
 }
 

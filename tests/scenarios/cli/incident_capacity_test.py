@@ -63,9 +63,7 @@ def failure_of(name, cluster, state, metric):
     print(line, flush=True)
     # The 2 % allow for the commands that are in progress at the two ends of the measured time.
     has_flow_control = name.startswith("camunda")  # Without it, an overloaded cluster may complete much less than its capacity.
-    # A storage that is lost with the zone holds nothing back until the disks are full.
-    is_bounded = above < 1.2 or (name, state) == ("camunda-storage-one-node", "zone_lost")
-    return None if below >= 0.98 and is_bounded and (above >= 0.9 or not has_flow_control) else line
+    return None if below >= 0.98 and above < 1.2 and (above >= 0.9 or not has_flow_control) else line
 
 
 names = sys.argv[1:] or FEW

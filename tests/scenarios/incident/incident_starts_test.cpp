@@ -38,6 +38,13 @@ TEST(IncidentStarts, ARestartGrowsWithStateAndLog) {
   EXPECT_THAT(start_lines(both), testing::ElementsAre(HasSubstr("after the stop of cluster")));
 }
 
+// Leaders send their export position every 15 s (Zeebe ExporterDirectorContext.java).
+TEST(IncidentStarts, ANewLeaderExportsAtMostFifteenSecondsAgain) {
+  const Played history = played("camunda-three-zones", {}, {{.at = 190s, .mode = "stop", .on = {"cluster/1"}, .duration = 100s}});
+  EXPECT_GT(exported_again_s(history), 5);
+  EXPECT_LE(exported_again_s(history), 15);
+}
+
 // hashicorp/consul, issue 9609: the second server stops while the first still receives 4 GiB.
 TEST(IncidentStarts, AFollowerThatReceivesASnapshotLeavesNoQuorum) {
   const Played history =

@@ -86,9 +86,16 @@ std::vector<Experiment> on_starts() {
                    start_of({{"cluster.state", "1GB"}, {"topology.distances", distance}}).snapshot_s, "yes"});
   }
   // The size of this log is that of ten tasks, although the post says one.
+  for (const auto& [minutes, measured_s] : {std::pair{2, 273.0}, {5, 298}, {15, 442}, {30, 796}, {60, 1234}}) {
+    const Scenario scenario = load_test({{"cluster.load", "{processInstances: 50/s, tasksPerInstance: 10}"},
+                                         {"cluster.state", "160MiB"},
+                                         {"operations.backup", fmt::format("{{every: {}min, continuous: true}}", minutes)}});
+    const Law start = scenarios::start_of(scenario.operations.value().backup.value(), backup_bytes(scenario, scenario.clusters.front()));
+    all.push_back({"2026-03-19", fmt::format("after a restore of {} min of log, brokers start in", minutes), "s", measured_s, start.sample_mean_s(), "yes"});
+  }
   for (const auto& [minutes, measured_s] : {std::pair{15, 442.0}, {30, 796}, {60, 1234}}) {
     const Settings settings{{"cluster.load", "{processInstances: 50/s, tasksPerInstance: 10}"}, {"cluster.raft.snapshotPeriod", fmt::format("{}min", minutes)}};
-    all.push_back({"2026-03-19", fmt::format("replaying {} min of log takes", minutes), "s", measured_s, start_of(settings).replay_s, "yes"});
+    all.push_back({"2026-03-19", fmt::format("a restart with {} min of log, against the same times", minutes), "s", measured_s, start_of(settings).replay_s, "yes"});
   }
   return all;
 }
