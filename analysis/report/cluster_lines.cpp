@@ -139,7 +139,7 @@ AnswerLine throughput_line(const ClusterFigures& figures) {
   }
   if (const auto& limit = figures.find(named::throughput_healthy)->binding; limit && limit->resource == workload::Resource::secondary_storage)
     line.words += "; limited by the secondary storage" + (limit->place.empty() ? "" : " of " + limit->place);
-  if (demand > 0) line.words += "; " + rate_number(demand) + " needed";
+  if (demand > 0) line.words += "; " + rate_number(demand) + " needed" + (figures.cluster.is_task_assumed ? ", assuming one task each" : "");
   if ((left ? left->first : *healthy) < demand) line.mark = AnswerLine::Mark::bad;
   return line;
 }

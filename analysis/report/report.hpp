@@ -45,6 +45,7 @@ struct Subject {
     std::optional<double> backup_every_s{};  // Of the last copy that is not lost with the site; nothing: there is none.
     bool loses_backups = false;              // With the site.
     bool has_fragile_storage = false;        // The loss of one zone stops its secondary storage.
+    bool is_task_assumed = false;            // The load is of process instances, and nobody has said that they have more than one task.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

@@ -49,6 +49,8 @@ struct Region {
   double longitude = 0;
   std::vector<std::string> zones{};
   std::string source{};  // Of the zones.
+  std::string city{};     // The city or area after which the provider names it: "Frankfurt". May be empty.
+  std::string country{};  // "Germany". May be empty.
 };
 
 // In every row: an empty region means all of the provider's.

@@ -33,6 +33,12 @@ class TableReader {
 
   bool has(std::string_view name) const { return std::find(csv_.names.begin(), csv_.names.end(), name) != csv_.names.end(); }
 
+  // The text in a column that may be missing; then it is empty.
+  std::string optional_text(const CsvRecord& record, std::string_view name) const {
+    const auto column = static_cast<std::size_t>(std::find(csv_.names.begin(), csv_.names.end(), name) - csv_.names.begin());
+    return column == csv_.names.size() ? std::string() : record.fields[column];
+  }
+
   // The number in a column that may be missing or empty; then 0.
   double optional_number(const CsvRecord& record, std::string_view name) {
     const auto column = static_cast<std::size_t>(std::find(csv_.names.begin(), csv_.names.end(), name) - csv_.names.begin());
@@ -126,7 +132,9 @@ void add_regions(TableReader table, PriceBook& book) {
                         .continent = table.text(record, 1),
                         .latitude = table.number(record, 2),
                         .longitude = table.number(record, 3),
-                        .source = table.text(record, 5)};
+                        .source = table.text(record, 5),
+                        .city = table.optional_text(record, "city"),
+                        .country = table.optional_text(record, "country")};
     const std::string& zones = table.text(record, 4);
     for (std::size_t at = 0; at < zones.size();) {
       const std::size_t end = std::min(zones.find(' ', at), zones.size());

@@ -85,6 +85,8 @@ struct SupportDocument {
   Cited<bool> arm;
   Cited<std::string> more_regions_from, arm_from;
   Cited<double> least_iops;
+  Cited<std::vector<std::string>> storages, two_region_storages, more_region_storages;
+  Cited<std::int64_t> memory_per_replica;
 };
 
 struct LargestTestsDocument {
@@ -305,6 +307,10 @@ struct Table<SupportDocument> {
         optional_field<Sourced<Flag>, &D::arm>("arm", "Whether brokers may run on Arm processors. Default: true."),
         optional_field<Sourced<Name>, &D::arm_from>("armFrom", "The profile of the first release that supports Arm processors."),
         optional_field<Sourced<Rate>, &D::least_iops>("minIops", "The least IOPS of a broker's disk. Default: any."),
+        optional_field<Sourced<List<Name>>, &D::storages>("storages", "The kinds of secondary storage of a cluster in one region."),
+        optional_field<Sourced<List<Name>>, &D::two_region_storages>("twoRegionStorages", "The same in two regions."),
+        optional_field<Sourced<List<Name>>, &D::more_region_storages>("moreRegionStorages", "The same in three regions or more."),
+        optional_field<Sourced<Bytes>, &D::memory_per_replica>("memoryPerReplica", "The memory that a broker should have for each replica."),
         optional_field<Sourced<Integer<1, 1000>>, &D::round_trips>("minRoundTrips", "The shortest election timeout, in round trips. Default: any."),
     };
     return all;
@@ -379,6 +385,10 @@ void add_profile(const Node& root, Catalogs& catalogs, Context& context) {
   lay(document.support.arm_from, entry.support.arm_from);
   lay(document.support.least_iops, entry.support.least_iops);
   lay(document.support.round_trips, entry.support.round_trips);
+  lay(document.support.storages, entry.support.storages);
+  lay(document.support.two_region_storages, entry.support.two_region_storages);
+  lay(document.support.more_region_storages, entry.support.more_region_storages);
+  lay(document.support.memory_per_replica, entry.support.memory_per_replica);
   lay(document.flushes_each_append, entry.costs.flushes_each_append);
   entry.measured = {*document.measured.total, *document.measured.per_broker, *document.measured.per_broker_without_exporting};
   for (const auto& alias : document.metadata.aliases) entry.aliases.push_back(*alias);
@@ -528,6 +538,12 @@ void check_unique(const Entries& entries, const char* what, NameOf name_of, Cont
 const ProfileEntry* Catalogs::profile(std::string_view name) const {
   for (const auto& entry : profiles)
     if (entry.profile.name == name || std::find(entry.aliases.begin(), entry.aliases.end(), name) != entry.aliases.end()) return &entry;
+  return nullptr;
+}
+
+const ServiceCatalog* Catalogs::services_of(std::string_view profile) const {
+  for (const ServiceCatalog& catalog : services)
+    if (std::find(catalog.profiles.begin(), catalog.profiles.end(), profile) != catalog.profiles.end()) return &catalog;
   return nullptr;
 }
 

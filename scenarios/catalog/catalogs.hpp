@@ -73,6 +73,9 @@ struct VendorSupport {
   std::string more_regions_from{}, arm_from{};
   double least_iops{};  // Of a broker's disk; 0: any.
   int round_trips{};    // The election timeout must last at least so many round trips between replicas; 0: any.
+  // The kinds of secondary storage for a cluster in one region, in two, and in more: "elasticsearch", "opensearch", "rdbms".
+  std::vector<std::string> storages{}, two_region_storages{}, more_region_storages{};
+  std::int64_t memory_per_replica{};  // The memory that a broker should have for each of its replicas, with heap and page cache; 0: no rule.
 };
 
 // What a product needs of disks and memory, in bytes. 0: it has no such rule.
@@ -149,6 +152,7 @@ struct Catalogs {
 
   const ProfileEntry* profile(std::string_view name) const;  // The profile with this name or alias, or null.
   std::vector<std::string> price_names() const;
+  const ServiceCatalog* services_of(std::string_view profile) const;  // By the profile's own name, not an alias; null if there are none.
 };
 
 // Reads the files of a catalogue folder. The key `kind` of a YAML file says what it holds. On failure, the result holds the errors of all files.

@@ -1,6 +1,7 @@
 #include "scenarios/catalog/hardware.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace nines::scenarios {
 namespace {
@@ -29,6 +30,17 @@ double Processor::speed(double busy_vcpus) const {
 }
 
 double busy_vcpu_speed() { return busy_m6i_vcpu; }
+
+MachineType own_machine_type(std::string name, const Resources& size, double speed) {
+  MachineType type{.name = std::move(name), .cores = static_cast<int>(size.cpu), .memory_bytes = size.memory_bytes, .speed = speed, .source = "the scenario"};
+  if (speed > 0) return type;
+  type.speed = 0.78;
+  type.thread_speed = 0.73;
+  type.speed_high = 1.48;
+  type.thread_speed_high = 1.28;
+  type.source = "assumption: not measured, so as Google's n2 and at most as Hetzner's CCX";
+  return type;
+}
 
 bool has_range_of_speeds(const MachineType& type) { return type.speed_high > type.speed || type.thread_speed_high > single_thread_speed(type); }
 

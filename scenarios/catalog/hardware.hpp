@@ -30,6 +30,9 @@ class Processor {
 // The speed of a vCPU of an m6i while all of them work. vCPUs of an unknown machine count with it.
 double busy_vcpu_speed();
 
+// A machine that is known only by its size. With a `speed` of 0, it gets the range of speeds of the machines in the catalogue.
+MachineType own_machine_type(std::string name, const Resources& size, double speed);
+
 bool has_range_of_speeds(const MachineType& type);
 
 struct DiskLimits {

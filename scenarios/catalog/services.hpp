@@ -27,6 +27,13 @@ inline constexpr std::string_view partition_words[] = {"partition", "some-partit
 enum class Runs : std::uint8_t { brokers, process, external };
 enum class Enough : std::uint8_t { one, majority, all };
 
+// The CPU and the memory that a pod requests, or that a node has for pods.
+struct Resources {
+  double cpu = 0;  // In cores.
+  std::int64_t memory_bytes = 0;
+  bool operator==(const Resources&) const = default;
+};
+
 // A component of a product. `loss` says in a sentence what happens when it fails.
 struct ComponentSpec {
   std::string name;
@@ -41,6 +48,7 @@ struct ComponentSpec {
   Need needs;
   std::string loss;
   std::string source;
+  Resources request{};  // Of each process.
 };
 struct CapabilitySpec {
   std::string name;
@@ -53,6 +61,7 @@ struct ServiceCatalog {
   std::vector<std::string> profiles;  // Clusters with these profiles run these components.
   std::vector<ComponentSpec> components;
   std::vector<CapabilitySpec> capabilities;
+  Resources broker_request{};
 };
 
 }  // namespace nines::scenarios

@@ -71,6 +71,19 @@ std::string NeedText::schema(Definitions& definitions) {
   return reference("need");
 }
 
+Fields<RequestsDocument> Table<RequestsDocument>::fields() {
+  static constexpr Field<RequestsDocument> all[]{
+      optional_field<Real<0, 1'024'000>, &RequestsDocument::cpu>("cpu", "In cores: 0.5."),
+      optional_field<Bytes, &RequestsDocument::memory>("memory", "Such as 2Gi."),
+  };
+  return all;
+}
+
+void apply(const RequestsDocument& written, Resources& resources) {
+  if (written.cpu.ok) resources.cpu = *written.cpu;
+  if (written.memory.ok) resources.memory_bytes = *written.memory;
+}
+
 template <>
 struct Table<ComponentEntry> {
   static const char* name() { return "componentEntry"; }
@@ -89,6 +102,7 @@ struct Table<ComponentEntry> {
         optional_field<NeedText, &E::needs>("needs", "The components that this one needs to work."),
         optional_field<Name, &E::managed_as>("managedAs",
                                              "The component of the management cluster that can replace this one. Default: the one of the same name."),
+        optional_field<Object<RequestsDocument>, &E::requests>("requests", "What each pod requests on Kubernetes. Default: nothing."),
         required<Text, &E::loss>("loss", "What users notice when the component is lost, in one sentence."),
         required<Text, &E::source>("source", "The source of these values, or the word 'assumption'."),
     };
@@ -119,6 +133,7 @@ Fields<ServicesDocument> Table<ServicesDocument>::fields() {
       required<Name, &D::kind>("kind", "The kind of the file: Services."),
       required<Object<CatalogMetadata>, &D::metadata>("metadata", "Name and description."),
       required<List<Sited<Name>, 1>, &D::profiles>("profiles", "The profiles whose clusters have these components."),
+      optional_field<Object<RequestsDocument>, &D::broker_requests>("brokerRequests", "What a broker's pod requests. Default: nothing."),
       required<Named<Object<ComponentEntry>>, &D::components>("components", "The components in addition to the brokers, by name."),
       required<Named<Object<CapabilityEntry>>, &D::capabilities>("capabilities", "What users can do, by name."),
   };
@@ -147,6 +162,7 @@ services::Expression over(const Need& need, const std::map<std::string, std::uin
 
 ServiceCatalog to_services(const ServicesDocument& document, Context& context) {
   ServiceCatalog catalog{.name = *document.metadata.name, .profiles = {}, .components = {}, .capabilities = {}};
+  apply(document.broker_requests, catalog.broker_request);
   for (const auto& profile : document.profiles) catalog.profiles.push_back(*profile);
   std::vector<std::string> known{std::begin(partition_words), std::end(partition_words)};
   std::map<std::string, std::uint32_t> numbers;
@@ -170,6 +186,7 @@ ServiceCatalog to_services(const ServicesDocument& document, Context& context) {
                                   .needs = entry.needs.ok ? *entry.needs : Need{},
                                   .loss = *entry.loss,
                                   .source = *entry.source});
+    apply(entry.requests, catalog.components.back().request);
     graph.push_back({.name = *entry.name, .needs = over(catalog.components.back().needs, numbers)});
   }
   if (const auto order = services::in_order_of_need(graph); !order) context.error(document.metadata.name.place, order.error().front().what);

@@ -29,6 +29,17 @@ struct Words<Enough> {
   static constexpr std::pair<const char*, Enough> words[] = {{"one", one}, {"majority", majority}, {"all", all}};
 };
 
+struct RequestsDocument {
+  Written<double> cpu;
+  Written<std::int64_t> memory;
+};
+template <>
+struct Table<RequestsDocument> {
+  static const char* name() { return "requests"; }
+  static Fields<RequestsDocument> fields();
+};
+void apply(const RequestsDocument& written, Resources& resources);  // Changes only what is written.
+
 struct ComponentEntry {
   Written<std::string> name;
   Written<Runs> runs;
@@ -37,6 +48,7 @@ struct ComponentEntry {
   Written<bool> single, stateless, management, optional;
   Written<Need> needs;
   Written<std::string> managed_as, loss, source;
+  RequestsDocument requests{};
 };
 struct CapabilityEntry {
   Written<std::string> name;
@@ -50,6 +62,7 @@ struct ServicesDocument {
   std::vector<Written<std::string>> profiles;
   std::vector<ComponentEntry> components;
   std::vector<CapabilityEntry> capabilities;
+  RequestsDocument broker_requests{};
 };
 
 template <>

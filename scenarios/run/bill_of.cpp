@@ -9,10 +9,12 @@
 
 #include "models/cost/staff.hpp"
 #include "models/cost/traffic.hpp"
+#include "scenarios/catalog/places.hpp"
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/run/meant.hpp"
 #include "scenarios/run/translate.hpp"
 #include "scenarios/schema/evictions.hpp"
+#include "scenarios/schema/machines.hpp"
 #include "scenarios/schema/writes.hpp"
 #include "scenarios/text/decode.hpp"
 
@@ -165,6 +167,8 @@ class Pricing {
       const std::string unknown = std::string("the prices '").append(book_.name).append("' know no region '").append(region) + '\'';
       if (const std::string near = nearest(region, known); !near.empty())
         error(std::string("topology.regions.").append(region).append(".name"), std::string(unknown).append("; did you mean '").append(near).append("'?"));
+      else if (const cost::Region* there = region_at(book_, region))
+        note("T" + unknown.substr(1) + "; did you mean '" + there->name + "'?");
       else
         note("T" + unknown.substr(1) + ".");
     }
@@ -186,7 +190,23 @@ class Pricing {
     return {};
   }
 
+  static cost::Source own_source() { return {.key = "scenario", .title = "the scenario", .date = {}, .confidence = cost::Confidence::c}; }
+
+  void put_own_price(const std::string& path, const BilledPlaces& places, const std::string& type, const std::string& region, std::int64_t count,
+                     const cost::Money& month) {
+    put(path, {.category = Category::compute,
+               .what = fmt::format("{}, {} in {}", type.empty() ? "machines" : type, places.counted(count), region),
+               .quantity = whole(count),
+               .unit = "month",
+               .unit_price = month,
+               .source = own_source(),
+               .product = type,
+               .purpose = places.owner});
+  }
+
   void rent(const std::string& path, const BilledPlaces& places, const std::string& type, const std::string& region, std::int64_t count, cost::Purchase purchase) {
+    if (const OwnMachine* own = find_own_machine(scenario_.topology, type); own != nullptr && own->month)
+      return put_own_price(path, places, type, region, count, *own->month);
     std::string text = type + ", " + places.counted(count) + " in " + region;
     if (const cost::HardwarePrice* own = cost::find_hardware(book_, type, region)) {
       std::vector<Item>& items = priced_.bill.items;
@@ -222,18 +242,34 @@ class Pricing {
   // `owner` is "pool" or "the standby of pool".
   void add_machines(const NodePool& pool, const char* owner) {
     const BilledPlaces what{"node", fmt::format("{} {}", owner, pool.name)};
-    if (pool.type.empty())
+    if (pool.type.empty() && !pool.month)
       return cost::add(priced_.bill, cost::Gap{Category::compute, fmt::format("the nodes of {}, which names no machine type", what.owner)});
-    for (const auto& [region, count] : nodes_of(pool))
-      rent("topology.nodePools." + pool.name + ".type", what, pool.type, region, count, purchase_of(costs_, pool));
+    const std::string path = "topology.nodePools." + pool.name + ".type";
+    for (const auto& [region, count] : nodes_of(pool)) {
+      if (pool.month)
+        put_own_price(path, what, pool.type, region, count, *pool.month);
+      else
+        rent(path, what, pool.type, region, count, purchase_of(costs_, pool));
+    }
   }
 
   void store(const std::string& path, const BilledPlaces& places, const std::string& type, std::int64_t bytes, const DiskSpeed& speed,
              const std::string& region, std::int64_t count) {
+    const std::string text = type + ", " + places.counted(count) + " in " + region;
+    const double gib = static_cast<double>(bytes) / bytes_per_gib;
+    for (const OwnDiskPrice& own : costs_.disks)
+      if (own.type == type)
+        return put(path, {.category = Category::storage,
+                          .what = text,
+                          .quantity = measured(path, gib * static_cast<double>(count)),
+                          .unit = cost::name(cost::Unit::gib_month),
+                          .unit_price = own.per_gib_month,
+                          .source = own_source(),
+                          .product = type,
+                          .purpose = places.owner});
     const cost::DiskPrice* row = cost::find_disk(book_, type, region, cost::Reach::nearest);
     if (row == nullptr) return no_price(path, Category::storage, "disk", type, cost::disk_types(book_), type + " in " + region);
     const std::string borrowed_from = lender(row->region, region);
-    const std::string text = type + ", " + places.counted(count) + " in " + region;
     const auto item = [&](std::string name, Quantity quantity, const char* unit, std::int64_t price, std::size_t from) {
       put(path, {.category = Category::storage,
                  .what = std::move(name),
@@ -245,7 +281,6 @@ class Pricing {
                  .product = type,
                  .purpose = places.owner});
     };
-    const double gib = static_cast<double>(bytes) / bytes_per_gib;
     if (row->tiers.empty()) {
       item(text, measured(path, gib * static_cast<double>(count)), cost::name(cost::Unit::gib_month), row->per_gib_month, row->source);
     } else {
@@ -359,7 +394,7 @@ class Pricing {
   void add_standby() {
     if (has_standby(Standby::Kind::hot)) {
       double log = 0;
-      for (const Cluster& cluster : scenario_.clusters) log += log_bytes_per_s(cluster.load);
+      for (const Cluster& cluster : scenario_.clusters) log += log_bytes_per_s(cluster.load) * costs_.traffic.mean_load;
       send_away("operations.standby.kind", "log for the standby", costs_.traffic.log.value_or(log));
     }
     if (!needs_standby_machines()) return;
@@ -431,11 +466,11 @@ class Pricing {
     const double partitions = scenario_.clusters[cluster].partitions, share = share_of(cluster) / partitions;
     Rates rates;
     const Cluster& own = scenario_.clusters[cluster];
-    const double written = costs_.traffic.log ? *costs_.traffic.log * share : load_of(own) / partitions;
+    const double written = costs_.traffic.log ? *costs_.traffic.log * share : load_of(own) * costs_.traffic.mean_load / partitions;
     rates.log = costs_.traffic.log ? written : written / own.compression_ratio;
     rates.clients = costs_.traffic.clients ? *costs_.traffic.clients * share
                     : costs_.traffic.log   ? written
-                                           : client_bytes_per_s(own.load) / partitions;
+                                           : client_bytes_per_s(own.load) * costs_.traffic.mean_load / partitions;
     rates.exporter = !exports() ? 0 : costs_.traffic.exporter ? *costs_.traffic.exporter * share : written;
     rates.snapshots = costs_.traffic.snapshots * share;
     return rates;
@@ -548,7 +583,7 @@ class Pricing {
     const StaffCosts& staff = *costs_.staff;
     if (!book_.staff && (!staff.engineers || !staff.per_year))
       return error("costs.staff", "the prices '" + book_.name + "' have no salaries; give 'engineers' and 'salary'");
-    cost::Source given{.key = "scenario", .title = "the scenario", .date = {}, .confidence = cost::Confidence::c};
+    cost::Source given = own_source();
     if (book_.staff) given = source(book_.staff->source);
     cost::Effort effort{.platform = platform_, .coverage = coverage_, .regions = static_cast<int>(regions().size()), .on_call_share = staff.on_call_share};
     effort.stateful_systems = has_secondary_storage() ? 1 : 0;
@@ -565,7 +600,7 @@ class Pricing {
                           .unit = costs_.licence->months == 1 ? "month" : "year",
                           .unit_price = costs_.licence->money,
                           .months = costs_.licence->months,
-                          .source = {.key = "scenario", .title = "the scenario", .date = {}, .confidence = cost::Confidence::c}});
+                          .source = own_source()});
   }
 
   void add_downtime() {
@@ -575,7 +610,7 @@ class Pricing {
                                     .quantity = measured("operations.downtimeCost", *down_ * cost::hours_per_month),
                                     .unit = cost::name(cost::Unit::hour),
                                     .unit_price = *scenario_.operations->downtime_cost_per_h,
-                                    .source = {.key = "scenario", .title = "the scenario", .date = {}, .confidence = cost::Confidence::c}});
+                                    .source = own_source()});
   }
 
   // Adds one note for each region whose prices are used for other regions.

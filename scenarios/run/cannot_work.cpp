@@ -11,6 +11,7 @@
 #include "models/failure/rolling_update.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/run/disks.hpp"
+#include "scenarios/run/pods.hpp"
 #include "scenarios/run/start_obstacles.hpp"
 #include "scenarios/schema/writes.hpp"
 
@@ -115,6 +116,7 @@ std::vector<std::string> cannot_work(const Scenario& scenario, const world::Opti
   add(too_small_disk(scenario, world, cluster));
   add(exceeded_quota(scenario.clusters[cluster]));
   add(too_little_memory(scenario, world, cluster));
+  add(unplaced_pod(scenario, world, cluster));
   add(too_short_probe(scenario.clusters[cluster], world, cluster));
   add(endless_catch_up(scenario.clusters[cluster], world, cluster));
   add(endless_updates(world, cluster));

@@ -17,6 +17,8 @@ struct Inputs {
   SourceFile scenario;
   std::optional<SourceFile> trace{};  // If the scenario names a trace and this is absent, the file is read from `folder`.
   std::string folder{};               // Paths in the scenario are relative to it.
+  // The catalogue files that the scenario names, by their paths in it. Those that are missing here are read from `folder`.
+  std::vector<SourceFile> catalogs{};
 };
 
 // Why a source cannot be loaded.

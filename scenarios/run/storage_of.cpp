@@ -75,6 +75,8 @@ double storage_cpu_s(const Cluster& cluster) {
   return (cluster.costs.storage_s + (size.serves_optimize ? cluster.costs.optimize_s : 0)) * size.copies / StorageSize{}.copies;
 }
 
+double storage_operations(const StorageSize& size) { return (size.is_relational ? 1 : size.copies) / copies_per_operation; }
+
 workload::SecondaryStorage storage_of(const Scenario& scenario, const world::Options& world, std::size_t index, const workload::Deployment& brokers, SpeedEnd end) {
   const Cluster& cluster = scenario.clusters[index];
   const StorageSize& size = cluster.storage;
@@ -87,7 +89,7 @@ workload::SecondaryStorage storage_of(const Scenario& scenario, const world::Opt
       const double cores = tested_cores_per_broker * tested_brokers(scenario, world, index, brokers, end);
       by_cpu = size.is_relational ? relational_share * cores / cluster.costs.storage_s : cores / storage_cpu_s(cluster);
     }
-    storage.records_per_s = lower_limit(by_cpu, size.iops * copies_per_operation / (size.is_relational ? 1 : size.copies));
+    storage.records_per_s = lower_limit(by_cpu, size.iops / storage_operations(size));
     storage.is_assumed = is_storage_assumed(cluster) && storage.records_per_s == by_cpu;
   }
   if (!storage.is_assumed && !size.is_relational) storage.nodes = storage_nodes(scenario, world, index);

@@ -21,6 +21,7 @@ bool stops_with_a_zone(const Scenario& scenario, const world::Options& world, st
 
 // Seconds of CPU that the storage needs for one record and its replicas, on a core of speed 1.
 double storage_cpu_s(const Cluster& cluster);
+double storage_operations(const StorageSize& size);  // The same for the operations of its disks.
 
 // Sentences that say that the storage's size is assumed, and how much CPU it needs. Absent if the size is known or nothing is exported.
 std::optional<std::string> assumed_storage_note(const Cluster& cluster);

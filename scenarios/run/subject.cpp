@@ -52,7 +52,8 @@ analysis::Subject::Cluster subject_of(const Cluster& written, const world::Optio
                                      .commands = command_words(written),
                                      .may_lose_data = analysis::Layout(world).may_lose_data,
                                      .site = {},
-                                     .backup_every_s = {}};
+                                     .backup_every_s = {},
+                                     .is_task_assumed = written.load.is_task_assumed};
   std::set<std::size_t> nodes, zones, regions;
   for (const auto& replicas : world.clusters[index].partitions) {
     cluster.copies = std::max(cluster.copies, replicas.size());

@@ -171,6 +171,8 @@ struct Table<ResourcesDocument> {
         optional_field<Real<10, 1'024'000>, &ResourcesDocument::cpu>("cpu",
                                                                      "The CPU limit of each process in cores, as in Kubernetes: 1.5. Default: none."),
         optional_field<Bytes, &ResourcesDocument::memory>("memory", "The memory limit of each broker. Default: its share of the machine's memory."),
+        optional_field<Object<RequestsDocument>, &ResourcesDocument::requests>(
+            "requests", "What each process needs of its node. Default on Kubernetes: as in Camunda's Helm chart, and at most the limits."),
     };
     return all;
   }
@@ -204,8 +206,8 @@ struct Table<ComponentDocument> {
             "cluster. Default: as in the service catalogue."),
         optional_field<Object<ResourcesDocument>, &ComponentDocument::resources>(
             "resources",
-            "Only for the secondary storage: what each of its nodes may use. Default: a whole machine in a node pool without brokers; otherwise its "
-            "size is assumed, in proportion to the brokers."),
+            "What each process requests and, for the secondary storage, the CPU that it may use. By default, that is a whole machine in a node "
+            "pool without brokers; otherwise its size is assumed, in proportion to the brokers."),
         optional_field<Rate, &ComponentDocument::capacity>(
             "capacity", "Only for the secondary storage: the records that it takes, such as 12000/s. Default: it follows from its CPU and disks."),
     };

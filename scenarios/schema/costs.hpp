@@ -57,6 +57,12 @@ struct TrafficRates {
   std::optional<double> log, clients, exporter;
   double snapshots = 0;  // Snapshots that leaders send to each follower.
   double internet = 0;   // Traffic from the first region to users on the internet.
+  double mean_load{1};   // The mean load of a month, as a share of the clusters' load.
+};
+
+struct OwnDiskPrice {
+  std::string type;
+  cost::Money per_gib_month;
 };
 
 // How the networks of different regions are connected.
@@ -76,6 +82,7 @@ struct Costs {
   std::optional<StaffCosts> staff;
   TrafficRates traffic;
   Interconnect interconnect{};
+  std::vector<OwnDiskPrice> disks{};  // They replace those of the price catalogue.
 };
 
 }  // namespace nines::scenarios

@@ -132,6 +132,19 @@ struct Table<TrafficDocument> {
             "exporter", "The traffic to the secondary storage. Default: the uncompressed log if there is a secondary storage, else none."),
         field<ByteRate, &D::snapshots>("snapshots", "0B/s", "followers rarely need one", "The snapshots that leaders send to each follower."),
         field<ByteRate, &D::internet>("internet", "0B/s", "no such traffic is assumed", "The traffic from the first region to the internet."),
+        field<Fraction, &D::mean_load>("meanLoad", "100%", "the load is constant",
+                                       "The mean load of a month as a share of the clusters' load. It scales the traffic that follows from the load."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<OwnDiskPriceDocument> {
+  static const char* name() { return "diskPrice"; }
+  static Fields<OwnDiskPriceDocument> fields() {
+    static constexpr Field<OwnDiskPriceDocument> all[]{
+        required<MonthlyPrice, &OwnDiskPriceDocument::per_gib>("perGiB", "The price of one GiB, such as 0.10 EUR/month."),
     };
     return all;
   }
@@ -157,6 +170,7 @@ Fields<CostsDocument> Table<CostsDocument>::fields() {
                                       "Whether the bill contains one managed control plane for each region. It applies only if 'operations.platform' "
                                       "is kubernetes and the provider sells one."),
       optional_field<Named<Object<PoolCostsDocument>>, &D::pools>("pools", "Differences for the machines of a node pool, by the name of the pool."),
+      optional_field<Named<Object<OwnDiskPriceDocument>>, &D::disks>("disks", "Your own prices of disks, by disk type."),
       optional_field<Named<CountText>, &D::services>("services",
                                                      "The number of other services, by their name in the price catalogue: 'nat-gateway: 3'. Services "
                                                      "that are priced by GB, GiB or thousand count these units per month."),

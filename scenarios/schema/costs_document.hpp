@@ -45,6 +45,11 @@ struct StaffDocument {
 };
 struct TrafficDocument {
   Written<double> log, clients, exporter, snapshots, internet;
+  Written<double> mean_load{};
+};
+struct OwnDiskPriceDocument {
+  Written<std::string> name;
+  Written<cost::Money> per_gib;
 };
 
 struct CostsDocument {
@@ -60,6 +65,7 @@ struct CostsDocument {
   std::optional<StaffDocument> staff;
   TrafficDocument traffic;
   Written<Interconnect> interconnect{};
+  std::vector<OwnDiskPriceDocument> disks{};
 };
 template <>
 struct Table<CostsDocument> {

@@ -15,6 +15,7 @@
 #include "scenarios/schema/incident_document.hpp"
 #include "scenarios/catalog/profile_document.hpp"
 #include "scenarios/catalog/service_document.hpp"
+#include "scenarios/catalog/services_document.hpp"
 #include "scenarios/schema/sweep_document.hpp"
 
 namespace nines::scenarios {
@@ -69,6 +70,13 @@ struct DiskDocument {
   Written<Law> fsync;
   Written<double> iops, throughput;
 };
+struct OwnMachineDocument {
+  Written<std::string> name;
+  Written<int> cores;
+  Written<std::int64_t> memory;
+  Written<double> speed, network;
+  Written<cost::Money> price;
+};
 struct PoolDocument {
   Written<std::string> name;
   std::vector<Written<std::string>> zones;
@@ -76,12 +84,16 @@ struct PoolDocument {
   Written<std::string> type;
   DiskDocument disk;
   std::vector<ModeDocument> faults;
+  Written<int> cores{};
+  Written<std::int64_t> memory{};
+  Written<cost::Money> price{};
 };
 struct TopologyDocument {
   Written<std::vector<RegionDocument>> regions;
   std::vector<DistanceDocument> distances;
   Written<std::vector<PoolDocument>> pools;
   Written<Clients> clients{};
+  std::vector<OwnMachineDocument> machines{};
 };
 template <>
 struct Words<Clients> {
@@ -122,6 +134,7 @@ enum class ComponentRuns : std::uint8_t { brokers, process, external, management
 struct ResourcesDocument {
   Written<double> cpu;
   Written<std::int64_t> memory{};
+  RequestsDocument requests{};
 };
 struct ComponentDocument {
   Written<std::string> name;
@@ -200,6 +213,7 @@ struct OperationsDocument {
   std::optional<UpgradesDocument> upgrades{};
   std::optional<NodeReplacementDocument> node_replacement{};
   Written<LastReplicaDocument> last_replica{};
+  RequestsDocument reserved{};
 };
 template <>
 struct Table<OperationsDocument> {

@@ -186,8 +186,14 @@ void review_components(const WrittenKey& written, const std::vector<Component>& 
   for (const Component& component : components) {
     const WrittenKey one = written[component.spec.name];
     const bool is_storage = component.spec.name == "secondaryStorage";
-    if (!is_storage) one.have_no_effect({"resources", "capacity"}, "because only the secondary storage has a capacity");
-    if (is_storage) one["resources"]["memory"].has_no_effect("because the capacity of the secondary storage follows from its CPU and disks");
+    if (!is_storage) {
+      one["capacity"].has_no_effect("because only the secondary storage has a capacity");
+      one["resources"].have_no_effect({"cpu", "memory"}, "on a capacity, because only the secondary storage has one");
+    } else {
+      one["resources"]["memory"].has_no_effect("because the capacity of the secondary storage follows from its CPU and disks");
+    }
+    if (component.of_management || component.spec.runs != Runs::process)
+      one["resources"]["requests"].has_no_effect("because the component has no processes of its own in this cluster");
     if (component.of_management || component.spec.runs == Runs::external) {
       const bool has_sized_nodes = is_storage && one["resources"].is_given();
       if (!has_sized_nodes) one["replicas"].has_no_effect("because the component runs outside this cluster");
@@ -227,14 +233,17 @@ void review_storage(const WrittenKey& written, const Cluster& cluster) {
   if (!cluster.exports()) return service.have_no_effect({"storage", "optimize"}, "without a secondary storage");
   if (cluster.storage.records_per_s > 0) {
     service.have_no_effect({"storage", "optimize"}, "because the capacity of the secondary storage is given");
-    storage["resources"].has_no_effect("because its capacity is given");
+    storage["resources"]["cpu"].has_no_effect("because its capacity is given");
   } else if (cluster.storage.is_relational) {
     service.have_no_effect({"storage", "optimize"}, "with a relational database");
   } else if (!cluster.storage.serves_optimize) {
     service["optimize"].has_no_effect("without Optimize");
   }
-  if (cluster.costs.service.exported <= 0) storage.have_no_effect({"resources", "capacity"}, "because nothing is exported");
-  if (cluster.costs.storage_s <= 0) storage["resources"].has_no_effect("because service.storage is 0");
+  if (cluster.costs.service.exported <= 0) {
+    storage["capacity"].has_no_effect("because nothing is exported");
+    storage["resources"]["cpu"].has_no_effect("because nothing is exported");
+  }
+  if (cluster.costs.storage_s <= 0) storage["resources"]["cpu"].has_no_effect("because service.storage is 0");
 }
 
 void review_cluster(const WrittenKey& written, const Cluster& cluster, const Scenario& scenario) {

@@ -219,6 +219,8 @@ Fields<OperationsDocument> Table<OperationsDocument>::fields() {
           "'cluster.raft.rebalance' says how."),
       optional_field<Integer<1, 2000>, &OperationsDocument::max_unavailable>(
           "maxUnavailable", "Planned work waits if it would leave more brokers of a cluster down, for whatever reason. Default: no limit."),
+      optional_field<Object<RequestsDocument>, &OperationsDocument::reserved>(
+          "reserved", "What each node keeps back for the system and its own pods. Default on Kubernetes: as the provider does; otherwise nothing."),
       optional_field<Object<BackupDocument>, &OperationsDocument::backup>(
           "backup", "How often data are backed up, and how long people need to restore a backup. Default: there are no backups."),
       optional_field<Object<StandbyDocument>, &OperationsDocument::standby>(

@@ -105,6 +105,8 @@ void resolve_instances(const LoadDocument& load, Cluster& cluster, Context& cont
   to.appends_per_s = to.process_instances_per_s * writes.appends;
   to.bytes = std::llround(std::min(writes.log_bytes, 1e18) / writes.appends);
   to.client_bytes_per_instance = writes.client_bytes;
+  to.is_task_assumed = !load.tasks.ok && !load.records.ok && !load.appends_each.ok && !load.calibrate.given;
+  to.payload_bytes = process.payload_bytes;
   if (!load.tasks.ok) context.explain_default(path + "tasksPerInstance", "1", "assumption: the smallest process that waits for somebody");
   if (!load.appends_each.ok)
     context.explain_default(

@@ -8,17 +8,28 @@ namespace nines::scenarios {
 
 namespace {
 
+constexpr const char* own_prices = "own-hardware";
+
+// The first price that the scenario gives for the machines of a pool; null if there is none.
+const cost::Money* own_price(const Scenario& scenario) {
+  for (const NodePool& pool : scenario.topology.pools)
+    if (pool.month) return &*pool.month;
+  return nullptr;
+}
+
 void resolve_prices(const Document& document, const Catalogs& catalogs, Scenario& scenario, Context& context) {
   const auto& written = document.catalogs.prices;
   if (!written.ok) return;
-  scenario.catalogs.prices = *written;
-  if (*written == "none") return;
-  const auto found = std::find_if(catalogs.prices.begin(), catalogs.prices.end(), [&](const auto& book) { return book->name == *written; });
+  const std::string name = !written.given && own_price(scenario) != nullptr ? own_prices : *written;
+  if (name != *written) context.explain_default("catalogs.prices", name, "the machines have prices of their own");
+  scenario.catalogs.prices = name;
+  if (name == "none") return;
+  const auto found = std::find_if(catalogs.prices.begin(), catalogs.prices.end(), [&](const auto& book) { return book->name == name; });
   if (found != catalogs.prices.end()) {
     scenario.prices = *found;
     return;
   }
-  context.error(written.place, "no price catalogue is called '" + *written + "'" + did_you_mean(*written, catalogs.price_names(), context));
+  context.error(written.place, "no price catalogue is called '" + name + "'" + did_you_mean(name, catalogs.price_names(), context));
 }
 
 // The exchange rate between two currencies. `rates` start from the euro, so the result combines two of them.
@@ -50,6 +61,8 @@ void add_known_rates(const std::vector<cost::Exchange>& rates, Costs& costs) {
 void resolve_exchange(const CostsDocument& written, const Catalogs& catalogs, Scenario& scenario, Context& context) {
   Costs& costs = scenario.costs;
   if (written.currency.ok) costs.currency = *written.currency;
+  if (const cost::Money* own = own_price(scenario); costs.currency.empty() && own != nullptr && scenario.catalogs.prices == own_prices)
+    costs.currency = own->currency;
   if (costs.currency.empty() && scenario.prices) costs.currency = scenario.prices->currency;
   for (const auto& one : written.exchange) {
     if (!one.rate.ok || !one.date.ok || !one.source.ok) continue;
@@ -152,6 +165,14 @@ void resolve_costs(const Document& document, const Catalogs& catalogs, Scenario&
   set(written.traffic.exporter, costs.traffic.exporter);
   costs.traffic.snapshots = *written.traffic.snapshots;
   costs.traffic.internet = *written.traffic.internet;
+  if (written.traffic.mean_load.ok) costs.traffic.mean_load = *written.traffic.mean_load;
+  for (const OwnDiskPriceDocument& disk : written.disks) {
+    const auto& pools = scenario.topology.pools;
+    const bool is_used = std::any_of(pools.begin(), pools.end(), [&](const NodePool& pool) { return pool.disk.type == *disk.name; }) ||
+                         (costs.secondary_storage && costs.secondary_storage->disk_type == *disk.name);
+    if (!is_used) context.warning(disk.name.place, "'costs.disks." + *disk.name + "' has no effect: no disk has this type");
+    if (disk.per_gib.ok) costs.disks.push_back({*disk.name, *disk.per_gib});
+  }
 }
 
 }  // namespace nines::scenarios

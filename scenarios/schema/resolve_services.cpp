@@ -11,10 +11,14 @@ namespace nines::scenarios {
 
 namespace {
 
-const ServiceCatalog* services_of(const Catalogs& catalogs, const std::string& profile) {
-  for (const auto& catalog : catalogs.services)
-    if (std::find(catalog.profiles.begin(), catalog.profiles.end(), profile) != catalog.profiles.end()) return &catalog;
-  return nullptr;
+// What a process requests. The product's default holds only on Kubernetes, and never exceeds a limit.
+Resources request_of(Resources usual, const std::optional<ResourcesDocument>& written, const Scenario& scenario) {
+  if (!runs_on_kubernetes(scenario)) usual = {};
+  if (!written) return usual;
+  if (written->cpu.ok) usual.cpu = std::min(usual.cpu, *written->cpu);
+  if (written->memory.ok && *written->memory > 0) usual.memory_bytes = std::min(usual.memory_bytes, *written->memory);
+  apply(written->requests, usual);
+  return usual;
 }
 
 bool is_partition(std::string_view name) {
@@ -69,9 +73,11 @@ std::optional<Component> resolve_component(const ComponentSpec& spec, const Comp
                                            const Scenario& scenario, Context& context) {
   if (written == nullptr && spec.optional) return std::nullopt;
   Component component{.spec = spec, .kind = {}, .node_pool = pool};
+  component.spec.request = request_of(spec.request, written == nullptr ? std::nullopt : written->resources, scenario);
   if (written == nullptr) return component;
   if (!*written->on) return std::nullopt;
   if (written->kind.ok) component.kind = *written->kind;
+  if (written->resources) component.cpu_limit = *written->resources->cpu;
   if (written->node_pool.ok) {
     const auto& pools = scenario.topology.pools;
     component.node_pool = *written->node_pool;
@@ -144,7 +150,7 @@ void resolve_management(const Document& document, const Catalogs& catalogs, Scen
   const std::string* profile = nullptr;
   for (const Cluster& cluster : scenario.clusters)
     if (std::find(management.manages.begin(), management.manages.end(), cluster.name) != management.manages.end()) profile = &cluster.profile.name;
-  const ServiceCatalog* catalog = profile == nullptr ? nullptr : services_of(catalogs, *profile);
+  const ServiceCatalog* catalog = profile == nullptr ? nullptr : catalogs.services_of(*profile);
   if (catalog == nullptr) return;
   std::vector<ComponentDocument> written = document.management->components;
   const bool says = std::any_of(written.begin(), written.end(), [](const ComponentDocument& each) { return *each.name == "managementProvider"; });
@@ -164,8 +170,9 @@ void resolve_services(const Document& document, const Catalogs& catalogs, Scenar
   resolve_management(document, catalogs, scenario, context);
   const auto resolve_one = [&](const ClusterDocument& written, Cluster& cluster) {
     const auto& said = written.components;
+    const ServiceCatalog* catalog = catalogs.services_of(cluster.profile.name);
+    cluster.request = request_of(catalog == nullptr ? Resources{} : catalog->broker_request, written.resources, scenario);
     if (!said.given) return;
-    const ServiceCatalog* catalog = services_of(catalogs, cluster.profile.name);
     if (catalog == nullptr) {
       context.error(said.place, "nothing is known of what runs beside the brokers of '" + cluster.profile_name + "'");
       return;

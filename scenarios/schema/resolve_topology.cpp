@@ -7,6 +7,7 @@
 #include "scenarios/catalog/hardware.hpp"
 #include "scenarios/catalog/region_trip.hpp"
 #include "scenarios/schema/layout.hpp"
+#include "scenarios/schema/machines.hpp"
 #include "scenarios/schema/resolve.hpp"
 
 namespace nines::scenarios {
@@ -138,30 +139,6 @@ void resolve_disk(const PoolDocument& pool, const Catalogs& catalogs, Disk& disk
   context.explain_default(path + ".max", number_text(seconds(disk.fsync.maximum)) + "s", "ten times the 99th percentile, as no max is given");
 }
 
-// Looks up the pool's machine type. An unknown type is only a warning, because the machine may be the user's own.
-void resolve_machine(const PoolDocument& written, const Catalogs& catalogs, NodePool& pool, Context& context) {
-  pool.machine.cores = 4;
-  const std::string path = "topology.nodePools." + *written.name + ".type";
-  if (!written.type.ok) {
-    context.explain_default(path, "4 vCPUs of speed 1", "assumption: as m6i.xlarge, which Camunda's reference installations use");
-    return;
-  }
-  pool.type = *written.type;
-  const auto found =
-      std::find_if(catalogs.machines.begin(), catalogs.machines.end(), [&](const MachineType& type) { return type.is_called(pool.type); });
-  if (found != catalogs.machines.end()) {
-    pool.machine = *found;
-    if (found->sustained_share > 0)
-      context.explain_default(path + ".sustainedShare", number_text(found->sustained_share), "burstable: CPU credits do not count; " + found->source);
-    return;
-  }
-  std::vector<std::string> known;
-  for (const auto& type : catalogs.machines) known.push_back(type.name);
-  const std::string near = nearest(pool.type, known);
-  context.warning(written.type.place, "no machine type is called '" + pool.type + "'" + (near.empty() ? "" : "; did you mean '" + near + "'?") +
-                                          "; it is taken for one of four cores as fast as m6i.xlarge's");
-}
-
 void resolve_pools(const Document& document, const Catalogs& catalogs, Scenario& scenario, Context& context) {
   if (document.topology.pools.ok && document.topology.pools->empty())
     context.error(document.topology.pools.place, "no node pool; brokers need nodes to run on");
@@ -176,7 +153,7 @@ void resolve_pools(const Document& document, const Catalogs& catalogs, Scenario&
     for (const auto& pattern : written.zones) pool.patterns.push_back(*pattern);
     pool.zones = match_zones(written, scenario.topology, context);
     if (written.nodes.ok) pool.nodes = *written.nodes;
-    resolve_machine(written, catalogs, pool, context);
+    resolve_machine(written, catalogs, scenario.topology, pool, context);
     resolve_disk(written, catalogs, pool.disk, context);
     warn_of_machine_limits(written, pool, context);
     if (written.nodes.ok && !pool.zones.empty() && static_cast<std::size_t>(pool.nodes) < pool.zones.size())
@@ -331,6 +308,7 @@ topology::LinkLaw one_way(const RoundTrip& trip, double fixed_share) {
 
 void resolve_topology(const Document& document, const Catalogs& catalogs, Scenario& scenario, Context& context) {
   resolve_regions(document, scenario, context);
+  scenario.topology.machines = own_machines(document.topology.machines, context);
   resolve_pools(document, catalogs, scenario, context);
   resolve_distances(document, catalogs, scenario, context);
   if (document.topology.clients.ok) scenario.topology.clients = *document.topology.clients;

@@ -62,6 +62,12 @@ struct Disk {
   bool is_on_network{};    // The machine's limits for disks apply too.
 };
 
+// A machine type that the scenario defines.
+struct OwnMachine {
+  MachineType type;
+  std::optional<cost::Money> month{};  // Its price; absent: the price catalogue has it.
+};
+
 struct NodePool {
   std::string name;
   std::vector<std::string> patterns;  // Patterns of zones as the scenario writes them: "us-east-1/*".
@@ -71,6 +77,8 @@ struct NodePool {
   std::string type;                   // The provider's machine type as the scenario writes it; may be empty.
   MachineType machine;                // The catalogue's data for the type; four vCPUs of an m6i if the type is missing or unknown.
   Disk disk;
+  std::optional<cost::Money> month{};  // The price of one machine, if the scenario gives it.
+  bool has_own_size{};                 // The pool itself gives cores, memory or price, whatever its type is.
 };
 
 // Where the clients run. Those outside come through the internet or a public load balancer, which can fail while the brokers run.
@@ -85,6 +93,7 @@ struct Topology {
   topology::LinkLaw other_region;              // Between regions that `between` does not list.
   std::vector<topology::LinkBetween> between;  // Links between two regions or two zones, from the catalogue and the scenario.
   Clients clients = Clients::inside;
+  std::vector<OwnMachine> machines{};
 };
 
 using broker::Spread;
@@ -111,6 +120,8 @@ struct Load {
   double appends_per_s = 0;            // For the whole cluster: as given, or process instances a second times appends per instance.
   std::int64_t bytes = 0;              // The size of one append.
   double client_bytes_per_instance{};  // Between clients and brokers; 0: as much as the log.
+  bool is_task_assumed{};              // The scenario does not describe the process, so it has one task.
+  std::int64_t payload_bytes{};        // The variables of one process instance.
 };
 
 // How brokers compress what they send to each other.
@@ -130,10 +141,11 @@ struct Calibration {
 
 // A component that this scenario runs: the catalogue's description with the scenario's overrides.
 struct Component {
-  ComponentSpec spec;  // The catalogue's entry; `replicas` and `runs` are the scenario's.
+  ComponentSpec spec;  // The catalogue's entry; `replicas`, `runs` and `request` are the scenario's.
   std::string kind;    // The product, such as "elasticsearch", as the scenario writes it; may be empty.
   std::string node_pool;
   bool of_management = false;  // The management cluster's component does this job, see ComponentSpec::managed_as.
+  double cpu_limit{};          // Of each process in cores; 0: none.
 };
 
 // The start of a broker after a stop.
@@ -188,6 +200,7 @@ struct Cluster {
   Footprint footprint{};              // The profile's, with the scenario's overrides.
   std::int64_t memory_limit_bytes{};  // Of each broker; 0: its share of the machine's memory.
   bool is_state_assumed{};            // The scenario does not give the size of the state.
+  Resources request{};                // What the pod of each broker requests.
 
   bool exports() const;  // Whether brokers export records to a secondary storage.
 };
@@ -245,10 +258,16 @@ struct Operations {
   std::optional<RegionFailover> failover;
   std::optional<cost::Money> downtime_cost_per_h;
   std::optional<LastReplica> last_replica{};
+  // What each node keeps back from pods, in cores and in bytes. Absent: as the provider's Kubernetes does.
+  std::optional<double> reserved_cpu{};
+  std::optional<std::int64_t> reserved_memory_bytes{};
 };
 
 // Bytes a second that a load writes to the logs of a cluster, without counting replicas.
 double log_bytes_per_s(const Load& load);
+
+// Also true if the scenario names no platform.
+bool runs_on_kubernetes(const Scenario& scenario);
 
 // True on Kubernetes and ECS. On other platforms, the brokers of a machine share its disk.
 bool has_volume_per_broker(const Scenario& scenario);

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/catalog/hardware.hpp"
+#include "scenarios/schema/machines.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -101,7 +102,7 @@ class StorageSizer {
     const int sharing = processes_per_node(*pool);
     if (!has_brokers)
       size.iops = (size.is_relational ? 1 : nodes) * lower_limit(pool->disk.iops, pool->disk.is_on_network ? pool->machine.disk_iops / sharing : 0);
-    if (limit <= 0 && (has_brokers || pool->type.empty())) return {};
+    if (limit <= 0 && (has_brokers || (pool->type.empty() && !pool->has_own_size))) return {};
     const double vcpus = lower_limit(limit, processor.vcpus() / sharing);
     if (vcpus < limit)
       context_.warning(written.resources->cpu.place,
@@ -121,7 +122,7 @@ class StorageSizer {
     const DiskType* disk = first_that(catalogs_.disks, [&](const DiskType& one) { return one.name == priced.disk_type; });
     const double iops = priced.speed.iops > 0 ? priced.speed.iops : disk == nullptr ? 0 : limits_of(*disk, priced.disk_bytes).iops;
     if (iops > 0) size.iops = (size.is_relational ? 1 : priced.nodes) * iops * share;
-    const MachineType* machine = first_that(catalogs_.machines, [&](const MachineType& one) { return one.is_called(priced.type); });
+    const MachineType* machine = find_machine_type(catalogs_, scenario_.topology, priced.type);
     if (size.cores > 0 || machine == nullptr) return {};
     const Processor processor(*machine);
     set_nodes(priced.nodes, processor.work(processor.vcpus()) * share, size);

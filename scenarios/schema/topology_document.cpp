@@ -88,6 +88,23 @@ struct Table<DiskDocument> {
 };
 
 template <>
+struct Table<OwnMachineDocument> {
+  static const char* name() { return "machine"; }
+  static Fields<OwnMachineDocument> fields() {
+    using D = OwnMachineDocument;
+    static constexpr Field<D> all[]{
+        required<Integer<1, 1024>, &D::cores>("cores", "Its vCPUs, or hardware threads."),
+        required<Bytes, &D::memory>("memory", "Its memory."),
+        optional_field<Real<10, 100'000>, &D::speed>(
+            "speed", "The speed of a vCPU, relative to that of an m6i. Default, an assumption: 0.78, with a range up to 1.48."),
+        optional_field<Bandwidth, &D::network>("network", "The bandwidth in each direction. Default: no limit."),
+        optional_field<MonthlyPrice, &D::price>("price", "Its price, such as 250 EUR/month. Default: that of the price catalogue."),
+    };
+    return all;
+  }
+};
+
+template <>
 struct Table<PoolDocument> {
   static const char* name() { return "nodePool"; }
   static Fields<PoolDocument> fields() {
@@ -96,7 +113,12 @@ struct Table<PoolDocument> {
             "zones", "The zones of the nodes, such as 'us-east-1/a' or 'us-east-1/*'. Nodes are distributed over them in turn."),
         required<Integer<1, 10'000>, &PoolDocument::nodes>("nodes", "The number of nodes in all zones together."),
         optional_field<Name, &PoolDocument::type>(
-            "type", "The machine type of the provider. It determines cores, network and price. Default: four cores, without a price."),
+            "type",
+            "The machine type, of the provider or under topology.machines. It determines cores, network and price. Default: four cores, without a "
+            "price."),
+        optional_field<Integer<1, 1024>, &PoolDocument::cores>("cores", "The vCPUs of each node. Default: those of the type."),
+        optional_field<Bytes, &PoolDocument::memory>("memory", "The memory of each node. Default: that of the type."),
+        optional_field<MonthlyPrice, &PoolDocument::price>("price", "The price of each node, such as 250 EUR/month. Default: that of the type."),
         field<Object<DiskDocument>, &PoolDocument::disk>("disk", "{}", "", "The disk of each node."),
         optional_field<Named<OrOff<Object<ModeDocument>>>, &PoolDocument::faults>(
             "faults",
@@ -113,6 +135,8 @@ Fields<TopologyDocument> Table<TopologyDocument>::fields() {
       required<List<Object<RegionDocument>, 1>, &TopologyDocument::regions>("regions", "The regions and their zones."),
       optional_field<List<Object<DistanceDocument>>, &TopologyDocument::distances>(
           "distances", "Round-trip times that the catalogue does not have, or that differ from it."),
+      optional_field<Named<Object<OwnMachineDocument>>, &TopologyDocument::machines>(
+          "machines", "Your own machine types, by name. They replace those of the catalogue that have the same name."),
       required<Named<Object<PoolDocument>>, &TopologyDocument::pools>("nodePools", "Groups of equal machines, by name."),
       field<Enum<Clients>, &TopologyDocument::clients>("clients", "inside", "assumption: workers and applications run next to the brokers",
                                                        "Where the clients are. 'outside': they come through the internet or a public load balancer, "

@@ -75,8 +75,8 @@ double kept_log_s(const Scenario& scenario, const Cluster& cluster) {
 
 double exported_per_s(const Cluster& cluster) { return cluster.exports() ? cluster.load.appends_per_s * cluster.costs.service.exported : 0; }
 
-bool has_volume_per_broker(const Scenario& scenario) {
-  return !scenario.operations || scenario.operations->platform == "kubernetes" || scenario.operations->platform == "ecs";
-}
+bool runs_on_kubernetes(const Scenario& scenario) { return !scenario.operations || scenario.operations->platform == "kubernetes"; }
+
+bool has_volume_per_broker(const Scenario& scenario) { return runs_on_kubernetes(scenario) || scenario.operations->platform == "ecs"; }
 
 }  // namespace nines::scenarios

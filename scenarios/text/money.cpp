@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "models/cost/prices.hpp"
+
 namespace nines::scenarios {
 
 bool DateText::read(const Node& node, cost::Date& out, Context& context) {
@@ -37,5 +39,19 @@ bool Currency::read(const Node& node, std::string& out, Context& context) {
   return true;
 }
 std::string Currency::schema(Definitions&) { return called(pattern_schema("^[A-Z]{3}$"), "a currency"); }
+
+bool MonthlyPrice::read(const Node& node, cost::Money& out, Context& context) {
+  static const char* const expected = "a price with its currency, such as '250 EUR/month' or '3000 EUR/year'";
+  if (!check_scalar(node, expected, context)) return false;
+  const auto value = read_money(node.text);
+  if (!value || value->money.micros < 0 || !(value->per.empty() || value->per == "month" || value->per == "year"))
+    return context.error(node.place, std::string("expected ") + expected + ", not '" + node.text.substr(0, 60) + "'");
+  out = value->money;
+  if (value->per == "year") out.micros /= cost::months_per_year;
+  context.explain(node, node.text);
+  return true;
+}
+
+std::string MonthlyPrice::schema(Definitions&) { return called(pattern_schema("^[0-9.]+ ?[A-Z]{3}(/(month|year))?$"), "price of a month"); }
 
 }  // namespace nines::scenarios

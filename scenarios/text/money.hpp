@@ -30,6 +30,13 @@ struct Currency {
   static std::string schema(Definitions&);
 };
 
+// The price of a month: "250 EUR", "250 EUR/month" or "3000 EUR/year".
+struct MonthlyPrice {
+  using Value = cost::Money;
+  static bool read(const Node& node, cost::Money& out, Context& context);
+  static std::string schema(Definitions&);
+};
+
 // A number under a name that the user chooses.
 struct CountDocument {
   Written<std::string> name;

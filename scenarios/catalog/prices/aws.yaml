@@ -14,6 +14,8 @@ sources:
   infracost-transit: {title: "infracost aws/testdata/ec2_transit_gateway_vpc_attachment_test.golden, of one region; others cost more in part", date: 2024-07-01, confidence: B}
   infracost-s3: {title: "infracost, golden output of S3 buckets", date: 2024-07-01, confidence: B}
   infracost-db: {title: "infracost, golden outputs of Aurora, RDS and OpenSearch", date: 2024-07-01, confidence: B}
+  public-table: {title: "an undated table in public code, whose m6g and r6g equal AWS's list; of about this day", date: 2026-07-01, confidence: C}
+  by-vcpu: {title: "assumption: half the list price of the size with 2 vCPUs, because each larger size doubles it; of about this day", date: 2026-07-01, confidence: C}
   memory: {title: "assumption: AWS price list from memory; of about this day", date: 2024-07-01, confidence: C}
   commitment: {title: "assumption: usual discounts off on-demand, from memory; spot prices move by the hour; of about this day", date: 2024-07-01, confidence: C}
   thumb: {title: "assumption: a rule of thumb; on call 8 engineers at 25 % for 24x7 after Google's SRE book, the salary from Gcore's comparison of managed Kubernetes; of about this day", date: 2024-07-01, confidence: C}
@@ -57,6 +59,14 @@ services:
   - {name: rds-backup, per: GiBMonth, price: {us-east-1: 0.095}, source: infracost-db}
   - {name: opensearch.c4.2xlarge, per: hour, price: {us-east-1: 0.587}, source: infracost-db}
   - {name: opensearch.m7i.large, per: hour, price: {us-east-1: 0.161}, source: memory}
+  - {name: opensearch.m5.large, per: hour, price: {us-east-1: 0.142}, source: public-table}
+  - {name: opensearch.m7g.large, per: hour, price: {us-east-1: 0.135}, source: public-table}
+  - {name: opensearch.r7g.large, per: hour, price: {us-east-1: 0.178}, source: public-table}
+  - {name: opensearch.r7i.large, per: hour, price: {us-east-1: 0.212}, source: public-table}
+  - {name: opensearch.t3.medium, per: hour, price: {us-east-1: 0.073}, source: public-table}
+  - {name: opensearch-vcpu, per: hour, price: {us-east-1: 0.0805}, source: by-vcpu}                      # m7i, with 4 GiB
+  - {name: postgres-vcpu, per: hour, price: {us-east-1: 0.089, eu-central-1: 0.106}, source: by-vcpu}   # RDS on m6i, with 4 GiB
+  - {name: postgres-storage, per: GiBMonth, price: {us-east-1: 0.115}, source: infracost-db}
   - {name: opensearch-gp3, per: GiBMonth, price: {us-east-1: 0.122}, source: infracost-db}
 staff:
   perEngineerYear: 107167

@@ -13,6 +13,7 @@ sources:
   infracost-aks: {title: "infracost, golden output of AKS", date: 2024-07-01, confidence: B}
   infracost-db: {title: "infracost, golden output of PostgreSQL flexible servers", date: 2024-07-01, confidence: B}
   peering-zones: {title: "assumption: what leaves a billing zone costs as much as what arrives, as in zone 1; the rate of zone 3 and the zones of new regions from memory; of about this day", date: 2024-07-01, confidence: C}
+  by-vcpu: {title: "assumption: half the list price of Flexible Server D2ds_v5 with 2 vCPUs in one region; of about this day", date: 2026-07-01, confidence: C}
   memory: {title: "assumption: Azure price list from memory; of about this day", date: 2024-07-01, confidence: C}
   commitment: {title: "assumption: usual discounts off pay-as-you-go, from memory; spot prices move; of about this day", date: 2024-07-01, confidence: C}
   thumb: {title: "assumption: a rule of thumb; on call 8 engineers at 25 % for 24x7 after Google's SRE book, the salary from Gcore's comparison of managed Kubernetes; of about this day", date: 2024-07-01, confidence: C}
@@ -60,6 +61,7 @@ services:
   - {name: nat-gateway-traffic, per: GB, price: 0.045, source: infracost-network}
   - {name: object-storage, per: GiBMonth, price: 0.0208, source: memory}
   - {name: object-storage-traffic, per: GB, price: {brazilsouth: 0.16, brazilsoutheast: 0.16, chilecentral: 0.16}, source: memory}
+  - {name: postgres-vcpu, per: hour, price: 0.1015, source: by-vcpu}   # With 4 GiB.
   - {name: object-storage-put, per: thousand, price: 0.0065, source: memory}
   - {name: postgres.D4s_v3, per: month, price: 284.70, source: infracost-db}
   - {name: postgres.D2ads_v5.ha, per: month, price: 148.19, source: infracost-db}   # Each of two nodes.

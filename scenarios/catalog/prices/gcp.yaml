@@ -9,6 +9,7 @@ sources:
   calculator-2025: {title: "Cyclenerd/google-cloud-pricing-cost-calculator pricing.yml at 0166a59, generated Thu Mar 6 2025", date: 2025-03-06, confidence: A}
   infracost: {title: "infracost, golden outputs of GKE clusters, forwarding rules and VPN tunnels", date: 2025-03-05, confidence: B}
   evangelist: {title: "api-evangelist/google-cloud-load-balancing plans/google-cloud-load-balancing-plans-pricing.yml", date: 2026-09-20, confidence: B}
+  by-vcpu: {title: "assumption: half the list price of Cloud SQL with 2 vCPUs in one region; of about this day", date: 2026-07-01, confidence: C}
   memory: {title: "assumption: Google Cloud price list from memory; of about this day", date: 2024-07-01, confidence: C}
   thumb: {title: "assumption: a rule of thumb; on call 8 engineers at 25 % for 24x7 after Google's SRE book, the salary from Gcore's comparison of managed Kubernetes; of about this day", date: 2024-07-01, confidence: C}
 machines:
@@ -35,6 +36,8 @@ services:
   - {name: object-storage, per: GiBMonth, price: {us-central1: 0.020, us-east1: 0.020, us-west1: 0.020, europe-west1: 0.020, europe-west2: 0.023, europe-west3: 0.023}, source: calculator-2025}
   - {name: object-storage-dual-region, per: GiBMonth, price: 0.044, source: calculator-2025}   # eur4, nam4
   - {name: object-storage-multi-region, per: GiBMonth, price: 0.026, source: calculator-2025}
+  - {name: postgres-vcpu, per: hour, price: 0.0675, source: by-vcpu}   # With 4 GiB.
+  - {name: postgres-storage, per: GiBMonth, price: 0.17, source: memory}
   - {name: object-storage-put, per: thousand, price: 0.005, source: memory}
 staff:
   perEngineerYear: 107167

@@ -99,4 +99,8 @@ measured:
   perBroker: {value: 548/s, source: "zeebe-chaos 2026-06-10: 274 process instances/s of 6 appends on three brokers"}
   perBrokerWithoutExporting: {value: 800/s, source: "zeebe-chaos 2026-04-17: 400 process instances/s of 6 appends on three brokers"}
 support:
+  storages: {value: [elasticsearch, opensearch, rdbms], source: "camunda-docs, supported-environments.md: relational databases from 8.9 on"}
+  twoRegionStorages: {value: [elasticsearch, rdbms], source: "camunda-docs, dual-region.md@089a450 and multi-region-rdbms.md@9f95f31"}
+  moreRegionStorages: {value: [rdbms], source: "camunda-docs, multi-region-rdbms.md@9f95f31"}
+  memoryPerReplica: {value: 640MiB, source: "camunda-docs sizing-self-managed.md@011ed0d: tested with 2 GB for three replicas"}
   minIops: {value: 1000/s, source: "docs.camunda.io of 8.9, reference/supported-environments: SSD with at least 1,000 IOPS; assumed for the other releases"}

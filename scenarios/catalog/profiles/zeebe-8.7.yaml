@@ -97,6 +97,9 @@ measured:
   perBroker: {value: 548/s, source: "zeebe-chaos 2026-06-10: 274 process instances/s of 6 appends on three brokers"}
   perBrokerWithoutExporting: {value: 800/s, source: "zeebe-chaos 2026-04-17: 400 process instances/s of 6 appends on three brokers"}
 support:
+  storages: {value: [elasticsearch, opensearch], source: "camunda-docs, supported-environments.md: relational databases from 8.9 on"}
+  twoRegionStorages: {value: [elasticsearch], source: "camunda-docs, dual-region.md@089a450"}
+  memoryPerReplica: {value: 2GiB, source: "derived from camunda-docs sizing-self-managed.md@011ed0d: RocksDB takes 512 MB for each replica, and heap, native memory and page cache three quarters of the whole"}
   minIops: {value: 1000/s, source: "docs.camunda.io of 8.9, reference/supported-environments: SSD with at least 1,000 IOPS; assumed for the other releases"}
   regions: {value: 2, source: "docs.camunda.io of 8.5, 8.8 and 8.9, concepts/multi-region/dual-region: the documented setup has two regions"}
   moreRegionsFrom: {value: camunda-8.10, source: "docs.camunda.io of 8.10, concepts/multi-region/multi-region-rdbms: two or more regions"}

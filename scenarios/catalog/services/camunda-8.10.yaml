@@ -7,35 +7,38 @@ metadata:
   name: camunda-8.10
   description: "Camunda 8.10: as 8.9, and the chart brings no storage, database or identity provider any more."
 profiles: [zeebe-8.10]
+# Requests are the defaults in values.yaml of camunda-platform-helm; Web Modeler has the sum of its pods. Those of PostgreSQL are assumed, and so are
+# those of components that this release runs in the brokers or does not install.
+brokerRequests: {cpu: 1, memory: 1500Mi}
 components:
   gateway:
-    {runs: brokers, loss: "At once: clients reach no broker. Any broker is a gateway.", source: "camunda-docs reference-architecture.md: the orchestration cluster is one program"}
+    {runs: brokers, requests: {cpu: 0.4, memory: 800Mi}, loss: "At once: clients reach no broker. Any broker is a gateway.", source: "camunda-docs reference-architecture.md: the orchestration cluster is one program"}
   secondaryStorage:
-    {runs: external, loss: "At once for whoever reads it, REST queries too. Brokers go on and keep what they cannot export, until their disks are full. A new cluster does not start.", source: "camunda-docs deployment-topology.md@6488526: the chart brings none; somebody else runs it"}
+    {runs: external, requests: {cpu: 1, memory: 2048Mi}, loss: "At once for whoever reads it, REST queries too. Brokers go on and keep what they cannot export, until their disks are full. A new cluster does not start.", source: "camunda-docs deployment-topology.md@6488526: the chart brings none; somebody else runs it"}
   operate:
-    {runs: brokers, needs: [secondaryStorage], loss: "At once: nobody sees or mends process instances.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
+    {runs: brokers, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody sees or mends process instances.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
   tasklist:
-    {runs: brokers, needs: [secondaryStorage], loss: "At once: nobody works on user tasks.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
+    {runs: brokers, needs: [secondaryStorage], requests: {cpu: 0.4, memory: 1024Mi}, loss: "At once: nobody works on user tasks.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
   identity:
-    {runs: brokers, needs: [secondaryStorage], loss: "At once: nobody changes users and rights.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster"}
+    {runs: brokers, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody changes users and rights.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster"}
   identityProvider:
-    {runs: brokers, stateless: true, managedAs: managementProvider, needs: [secondaryStorage], loss: "At once: nobody logs in. Who holds a token, or a session, goes on until it expires.", source: "camunda-docs: users and sessions of basic authentication lie in the secondary storage; with OIDC say where it runs"}
+    {runs: brokers, stateless: true, managedAs: managementProvider, needs: [secondaryStorage], requests: {cpu: 1, memory: 1024Mi}, loss: "At once: nobody logs in. Who holds a token, or a session, goes on until it expires.", source: "camunda-docs: users and sessions of basic authentication lie in the secondary storage; with OIDC say where it runs"}
   optimize:
-    {runs: process, stateless: true, needs: [secondaryStorage], loss: "At once: no reports; nothing is lost.", source: "camunda-docs reference-architecture.md: needs Elasticsearch or OpenSearch, and management Identity"}
+    {runs: process, stateless: true, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 1024Mi}, loss: "At once: no reports; nothing is lost.", source: "camunda-docs reference-architecture.md: needs Elasticsearch or OpenSearch, and management Identity"}
   optimizeImporter:
     {runs: process, stateless: true, single: true, needs: [secondaryStorage], loss: "After a backlog: reports fall behind.", source: "camunda-docs reference-architecture.md: active on one process only"}
   connectors:
-    {runs: process, stateless: true, needs: [gateway], loss: "At once: nothing calls out, and no call from outside starts anything.", source: "camunda-platform-helm 8.10: one process; camunda-docs: stateless"}
+    {runs: process, stateless: true, needs: [gateway], requests: {cpu: 1, memory: 1024Mi}, loss: "At once: nothing calls out, and no call from outside starts anything.", source: "camunda-platform-helm 8.10: one process; camunda-docs: stateless"}
   console:
-    {runs: process, stateless: true, management: true, needs: [managementIdentity], loss: "At once: nobody manages clusters.", source: "camunda-docs reference-architecture.md: not in the execution path"}
+    {runs: process, stateless: true, management: true, needs: [managementIdentity], requests: {cpu: 1, memory: 1024Mi}, loss: "At once: nobody manages clusters.", source: "camunda-docs reference-architecture.md: not in the execution path"}
   webModeler:
-    {runs: process, stateless: true, management: true, needs: [managementIdentity, managementDatabase], loss: "At once: nobody models.", source: "camunda-docs reference-architecture.md: needs PostgreSQL; not in the execution path"}
+    {runs: process, stateless: true, management: true, needs: [managementIdentity, managementDatabase], requests: {cpu: 1, memory: 1344Mi}, loss: "At once: nobody models.", source: "camunda-docs reference-architecture.md: needs PostgreSQL; not in the execution path"}
   managementIdentity:
-    {runs: process, stateless: true, management: true, needs: [managementProvider], loss: "At once: nobody logs in to console, modeler and Optimize.", source: "camunda-docs reference-architecture.md"}
+    {runs: process, stateless: true, management: true, needs: [managementProvider], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody logs in to console, modeler and Optimize.", source: "camunda-docs reference-architecture.md"}
   managementProvider:
-    {runs: process, stateless: true, management: true, needs: [managementDatabase], loss: "At once: nobody logs in.", source: "camunda-platform-helm 8.9: Keycloak, one process"}
+    {runs: process, stateless: true, management: true, needs: [managementDatabase], requests: {cpu: 1, memory: 1024Mi}, loss: "At once: nobody logs in.", source: "camunda-platform-helm 8.9: Keycloak, one process"}
   managementDatabase:
-    {runs: process, management: true, loss: "At once: the identity provider and the modeler stop.", source: "camunda-platform-helm 8.9: PostgreSQL, one process"}
+    {runs: process, management: true, requests: {cpu: 0.1, memory: 128Mi}, loss: "At once: the identity provider and the modeler stop.", source: "camunda-platform-helm 8.9: PostgreSQL, one process"}
 capabilities:
   start-process-instance:
     {needs: [gateway, some-partition], source: "Zeebe gateway: tries the other partitions where one is away"}
