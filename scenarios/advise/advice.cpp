@@ -11,7 +11,9 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/advice_file.hpp"
+#include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/lines.hpp"
+#include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/advise/reasons.hpp"
 #include "scenarios/catalog/region_trip.hpp"
@@ -97,7 +99,8 @@ Adviser::Adviser(const Catalogs& catalogs, Needs needs, Offer offer, Choices cho
       text_(std::move(text)),
       space_(std::move(space)),
       figures_(std::move(known.figures)),
-      judge_(choices_, space_, figures_, std::move(known.solutions), options.jobs, options.interrupted) {}
+      judge_(choices_, space_, figures_, std::move(known.solutions), options.jobs, options.interrupted),
+      jobs_(options.jobs) {}
 
 Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& needs, const Catalogs& catalogs, int jobs, Detail detail,
                                              const std::vector<std::optional<analysis::SweepRow>>& points) {
@@ -105,16 +108,18 @@ Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& needs, const Catalogs&
 }
 
 Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& given, const Catalogs& catalogs, const Options& options) {
-  auto offer = offer_of(catalogs, given.cloud, given.region);
+  auto offer = offer_of(catalogs, given);
   if (!offer) return fail(std::move(offer.error()));
   Needs needs = given;
-  if (needs.budget && needs.budget->currency.empty()) needs.budget->currency = offer->currency;
-  if (needs.budget && needs.budget->currency != offer->currency)
-    return fail(Place{}, "prices of " + offer->title + " are in " + offer->currency + "; give the budget in the same currency");
+  if (auto settled = settle_places(needs, *offer, catalogs); !settled) return fail(std::move(settled.error()));
+  settle_load(needs);
+  if (needs.budget) needs.budget->currency = offer->currency;
+  if (const ProfileEntry* profile = catalogs.profile(needs.profile); profile != nullptr && !needs.start) needs.low_end = profile->costs.least_carried;
   auto choices = choices_for(needs, *offer, catalogs);
   if (!choices) return fail(std::move(choices.error()));
   if (options.detail == Detail::choice)
-    std::erase_if(choices->layouts, [&](const Arrangement& layout) { return !is_site_allowed(choices->sites[layout.site], needs); });
+    choices->keep([&](const Arrangement& layout) { return is_site_allowed(choices->sites[layout.site], needs); });
+  if (options.narrow) options.narrow(*choices);
   if (choices->layouts.empty()) return fail(Place{}, "no site meets the requirements on zones and regions");
   std::string text = sweep_text(needs, *offer, *choices);
   auto space = space_of(text, needs, catalogs);
@@ -138,8 +143,9 @@ std::string Adviser::text_with(const std::vector<Setting>& paths) const {
 }
 
 Aim Adviser::aim() const {
-  Aim aim{.per_s = needs_.load(), .peak_per_s = needs_.peak(), .uptime = needs_.asked_uptime(), .promise = needs_.promise.value_or(0)};
+  Aim aim{.per_s = needs_.load(), .peak_per_s = needs_.least_capacity(), .uptime = needs_.asked_uptime(), .promise = needs_.promise.value_or(0)};
   if (needs_.budget && offer_.has_prices) aim.cost = cost::value_of(needs_.budget->micros);
+  aim.excludes_obstacles = has_margin_;
   aim.lines = written_lines(needs_, offer_);
   std::erase_if(aim.lines, [&](const Expectation& line) { return requirement_of(line, cluster_of(needs_)) != Requirement::other; });
   return aim;
@@ -193,7 +199,8 @@ const Adviser::Confirmation& Adviser::confirm(std::uint64_t design) {
   Confirmation found{.evaluation = evaluation, .candidate = candidate(design, evaluation, judge_.availability_of(evaluation))};
   found.candidate.design = written;
   const std::vector<analysis::Expectation> verdicts = evaluation.check(lines);
-  found.fits = is_allowed(design) && found.candidate.figures.healthy >= needs_.peak() && !(found.candidate.figures.cost > aim().cost);
+  found.fits = is_allowed(design) && found.candidate.figures.healthy >= needs_.least_capacity() && !(found.candidate.figures.cost > aim().cost);
+  if (const auto& all = written.installation; all != nullptr && all->is_too_small()) found.fits = false;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (verdicts[i].verdict != analysis::Verdict::passed) found.open.emplace_back(lines[i], verdicts[i]);
     found.fits = found.fits && is_met(lines[i], verdicts[i].verdict);
@@ -252,16 +259,27 @@ std::optional<std::uint64_t> Adviser::search() {
   return std::nullopt;
 }
 
+// Calls that cover only the brokers have always accepted a design that carries its load by the estimate. They still do if no other one fits.
+std::optional<std::uint64_t> Adviser::search_without_margin() {
+  has_margin_ = false;
+  needs_.low_end = 1;
+  confirmations_.clear();
+  return search();
+}
+
 std::vector<std::string> Adviser::missed_by(const Confirmation& found) const {
   const Candidate& choice = found.candidate;
   std::vector<std::string> missed;
   const Aim aim = this->aim();
   if (choice.figures.healthy < aim.peak_per_s)
-    missed.push_back("No design on offer carries peaks of " + analysis::rate_said(aim.peak_per_s) + ". This one comes closest, with " +
+    missed.push_back("No design on offer carries " + (aim.peak_per_s > needs_.peak() ? "the load with its margin, " : std::string("peaks of ")) +
+                     analysis::rate_said(aim.peak_per_s) + ". This one comes closest, with " +
                      analysis::rate_said(choice.figures.healthy) + ": divide the load among several clusters" +
                      (needs_.start && !needs_.only.empty() ? ", or leave out --only."
                       : needs_.machine.empty()             ? "."
                                                            : ", or choose a larger --machine."));
+  if (const auto& all = choice.design.installation; all != nullptr && all->is_too_small())
+    missed.emplace_back("No storage on offer is large enough: keep less history, choose another storage, or divide the load among several clusters.");
   if (!offer_.has_prices)
     missed.push_back("No prices are known for " + needs_.region + ", so the cost is missing" +
                      (needs_.machine.empty() ? " and the machines were chosen by their number of cores." : "."));
@@ -283,12 +301,14 @@ std::vector<std::string> Adviser::missed_by(const Confirmation& found) const {
 }
 
 Advice Adviser::advise(Detail detail) {
+  choice_ = search();
+  if (!choice_ && has_margin_ && !needs_.business.covers_whole() && !needs_.has_own_sites()) choice_ = search_without_margin();
   Advice advice;
   advice.needs = needs_;
+  advice.place = needs_.has_own_sites() ? "your own sites" : needs_.business.is_named_by_city ? offer_.city + " (" + offer_.region + ')' : offer_.region;
   advice.currency = offer_.currency;
   advice.designs = choices_.designs();
   Reasons reasons(*this);
-  choice_ = search();
   advice.fits = choice_.has_value();
   if (choice_)
     advice.choice = confirmed(*choice_);
@@ -301,7 +321,7 @@ Advice Adviser::advise(Detail detail) {
   advice.disk_lasts_s = seconds(disks.empty() ? Duration::max() : disks.front().rejects_after);
   advice.exports = study.deployment().service.exported > 0;
   advice.missed = missed_by(found);
-  if (!needs_.start) advice.estimated_trips = estimated_trips(advice.choice->design.site, offer_, *catalogs_);
+  if (!needs_.start && !offer_.is_own) advice.estimated_trips = estimated_trips(advice.choice->design.site, offer_, *catalogs_);
   if (needs_longer_simulation(advice.choice->index))
     advice.missed.emplace_back("The simulation is too short to decide: raise simulation.replications in the scenario.");
   if (!advice.fits && found.fits)
@@ -314,10 +334,17 @@ Advice Adviser::advise(Detail detail) {
     advice.rankings = reasons.rankings();
     advice.changes = reasons.changes(*advice.choice);
   }
+  if (detail == Detail::reasons) {
+    advice.alternatives = reasons.alternatives(*advice.choice);
+    add_whole(advice);
+  }
+  add_warnings(advice);
   shown_ = advice.choice->index;
   report_ = advice.report;
   judge_.stop_if_interrupted();
   advice.scenario = recommended_scenario(advice, offer_);
+  if (!advice.alternatives.empty()) advice.alternatives.front().scenario = advice.scenario;
+  if (advice.whole && advice.choice->design.installation != nullptr) advice.whole_scenario = advice.scenario;
   return advice;
 }
 

@@ -44,6 +44,14 @@ struct Reason {
   std::string words;
 };
 
+// A design at one of the locations that the advice weighed.
+struct Alternative {
+  std::string title;      // "3 zones", "A standby"
+  Candidate candidate;    // Its evaluation is that of its own scenario.
+  std::string scenario;   // Its file.
+  std::string objection;  // A sentence that says why it is out of the question; empty if it meets all requirements.
+};
+
 struct Advice {
   Needs needs;
   std::string currency;              // Empty without prices.
@@ -62,6 +70,14 @@ struct Advice {
 
   std::vector<std::string> estimated_trips{};  // Between the regions of the choice, if no measurement is listed: "A to B 11 ms".
   std::vector<RankedPair> rankings{};          // Of the choice against each design whose downtime the reasons compare with it.
+
+  std::vector<Alternative> alternatives{};  // The choice first. Empty with Adviser::Detail::choice.
+  // The choice with all that runs next to its brokers, and its file. It is the choice itself if the requirements cover the whole installation. Absent
+  // for products that have no other parts, and with Adviser::Detail::choice.
+  std::optional<Candidate> whole{};
+  std::string whole_scenario{};
+  std::vector<std::string> warnings{};  // Sentences that must be read first, although they do not change `fits`.
+  std::string place{};                  // As the user named it: "Frankfurt (eu-central-1)".
 };
 
 // What a result file says about a design space.
@@ -87,6 +103,7 @@ class Adviser {
     std::vector<std::optional<analysis::SweepRow>> points{};
     std::string text{};
     std::function<bool()> interrupted{};  // Only for advice_for(), which handles the end of the search.
+    std::function<void(Choices&)> narrow{};  // May remove layouts and disk types before they are priced.
   };
   static Result<std::unique_ptr<Adviser>> of(const Needs& needs, const Catalogs& catalogs, const Options& options);
 
@@ -117,6 +134,11 @@ class Adviser {
   bool meets_further_lines(std::uint64_t design);      // See Aim::lines.
   bool needs_longer_simulation(std::uint64_t design);  // No requirement failed, but the simulation left some undecided.
   std::optional<std::uint64_t> search();
+  std::optional<std::uint64_t> search_without_margin();
+  // Implemented in advice_whole.cpp.
+  void add_whole(Advice& advice);
+  void add_warnings(Advice& advice);
+  std::optional<double> cost_with_usual_tasks(const Design& choice) const;
   std::vector<std::string> missed_by(const Confirmation& found) const;
   static constexpr std::size_t most_refuted = 5;  // Designs that their full evaluation may refute before the search ends.
 
@@ -132,6 +154,8 @@ class Adviser {
   std::optional<std::uint64_t> shown_;  // The choice or the nearest miss.
   analysis::Report report_;             // Of that design.
   std::set<std::uint64_t> refuted_;
+  bool has_margin_ = true;  // See search_without_margin().
+  int jobs_ = 1;
   std::map<std::uint64_t, std::shared_ptr<const Confirmation>> confirmations_;
 };
 

@@ -14,14 +14,16 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/lines.hpp"
+#include "scenarios/advise/requirement_words.hpp"
+#include "scenarios/run/bill_sheets.hpp"
+#include "scenarios/run/cost_answer.hpp"
+#include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/ranking_words.hpp"
 
 namespace nines::scenarios {
 namespace {
 
 using analysis::AnswerLine;
-
-std::string load_said(double per_s) { return analysis::rate_said(per_s); }
 
 // "Take 3 brokers in 3 zones of eu-central-1, with 3 partitions and 3 replicas of each, on 3 machines of type m7g.large."
 std::string recommendation(const Advice& advice) {
@@ -60,22 +62,59 @@ void add_uptime(const Advice& advice, const analysis::ClusterFigures& figures, s
   analysis::add_line(analysis::failover_line(figures), lines);
 }
 
-void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
+// "start a process 99.990 %, work on a task 99.982 %, log in 99.975 %"
+void add_users(const Advice& advice, std::vector<AnswerLine>& lines) {
+  if (!advice.whole) return;
+  std::string words;
+  for (const auto& [name, what] : {std::pair{"start-process-instance", "start a process"}, {"work-on-user-tasks", "work on a task"}, {"log-in", "log in"}})
+    if (const auto up = advice.whole->evaluation->metric(advice.needs.start ? advice.needs.start->index : 0, fmt::format("capability.{}.uptime", name)))
+      words += fmt::format("{}{} {}", words.empty() ? "" : ", ", what, analysis::availability_said(*up));
+  if (!words.empty()) lines.push_back({"Users can", words + (advice.choice->design.installation == nullptr ? " (whole installation)" : "")});
+}
+
+void add_throughput(const Needs& needs, analysis::ClusterFigures figures, std::vector<AnswerLine>& lines) {
+  figures.cluster.is_task_assumed = figures.cluster.is_task_assumed && needs.start;  // Otherwise a warning says it.
+  const AnswerLine line = analysis::throughput_line(figures);
+  if (line.words.empty()) return;
+  lines.push_back({line.figure, line.words + ", " + analysis::rate_number(needs.peak()) + " at peaks"});
+  if (const analysis::Metric* healthy = figures.find(analysis::named::throughput_healthy); healthy->band_low && *healthy->band_low < healthy->value)
+    lines.push_back({"Margin", analysis::rate_said(*healthy->band_low) + " at the low end of the throughput's range"});
+}
+
+void add_costs(const Advice& advice, std::vector<AnswerLine>& lines) {
   const Candidate& choice = *advice.choice;
   const Needs& needs = advice.needs;
+  if (!std::isfinite(choice.figures.cost)) return;
+  const auto month = [&](const Candidate& one) { return analysis::money_said(one.figures.cost, advice.currency) + " a month"; };
+  const std::string budget = needs.budget ? "; the budget is " + analysis::said(cost::value_of(needs.budget->micros)) : "";
+  const bool has_more = advice.whole && advice.whole->figures.cost > choice.figures.cost;
+  lines.push_back({"Cost", month(choice) + (has_more && !needs.start ? " for the brokers" : "") + budget});
+  if (!advice.whole) return;
+  lines.push_back({"Whole bill", (has_more ? month(*advice.whole) + ": " : "") + bill_parts(*advice.whole)});
+  lines.push_back({"Not included", analysis::listed(left_off_the_bill(*advice.whole, needs))});
+}
+
+void add_lines(const std::vector<Reason>& reasons, std::vector<AnswerLine>& lines) {
+  for (const Reason& reason : reasons) lines.push_back({reason.subject, analysis::plain(reason.words)});
+}
+
+void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
+  const Needs& needs = advice.needs;
   const analysis::ClusterFigures figures = figures_of_choice(advice);
+  add_lines(business_lines(needs), lines);
+  if (advice.whole && advice.choice->design.installation != nullptr) add_lines(installation_lines(*advice.whole, needs), lines);
   add_uptime(advice, figures, lines);
-  if (AnswerLine line = analysis::throughput_line(figures); !line.words.empty())
-    lines.push_back({line.figure, line.words + ", " + analysis::rate_number(needs.peak()) + " at peaks"});
-  analysis::add_line(analysis::latency_line(figures), lines);
+  add_users(advice, lines);
+  add_throughput(needs, figures, lines);
+  if (AnswerLine line = analysis::latency_line(figures); !line.words.empty()) {
+    if (needs.business.latency) line.words += "; " + analysis::time_said(seconds(*needs.business.latency)) + " allowed";
+    lines.push_back(std::move(line));
+  }
   analysis::add_line(analysis::site_loss_line(figures), lines);
   if (const auto recovery = figures.value(recovery_metric); needs.recovery && recovery)
-    lines.push_back({"Recovery", fmt::format("{} on average after a region is lost; {} allowed", analysis::time_said(*recovery),
+    lines.push_back({"Recovery", fmt::format("{} on average after a {} is lost; {} allowed", analysis::time_said(*recovery), needs.has_own_sites() ? "site" : "region",
                                              analysis::time_said(seconds(*needs.recovery)))});
-  if (std::isfinite(choice.figures.cost)) {
-    const std::string budget = needs.budget ? "; the budget is " + analysis::said(cost::value_of(needs.budget->micros)) : "";
-    lines.push_back({"Cost", analysis::money_said(choice.figures.cost, advice.currency) + " a month" + budget});
-  }
+  add_costs(advice, lines);
   if (auto assumed = analysis::assumed_said(figures.find(analysis::named::downtime_assumed))) lines.push_back(std::move(*assumed));
   analysis::add_line(analysis::extrapolation_line(figures), lines);
   if (!advice.estimated_trips.empty())
@@ -117,8 +156,8 @@ analysis::Sheet design_sheet(const Advice& advice) {
                     {design.machine, {}},
                     {design.disk, {}},
                     {analysis::percent_up(up), up},
-                    {load_said(choice.figures.healthy), choice.figures.healthy},
-                    {load_said(choice.left.per_s), choice.left.per_s},
+                    {analysis::rate_said(choice.figures.healthy), choice.figures.healthy},
+                    {analysis::rate_said(choice.left.per_s), choice.left.per_s},
                     std::isfinite(choice.figures.cost) ? analysis::Cell{analysis::money_said(choice.figures.cost, advice.currency), choice.figures.cost}
                                                        : analysis::Cell{"-", {}},
                     {advice.fits ? "yes" : "no", {}}}},
@@ -130,7 +169,7 @@ analysis::Sheet design_sheet(const Advice& advice) {
 analysis::Book book_of(const Advice& advice) {
   analysis::Book book{.title = "Advice", .headline = {}, .sheets = {}, .notes = {}};
   analysis::ShortAnswer& answer = book.answer;
-  answer.title = "Advice for " + analysis::throughput_said(advice.needs.load(), load_words(advice.needs)) + " in " + advice.needs.region + ", from " +
+  answer.title = "Advice for " + load_said(advice.needs) + (advice.needs.has_own_sites() ? " at " : " in ") + (advice.place.empty() ? advice.needs.region : advice.place) + ", from " +
                  analysis::counted(advice.designs, "designs");
   if (!advice.choice) {
     answer.alarms.emplace_back("No cluster carries this load: divide it among several clusters.");
@@ -140,13 +179,14 @@ analysis::Book book_of(const Advice& advice) {
   if (!fits) answer.alarms.emplace_back("No design meets all of your requirements. The cluster below comes closest.");
   for (const std::string& missed : advice.missed) answer.alarms.push_back(analysis::plain(missed));
   for (const analysis::Alarm& alarm : advice.report.raised) answer.alarms.push_back(alarm.text);
+  answer.alarms.insert(answer.alarms.end(), advice.warnings.begin(), advice.warnings.end());
   book.designs.push_back({.name = advice.report.provenance.scenario, .metrics = advice.report.metrics, .alarms = advice.report.raised});
   answer.sentences.push_back(recommendation(advice));
   if (!cluster_of(advice.needs).empty())
     answer.sentences.emplace_back("The other clusters keep their size, and the price includes them. To size another one, add --cluster NAME.");
   add_figures(advice, answer.lines);
   if (advice.needs.start || !advice.needs.clients.empty()) analysis::add_clients(advice.report.subject, answer);
-  for (const Reason& reason : fits ? advice.reasons : advice.ways_out) answer.lines.push_back({reason.subject, analysis::plain(reason.words)});
+  add_lines(fits ? advice.reasons : advice.ways_out, answer.lines);
   if (!advice.changes.empty()) {
     std::string changes = "the advice changes if " + advice.changes.front();
     for (std::size_t i = 1; i < advice.changes.size(); ++i) changes += (i + 1 == advice.changes.size() ? ", or if " : ", if ") + advice.changes[i];
@@ -158,6 +198,10 @@ analysis::Book book_of(const Advice& advice) {
   book.sheets.push_back(design_sheet(advice));
   book.sheets.push_back(sheet_of(fits ? "reasons" : "ways_out", fits ? "Reasons" : "Ways out", fits ? advice.reasons : advice.ways_out));
   if (!advice.rankings.empty()) book.sheets.push_back(ranking_sheet(advice.rankings));
+  if (!advice.whole) return book;
+  book.sheets.push_back(installation_sheet(*advice.whole, advice.needs));
+  if (const Priced* priced = advice.whole->evaluation->costs().bill())
+    for (analysis::Sheet& sheet : bill_sheets(priced->bill)) book.sheets.push_back(std::move(sheet));
   return book;
 }
 

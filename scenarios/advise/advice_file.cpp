@@ -6,9 +6,17 @@
 #include "analysis/report/format.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/advise/requirement_words.hpp"
 
 namespace nines::scenarios {
 namespace {
+
+std::string left_out(const Advice& advice) {
+  const Candidate& choice = advice.choice.value();
+  if (choice.design.installation != nullptr) return analysis::listed(left_off_the_bill(choice, advice.needs)) + '.';
+  if (!is_camunda(advice.needs) || advice.needs.start) return "what 'nines cost THIS-FILE' names at its end.";
+  return "secondary storage, other programs, load balancers, licences, people. 'nines advise --whole' sizes the first three.";
+}
 
 std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
   const Candidate& choice = *advice.choice;
@@ -16,6 +24,8 @@ std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
                                  offer.title + "), found by 'nines advise' among " + analysis::grouped(advice.designs) + " designs."};
   for (const std::string& missed : advice.missed) lines.push_back("ATTENTION: " + missed);
   for (const analysis::Alarm& alarm : advice.report.raised) lines.push_back("ATTENTION: " + alarm.text);
+  for (const std::string& warning : advice.warnings) lines.push_back("Note: " + warning);
+  for (const Reason& line : business_lines(advice.needs)) lines.push_back(line.subject + ": " + line.words);
   lines.insert(lines.end(),
                {"", "Available: " + (std::isfinite(choice.down_minutes) ? analysis::percent_up(1 - choice.down_minutes / minutes_a_year) + " of the time" : "not known"),
                 "Carried:   " + analysis::rate_said(choice.figures.healthy) + " when all brokers run",
@@ -23,7 +33,7 @@ std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
   if (choice.left.per_s > 0) lines.insert(lines.end() - 1, "           " + analysis::rate_said(choice.left.per_s) + " without a " + choice.left.lost);
   if (std::isfinite(choice.figures.cost)) lines.push_back("Cost:      " + analysis::money_said(choice.figures.cost, advice.currency) + " a month");
   lines.insert(lines.end(),
-               {"Not included: secondary storage, load balancers, licences, people. Add them under 'costs:'.", "",
+               {"Not included: " + left_out(advice), "",
                 advice.simulated_years > 0 ? "Answer: nines run THIS-FILE" : "Answer: nines run THIS-FILE --method exact",
                 "Reasons, and what would help: nines explain THIS-FILE", "All values and their sources: nines validate THIS-FILE --explain"});
   return lines;
@@ -51,8 +61,8 @@ std::string recommended_scenario(const Advice& advice, const Offer& offer) {
     remarks.partitions =
         std::to_string(design.partitions / design.brokers) + (design.partitions > design.brokers ? " leaders" : " leader") + " on each broker.";
   remarks.copies = design.site.zones() >= 3 && design.copies >= 3 ? "One zone can fail." : design.copies >= 3 ? "One broker can fail." : "";
-  remarks.load = is_camunda(needs) ? "Assumed, and one task in each process. Put your own." : "Assumed. Put your own.";
-  remarks.backup = needs.lost_data ? "At most their sum is lost with a region." : "Assumed. About this much is lost with a region.";
+  remarks.load = is_camunda(needs) ? "With one task each, which is assumed: set tasksPerInstance." : "Assumed. Put your own.";
+  remarks.backup = design.site.regions.size() > 1 ? "Replicas do not undo a mistake." : needs.lost_data ? "At most their sum is lost with a region." : "Assumed. About this much is lost with a region.";
   remarks.uptime = needs.uptime ? "The load is carried." : "The load is carried. Assumed.";
   return scenario_text(needs, offer, design, remarks);
 }

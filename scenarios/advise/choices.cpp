@@ -10,9 +10,10 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "models/workload/capacity.hpp"
+#include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/lines.hpp"
+#include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/reading.hpp"
-#include "scenarios/catalog/clouds.hpp"
 #include "scenarios/catalog/hardware.hpp"
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/run/support.hpp"
@@ -36,54 +37,14 @@ constexpr Duration least_without_exports = 8h;
 constexpr double share_for_full_disks = 0.05;  // Of the downtime that is allowed. Disks are larger if they would be full for longer.
 constexpr int least_disk_gib = 32, most_disk_gib = 16'384;
 
-// The regions that a cluster may use besides its home, the nearest first.
-std::vector<const cost::Region*> other_regions(const Needs& needs, const cost::PriceBook& book, const cost::Region& home) {
-  std::vector<const cost::Region*> all;
-  for (const cost::Region* region : cost::regions_around(book, home.name)) {
-    const bool is_named = std::find(needs.regions.begin(), needs.regions.end(), region->name) != needs.regions.end();
-    if (needs.regions.empty() ? region->continent == home.continent && !region->zones.empty() : is_named) all.push_back(region);
-  }
-  return all;
-}
+// 100,000 running instances are 650 MB of state with a payload of 0.5 KB (zeebe-chaos, 2021-10-29). With its snapshots, each takes 75 KiB of disk,
+// and a partition should hold no more than 1 GB of payload (camunda-docs, sizing-your-environment.md@01130ec).
+constexpr double state_of_an_instance = 6000, disk_of_an_instance = 75 * 1024, payload_of_a_partition = 1e9;
+constexpr int states_on_disk = 3;  // The state and two snapshots (sizing-self-managed.md@011ed0d).
+constexpr std::int64_t least_broker_memory = std::int64_t{2} << 30;
 
-Site::Region region_of(const cost::Region& region, std::size_t zones) {
-  std::vector<std::string> names = region.zones;
-  if (names.empty()) names = {"1"};
-  names.resize(std::min(zones, names.size()));
-  return {region.name, std::move(names)};
-}
-
-// The zones in which the cluster to improve runs.
-Site own_site(const Start& start) {
-  Site site;
-  for (const std::string& zone : start.occupied) {
-    const std::string name = zone.substr(0, zone.find('/'));
-    const auto known = std::find_if(site.regions.begin(), site.regions.end(), [&](const Site::Region& region) { return region.name == name; });
-    (known == site.regions.end() ? site.regions.emplace_back(Site::Region{name, {}}) : *known).zones.push_back(zone.substr(name.size() + 1));
-  }
-  return site;
-}
-
-std::vector<Site> sites_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {
-  if (needs.start && needs.start->keeps != Start::Keeps::nothing) return {own_site(*needs.start)};
-  constexpr std::size_t most_zones = 3;  // More are only useful if they are asked for.
-  const std::vector<std::string>& at_home = needs.start ? needs.start->zones : offer.zones;
-  std::vector<Site> sites;
-  for (std::size_t zones = 1; zones <= at_home.size(); ++zones)
-    if (zones <= most_zones || zones == static_cast<std::size_t>(needs.least_zones()))
-      sites.push_back({.regions = {{offer.region, {at_home.begin(), at_home.begin() + static_cast<std::ptrdiff_t>(zones)}}}});
-  if (needs.start) return sites;  // Its other parts may depend on its region.
-  const cost::PriceBook* book = find_cloud(catalogs, offer.cloud);
-  const cost::Region* home = book == nullptr ? nullptr : cost::find_region(*book, offer.region);
-  if (home == nullptr) return sites;
-  const std::vector<const cost::Region*> others = other_regions(needs, *book, *home);
-  if (!others.empty() && is_camunda(needs)) sites.push_back({.regions = {region_of(*home, most_zones), region_of(*others.front(), most_zones)}});
-  if (others.size() < 2) return sites;
-  Site three{.regions = {region_of(*home, 1), region_of(*others[0], 1), region_of(*others[1], 1)}};
-  three.unsupported = unsupported_regions(needs.profile, catalogs.profile(needs.profile)->support, three.regions.size()).value_or("");
-  sites.push_back(std::move(three));
-  return sites;
-}
+// On own machines, a broker may also share its machine with all other programs, and then gets so many cores.
+constexpr std::array<int, 4> shared_cores{2, 4, 8, 16};
 
 // Evaluates a few small designs, from which the sizes to search follow.
 class Probe {
@@ -99,9 +60,13 @@ class Probe {
     return {.site = site, .brokers = size, .partitions = 1, .copies = size, .machine = choices_.machines.front(), .disk = offer_.disk, .disk_gib = least_disk_gib};
   }
 
+  Result<Scenario> scenario(const Design& design) const { return scenario_of(needs_, offer_, design, catalogs_); }
+
   Result<Evaluation> evaluate(const Design& design) const {
-    auto scenario = scenario_of(needs_, offer_, design, catalogs_);
+    auto scenario = this->scenario(design);
     if (!scenario) return fail(std::move(scenario.error()));
+    // The storage of a whole installation is sized for the load afterwards, so it is no limit here.
+    if (needs_.business.covers_whole() && !(needs_.start && needs_.start->has_components)) scenario->clusters[choices_.cluster].costs.storage_s = 0;
     return evaluator_.evaluate(std::move(*scenario), {.effort = Request::Effort::ranking});
   }
 
@@ -128,6 +93,8 @@ struct Measured {
   double kept_log_s = 0;         // The most log that a disk must hold, with exports or without.
   std::int64_t state_bytes = 0;  // Of a partition.
   Footprint footprint;
+  double running = 0;  // Instances, if the requirements name them.
+  double payload_bytes = 0;
 };
 
 // How long the disks must last without exports.
@@ -166,6 +133,8 @@ Result<Measured> measure(const Needs& needs, const Probe& probe, const Choices& 
     measured.kept_log_s = std::max(kept_log_s(evaluation->scenario(), cluster), without_exports_s(needs, *evaluation, choices.cluster));
     measured.footprint = cluster.footprint;
     measured.state_bytes = cluster.state_bytes;
+    measured.running = running_instances(needs.business, profile_of(needs));
+    measured.payload_bytes = static_cast<double>(cluster.load.payload_bytes);
   }
   return measured;
 }
@@ -173,11 +142,20 @@ Result<Measured> measure(const Needs& needs, const Probe& probe, const Choices& 
 // The most replicas on one broker. Round robin puts the replicas of a partition on consecutive brokers.
 int most_replicas(int brokers, int partitions, int copies) { return partitions / brokers * copies + std::min(partitions % brokers, copies); }
 
+// The state of one partition, in steps of 64 MiB. 0 if the requirements do not say how many instances run.
+std::int64_t state_bytes(const Measured& measured, int partitions) {
+  constexpr double step = 64 << 20;
+  return std::llround(step * std::ceil(measured.running * (state_of_an_instance + measured.payload_bytes) / partitions / step));
+}
+
 // The size for the broker with the most replicas, in steps of `least_disk_gib`.
 int disk_gib(const Measured& measured, int brokers, int partitions, int copies) {
   const int replicas = most_replicas(brokers, partitions, copies);
   const double log = measured.log_bytes_per_s / partitions * measured.kept_log_s;
-  const double bytes = replicas * (log + static_cast<double>(measured.state_bytes)) + static_cast<double>(measured.footprint.free_for_commands);
+  const double state = measured.running > 0 ? std::max(states_on_disk * static_cast<double>(state_bytes(measured, partitions)),
+                                                       disk_of_an_instance * measured.running / partitions)
+                                            : static_cast<double>(measured.state_bytes);
+  const double bytes = replicas * (log + state) + static_cast<double>(measured.footprint.free_for_commands);
   return static_cast<int>(std::min<double>(most_disk_gib, least_disk_gib * std::ceil(bytes / 0x1p30 / least_disk_gib)));
 }
 
@@ -194,10 +172,13 @@ std::optional<int> only_number(const Needs& needs, const std::string& property) 
 class Layouts {
  public:
   Layouts(const Needs& needs, const Measured& measured, bool has_partitions) : needs_(needs), measured_(measured), has_partitions_(has_partitions) {
-    const double needed = needs.peak() / std::max(1e-9, measured.broker_per_s);
+    // For brokers alone, smaller sizes remain, because the advice falls back on them if the margin is too dear.
+    const double capacity = needs.business.covers_whole() ? needs.least_capacity() : needs.peak();
+    const double needed = capacity / std::max(1e-9, measured.broker_per_s);
     const auto enough = std::find_if(sizes.begin(), sizes.end(), [&](int size) { return size >= needed; });
     first_ = std::min<std::size_t>(static_cast<std::size_t>(enough - sizes.begin()), sizes.size() - sizes_tried);
-    needed_partitions_ = measured.partition_per_s > 0 ? std::min<double>(most_partitions, needs.peak() / measured.partition_per_s) : 1;
+    const double for_load = measured.partition_per_s > 0 ? capacity / measured.partition_per_s : 1;
+    needed_partitions_ = std::min<double>(most_partitions, std::max(for_load, measured.running * measured.payload_bytes / payload_of_a_partition));
   }
 
   std::vector<Arrangement> take() { return std::move(all_); }
@@ -231,7 +212,9 @@ class Layouts {
   }
 
   void add_usual(std::size_t index, const Site& site) {
-    if (site.zones() == 1) add(index, 1, 1);
+    if (site.has_small_third) return add(index, 5, 5);
+    if (site.is_own ? site.regions.size() == 1 && only_number(needs_, "copies") == 1 : site.zones() == 1) add(index, 1, 1);
+    if (site.is_own && site.fails_over()) add(index, 4, 4);
     for (std::size_t i = first_; i < first_ + sizes_tried; ++i) {
       if (site.fails_over()) {
         // With four copies, each region has two. So many brokers fill three zones of both regions evenly.
@@ -258,7 +241,7 @@ class Layouts {
     };
     if (std::any_of(all_.begin(), all_.end(), is_same)) return;
     const int gib = needs_.start && needs_.start->disk_gib > 0 ? needs_.start->disk_gib : disk_gib(measured_, brokers, partitions, copies);
-    all_.push_back({.site = site, .brokers = brokers, .partitions = partitions, .copies = copies, .disk_gib = gib});
+    all_.push_back({.site = site, .brokers = brokers, .partitions = partitions, .copies = copies, .disk_gib = gib, .state_bytes = state_bytes(measured_, partitions)});
   }
 
   const Needs& needs_;
@@ -279,7 +262,7 @@ Result<std::vector<std::string>> machines_for(const Needs& needs, const Offer& o
   if (!types.empty()) return types;
   // The user can request a type that has no price in this region.
   for (const MachineType& type : catalogs.machines)
-    if (type.is_called(needs.machine)) return std::vector<std::string>{type.name};
+    if (!offer.is_own && type.is_called(needs.machine)) return std::vector<std::string>{type.name};
   if (needs.machine.empty()) return fail(Place{}, "no machine type of " + offer.title + " is known");
   return fail(Place{}, offer.title + " has no machine type '" + needs.machine.substr(0, 80) + "' in " + offer.region + did_you_mean(needs.machine, names));
 }
@@ -304,21 +287,45 @@ void find_unsupported_disks(const Needs& needs, const VendorSupport& support, co
   }
 }
 
-// How many replicas the memory of a machine type holds.
-int replicas_in_memory(const std::string& machine, const Footprint& footprint, const Catalogs& catalogs) {
-  constexpr std::int64_t any = std::numeric_limits<int>::max();
-  const auto type = std::find_if(catalogs.machines.begin(), catalogs.machines.end(), [&](const MachineType& one) { return one.name == machine; });
-  const bool is_limited = type != catalogs.machines.end() && type->memory_bytes > 0 && footprint.memory_per_replica > 0;
-  return static_cast<int>(is_limited ? std::min(any, type->memory_bytes / footprint.memory_per_replica) : any);
+const MachineType& machine_named(const std::string& name, const Offer& offer, const Catalogs& catalogs) {
+  const auto is_it = [&](const MachineType& type) { return type.name == name; };
+  const auto offered = std::find_if(offer.machines.begin(), offer.machines.end(), is_it);
+  return offered != offer.machines.end() ? *offered : *std::find_if(catalogs.machines.begin(), catalogs.machines.end(), is_it);
 }
 
-std::string too_few_zones(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {
-  const std::string there = offer.zones.size() == 1 ? "one zone" : std::to_string(offer.zones.size()) + " zones";
-  const cost::PriceBook* cloud = find_cloud(catalogs, offer.cloud);
-  const cost::Region* near = cloud == nullptr ? nullptr : cost::nearest_region(*cloud, offer.region, static_cast<std::size_t>(needs.least_zones()));
-  return offer.region + " has " + there + ", and " + std::to_string(needs.least_zones()) + " are needed. " +
-         (near == nullptr ? std::string() : "The nearest region that has them is " + near->name + ". ") + "With --zones " +
-         std::to_string(offer.zones.size()) + " the loss of a zone may stop the cluster";
+// How many replicas the memory of a machine type holds.
+int replicas_in_memory(const MachineType& type, const Footprint& footprint) {
+  constexpr std::int64_t any = std::numeric_limits<int>::max();
+  const bool is_limited = type.memory_bytes > 0 && footprint.memory_per_replica > 0;
+  return static_cast<int>(is_limited ? std::min(any, type.memory_bytes / footprint.memory_per_replica) : any);
+}
+
+// Gives each layout its installation and the memory of its brokers. Own machines get further layouts, in which all programs share them.
+void add_installations(const Needs& needs, const InstallationSizer& sizer, const VendorSupport& support, Choices& choices) {
+  std::vector<std::shared_ptr<const Installation>> of_site;
+  of_site.reserve(choices.sites.size());
+  for (const Site& site : choices.sites) of_site.push_back(std::make_shared<const Installation>(sizer.on_own_nodes(site)));
+  const int most_cores = *std::max_element(choices.cores.begin(), choices.cores.end());
+  std::vector<Arrangement> all;
+  for (Arrangement layout : choices.layouts) {
+    layout.installation = of_site[layout.site];
+    const std::int64_t memory = support.memory_per_replica * most_replicas(layout.brokers, layout.partitions, layout.copies);
+    if (!needs.start) layout.resources.memory_bytes = std::max(least_broker_memory, ((memory - 1) / (1 << 30) + 1) << 30);
+    all.push_back(layout);
+    const auto together = needs.has_own_sites() ? sizer.next_to_brokers(choices.sites[layout.site], layout.brokers) : std::nullopt;
+    if (!together) continue;
+    layout.installation = std::make_shared<const Installation>(*together);
+    for (const int cores : shared_cores) {
+      layout.resources.cpu = cores;
+      if (cores + together->storage.value().vcpus < most_cores) all.push_back(layout);
+    }
+  }
+  choices.layouts = std::move(all);
+}
+
+void find_small_machines(const InstallationSizer& sizer, const std::vector<MachineType>& machines, Choices& choices) {
+  for (std::uint64_t design = 0; design < choices.designs(); design += choices.disks.size())
+    choices.is_too_small.push_back(!sizer.fits(choices.design(design), machines[design / choices.disks.size() % machines.size()]));
 }
 
 // Leaves out the layouts that do not fit the rest of the scenario to improve, such as those without a broker that its script names.
@@ -345,7 +352,16 @@ bool Choices::has_supported_disk(std::uint64_t design) const {
 bool Choices::has_enough_memory(std::uint64_t design) const {
   const Arrangement& layout = layout_of(design);
   const std::size_t machine = design / disks.size() % machines.size();
+  if (design / disks.size() < is_too_small.size() && is_too_small[design / disks.size()]) return false;
   return machine >= replicas_in_memory.size() || most_replicas(layout.brokers, layout.partitions, layout.copies) <= replicas_in_memory[machine];
+}
+
+void Choices::keep(const std::function<bool(const Arrangement&)>& is_wanted) {
+  std::vector<bool> of_kept;
+  for (std::size_t i = 0; i < is_too_small.size(); ++i)
+    if (is_wanted(layouts[i / machines.size()])) of_kept.push_back(is_too_small[i]);
+  is_too_small = std::move(of_kept);
+  std::erase_if(layouts, [&](const Arrangement& layout) { return !is_wanted(layout); });
 }
 
 Design Choices::design(std::uint64_t index) const {
@@ -356,7 +372,10 @@ Design Choices::design(std::uint64_t index) const {
           .copies = layout.copies,
           .machine = machines[index / disks.size() % machines.size()],
           .disk = disks[index % disks.size()],
-          .disk_gib = layout.disk_gib};
+          .disk_gib = layout.disk_gib,
+          .installation = layout.installation,
+          .resources = layout.resources,
+          .state_bytes = layout.state_bytes};
 }
 
 Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {
@@ -370,28 +389,21 @@ Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalo
     }
     return fail(Place{}, "there is no profile '" + needs.profile.substr(0, 80) + "'" + did_you_mean(needs.profile, known));
   }
+  if (auto checked = check_business(needs, offer, *profile); !checked) return fail(std::move(checked.error()));
   auto machines = machines_for(needs, offer, catalogs);
   if (!machines) return fail(std::move(machines.error()));
   if (needs.peak() > needs.peak_per_s.value_or(needs.peak()))
     return fail(Place{}, "--peak is the highest load, and lower than --load: " + analysis::rate_said(*needs.peak_per_s) + " and " +
                              analysis::rate_said(needs.load()));
-  const std::vector<std::string> regions = regions_of(catalogs, offer.cloud);
-  for (const std::string& region : needs.regions)
-    if (std::find(regions.begin(), regions.end(), region) == regions.end())
-      return fail(Place{}, offer.title + " has no region '" + region.substr(0, 80) + "'" + did_you_mean(region, regions));
-  const int there = static_cast<int>(offer.zones.size());
-  if (needs.least_zones() > there && !needs.start) return fail(Place{}, too_few_zones(needs, offer, catalogs));
   Choices choices{.sites = sites_for(needs, offer, catalogs), .layouts = {}, .machines = std::move(*machines), .cores = {}, .disks = offer.disks};
-  for (const std::string& machine : choices.machines)
-    for (const MachineType& type : catalogs.machines)
-      if (type.name == machine && choices.cores.size() < choices.machines.size()) choices.cores.push_back(type.cores);
+  std::vector<MachineType> types;
+  for (const std::string& machine : choices.machines) choices.cores.push_back(types.emplace_back(machine_named(machine, offer, catalogs)).cores);
   if (needs.start) choices.cluster = needs.start->index;
   if (!cluster_of(needs).empty()) choices.prefix = cluster_of(needs) + '.';
   const Probe probe(needs, offer, catalogs, choices);
   const auto measured = measure(needs, probe, choices, profile->has_partitions);
   if (!measured) return fail(measured.error());
-  for (const std::string& machine : choices.machines)
-    choices.replicas_in_memory.push_back(replicas_in_memory(machine, measured->footprint, catalogs));
+  for (const MachineType& type : types) choices.replicas_in_memory.push_back(replicas_in_memory(type, measured->footprint));
   for (Site& site : choices.sites)
     if (!needs.start) site.recovery = probe.recovery(site);
   Layouts layouts(needs, *measured, profile->has_partitions);
@@ -400,6 +412,12 @@ Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalo
   find_unsupported_disks(needs, profile->support, catalogs, choices);
   if (needs.start)
     if (auto kept = keep_valid_layouts(probe, choices); !kept) return fail(std::move(kept.error()));
+  if (needs.start && !needs.business.covers_whole()) return choices;
+  const auto scenario = probe.scenario(needs.start ? choices.design(0) : probe.smallest(choices.sites.front()));
+  if (!scenario) return fail(scenario.error());
+  const InstallationSizer sizer(needs, offer, catalogs, *scenario);
+  if (needs.business.covers_whole()) add_installations(needs, sizer, profile->support, choices);
+  if (!needs.start) find_small_machines(sizer, types, choices);
   return choices;
 }
 

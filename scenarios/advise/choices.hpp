@@ -4,6 +4,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <memory>
 #include <set>
 #include <string>
 #include <utility>
@@ -22,6 +24,10 @@ struct Arrangement {
   int partitions = 0;
   int copies = 0;
   int disk_gib = 0;
+  // As in Design.
+  std::shared_ptr<const Installation> installation{};
+  Resources resources{};
+  std::int64_t state_bytes{};
 };
 
 struct Choices {
@@ -35,6 +41,7 @@ struct Choices {
   // Types and sizes in GiB with fewer IOPS than the vendor supports. The advice leaves them out.
   std::set<std::pair<std::string, int>> unsupported_disks{};
   std::vector<int> replicas_in_memory{};  // For each machine type, the most replicas that its memory holds.
+  std::vector<bool> is_too_small{};       // For each layout and machine type: pods or disks do not fit on it. May be empty.
 
   // The number of designs. A design has the same index as the point of the sweep in sweep_text().
   std::uint64_t designs() const { return std::uint64_t{layouts.size()} * machines.size() * disks.size(); }
@@ -44,10 +51,11 @@ struct Choices {
   bool has_supported_disk(std::uint64_t design) const;
   bool has_enough_memory(std::uint64_t design) const;
   Design design(std::uint64_t index) const;
+  void keep(const std::function<bool(const Arrangement&)>& is_wanted);  // Removes all other layouts.
   int cores_of(std::uint64_t design) const { return layout_of(design).brokers * cores[design / disks.size() % machines.size()]; }
 };
 
-// Fails if the product or the machine type does not exist, or if the region has too few zones.
+// Fails if the product or the machine type does not exist, or if the requirements contradict each other.
 Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs);
 
 // The scenario of the first design, with a sweep over all designs.

@@ -7,6 +7,7 @@
 
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/choices.hpp"
+#include "scenarios/advise/file_keys.hpp"
 #include "scenarios/text/node.hpp"
 #include "sim/base/check.hpp"
 
@@ -30,12 +31,20 @@ std::string axis(const std::string& indent, const std::string& path, std::size_t
 
 // The settings that turn any design into this one.
 std::vector<Setting> settings_of_point(const Needs& needs, const Offer& offer, const Design& design) {
-  if (needs.start) return settings_of(*needs.start, design);
+  if (needs.start) return all_settings_of(needs, design);
   std::vector<Setting> all = settings_of(Start{.text = {}, .file = {}, .cluster = "cluster", .pool = "topology.nodePools.brokers", .zones = {}}, design);
   all.insert(all.begin(), {"topology.regions", regions_value(design.site)});
   // A cluster that fails over has no backups.
   const auto file = parse_yaml(scenario_text(needs, offer, design), "design.yaml");
   SIM_CHECK(file.has_value(), "the file of a design is YAML");
+  // These sections come first, so that the single values above remain values of the sweep.
+  if (design.installation != nullptr || design.site.is_own || design.state_bytes > 0) {
+    const Node& topology = *file->find("topology");
+    const Node* distances = topology.find("distances");
+    all.insert(all.begin(), {{"topology.nodePools", topology.find("nodePools")->written()}, {"cluster", file->find("cluster")->written()}});
+    if (design.site.is_own) all.push_back({"topology.distances", distances == nullptr ? "[]" : distances->written()});
+    if (const Node* management = file->find("management")) all.push_back({"management", management->written()});
+  }
   for (const char* section : {"operations", "costs"}) {
     const Node* value = file->find(section);
     all.push_back({section, value == nullptr ? "{}" : value->written()});
@@ -46,8 +55,9 @@ std::vector<Setting> settings_of_point(const Needs& needs, const Offer& offer, c
 
 std::string layout_label(const Choices& choices, const Arrangement& layout) {
   const auto count = [](int number, const char* one, const char* many) { return analysis::number_of(static_cast<std::size_t>(number), one, many); };
-  return fmt::format("\"{}, {}, {}, {}\"", choices.sites[layout.site].words(), count(layout.brokers, "broker", "brokers"),
-                     count(layout.partitions, "partition", "partitions"), count(layout.copies, "copy", "copies"));
+  return fmt::format("\"{}, {}, {}, {}{}\"", choices.sites[layout.site].words(), count(layout.brokers, "broker", "brokers"),
+                     count(layout.partitions, "partition", "partitions"), count(layout.copies, "copy", "copies"),
+                     layout.resources.cpu > 0 ? fmt::format(", {:g} cores of shared machines", layout.resources.cpu) : "");
 }
 
 }  // namespace

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,7 +15,9 @@
 
 namespace nines::scenarios {
 
-// The zones in which the brokers of a design run.
+struct Installation;
+
+// The zones in which the brokers of a design run. People call that its location, because to them a site is one data centre.
 struct Site {
   struct Region {
     std::string name;                // "eu-central-1"
@@ -23,6 +27,16 @@ struct Site {
   std::vector<Region> regions{};
   Duration recovery{0};       // The mean time until the cluster runs again after the permanent loss of a region. 0: it runs on.
   std::string unsupported{};  // If the product's documentation does not support this site: a sentence that says so.
+  // What a cluster in one region has for the loss of that region.
+  enum class Fallback : std::uint8_t {
+    cold_standby,   // Backups in another region, and a plan to start machines there.
+    local_backups,  // There is no other place for them.
+    backups,        // At another own site, where no machines wait.
+    warm_standby,   // Machines at another own site hold the last backup.
+  } fallback{};
+  std::string fallback_site{};  // The other own site.
+  bool is_own{};                // Its regions are own sites, and their zones are halls.
+  bool has_small_third{};       // The last of three regions has one broker of five.
 
   std::size_t zones() const;
   std::string words() const;  // "3 zones of eu-central-1", "eu-central-1 and eu-west-3"
@@ -40,11 +54,16 @@ struct Design {
   std::string disk;
   int disk_gib = 0;
   int replications = 0;  // Of a simulation of its file. 0: the default.
+  std::shared_ptr<const Installation> installation{};  // Everything but the brokers; null if the design covers only them.
+  // Of each broker. Without CPU it has its machine for itself, and without memory it has no limit.
+  Resources resources{};
+  std::int64_t state_bytes{};  // Of a partition; 0: the default.
 };
 
 std::string words_of(const Design& design, const Needs& needs);  // "3 brokers in 3 zones of eu-central-1"
 
-// Whether the design has a property: "zones=3", "regions=2", "brokers=6", "partitions=12", "copies=5", "machine=m7i.xlarge" or "disk=gp3".
+// Whether the design has a property: "zones=3", "regions=2", "brokers=6", "partitions=12", "copies=5", "machine=m7i.xlarge", "disk=gp3",
+// and on own sites "sites=2" or "standby=yes".
 bool matches(const Design& design, std::string_view property);
 // Whether the restrictions in `needs` include the design.
 bool is_included(const Design& design, const Needs& needs);

@@ -12,6 +12,7 @@
 #include "analysis/stats/replication.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/reading.hpp"
+#include "scenarios/run/cannot_work.hpp"
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/run/expect.hpp"
 #include "scenarios/run/parts.hpp"
@@ -73,7 +74,7 @@ struct Judge::Memory {
   std::map<std::size_t, double> upper_bounds;         // By layout.
   std::map<std::size_t, std::vector<Missed>> missed;  // By layout.
   std::map<std::uint64_t, double> always_carried;
-  std::map<std::pair<std::uint64_t, std::string>, bool> met;            // By design and the text of a line.
+  std::map<std::pair<std::uint64_t, std::string>, bool> met;            // By design and the text of a line; no text: it can work.
   std::map<std::pair<std::size_t, std::string>, bool> failed_recovery;  // By layout and the text of a line.
   int simulated_misses = 0;
 };
@@ -254,6 +255,11 @@ bool Judge::meets_formulas(std::uint64_t design, const Aim& aim) {
   }
   std::optional<Evaluation> made;
   const auto evaluation = [&]() -> const Evaluation& { return made ? *made : made.emplace(rank(scenario(design))); };
+  if (aim.excludes_obstacles) {
+    const auto [known, is_new] = memory_->met.try_emplace({design, ""});
+    if (is_new) known->second = cannot_work(evaluation().scenario(), evaluation().world(), choices_.cluster).empty();
+    if (!known->second) return false;
+  }
   for (const Expectation& line : lines_on(Basis::machines, aim)) {
     // No loss leaves more than the healthy cluster carries.
     if (line.metric.starts_with("throughput.") && is_lower_limit(line) && figures_[design].healthy < line.value) return false;

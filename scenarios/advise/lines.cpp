@@ -53,6 +53,7 @@ std::vector<Expectation> required_lines(const Needs& needs, const Offer& offer) 
     for (const char* metric : {named::uptime_all, named::demand_met}) add(prefix + metric, at_least, uptime, percent_text(uptime));
   if (needs.promise) add(prefix + named::uptime_promise, at_least, *needs.promise, percent_text(*needs.promise));
   if (needs.recovery) add(prefix + recovery_metric, at_most, seconds(*needs.recovery), duration_value(*needs.recovery));
+  if (const auto& latency = needs.business.latency) add(prefix + named::latency_p99, at_most, seconds(*latency), duration_value(*latency));
   if (needs.budget && offer.has_prices) {
     add(named::cost_month, at_most, cost::value_of(needs.budget->micros), cost::decimal(needs.budget->micros, 0) + ' ' + needs.budget->currency);
     lines.back().currency = needs.budget->currency;

@@ -1,5 +1,7 @@
 #include "scenarios/advise/needs.hpp"
 
+#include <fmt/format.h>
+
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 
@@ -9,18 +11,63 @@ bool is_camunda(const Needs& needs) { return needs.profile.starts_with("camunda-
 
 const char* load_words(const Needs& needs) { return is_camunda(needs) ? "process instances" : "appends"; }
 
+LoadProfile profile_of(const Needs& needs) { return profile_of(needs.business, needs.load()); }
+
+void settle_load(Needs& needs) {
+  if (needs.business.load || needs.business.busiest_day) needs.per_s = profile_of(needs).busy_per_s;
+  if (!needs.business.peak) return;
+  Business at_peak = needs.business;
+  at_peak.load = at_peak.peak;
+  at_peak.busiest_day.reset();
+  needs.peak_per_s = profile_of(at_peak, 0).busy_per_s;
+}
+
+namespace {
+
+void add_assumed_places(const Needs& needs, std::vector<std::string>& all) {
+  if (needs.has_own_sites()) {
+    const std::vector<Premises::Machine>& machines = needs.premises.machines;
+    if (!needs.lost_data) all.emplace_back("a daily backup");
+    if (std::any_of(machines.begin(), machines.end(), [](const Premises::Machine& one) { return !one.has_speed; }))
+      all.emplace_back("processors as slow as Google's n2");
+    all.emplace_back(needs.premises.disk_price ? "fast SSDs" : "fast SSDs that are part of the machines' prices");
+    all.emplace_back("the failure rates of the catalogue on-prem");
+    return;
+  }
+  all.emplace_back(needs.allows_more_regions() ? "regions joined by peering (costs.interconnect)" : "one region");
+  if (!needs.lost_data) all.emplace_back(needs.business.data_in.empty() ? "a daily backup in another region" : "a daily backup");
+}
+
+void add_assumed_process(const Needs& needs, std::vector<std::string>& all) {
+  const Business& business = needs.business;
+  if (business.process) all.insert(all.end(), business.process->assumptions.begin(), business.process->assumptions.end());
+  const LoadProfile profile = profile_of(needs);
+  if (!business.working_days && profile.days == Business::usual_working_days) all.push_back(fmt::format("{} working days a year", profile.days));
+  if (!business.busy_hours && profile.hours < 24) all.push_back(fmt::format("{} busy hours a day", profile.hours));
+  if (business.covers_whole() && !business.retention) all.emplace_back("30 days of history");
+  if (business.covers_whole() && !business.runs_for && !business.running) all.emplace_back("1 GiB of state in each partition");
+  if (!business.payload_bytes)
+    all.emplace_back(business.describes_process() ? "0.5 KiB of data in each process" : "0.5 KiB of data and one task in each process");
+  else if (!business.describes_process())
+    all.emplace_back("one task in each process");
+}
+
+}  // namespace
+
 std::vector<std::string> assumptions_of(const Needs& needs) {
   std::vector<std::string> all;
   if (!needs.per_s && !needs.peak_per_s) all.push_back(analysis::rate_said(Needs::usual_load) + " of load");
   if (!needs.uptime && !needs.promise) all.push_back(analysis::shortest(100 * Needs::usual_uptime) + " % availability");
-  if (!needs.zones) all.emplace_back(is_camunda(needs) ? "three zones (Camunda's reference architecture)" : "three zones");
+  if (!needs.zones && !needs.has_own_sites()) all.emplace_back(is_camunda(needs) ? "three zones (Camunda's reference architecture)" : "three zones");
   if (needs.start) return all;  // The scenario says the rest.
-  all.emplace_back(needs.allows_more_regions() ? "regions joined by peering (costs.interconnect)" : "one region");
-  if (!needs.lost_data) all.emplace_back("a daily backup in another region");
+  add_assumed_places(needs, all);
   if (!needs.platform) all.emplace_back("Kubernetes");
-  if (needs.clients.empty()) all.emplace_back("clients inside the region");
+  if (needs.clients.empty() && !needs.has_own_sites()) all.emplace_back("clients inside the region");
   if (needs.coverage.empty()) all.emplace_back("people on call around the clock");
-  all.emplace_back(is_camunda(needs) ? "0.5 KiB of data and one task in each process" : "entries of 1 KiB");
+  if (is_camunda(needs))
+    add_assumed_process(needs, all);
+  else if (!needs.business.payload_bytes)
+    all.emplace_back("entries of 1 KiB");
   return all;
 }
 

@@ -8,6 +8,8 @@
 #include <vector>
 
 #include "models/cost/money.hpp"
+#include "scenarios/advise/detail/business.hpp"
+#include "scenarios/advise/detail/premises.hpp"
 #include "scenarios/advise/start.hpp"
 #include "scenarios/catalog/catalogs.hpp"
 #include "scenarios/text/decode.hpp"
@@ -15,15 +17,15 @@
 
 namespace nines::scenarios {
 
-enum class Platform : std::uint8_t { kubernetes, vm };
+enum class Platform : std::uint8_t { kubernetes, vm, bare_metal, openshift };
 template <>
 struct Words<Platform> {
-  static constexpr std::pair<const char*, Platform> words[] = {{"kubernetes", Platform::kubernetes}, {"vm", Platform::vm}};
+  static constexpr std::pair<const char*, Platform> words[] = {{"kubernetes", Platform::kubernetes}, {"vm", Platform::vm}, {"bare-metal", Platform::bare_metal}, {"openshift", Platform::openshift}};
 };
 
 struct Needs {
   std::string cloud{};                 // "aws". Empty: the cloud that has the region.
-  std::string region{};                // "eu-central-1"
+  std::string region{};                // "eu-central-1" or "frankfurt"
   std::vector<std::string> regions{};  // Further regions that the cluster may use. Empty: one region, unless another requirement needs more.
   std::string profile = "camunda-8.9";
   std::string machine{};                // Empty: all types that the region offers.
@@ -42,9 +44,13 @@ struct Needs {
   std::string coverage{};        // The hours in which people are on call: see operations.coverage.
   std::string cluster{};         // Which cluster of the scenario to improve. Empty: the first one.
   std::string clients{};         // "inside" or "outside": see topology.clients.
+  Business business{};           // Its loads replace `per_s` and `peak_per_s`: see settle_load().
+  Premises premises{};           // With sites, it replaces cloud and regions.
+  // The low end of the capacity's range, as a share of its estimate. The adviser sets it; with 1, the estimate is enough.
+  double low_end{1};
 
   static constexpr double usual_load = 100;
-  // Near saturation, commands have long queueing times, and clusters were measured that carry a quarter less than the bottleneck law says.
+  // Near saturation, commands have long queueing times.
   static constexpr double usual_peak = 1.25;
   static constexpr double usual_uptime = 0.999;
   static constexpr int usual_zones = 3;
@@ -52,12 +58,20 @@ struct Needs {
 
   double load() const { return per_s.value_or(usual_load); }
   double peak() const { return std::max(load(), peak_per_s.value_or(usual_peak * load())); }
+  // The load, and a peak that the user names, are carried at the low end of the capacity's range.
+  double least_capacity() const { return std::max(peak(), (peak_per_s ? peak() : load()) / low_end); }
   double asked_uptime() const { return uptime.value_or(promise ? 0 : usual_uptime); }
-  int least_zones() const { return zones.value_or(usual_zones); }
+  int least_zones() const { return zones.value_or(has_own_sites() ? 1 : usual_zones); }
   Duration may_lose() const { return lost_data.value_or(usual_lost_data); }
-  bool allows_more_regions() const { return !regions.empty() || may_lose() == Duration{0} || recovery; }
+  bool allows_more_regions() const { return has_own_sites() || !regions.empty() || may_lose() == Duration{0} || recovery; }
   Platform runs_on() const { return platform.value_or(Platform::kubernetes); }
+  bool has_pods() const { return runs_on() == Platform::kubernetes || runs_on() == Platform::openshift; }
+  bool has_own_sites() const { return !premises.sites.empty(); }
 };
+
+// Sets `per_s` and `peak_per_s` from the loads that the business states. A second call changes nothing.
+void settle_load(Needs& needs);
+LoadProfile profile_of(const Needs& needs);
 
 // "process instances" for releases of Camunda, "log entries" for other products.
 const char* load_words(const Needs& needs);

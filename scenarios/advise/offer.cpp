@@ -2,8 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
+#include <fmt/format.h>
+
+#include "scenarios/advise/needs.hpp"
 #include "scenarios/catalog/clouds.hpp"
+#include "scenarios/catalog/places.hpp"
 #include "scenarios/run/support.hpp"
 #include "scenarios/text/decode.hpp"
 
@@ -43,6 +48,70 @@ std::vector<std::string> disks_of(const cost::PriceBook& book, const std::string
   return types;
 }
 
+// The name of a region decides before a city does, so that a name never leads to another cloud.
+Result<std::pair<const Cloud*, std::string>> cloud_and_region(const Catalogs& catalogs, const std::string& name, const std::string& place) {
+  if (!name.empty() && cloud_named(name) == nullptr)
+    return fail(Place{}, "there is no cloud '" + name.substr(0, 80) + "'" + did_you_mean(name, cloud_names()));
+  std::vector<const Cloud*> asked;
+  for (const Cloud& cloud : clouds)
+    if ((name.empty() || name == cloud.name) && find_cloud(catalogs, cloud.name) != nullptr) asked.push_back(&cloud);
+  std::vector<std::string> known;
+  for (const Cloud* cloud : asked) {
+    const std::vector<std::string> regions = regions_of(catalogs, cloud->name);
+    if (contains(regions, place)) return std::pair(cloud, place);
+    known.insert(known.end(), regions.begin(), regions.end());
+  }
+  for (const Cloud* cloud : asked) {
+    const cost::PriceBook& book = *find_cloud(catalogs, cloud->name);
+    if (const cost::Region* region = region_at(book, place)) return std::pair(cloud, region->name);
+    const std::vector<std::string> cities = cities_of(book);
+    known.insert(known.end(), cities.begin(), cities.end());
+  }
+  const std::string who = name.empty() ? "no cloud has a" : std::string(cloud_named(name)->title) + " has no";
+  return fail(Place{}, who + " region '" + place.substr(0, 80) + "'" + did_you_mean(place, known));
+}
+
+void add_machine(const OwnMachine& machine, Offer& offer) {
+  offer.machines.push_back(machine.type);
+  offer.prices.push_back(machine.month ? cost::value_of(machine.month->micros) : machine.type.cores);
+}
+
+Offer own_offer(const Premises& premises) {
+  Offer offer{.cloud = "own-hardware",
+              .title = "your own sites",
+              .region = premises.sites.front().name,
+              .has_prices = true,
+              .currency = premises.machines.front().machine.month.value_or(cost::Money{}).currency,
+              .disk = "local-nvme",
+              .disks = {"local-nvme"},
+              .distances = "aws",
+              .is_own = true};
+  for (const Premises::Machine& one : premises.machines) add_machine(one.machine, offer);
+  return offer;
+}
+
+// Without machines of its own, a scenario may also use others that its price catalogue rents out.
+Offer scenario_offer(const Catalogs& catalogs, const Needs& needs) {
+  const Start& start = needs.start.value();
+  Offer offer{.cloud = needs.cloud,
+              .title = "the scenario",
+              .region = needs.region,
+              .zones = start.zones,
+              .has_prices = !start.currency.empty(),
+              .disk = start.disk,
+              .disks = {start.disk},
+              .is_own = true};
+  for (const OwnMachine& machine : start.machines) add_machine(machine, offer);
+  const cost::PriceBook* book = find_cloud(catalogs, needs.cloud);
+  if (book == nullptr || start.machines.size() > 1 || start.machines.front().month) return offer;
+  const std::vector<MachineOffer> rented = machine_offers(catalogs, *book, needs.region);
+  if (std::none_of(rented.begin(), rented.end(), [&](const MachineOffer& one) { return one.machine.name == offer.machines.front().name; })) return offer;
+  offer.machines.clear();
+  offer.prices.clear();
+  for (const MachineOffer& one : rented) add_machine({one.machine, one.month}, offer);
+  return offer;
+}
+
 }  // namespace
 
 bool is_arm(const std::string& machine_type) { return has_arm_processors(machine_type); }
@@ -59,21 +128,11 @@ std::vector<std::string> regions_of(const Catalogs& catalogs, const std::string&
   return book == nullptr ? std::vector<std::string>{} : cost::regions(*book);
 }
 
-Result<Offer> offer_of(const Catalogs& catalogs, const std::string& wanted, const std::string& region) {
-  std::string name = wanted;
-  std::vector<std::string> known;
-  for (const std::string& cloud : cloud_names()) {
-    const auto regions = regions_of(catalogs, cloud);
-    if (name.empty() && contains(regions, region)) name = cloud;
-    known.insert(known.end(), regions.begin(), regions.end());
-  }
-  const Cloud* cloud = cloud_named(name);
-  if (cloud == nullptr && !name.empty()) return fail(Place{}, "there is no cloud '" + name.substr(0, 80) + "'" + did_you_mean(name, cloud_names()));
-  if (cloud != nullptr) known = regions_of(catalogs, name);
-  if (cloud == nullptr || !contains(known, region))
-    return fail(Place{}, (cloud == nullptr ? "no cloud has a region '" : std::string(cloud->title) + " has no region '") + region.substr(0, 80) +
-                             "'" + did_you_mean(region, known));
-
+Result<Offer> offer_of(const Catalogs& catalogs, const std::string& wanted, const std::string& place) {
+  const auto found = cloud_and_region(catalogs, wanted, place);
+  if (!found) return fail(found.error());
+  const auto& [cloud, region] = *found;
+  const std::string name = cloud->name;
   const cost::PriceBook& book = *find_cloud(catalogs, name);
   Offer offer{.cloud = name,
               .title = cloud->title,
@@ -82,19 +141,40 @@ Result<Offer> offer_of(const Catalogs& catalogs, const std::string& wanted, cons
               .currency = book.currency,
               .disk = cloud->disk,
               .distances = cloud->distances};
+  if (const cost::Region* known = cost::find_region(book, region)) offer.city = known->city;
   offer.disks = disks_of(book, region, catalogs, offer.disk);
-  std::vector<MachineType> elsewhere;  // Types with a price from another region. They may not be sold in this region.
+  std::vector<MachineOffer> here, elsewhere;  // Types with a price from another region may not be sold in this one.
   for (MachineOffer& machine : machine_offers(catalogs, book, region)) {
     const auto* row = cost::find_machine(book, machine.machine.name, region, cost::Purchase::on_demand, cost::Reach::nearest);
     if (row->family == "burstable") continue;  // CPU credits of burstable machines run out under a steady load.
-    (machine.borrowed_from.empty() ? offer.machines : elsewhere).push_back(std::move(machine.machine));
+    (machine.borrowed_from.empty() ? here : elsewhere).push_back(std::move(machine));
   }
-  if (offer.machines.empty()) offer.machines = std::move(elsewhere);
+  for (const MachineOffer& machine : here.empty() ? elsewhere : here) add_machine({machine.machine, machine.month}, offer);
   offer.has_prices = !offer.machines.empty();
   if (offer.has_prices) return offer;
   const auto sold = cost::machine_types(book);
   for (const MachineType& type : catalogs.machines)
-    if (contains(sold, type.name)) offer.machines.push_back(type);
+    if (contains(sold, type.name)) add_machine({type}, offer);
+  return offer;
+}
+
+Result<Offer> offer_of(const Catalogs& catalogs, const Needs& needs) {
+  if (auto checked = check_premises(needs.premises); !checked) return fail(std::move(checked.error()));
+  if (needs.has_own_sites() && (!needs.cloud.empty() || !needs.region.empty() || !needs.regions.empty() || !needs.business.data_in.empty()))
+    return fail(Place{}, "'sites' are your own: leave out cloud, region, regions and data-in");
+  auto offer = needs.has_own_sites()                            ? own_offer(needs.premises)
+               : needs.start && !needs.start->machines.empty() ? scenario_offer(catalogs, needs)
+                                                                : offer_of(catalogs, needs.cloud, needs.region);
+  if (!offer) return offer;
+  if (needs.start && !needs.start->currency.empty()) offer->currency = needs.start->currency;
+  const std::string of_budget = needs.budget ? needs.budget->currency : "";
+  const std::string currency = !needs.business.currency.empty() ? needs.business.currency : !of_budget.empty() ? of_budget : offer->currency;
+  if (!of_budget.empty() && of_budget != currency) return fail(Place{}, "the budget is in " + of_budget + ", and --currency says " + currency);
+  std::vector<std::string> known{"EUR"};
+  for (const cost::Exchange& rate : catalogs.rates) known.push_back(rate.to);
+  if (!contains(known, currency) && (currency != offer->currency || needs.has_own_sites()))
+    return fail(Place{}, fmt::format("no exchange rate is known for {:.20}; there are {}", currency, fmt::join(known, ", ")));
+  offer->currency = currency;
   return offer;
 }
 

@@ -1,4 +1,4 @@
-// What a cloud sells in one region: the machines, disks and zones that a design can use.
+// What a cloud sells in one region, or what a company can get at its own sites: the machines, disks and zones that a design can use.
 #pragma once
 
 #include <string>
@@ -20,14 +20,22 @@ struct Offer {
   std::string disk{};                   // The cloud's default network disk.
   std::vector<std::string> disks{};     // All network disks that have a price in the region; the default one is first.
   std::string distances{};              // The name of the catalogue of round-trip times.
+  bool is_own{};                        // It is not one of the clouds: `cloud` names another price catalogue, or "none".
+  std::vector<double> prices{};         // Of each machine for a month, only to compare them. Where a price is unknown, these are their cores.
+  std::string city{};                   // Of the region; may be empty.
 };
+
+struct Needs;
 
 bool is_arm(const std::string& machine_type);  // Recognises the Arm types of AWS, Azure and Google.
 
 std::vector<std::string> cloud_names();                                                   // "aws", "azure", "gcp"
 std::vector<std::string> regions_of(const Catalogs& catalogs, const std::string& cloud);  // Sorted. Empty for an unknown cloud.
 
-// An unknown cloud or region is an error that suggests the nearest name. If `cloud` is empty, the cloud that has a region of this name is used.
+// An unknown cloud or region is an error that suggests the nearest name. A region may be named by its city. If `cloud` is empty, the
+// first cloud that has the region is used.
 Result<Offer> offer_of(const Catalogs& catalogs, const std::string& cloud, const std::string& region);
+// The offer of the cloud, of the own sites or of the scenario that the requirements name, in their currency.
+Result<Offer> offer_of(const Catalogs& catalogs, const Needs& needs);
 
 }  // namespace nines::scenarios

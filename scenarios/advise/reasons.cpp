@@ -10,6 +10,8 @@
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/words.hpp"
+#include "scenarios/advise/installation.hpp"
+#include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/run/ranking_words.hpp"
 #include "scenarios/run/uncertain_design.hpp"
 
@@ -21,6 +23,9 @@ constexpr double any_price = std::numeric_limits<double>::infinity();
 std::string minutes_said(double minutes) { return analysis::time_said(60 * minutes); }
 
 std::string site_words(const Site& site) {
+  if (site.has_small_third) return "two sites and a small third";
+  if (site.is_own && site.regions.size() > 1) return site.fails_over() ? "two sites with a failover" : "three sites";
+  if (site.is_own) return site.fallback == Site::Fallback::warm_standby ? "a standby site" : "one site with backups";
   if (site.regions.size() > 1) return std::to_string(site.regions.size()) + " regions";
   return site.zones() == 1 ? "one zone" : std::to_string(site.zones()) + " zones";
 }
@@ -38,7 +43,37 @@ bool is_measurable(const Candidate& a, const Candidate& b) {
   return std::fabs(a.down_minutes - b.down_minutes) > std::hypot(a.down_error, b.down_error);
 }
 
+// All that the brokers and the storage of a design have and those of the advised one do not: "1 broker, 1 replica and m6g.2xlarge".
+std::string changed_parts(const Design& from, const Design& to) {
+  std::vector<std::string> parts;
+  const auto count = [&](int before, int now, const char* one, const char* many) {
+    if (before != now) parts.push_back(analysis::number_of(static_cast<std::size_t>(now), one, many));
+  };
+  count(from.brokers, to.brokers, "broker", "brokers");
+  count(from.partitions, to.partitions, "partition", "partitions");
+  count(from.copies, to.copies, "replica", "replicas");
+  if (from.machine != to.machine) parts.push_back(to.machine);
+  if (from.disk != to.disk || from.disk_gib != to.disk_gib) parts.push_back(fmt::format("{} GiB of {}", to.disk_gib, to.disk));
+  if (from.installation == nullptr || to.installation == nullptr || !from.installation->storage || !to.installation->storage)
+    return analysis::listed(parts);
+  const Store &before = *from.installation->storage, &now = *to.installation->storage;
+  if (before.kind != now.kind || before.nodes != now.nodes) parts.push_back(fmt::format("{} nodes of {}", now.nodes, storage_called(now)));
+  if (from.installation->shares_machines() != to.installation->shares_machines())
+    parts.emplace_back(to.installation->shares_machines() ? "all programs on the same machines" : "further machines for the other programs");
+  return analysis::listed(parts);
+}
+
+// " It has 1 broker and 1 replica."
+std::string changes_said(const Candidate& from, const Candidate& to) {
+  const std::string parts = changed_parts(from.design, to.design);
+  return parts.empty() ? "" : " It has " + parts + '.';
+}
+
 std::string question(const std::string& words) { return analysis::capitalized(words) + '?'; }
+const char* short_question(const Site& own) {
+  if (own.regions.size() > 1) return own.fails_over() ? "Two sites?" : "Three sites?";
+  return own.fallback == Site::Fallback::warm_standby ? "A standby?" : "One site?";
+}
 std::string sentence(const std::string& words) { return analysis::capitalized(words) + '.'; }
 
 }  // namespace
@@ -100,6 +135,10 @@ std::string Reasons::allowed_by(const Candidate& other, const std::string& restr
     for (std::size_t i = 1; i < site.regions.size(); ++i) options += (i == 1 ? " --regions " : ",") + site.regions[i].name;
     options += fmt::format(" --only regions={}", site.regions.size());
   }
+  if (site.is_own) {
+    options += fmt::format(" --only sites={}", site.regions.size());
+    if (site.regions.size() == 1) options += site.fallback == Site::Fallback::warm_standby ? " --only standby=yes" : " --only standby=no";
+  }
   if (options.empty()) return {};
   if (other.figures.cost > adviser_.aim().cost) options += fmt::format(" --budget {:.0f}", std::ceil(other.figures.cost));
   return fmt::format(" To get it, add{}{}.", options, restrictions);
@@ -111,7 +150,7 @@ std::string Reasons::restrictions_for(const Candidate& other) const {
   std::vector<Design> rivals;
   for (std::uint64_t design = 0; design < adviser_.choices_.designs(); ++design) {
     const Figures& figures = adviser_.figures_[design];
-    if (figures.cost < other.figures.cost && figures.healthy >= adviser_.needs_.peak() && adviser_.choices_.site_of(design) == own.site &&
+    if (figures.cost < other.figures.cost && figures.healthy >= adviser_.needs_.least_capacity() && adviser_.choices_.site_of(design) == own.site &&
         adviser_.is_included(design))
       rivals.push_back(adviser_.choices_.design(design));
   }
@@ -140,7 +179,7 @@ void Reasons::add_cheaper(const Candidate& choice, std::vector<Reason>& reasons)
                                        (aim.lines.empty() ? "." : " and meets the other requirements.")});
   else
     reasons.push_back(
-        {"Cheaper?", "Only with less uptime: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) + '.'});
+        {"Cheaper?", "Only with less uptime: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) + '.' + changes_said(choice, *other)});
 }
 
 std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vector<Reason>& reasons) {
@@ -154,7 +193,7 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
   }
   if (other)
     reasons.push_back({"Better?", "Yes: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) + '.' +
-                                      allowed_by(*other, restrictions_for(*other))});
+                                      changes_said(choice, *other) + allowed_by(*other, restrictions_for(*other))});
   else if (const auto unsupported = cheapest(aim, [](std::uint64_t) { return true; }))
     reasons.push_back({"Better?", "Only with " + site_words(unsupported->design.site) + ", see below."});
   else
@@ -162,31 +201,63 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
   return other;
 }
 
-void Reasons::add_sites(const Candidate& choice, const std::optional<Candidate>& better, std::vector<Reason>& reasons) {
+std::optional<Reasons::Elsewhere> Reasons::cheapest_at(std::size_t site) {
+  const Site& there = adviser_.choices_.sites[site];
+  if (!there.is_own && there.regions.size() == 1 && there.zones() == 2) return std::nullopt;
+  const auto among = [&](std::uint64_t design) { return adviser_.choices_.layout_of(design).site == site; };
   Aim aim = usual_aim();
+  // Fewer zones are searched as the choice was, so that --zones leads to the same design.
+  if (there.zones() < static_cast<std::size_t>(adviser_.needs_.least_zones())) aim.carries = Aim::Carries::often_enough;
+  if (auto enough = cheapest(aim, among)) return Elsewhere{std::move(*enough), true};
+  auto other = cheapest({.per_s = aim.per_s, .peak_per_s = aim.peak_per_s, .carries = Aim::Carries::always, .excludes_obstacles = aim.excludes_obstacles}, among);
+  return other ? std::optional(Elsewhere{std::move(*other), false}) : std::nullopt;
+}
+
+std::string Reasons::objection_to(const Elsewhere& other) const {
+  const Site& site = other.candidate.design.site;
+  const Needs& needs = adviser_.needs_;
+  if (!site.unsupported.empty()) return site.unsupported + '.';
+  if (needs.may_lose() == Duration{0} && site.regions.size() < 2) return site.is_own ? "It can lose data with its site." : "It can lose data with its region.";
+  if (needs.recovery && site.recovery > *needs.recovery) return "It recovers too slowly.";
+  if (1 - other.candidate.down_minutes / minutes_a_year < needs.asked_uptime()) return "It is down for too long.";
+  if (!other.is_enough) return "That misses the requirement.";
+  if (other.candidate.figures.cost > adviser_.aim().cost) return "It costs more than the budget.";
+  if (site.zones() < static_cast<std::size_t>(needs.least_zones())) return fmt::format("It has fewer than {} zones.", needs.least_zones());
+  return {};
+}
+
+std::vector<Alternative> Reasons::alternatives(const Candidate& choice) {
+  const bool fits = adviser_.choice_.has_value();
+  std::vector<Alternative> all{{analysis::capitalized(site_words(choice.design.site)), choice, {}, fits ? "" : "It misses a requirement."}};
+  if (!fits && !adviser_.needs_.has_own_sites()) return all;
+  for (std::size_t i = 0; i < adviser_.choices_.sites.size(); ++i) {
+    auto other = adviser_.choices_.sites[i] == choice.design.site ? std::nullopt : cheapest_at(i);
+    if (!other) continue;
+    Candidate& candidate = other->candidate;
+    candidate.evaluation = std::make_shared<const Evaluation>(adviser_.judge_.rank(adviser_.judge_.scenario(candidate.index)));
+    all.push_back({analysis::capitalized(site_words(candidate.design.site)), candidate, scenario_text(adviser_.needs_, adviser_.offer_, candidate.design),
+                   objection_to(*other)});
+  }
+  return all;
+}
+
+void Reasons::add_sites(const Candidate& choice, const std::optional<Candidate>& better, std::vector<Reason>& reasons) {
+  const Needs& needs = adviser_.needs_;
   for (std::size_t i = 0; i < adviser_.choices_.sites.size(); ++i) {
     const Site& site = adviser_.choices_.sites[i];
-    if (site == choice.design.site || (site.regions.size() == 1 && site.zones() == 2)) continue;
-    const auto there = [&](std::uint64_t design) { return adviser_.choices_.layout_of(design).site == i; };
-    // Fewer zones are searched as the choice was, so that --zones leads to the same design.
-    const bool has_fewer_zones = site.zones() < static_cast<std::size_t>(adviser_.needs_.least_zones());
-    aim.carries = has_fewer_zones ? Aim::Carries::often_enough : Aim::Carries::always;
-    auto other = cheapest(aim, there);
-    const bool is_enough = other.has_value();
-    if (!other) other = cheapest({.per_s = aim.per_s, .peak_per_s = aim.peak_per_s, .carries = Aim::Carries::always}, there);
-    if (!other || other == better) continue;
-    std::string words = sentence(difference(choice, *other));
-    if (site.regions.size() > 2 && !adviser_.needs_.start) words += " The price is for peering, without transit gateways.";
-    if (!is_enough)
-      words += " That misses the requirement.";
-    else if (adviser_.needs_.may_lose() == Duration{0} && site.regions.size() < 2)
-      words += " It can lose data with its region.";
-    else if (has_fewer_zones)
-      words += std::string(" That would be enough") +
-               (is_camunda(adviser_.needs_) ? ", but Camunda's reference architecture asks for three zones." : ".") + allowed_by(*other);
+    const auto found = site == choice.design.site ? std::nullopt : cheapest_at(i);
+    if (!found || found->candidate == better) continue;
+    const Candidate& other = found->candidate;
+    std::string words = sentence(difference(choice, other)) + changes_said(choice, other);
+    if (site.regions.size() > 2 && !needs.start && !site.is_own) words += " The price is for peering, without transit gateways.";
+    if (!found->is_enough || (needs.may_lose() == Duration{0} && site.regions.size() < 2))
+      words += ' ' + objection_to(*found);
+    else if (site.zones() < static_cast<std::size_t>(needs.least_zones()))
+      words += std::string(" That would be enough") + (is_camunda(needs) ? ", but Camunda's reference architecture asks for three zones." : ".") +
+               allowed_by(other);
     else
-      words += allowed_by(*other, restrictions_for(*other));
-    reasons.push_back({question(site_words(site)), words});
+      words += allowed_by(other, restrictions_for(other));
+    reasons.push_back({site.is_own ? short_question(site) : question(site_words(site)), words});
   }
 }
 
@@ -196,8 +267,8 @@ void Reasons::add_copies(const Candidate& choice, std::vector<Reason>& reasons) 
     return adviser_.choices_.site_of(design) == choice.design.site && adviser_.choices_.layout_of(design).copies == copies;
   };
   auto other = cheapest(usual_aim(), among);
-  if (!other) other = cheapest({.per_s = adviser_.needs_.load(), .carries = Aim::Carries::always}, among);
-  if (other) reasons.push_back({std::to_string(copies) + " replicas?", sentence(difference(choice, *other))});
+  if (!other) other = cheapest({.per_s = adviser_.needs_.load(), .peak_per_s = adviser_.needs_.least_capacity(), .carries = Aim::Carries::always}, among);
+  if (other) reasons.push_back({std::to_string(copies) + " replicas?", sentence(difference(choice, *other)) + changes_said(choice, *other)});
 }
 
 void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons) {
@@ -206,7 +277,7 @@ void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons
   const std::size_t layout = adviser_.choices_.layout_index(choice.index);
   const auto other = cheapest(aim, [&](std::uint64_t design) { return adviser_.choices_.layout_index(design) == layout; });
   if (!other || !std::isfinite(other->figures.cost - choice.figures.cost)) return;
-  std::string words = other->design.machine + " costs " + money(other->figures.cost - choice.figures.cost) + " a month more and carries ";
+  std::string words = changed_parts(choice.design, other->design) + " costs " + money(other->figures.cost - choice.figures.cost) + " a month more and carries ";
   words += other->left.per_s > 0
                ? analysis::rate_said(other->left.per_s) + " after a " + other->left.lost + " fails, not " + analysis::rate_said(choice.left.per_s)
                : analysis::rate_said(other->figures.healthy) + ", not " + analysis::rate_said(choice.figures.healthy);
@@ -214,10 +285,11 @@ void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons
 }
 
 void Reasons::add_platform(const Candidate& choice, std::vector<Reason>& reasons) {
-  if (adviser_.needs_.start) return;
+  if (adviser_.needs_.start || adviser_.needs_.has_own_sites()) return;
   Needs needs = adviser_.needs_;
-  const bool is_on_kubernetes = needs.runs_on() == Platform::kubernetes;
+  const bool is_on_kubernetes = needs.has_pods();
   needs.platform = is_on_kubernetes ? Platform::vm : Platform::kubernetes;
+  if (choice.design.installation != nullptr) return;  // Its programs would need other machines.
   const Candidate other = adviser_.variant(choice.index, needs);
   // Camunda's reference architecture gives these two criteria.
   reasons.push_back({is_on_kubernetes ? "No Kubernetes?" : "Kubernetes?",
@@ -302,8 +374,8 @@ std::vector<Reason> Reasons::ways_out(std::optional<Candidate>& nearest) {
     const Candidate other = adviser_.option(way.design);
     const std::string cluster = nearest == other ? std::string("The cluster above") : analysis::capitalized(words_of(other.design, adviser_.needs_));
     const std::string price = std::isfinite(other.figures.cost) ? fmt::format(" for {} a month", money(other.figures.cost)) : "";
-    reasons.push_back({way.subject, fmt::format("{}: {} available{}.{}", cluster, analysis::percent_up(1 - other.down_minutes / minutes_a_year),
-                                                price, allowed_by(other))});
+    reasons.push_back({way.subject, fmt::format("{}: {} available{}.{}{}", cluster, analysis::percent_up(1 - other.down_minutes / minutes_a_year),
+                                                price, nearest ? changes_said(*nearest, other) : "", nearest == other && other.design.site.is_own ? "" : allowed_by(other))});
   }
   return reasons;
 }
@@ -330,7 +402,7 @@ std::vector<std::string> Reasons::changes(const Candidate& choice) {
   std::vector<std::string> changes;
   for (std::size_t i = 0; i < std::min(shown, found.size()); ++i) changes.push_back(found[i].second);
   double load = adviser_.judge_.highest_load(choice.index, adviser_.aim());
-  if (!adviser_.needs_.peak_per_s) load = std::min(load, choice.figures.healthy / Needs::usual_peak);
+  if (!adviser_.needs_.peak_per_s) load = std::min(load, choice.figures.healthy * adviser_.needs_.load() / adviser_.needs_.least_capacity());
   if (std::isfinite(load)) changes.push_back("the load passes " + rate_below(load));
   return changes;
 }

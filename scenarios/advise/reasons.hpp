@@ -23,6 +23,8 @@ class Reasons {
   std::vector<Reason> ways_out(std::optional<Candidate>& nearest);
   // How much more frequent faults, or how much more load, would make the design miss its requirements.
   std::vector<std::string> changes(const Candidate& choice);
+  // The choice, and the cheapest design at each other location.
+  std::vector<Alternative> alternatives(const Candidate& choice);
   const std::vector<RankedPair>& rankings() const { return rankings_; }  // Those that for_choice() has stated.
 
  private:
@@ -41,6 +43,12 @@ class Reasons {
   std::optional<Way> without_lines(Aim aim);
   std::optional<std::uint64_t> strongest() const;
   void add_cheaper(const Candidate& choice, std::vector<Reason>& reasons);
+  struct Elsewhere {
+    Candidate candidate;
+    bool is_enough = false;  // It meets the requirements, apart from its price and its location.
+  };
+  std::optional<Elsewhere> cheapest_at(std::size_t site);
+  std::string objection_to(const Elsewhere& other) const;
   std::optional<Candidate> add_better(const Candidate& choice, std::vector<Reason>& reasons);
   void add_sites(const Candidate& choice, const std::optional<Candidate>& better, std::vector<Reason>& reasons);
   void add_copies(const Candidate& choice, std::vector<Reason>& reasons);

@@ -12,6 +12,7 @@
 #include "scenarios/advise/needs.hpp"
 #include "scenarios/advise/offer.hpp"
 #include "scenarios/run/deployment_of.hpp"
+#include "scenarios/schema/machines.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -51,6 +52,7 @@ void take_expectations(const Scenario& scenario, Start& start, Needs& needs) {
 }
 
 void take_load(const Cluster& cluster, Start& start, Needs& needs) {
+  settle_load(needs);
   if (!needs.per_s && demand_of(cluster) > 0) needs.per_s = demand_of(cluster);
   if (needs.load() == demand_of(cluster)) return;
   const std::string path = cluster.path + ".load", rate = rate_text(needs.load());
@@ -86,13 +88,34 @@ void take_pools(const Scenario& scenario, const Cluster& cluster, Start& start) 
   if (is_shared || (names_places && nodes > cluster.brokers) || start.keeps >= Start::Keeps::brokers) start.least_nodes = nodes;
 }
 
+// The machines to choose from, unless they are those of a cloud: the pool's own, and those that the scenario defines.
+std::vector<OwnMachine> machines_of(const Scenario& scenario, const NodePool& pool) {
+  const std::vector<std::string> names = cloud_names();
+  const bool is_in_cloud = std::find(names.begin(), names.end(), scenario.catalogs.prices) != names.end();
+  if (is_in_cloud && !pool.has_own_size && find_own_machine(scenario.topology, pool.type) == nullptr) return {};
+  std::vector<OwnMachine> machines{{pool.machine, pool.month}};
+  machines.front().type.name = pool.type.empty() ? "own" : pool.type;
+  for (const OwnMachine& own : scenario.topology.machines)
+    if (own.type.name != pool.type && !pool.has_own_size) machines.push_back(own);
+  return machines;
+}
+
+void take_installation(const Scenario& scenario, const Cluster& cluster, Start& start, Needs& needs) {
+  for (const NodePool& pool : scenario.topology.pools) {
+    if (pool.name != cluster.pools.front()) continue;
+    start.disk = pool.disk.type;
+    start.machines = machines_of(scenario, pool);
+  }
+  if (scenario.prices) start.currency = scenario.costs.currency;
+  start.has_components = scenario.clusters.size() > 1 || cluster.has_services || scenario.management || scenario.costs.secondary_storage;
+  start.has_services = !scenario.costs.services.empty();
+  needs.low_end = cluster.calibration ? 1 : cluster.costs.least_carried;
+  needs.platform = runs_on_kubernetes(scenario) ? Platform::kubernetes : Platform::vm;
+}
+
 }  // namespace
 
 Result<void> start_from(const Scenario& scenario, const std::string& text, Needs& needs) {
-  const std::vector<std::string> clouds = cloud_names();
-  if (std::find(clouds.begin(), clouds.end(), scenario.catalogs.prices) == clouds.end())
-    return fail(scenario.place_of("catalogs.prices"),
-                "nines advise compares machines of AWS, Azure and Google Cloud: the scenario needs 'prices' of one of them, such as aws");
   std::vector<std::string> names;
   names.reserve(scenario.clusters.size());
   for (const Cluster& cluster : scenario.clusters) names.push_back(cluster.name);
@@ -111,6 +134,7 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
               .partitions = cluster.partitions,
               .copies = cluster.replication};
   take_pools(scenario, cluster, start);
+  take_installation(scenario, cluster, start, needs);
   needs.cloud = scenario.catalogs.prices;
   needs.region = region_name(start.occupied.front());
   needs.profile = cluster.profile_name;
@@ -119,6 +143,12 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
       if (region.name == needs.region) start.zones.push_back(zone.name.substr(zone.name.find('/') + 1));
   const std::size_t zones = start.keeps == Start::Keeps::nothing ? start.zones.size() : start.occupied.size();
   if (!needs.zones) needs.zones = std::min(Needs::usual_zones, static_cast<int>(zones));
+  const Business& business = needs.business;
+  if (start.has_components && (business.retention || business.storage || business.hosting || !business.with.empty()))
+    return fail(scenario.place_of(cluster.path + ".components"),
+                "the scenario already describes its storage and components: change them there, and leave out --retention, --storage, --hosting and --with");
+  if (business.load && business.load->counts_tasks)
+    return fail(scenario.place_of(cluster.path + ".load"), "for a scenario, give --load in process instances, not in tasks");
   take_load(cluster, start, needs);
   take_expectations(scenario, start, needs);
   needs.start = std::move(start);

@@ -38,10 +38,14 @@ struct Start {
   std::optional<Setting> load{};           // The required load, if the scenario has another one.
   std::vector<Setting> paths{};            // The paths of its traces, if designs are written to another folder.
   std::optional<SourceFile> trace{};       // The recorded faults that the scenario replays.
+  std::string currency{};                  // Of its bill; empty if it has no prices.
+  std::string disk{};                      // The type of a broker's disk.
+  std::vector<OwnMachine> machines{};      // The machines to choose from; empty: those of its cloud.
+  bool has_components{}, has_services{};   // It describes the parts next to the brokers, and it has services on its bill.
 };
 
 // Takes the requirements that the user did not type from the scenario: region, load, product, and the lines under `expect:`. Fails if the scenario has
-// no prices of a cloud, or no cluster of the name in `needs`. If the scenario replays a trace, the caller sets Start::trace afterwards.
+// no cluster of the name in `needs`. If the scenario replays a trace, the caller sets Start::trace afterwards.
 Result<void> start_from(const Scenario& scenario, const std::string& text, Needs& needs);
 
 // The settings that turn the scenario into this design.

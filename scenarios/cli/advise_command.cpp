@@ -95,7 +95,8 @@ tl::expected<Needs, Exit> needs_of(const AdviceInputs& inputs, const Relocation&
     needs.start->paths = relocated.settings;
     return needs;
   }
-  if (!needs.region.empty() && needs.cluster.empty()) return needs;
+  const bool names_place = !needs.region.empty() || needs.has_own_sites() || !needs.premises.machines.empty();
+  if (names_place && needs.cluster.empty()) return needs;
   log_error(needs.cluster.empty() ? "--region is missing. For example: nines advise --region eu-central-1 --load 200/s --uptime 99.95%"
                                   : "--cluster needs a scenario. For example: nines advise mine.yaml --cluster orders");
   return tl::unexpected(Exit::usage);

@@ -29,7 +29,8 @@ constexpr const char* choice_attachment = "number of the advised point";
 constexpr const char* answer_attachment = "answer of the advice";
 
 tl::expected<AdviceInputs, Exit> with_start(AdviceInputs inputs, Source source) {
-  for (const char* name : {"cloud", "region", "regions", "profile", "platform", "coverage", "clients", "max-loss", "max-recovery"}) {
+  for (const char* name : {"cloud", "region", "regions", "profile", "platform", "coverage", "clients", "max-loss", "max-recovery", "data-in", "tasks", "bpmn", "payload",
+                           "duration", "running", "sites", "round-trips", "machines", "disk-price"}) {
     if (!inputs.arguments.has_typed(name)) continue;
     log_error(fmt::format("the scenario already says what --{} would: change the scenario, or give only requirements", name));
     return tl::unexpected(Exit::usage);
@@ -152,7 +153,7 @@ Relocation relocation(const AdviceInputs& inputs, const std::string& new_file) {
 std::vector<analysis::Provenance::Attachment> attachments_of(const AdviceInputs& inputs, const Relocation& relocated, const Advice& advice) {
   std::vector<analysis::Provenance::Attachment> all;
   if (advice.choice) all.push_back({choice_attachment, std::to_string(advice.choice->index)});
-  const StoredAdvice stored{.answer = book_of(advice).answer, .cluster = cluster_of(advice.needs), .peak_per_s = advice.needs.peak()};
+  const StoredAdvice stored{.answer = book_of(advice).answer, .cluster = cluster_of(advice.needs), .peak_per_s = advice.needs.least_capacity()};
   all.push_back({answer_attachment, stored_text(stored)});
   if (!inputs.start) return all;
   const Inputs& texts = inputs.start->inputs();

@@ -54,7 +54,8 @@ tl::expected<std::string, Exit> text_for(const Arguments& arguments) {
     return tl::unexpected(Exit::usage);
   }
   if (!arguments.quiet)
-    for (const std::string& missed : advice.missed) log_warning(missed);
+    for (const auto* sentences : {&advice.missed, &advice.warnings})
+      for (const std::string& sentence : *sentences) log_warning(sentence);
   return advice.scenario;
 }
 

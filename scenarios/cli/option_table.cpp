@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "scenarios/cli/business_options.hpp"
+
 namespace nines::scenarios {
 namespace {
 
@@ -17,6 +19,7 @@ constexpr unsigned of_init = bit(Command::init);
 constexpr unsigned of_advise = bit(Command::advise);
 constexpr unsigned of_needs = of_init | of_advise;
 constexpr unsigned shaping = Option::recorded | Option::shapes_designs;
+constexpr unsigned requirement = shaping | Option::in_requirements;
 constexpr unsigned of_answering = of_run | bit(Command::explain);
 constexpr unsigned of_simulating = of_run | of_compare;
 constexpr unsigned of_sweep = bit(Command::sweep);
@@ -33,6 +36,8 @@ constexpr Duration century = 100 * year;
 }  // namespace
 
 std::vector<Option> options_into(Arguments& a) {
+  Business& business = a.needs.business;
+  Premises& premises = a.needs.premises;
   return {
       {"format", "KIND", "how to print: table (default), json, jsonl, csv, markdown, junit or github", of_run | of_sweeps,
        choice(a.format, "table json jsonl csv markdown junit github"), Option::in_output},
@@ -66,24 +71,63 @@ std::vector<Option> options_into(Arguments& a) {
       {"out,o", "FILE.html", "the page to write (default: report.html)", bit(Command::report), text(a.out), Option::in_output},
       {"out,o", "FILE", "write to FILE instead of the terminal", of_import | of_init | bit(Command::schema), text(a.out), Option::in_output},
       {"cloud", "NAME", "aws, azure or gcp (default: the one that has the region)", of_needs, text(a.needs.cloud, "aws azure gcp"), shaping | Option::in_designs},
-      {"region", "NAME", "find a cluster for this region, such as eu-central-1", of_needs, text(a.needs.region), shaping | Option::in_requirements},
+      {"region", "NAME", "find a cluster for this region or city, such as eu-central-1 or frankfurt", of_needs, text(a.needs.region), requirement},
       {"regions", "NAME,...", "other regions that may be used too (default: none, unless another requirement needs them)", of_advise,
-       list(a.needs.regions, is_place_name, "names of regions such as eu-west-1,eu-west-3"), shaping | Option::in_designs},
-      {"load", "RATE", "process instances (Camunda) or log entries, such as 200/s or 1000000/day (default: 100/s)", of_needs,
-       rate(a.needs.per_s, 1e5, "up to 100,000 process instances a second, such as 200/s or 1000000/day"), shaping | Option::in_requirements},
-      {"peak", "RATE", "the highest load that the cluster must carry (default: a quarter more than --load)", of_needs,
-       rate(a.needs.peak_per_s, 1e5, "up to 100,000 process instances a second, such as 300/s"), shaping | Option::in_requirements},
+       list(a.needs.regions, [](std::string_view name) { return !name.empty(); }, "names of regions or cities, such as eu-west-1,paris"), shaping | Option::in_designs},
+      {"data-in", "AREA", "data and backups must stay in the eu or in a country, such as germany", of_advise, text(business.data_in), requirement},
+      {"load", "RATE", "process instances (Camunda) or log entries: 200/s, 20k/day, 5M/year or '100 tasks/s' (default: 100/s)", of_needs,
+       stated_load(business.load), requirement},
+      {"peak", "RATE", "the highest load that the cluster must carry (default: a quarter more than --load)", of_needs, stated_load(business.peak), requirement},
+      {"busiest-day", "N", "the instances of the busiest day, such as 150k", of_advise,
+       count(business.busiest_day, 1, 8e9, "a number of instances, such as 150k"), requirement},
+      {"busy-hours", "N", "the hours in which a day's instances start (default for a whole installation: 8)", of_advise, hours(business.busy_hours), requirement},
+      {"working-days", "N", "the days on which a year's instances start (default for a whole installation: 250)", of_advise,
+       count(business.working_days, 1, 366, "a number of days from 1 to 366"), requirement},
+      {"tasks", "N", "the tasks of one process instance; if you do not know, take 10 (default: 1)", of_advise,
+       count(business.tasks, 0, 10'000, "a number from 0 to 10,000"), requirement},
+      {"bpmn", "FILE", "count tasks and records from this process; repeat it for the processes that it calls", of_advise, texts(business.bpmn), requirement},
+      {"process", "ID", "which process of the BPMN files (default: the first that no other one calls)", of_advise, text(business.process_name), requirement},
+      {"branch", "ID=SHARE", "how often a sequence flow or boundary event is taken, such as rejected=5%; may be repeated", of_advise,
+       texts(business.branches), requirement},
+      {"repeat", "ID=N", "how often a multi-instance or loop activity runs; may be repeated", of_advise, texts(business.repeats), requirement},
+      {"payload", "SIZE", "the variables of one instance, such as 11KB (default: 0.5KiB)", of_advise, payload(business.payload_bytes), requirement},
+      {"duration", "TIME", "how long an instance runs, such as 5days", of_advise, duration(business.runs_for, 1ms, century, "a duration such as 5days"), requirement},
+      {"running", "N", "instead of --duration: the instances that run at the same time, such as 1M", of_advise,
+       count(business.running, 1, 1e10, "a number of instances, such as 1M"), requirement},
+      {"whole", "", "size the whole installation, not only the brokers; --tasks, --bpmn and the next five imply it", of_advise, flag(business.whole), requirement},
+      {"retention", "TIME", "how long history is kept (default: 30days)", of_advise, duration(business.retention, 1min, century, "a duration such as 30days"), requirement},
+      {"optimize-retention", "TIME", "the same in Optimize (default: as --retention if it is given, else 180days)", of_advise,
+       duration(business.optimize_retention, 1min, century, "a duration such as 180days"), requirement},
+      {"storage", "KIND", "the secondary storage: elasticsearch (default), opensearch or rdbms", of_advise,
+       choice(business.storage, "elasticsearch opensearch rdbms"), requirement},
+      {"hosting", "KIND", "own or managed storage (default: managed where the cloud sells it)", of_advise, choice(business.hosting, "own managed"), requirement},
+      {"with", "NAME,...", "further programs: optimize, web-modeler, console", of_advise,
+       list(business.with, is_optional_program, "some of optimize, web-modeler and console, with commas between them"), requirement},
+      {"latency", "TIME", "the most that 99 of 100 instances may take, without their workers, such as 500ms", of_advise,
+       duration(business.latency, 1ms, 24h, "a duration such as 500ms"), Option::recorded | Option::in_requirements},
+      {"currency", "CODE", "the currency of budget and bill, such as EUR (default: that of the budget or of the prices)", of_advise,
+       text(business.currency, is_currency_code, "a currency such as EUR"), requirement},
+      {"sites", "YAML", "your own data centres instead of a cloud; easier in a file of requirements", of_advise,
+       yaml(premises, read_sites, &Premises::sites_text, "up to three sites, such as '{berlin: {halls: 2}, hamburg: {}, leipzig: {small: true}}'"),
+       shaping | Option::in_designs},
+      {"round-trips", "YAML", "the round-trip times between them", of_advise,
+       yaml(premises, read_round_trips, &Premises::trips_text, "a time such as 6ms, or '[{between: [berlin, hamburg], rtt: 6ms}]'"), shaping | Option::in_designs},
+      {"machines", "YAML", "the machines that you can get there, with their prices", of_advise,
+       yaml(premises, read_machines, &Premises::machines_text, "machines such as '{small: {cores: 4, memory: 16GiB, price: 120 EUR/month}}'"),
+       shaping | Option::in_designs},
+      {"disk-price", "AMOUNT", "what a GiB of disk costs there a month (default: it is part of the machines' prices)", of_advise, disk_price(premises),
+       shaping | Option::in_designs},
       {"uptime", "SHARE", "the availability that you need, such as 99.95%", of_needs,
        share(a.needs.uptime, above_0, below_1, "a share of time below 100 %, such as 99.95%"), Option::recorded | Option::in_requirements},
       {"promise", "SHARE", "the availability that 95 of 100 months must reach, such as 99.9%", of_advise,
        share(a.needs.promise, above_0, below_1, "a share of time below 100 %, such as 99.9%"), Option::recorded | Option::in_requirements},
-      {"budget", "AMOUNT", "the most that it may cost a month, such as 2000", of_needs, budget(a.needs.budget), Option::recorded | Option::in_requirements},
+      {"budget", "AMOUNT", "the most that it may cost a month, such as 2000 or 2500EUR", of_needs, budget(a.needs.budget), Option::recorded | Option::in_requirements},
       {"zones", "N", "the smallest number of zones (default: 3)", of_needs, whole(a.needs.zones, 1, most_zones_of_a_region), Option::recorded | Option::in_requirements},
       {"max-loss", "TIME", "the most recent data that may be lost with a region, such as 1h; 0s: none (default: 24h)", of_advise,
        duration(a.needs.lost_data, 0s, century, "a duration such as 1h, or 0s"), shaping | Option::in_requirements},
       {"max-recovery", "TIME", "the longest mean time to recover from the permanent loss of a region, such as 1h", of_advise,
        duration(a.needs.recovery, 0s, century, "a duration such as 1h"), Option::recorded | Option::in_requirements},
-      {"platform", "NAME", "kubernetes (default) or vm", of_advise, choice(a.needs.platform, "kubernetes vm"), shaping | Option::in_designs},
+      {"platform", "NAME", "kubernetes (default), openshift, vm or bare-metal", of_advise, choice(a.needs.platform, "kubernetes openshift vm bare-metal"), shaping | Option::in_designs},
       {"clients", "PLACE", "whether clients are inside the region (default) or outside", of_advise, text(a.needs.clients, "inside outside"), shaping | Option::in_designs},
       {"coverage", "HOURS", "when people are on call (default: 24x7)", of_advise, text(a.needs.coverage, "24x7 16x7 12x5 8x5"), shaping | Option::in_designs},
       {"machine", "TYPE", "the machine type of the brokers (default: the cheapest that carries the load)", of_needs, text(a.needs.machine), shaping | Option::in_designs},

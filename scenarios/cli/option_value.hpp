@@ -27,6 +27,7 @@ struct OptionValue {
   std::string words{};                                 // The possible values, separated by blanks. "@profiles" stands for the names of all profiles.
   std::string setting{};                               // If the option is short for '--set PATH=VALUE': this path.
   bool may_repeat = false;
+  std::function<Errors(const Node& node)> read_node{};  // If the value is YAML: reads it from a file, with the places of its errors.
 };
 
 OptionValue flag(bool& out);                                  // The option has no value.

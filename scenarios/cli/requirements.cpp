@@ -1,6 +1,7 @@
 #include "scenarios/cli/requirements.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <vector>
 
 #include "scenarios/cli/option_table.hpp"
@@ -40,7 +41,19 @@ Result<Arguments> with_requirements(const Arguments& typed, std::string_view tex
     if (std::find(seen.begin(), seen.end(), entry.key) != seen.end()) errors.push_back({entry.place, "'" + entry.key + "' is given twice"});
     seen.push_back(entry.key);
     if (typed.has_typed(entry.key)) continue;
+    if (option->value.read_node) {
+      const Errors found = option->value.read_node(entry.value);
+      errors.insert(errors.end(), found.begin(), found.end());
+      continue;
+    }
+    if (option->placeholder[0] == '\0') {
+      if (entry.value.text == "true") option->value.read("");
+      if (entry.value.text != "true" && entry.value.text != "false") errors.push_back({entry.value.place, "'" + entry.key + "' needs true or false"});
+      continue;
+    }
     std::vector<std::string> values;
+    for (const Node::Entry& pair : entry.value.entries)
+      if (option->value.may_repeat) values.push_back(pair.key + '=' + pair.value.text);
     for (const Node& item : entry.value.items) values.push_back(item.text);
     if (entry.value.kind == Node::Kind::scalar) values.push_back(entry.value.text);
     const bool is_repeated = option->value.may_repeat;
@@ -52,6 +65,8 @@ Result<Arguments> with_requirements(const Arguments& typed, std::string_view tex
     errors.push_back({entry.value.place, "'" + entry.key + "' needs " + expected});
   }
   if (!errors.empty()) return fail(std::move(errors));
+  if (!typed.has_typed("bpmn"))
+    for (std::string& path : arguments.needs.business.bpmn) path = (std::filesystem::path(file).parent_path() / path).string();
   return arguments;
 }
 

@@ -1,0 +1,90 @@
+// What an advice says beyond its own scope: the whole installation around the chosen brokers, and the assumptions that matter most.
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "scenarios/advise/advice.hpp"
+#include "scenarios/advise/installation.hpp"
+#include "scenarios/advise/reading.hpp"
+
+namespace nines::scenarios {
+
+void Adviser::add_whole(Advice& advice) {
+  const Candidate& choice = advice.choice.value();
+  const Scenario& scenario = choice.evaluation->scenario();
+  const Cluster& cluster = scenario.clusters[choices_.cluster];
+  if (cluster.support.storages.empty() || cluster.load.kind != Load::Kind::process_instances) return;
+  advice.whole = choice;
+  if (choice.design.installation != nullptr) return;
+  const InstallationSizer sizer(needs_, offer_, *catalogs_, scenario);
+  Design design = choice.design;
+  design.installation = std::make_shared<const Installation>(sizer.on_own_nodes(design.site));
+  // A large server of one's own has room for everything, if its broker keeps half of it.
+  if (const auto beside = offer_.is_own ? sizer.next_to_brokers(design.site, design.brokers) : std::nullopt) {
+    const MachineType& machine = scenario.topology.pools.front().machine;
+    Design together = design;
+    together.installation = std::make_shared<const Installation>(*beside);
+    together.resources = {machine.cores / 2.0, machine.memory_bytes / 2};
+    if (sizer.fits(together, machine)) design.installation = together.installation;
+  }
+  auto whole = scenario_of(needs_, offer_, design, *catalogs_);
+  if (!whole) {  // The scenario to improve has parts of the same names.
+    advice.whole.reset();
+    return;
+  }
+  const Evaluation evaluation = judge_.rank(std::move(*whole));
+  advice.whole->design = design;
+  advice.whole->figures = figures_of(evaluation, choices_.cluster);
+  advice.whole->evaluation = std::make_shared<const Evaluation>(evaluation);
+  advice.whole_scenario = scenario_text(needs_, offer_, design);
+}
+
+// Searches only the location, the replicas and the disk type of the choice, and does not solve any availability.
+std::optional<double> Adviser::cost_with_usual_tasks(const Design& choice) const {
+  Needs needs = needs_;
+  needs.business.tasks = Business::usual_tasks;
+  const auto narrow = [&](Choices& choices) {
+    choices.keep([&](const Arrangement& layout) {
+      const Site& site = choices.sites[layout.site];
+      return site.regions == choice.site.regions && site.fallback == choice.site.fallback && layout.copies == std::max(3, choice.copies);
+    });
+    choices.disks = {choice.disk};
+  };
+  const auto other = of(needs, *catalogs_, {.jobs = jobs_, .narrow = narrow});
+  if (!other) return std::nullopt;
+  Adviser& adviser = **other;
+  const Aim aim{.per_s = adviser.needs_.load(), .peak_per_s = adviser.needs_.least_capacity(), .carries = Aim::Carries::always};
+  const auto design = adviser.judge_.cheapest(aim, [&](std::uint64_t one) { return adviser.choices_.has_enough_memory(one); });
+  return design && std::isfinite(adviser.figures_[*design].cost) ? std::optional(adviser.figures_[*design].cost) : std::nullopt;
+}
+
+void Adviser::add_warnings(Advice& advice) {
+  const Candidate& choice = advice.choice.value();
+  const auto money = [&](double amount) { return analysis::money_said(amount, offer_.currency); };
+  if (advice.whole && !needs_.start && !needs_.business.describes_process()) {
+    const auto cost = cost_with_usual_tasks(choice.design);
+    advice.warnings.push_back("Each process is assumed to have one task. With ten, Camunda's rule of thumb, " +
+                              (cost ? "the whole installation costs about " + money(*cost) + " a month" : std::string("it needs a much larger cluster")) +
+                              ". Give --tasks or --bpmn.");
+  }
+  const double budget = aim().cost;
+  if (advice.whole && advice.whole->figures.cost > budget && choice.figures.cost <= budget)
+    advice.warnings.push_back(fmt::format("The whole installation costs {} a month, which is more than the budget of {}. To apply the budget to it, add --whole.",
+                                          money(advice.whole->figures.cost), money(budget)));
+  const auto capacity = choice.evaluation->metric(choices_.cluster, analysis::named::throughput_healthy);
+  const double low = capacity ? capacity->band_low.value_or(choice.figures.healthy) : choice.figures.healthy;
+  const double needed = needs_.peak_per_s ? needs_.peak() : needs_.load();
+  if (advice.fits && low < needed * (1 - 1e-9))
+    advice.warnings.push_back(fmt::format("This design has no margin: at the low end of its range it carries {} of the {}. No design with a margin meets the other requirements.",
+                                          analysis::rate_said(low), analysis::rate_said(needed)));
+  if (choice.design.site.fallback == Site::Fallback::local_backups)
+    advice.warnings.push_back(needs_.has_own_sites() ? "There is no second site, so the backups are lost with the cluster."
+                                                     : offer_.title + " has no second region in " + needs_.business.data_in +
+                                                           ", so the backups stay in the cluster's region and are lost with it.");
+}
+
+}  // namespace nines::scenarios

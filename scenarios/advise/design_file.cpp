@@ -1,0 +1,263 @@
+// Writes the scenario of a design.
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/text.hpp"
+#include "scenarios/advise/file_keys.hpp"
+#include "scenarios/advise/installation.hpp"
+#include "scenarios/advise/lines.hpp"
+#include "scenarios/schema/rewrite.hpp"
+#include "sim/base/check.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// A YAML text in which the comments after lines start in the same column.
+class Page {
+ public:
+  void line(const std::string& text, const std::string& comment = {}) {
+    constexpr std::size_t column = 38;
+    text_ += text;
+    if (!comment.empty()) text_.append(text.size() + 2 > column ? 2 : column - text.size(), ' ') += "# " + comment;
+    text_ += '\n';
+  }
+  void keys(const std::vector<FileKey>& all, const std::string& indent) {
+    for (const FileKey& key : all) {
+      line(indent + key.name + (key.value.empty() ? ":" : ": " + key.value), key.remark);
+      keys(key.below, indent + "  ");
+    }
+  }
+  void section(const char* name, const std::vector<FileKey>& all) {
+    if (all.empty()) return;
+    line(std::string(name) + ':');
+    keys(all, "  ");
+    line("");
+  }
+  void remark(const std::string& text) {
+    constexpr std::size_t columns = 110;
+    text_ += text.empty() ? "#\n" : text.size() > columns ? analysis::wrapped(text, "# ", columns) : "# " + text + '\n';
+  }
+  std::string take() { return std::move(text_); }
+
+ private:
+  std::string text_;
+};
+
+void append(std::vector<FileKey>& keys, const std::vector<FileKey>& more) { keys.insert(keys.end(), more.begin(), more.end()); }
+
+std::string price_value(const cost::Money& price) { return cost::decimal(price.micros, 0) + ' ' + price.currency + "/month"; }
+
+std::vector<FileKey> machine_keys(const Premises& premises) {
+  std::vector<FileKey> keys;
+  keys.reserve(premises.machines.size());
+  for (const Premises::Machine& one : premises.machines) {
+    const MachineType& type = one.machine.type;
+    keys.push_back({type.name, fmt::format("{{cores: {}, memory: {}{}, price: {}}}", type.cores, size_value(type.memory_bytes),
+                                           one.has_speed ? fmt::format(", speed: {}", type.speed) : "", price_value(one.machine.month.value_or(cost::Money{})))});
+  }
+  return keys;
+}
+
+void write_distances(const Premises& premises, const Site& site, Page& page) {
+  if (!site.is_own || site.regions.size() < 2) return;
+  page.line("  distances:");
+  for (auto a = site.regions.begin(); a != site.regions.end(); ++a)
+    for (auto b = std::next(a); b != site.regions.end(); ++b)
+      page.line(fmt::format("    - {{between: [{}, {}], rtt: {{p50: {}ms}}}}", a->name, b->name,
+                            analysis::shortest(static_cast<double>(premises.round_trip(a->name, b->name).value_or(0s).count()) / 1e6)));
+}
+
+void write_topology(const Needs& needs, const Offer& offer, const Design& design, const Remarks& remarks, const InstallationKeys& more, Page& page) {
+  const char* faults = offer.is_own ? ", faults: on-prem" : needs.has_pods() ? "" : ", faults: cloud-vm";
+  page.line(fmt::format("catalogs: {{prices: {}, distances: {}{}}}", offer.has_prices ? offer.cloud : "none", offer.distances, faults));
+  page.line("");
+  page.line("topology:");
+  if (!needs.clients.empty()) page.line("  clients: " + needs.clients);
+  page.line("  regions:", design.site.is_own ? "Each site is a region, and its halls are zones." : "");
+  for (const Site::Region& region : design.site.regions) {
+    const std::string list = regions_value({.regions = {region}});
+    page.line("    - " + list.substr(1, list.size() - 2));
+  }
+  write_distances(needs.premises, design.site, page);
+  if (needs.has_own_sites()) page.keys({{.name = "machines", .below = machine_keys(needs.premises)}}, "  ");
+  std::vector<FileKey> pools{{.name = "brokers",
+                              .below = {{"zones", pool_zones_value(design.site)},
+                                        {"nodes", std::to_string(design.brokers), remarks.nodes},
+                                        {"type", design.machine, remarks.type},
+                                        {"disk", fmt::format("{{type: {}, size: {}Gi}}", design.disk, design.disk_gib), remarks.disk}}}};
+  append(pools, more.pools);
+  page.keys({{.name = "nodePools", .below = pools}}, "  ");
+  page.line("");
+}
+
+std::vector<FileKey> load_keys(const Needs& needs, const Remarks& remarks) {
+  const Business& business = needs.business;
+  const auto size = [&](const char* usual) { return business.payload_bytes ? size_value(*business.payload_bytes) : usual; };
+  if (!is_camunda(needs)) return {{"appends", rate_text(needs.load())}, {"size", size("1KiB"), business.payload_bytes ? "" : remarks.load}};
+  const LoadProfile profile = profile_of(needs);
+  const std::string rate_remark = profile.hours < 24 ? "In the busy hours." : "";
+  std::vector<FileKey> keys{{"processInstances", rate_text(needs.load()), business.describes_process() ? rate_remark : remarks.load}};
+  const auto rounded = [](double number) { return analysis::shortest(std::round(number * 100) / 100); };
+  if (business.describes_process()) keys.push_back({"tasksPerInstance", rounded(business.tasks_each())});
+  if (business.process) {
+    keys.push_back({"recordsPerInstance", rounded(business.process->records), "Counted from the BPMN process."});
+    keys.push_back({"appendsPerInstance", rounded(business.process->appends)});
+  }
+  keys.push_back({"payload", size("0.5KiB"), business.payload_bytes ? "" : "Assumed. Put your own."});
+  return keys;
+}
+
+std::string resources_value(const Resources& resources) {
+  const std::string cpu = resources.cpu > 0 ? fmt::format("cpu: {:g}, ", resources.cpu) : "";
+  return fmt::format("{{{0}memory: {1}, requests: {{{0}memory: {1}}}}}", cpu, size_value(resources.memory_bytes));
+}
+
+std::vector<FileKey> cluster_keys(const Needs& needs, const Design& design, const Remarks& remarks) {
+  std::vector<FileKey> keys{{"profile", needs.profile, remarks.profile}, {"nodePool", "brokers"}, {"brokers", std::to_string(design.brokers), remarks.brokers}};
+  if (design.partitions > 1 || is_camunda(needs)) keys.push_back({"partitions", std::to_string(design.partitions), remarks.partitions});
+  keys.push_back({"replication", std::to_string(design.copies), remarks.copies});
+  if (const std::vector<Site::Region>& sites = design.site.regions; design.site.has_small_third)
+    keys.push_back({"placement",
+                    fmt::format("{{zoneAware: [{{zone: {}, replicas: 2, priority: 1000}}, {{zone: {}, replicas: 2, priority: 500}}, {{zone: {}, "
+                                "replicas: 1, priority: 10}}]}}",
+                                sites[0].name, sites[1].name, sites[2].name)});
+  if (design.state_bytes > 0) keys.push_back({"state", size_value(design.state_bytes), "Of the running instances in one partition."});
+  if (design.resources.memory_bytes > 0) keys.push_back({"resources", resources_value(design.resources)});
+  keys.push_back({.name = "load", .below = load_keys(needs, remarks)});
+  return keys;
+}
+
+// The scenario that the user gave, with the settings of the design.
+std::string changed(const Needs& needs, const Offer& offer, const Design& design, const Remarks& remarks) {
+  const Start& start = needs.start.value();
+  std::vector<Setting> settings = all_settings_of(needs, design);
+  settings.insert(settings.end(), start.paths.begin(), start.paths.end());
+  if (start.load) settings.push_back(*start.load);
+  if (!start.currency.empty() && offer.currency != start.currency) settings.push_back({"costs.convertTo", offer.currency});
+  if (design.replications > 0) settings.push_back({"simulation.replications", std::to_string(design.replications)});
+  std::vector<std::string> lines;
+  for (const Expectation& line : written_lines(needs, offer)) lines.push_back(line.text);
+  if (!lines.empty()) settings.push_back({"expect", fmt::format("- {}", fmt::join(lines, "\n- "))});
+  Page page;
+  for (const std::string& line : remarks.head) page.remark(line);
+  auto text = rewritten(start.text, start.file, settings, page.take());
+  SIM_CHECK(text.has_value(), "a scenario that was read can be changed");
+  return std::move(*text);
+}
+
+// A region that is lost just before a backup is complete takes the interval and the duration of that backup with it.
+std::string backup_value(const Needs& needs, const Site& site) {
+  const char* place = site.fallback == Site::Fallback::local_backups ? ", place: same-region" : "";
+  if (!needs.lost_data || needs.may_lose() == 0s) return fmt::format("{{every: {}{}}}", duration_value(Needs::usual_lost_data), place);
+  const Duration takes = std::min<Duration>(1min, *needs.lost_data / 2);  // An assumption, as in the default of operations.backup.takes.
+  return fmt::format("{{every: {}, takes: {}{}}}", duration_value(*needs.lost_data - takes), duration_value(takes), place);
+}
+
+// A whole installation always has backups, because replicas do not undo a mistake.
+bool has_backups(const Needs& needs, const Design& design) {
+  return design.installation != nullptr || design.site.is_own || (needs.may_lose() > Duration{0} && !design.site.fails_over());
+}
+
+std::vector<FileKey> operation_keys(const Needs& needs, const Design& design, const Remarks& remarks) {
+  using enum Site::Fallback;
+  const Site& site = design.site;
+  std::vector<FileKey> keys{{"platform", needs.has_pods() ? "kubernetes" : Enum<Platform>::word(needs.runs_on())}};
+  if (needs.runs_on() == Platform::openshift) keys.push_back({"reserved", "{cpu: 1, memory: 3Gi}", "Of each node, for OpenShift. Assumed."});
+  if (!needs.coverage.empty()) keys.push_back({"coverage", needs.coverage});
+  if (design.installation != nullptr && design.copies > 2) keys.push_back({"maxUnavailable", "1", "The disruption budget."});
+  if (has_backups(needs, design)) keys.push_back({"backup", backup_value(needs, site), remarks.backup});
+  if (site.fails_over())
+    keys.push_back({"failover", "{}"});
+  else if (site.fallback == warm_standby)
+    keys.push_back({"standby", "{kind: warm}", "In " + site.fallback_site + '.'});
+  else if (site.fallback == cold_standby && needs.may_lose() > Duration{0})
+    keys.push_back({"standby", "{}"});
+  return keys;
+}
+
+std::vector<FileKey> cost_keys(const Needs& needs, const Offer& offer, const Design& design) {
+  std::vector<FileKey> keys;
+  if (offer.has_prices && (offer.is_own || offer.currency != "USD")) keys.push_back({"currency", offer.currency});
+  if (offer.is_own && needs.has_pods()) keys.push_back({"kubernetesFee", "false"});
+  if (needs.premises.disk_price) keys.push_back({"disks", fmt::format("{{{}: {{perGiB: {}}}}}", offer.disk, price_value(*needs.premises.disk_price))});
+  if (has_backups(needs, design)) keys.push_back({"backups", "{kept: 7}"});
+  if (const double share = profile_of(needs).mean_per_s() / needs.load(); share < 0.99)
+    keys.push_back({"traffic", fmt::format("{{meanLoad: {}%}}", std::ceil(100 * share)), "The load is not constant."});
+  return keys;
+}
+
+}  // namespace
+
+std::string FileKey::flow() const {
+  if (!value.empty()) return value;
+  std::vector<std::string> parts;
+  parts.reserve(below.size());
+  for (const FileKey& key : below) parts.push_back(key.name + ": " + key.flow());
+  return fmt::format("{{{}}}", fmt::join(parts, ", "));
+}
+
+std::string pool_zones_value(const Site& site) { return site.regions.size() == 1 ? site.regions.front().name + "/*" : zones_value(site); }
+
+std::string size_value(std::int64_t bytes) {
+  for (const auto& [unit, shift] : {std::pair{"Gi", 30}, {"Mi", 20}, {"Ki", 10}})
+    if (bytes > 0 && bytes % (std::int64_t{1} << shift) == 0) return std::to_string(bytes >> shift) + unit;
+  return bytes > 0 && bytes % 1000 == 0 ? std::to_string(bytes / 1000) + "kB" : std::to_string(bytes) + 'B';
+}
+
+std::vector<Setting> all_settings_of(const Needs& needs, const Design& design) {
+  const Start& start = needs.start.value();
+  std::vector<Setting> settings = settings_of(start, design);
+  if (design.installation == nullptr) return settings;
+  const std::string pool = start.pool.substr(std::string_view("topology.nodePools.").size());
+  InstallationKeys keys = keys_of(*design.installation, needs, design.site, pool);
+  if (!keys.pools.empty() && start.other_pools.empty()) keys.cluster.push_back({"nodePool", pool});
+  const auto add = [&](const std::string& section, const std::vector<FileKey>& all) {
+    for (const FileKey& key : all) settings.push_back({section + '.' + key.name, key.flow()});
+  };
+  add("topology.nodePools", keys.pools);
+  add(start.cluster, keys.cluster);
+  add("management", keys.management);
+  add("costs", keys.costs);
+  return settings;
+}
+
+std::string scenario_text(const Needs& needs, const Offer& offer, const Design& design, const Remarks& remarks) {
+  if (needs.start) return changed(needs, offer, design, remarks);
+  const InstallationKeys more = design.installation == nullptr ? InstallationKeys{} : keys_of(*design.installation, needs, design.site, "brokers");
+  Page page;
+  for (const std::string& line : remarks.head) page.remark(line);
+  page.line("apiVersion: nines/v1");
+  page.line("kind: Scenario");
+  page.line("metadata:");
+  page.line("  name: " + std::string(is_camunda(needs) ? "camunda" : needs.profile.substr(0, needs.profile.find('-'))) + '-' + offer.region);
+  page.line("  question: \"Does this cluster carry " + rate_text(needs.load()) + " all the time, and how available is it?\"");
+  page.line("");
+  write_topology(needs, offer, design, remarks, more, page);
+  std::vector<FileKey> cluster = cluster_keys(needs, design, remarks), costs = cost_keys(needs, offer, design);
+  append(cluster, more.cluster);
+  append(costs, more.costs);
+  page.section("cluster", cluster);
+  page.section("management", more.management);
+  page.section("operations", operation_keys(needs, design, remarks));
+  page.section("costs", costs);
+  if (!needs.has_pods() && !offer.is_own)
+    page.section("faults", {{"node-replacement", "{effect: stop}", "Its network disk is attached to the next machine."}});
+  if (design.replications > 0) {
+    page.line(fmt::format("simulation: {{replications: {}}}", design.replications), "More narrow the intervals, and take longer.");
+    page.line("");
+  }
+  page.line("expect:");
+  for (const Expectation& line : written_lines(needs, offer))
+    page.line("  - " + line.text, line.metric == analysis::named::uptime_all   ? "Every partition accepts writes."
+                                  : line.metric == analysis::named::demand_met ? remarks.uptime
+                                  : line.metric == analysis::named::cost_month ? remarks.budget
+                                                                               : "");
+  return page.take();
+}
+
+}  // namespace nines::scenarios

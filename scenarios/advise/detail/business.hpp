@@ -1,0 +1,101 @@
+// Requirements as a business states them: instances a day, tasks, how long history is kept, and where data must stay.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "scenarios/text/decode.hpp"
+#include "sim/base/time.hpp"
+
+namespace nines::scenarios {
+
+enum class StorageKind : std::uint8_t { elasticsearch, opensearch, rdbms };
+template <>
+struct Words<StorageKind> {
+  using enum StorageKind;
+  static constexpr std::pair<const char*, StorageKind> words[] = {{"elasticsearch", elasticsearch}, {"opensearch", opensearch}, {"rdbms", rdbms}};
+};
+
+enum class Hosting : std::uint8_t { own, managed };
+template <>
+struct Words<Hosting> {
+  static constexpr std::pair<const char*, Hosting> words[] = {{"own", Hosting::own}, {"managed", Hosting::managed}};
+};
+
+// A load in the user's units: so many instances or tasks in a second, a day or a year.
+struct StatedLoad {
+  double count = 0;
+  std::string unit = "s";  // As a scenario writes it: "day".
+  double unit_s = 1;
+  bool counts_tasks = false;
+
+  std::string text() const;  // As read_load() reads it: "20000/day", "100 tasks/s".
+};
+std::optional<double> read_count(std::string_view text);     // "150000", "150,000", "150k" or "1.5M"
+std::optional<StatedLoad> read_load(std::string_view text);  // "200/s", "20k/day", "5M a year" or "100 tasks/s"
+
+// What one instance of a BPMN process does, on average.
+struct CountedProcess {
+  std::string name;
+  double tasks = 0, records = 0, appends = 0;
+  std::vector<std::string> assumptions{};
+};
+
+struct Business {
+  std::optional<StatedLoad> load{}, peak{};
+  std::optional<double> busiest_day{};   // Instances that start on the busiest day.
+  std::optional<double> busy_hours{};    // The hours of a day in which they start.
+  std::optional<double> working_days{};  // Of a year.
+
+  std::optional<double> tasks{};  // Of one instance.
+  std::optional<std::int64_t> payload_bytes{};
+  std::optional<Duration> runs_for{};  // From the start of an instance to its end.
+  std::optional<double> running{};     // Instances that run at the same time.
+  // BPMN files, and what the user says about their paths. The caller counts them and sets `process`.
+  std::vector<std::string> bpmn{}, branches{}, repeats{};
+  std::string process_name{};
+  std::optional<CountedProcess> process{};
+
+  bool whole = false;
+  std::optional<Duration> retention{}, optimize_retention{};
+  std::optional<StorageKind> storage{};
+  std::optional<Hosting> hosting{};
+  std::vector<std::string> with{};  // "optimize", "web-modeler", "console"
+
+  std::optional<Duration> latency{};  // The 99th percentile of one instance, without the time of its workers.
+  std::string currency{};
+  std::string data_in{};  // A country or the EU.
+  bool is_named_by_city = false;  // The user named the region so. The adviser sets it.
+
+  // Sources: camunda-docs, sizing-your-environment.md@01130ec. Camunda's SaaS keeps history for so long (zeebe-chaos, 2026-07-09).
+  static constexpr double usual_tasks = 10, usual_busy_hours = 8, usual_working_days = 250;
+  static constexpr Duration usual_retention = 30 * 24h, usual_optimize_retention = 180 * 24h;
+
+  // Whether design and budget cover the whole installation, and not only the brokers.
+  bool covers_whole() const { return whole || tasks || retention || optimize_retention || storage || hosting || !with.empty() || !bpmn.empty() || process; }
+  bool describes_process() const { return tasks || process; }
+  double tasks_each() const { return tasks.value_or(process ? process->tasks : 1); }
+  bool has(std::string_view component) const;
+  Duration kept() const { return retention.value_or(usual_retention); }
+  Duration kept_in_optimize() const { return optimize_retention.value_or(retention.value_or(usual_optimize_retention)); }
+};
+
+// The load over time. A load that is stated for a day or longer arrives on working days and in busy hours, if the advice covers the whole
+// installation or the user describes them. Otherwise it is constant.
+struct LoadProfile {
+  double busy_per_s = 0;  // Instances a second in the busy hours of the busiest day.
+  double per_day = 0;     // On a usual working day.
+  double hours = 24, days = 365.25;
+
+  double mean_per_s() const { return per_day * days / seconds(year); }
+};
+LoadProfile profile_of(const Business& business, double per_s);  // `per_s` applies if the business states no load.
+double instances_per_s(const StatedLoad& load, const Business& business);
+
+double running_instances(const Business& business, const LoadProfile& profile);  // 0 if the user does not say how long they run.
+
+}  // namespace nines::scenarios

@@ -1,0 +1,34 @@
+// The keys of a scenario file as values, from which both a commented file and settings for an existing file are made.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/advise/design.hpp"
+
+namespace nines::scenarios {
+
+// A key with a value on its line, or with further keys below it.
+struct FileKey {
+  std::string name;
+  std::string value{};
+  std::string remark{};
+  std::vector<FileKey> below{};
+
+  std::string flow() const;  // Its value on one line.
+};
+
+// What an installation adds to each section of a scenario.
+struct InstallationKeys {
+  std::vector<FileKey> pools{}, cluster{}, management{}, costs{};
+};
+// `pool` is the name of the brokers' node pool.
+InstallationKeys keys_of(const Installation& installation, const Needs& needs, const Site& site, const std::string& pool);
+
+// The settings that turn the scenario to improve into this design, with its installation.
+std::vector<Setting> all_settings_of(const Needs& needs, const Design& design);
+
+std::string pool_zones_value(const Site& site);  // "eu-central-1/*"
+std::string size_value(std::int64_t bytes);      // "6Gi"
+
+}  // namespace nines::scenarios

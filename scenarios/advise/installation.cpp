@@ -1,0 +1,308 @@
+#include "scenarios/advise/installation.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/report/words.hpp"
+#include "scenarios/catalog/hardware.hpp"
+#include "scenarios/run/storage_of.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+constexpr double gibibyte = 0x1p30;
+
+// The history of one instance in one copy, from its records and its payload. The sources differ by a factor of three, and these figures are near
+// their upper end. For 101 records and 0.5 KB they give 41 and 16 KiB, where camunda-docs (sizing-your-environment.md@01130ec) has 57 and 21. For 135
+// records and 11 KB they give 65 and 42 KiB, where zeebe-chaos (2026-07-09) measured 24 and 39. No figure was found for a relational database, so
+// the same is assumed.
+struct HistoryRule {
+  double bytes_per_record, payloads;
+  double of(const Load& load) const { return bytes_per_record * load.records_per_instance + payloads * static_cast<double>(load.payload_bytes); }
+};
+constexpr HistoryRule operate_history{0.4 * 1024, 1}, optimize_history{0.15 * 1024, 2};
+
+constexpr double fullest_disk = 0.7;  // camunda-docs, sizing-self-managed.md@011ed0d
+// A node of Elasticsearch has a GiB of memory for so many GiB of disk. It is an assumption between the 32 of Camunda's load tests and the 160 of
+// Elastic's warm tier.
+constexpr double disk_per_memory = 50;
+constexpr int least_store_gib = 4, least_database_gib = 8;  // The second is that of Camunda's load tests.
+constexpr int store_disk_step = 16, least_store_disk = 32;
+constexpr double most_disk_bytes = 16'384 * gibibyte;
+constexpr int least_store_nodes = 3, most_store_nodes = 300, most_managed_vcpus = 64;
+constexpr int managed_gib_per_vcpu = 4;
+
+int disk_gib_for(double bytes) {
+  return static_cast<int>(std::clamp(store_disk_step * std::ceil(bytes / gibibyte / store_disk_step), 1.0 * least_store_disk, 1e6));
+}
+
+// A cluster in two regions has a complete storage in each of them.
+int storage_copies(const Site& site) { return site.regions.size() == 2 ? 2 : 1; }
+
+const std::vector<std::string>& storages_at(const VendorSupport& support, const Site& site) {
+  return site.regions.size() == 1 ? support.storages : site.regions.size() == 2 ? support.two_region_storages : support.more_region_storages;
+}
+
+bool is_listed(const std::vector<std::string>& storages, StorageKind kind) {
+  return std::find(storages.begin(), storages.end(), Enum<StorageKind>::word(kind)) != storages.end();
+}
+
+bool is_sold_managed(StorageKind kind, const Offer& offer) {
+  return !offer.is_own && (kind == StorageKind::rdbms || (kind == StorageKind::opensearch && offer.cloud == "aws"));
+}
+
+// The zone of each node, as the scenario deals them: over the regions first.
+std::vector<std::size_t> zones_of_nodes(const Site& site, int nodes) {
+  std::vector<std::size_t> zones;
+  const std::size_t regions = site.regions.size();
+  for (std::size_t n = 0; n < static_cast<std::size_t>(nodes); ++n)
+    zones.push_back(n % regions + regions * (n / regions % site.regions[n % regions].zones.size()));
+  return zones;
+}
+
+}  // namespace
+
+// What one complete store must do.
+struct InstallationSizer::Demand {
+  StorageKind kind = StorageKind::elasticsearch;
+  double cores = 0, iops = 0;  // Cores of speed 1.
+  double data_bytes = 0;
+
+  bool is_relational() const { return kind == StorageKind::rdbms; }
+  // Every server of a relational database has all data and takes all writes. Nodes of Elasticsearch share two copies.
+  double share(int nodes) const { return is_relational() ? 1 : 1.0 / nodes; }
+  double disk_bytes(int nodes) const { return data_bytes * (is_relational() ? 1 : 2) / fullest_disk * share(nodes); }
+  int memory_gib(int nodes) const {
+    return is_relational() ? least_database_gib : std::max(least_store_gib, static_cast<int>(std::ceil(disk_gib_for(disk_bytes(nodes)) / disk_per_memory)));
+  }
+  Store store(Hosting hosting, int nodes, double vcpus) const {
+    return {kind, hosting, nodes, vcpus, memory_gib(nodes), disk_gib_for(disk_bytes(nodes)), {}, data_bytes};
+  }
+};
+
+Site pool_site(Site site, int nodes) {
+  if (site.has_small_third) site.regions.pop_back();
+  site.has_small_third = false;
+  site.regions.resize(std::min(site.regions.size(), static_cast<std::size_t>(nodes)));
+  const std::size_t regions = site.regions.size();
+  for (std::size_t r = 0; r < regions; ++r) {
+    std::vector<std::string>& zones = site.regions[r].zones;
+    zones.resize(std::min(zones.size(), (static_cast<std::size_t>(nodes) + regions - 1 - r) / regions));
+  }
+  return site;
+}
+
+StorageKind storage_for(const Needs& needs, const VendorSupport& support, const Site& site) {
+  if (needs.business.storage) return *needs.business.storage;
+  const bool needs_database = site.regions.size() > 2 && is_listed(support.storages, StorageKind::rdbms);
+  return needs_database ? StorageKind::rdbms : StorageKind::elasticsearch;
+}
+
+std::optional<std::string> unsupported_installation(const Needs& needs, const VendorSupport& support, const Site& site) {
+  const std::string where = analysis::number_of(site.regions.size(), site.is_own ? "site" : "region", site.is_own ? "sites" : "regions");
+  const std::vector<std::string>& supported = storages_at(support, site);
+  if (const StorageKind kind = storage_for(needs, support, site); !is_listed(supported, kind) && !supported.empty())
+    return fmt::format("In {}, the release {} supports only {}, not {}", where, needs.profile, analysis::listed(supported), Enum<StorageKind>::word(kind));
+  // camunda-docs, dual-region.md@089a450
+  if (site.regions.size() > 1 && needs.business.has("optimize")) return "Camunda does not support Optimize in " + where;
+  return std::nullopt;
+}
+
+Result<void> check_business(const Needs& needs, const Offer& offer, const ProfileEntry& profile) {
+  const Business& business = needs.business;
+  const bool counts_tasks = (business.load && business.load->counts_tasks) || (business.peak && business.peak->counts_tasks);
+  if (profile.support.storages.empty() && (business.covers_whole() || business.runs_for || business.running || counts_tasks))
+    return fail(Place{}, "tasks, running instances, history and the whole installation are sized only for Camunda, not for " + needs.profile);
+  if (business.tasks && business.process) return fail(Place{}, "--bpmn counts the tasks: leave out --tasks");
+  if (business.runs_for && business.running) return fail(Place{}, "--running follows from --duration: give only one of them");
+  if (business.optimize_retention && !business.has("optimize")) return fail(Place{}, "--optimize-retention needs --with optimize");
+  if (business.storage && !is_listed(profile.support.storages, *business.storage))
+    return fail(Place{}, fmt::format("the release {} supports only {} as its storage", needs.profile, analysis::listed(profile.support.storages)));
+  if (business.hosting == Hosting::managed && !is_sold_managed(business.storage.value_or(StorageKind::elasticsearch), offer))
+    return fail(Place{}, "prices of a managed storage are known for --storage rdbms in the clouds, and for --storage opensearch on AWS");
+  if (!offer.is_own && (needs.runs_on() == Platform::bare_metal))
+    return fail(Place{}, "--platform bare-metal needs your own sites and machines: see 'nines help advise'");
+  if (business.busiest_day && business.load && *business.busiest_day < 0.999 * profile_of(needs).per_day)
+    return fail(Place{}, fmt::format("--busiest-day is less than the {} instances of a usual day", analysis::said(profile_of(needs).per_day)));
+  return {};
+}
+
+InstallationSizer::InstallationSizer(const Needs& needs, const Offer& offer, const Catalogs& catalogs, const Scenario& scenario)
+    : needs_(needs), offer_(offer), catalogs_(catalogs), scenario_(scenario), cluster_(scenario.clusters[needs.start ? needs.start->index : 0]) {}
+
+InstallationSizer::Demand InstallationSizer::demand_on(StorageKind kind, bool serves_operate, bool serves_optimize) const {
+  constexpr double rounding = 1.01;  // The storage must not miss the capacity by a hair.
+  Cluster cluster = cluster_;
+  cluster.storage = {.is_relational = kind == StorageKind::rdbms, .serves_optimize = serves_optimize};
+  const double records_per_s = rounding * needs_.least_capacity() * cluster.load.appends_per_instance * cluster.costs.service.exported;
+  const Business& business = needs_.business;
+  const double per_day = profile_of(needs_).per_day;
+  const auto kept = [&](const HistoryRule& rule, Duration time) { return per_day * seconds(time) / seconds(24h) * rule.of(cluster.load); };
+  const double running = running_instances(business, profile_of(needs_)) * operate_history.of(cluster.load);
+  return {.kind = kind,
+          .cores = records_per_s * storage_cpu_s(cluster),
+          .iops = records_per_s * storage_operations(cluster.storage),
+          .data_bytes = (serves_operate ? running + kept(operate_history, business.kept()) : 0) +
+                        (serves_optimize ? kept(optimize_history, business.kept_in_optimize()) : 0)};
+}
+
+double InstallationSizer::largest_disk(const std::string& machine) const {
+  for (const Premises::Machine& own : needs_.premises.machines)
+    if (own.machine.type.name == machine && own.disk_bytes > 0) return static_cast<double>(own.disk_bytes);
+  return most_disk_bytes;
+}
+
+// The cheapest machines that do it. If none do, those that come closest.
+Store InstallationSizer::own_store(const Demand& demand, const Site& site) const {
+  const auto disk = std::find_if(catalogs_.disks.begin(), catalogs_.disks.end(), [&](const DiskType& type) { return type.name == offer_.disk; });
+  Store best;
+  std::pair<double, double> least{std::numeric_limits<double>::infinity(), 0};  // How far it falls short, and its price.
+  for (std::size_t m = 0; m < offer_.machines.size(); ++m) {
+    const MachineType& machine = offer_.machines[m];
+    const Processor processor(machine);
+    const auto room_gib = static_cast<double>(room_on(machine, scenario_).memory_bytes) / gibibyte;
+    for (int nodes = least_store_nodes; nodes <= (demand.is_relational() ? least_store_nodes : most_store_nodes); nodes += least_store_nodes) {
+      Store store = demand.store(Hosting::own, nodes, machine.cores);
+      const double of_disk = disk == catalogs_.disks.end() ? 0 : limits_of(*disk, std::int64_t{store.disk_gib} << 30).iops;
+      const double iops = lower_limit(of_disk, machine.disk_iops);
+      const double use = std::max({1.0, demand.cores * demand.share(nodes) / processor.work(processor.vcpus()), store.memory_gib / std::max(0.1, room_gib),
+                                   iops > 0 ? demand.iops * demand.share(nodes) / iops : 0, store.disk_gib * gibibyte / largest_disk(machine.name)});
+      store.machine = machine.name;
+      if (const std::pair rank(use, nodes * offer_.prices[m]); rank < least) {
+        least = rank;
+        best = std::move(store);
+      }
+      if (use <= 1) break;
+    }
+  }
+  best.nodes *= storage_copies(site);
+  best.is_too_small = least.first > 1;
+  return best;
+}
+
+// Sizes double. A relational database has a standby in another zone, or a server in each of three regions.
+Store InstallationSizer::managed_store(const Demand& demand, const Site& site) const {
+  for (int nodes = least_store_nodes;; nodes += least_store_nodes) {
+    int vcpus = 2;
+    const auto is_enough = [&] {
+      return vcpus * busy_vcpu_speed() >= demand.cores * demand.share(nodes) && vcpus * managed_gib_per_vcpu >= demand.memory_gib(nodes);
+    };
+    while (!is_enough() && vcpus < most_managed_vcpus) vcpus *= 2;
+    const bool holds = is_enough() && (demand.is_relational() ? demand.disk_bytes(nodes) <= 4 * most_disk_bytes : demand.disk_bytes(nodes) <= most_disk_bytes);
+    if (!holds && !demand.is_relational() && nodes < most_store_nodes) continue;
+    Store store = demand.store(Hosting::managed, nodes, vcpus);
+    if (demand.is_relational() && site.regions.size() < 3) store.nodes = 2;
+    store.nodes *= storage_copies(site);
+    store.memory_gib = vcpus * managed_gib_per_vcpu;
+    store.is_too_small = !holds;
+    return store;
+  }
+}
+
+// The programs with the requests of the release's chart. Kubernetes moves a lost pod; elsewhere, and in several regions, a second process stands by.
+Installation InstallationSizer::without_nodes(const Site& site) const {
+  Installation installation{.disk = offer_.disk,
+                            .has_own_database = offer_.is_own,
+                            .needs_network = !needs_.start || !needs_.start->has_services,
+                            .is_in_cloud = !offer_.is_own};
+  const ServiceCatalog* catalog = catalogs_.services_of(cluster_.profile.name);
+  if (catalog == nullptr || (needs_.start && needs_.start->has_components)) return installation;
+  installation.storage = Store{.kind = storage_for(needs_, cluster_.support, site)};
+  const Business& business = needs_.business;
+  const auto named = [&](std::string_view name) { return [name](const ComponentSpec& spec) { return spec.name == name; }; };
+  installation.has_separate_identity = std::any_of(catalog->components.begin(), catalog->components.end(), named("database"));
+  const bool manages = business.has("web-modeler") || business.has("console") || !installation.has_separate_identity;
+  const auto is_wanted = [&](const ComponentSpec& spec) {
+    if (spec.name == "secondaryStorage" || spec.runs == Runs::brokers || spec.optional) return false;
+    if (spec.name.starts_with("optimize")) return business.has("optimize");
+    if (spec.name == "webModeler" || spec.name == "console") return business.has(spec.name == "console" ? "console" : "web-modeler");
+    if (spec.name == "database" || spec.name == "managementDatabase") return installation.has_own_database && spec.management == manages;
+    if (spec.name == "identityProvider") return !manages;
+    if (spec.name == "managementIdentity") return manages && (site.regions.size() == 1 || !business.with.empty());
+    return !spec.management || manages;
+  };
+  const int copies = needs_.has_pods() && site.regions.size() == 1 ? 1 : 2;
+  for (const ComponentSpec& spec : catalog->components)
+    if (is_wanted(spec))
+      installation.programs.push_back({spec.name, spec.stateless && !spec.single ? std::max(copies, spec.replicas) : spec.replicas, spec.request, spec.stateless});
+  return installation;
+}
+
+Packing InstallationSizer::packing_of(const Site& site, int nodes, const MachineType& machine, const std::vector<Program>& programs) const {
+  using Kind = Packing::Pod::Kind;
+  Packing packing{.room = room_on(machine, scenario_), .zone_of = zones_of_nodes(site, nodes)};
+  for (const Program& program : programs)
+    for (int r = 0; r < program.replicas; ++r)
+      packing.pods.push_back({program.request, program.is_stateless && needs_.has_pods() ? Kind::movable : Kind::stateful, static_cast<std::size_t>(r % nodes)});
+  return packing;
+}
+
+// The cheapest nodes on which the programs fit, also without a zone.
+void InstallationSizer::place_programs(const Site& site, Installation& installation) const {
+  constexpr int least_nodes = 2, most_nodes = 24;
+  double least = std::numeric_limits<double>::infinity();
+  installation.machine = offer_.machines.back().name;
+  installation.nodes = most_nodes;
+  for (std::size_t m = 0; m < offer_.machines.size(); ++m) {
+    const MachineType& machine = offer_.machines[m];
+    if (!cluster_.support.arm && is_arm(machine.name)) continue;
+    for (int nodes = least_nodes; nodes <= most_nodes && nodes * offer_.prices[m] < least; ++nodes) {
+      if (first_unplaced(packing_of(pool_site(site, nodes), nodes, machine, installation.programs))) continue;
+      least = nodes * offer_.prices[m];
+      installation.machine = machine.name;
+      installation.nodes = nodes;
+    }
+  }
+}
+
+Installation InstallationSizer::on_own_nodes(const Site& site) const {
+  Installation installation = without_nodes(site);
+  if (!installation.storage) return installation;
+  const StorageKind kind = installation.storage->kind;
+  const bool has_optimize = needs_.business.has("optimize"), is_relational = kind == StorageKind::rdbms;
+  const Demand demand = demand_on(kind, true, has_optimize && !is_relational);
+  const bool is_managed = is_sold_managed(kind, offer_) && needs_.business.hosting != Hosting::own;
+  installation.storage = is_managed ? managed_store(demand, site) : own_store(demand, site);
+  if (has_optimize && is_relational) installation.reports = own_store(demand_on(StorageKind::elasticsearch, false, true), site);
+  place_programs(site, installation);
+  return installation;
+}
+
+std::optional<Installation> InstallationSizer::next_to_brokers(const Site& site, int brokers) const {
+  Installation installation = on_own_nodes(site);
+  if (!installation.storage || installation.storage->hosting == Hosting::managed) return std::nullopt;
+  const bool is_relational = installation.storage->kind == StorageKind::rdbms;
+  const int nodes = is_relational ? least_store_nodes : brokers / storage_copies(site);
+  if (nodes < least_store_nodes || nodes * storage_copies(site) > brokers) return std::nullopt;
+  const Demand demand = demand_on(installation.storage->kind, true, needs_.business.has("optimize") && !is_relational);
+  double slowest = std::numeric_limits<double>::infinity();
+  for (const MachineType& machine : offer_.machines) slowest = std::min(slowest, Processor(machine).speed(machine.cores));
+  installation.storage = demand.store(Hosting::own, nodes, std::max(2.0, std::ceil(demand.cores * demand.share(nodes) / slowest)));
+  installation.storage->nodes *= storage_copies(site);
+  installation.machine.clear();
+  installation.nodes = 0;
+  return installation;
+}
+
+bool InstallationSizer::fits(const Design& design, const MachineType& machine) const {
+  const Installation* all = design.installation.get();
+  const bool is_shared = all != nullptr && all->shares_machines();
+  std::vector<Program> programs;
+  double disk_gib = design.disk_gib;
+  if (is_shared) {
+    const Store& store = all->storage.value();
+    programs = all->programs;
+    programs.push_back({"secondaryStorage", store.nodes, {store.vcpus, std::int64_t{store.memory_gib} << 30}, false});
+    disk_gib += store.disk_gib;
+  }
+  Packing packing = packing_of(design.site, is_shared ? design.brokers : 1, machine, programs);
+  const Resources broker{std::max(design.resources.cpu, cluster_.request.cpu), std::max(design.resources.memory_bytes, cluster_.request.memory_bytes)};
+  for (std::size_t node = 0; node < packing.zone_of.size(); ++node) packing.pods.push_back({broker, Packing::Pod::Kind::broker, node});
+  return disk_gib * gibibyte <= largest_disk(machine.name) && !first_unplaced(packing);
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,90 @@
+// Sizes everything that runs next to the brokers by rules, so that the search over brokers does not multiply: the secondary storage, the other
+// programs and their nodes, and the database for log-ins.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/advise/design.hpp"
+#include "scenarios/run/pods.hpp"
+
+namespace nines::scenarios {
+
+// Elasticsearch, OpenSearch or a relational database.
+struct Store {
+  StorageKind kind = StorageKind::elasticsearch;
+  Hosting hosting = Hosting::own;
+  int nodes = 0;  // In all regions together.
+  // Of each node.
+  double vcpus = 0;
+  int memory_gib = 0, disk_gib = 0;
+  std::string machine{};  // Empty if it is managed, or if it runs on the brokers' machines.
+  double data_bytes = 0;  // The history, without replicas.
+  bool is_too_small = false;  // No machines on offer are enough.
+};
+
+struct Program {
+  std::string name;  // Of its component: "connectors".
+  int replicas = 1;
+  Resources request;
+  bool is_stateless = true;
+};
+
+struct Installation {
+  std::optional<Store> storage{};  // Absent if the scenario to improve describes its own components.
+  std::optional<Store> reports{};  // Optimize needs Elasticsearch next to a relational database.
+  std::vector<Program> programs{};
+  std::string machine{};  // Of the programs' nodes; empty if they run on the brokers' machines.
+  int nodes = 0;
+  std::string disk{};                  // The type of all disks.
+  bool has_own_database = false;       // The database for log-ins is one of the programs. Otherwise the cloud runs it.
+  bool has_separate_identity = false;  // The release has an Identity with its database even without a management cluster.
+  bool needs_network = true;           // Load balancers and NAT gateways are not on the bill yet.
+  bool is_in_cloud = true;
+
+  bool shares_machines() const { return storage && machine.empty(); }
+  bool is_too_small() const { return (storage && storage->is_too_small) || (reports && reports->is_too_small); }
+};
+
+// The zones of a pool with so many nodes. They leave out a small third site, and zones that would stay empty.
+Site pool_site(Site site, int nodes);
+
+// The kind of storage for a location: the one that the user asked for, or else the first that the release supports there.
+StorageKind storage_for(const Needs& needs, const VendorSupport& support, const Site& site);
+// A sentence without its full stop if the release does not support the installation at this location.
+std::optional<std::string> unsupported_installation(const Needs& needs, const VendorSupport& support, const Site& site);
+// Fails if the requirements contradict each other or the product, wherever it runs.
+Result<void> check_business(const Needs& needs, const Offer& offer, const ProfileEntry& profile);
+
+class InstallationSizer {
+ public:
+  // `scenario` is that of any design for these needs. All arguments must outlive the object.
+  InstallationSizer(const Needs& needs, const Offer& offer, const Catalogs& catalogs, const Scenario& scenario);
+
+  // With node pools of their own for the storage and for the programs.
+  Installation on_own_nodes(const Site& site) const;
+  // With all pods on the machines of the brokers. Absent if the storage cannot be spread over so many.
+  std::optional<Installation> next_to_brokers(const Site& site, int brokers) const;
+  // Whether the brokers of a design, and the pods that share their machines, fit on this type.
+  bool fits(const Design& design, const MachineType& machine) const;
+
+ private:
+  struct Demand;
+  Installation without_nodes(const Site& site) const;
+  Demand demand_on(StorageKind kind, bool serves_operate, bool serves_optimize) const;
+  Store own_store(const Demand& demand, const Site& site) const;
+  Store managed_store(const Demand& demand, const Site& site) const;
+  void place_programs(const Site& site, Installation& installation) const;
+  Packing packing_of(const Site& site, int nodes, const MachineType& machine, const std::vector<Program>& programs) const;
+  double largest_disk(const std::string& machine) const;
+
+  const Needs& needs_;
+  const Offer& offer_;
+  const Catalogs& catalogs_;
+  const Scenario& scenario_;
+  const Cluster& cluster_;
+};
+
+}  // namespace nines::scenarios

@@ -1,0 +1,142 @@
+// Writes an installation as keys of a scenario.
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "analysis/report/words.hpp"
+#include "scenarios/advise/file_keys.hpp"
+#include "scenarios/advise/installation.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+constexpr int boot_disk_gib = 32;
+constexpr int identity_database_vcpus = 2, identity_database_gib = 32;  // The smallest server that is not burstable.
+constexpr int opensearch_masters = 3;                                   // As in camunda-deployment-references@e33e88a.
+
+const Program* program_named(const Installation& installation, std::string_view name) {
+  const auto found = std::find_if(installation.programs.begin(), installation.programs.end(), [&](const Program& one) { return one.name == name; });
+  return found == installation.programs.end() ? nullptr : &*found;
+}
+
+FileKey pool_key(const char* name, const Site& site, int nodes, const std::string& machine, const std::string& disk, int disk_gib, std::string remark) {
+  std::vector<std::string> zones;
+  for (const Site::Region& region : pool_site(site, nodes).regions)
+    for (const std::string& zone : region.zones) zones.push_back(region.name + '/' + zone);
+  return {.name = name,
+          .remark = std::move(remark),
+          .below = {{"zones", fmt::format("[{}]", fmt::join(zones, ", "))},
+                    {"nodes", std::to_string(nodes)},
+                    {"type", machine},
+                    {"disk", fmt::format("{{type: {}, size: {}Gi}}", disk, disk_gib)}}};
+}
+
+std::vector<FileKey> pool_keys(const Installation& installation, Site site) {
+  std::vector<FileKey> keys;
+  if (!installation.machine.empty())
+    keys.push_back(pool_key("programs", site, installation.nodes, installation.machine, installation.disk, boot_disk_gib,
+                            site.zones() > 1 ? "The other programs. They also fit without a zone." : "The other programs."));
+  site.has_small_third = false;  // The third node of a database decides between the two others, like the fifth broker.
+  const auto add = [&](const char* name, const std::optional<Store>& store, const char* what) {
+    if (store && !store->machine.empty())
+      keys.push_back(pool_key(name, site, store->nodes, store->machine, installation.disk, store->disk_gib,
+                              fmt::format("{}: {} without replicas.", what, analysis::size_said(store->data_bytes))));
+  };
+  add("storage", installation.storage, "History");
+  add("reports", installation.reports, "Elasticsearch for Optimize, only on the bill");
+  return keys;
+}
+
+FileKey storage_key(const Store& store, const std::string& brokers_pool) {
+  FileKey key{.name = "secondaryStorage", .below = {{"kind", store.kind == StorageKind::rdbms ? "postgresql" : Enum<StorageKind>::word(store.kind)}}};
+  const std::string memory = fmt::format("memory: {}Gi", store.memory_gib);
+  if (store.hosting == Hosting::managed)
+    key.below.insert(key.below.end(), {{"runs", "external"}, {"replicas", std::to_string(store.nodes)}, {"resources", fmt::format("{{cpu: {:g}}}", store.vcpus)}});
+  else if (store.machine.empty())
+    key.below.insert(key.below.end(), {{"runs", "process"}, {"replicas", std::to_string(store.nodes)}, {"nodePool", brokers_pool},
+                                       {"resources", fmt::format("{{cpu: {0:g}, requests: {{cpu: {0:g}, {1}}}}}", store.vcpus, memory)}});
+  else
+    key.below.insert(key.below.end(), {{"runs", "process"}, {"replicas", std::to_string(store.nodes)}, {"nodePool", "storage"},
+                                       {"resources", fmt::format("{{requests: {{{}}}}}", memory)}});
+  return key;
+}
+
+bool is_of_management(const Program& program) {
+  return program.name.starts_with("management") || program.name == "console" || program.name == "webModeler";
+}
+
+void add_components(const Installation& installation, const std::string& brokers_pool, InstallationKeys& keys) {
+  const std::string pool = installation.shares_machines() ? brokers_pool : "programs";
+  const bool manages = program_named(installation, "managementProvider") != nullptr;
+  std::vector<FileKey> own{storage_key(installation.storage.value(), brokers_pool)}, managed;
+  for (const Program& program : installation.programs) {
+    const std::string replicas = program.replicas > 1 ? fmt::format("replicas: {}", program.replicas) : "";
+    if (!is_of_management(program))
+      own.push_back({program.name, fmt::format("{{nodePool: {}{}{}}}", pool, replicas.empty() ? "" : ", ", replicas)});
+    else if (!replicas.empty())
+      managed.push_back({program.name, '{' + replicas + '}'});
+  }
+  const auto switch_off = [&](std::initializer_list<const char*> names, std::vector<FileKey>& section) {
+    for (const char* name : names)
+      if (program_named(installation, name) == nullptr) section.push_back({name, "off"});
+  };
+  switch_off({"optimize", "optimizeImporter"}, own);
+  if (manages) own.push_back({"identityProvider", "{runs: management}", "Keycloak."});
+  if (installation.has_separate_identity && program_named(installation, "database") == nullptr)
+    own.push_back({"database", manages ? "off" : "{runs: external}"});
+  keys.cluster.push_back({.name = "components", .below = own});
+  if (!manages) return;
+  switch_off({"console", "webModeler", "managementIdentity"}, managed);
+  if (!installation.has_own_database) managed.push_back({"managementDatabase", "{runs: external}"});
+  keys.management = {{"nodePool", pool}, {"manages", "[cluster]"}};
+  if (!managed.empty()) keys.management.push_back({.name = "components", .below = managed});
+}
+
+std::vector<FileKey> storage_services(const Installation& installation) {
+  const Store& store = installation.storage.value();
+  const auto vcpus = static_cast<int>(store.vcpus) * store.nodes;
+  const std::string disks = std::to_string(std::int64_t{store.disk_gib} * store.nodes), servers = fmt::format("{} x {:g} vCPUs", store.nodes, store.vcpus);
+  const double history_gib = std::ceil((store.data_bytes + (installation.reports ? installation.reports->data_bytes : 0)) / 0x1p30);
+  std::vector<FileKey> keys{{"object-storage", fmt::format("{:.0f}", history_gib), "GiB of incremental backups of the history."}};
+  const bool is_managed = store.hosting == Hosting::managed;
+  if (is_managed && store.kind == StorageKind::rdbms) {
+    keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(vcpus), servers + ", also for log-ins."}, {"postgres-storage", disks}});
+    return keys;
+  }
+  if (is_managed)
+    keys.insert(keys.end(), {{"opensearch-vcpu", std::to_string(vcpus), servers + '.'},
+                             {"opensearch.m5.large", std::to_string(opensearch_masters), "Dedicated masters."},
+                             {"opensearch-gp3", disks}});
+  if (!installation.has_own_database)
+    keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(identity_database_vcpus), "The database for log-ins."},
+                             {"postgres-storage", std::to_string(identity_database_gib)}});
+  return keys;
+}
+
+}  // namespace
+
+InstallationKeys keys_of(const Installation& installation, const Needs& needs, const Site& site, const std::string& pool) {
+  InstallationKeys keys{.pools = pool_keys(installation, site)};
+  std::vector<FileKey> services;
+  if (installation.needs_network) {
+    const bool has_standby = site.fallback == Site::Fallback::warm_standby;
+    services.push_back({"load-balancer", std::to_string(site.regions.size() - (site.has_small_third ? 1 : 0) + (has_standby ? 1 : 0))});
+    // A NAT gateway of Google serves a whole region.
+    if (installation.is_in_cloud) services.push_back({"nat-gateway", std::to_string(needs.cloud == "gcp" ? site.regions.size() : site.zones())});
+  }
+  if (installation.storage) {
+    const Store& store = *installation.storage;
+    add_components(installation, pool, keys);
+    const std::vector<FileKey> more = storage_services(installation);
+    if (installation.needs_network) services.insert(services.end(), more.begin(), more.end());
+    if (installation.shares_machines())
+      keys.costs.push_back({"secondaryStorage", fmt::format("{{nodes: {}, disk: {{type: {}, size: {}Gi}}}}",
+                                                            std::max<std::size_t>(1, static_cast<std::size_t>(store.nodes) / site.regions.size()),
+                                                            installation.disk, store.disk_gib)});
+  }
+  if (!services.empty()) keys.costs.push_back({.name = "services", .below = services});
+  return keys;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,151 @@
+#include "scenarios/advise/locations.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "scenarios/advise/installation.hpp"
+#include "scenarios/catalog/clouds.hpp"
+#include "scenarios/catalog/places.hpp"
+#include "scenarios/run/support.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+constexpr std::size_t most_useful_zones = 3;  // More are only useful if they are asked for.
+
+// The regions that a cluster may use besides its home, the nearest first.
+std::vector<const cost::Region*> other_regions(const Needs& needs, const cost::PriceBook& book, const cost::Region& home) {
+  std::vector<const cost::Region*> all;
+  for (const cost::Region* region : cost::regions_around(book, home.name)) {
+    const bool is_named = std::find(needs.regions.begin(), needs.regions.end(), region->name) != needs.regions.end();
+    const bool is_near = needs.business.data_in.empty() ? region->continent == home.continent : lies_in(*region, needs.business.data_in);
+    if (needs.regions.empty() ? is_near && !region->zones.empty() : is_named) all.push_back(region);
+  }
+  return all;
+}
+
+// Whether the area in which data must stay has a second region, for backups.
+bool has_second_region(const Needs& needs, const cost::PriceBook& book, const std::string& home) {
+  return needs.business.data_in.empty() || std::any_of(book.regions.begin(), book.regions.end(), [&](const cost::Region& region) {
+           return region.name != home && lies_in(region, needs.business.data_in);
+         });
+}
+
+Site::Region region_of(const cost::Region& region, std::size_t zones) {
+  std::vector<std::string> names = region.zones;
+  if (names.empty()) names = {"1"};
+  names.resize(std::min(zones, names.size()));
+  return {region.name, std::move(names)};
+}
+
+std::string too_few_zones(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {
+  const std::string there = offer.zones.size() == 1 ? "one zone" : std::to_string(offer.zones.size()) + " zones";
+  const cost::PriceBook* cloud = find_cloud(catalogs, offer.cloud);
+  const cost::Region* near = cloud == nullptr ? nullptr : cost::nearest_region(*cloud, offer.region, static_cast<std::size_t>(needs.least_zones()));
+  return offer.region + " has " + there + ", and " + std::to_string(needs.least_zones()) + " are needed. " +
+         (near == nullptr ? std::string() : "The nearest region that has them is " + near->name + ". ") + "With --zones " +
+         std::to_string(offer.zones.size()) + " the loss of a zone may stop the cluster";
+}
+
+std::vector<Site> cloud_sites(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {
+  const std::vector<std::string>& at_home = needs.start ? needs.start->zones : offer.zones;
+  std::vector<Site> sites;
+  for (std::size_t zones = 1; zones <= at_home.size(); ++zones)
+    if (zones <= most_useful_zones || zones == static_cast<std::size_t>(needs.least_zones()))
+      sites.push_back({.regions = {{offer.region, {at_home.begin(), at_home.begin() + static_cast<std::ptrdiff_t>(zones)}}}});
+  if (needs.start) return sites;  // Its other parts may depend on its region.
+  const cost::PriceBook* book = find_cloud(catalogs, offer.cloud);
+  const cost::Region* home = book == nullptr ? nullptr : cost::find_region(*book, offer.region);
+  if (home == nullptr) return sites;
+  if (!has_second_region(needs, *book, home->name))
+    for (Site& site : sites) site.fallback = Site::Fallback::local_backups;
+  const std::vector<const cost::Region*> others = other_regions(needs, *book, *home);
+  if (!others.empty() && is_camunda(needs))
+    sites.push_back({.regions = {region_of(*home, most_useful_zones), region_of(*others.front(), most_useful_zones)}});
+  if (others.size() >= 2) sites.push_back({.regions = {region_of(*home, 1), region_of(*others[0], 1), region_of(*others[1], 1)}});
+  return sites;
+}
+
+// One site with backups, a standby at the second, both sites with a failover, and all three.
+std::vector<Site> own_sites(const Needs& needs) {
+  using enum Site::Fallback;
+  const std::vector<Premises::DataCentre>& centres = needs.premises.sites;
+  std::vector<Site::Region> regions;
+  for (const Premises::DataCentre& centre : centres) {
+    Site::Region& region = regions.emplace_back(Site::Region{centre.name, {}});
+    for (int hall = 1; hall <= (centre.is_small ? 1 : centre.halls); ++hall) region.zones.push_back(fmt::format("hall-{}", hall));
+  }
+  if (regions.size() == 1) return {{.regions = regions, .fallback = local_backups, .is_own = true}};
+  std::vector<Site> sites;
+  for (const Site::Fallback fallback : {backups, warm_standby})
+    sites.push_back({.regions = {regions[0]}, .fallback = fallback, .fallback_site = regions[1].name, .is_own = true});
+  if (is_camunda(needs)) sites.push_back({.regions = {regions[0], regions[1]}, .fallback = backups, .is_own = true});
+  if (regions.size() > 2) sites.push_back({.regions = regions, .fallback = backups, .is_own = true, .has_small_third = centres.back().is_small});
+  return sites;
+}
+
+Result<void> settle_area(Needs& needs, const Offer& offer, const cost::PriceBook& book) {
+  std::string& area = needs.business.data_in;
+  if (area.empty()) return {};
+  const auto named = area_named(area);
+  if (!named) return fail(Place{}, fmt::format("no cloud has a region in '{:.80}': --data-in needs eu, or a country such as germany or CH", area));
+  area = *named;
+  std::vector<std::string> used = needs.regions, inside;
+  used.push_back(offer.region);
+  for (const cost::Region& region : book.regions)
+    if (lies_in(region, area)) inside.push_back(region.name);
+  for (const std::string& name : used)
+    if (std::find(inside.begin(), inside.end(), name) == inside.end())
+      return fail(Place{}, fmt::format("{} is not in {}, where {} has {}", name, area, offer.title,
+                                       inside.empty() ? "no region" : fmt::format("{}", fmt::join(inside, ", "))));
+  if (inside.size() == 1 && (needs.lost_data || needs.recovery))
+    return fail(Place{}, fmt::format("{} has only one region in {}, and all data are lost with it: leave out --max-loss and --max-recovery, or "
+                                     "choose another cloud",
+                                     offer.title, area));
+  return {};
+}
+
+}  // namespace
+
+Site own_site(const Start& start) {
+  Site site;
+  for (const std::string& zone : start.occupied) {
+    const std::string name = zone.substr(0, zone.find('/'));
+    const auto known = std::find_if(site.regions.begin(), site.regions.end(), [&](const Site::Region& region) { return region.name == name; });
+    (known == site.regions.end() ? site.regions.emplace_back(Site::Region{name, {}}) : *known).zones.push_back(zone.substr(name.size() + 1));
+  }
+  return site;
+}
+
+std::vector<Site> sites_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {
+  if (needs.start && needs.start->keeps != Start::Keeps::nothing) return {own_site(*needs.start)};
+  std::vector<Site> sites = needs.has_own_sites() ? own_sites(needs) : cloud_sites(needs, offer, catalogs);
+  const VendorSupport& support = catalogs.profile(needs.profile)->support;
+  for (Site& site : sites) {
+    site.unsupported = unsupported_regions(needs.profile, support, site.regions.size()).value_or("");
+    if (site.unsupported.empty() && needs.business.covers_whole()) site.unsupported = unsupported_installation(needs, support, site).value_or("");
+  }
+  return sites;
+}
+
+Result<void> settle_places(Needs& needs, const Offer& offer, const Catalogs& catalogs) {
+  if (needs.premises.sites.size() == 1 && (needs.lost_data || needs.recovery))
+    return fail(Place{}, "with one site, all data are lost with it: name a second site, or leave out max-loss and max-recovery");
+  const cost::PriceBook* book = find_cloud(catalogs, offer.cloud);
+  if (offer.is_own || book == nullptr) return {};
+  if (needs.region != offer.region) needs.business.is_named_by_city = true;
+  needs.cloud = offer.cloud;
+  needs.region = offer.region;
+  const std::vector<std::string> known = regions_of(catalogs, offer.cloud);
+  for (std::string& name : needs.regions) {
+    if (const cost::Region* region = region_at(*book, name)) name = region->name;
+    if (std::find(known.begin(), known.end(), name) == known.end())
+      return fail(Place{}, offer.title + " has no region '" + name.substr(0, 80) + "'" + did_you_mean(name, known));
+  }
+  if (static_cast<std::size_t>(needs.least_zones()) > offer.zones.size() && !needs.start) return fail(Place{}, too_few_zones(needs, offer, catalogs));
+  return settle_area(needs, offer, *book);
+}
+
+}  // namespace nines::scenarios

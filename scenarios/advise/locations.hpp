@@ -1,0 +1,18 @@
+// The places at which `nines advise` tries to put a cluster: zones and regions of a cloud, or a company's own sites.
+#pragma once
+
+#include <vector>
+
+#include "scenarios/advise/design.hpp"
+
+namespace nines::scenarios {
+
+// Replaces the cities in Needs::regions by the names of their regions. Fails if a region is unknown, lies outside the area in which data must stay,
+// or has too few zones, and if no place is left for the backups that the requirements need.
+Result<void> settle_places(Needs& needs, const Offer& offer, const Catalogs& catalogs);
+
+std::vector<Site> sites_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs);
+
+Site own_site(const Start& start);  // The zones in which the cluster to improve runs.
+
+}  // namespace nines::scenarios
