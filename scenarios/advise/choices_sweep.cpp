@@ -8,6 +8,7 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/choices.hpp"
 #include "scenarios/advise/file_keys.hpp"
+#include "scenarios/advise/locations.hpp"
 #include "scenarios/text/node.hpp"
 #include "sim/base/check.hpp"
 
@@ -54,10 +55,11 @@ std::vector<Setting> settings_of_point(const Needs& needs, const Offer& offer, c
 }
 
 std::string layout_label(const Choices& choices, const Arrangement& layout) {
+  const Site& site = choices.sites[layout.site];
   const auto count = [](int number, const char* one, const char* many) { return analysis::number_of(static_cast<std::size_t>(number), one, many); };
-  return fmt::format("\"{}, {}, {}, {}{}\"", choices.sites[layout.site].words(), count(layout.brokers, "broker", "brokers"),
+  return fmt::format("\"{}, {}, {}, {}{}\"", site.is_own ? site_words(site) : site.words(), count(layout.brokers, "broker", "brokers"),
                      count(layout.partitions, "partition", "partitions"), count(layout.copies, "copy", "copies"),
-                     layout.resources.cpu > 0 ? fmt::format(", {:g} cores of shared machines", layout.resources.cpu) : "");
+                     layout.resources.cpu > 0 ? fmt::format(", {:g} shared cores", layout.resources.cpu) : "");
 }
 
 }  // namespace

@@ -109,6 +109,14 @@ Result<void> settle_area(Needs& needs, const Offer& offer, const cost::PriceBook
 
 }  // namespace
 
+std::string site_words(const Site& site) {
+  if (site.has_small_third) return "two sites and a small third";
+  if (site.is_own && site.regions.size() > 1) return site.fails_over() ? "two sites with a failover" : "three sites";
+  if (site.is_own) return site.fallback == Site::Fallback::warm_standby ? "a standby site" : "one site with backups";
+  if (site.regions.size() > 1) return std::to_string(site.regions.size()) + " regions";
+  return site.zones() == 1 ? "one zone" : std::to_string(site.zones()) + " zones";
+}
+
 Site own_site(const Start& start) {
   Site site;
   for (const std::string& zone : start.occupied) {

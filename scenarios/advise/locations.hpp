@@ -1,6 +1,7 @@
 // The places at which `nines advise` tries to put a cluster: zones and regions of a cloud, or a company's own sites.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "scenarios/advise/design.hpp"
@@ -12,6 +13,8 @@ namespace nines::scenarios {
 Result<void> settle_places(Needs& needs, const Offer& offer, const Catalogs& catalogs);
 
 std::vector<Site> sites_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs);
+
+std::string site_words(const Site& site);  // Without any names: "3 zones", "two sites with a failover".
 
 Site own_site(const Start& start);  // The zones in which the cluster to improve runs.
 

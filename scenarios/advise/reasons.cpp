@@ -11,6 +11,7 @@
 #include "analysis/report/format.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/installation.hpp"
+#include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/run/ranking_words.hpp"
 #include "scenarios/run/uncertain_design.hpp"
@@ -21,14 +22,6 @@ namespace {
 constexpr double any_price = std::numeric_limits<double>::infinity();
 
 std::string minutes_said(double minutes) { return analysis::time_said(60 * minutes); }
-
-std::string site_words(const Site& site) {
-  if (site.has_small_third) return "two sites and a small third";
-  if (site.is_own && site.regions.size() > 1) return site.fails_over() ? "two sites with a failover" : "three sites";
-  if (site.is_own) return site.fallback == Site::Fallback::warm_standby ? "a standby site" : "one site with backups";
-  if (site.regions.size() > 1) return std::to_string(site.regions.size()) + " regions";
-  return site.zones() == 1 ? "one zone" : std::to_string(site.zones()) + " zones";
-}
 
 // Rounded down, so that the text never promises too much.
 std::string rate_below(double per_s) {
