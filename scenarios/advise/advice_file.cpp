@@ -20,8 +20,8 @@ std::string left_out(const Advice& advice) {
 
 std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
   const Candidate& choice = *advice.choice;
-  std::vector<std::string> lines{"A cluster for " + rate_text(advice.needs.load()) + " (" + load_words(advice.needs) + ") in " + offer.region + " (" +
-                                 offer.title + "), found by 'nines advise' among " + analysis::grouped(advice.designs) + " designs."};
+  const std::string place = offer.is_own ? "in " + choice.design.site.words() : "in " + offer.region + " (" + offer.title + ')';
+  std::vector<std::string> lines{"A cluster for " + rate_text(advice.needs.load()) + " (" + load_words(advice.needs) + ") " + place + ", found by 'nines advise' among " + analysis::grouped(advice.designs) + " designs."};
   for (const std::string& missed : advice.missed) lines.push_back("ATTENTION: " + missed);
   for (const analysis::Alarm& alarm : advice.report.raised) lines.push_back("ATTENTION: " + alarm.text);
   for (const std::string& warning : advice.warnings) lines.push_back("Note: " + warning);

@@ -226,9 +226,11 @@ Installation InstallationSizer::without_nodes(const Site& site) const {
     return !spec.management || manages;
   };
   const int copies = needs_.has_pods() && site.regions.size() == 1 ? 1 : 2;
-  for (const ComponentSpec& spec : catalog->components)
-    if (is_wanted(spec))
-      installation.programs.push_back({spec.name, spec.stateless && !spec.single ? std::max(copies, spec.replicas) : spec.replicas, spec.request, spec.stateless});
+  constexpr int database_servers = 2;  // One is a standby.
+  for (const ComponentSpec& spec : catalog->components) {
+    const int least = spec.single ? 1 : spec.stateless ? copies : database_servers;
+    if (is_wanted(spec)) installation.programs.push_back({spec.name, std::max(least, spec.replicas), spec.request, spec.stateless});
+  }
   return installation;
 }
 

@@ -35,8 +35,7 @@ FileKey pool_key(const char* name, const Site& site, int nodes, const std::strin
 std::vector<FileKey> pool_keys(const Installation& installation, Site site) {
   std::vector<FileKey> keys;
   if (!installation.machine.empty())
-    keys.push_back(pool_key("programs", site, installation.nodes, installation.machine, installation.disk, boot_disk_gib,
-                            site.zones() > 1 ? "The other programs. They also fit without a zone." : "The other programs."));
+    keys.push_back(pool_key("programs", site, installation.nodes, installation.machine, installation.disk, boot_disk_gib, "Connectors, Keycloak and the like."));
   site.has_small_third = false;  // The third node of a database decides between the two others, like the fifth broker.
   const auto add = [&](const char* name, const std::optional<Store>& store, const char* what) {
     if (store && !store->machine.empty())
