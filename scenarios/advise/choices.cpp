@@ -31,9 +31,9 @@ constexpr std::size_t sizes_tried = 6;                // Beginning with the smal
 constexpr std::array<int, 4> per_broker{1, 2, 3, 4};  // Partitions for each broker, beyond the number that the load needs.
 constexpr int most_partitions = 256;                  // The worst distribution of leaders is not computed for more.
 
-// A disk has room for the log of at least so long without exports. Assumption: the secondary storage fails in the evening and is repaired in the
-// morning.
-constexpr Duration least_without_exports = 8h;
+// A disk has room for the log of at least so long without exports. Assumption: people who are on call repair the secondary storage within four
+// hours, and others in the morning. The disks of Camunda's load tests last 2.4 hours (zeebe-chaos, 2026-06-18).
+constexpr Duration repaired_on_call = 4h, repaired_next_morning = 8h;
 constexpr double share_for_full_disks = 0.05;  // Of the downtime that is allowed. Disks are larger if they would be full for longer.
 constexpr int least_disk_gib = 32, most_disk_gib = 16'384;
 
@@ -88,6 +88,7 @@ class Probe {
 // What a small cluster carries on the strongest machine type, and how much it stores.
 struct Measured {
   double broker_per_s = 0;       // Commands a second for each broker, with enough partitions.
+  double weakest_per_s = std::numeric_limits<double>::infinity();  // The same on the weakest type.
   double partition_per_s = 0;    // The most that a partition carries.
   double log_bytes_per_s = 0;    // Of all partitions, without copies.
   double kept_log_s = 0;         // The most log that a disk must hold, with exports or without.
@@ -102,7 +103,9 @@ double without_exports_s(const Needs& needs, const Evaluation& evaluation, std::
   if (!has_exporter(evaluation.scenario().clusters[cluster])) return 0;
   const double allowed = 1 - std::max(needs.asked_uptime(), needs.promise.value_or(0));
   const auto enough = analysis::FullDisks(evaluation.world(), cluster).time_for(share_for_full_disks * allowed);
-  return seconds(std::max(least_without_exports, enough.value_or(least_without_exports)));
+  const auto& operations = evaluation.scenario().operations;
+  const Duration least = !operations || operations->coverage == Operations{}.coverage ? repaired_on_call : repaired_next_morning;
+  return seconds(std::max(least, enough.value_or(least)));
 }
 
 Result<Measured> measure(const Needs& needs, const Probe& probe, const Choices& choices, bool has_partitions) {
@@ -127,6 +130,7 @@ Result<Measured> measure(const Needs& needs, const Probe& probe, const Choices& 
     const auto healthy = needs.start ? evaluation->metric(choices.cluster, analysis::named::throughput_healthy) : std::nullopt;
     const bool is_limited = healthy && healthy->binding && healthy->binding->resource == workload::Resource::write_limit;
     measured.broker_per_s = std::max(measured.broker_per_s, (is_limited ? one * most_partitions : all) / design.brokers);
+    measured.weakest_per_s = std::min(measured.weakest_per_s, all / design.brokers);
     measured.partition_per_s = std::max(measured.partition_per_s, one);
     const Cluster& cluster = evaluation->scenario().clusters[choices.cluster];
     measured.log_bytes_per_s = log_bytes_per_s(cluster.load) * needs.load() / std::max(1e-9, demand_of(cluster));
@@ -148,13 +152,16 @@ std::int64_t state_bytes(const Measured& measured, int partitions) {
   return std::llround(step * std::ceil(measured.running * (state_of_an_instance + measured.payload_bytes) / partitions / step));
 }
 
+// The disk that the running instances of one partition take, with snapshots.
+double stored_bytes(const Measured& measured, int partitions) {
+  return std::max(states_on_disk * static_cast<double>(state_bytes(measured, partitions)), disk_of_an_instance * measured.running / partitions);
+}
+
 // The size for the broker with the most replicas, in steps of `least_disk_gib`.
 int disk_gib(const Measured& measured, int brokers, int partitions, int copies) {
   const int replicas = most_replicas(brokers, partitions, copies);
   const double log = measured.log_bytes_per_s / partitions * measured.kept_log_s;
-  const double state = measured.running > 0 ? std::max(states_on_disk * static_cast<double>(state_bytes(measured, partitions)),
-                                                       disk_of_an_instance * measured.running / partitions)
-                                            : static_cast<double>(measured.state_bytes);
+  const double state = measured.running > 0 ? stored_bytes(measured, partitions) : static_cast<double>(measured.state_bytes);
   const double bytes = replicas * (log + state) + static_cast<double>(measured.footprint.free_for_commands);
   return static_cast<int>(std::min<double>(most_disk_gib, least_disk_gib * std::ceil(bytes / 0x1p30 / least_disk_gib)));
 }
@@ -177,6 +184,10 @@ class Layouts {
     const double needed = capacity / std::max(1e-9, measured.broker_per_s);
     const auto enough = std::find_if(sizes.begin(), sizes.end(), [&](int size) { return size >= needed; });
     first_ = std::min<std::size_t>(static_cast<std::size_t>(enough - sizes.begin()), sizes.size() - sizes_tried);
+    end_ = first_ + sizes_tried;
+    // A whole installation takes longer to price, so it leaves out the sizes beyond twice what the weakest machines need.
+    const bool grows_with_load = needs.business.covers_whole() && measured.running == 0;
+    while (grows_with_load && end_ > first_ + 2 && sizes[end_ - 2] * measured.weakest_per_s > 2 * capacity) --end_;
     const double for_load = measured.partition_per_s > 0 ? capacity / measured.partition_per_s : 1;
     needed_partitions_ = std::min<double>(most_partitions, std::max(for_load, measured.running * measured.payload_bytes / payload_of_a_partition));
   }
@@ -208,14 +219,14 @@ class Layouts {
   void add_across_regions(std::size_t index, const Site& site, int copies) {
     if (!has_partitions_) return add(index, copies, copies);
     const int zones = static_cast<int>(site.zones());
-    for (std::size_t i = first_; i < first_ + sizes_tried; ++i) add(index, (std::max(sizes[i], copies) + zones - 1) / zones * zones, copies);
+    for (std::size_t i = first_; i < end_; ++i) add(index, (std::max(sizes[i], copies) + zones - 1) / zones * zones, copies);
   }
 
   void add_usual(std::size_t index, const Site& site) {
     if (site.has_small_third) return add(index, 5, 5);
     if (site.is_own ? site.regions.size() == 1 && only_number(needs_, "copies") == 1 : site.zones() == 1) add(index, 1, 1);
     if (site.is_own && site.fails_over()) add(index, 4, 4);
-    for (std::size_t i = first_; i < first_ + sizes_tried; ++i) {
+    for (std::size_t i = first_; i < end_; ++i) {
       if (site.fails_over()) {
         // With four copies, each region has two. So many brokers fill three zones of both regions evenly.
         if (sizes[i] % 6 == 0) add(index, sizes[i], 4);
@@ -241,13 +252,13 @@ class Layouts {
     };
     if (std::any_of(all_.begin(), all_.end(), is_same)) return;
     const int gib = needs_.start && needs_.start->disk_gib > 0 ? needs_.start->disk_gib : disk_gib(measured_, brokers, partitions, copies);
-    all_.push_back({.site = site, .brokers = brokers, .partitions = partitions, .copies = copies, .disk_gib = gib, .state_bytes = state_bytes(measured_, partitions)});
+    all_.push_back({.site = site, .brokers = brokers, .partitions = partitions, .copies = copies, .disk_gib = gib, .state_bytes = state_bytes(measured_, partitions), .stored_bytes = stored_bytes(measured_, partitions)});
   }
 
   const Needs& needs_;
   const Measured& measured_;
   bool has_partitions_;
-  std::size_t first_ = 0;
+  std::size_t first_ = 0, end_ = 0;  // In `sizes`.
   double needed_partitions_ = 1;
   std::vector<Arrangement> all_;
 };
@@ -375,7 +386,8 @@ Design Choices::design(std::uint64_t index) const {
           .disk_gib = layout.disk_gib,
           .installation = layout.installation,
           .resources = layout.resources,
-          .state_bytes = layout.state_bytes};
+          .state_bytes = layout.state_bytes,
+          .stored_bytes = layout.stored_bytes};
 }
 
 Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {

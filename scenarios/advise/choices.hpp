@@ -28,6 +28,7 @@ struct Arrangement {
   std::shared_ptr<const Installation> installation{};
   Resources resources{};
   std::int64_t state_bytes{};
+  double stored_bytes{};
 };
 
 struct Choices {

@@ -58,6 +58,7 @@ struct Design {
   // Of each broker. Without CPU it has its machine for itself, and without memory it has no limit.
   Resources resources{};
   std::int64_t state_bytes{};  // Of a partition; 0: the default.
+  double stored_bytes{};       // What that state takes of a disk, with its snapshots.
 };
 
 std::string words_of(const Design& design, const Needs& needs);  // "3 brokers in 3 zones of eu-central-1"

@@ -34,6 +34,7 @@ constexpr int least_store_gib = 4, least_database_gib = 8;  // The second is tha
 constexpr int store_disk_step = 16, least_store_disk = 32;
 constexpr double most_disk_bytes = 16'384 * gibibyte;
 constexpr int least_store_nodes = 3, most_store_nodes = 300, most_managed_vcpus = 64;
+constexpr double effort_of_a_node = 0.01;  // At about the same price, fewer nodes are better.
 constexpr int managed_gib_per_vcpu = 4;
 
 int disk_gib_for(double bytes) {
@@ -172,7 +173,7 @@ Store InstallationSizer::own_store(const Demand& demand, const Site& site) const
       const double use = std::max({1.0, demand.cores * demand.share(nodes) / processor.work(processor.vcpus()), store.memory_gib / std::max(0.1, room_gib),
                                    iops > 0 ? demand.iops * demand.share(nodes) / iops : 0, store.disk_gib * gibibyte / largest_disk(machine.name)});
       store.machine = machine.name;
-      if (const std::pair rank(use, nodes * offer_.prices[m]); rank < least) {
+      if (const std::pair rank(use, nodes * offer_.prices[m] * (1 + effort_of_a_node * nodes)); rank < least) {
         least = rank;
         best = std::move(store);
       }
@@ -217,8 +218,8 @@ Installation InstallationSizer::without_nodes(const Site& site) const {
   installation.has_separate_identity = std::any_of(catalog->components.begin(), catalog->components.end(), named("database"));
   const bool manages = business.has("web-modeler") || business.has("console") || !installation.has_separate_identity;
   const auto is_wanted = [&](const ComponentSpec& spec) {
-    if (spec.name == "secondaryStorage" || spec.runs == Runs::brokers || spec.optional) return false;
-    if (spec.name.starts_with("optimize")) return business.has("optimize");
+    if (spec.name == "secondaryStorage" || spec.runs == Runs::brokers || spec.optional || spec.request == Resources{}) return false;
+    if (spec.name == "optimize") return business.has("optimize");
     if (spec.name == "webModeler" || spec.name == "console") return business.has(spec.name == "console" ? "console" : "web-modeler");
     if (spec.name == "database" || spec.name == "managementDatabase") return installation.has_own_database && spec.management == manages;
     if (spec.name == "identityProvider") return !manages;

@@ -80,7 +80,7 @@ void add_components(const Installation& installation, const std::string& brokers
     for (const char* name : names)
       if (program_named(installation, name) == nullptr) section.push_back({name, "off"});
   };
-  switch_off({"optimize", "optimizeImporter"}, own);
+  switch_off({"optimize"}, own);
   if (manages) own.push_back({"identityProvider", "{runs: management}", "Keycloak."});
   if (installation.has_separate_identity && program_named(installation, "database") == nullptr)
     own.push_back({"database", manages ? "off" : "{runs: external}"});

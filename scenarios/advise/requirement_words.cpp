@@ -85,7 +85,7 @@ SizedPart brokers_of(const Candidate& whole, const Needs& needs) {
                                  [&](const NodePool& one) { return one.name == cluster.pools.front(); });
   const std::int64_t memory = cluster.memory_limit_bytes > 0 ? cluster.memory_limit_bytes : pool->machine.memory_bytes;
   return {"Brokers", design.brokers, cluster.cpu_limit > 0 ? cluster.cpu_limit : pool->machine.cores, static_cast<double>(memory) / 0x1p30,
-          1.0 * design.disk_gib, design.machine, static_cast<double>(design.state_bytes) * design.partitions};
+          1.0 * design.disk_gib, design.machine, design.stored_bytes * design.partitions};
 }
 
 SizedPart part_of(const Store& store) {
@@ -141,14 +141,14 @@ const char* storage_called(const Store& store) {
 std::vector<Reason> installation_lines(const Candidate& whole, const Needs& needs) {
   const Installation& installation = *whole.design.installation;
   if (!installation.storage) return {};
-  std::vector<Reason> lines{{"Brokers", part_said(brokers_of(whole, needs), "state")},
+  std::vector<Reason> lines{{"Brokers", part_said(brokers_of(whole, needs), "running instances")},
                             {storage_called(*installation.storage), part_said(part_of(*installation.storage), "history")}};
   if (installation.reports) lines.push_back({storage_called(*installation.reports), part_said(part_of(*installation.reports), "Optimize's data")});
   std::vector<std::string> names;
   double vcpus = 0;
   for (const Program& program : installation.programs) {
     vcpus += program.replicas * program.request.cpu;
-    if (program.request.cpu > 0) names.push_back(program_called(program.name) + (program.replicas > 1 ? fmt::format(" ({})", program.replicas) : ""));
+    names.push_back(program_called(program.name) + (program.replicas > 1 ? fmt::format(" ({})", program.replicas) : ""));
   }
   const std::string where = installation.shares_machines() ? "the brokers' machines" : fmt::format("{} x {}", installation.nodes, installation.machine);
   lines.push_back({"Other programs", fmt::format("{}: {:.3g} vCPU on {}", analysis::listed(names), vcpus, where)});
@@ -161,7 +161,6 @@ analysis::Sheet installation_sheet(const Candidate& whole, const Needs& needs) {
   for (const auto& store : {installation.storage, installation.reports})
     if (store) parts.push_back(part_of(*store));
   for (const Program& program : installation.programs)
-    if (program.request.cpu > 0)
       parts.push_back({program_called(program.name), program.replicas, program.request.cpu, static_cast<double>(program.request.memory_bytes) / 0x1p30, 0,
                        installation.machine});
   analysis::Sheet sheet{.key = "installation",

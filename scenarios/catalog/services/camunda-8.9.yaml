@@ -26,7 +26,7 @@ components:
   optimize:
     {runs: process, stateless: true, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 1024Mi}, loss: "At once: no reports; nothing is lost.", source: "camunda-docs reference-architecture.md: needs Elasticsearch or OpenSearch, and management Identity"}
   optimizeImporter:
-    {runs: process, stateless: true, single: true, needs: [secondaryStorage], loss: "After a backlog: reports fall behind.", source: "camunda-docs reference-architecture.md: active on one process only"}
+    {runs: process, stateless: true, single: true, needs: [optimize], loss: "After a backlog: reports fall behind.", source: "camunda-docs reference-architecture.md: active on one process only"}
   connectors:
     {runs: process, stateless: true, needs: [gateway], requests: {cpu: 1, memory: 1024Mi}, loss: "At once: nothing calls out, and no call from outside starts anything.", source: "camunda-platform-helm 8.9: one process; camunda-docs: stateless"}
   console:

@@ -98,6 +98,18 @@ TEST(Advice, IsNoneWhereNothingIsEnough) {
   EXPECT_EQ(by_search(space, aim), std::nullopt);
 }
 
+// The storage and the other programs follow from rules, so only the brokers' machines and layouts differ.
+TEST(Advice, IsTheCheapestWholeInstallation) {
+  const Needs needs{.region = "eu-central-1", .per_s = 20, .business = {.tasks = 10, .retention = 24h}, .low_end = 0.65};
+  Choices all = *choices_for(needs, *offer_of(catalogs(), needs), catalogs());
+  all.keep([](const Arrangement& layout) { return layout.site == 2 && layout.copies == 3 && layout.partitions <= 6; });
+  const Small space = small(needs, {"m6g.large", "m6i.xlarge"}, all.layouts);
+  const Aim aim{.per_s = 20, .peak_per_s = needs.least_capacity(), .uptime = 0.9995};
+  const auto expected = by_brute_force(space, aim);
+  ASSERT_TRUE(expected);
+  EXPECT_EQ(by_search(space, aim), expected);
+}
+
 // A larger budget never gives a worse design, and a lower uptime never a dearer one.
 TEST(Advice, IsMonotonicInBudgetAndUptime) {
   const Small space =

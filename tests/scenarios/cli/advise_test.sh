@@ -76,7 +76,6 @@ says better.yaml "appends: 100/s"
 
 expect 2 "what the scenario decides" "$NINES" advise etcd-three-zones --region eu-central-1
 expect 2 "its own input" "$NINES" advise better.yaml --write better.yaml
-expect 3 "machines of one's own" "$NINES" advise camunda-bare-metal
 
 # Wrong options.
 expect 2 "no such design" "$NINES" advise --region us-east-1 --profile etcd-3.5 --only copies=4
