@@ -93,7 +93,7 @@ the Python package and notebooks.")
 set(CPACK_DEBIAN_DEV_PACKAGE_NAME libnines-dev)
 set(CPACK_DEBIAN_DEV_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS
-    "libboost-dev, libeigen3-dev, libhdf5-dev, libspdlog-dev, libfmt-dev, libyaml-cpp-dev, nlohmann-json3-dev, libexpected-dev")
+    "libboost-dev, libeigen3-dev, libhdf5-dev, libspdlog-dev, libfmt-dev, libyaml-cpp-dev, libpugixml-dev, nlohmann-json3-dev, libexpected-dev")
 set(CPACK_COMPONENT_DEV_DESCRIPTION
 "The simulated world with failure sources of one's own, the estimators and
 solvers, and the reader of scenarios, for find_package(nines). This package

@@ -1,6 +1,7 @@
 // libFuzzer target: no file makes an import crash or hang, and what it writes is a scenario that the reader takes. The first byte says which import
 // and for which chart; a byte 1, which no file may hold, parts one file from the next.
 #include <algorithm>
+#include <cmath>
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
@@ -8,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/import/bpmn.hpp"
 #include "scenarios/import/kubectl.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/catalogs.hpp"
@@ -24,12 +26,29 @@ void check_reasons(const Errors& errors) {
   render(errors, "");
 }
 
+// A BPMN file is counted without rules, and with rules for ids that the seed has.
+void check_process(std::string_view text) {
+  const ProcessRules with_rules{.shares = {{"again", 0.9}, {"late", 0.5}}, .repeats = {{"items", 3}}};
+  for (const ProcessRules& rules : {ProcessRules{}, with_rules}) {
+    const auto counts = count_process({{"file", std::string(text)}}, rules);
+    if (counts) {
+      SIM_CHECK(std::isfinite(counts->records) && counts->tasks >= 0 && counts->appends >= 3 && counts->records >= counts->appends, "the counts fit a load");
+    } else {
+      check_reasons(counts.error());
+    }
+  }
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   static const Catalogs catalogs = load_catalogs();
   std::string_view input(reinterpret_cast<const char*>(data), size);
   const auto choice = size == 0 ? 0u : static_cast<unsigned>(data[0]);
+  if (choice == '<') {
+    check_process(input);
+    return 0;
+  }
   const bool is_list = choice == '{';  // A list begins with it, and belongs to it.
   if (!input.empty() && !is_list) input.remove_prefix(1);
   std::vector<SourceFile> files;

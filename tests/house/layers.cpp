@@ -55,6 +55,7 @@ const std::vector<Library> libraries = {
     {"H5", {"analysis"}},
     {"nlohmann/", {"analysis", "scenarios"}},
     {"yaml-cpp/", {"scenarios"}},
+    {"pugixml.hpp", {"scenarios"}},
     {"boost/asio", {"scenarios"}},
     {"boost/crc.hpp", {"scenarios"}},  // Checksums of journals.
     {"boost/program_options", {"scenarios"}},
