@@ -279,7 +279,9 @@ class Counter {
   Work total_of(std::size_t index) const {
     const Scope& scope = model_.scopes[index];
     const Visits& visits = runs_[index].visits;
-    const auto unused = [&](const Element& event, double times) { return unused_subscription * (is_awaited(event.event.trigger) ? std::max(0.0, times) : 0); };
+    const auto unused = [&](const Element& event, double times) {
+      return unused_subscription * (is_awaited(event.event.trigger) ? std::max(0.0, times) : 0);
+    };
     Work total = scope.has_start_event || scope.is_ad_hoc ? Work{} : plain_event + sequence_flow;  // Zeebe needs a start event.
     for (std::size_t i = 0; i < scope.elements.size(); ++i) {
       const Element& element = scope.elements[i];
@@ -325,12 +327,15 @@ std::vector<std::string> phrases_of(const Defaults& defaults, const Model& model
   add(defaults.event_sub_processes, "1 event sub-process never runs", "{} event sub-processes never run");
   add(defaults.untyped_tasks, "1 task without a type counts as a service task", "{} tasks without a type count as service tasks");
   add(defaults.empty_sub_processes, "1 empty sub-process counts as one task", "{} empty sub-processes count as one task each");
-  add(defaults.unnamed_calls, "1 call activity names no process and counts as one task", "{} call activities name no process and count as one task each");
+  add(defaults.unnamed_calls, "1 call activity names no process and counts as one task",
+      "{} call activities name no process and count as one task each");
   add_names(defaults.missing, "the called process '{}' is not given and counts as one task",
             "the called process '{}' and {} others are not given and count as one task each");
   add_names(defaults.recursive, "the recursive call of '{}' counts as one task", "the recursive calls of '{}' and {} others count as one task each");
-  add(defaults.loose_flows, "1 sequence flow lacks a source or a target and is ignored", "{} sequence flows lack a source or a target and are ignored");
-  add(defaults.unconnected, "1 element is not connected to a start and is not counted", "{} elements are not connected to a start and are not counted");
+  add(defaults.loose_flows, "1 sequence flow lacks a source or a target and is ignored",
+      "{} sequence flows lack a source or a target and are ignored");
+  add(defaults.unconnected, "1 element is not connected to a start and is not counted",
+      "{} elements are not connected to a start and are not counted");
   return phrases;
 }
 

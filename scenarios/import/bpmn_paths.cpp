@@ -216,7 +216,8 @@ class Paths {
     if (exits.empty()) exits.swap(returns);
     if (exits.empty()) {
       // Three shares of 0.33 are close enough.
-      if (given < 0.99 - rounding) return report(at, "the shares of all branches of {} add up to {:g}; expected 1, or one branch without a share", given);
+      if (given < 0.99 - rounding)
+        return report(at, "the shares of all branches of {} add up to {:g}; expected 1, or one branch without a share", given);
       for (const std::size_t flow : branches) edges_[flow].chance /= given;
     }
     const double rest = given < 1 - rounding ? 1 - given : 0;

@@ -226,7 +226,8 @@ class DefinitionsReader {
       Element element = element_of(node, *kind);
       if (*kind == Kind::sub_process || *kind == Kind::event_sub_process) element.body = add_scope(node);
       Scope& scope = model_.scopes[index];
-      if (!element.label.id.empty()) positions_.emplace(element.label.id, Position{index, scope.elements.size(), code_of(reference_in(node, "default"))});
+      if (!element.label.id.empty())
+        positions_.emplace(element.label.id, Position{index, scope.elements.size(), code_of(reference_in(node, "default"))});
       scope.has_start_event |= *kind == Kind::start_event;
       scope.can_be_interrupted |= element.interrupts || element.event.trigger == Trigger::terminate;
       scope.elements.push_back(std::move(element));

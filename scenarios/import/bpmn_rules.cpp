@@ -85,7 +85,9 @@ class Targets {
     if (found == index.end()) return unknown(word);
     const auto usable = std::find_if(found->second.begin(), found->second.end(), [](const Target& one) { return one.value != nullptr; });
     const Target& target = usable == found->second.end() ? found->second.front() : *usable;
-    const auto error = [&](const std::string& what) { return Error{model_.place(*target.scope, *target.label), "'" + displayed(word) + "' " + what}; };
+    const auto error = [&](const std::string& what) {
+      return Error{model_.place(*target.scope, *target.label), "'" + displayed(word) + "' " + what};
+    };
     for (const Target& other : found->second) {
       if (other.value == target.value || other.value == nullptr) continue;
       if (other.label->id == target.label->id) return error("is the id of several elements; give them different ids, or write a name");

@@ -32,7 +32,8 @@ void check_process(std::string_view text) {
   for (const ProcessRules& rules : {ProcessRules{}, with_rules}) {
     const auto counts = count_process({{"file", std::string(text)}}, rules);
     if (counts) {
-      SIM_CHECK(std::isfinite(counts->records) && counts->tasks >= 0 && counts->appends >= 3 && counts->records >= counts->appends, "the counts fit a load");
+      SIM_CHECK(std::isfinite(counts->records) && counts->tasks >= 0 && counts->appends >= 3 && counts->records >= counts->appends,
+                "the counts fit a load");
     } else {
       check_reasons(counts.error());
     }

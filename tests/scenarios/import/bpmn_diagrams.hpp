@@ -48,7 +48,9 @@ inline std::string boundary(const std::string& id, const std::string& host, cons
   return element("boundaryEvent", id, definition, "attachedToRef='" + host + "' " + attributes);
 }
 
-inline std::string process(const std::string& id, const std::string& content) { return element("process", id, "\n" + content, "isExecutable='true'"); }
+inline std::string process(const std::string& id, const std::string& content) {
+  return element("process", id, "\n" + content, "isExecutable='true'");
+}
 inline std::string definitions(const std::string& content) {
   return "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' xmlns:zeebe='http://camunda.org/schema/zeebe/1.0'>\n" + content +
          "</definitions>\n";

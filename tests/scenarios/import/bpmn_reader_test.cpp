@@ -86,7 +86,8 @@ TEST(BpmnReader, ReadsNoExternalEntityAndNoDtd) {
 
 TEST(BpmnReader, ExpandsNoEntityBomb) {
   std::string text = "<!DOCTYPE definitions [<!ENTITY e0 'ha'>";
-  for (int i = 1; i <= 30; ++i) text += "<!ENTITY e" + std::to_string(i) + " '" + replaced("xxxxxxxxxx", 'x', "&e" + std::to_string(i - 1) + ";") + "'>";
+  for (int i = 1; i <= 30; ++i)
+    text += "<!ENTITY e" + std::to_string(i) + " '" + replaced("xxxxxxxxxx", 'x', "&e" + std::to_string(i - 1) + ";") + "'>";
   EXPECT_EQ(counted(text + "]>" + named("&e30;")).name, "&e30;");
 }
 
@@ -106,7 +107,8 @@ TEST(BpmnReader, CountsDeeplyNestedSubProcesses) {
 TEST(BpmnReader, CountsEachCalledProcessOnlyOnce) {
   const auto doubling = [](int levels) {
     std::string text;
-    for (int i = 0; i < levels; ++i) text += process("p" + std::to_string(i), replaced("xx", 'x', "<callActivity calledElement='p" + std::to_string(i + 1) + "'/>"));
+    for (int i = 0; i < levels; ++i)
+      text += process("p" + std::to_string(i), replaced("xx", 'x', "<callActivity calledElement='p" + std::to_string(i + 1) + "'/>"));
     return definitions(text);
   };
   EXPECT_EQ(tasks_of(doubling(30)), 1 << 30);

@@ -12,7 +12,8 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 
 constexpr double exact = 1e-9;
-const std::string timer = "<timerEventDefinition/>", message = "<messageEventDefinition/>", condition = "<conditionExpression>=x</conditionExpression>";
+const std::string timer = "<timerEventDefinition/>", message = "<messageEventDefinition/>",
+                  condition = "<conditionExpression>=x</conditionExpression>";
 const std::string for_each_item = "<multiInstanceLoopCharacteristics/>";
 
 std::string zeebe(const std::string& extension) { return "<extensionElements><zeebe:" + extension + "/></extensionElements>"; }
@@ -173,9 +174,9 @@ TEST(Bpmn, AnErrorThatTheDiagramThrowsReachesItsHandler) {
 
 TEST(Bpmn, EventSubProcessesAndCompensationsRunOnlyWithAShare) {
   const std::string cancel = element("startEvent", "cancelled", message) + tasks("b c") + flows("cancelled b c");
-  const std::string text = only(tasks("x") + element("subProcess", "cancel", cancel, "triggeredByEvent='true'") +
-                                boundary("undo", "x", "<compensateEventDefinition/>") + element("serviceTask", "refund", "", "isForCompensation='true'") +
-                                "<association sourceRef='undo' targetRef='refund'/>");
+  const std::string text =
+      only(tasks("x") + element("subProcess", "cancel", cancel, "triggeredByEvent='true'") + boundary("undo", "x", "<compensateEventDefinition/>") +
+           element("serviceTask", "refund", "", "isForCompensation='true'") + "<association sourceRef='undo' targetRef='refund'/>");
   EXPECT_THAT(counted(text).assumptions, ElementsAre("1 boundary event never occurs", "1 event sub-process never runs"));
   EXPECT_EQ(tasks_of(text, {{"cancel", 0.25}}), 1.5);
   EXPECT_EQ(tasks_of(text, {{"cancelled", 0.25}, {"undo", 0.5}}), 2);
@@ -197,8 +198,7 @@ TEST(Bpmn, MultiInstanceAndLoopActivitiesRepeat) {
 
 TEST(Bpmn, LinkEventsContinueAPath) {
   const std::string link = "<linkEventDefinition name='page 2'/>";
-  EXPECT_EQ(tasks_of(order(tasks("a b") + element("intermediateThrowEvent", "out", link) + element("intermediateCatchEvent", "in", link) +
-                           flows("start a out, in b end"))),
+  EXPECT_EQ(tasks_of(order(tasks("a b") + element("intermediateThrowEvent", "out", link) + element("intermediateCatchEvent", "in", link) + flows("start a out, in b end"))),
             2);
 }
 
@@ -260,7 +260,8 @@ TEST(Bpmn, CamundasRealisticLoadTestIsMetWithinAQuarter) {
                                 flows("start2 request receive extract end2");
   const std::string vendor = for_each_item + ends("4") + tasks("proof info") + each("eventBasedGateway", "wait") +
                              element("intermediateCatchEvent", "approved", message) + element("intermediateCatchEvent", "declined", message) +
-                             element("intermediateCatchEvent", "late", timer) + flows("start4 proof info wait approved end4, wait declined, wait late");
+                             element("intermediateCatchEvent", "late", timer) +
+                             flows("start4 proof info wait approved end4, wait declined, wait late");
   const std::string fraud = ends("3") + element("subProcess", "vendor", vendor) + each("businessRuleTask", "rate") + choices("sure") +
                             flows("start3 vendor rate sure end3");
   const std::string bank = ends() + element("subProcess", "documents", documents) + element("subProcess", "fraud", fraud) + choices("merge outcome") +
