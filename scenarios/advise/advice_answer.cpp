@@ -192,7 +192,7 @@ analysis::Book book_of(const Advice& advice) {
     for (std::size_t i = 1; i < advice.changes.size(); ++i) changes += (i + 1 == advice.changes.size() ? ", or if " : ", if ") + advice.changes[i];
     answer.lines.push_back({"Limits", changes});
   }
-  if (const auto assumed = assumptions_of(advice.needs); !assumed.empty()) answer.lines.push_back({"Defaults", analysis::listed(assumed)});
+  if (const auto assumed = assumptions_of(advice.needs); !assumed.empty()) answer.lines.push_back({"Defaults", analysis::plain(analysis::listed(assumed))});
   if (advice.simulated_years > 0)
     book.notes.push_back(fmt::format("The exact method cannot answer this design, so it was simulated for {} years.", analysis::said(advice.simulated_years)));
   book.sheets.push_back(design_sheet(advice));

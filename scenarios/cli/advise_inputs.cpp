@@ -11,6 +11,7 @@
 #include "analysis/export/sweep_reading.hpp"
 #include "scenarios/advise/advice_answer.hpp"
 #include "scenarios/advise/lines.hpp"
+#include "scenarios/cli/advise_process.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/recall.hpp"
@@ -25,6 +26,7 @@ namespace nines::scenarios {
 namespace {
 
 constexpr const char* start_attachment = "scenario to improve";
+constexpr std::string_view process_attachment = "process ";  // The name of its file follows.
 constexpr const char* choice_attachment = "number of the advised point";
 constexpr const char* answer_attachment = "answer of the advice";
 
@@ -85,6 +87,8 @@ tl::expected<AdviceInputs, Exit> from_designs(const Arguments& typed) {
     inputs.options = {.points = std::move(reading->points), .text = from.scenario_text};
   else
     log_warning(typed.from + " was written by another version of nines. Its requirements are used, and all designs are evaluated again");
+  for (const auto& [name, text] : from.attachments)
+    if (name.starts_with(process_attachment)) inputs.processes.push_back({name.substr(process_attachment.size()), text});
   // The recorded command has all requirements, also those of a file.
   if (inputs.arguments.operands.empty() || varies_regions(from.scenario_text)) return inputs;
   // Without attachments, the first design of the space stands for the scenario: it differs only in what the search changes.
@@ -126,8 +130,10 @@ std::string name_for_trace(const std::string& new_file, const std::string& text)
 }  // namespace
 
 tl::expected<AdviceInputs, Exit> advice_inputs(const Arguments& typed) {
-  if (!typed.from.empty()) return from_designs(typed);
-  return typed.operands.empty() ? AdviceInputs{.arguments = typed} : from_operand(typed);
+  auto inputs = !typed.from.empty() ? from_designs(typed) : typed.operands.empty() ? AdviceInputs{.arguments = typed} : from_operand(typed);
+  if (!inputs) return inputs;
+  if (const auto counted = count_bpmn(inputs->arguments.needs.business, inputs->processes); !counted) return tl::unexpected(counted.error());
+  return inputs;
 }
 
 Relocation relocation(const AdviceInputs& inputs, const std::string& new_file) {
@@ -155,6 +161,7 @@ std::vector<analysis::Provenance::Attachment> attachments_of(const AdviceInputs&
   if (advice.choice) all.push_back({choice_attachment, std::to_string(advice.choice->index)});
   const StoredAdvice stored{.answer = book_of(advice).answer, .cluster = cluster_of(advice.needs), .peak_per_s = advice.needs.least_capacity()};
   all.push_back({answer_attachment, stored_text(stored)});
+  for (const SourceFile& file : inputs.processes) all.push_back({std::string(process_attachment) + file.name, file.text});
   if (!inputs.start) return all;
   const Inputs& texts = inputs.start->inputs();
   if (texts.trace) all.push_back({relocated.trace, texts.trace->text});

@@ -17,6 +17,7 @@ struct AdviceInputs {
   Arguments arguments;            // With the requirements of a file or of an earlier search, but without those of `start`.
   std::optional<Source> start{};  // The scenario to improve.
   Adviser::Options options{};
+  std::vector<SourceFile> processes{};  // The files of --bpmn.
 };
 
 // Errors are logged.
