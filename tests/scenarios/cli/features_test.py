@@ -1,7 +1,10 @@
 """One design has one answer: each feature is crossed with each command. A new mechanism adds a row to FEATURES.
 
 Each cell must have the figures of `nines run` within the intervals, and the same alarms. The seed is fixed. With another one, two 95 % intervals
-around the same value are disjoint in less than 1 of 100 cases. To test some rows only, give their names as arguments.
+around the same value are disjoint in less than 1 of 100 cases.
+
+Without arguments, each row gets `nines run` and one of the other commands in turn. Rows that are named as arguments get all commands, and so do all
+rows with --all (features_long.sh).
 """
 import json
 import math
@@ -112,6 +115,10 @@ FEATURES = {
         {"topology": SMALL_DISKS, "cluster": cluster(components={"secondaryStorage": {"runs": "external"}}),
          "faults": {**FAULTS, "away": fault("external", "stop", 3, "40h")}}),
     "state-beyond-disk": Feature({"cluster": cluster(state="100GiB")}, alarms=("cannot_work", "cannot_work")),  # Nor do followers catch up.
+    "pods-without-room": Feature({"cluster": cluster(resources={"requests": {"memory": "15GiB"}})}, alarms=("cannot_work",)),
+    "own-machines": Feature(
+        {"topology": {**PLAIN["topology"], "machines": {"m6i.xlarge": {"cores": 6, "memory": "24GiB", "price": "120 EUR/month"}}},
+         "costs": {"disks": {"gp3": {"perGiB": "0.2 EUR/month"}}, "traffic": {"meanLoad": "25%"}}}),
     "two-clusters": Feature({"cluster": None, "clusters": {"orders": cluster(), "billing": cluster(replication=1)}}),
 }
 
@@ -270,10 +277,11 @@ def interval(metric):
     return metric["low"] or 0, math.inf if metric["high"] is None else metric["high"]
 
 
-def failures_of(name):
+def failures_of(name, is_whole):
     with tempfile.TemporaryDirectory() as folder:
         row = Row(name, folder)
-        for cell in (row.test_run, row.test_explain, row.test_compare, row.test_sweep, row.test_advise, row.test_report):
+        others = [row.test_explain, row.test_compare, row.test_sweep, row.test_advise, row.test_report]
+        for cell in [row.test_run] + (others if is_whole else [others[list(FEATURES).index(name) % len(others)]]):
             try:
                 cell()
             except (AssertionError, KeyError) as error:
@@ -282,8 +290,8 @@ def failures_of(name):
 
 
 failed = 0
-for name in sys.argv[1:] or FEATURES:
-    for failure in failures_of(name):
+for name in [word for word in sys.argv[1:] if word != "--all"] or FEATURES:
+    for failure in failures_of(name, is_whole=len(sys.argv) > 1 or name in ("plain", "incident")):
         print("FAILED:", failure, flush=True)
         failed = 1
 sys.exit(failed)

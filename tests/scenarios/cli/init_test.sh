@@ -19,28 +19,26 @@ if grep -q ATTENTION frankfurt.yaml; then fail "Frankfurt is not reached"; fi
 expect 0 "its own expectations, solved" "$NINES" run frankfurt.yaml --method exact
 expect 0 "its own expectations, simulated" "$NINES" run frankfurt.yaml --replications 200
 
-# Small and large clusters in every cloud. -o writes the same text as standard output.
+# Small clusters in every cloud; init_long.sh has large ones. -o writes the same text as standard output.
 sizes small-load.yaml --region us-east-1 --load 1000/day
-sizes large-load.yaml --region us-east-1 --load 2000/s
 sizes azure.yaml --cloud azure --region westeurope --load 50/s
 sizes google.yaml --cloud gcp --region europe-west1 --load 50/s
 expect 0 "to standard output" "$NINES" init --cloud gcp --region europe-west1 --load 50/s
 cmp -s out google.yaml || fail "standard output says something else"
 expect 0 "with -o" "$NINES" init --cloud gcp --region europe-west1 --load 50/s -o again.yaml
 cmp -s google.yaml again.yaml || fail "-o says something else"
-expect 0 "the expectations of large-load, whose backups only a simulation can restore" "$NINES" run large-load.yaml --replications 100
 for file in small-load azure google; do
   expect 0 "the expectations of $file" "$NINES" run $file.yaml --method exact
 done
 
 # Requirements that no cluster meets are reported in the file and on standard error.
-expect 0 "a budget that is too small" "$NINES" init poor.yaml --region eu-central-1 --load 200/s --budget 100
+expect 0 "a budget that is too small" "$NINES" init poor.yaml --region eu-central-1 --load 200/s --budget 100 --machine m6i.xlarge
 says err "The budget is too small"
 says poor.yaml "# ATTENTION: The budget is too small"
 expect 4 "its cost" "$NINES" run poor.yaml --method exact
-expect 0 "a load that no design carries" "$NINES" init huge.yaml --region eu-central-1 --load 90000/s
+expect 0 "a load that no design carries" "$NINES" init huge.yaml --region eu-central-1 --load 90000/s --machine m6i.large
 says err "No design on offer carries"
-expect 0 "an uptime that one region does not reach" "$NINES" init nines.yaml --region eu-central-1 --load 100/s --uptime 99.9999%
+expect 0 "an uptime that one region does not reach" "$NINES" init nines.yaml --region eu-central-1 --load 100/s --uptime 99.9999% --machine m6i.xlarge
 says nines.yaml "# ATTENTION: The cluster is expected to be available"
 
 # Wrong options.

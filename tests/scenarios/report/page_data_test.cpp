@@ -48,7 +48,11 @@ TEST(PageData, TheIncidentCountsEveryCommandOnce) {
 }
 
 TEST(PageData, EveryClusterIsThere) {
-  const Json answer = data_of("camunda-management-three");
+  const std::string one = "{profile: camunda-8.9, nodePool: orders, brokers: 1, replication: 1, load: {processInstances: 1/s}}";
+  const Json answer = data_of("camunda-management-three", {{"clusters", "{orders: " + one + ", claims: " + one + ", tests: " + one + '}'},
+                                                           {"catalogs.faults", "none"},
+                                                           {"faults", "{crash: {scope: node, effect: stop, rate: 4/year, duration: 1h}}"},
+                                                           {"simulation.replications", "2"}});
   ASSERT_EQ(answer.at("clusters").size(), 3U);
   EXPECT_EQ(answer.at("clusters").at(0).at("prefix"), answer.at("clusters").at(0).at("name").get<std::string>() + ".");
   for (const Json& cluster : answer.at("clusters")) EXPECT_TRUE(answer.at("causes").contains("attribution." + cluster.at("name").get<std::string>()));
