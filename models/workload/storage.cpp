@@ -12,7 +12,8 @@ SecondaryStorage without_nodes_at(SecondaryStorage storage, StoragePlace place, 
   const auto is_lost = [&](const SecondaryStorage::Node& node) { return node.*place == which; };
   const std::size_t all = storage.nodes.size(), lost = static_cast<std::size_t>(std::count_if(storage.nodes.begin(), storage.nodes.end(), is_lost));
   if (lost == 0) return storage;
-  if (2 * lost >= all) return {};
+  // Only one of the two storages of a dual-region cluster is listed. If it is lost with its region, the other one is the limit.
+  if (2 * lost >= all) return place == &SecondaryStorage::Node::region ? storage : SecondaryStorage{};
   std::erase_if(storage.nodes, is_lost);
   storage.records_per_s *= static_cast<double>(all - lost) / static_cast<double>(all);
   return storage;

@@ -11,11 +11,11 @@ namespace nines::workload {
 using StoragePlace = std::uint32_t SecondaryStorage::Node::*;  // The host, the zone or the region.
 
 // The storage without its nodes at one place. The rate falls with the number of nodes. Without a majority the storage stops, which fills the
-// brokers' disks but does not slow them down: then the result has no nodes and no limit.
+// brokers' disks but does not slow them down: then the result has no nodes and no limit. A lost region never stops it: another region has its twin.
 SecondaryStorage without_nodes_at(SecondaryStorage storage, StoragePlace place, std::size_t which);
 // The same for the host whose loss leaves least.
 SecondaryStorage without_a_host(const SecondaryStorage& storage);
-// Whether the loss of some host, zone or region stops the storage.
+// Whether the loss of some host or zone stops the storage.
 bool can_stop_with(const SecondaryStorage& storage, StoragePlace place);
 
 // The most records a second that are exported while a backlog drains and `commands_per_s` are processed; their records are included. It is

@@ -10,8 +10,46 @@ namespace {
 constexpr std::string_view european_union = "the EU";
 
 // The countries in which the clouds have regions, with their codes, and the members of the EU among them.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 38> countries{{{"ae", "United Arab Emirates"}, {"at", "Austria"}, {"au", "Australia"}, {"be", "Belgium"}, {"bh", "Bahrain"}, {"br", "Brazil"}, {"ca", "Canada"}, {"ch", "Switzerland"}, {"cl", "Chile"}, {"de", "Germany"}, {"es", "Spain"}, {"fi", "Finland"}, {"fr", "France"}, {"gb", "United Kingdom"}, {"hk", "Hong Kong"}, {"id", "Indonesia"}, {"ie", "Ireland"}, {"il", "Israel"}, {"in", "India"}, {"it", "Italy"}, {"jp", "Japan"}, {"kr", "South Korea"}, {"mx", "Mexico"}, {"my", "Malaysia"}, {"nl", "Netherlands"}, {"no", "Norway"}, {"nz", "New Zealand"}, {"pl", "Poland"}, {"qa", "Qatar"}, {"sa", "Saudi Arabia"}, {"se", "Sweden"}, {"sg", "Singapore"}, {"th", "Thailand"}, {"tw", "Taiwan"}, {"uk", "United Kingdom"}, {"us", "United States"}, {"usa", "United States"}, {"za", "South Africa"}}};
-constexpr std::array<std::string_view, 11> eu_members{"Austria", "Belgium", "Germany", "Spain", "Finland", "France", "Ireland", "Italy", "Netherlands", "Poland", "Sweden"};
+constexpr std::array<std::pair<std::string_view, std::string_view>, 38> countries{{{"ae", "United Arab Emirates"},
+                                                                                   {"at", "Austria"},
+                                                                                   {"au", "Australia"},
+                                                                                   {"be", "Belgium"},
+                                                                                   {"bh", "Bahrain"},
+                                                                                   {"br", "Brazil"},
+                                                                                   {"ca", "Canada"},
+                                                                                   {"ch", "Switzerland"},
+                                                                                   {"cl", "Chile"},
+                                                                                   {"de", "Germany"},
+                                                                                   {"es", "Spain"},
+                                                                                   {"fi", "Finland"},
+                                                                                   {"fr", "France"},
+                                                                                   {"gb", "United Kingdom"},
+                                                                                   {"hk", "Hong Kong"},
+                                                                                   {"id", "Indonesia"},
+                                                                                   {"ie", "Ireland"},
+                                                                                   {"il", "Israel"},
+                                                                                   {"in", "India"},
+                                                                                   {"it", "Italy"},
+                                                                                   {"jp", "Japan"},
+                                                                                   {"kr", "South Korea"},
+                                                                                   {"mx", "Mexico"},
+                                                                                   {"my", "Malaysia"},
+                                                                                   {"nl", "Netherlands"},
+                                                                                   {"no", "Norway"},
+                                                                                   {"nz", "New Zealand"},
+                                                                                   {"pl", "Poland"},
+                                                                                   {"qa", "Qatar"},
+                                                                                   {"sa", "Saudi Arabia"},
+                                                                                   {"se", "Sweden"},
+                                                                                   {"sg", "Singapore"},
+                                                                                   {"th", "Thailand"},
+                                                                                   {"tw", "Taiwan"},
+                                                                                   {"uk", "United Kingdom"},
+                                                                                   {"us", "United States"},
+                                                                                   {"usa", "United States"},
+                                                                                   {"za", "South Africa"}}};
+constexpr std::array<std::string_view, 11> eu_members{"Austria", "Belgium", "Germany",     "Spain",  "Finland", "France",
+                                                      "Ireland", "Italy",   "Netherlands", "Poland", "Sweden"};
 
 // Lower case, without the accents that these names have, and with hyphens between words.
 std::string as_typed_place(std::string_view text) {
@@ -34,7 +72,8 @@ const cost::Region* region_at(const cost::PriceBook& cloud, std::string_view pla
   const cost::Region* best = nullptr;
   for (const auto field : {&cost::Region::city, &cost::Region::country}) {
     for (const cost::Region& region : cloud.regions)
-      if (!wanted.empty() && as_typed_place(region.*field) == wanted && (best == nullptr || std::min<std::size_t>(3, region.zones.size()) > best->zones.size()))
+      if (!wanted.empty() && as_typed_place(region.*field) == wanted &&
+          (best == nullptr || std::min<std::size_t>(3, region.zones.size()) > best->zones.size()))
         best = &region;
     if (best != nullptr) break;
   }

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What does Camunda's reference installation on EKS promise its users, and what does it cost? Six m6i.xlarge over three zones, OpenSearch (three m7i.large.search of 50 GB) and
-# one Aurora instance from AWS (camunda/camunda-deployment-references e33e88a6d, aws/kubernetes/eks-single-region; the region there is eu-west-2, here us-east-1, whose prices
-# are published). The chart's limit of two cores holds each broker back. NAT gateways and the load balancer are of the bill.
+# What does Camunda's reference installation on EKS promise its users, and what does it cost? Six m6i.xlarge over three zones, OpenSearch (three m7i.large.search of 50 GB,
+# three masters m5.large.search) and one Aurora instance from AWS (camunda/camunda-deployment-references e33e88a6d, aws/kubernetes/eks-single-region; the region
+# there is eu-west-2, here us-east-1, whose prices are published). The chart limits each broker to two cores. NAT gateways and the load balancer are on the bill;
+# the nodes' boot disks of 20 GiB, about 10 USD a month, are not.
 apiVersion: nines/v1
 kind: Scenario
 metadata:
@@ -25,5 +26,5 @@ cluster:
     identityProvider: {runs: process}   # Keycloak, on the Aurora instance.
 operations: {platform: kubernetes}
 costs:
-  services: {nat-gateway: 3, load-balancer: 1, opensearch.m7i.large: 3, opensearch-gp3: 150, aurora.db.t3.medium: 1}
+  services: {nat-gateway: 3, load-balancer: 1, opensearch.m7i.large: 3, opensearch.m5.large: 3, opensearch-gp3: 150, aurora.db.t3.medium: 1}
 simulation: {replications: 500}   # Enough for elections; the quorum is solved.

@@ -12,7 +12,7 @@ topology:
     - {name: us-east-1, zones: [a, b, c]}
   nodePools:
     brokers: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {type: gp3, size: 64Gi}}
-    management: {zones: [us-east-1/a, us-east-1/b], nodes: 2, type: m6i.large, disk: {type: gp3, size: 32Gi}}
+    management: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {type: gp3, size: 32Gi}}
 cluster:
   profile: camunda-8.9
   nodePool: brokers

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What is the management cluster beside one orchestration cluster worth? Console, Web Modeler, Management Identity, Keycloak and PostgreSQL run once each, on two machines of
-# their own; none of them is in the execution path (camunda-docs, reference-architecture.md@030655e).
+# What is the management cluster beside one orchestration cluster worth? Console, Web Modeler, Management Identity, Keycloak and PostgreSQL run once each, on three machines of
+# their own, which hold their pods also after a zone is lost; none of them is in the execution path (camunda-docs, reference-architecture.md@030655e).
 apiVersion: nines/v1
 kind: Scenario
 metadata:
@@ -12,7 +12,7 @@ topology:
     - {name: us-east-1, zones: [a, b, c]}
   nodePools:
     brokers: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {type: gp3, size: 64Gi}}
-    management: {zones: [us-east-1/a, us-east-1/b], nodes: 2, type: m6i.large, disk: {type: gp3, size: 32Gi}}
+    management: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {type: gp3, size: 32Gi}}
 cluster:
   profile: camunda-8.9
   nodePool: brokers

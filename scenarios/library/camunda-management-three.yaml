@@ -14,7 +14,7 @@ topology:
     orders: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {type: gp3, size: 64Gi}}
     claims: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {type: gp3, size: 64Gi}}
     tests: {zones: us-east-1/a, nodes: 1, type: m6i.xlarge, disk: {type: gp3, size: 64Gi}}
-    management: {zones: [us-east-1/a, us-east-1/b], nodes: 2, type: m6i.large, disk: {type: gp3, size: 32Gi}}
+    management: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {type: gp3, size: 32Gi}}
 clusters:
   orders: {profile: camunda-8.9, nodePool: orders, brokers: 3, partitions: 3, replication: 3, load: {processInstances: 100/s, payload: 0.5KiB}, components: {}}
   claims: {profile: camunda-8.9, nodePool: claims, brokers: 3, partitions: 3, replication: 3, load: {processInstances: 30/s, payload: 0.5KiB}, components: {}}

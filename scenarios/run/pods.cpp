@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <limits>
 #include <map>
 #include <numeric>
 #include <set>
@@ -14,6 +15,7 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/run/deployment_of.hpp"
+#include "scenarios/schema/machines.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -87,6 +89,7 @@ class PoolPods {
  public:
   PoolPods(const Scenario& scenario, const world::Options& world, const NodePool& pool) : world_(world), pool_(pool) {
     packing.room = room_on(pool.machine, scenario);
+    if (!has_known_cores(pool)) packing.room.cpu = std::numeric_limits<double>::infinity();
     for (std::size_t n = 0; n < world.topology.nodes.size(); ++n) {
       if (world.topology.nodes[n].pool != pool.name) continue;
       index_of_[NodeId{n}] = packing.zone_of.size();
@@ -132,8 +135,11 @@ class PoolPods {
   std::map<NodeId, std::size_t> index_of_;
 };
 
-std::string resources_said(const Resources& resources) {
-  return fmt::format("{:.3g} vCPU and {}", resources.cpu, analysis::size_said(static_cast<double>(resources.memory_bytes)));
+// Leaves out what is not known of the pool's machines.
+std::string resources_said(const Resources& resources, const NodePool& pool) {
+  const std::string cpu = fmt::format("{:g} vCPU", std::round(resources.cpu * 1000) / 1000);
+  const std::string memory = analysis::size_said(static_cast<double>(resources.memory_bytes));
+  return !has_known_cores(pool) ? memory : pool.machine.memory_bytes == 0 ? cpu : cpu + " and " + memory;
 }
 
 }  // namespace
@@ -143,8 +149,7 @@ Resources room_on(const MachineType& machine, const Scenario& scenario) {
   if (scenario.operations)
     reserve = {scenario.operations->reserved_cpu.value_or(reserve.cpu), scenario.operations->reserved_memory_bytes.value_or(reserve.memory_bytes)};
   constexpr std::int64_t unknown = std::int64_t{1} << 60;
-  return {std::max(0.0, machine.cores - reserve.cpu),
-          machine.memory_bytes > 0 ? std::max<std::int64_t>(0, machine.memory_bytes - reserve.memory_bytes) : unknown};
+  return {std::max(0.0, machine.cores - reserve.cpu), machine.memory_bytes > 0 ? std::max<std::int64_t>(0, machine.memory_bytes - reserve.memory_bytes) : unknown};
 }
 
 std::optional<Unplaced> first_unplaced(const Packing& packing) {
@@ -159,7 +164,9 @@ std::optional<Unplaced> first_unplaced(const Packing& packing) {
     const Packing::Pod& pod = pods[*p];
     if (!room.put_on(pod.node, pod.request) && (pod.kind == PodKind::broker || !room.put_anywhere(pod.request))) return Unplaced{*p};
   }
-  const auto move_into = [&](FreeRoom left) { return std::find_if(movable, order.end(), [&](std::size_t p) { return !left.put_anywhere(pods[p].request); }); };
+  const auto move_into = [&](FreeRoom left) {
+    return std::find_if(movable, order.end(), [&](std::size_t p) { return !left.put_anywhere(pods[p].request); });
+  };
   if (const auto p = move_into(room); p != order.end()) return Unplaced{*p};
   const std::set<std::size_t> zones(packing.zone_of.begin(), packing.zone_of.end());
   if (zones.size() < 2 || movable == order.end()) return std::nullopt;
@@ -174,16 +181,16 @@ std::optional<Unplaced> first_unplaced(const Packing& packing) {
 
 std::optional<std::string> unplaced_pod(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   for (const NodePool& pool : scenario.topology.pools) {
-    if (pool.machine.name.empty() && !pool.has_own_size) continue;  // The size of its machines is only a guess.
+    if (!has_known_cores(pool) && pool.machine.memory_bytes == 0) continue;
     const PoolPods pods(scenario, world, pool);
     const auto unplaced = first_unplaced(pods.packing);
     if (!unplaced || pods.owners[unplaced->pod].second != cluster) continue;
     const std::string when = unplaced->lost_zone ? "Without zone " + analysis::plain(world.topology.zones[*unplaced->lost_zone].name) + ", no" : "No";
-    const std::string memory = pool.machine.memory_bytes > 0 ? resources_said(pods.packing.room) : fmt::format("{:.3g} vCPU", pods.packing.room.cpu);
     return fmt::format(
         "{} node of the pool {} has room for {}, which requests {}; the figures leave that out. A node has {} for pods. Add nodes, use larger "
         "ones, or set resources.requests.",
-        when, analysis::plain(pool.name), analysis::plain(pods.owners[unplaced->pod].first), resources_said(pods.packing.pods[unplaced->pod].request), memory);
+        when, analysis::plain(pool.name), analysis::plain(pods.owners[unplaced->pod].first),
+        resources_said(pods.packing.pods[unplaced->pod].request, pool), resources_said(pods.packing.room, pool));
   }
   return std::nullopt;
 }

@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "analysis/stats/text.hpp"
-#include "models/workload/storage.hpp"
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/schema/writes.hpp"
 
@@ -96,10 +95,9 @@ workload::SecondaryStorage storage_of(const Scenario& scenario, const world::Opt
   return storage;
 }
 
-bool stops_with_a_zone(const Scenario& scenario, const world::Options& world, std::size_t index) {
+bool storage_stops_with(workload::StoragePlace place, const Scenario& scenario, const world::Options& world, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
-  return !cluster.storage.is_relational && exported_per_s(cluster) > 0 &&
-         workload::can_stop_with({.nodes = storage_nodes(scenario, world, index)}, &workload::SecondaryStorage::Node::zone);
+  return !cluster.storage.is_relational && exported_per_s(cluster) > 0 && workload::can_stop_with({.nodes = storage_nodes(scenario, world, index)}, place);
 }
 
 std::optional<std::string> assumed_storage_note(const Cluster& cluster) {

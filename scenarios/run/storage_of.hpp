@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "models/workload/deployment.hpp"
+#include "models/workload/storage.hpp"
 #include "models/world/options.hpp"
 #include "scenarios/catalog/hardware.hpp"
 #include "scenarios/schema/scenario.hpp"
@@ -16,8 +16,8 @@ namespace nines::scenarios {
 workload::SecondaryStorage storage_of(const Scenario& scenario, const world::Options& world, std::size_t index, const workload::Deployment& brokers,
                                       SpeedEnd end = SpeedEnd::lowest);
 
-// Whether the loss of one zone leaves Elasticsearch or OpenSearch without a majority of its nodes.
-bool stops_with_a_zone(const Scenario& scenario, const world::Options& world, std::size_t index);
+// Whether the loss of one host or zone leaves Elasticsearch or OpenSearch without a majority of its nodes.
+bool storage_stops_with(workload::StoragePlace place, const Scenario& scenario, const world::Options& world, std::size_t index);
 
 // Seconds of CPU that the storage needs for one record and its replicas, on a core of speed 1.
 double storage_cpu_s(const Cluster& cluster);

@@ -80,8 +80,10 @@ analysis::Subject subject_of(const Scenario& scenario, const world::Options& wor
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const failure::Mode& mode) { return mode.effect == failure::Effect::cut_clients; }))
     subject.clients = scenario.topology.clients == Clients::inside ? analysis::Subject::Clients::inside : analysis::Subject::Clients::outside;
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
-    subject.clusters.push_back(subject_of(scenario.clusters[c], world, c));
-    subject.clusters.back().has_fragile_storage = stops_with_a_zone(scenario, world, c);
+    using StorageNode = workload::SecondaryStorage::Node;
+    analysis::Subject::Cluster& cluster = subject.clusters.emplace_back(subject_of(scenario.clusters[c], world, c));
+    // For a cluster in one zone, the answer gives the throughput after a node fails.
+    cluster.has_fragile_storage = storage_stops_with(cluster.zones > 1 ? &StorageNode::zone : &StorageNode::host, scenario, world, c);
   }
   return subject;
 }

@@ -18,13 +18,17 @@ void warn_of_unknown_type(const PoolDocument& written, const Catalogs& catalogs,
                                           "; it is taken for one of four cores as fast as m6i.xlarge's. To define it, use topology.machines");
 }
 
+void check_machine_memory(const Written<std::int64_t>& memory, Context& context) {
+  if (memory.ok && *memory == 0) context.error(memory.place, "the memory must be above 0, such as 16GiB");
+}
+
 }  // namespace
 
 std::vector<OwnMachine> own_machines(const std::vector<OwnMachineDocument>& written, Context& context) {
   std::vector<OwnMachine> all;
   for (const OwnMachineDocument& one : written) {
     if (!one.cores.ok || !one.memory.ok) continue;
-    if (*one.memory == 0) context.error(one.memory.place, "the memory must be above 0, such as 16GiB");
+    check_machine_memory(one.memory, context);
     OwnMachine& own = all.emplace_back();
     own.type = own_machine_type(*one.name, {static_cast<double>(*one.cores), *one.memory}, *one.speed);
     own.type.network_bytes_per_s = *one.network;
@@ -44,6 +48,8 @@ const MachineType* find_machine_type(const Catalogs& catalogs, const Topology& t
   const auto found = std::find_if(catalogs.machines.begin(), catalogs.machines.end(), [&](const MachineType& one) { return one.is_called(type); });
   return found == catalogs.machines.end() ? nullptr : &*found;
 }
+
+bool has_known_cores(const NodePool& pool) { return !pool.machine.name.empty() || !pool.machine.source.empty(); }
 
 void resolve_machine(const PoolDocument& written, const Catalogs& catalogs, const Topology& topology, NodePool& pool, Context& context) {
   const std::string path = "topology.nodePools." + *written.name + ".type";
@@ -65,11 +71,12 @@ void resolve_machine(const PoolDocument& written, const Catalogs& catalogs, cons
   const OwnMachine* own = find_own_machine(topology, pool.type);
   if (own != nullptr) pool.month = own->month;
   if (written.cores.ok) pool.machine.cores = *written.cores;
+  check_machine_memory(written.memory, context);
   if (written.memory.ok) pool.machine.memory_bytes = *written.memory;
   if (written.price.ok) pool.month = *written.price;
   pool.has_own_size = written.cores.ok || written.memory.ok || written.price.ok;
-  if (pool.has_own_size && !written.price.ok && type != nullptr)
-    context.warning(written.type.place, "the bill has the price of an unchanged " + pool.type + "; give the pool a 'price'");
+  if (type != nullptr && !written.price.ok && (pool.machine.cores != type->cores || pool.machine.memory_bytes != type->memory_bytes))
+    context.warning(written.type.place, "a bill uses the price of an unchanged " + pool.type + "; give the pool a 'price'");
 }
 
 }  // namespace nines::scenarios

@@ -14,6 +14,9 @@ const OwnMachine* find_own_machine(const Topology& topology, std::string_view ty
 // The scenario's own type of this name, or else the catalogue's. Null if neither has it.
 const MachineType* find_machine_type(const Catalogs& catalogs, const Topology& topology, std::string_view type);
 
+// False if the four cores of its machines are only the default.
+bool has_known_cores(const NodePool& pool);
+
 // Sets the type, the machine and the price of a pool. An unknown type is only a warning.
 void resolve_machine(const PoolDocument& written, const Catalogs& catalogs, const Topology& topology, NodePool& pool, Context& context);
 

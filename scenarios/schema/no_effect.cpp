@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/schema/evictions.hpp"
+#include "scenarios/schema/machines.hpp"
 #include "scenarios/schema/platform_procedures.hpp"
 #include "scenarios/schema/writes.hpp"
 
@@ -77,6 +78,10 @@ void review_costs_without_prices(const WrittenKey& file, const Scenario& scenari
   constexpr const char* why = "without prices: catalogs.prices is none";
   if (!has_component(scenario, [](const Component& one) { return one.spec.runs == Runs::process; }))
     file["operations"]["platform"].has_no_effect(why);
+  for (const NodePool& pool : scenario.topology.pools) file["topology"]["nodePools"][pool.name]["price"].has_no_effect(why);
+  for (const OwnMachine& own : scenario.topology.machines)
+    if (holds_for_any(scenario.topology.pools, [&](const NodePool& pool) { return pool.type == own.type.name; }))
+      file["topology"]["machines"][own.type.name]["price"].has_no_effect(why);
   const WrittenKey costs = file["costs"];
   std::set<std::string> effective;
   if (!spot_pools(scenario).empty()) effective.insert({"purchase", "pools"});
@@ -94,11 +99,15 @@ void review_costs(const WrittenKey& costs, const Scenario& scenario) {
     costs["kubernetesFee"].has_no_effect("unless operations.platform is kubernetes");
   if (scenario.topology.regions.size() == 1) costs["interconnect"].has_no_effect("with one region");
   if (costs["staff"]["engineers"].is_given()) costs["staff"]["onCallShare"].has_no_effect("if the number of engineers is given");
+  if (scenario.costs.traffic.log)
+    costs["traffic"]["meanLoad"].has_no_effect("because traffic.log is given");
+  else if (!holds_for_any(scenario.clusters, [](const Cluster& one) { return one.load.kind != Load::Kind::none; }))
+    costs["traffic"]["meanLoad"].has_no_effect("without a load");
   const auto is_rented = [&](const NodePool& pool) {
-    return cost::find_hardware(*scenario.prices, pool.type, scenario.topology.regions.front().name) == nullptr;
+    return !pool.month && cost::find_hardware(*scenario.prices, pool.type, scenario.topology.regions.front().name) == nullptr;
   };
   if (!holds_for_any(scenario.topology.pools, is_rented) && spot_pools(scenario).empty())
-    costs.have_no_effect({"purchase", "pools"}, "because the machines are owned, not rented");
+    costs.have_no_effect({"purchase", "pools"}, "because the machines are owned or have prices of their own");
   else if (scenario.costs.pools.size() == scenario.topology.pools.size() && !costs["secondaryStorage"]["type"].is_given())
     costs["purchase"].has_no_effect("because costs.pools overrides it for every pool");
 }
@@ -188,9 +197,9 @@ void review_components(const WrittenKey& written, const std::vector<Component>& 
     const bool is_storage = component.spec.name == "secondaryStorage";
     if (!is_storage) {
       one["capacity"].has_no_effect("because only the secondary storage has a capacity");
-      one["resources"].have_no_effect({"cpu", "memory"}, "on a capacity, because only the secondary storage has one");
+      one["resources"].have_no_effect({"cpu", "memory"}, "on the throughput; to check that the pods fit, use resources.requests");
     } else {
-      one["resources"]["memory"].has_no_effect("because the capacity of the secondary storage follows from its CPU and disks");
+      one["resources"]["memory"].has_no_effect("on the capacity of the secondary storage, which follows from its CPU and disks");
     }
     if (component.of_management || component.spec.runs != Runs::process)
       one["resources"]["requests"].has_no_effect("because the component has no processes of its own in this cluster");
@@ -202,6 +211,31 @@ void review_components(const WrittenKey& written, const std::vector<Component>& 
       one["nodePool"].has_no_effect("because the component runs in the brokers");
     }
   }
+}
+
+// Requests count only on machines of a known size, and a reserve only if something is requested.
+void review_requests(const WrittenKey& file, const Scenario& scenario) {
+  const auto is_sized = [&](const std::string& name) {
+    return holds_for_any(scenario.topology.pools,
+                         [&](const NodePool& pool) { return pool.name == name && (has_known_cores(pool) || pool.machine.memory_bytes > 0); });
+  };
+  bool is_checked = false;
+  const auto review = [&](const WrittenKey& owner, const Resources& request, bool is_on_sized_nodes) {
+    if (!is_on_sized_nodes)
+      owner["resources"]["requests"].has_no_effect("because the size of the nodes is unknown: give their pool a type, or cores and memory");
+    is_checked = is_checked || (is_on_sized_nodes && request != Resources{});
+  };
+  const auto review_all = [&](const WrittenKey& owner, const std::vector<Component>& components) {
+    for (const Component& one : components)
+      if (one.spec.runs == Runs::process && !one.of_management) review(owner["components"][one.spec.name], one.spec.request, is_sized(one.node_pool));
+  };
+  for (const Cluster& cluster : scenario.clusters) {
+    const WrittenKey written = file["cluster"].is_given() ? file["cluster"] : file["clusters"][cluster.name];
+    review(written, cluster.request, holds_for_any(cluster.pools, is_sized));
+    review_all(written, cluster.components);
+  }
+  if (scenario.management) review_all(file["management"], scenario.management->components);
+  if (!is_checked) file["operations"]["reserved"].has_no_effect("because nothing has resources.requests on nodes of a known size");
 }
 
 void review_start(const WrittenKey& written, const Cluster& cluster, const Scenario& scenario) {
@@ -302,6 +336,7 @@ void warn_of_settings_without_effect(const Node& root, const Scenario& scenario,
   if (scenario.operations) review_procedures(file, scenario);
   for (const Cluster& cluster : scenario.clusters)
     review_cluster(file["cluster"].is_given() ? file["cluster"] : file["clusters"][cluster.name], cluster, scenario);
+  review_requests(file, scenario);
   if (scenario.management) {
     review_components(file["management"]["components"], scenario.management->components);
     if (scenario.management->components.empty()) file["management"].has_no_effect("because it runs no component for the clusters that it manages");

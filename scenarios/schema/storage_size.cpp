@@ -102,7 +102,7 @@ class StorageSizer {
     const int sharing = processes_per_node(*pool);
     if (!has_brokers)
       size.iops = (size.is_relational ? 1 : nodes) * lower_limit(pool->disk.iops, pool->disk.is_on_network ? pool->machine.disk_iops / sharing : 0);
-    if (limit <= 0 && (has_brokers || (pool->type.empty() && !pool->has_own_size))) return {};
+    if (limit <= 0 && (has_brokers || (pool->type.empty() && !has_known_cores(*pool)))) return {};
     const double vcpus = lower_limit(limit, processor.vcpus() / sharing);
     if (vcpus < limit)
       context_.warning(written.resources->cpu.place,

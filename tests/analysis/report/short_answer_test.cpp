@@ -63,6 +63,14 @@ TEST(ShortAnswer, PutsTheLabelFirstAndFitsInto80Columns) {
             "  ✓ uptime.all >= 99.95%\n");
 }
 
+TEST(ShortAnswer, TheThroughputNamesWhatItAssumes) {
+  Report report = three_zones();
+  report.subject.clusters[0].has_fragile_storage = report.subject.clusters[0].is_task_assumed = true;
+  EXPECT_THAT(sentences(short_answer(report)),
+              testing::Contains("Throughput: 292 instances/s, 174 after a zone fails (if the storage fails with it, only until the disks are full); "
+                                "100 needed, assuming one task each"));
+}
+
 TEST(ShortAnswer, ProgramsGetEachLineAsLabelAndWords) {
   const ShortAnswer answer = short_answer(three_zones());
   EXPECT_EQ(answer.lines.front().topic, AnswerLine::Topic::downtime);

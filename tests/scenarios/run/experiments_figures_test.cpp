@@ -91,11 +91,13 @@ std::vector<Experiment> on_starts() {
                                          {"cluster.state", "160MiB"},
                                          {"operations.backup", fmt::format("{{every: {}min, continuous: true}}", minutes)}});
     const Law start = scenarios::start_of(scenario.operations.value().backup.value(), backup_bytes(scenario, scenario.clusters.front()));
-    all.push_back({"2026-03-19", fmt::format("after a restore of {} min of log, brokers start in", minutes), "s", measured_s, start.sample_mean_s(), "yes"});
+    all.push_back(
+        {"2026-03-19", fmt::format("after a restore of {} min of log, brokers start in", minutes), "s", measured_s, start.sample_mean_s(), "yes"});
   }
   for (const auto& [minutes, measured_s] : {std::pair{15, 442.0}, {30, 796}, {60, 1234}}) {
     const Settings settings{{"cluster.load", "{processInstances: 50/s, tasksPerInstance: 10}"}, {"cluster.raft.snapshotPeriod", fmt::format("{}min", minutes)}};
-    all.push_back({"2026-03-19", fmt::format("a restart with {} min of log, against the same times", minutes), "s", measured_s, start_of(settings).replay_s, "yes"});
+    all.push_back({"2026-03-19", fmt::format("a restart with {} min of log, against the same times", minutes), "s", measured_s,
+                   start_of(settings).replay_s, "yes"});
   }
   return all;
 }

@@ -10,6 +10,7 @@
 #include "scenarios/incident/incident.hpp"
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/run/source.hpp"
+#include "scenarios/run/subject.hpp"
 #include "scenarios/run/support.hpp"
 #include "scenarios/run/translate.hpp"
 #include "tests/scenarios/run/load_test.hpp"
@@ -100,6 +101,20 @@ TEST(StorageOf, ALostZoneOrNodeTakesItsShareOfTheStorage) {
   EXPECT_NEAR(workload::zone_lost(deployed({storage("{nodePool: data, replicas: 5, capacity: 2940/s}")})).left.per_s, 36, 1e-9);
   EXPECT_NEAR(workload::zone_lost(deployed({storage("{runs: external, capacity: 2940/s}")})).left.per_s, 60, 1e-9);
   EXPECT_NEAR(workload::zone_lost(deployed({storage("{kind: postgresql, nodePool: data, capacity: 2940/s}")})).left.per_s, 60, 1e-9);
+}
+
+TEST(StorageOf, TheThroughputSaysWhenTheStorageCanFailWithThePlace) {
+  const auto has_caveat = [](const std::vector<Setting>& settings) {
+    const Scenario scenario = read(settings).value();
+    return subject_of(scenario, to_world(scenario), CostAnswer(scenario)).clusters.at(0).has_fragile_storage;
+  };
+  const Setting one_zone{"topology.regions", "[{name: europe-west1, zones: [a]}]"};
+  EXPECT_FALSE(has_caveat({storage("{nodePool: data}")}));
+  EXPECT_TRUE(has_caveat({storage("{nodePool: data, replicas: 1}")}));
+  EXPECT_TRUE(has_caveat({storage("{nodePool: data}"), {"topology.nodePools.data.zones", "[europe-west1/a, europe-west1/b]"}}));
+  EXPECT_FALSE(has_caveat({storage("{runs: external}")}));
+  EXPECT_FALSE(has_caveat({storage("{nodePool: data}"), one_zone})) << "the answer is about the loss of a node, which three nodes survive";
+  EXPECT_TRUE(has_caveat({storage("{nodePool: data, replicas: 1}"), one_zone}));
 }
 
 TEST(StorageOf, EachOfTwoRegionsHasAStorageThatTakesAllRecords) {

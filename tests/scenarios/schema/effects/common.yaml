@@ -23,6 +23,9 @@ bases:
   reserved:
     base: priced
     with: {costs.purchase: reserved-1y}
+  own-machines:
+    base: plain
+    with: {topology.machines.own: {cores: 4, memory: 16GiB}, topology.nodePools.pool.type: own}
   etcd:
     base: plain
     with: {cluster.profile: etcd-3.5, cluster.load: {appends: 5/s}}

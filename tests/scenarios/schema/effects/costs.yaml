@@ -11,6 +11,7 @@
     topology.nodePools.pool.disk.size: 100Gi
     topology.nodePools.pool.disk.iops: 9000/s
     topology.nodePools.pool.disk.throughput: 500MB/s
+    topology.nodePools.pool.price: 100 USD/month
     cluster.spread: none
     cluster.compression: gzip
     cluster.load.payload: 4KiB
@@ -25,6 +26,8 @@
     costs.kubernetesFee: false
     costs.services.nat-gateway: 1
     costs.licence: 1200 USD/year
+    costs.disks.gp3.perGiB: 1 USD/month
+    costs.traffic.meanLoad: 50%
     costs.traffic.log: 1MB/s
     costs.traffic.clients: 1MB/s
     costs.traffic.exporter: 1MB/s
@@ -83,3 +86,12 @@
   figures: run
   changes: {operations.downtimeCost: 100 USD/h}
   warns: {costs: {licence: 1 USD/year}, operations.platform: vm}
+- base: own-machines
+  figures: formulas
+  with: {catalogs.prices: aws, topology.machines.own.price: 100 USD/month, costs.traffic.log: 1MB/s}
+  changes: {topology.machines.own.price: 200 USD/month}
+  warns: {costs.purchase: reserved-1y, costs.traffic.meanLoad: 50%, costs.disks.gp2: {perGiB: 1 USD/month}}
+- base: own-machines
+  figures: formulas
+  with: {catalogs.prices: none}
+  warns: {topology.machines.own.price: 200 USD/month, topology.nodePools.pool.price: 200 USD/month}

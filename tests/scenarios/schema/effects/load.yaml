@@ -51,11 +51,11 @@
     cluster.components.secondaryStorage.kind: postgresql
     cluster.components.secondaryStorage.resources.cpu: 0.5
     cluster.components.secondaryStorage.capacity: 1000/s
-  warns: {cluster.components.connectors.capacity: 1000/s, cluster.components.connectors.resources: {cpu: 1}}
+  warns: {cluster.components.connectors.capacity: 1000/s, cluster.components.connectors.resources.cpu: 1}
 - base: plain
   figures: formulas
   with: {cluster.components.secondaryStorage.capacity: 1000/s}
-  warns: {cluster.service.optimize: 2ms, cluster.components.secondaryStorage.resources: {cpu: 1}}
+  warns: {cluster.service.optimize: 2ms, cluster.components.secondaryStorage.resources.cpu: 1}
 - base: two-regions
   figures: formulas
   with:
@@ -135,3 +135,29 @@
 - base: etcd
   figures: obstacles
   warns: {cluster.resources.memory: 1MiB}
+- base: plain
+  figures: obstacles
+  with: {cluster.components: {}}
+  changes:
+    cluster.resources.requests.cpu: 4
+    cluster.resources.requests.memory: 16GiB
+    cluster.components.connectors.resources.requests.cpu: 3
+    operations.reserved.cpu: 2
+    operations.reserved.memory: 14GiB
+    topology.nodePools.pool.cores: 2
+    topology.nodePools.pool.memory: 4GiB
+  warns: {cluster.components.operate.resources.requests: {cpu: 4}}
+- base: plain
+  figures: obstacles
+  with: {topology.nodePools.pool: {zones: "*/*", nodes: 3}}
+  warns: {cluster.resources.requests: {cpu: 16}, operations.reserved: {cpu: 4}}
+- base: etcd
+  figures: obstacles
+  warns: {operations.reserved: {cpu: 4}}
+- base: own-machines
+  figures: obstacles
+  changes: {topology.machines.own.memory: 2GiB}
+- base: own-machines
+  figures: formulas
+  with: {cluster.components.secondaryStorage: off}
+  changes: {topology.machines.own.cores: 2, topology.machines.own.speed: 2, topology.machines.own.network: 1MB/s}
