@@ -31,8 +31,8 @@ constexpr std::size_t sizes_tried = 6;                // Beginning with the smal
 constexpr std::array<int, 4> per_broker{1, 2, 3, 4};  // Partitions for each broker, beyond the number that the load needs.
 constexpr int most_partitions = 256;                  // The worst distribution of leaders is not computed for more.
 
-// A disk has room for the log of at least so long without exports. Assumption: people who are on call repair the secondary storage within four
-// hours, and others in the morning. The disks of Camunda's load tests last 2.4 hours (zeebe-chaos, 2026-06-18).
+// A disk has room for the log of at least so long without exports. Assumption: people who are on call repair the storage of their own installation within
+// four hours. Any other fails in the evening and is repaired in the morning. The disks of Camunda's load tests last 2.4 hours (zeebe-chaos, 2026-06-18).
 constexpr Duration repaired_on_call = 4h, repaired_next_morning = 8h;
 constexpr double share_for_full_disks = 0.05;  // Of the downtime that is allowed. Disks are larger if they would be full for longer.
 constexpr int least_disk_gib = 32, most_disk_gib = 16'384;
@@ -104,7 +104,8 @@ double without_exports_s(const Needs& needs, const Evaluation& evaluation, std::
   const double allowed = 1 - std::max(needs.asked_uptime(), needs.promise.value_or(0));
   const auto enough = analysis::FullDisks(evaluation.world(), cluster).time_for(share_for_full_disks * allowed);
   const auto& operations = evaluation.scenario().operations;
-  const Duration least = !operations || operations->coverage == Operations{}.coverage ? repaired_on_call : repaired_next_morning;
+  const bool is_on_call = !operations || operations->coverage == Operations{}.coverage;
+  const Duration least = is_on_call && needs.business.covers_whole() ? repaired_on_call : repaired_next_morning;
   return seconds(std::max(least, enough.value_or(least)));
 }
 
