@@ -126,7 +126,7 @@ Result<void> check_business(const Needs& needs, const Offer& offer, const Profil
   if (business.hosting == Hosting::managed && !is_sold_managed(business.storage.value_or(StorageKind::elasticsearch), offer))
     return fail(Place{}, "prices of a managed storage are known for --storage rdbms in the clouds, and for --storage opensearch on AWS");
   if (!offer.is_own && (needs.runs_on() == Platform::bare_metal))
-    return fail(Place{}, "--platform bare-metal needs your own sites and machines: see 'nines help advise'");
+    return fail(Place{}, "--platform bare-metal needs your own sites and machines: give --sites and --machines, or a file of requirements");
   if (business.busiest_day && business.load && *business.busiest_day < 0.999 * profile_of(needs).per_day)
     return fail(Place{}, fmt::format("--busiest-day is less than the {} instances of a usual day", analysis::said(profile_of(needs).per_day)));
   return {};

@@ -9,6 +9,7 @@
 #include "scenarios/import/bpmn.hpp"
 #include "scenarios/text/files.hpp"
 #include "scenarios/text/quantity.hpp"
+#include "scenarios/text/render.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -62,7 +63,7 @@ tl::expected<void, Exit> count_bpmn(Business& business, std::vector<SourceFile>&
   for (const SourceFile& file : files) processes.push_back({file.name, file.text});
   auto counts = count_process(processes, rules);
   if (!counts) {
-    log_errors(counts.error());
+    log_plain(render(counts.error(), std::string_view()));  // A line of XML may be the whole file, or not be UTF-8.
     return tl::unexpected(Exit::scenario_invalid);
   }
   business.process = CountedProcess{std::move(counts->name), counts->tasks, counts->records, counts->appends, std::move(counts->assumptions)};

@@ -65,6 +65,11 @@ Result<Arguments> with_requirements(const Arguments& typed, std::string_view tex
     errors.push_back({entry.value.place, "'" + entry.key + "' needs " + expected});
   }
   if (!errors.empty()) return fail(std::move(errors));
+  if (auto checked = check_premises(arguments.needs.premises); !checked) {
+    for (Error& error : checked.error())
+      if (error.place.line == 0) error.place = root->place;
+    return fail(std::move(checked.error()));
+  }
   if (!typed.has_typed("bpmn"))
     for (std::string& path : arguments.needs.business.bpmn) path = (std::filesystem::path(file).parent_path() / path).string();
   return arguments;

@@ -13,6 +13,7 @@ import tempfile
 
 NINES = os.environ["NINES"]
 FEW = ("small-aws", "small-sites")
+SIMULATION = () if sys.argv[1:] else ("--replications", "100")
 FIGURES = ("uptime.all", "throughput.healthy", "latency.p99", "cost.month", "capability.log-in.uptime")
 
 VMS = "--machines '{s: {cores: 4, memory: 16GiB, price: 120 EUR}, m: {cores: 8, memory: 32GiB, price: 220 EUR}, l: {cores: 16, memory: 128GiB, price: 480 EUR}}'"
@@ -96,7 +97,7 @@ def nines(folder, *words):
 def check_set(folder, options):
     advice = nines(folder, "advise", *shlex.split(options), "--write", "mine.yaml")
     advised = advice["evaluations"][0]
-    solved, simulated = nines(folder, "run", "mine.yaml", "--method", "exact"), nines(folder, "run", "mine.yaml")
+    solved, simulated = nines(folder, "run", "mine.yaml", "--method", "exact"), nines(folder, "run", "mine.yaml", *SIMULATION)
     for answer in (advised, solved, simulated):
         assert not answer["alarms"], answer["alarms"]
     for name in FIGURES:

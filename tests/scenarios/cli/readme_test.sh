@@ -34,7 +34,7 @@ answers "$readme"
 
 # The commands of the README lead to a decision between two designs. The first command builds the program. It is skipped, because the program exists
 # already.
-sed -n '/^```sh$/,/^```$/p' "$readme" | grep -v -e '^```' -e '^#' >commands
+sed -n '/^```sh$/,/^```$/p' "$readme" | grep -v -e '^```' -e '^#' | sed -e ':line' -e '/\\$/{N;s/\\\n//;b line' -e '}' >commands
 [ "$(wc -l <commands)" -le 6 ] || fail "more than six commands"
 [ "$(head -n 1 commands)" = "sh scenarios/demo.sh" ] || fail "the first command does not build the program"
 sed 1d commands >rest
@@ -52,7 +52,10 @@ says verdict "mine.yaml is down"
 says verdict "for each minute saved"
 
 # The design in mine.yaml meets the requirements. Its expectations hold, because `run` ended with 0. Its metrics are checked here.
-for part in eu-central-1 "processInstances: 200/s" "uptime.all >= 99.95%" "demand_met >= 99.95%" "cost.month <= 2000 USD"; do says mine.yaml "$part"; done
+for part in eu-central-1 "processInstances: 2500/h" "uptime.all >= 99.95%" "demand_met >= 99.95%" "cost.month <= 2500 EUR"; do says mine.yaml "$part"; done
+says one-zone.yaml "replication: 3"
+says values.yaml "podDisruptionBudget"
+says decision.html "Frankfurt"
 expect 0 "the figures" "$NINES" run mine.yaml --method exact --format csv
 while read -r metric relation limit; do
   awk -F, "\$1 == \"$metric\" { met = \$2 $relation $limit } END { exit !met }" out || fail "not $metric $relation $limit"
@@ -60,11 +63,13 @@ done <<'END'
 uptime.all >= 0.9995
 uptime.promise >= 0.9995
 demand_met >= 0.9995
-throughput.zone_lost >= 200
-cost.month <= 2000
+throughput.zone_lost >= 0.7
+cost.month <= 2500
 END
 
-# On the pages of the manual, the scenarios are valid, and the answers are right for them and for mine.yaml from above.
+# On the pages of the manual, the scenarios are valid, and the answers are right for them and for the mine.yaml that describe.md creates first.
+rm mine.yaml
+expect 0 "the scenario of the manual" "$NINES" $(sed -n 's/^ *nines \(init --cloud .*\)/\1/p' "$guide/describe.md")
 awk '/^```/ { inside = $0 == "```yaml"; blocks += inside; next } inside { print >("block-" blocks) }' $tasks
 for block in $(grep -l apiVersion block-*); do
   name=$(sed -n 's/.*name: \([a-z]*\).*/\1/p' "$block" | head -n 1).yaml
