@@ -90,7 +90,9 @@ void add_costs(const Advice& advice, std::vector<AnswerLine>& lines) {
   const bool has_more = advice.whole && advice.whole->figures.cost > choice.figures.cost;
   lines.push_back({"Cost", month(choice) + (has_more && !needs.start ? " for the brokers" : "") + budget});
   if (!advice.whole) return;
-  lines.push_back({"Whole bill", (has_more ? month(*advice.whole) + ": " : "") + bill_parts(*advice.whole)});
+  const bool has_history = advice.whole->design.installation->storage.has_value();
+  const std::string history = has_history ? ", with " + analysis::exact_time_said(seconds(needs.business.kept())) + " of history" : "";
+  lines.push_back({"Whole bill", (has_more ? month(*advice.whole) + history + ": " : "") + bill_parts(*advice.whole)});
   lines.push_back({"Not included", analysis::listed(left_off_the_bill(*advice.whole, needs))});
 }
 
@@ -110,7 +112,9 @@ void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
     if (needs.business.latency) line.words += "; " + analysis::time_said(seconds(*needs.business.latency)) + " allowed";
     lines.push_back(std::move(line));
   }
-  analysis::add_line(analysis::site_loss_line(figures), lines);
+  AnswerLine lost = analysis::site_loss_line(figures);
+  if (needs.has_own_sites()) lost.figure = "Site lost";
+  analysis::add_line(std::move(lost), lines);
   if (const auto recovery = figures.value(recovery_metric); needs.recovery && recovery)
     lines.push_back({"Recovery", fmt::format("{} on average after a {} is lost; {} allowed", analysis::time_said(*recovery), needs.has_own_sites() ? "site" : "region",
                                              analysis::time_said(seconds(*needs.recovery)))});

@@ -47,6 +47,8 @@ void Adviser::add_whole(Advice& advice) {
 std::optional<double> Adviser::cost_with_usual_tasks(const Design& choice) const {
   Needs needs = needs_;
   needs.business.tasks = Business::usual_tasks;
+  needs.only.clear();  // They describe a cluster for one task.
+  needs.without.clear();
   const auto narrow = [&](Choices& choices) {
     choices.keep([&](const Arrangement& layout) {
       const Site& site = choices.sites[layout.site];

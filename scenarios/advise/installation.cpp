@@ -208,7 +208,6 @@ Store InstallationSizer::managed_store(const Demand& demand, const Site& site) c
 Installation InstallationSizer::without_nodes(const Site& site) const {
   Installation installation{.disk = offer_.disk,
                             .has_own_database = offer_.is_own,
-                            .needs_network = !needs_.start || !needs_.start->has_services,
                             .is_in_cloud = !offer_.is_own};
   const ServiceCatalog* catalog = catalogs_.services_of(cluster_.profile.name);
   if (catalog == nullptr || (needs_.start && needs_.start->has_components)) return installation;

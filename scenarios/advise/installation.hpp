@@ -41,7 +41,6 @@ struct Installation {
   std::string disk{};                  // The type of all disks.
   bool has_own_database = false;       // The database for log-ins is one of the programs. Otherwise the cloud runs it.
   bool has_separate_identity = false;  // The release has an Identity with its database even without a management cluster.
-  bool needs_network = true;           // Load balancers and NAT gateways are not on the bill yet.
   bool is_in_cloud = true;
 
   bool shares_machines() const { return storage && machine.empty(); }

@@ -65,7 +65,7 @@ bool is_of_management(const Program& program) {
   return program.name.starts_with("management") || program.name == "console" || program.name == "webModeler";
 }
 
-void add_components(const Installation& installation, const std::string& brokers_pool, InstallationKeys& keys) {
+void add_components(const Installation& installation, const std::string& brokers_pool, const std::string& cluster, InstallationKeys& keys) {
   const std::string pool = installation.shares_machines() ? brokers_pool : "programs";
   const bool manages = program_named(installation, "managementProvider") != nullptr;
   std::vector<FileKey> own{storage_key(installation.storage.value(), brokers_pool)}, managed;
@@ -88,7 +88,7 @@ void add_components(const Installation& installation, const std::string& brokers
   if (!manages) return;
   switch_off({"console", "webModeler", "managementIdentity"}, managed);
   if (!installation.has_own_database) managed.push_back({"managementDatabase", "{runs: external}"});
-  keys.management = {{"nodePool", pool}, {"manages", "[cluster]"}};
+  keys.management = {{"nodePool", pool}, {"manages", '[' + cluster + ']'}};
   if (!managed.empty()) keys.management.push_back({.name = "components", .below = managed});
 }
 
@@ -113,28 +113,35 @@ std::vector<FileKey> storage_services(const Installation& installation) {
   return keys;
 }
 
+// The counts of the scenario to improve replace those of the rules.
+void keep_own_services(const std::vector<ServiceCount>& own, std::vector<FileKey>& services) {
+  for (const ServiceCount& service : own) {
+    std::erase_if(services, [&](const FileKey& key) { return key.name == service.name; });
+    services.push_back({service.name, cost::decimal(service.count.millionths, 0)});
+  }
+}
+
 }  // namespace
 
 InstallationKeys keys_of(const Installation& installation, const Needs& needs, const Site& site, const std::string& pool) {
   InstallationKeys keys{.pools = pool_keys(installation, site)};
-  std::vector<FileKey> services;
-  if (installation.needs_network) {
-    const bool has_standby = site.fallback == Site::Fallback::warm_standby;
-    services.push_back({"load-balancer", std::to_string(site.regions.size() - (site.has_small_third ? 1 : 0) + (has_standby ? 1 : 0))});
-    // A NAT gateway of Google serves a whole region.
-    if (installation.is_in_cloud) services.push_back({"nat-gateway", std::to_string(needs.cloud == "gcp" ? site.regions.size() : site.zones())});
-  }
+  const bool has_standby = site.fallback == Site::Fallback::warm_standby;
+  std::vector<FileKey> services{{"load-balancer", std::to_string(site.regions.size() - (site.has_small_third ? 1 : 0) + (has_standby ? 1 : 0))}};
+  // A NAT gateway of Google serves a whole region.
+  if (installation.is_in_cloud) services.push_back({"nat-gateway", std::to_string(needs.cloud == "gcp" ? site.regions.size() : site.zones())});
   if (installation.storage) {
     const Store& store = *installation.storage;
-    add_components(installation, pool, keys);
+    const std::string path = needs.start ? needs.start->cluster : "cluster";
+    add_components(installation, pool, path.substr(path.find('.') + 1), keys);
     const std::vector<FileKey> more = storage_services(installation);
-    if (installation.needs_network) services.insert(services.end(), more.begin(), more.end());
+    services.insert(services.end(), more.begin(), more.end());
     if (installation.shares_machines())
       keys.costs.push_back({"secondaryStorage", fmt::format("{{nodes: {}, disk: {{type: {}, size: {}Gi}}}}",
                                                             std::max<std::size_t>(1, static_cast<std::size_t>(store.nodes) / site.regions.size()),
                                                             installation.disk, store.disk_gib)});
   }
-  if (!services.empty()) keys.costs.push_back({.name = "services", .below = services});
+  if (needs.start) keep_own_services(needs.start->services, services);
+  keys.costs.push_back({.name = "services", .below = services});
   return keys;
 }
 

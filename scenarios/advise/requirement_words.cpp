@@ -197,7 +197,7 @@ std::vector<std::string> left_off_the_bill(const Candidate& whole, const Needs& 
   std::vector<std::string> all = priced == nullptr ? std::vector<std::string>{} : priced->missing;
   const auto is_external = [](const Component& one) { return one.spec.name == "secondaryStorage" && one.spec.runs == Runs::external; };
   const std::vector<Component>& components = scenario.clusters[needs.start ? needs.start->index : 0].components;
-  if (needs.start && !needs.start->has_services && std::any_of(components.begin(), components.end(), is_external))
+  if (needs.start && needs.start->services.empty() && std::any_of(components.begin(), components.end(), is_external))
     all.emplace_back("the external secondary storage");
   if (!scenario.costs.licence) all.emplace_back(needs.runs_on() == Platform::openshift ? "the licences of Camunda and OpenShift" : "the licence");
   if (needs.has_own_sites() && needs.has_pods()) all.emplace_back("the control plane of Kubernetes");

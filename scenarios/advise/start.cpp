@@ -108,7 +108,10 @@ void take_installation(const Scenario& scenario, const Cluster& cluster, Start& 
   }
   if (scenario.prices) start.currency = scenario.costs.currency;
   start.has_components = scenario.clusters.size() > 1 || cluster.has_services || scenario.management || scenario.costs.secondary_storage;
-  start.has_services = !scenario.costs.services.empty();
+  for (const NodePool& pool : scenario.topology.pools)
+    start.has_components = start.has_components || pool.name == "storage" || pool.name == "programs" || pool.name == "reports";
+  start.services = scenario.costs.services;
+  for (const ServiceCount& service : start.services) start.has_components = start.has_components || service.name.starts_with("opensearch");
   needs.low_end = cluster.calibration ? 1 : cluster.costs.least_carried;
   needs.platform = runs_on_kubernetes(scenario) ? Platform::kubernetes : Platform::vm;
 }

@@ -41,7 +41,8 @@ struct Start {
   std::string currency{};                  // Of its bill; empty if it has no prices.
   std::string disk{};                      // The type of a broker's disk.
   std::vector<OwnMachine> machines{};      // The machines to choose from; empty: those of its cloud.
-  bool has_components{}, has_services{};   // It describes the parts next to the brokers, and it has services on its bill.
+  bool has_components{};                   // It describes or prices the parts next to the brokers.
+  std::vector<ServiceCount> services{};    // On its bill.
 };
 
 // Takes the requirements that the user did not type from the scenario: region, load, product, and the lines under `expect:`. Fails if the scenario has
