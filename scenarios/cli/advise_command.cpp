@@ -52,7 +52,6 @@ Result<void> write_advice_files(const AdviceInputs& inputs, const Relocation& re
   analysis::Provenance from;
   from.version = program_version();
   from.build = program_sources();
-  from.attachments = attachments_of(inputs, relocated, advice);
   from.scenario = "advice";
   from.question = "Which cluster meets the requirements?";
   from.command = arguments.canonical();
@@ -60,7 +59,9 @@ Result<void> write_advice_files(const AdviceInputs& inputs, const Relocation& re
   from.stop_reason = "all designs were priced";
   std::optional<SweepResult> result;  // Collecting the designs takes seconds, so it is done once, and only if a file needs them.
   const auto designs = [&]() -> const SweepResult& {
-    if (!result) result.emplace(adviser.space(), EachRow([&](const std::function<void(Row &&)>& to) { adviser.each_row(to); }));
+    if (result) return *result;
+    from.attachments = attachments_of(inputs, relocated, advice);
+    result.emplace(adviser.space(), EachRow([&](const std::function<void(Row &&)>& to) { adviser.each_row(to); }));
     from.fingerprint = result->fingerprint();
     return *result;
   };

@@ -16,6 +16,7 @@
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/recall.hpp"
 #include "scenarios/cli/requirements.hpp"
+#include "scenarios/report/paper.hpp"
 #include "scenarios/text/csv.hpp"
 #include "scenarios/text/files.hpp"
 #include "scenarios/text/node.hpp"
@@ -159,7 +160,8 @@ Relocation relocation(const AdviceInputs& inputs, const std::string& new_file) {
 std::vector<analysis::Provenance::Attachment> attachments_of(const AdviceInputs& inputs, const Relocation& relocated, const Advice& advice) {
   std::vector<analysis::Provenance::Attachment> all;
   if (advice.choice) all.push_back({choice_attachment, std::to_string(advice.choice->index)});
-  const StoredAdvice stored{.answer = book_of(advice).answer, .cluster = cluster_of(advice.needs), .peak_per_s = advice.needs.least_capacity()};
+  StoredAdvice stored{.answer = book_of(advice).answer, .cluster = cluster_of(advice.needs), .peak_per_s = advice.needs.least_capacity()};
+  if (!advice.alternatives.empty()) stored.paper = std::make_shared<const Paper>(advice_paper(advice, *stored.answer));
   all.push_back({answer_attachment, stored_text(stored)});
   for (const SourceFile& file : inputs.processes) all.push_back({std::string(process_attachment) + file.name, file.text});
   if (!inputs.start) return all;

@@ -91,7 +91,9 @@ MaybeReported reported_sweep(const Arguments& again, const analysis::SweepStream
   if (!space || space->points() != stream.points)
     return page_refused(name + " does not fit its own sweep: repeat the sweep with this version of nines", Exit::input_or_output);
   const bool is_advice = recorded_arguments(stream.provenance.command).value().command == Command::advise;
-  Designs designs = sweep_designs(*space, stream, is_advice ? std::optional(stored_advice(stream.provenance)) : std::nullopt);
+  const auto advice = is_advice ? std::optional(stored_advice(stream.provenance)) : std::nullopt;
+  Designs designs = sweep_designs(*space, stream, advice);
+  if (advice) designs.paper = advice->paper;
   if (designs.counts.all == 0) return page_refused(name + " has no designs", Exit::input_or_output);
   designs.question = is_advice ? stream.provenance.question : sweep->metadata.question;
   if (!designs.detailed) return Reported{.designs = std::move(designs)};

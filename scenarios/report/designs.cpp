@@ -9,6 +9,7 @@
 #include "analysis/export/sweep_reading.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/report/answer_parts.hpp"
+#include "scenarios/report/paper.hpp"
 #include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/compare/compare.hpp"
 #include "scenarios/run/expect.hpp"
@@ -133,6 +134,7 @@ Designs compared_designs(const std::vector<Side>& sides, analysis::ShortAnswer a
     designs.all.back().limits = limits_of(*side.scenario);
   }
   mark_beaten(designs);
+  if (!sides.empty()) designs.paper = std::make_shared<const Paper>(comparison_paper(sides, designs.answer));
   return designs;
 }
 

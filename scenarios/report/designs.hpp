@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,6 +16,8 @@
 #include "scenarios/sweep/space.hpp"
 
 namespace nines::scenarios {
+
+struct Paper;
 
 // A requirement that a chart draws as a line.
 struct DesignLimit {
@@ -60,6 +63,7 @@ struct Designs {
   };
   Counts counts{};
   std::optional<std::size_t> detailed{};  // The design that the page shows in detail.
+  std::shared_ptr<const Paper> paper{};   // Of an advice or a comparison. Null for an advice that an earlier release stored.
 };
 
 // A page shows no more.

@@ -20,6 +20,7 @@
 #include "scenarios/incident/incident_answer.hpp"
 #include "scenarios/report/answer_parts.hpp"
 #include "scenarios/report/designs_json.hpp"
+#include "scenarios/report/paper_json.hpp"
 #include "scenarios/run/bill_metrics.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/deployment_of.hpp"
@@ -169,6 +170,7 @@ Json clusters_json(const Findings& found) {
     all.push_back({{"name", cluster.name},
                    {"prefix", prefix},
                    {"demand", demand_of(cluster)},
+                   {"is_task_assumed", cluster.load.is_task_assumed},
                    {"commands", command_words(cluster)},
                    {"promise", level ? Json(*level) : Json(nullptr)},
                    {"capacities", capacities_json(found, c)},
@@ -260,6 +262,7 @@ Json found_json(const Findings& found) {
   out["words"] = words_json(found);
   if (found.scenario == nullptr) return out;
   out["clusters"] = clusters_json(found);
+  out["picture"] = Json::parse(picture_json(picture_of(*found.scenario, found.world, found.report.metrics)));
   out["causes"] = tables_json(found.causes.sheets);
   out["bill"] = found.bill.empty() ? Json(nullptr) : tables_json(found.bill);
   out["not_billed"] = found.not_billed;
@@ -276,6 +279,7 @@ std::string page_data(const std::vector<Findings>& answers, const Designs* desig
   for (const Findings& found : answers) all.push_back(found_json(found));
   Json page{{"format", "nines-report/1"}, {"answers", std::move(all)}};
   if (designs != nullptr) page["designs"] = Json::parse(designs_json(*designs));
+  if (designs != nullptr && designs->paper) page["paper"] = Json::parse(paper_json(*designs->paper));
   return page.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

@@ -1,6 +1,6 @@
 // Opens pages of nines in Chromium, and checks what holds for all of them.
 import {createRequire} from 'node:module';
-import {readFileSync} from 'node:fs';
+import {readFileSync, writeFileSync} from 'node:fs';
 import {pathToFileURL} from 'node:url';
 
 const require = createRequire(process.env.MODULES + '/');
@@ -31,6 +31,29 @@ export async function open(browser, path, {width = 1280, theme = 'light'} = {}) 
   page.on('request', request => check(request.url().split(/[?#]/)[0] === url, `${name} requests ${request.url()}`));
   await page.goto(url);
   return Object.assign(page, {title_of_test: name});
+}
+
+export const texts = async (page, selector) => (await page.locator(selector).allTextContents()).map(text => text.replaceAll('\u00a0', ' '));
+export const is = (page, got, wanted, what) =>
+  check(JSON.stringify(got) === JSON.stringify(wanted), `${page.title_of_test}: ${what}: ${JSON.stringify(got)}`);
+
+export async function shows(page, selector, ...patterns) {
+  const all = await texts(page, selector);
+  for (const pattern of patterns)
+    check(
+      all.some(text => pattern.test(text)),
+      `${page.title_of_test}: no ${selector} says ${pattern}: ${all.join(' | ')}`,
+    );
+}
+
+// Writes a copy of a page with changed data.
+export function changed_page(path, copy, change) {
+  const html = readFileSync(path, 'utf8').replace(/(id="data">)(.*?)(<\/script>)/s, (_, before, json, after) => {
+    const data = JSON.parse(json);
+    change(data);
+    return before + JSON.stringify(data).replaceAll('<', '\\u003c') + after;
+  });
+  writeFileSync(copy, html);
 }
 
 // Nothing scrolls sideways, and no two texts overlap.

@@ -1,6 +1,6 @@
 // The chart and the table of designs: node designs.mjs FOLDER. report_test.sh writes the pages into that folder.
-import {readFileSync, writeFileSync} from 'node:fs';
-import {check, check_layout, finish, launch, open} from './browser.mjs';
+import {readFileSync} from 'node:fs';
+import {changed_page, check, check_layout, finish, is, launch, open, shows, texts} from './browser.mjs';
 
 const folder = process.argv[2],
   browser = await launch();
@@ -10,23 +10,14 @@ async function opened(name, options) {
   await page.waitForSelector('.figure svg');
   return page;
 }
-const texts = async (page, selector) => (await page.locator(selector).allTextContents()).map(text => text.replaceAll('\u00a0', ' '));
 const choose = (page, menu, label) => page.locator(`label:has(> span:text-is("${menu}")) select`).selectOption({label});
 const points = page => page.locator('.panel').first().locator('.point').count();
-const is = (page, got, wanted, what) =>
-  check(JSON.stringify(got) === JSON.stringify(wanted), `${page.title_of_test}: ${what}: ${JSON.stringify(got)}`);
 
-async function shows(page, selector, ...patterns) {
-  const all = await texts(page, selector);
-  for (const pattern of patterns)
-    check(
-      all.some(text => pattern.test(text)),
-      `${page.title_of_test}: no ${selector} says ${pattern}: ${all.join(' | ')}`,
-    );
-}
-
+// The first screen of an advice's details begins below its decision paper.
 async function check_first_screen(page) {
-  const bottom = await page.locator('.figure svg').evaluate(chart => chart.getBoundingClientRect().bottom + scrollY);
+  const bottom = await page
+    .locator('.figure svg')
+    .evaluate(chart => chart.getBoundingClientRect().bottom - document.querySelector('header').getBoundingClientRect().top);
   check(bottom <= 900, `${page.title_of_test}: the chart ends at ${bottom} pixels`);
   await check_layout(page);
 }
@@ -49,12 +40,7 @@ const read_svg = (page, text) =>
 
 // Writes a copy of a page with changed data.
 function changed(name, copy, change) {
-  const html = readFileSync(`${folder}/${name}.html`, 'utf8').replace(/(id="data">)(.*?)(<\/script>)/s, (_, before, json, after) => {
-    const data = JSON.parse(json);
-    change(data.designs);
-    return before + JSON.stringify(data).replaceAll('<', '\\u003c') + after;
-  });
-  writeFileSync(`${folder}/${copy}.html`, html);
+  changed_page(`${folder}/${name}.html`, `${folder}/${copy}.html`, data => change(data.designs));
   return copy;
 }
 

@@ -1,6 +1,6 @@
 // Opens reports: node report.mjs REPORT.html[=RESULT.json]... With a result, the page must show its figures.
 import {readFileSync} from 'node:fs';
-import {check, check_accessibility, check_keyboard, check_layout, finish, launch, open} from './browser.mjs';
+import {check, check_accessibility, check_keyboard, check_layout, finish, launch, open, shows} from './browser.mjs';
 
 const open_tables = page =>
   page.evaluate(() =>
@@ -26,9 +26,10 @@ function sources(data, answer) {
     summary = [answer.answer, answer.availability, answer.version_note, of('downtime.minutes', 'uptime'), levels];
   return {
     '': [...summary, data.designs],
+    paper: [data.paper],
     'answer-of-all': [data.designs?.answer],
     'answer-of-one': [...summary, data.designs?.dimensions],
-    places: [clusters[0].places, of('throughput', 'failover', 'survival')],
+    places: [clusters[0].places, answer.picture, of('throughput', 'failover', 'survival')],
     downtime: [of('attribution', 'downtime.share', 'improvements', 'protection'), minutes, rest(minutes, 'value', 7), down, basis],
     load: [
       of('capacity', 'latency', 'throughput'),
@@ -48,7 +49,7 @@ function check_numbers(texts, data, name) {
   const factors = [1, 100, 1000, 60, 1 / 60, 1 / 3600, 1 / 86400],
     numbers_in = text => text.match(/\d[\d,]*(\.\d+)?/g)?.map(one => one.replaceAll(',', '')) ?? [];
   const known = Object.fromEntries(
-    Object.entries(sources(data, data.answers[0])).map(([section, source]) => {
+    Object.entries(sources(data, data.answers[data.paper?.first ?? 0])).map(([section, source]) => {
       const values = [],
         words = new Set();
       (function collect(value) {
@@ -86,6 +87,14 @@ function check_numbers(texts, data, name) {
   );
 }
 
+// The picture has all programs, also those inside the brokers and those that others run. The assumed task stands next to the load.
+async function check_components(page) {
+  await shows(page, '#places .zone .parts li', /Connectors$/, /Optimize$/);
+  await shows(page, '#places .other-parts li', /^Operate$/, /^Tasklist$/, /^(Elasticsearch|OpenSearch)$/);
+  await shows(page, '#places h3 + div tr', /^User tasks99\.\d+ %\d+ min$/, /^Login99/);
+  await shows(page, '#load h2, .meaning li', /^Throughput: .* needed, assuming one task in each process\.$/, /\/s needed, assuming one task in each process$/);
+}
+
 // The page's data are those of the result file, and the numbers that can be read are those of the data.
 async function check_figures(page, result) {
   const data = await page.evaluate(() => JSON.parse(document.getElementById('data').textContent));
@@ -96,6 +105,7 @@ async function check_figures(page, result) {
       .map(one => ({section: one.closest('section')?.id ?? '', text: one.textContent})),
   );
   check_numbers(texts, data, page.title_of_test);
+  if (page.title_of_test.startsWith('camunda-eks')) await check_components(page);
   if (!result) return;
   const {metrics} = JSON.parse(readFileSync(result, 'utf8')),
     shown = data.answers[0].run.metrics;

@@ -1,22 +1,28 @@
-# The pages of nines report in a real browser: six scenarios, a comparison, three sweeps and an advice.
+# The pages of nines report in a real browser: a scenario, a comparison, three sweeps and an advice. report_long.sh has more.
 . "$NINES_SOURCE_DIR/tests/browser/prepare.sh"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder" || exit 1
 
-pages=
-for scenario in camunda-three-zones camunda-single-node camunda-three-regions camunda-two-regions-failover; do
-  "$NINES" run $scenario --method exact --quiet --format json >$scenario.json &&
-    "$NINES" report $scenario --quiet -o $scenario.html >out || { cat out; exit 1; }
-  pages="$pages $folder/$scenario.html=$folder/$scenario.json"
-done
-for scenario in camunda-management-three kraft-three-zones; do
-  "$NINES" report $scenario --quiet -o $scenario.html >out || { cat out; exit 1; }
-  pages="$pages $folder/$scenario.html"
-done
+"$NINES" run camunda-eks --method exact --quiet --format json >camunda-eks.json &&
+  "$NINES" report camunda-eks --quiet -o camunda-eks.html >out || { cat out; exit 1; }
 "$NINES" sweep sweep-camunda-sizes --method exact --quiet -o sizes.html >out   # Some designs miss an expectation, so it ends with exit code 4.
-"$NINES" report camunda-three-zones camunda-single-zone --quiet -o both.html >out || { cat out; exit 1; }
-node "$NINES_SOURCE_DIR/tests/browser/report.mjs" $pages "$folder/sizes.html" "$folder/both.html" || exit 1
+# The worse design is named first.
+cat >three-zones.yaml <<'YAML'
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: three-zones}
+catalogs: {prices: aws}
+topology:
+  regions: [{name: us-east-1, zones: [a, b, c]}]
+  nodePools: {pool: {zones: us-east-1/*, nodes: 3, type: m6i.large, disk: {type: gp3, size: 32Gi}}}
+cluster: {profile: zeebe-8.9, nodePool: pool, brokers: 3, partitions: 3, replication: 3, load: {processInstances: 5/s}}
+operations: {backup: {every: 6h}}
+expect: [uptime.all >= 99.97%]
+YAML
+sed -e 's/three-zones/one-zone/' -e 's|us-east-1/\*|us-east-1/a|' -e '/^operations/d' three-zones.yaml >one-zone.yaml
+"$NINES" report one-zone.yaml three-zones.yaml --quiet -o both.html >out || { cat out; exit 1; }
+node "$NINES_SOURCE_DIR/tests/browser/report.mjs" "$folder/camunda-eks.html=$folder/camunda-eks.json" "$folder/both.html" || exit 1
 
 cat >rates.yaml <<'YAML'
 apiVersion: nines/v1
@@ -47,4 +53,5 @@ YAML
 for sweep in rates texts; do "$NINES" sweep $sweep.yaml --method exact --quiet -o $sweep.html >out; done
 "$NINES" advise --region us-east-1 --budget '1200 USD' --only copies=3 --only brokers=3 --only partitions=3 --machine m7i.xlarge --quiet -o advice.html >out ||
   { cat out; exit 1; }
-node "$NINES_SOURCE_DIR/tests/browser/designs.mjs" "$folder"
+node "$NINES_SOURCE_DIR/tests/browser/designs.mjs" "$folder" || exit 1
+node "$NINES_SOURCE_DIR/tests/browser/paper.mjs" "$folder" advice both long_texts

@@ -2,7 +2,9 @@
 // What the sections show: the answer of one scenario, and one of its clusters.
 // Both are empty on a page that shows only the result of a comparison.
 const no_cluster = {name: '', prefix: ''};
-let found = data.answers[0] ?? null,
+// The details of a comparison begin with the design that its paper puts first.
+const answers = [data.answers[data.paper?.first], ...data.answers].filter((one, i, all) => one && all.indexOf(one) === i);
+let found = answers[0] ?? null,
   cluster = found?.clusters?.[0] ?? no_cluster;
 
 const metric = name => found.run.metrics[cluster.prefix + name] ?? null;
@@ -10,6 +12,8 @@ const value_of = name => metric(name)?.value ?? null;
 const rows_of = key => found.causes?.[cluster.prefix ? `${key}.${cluster.name}` : key]?.rows ?? [];
 const currency = () => (found.run.metrics['cost.month']?.unit ?? 'USD/month').split('/')[0];
 const faults = mode => found.words?.[mode] ?? mode.replaceAll('-', ' ');
+// "100/s needed, assuming one task in each process"
+const needed_words = unit => `${rate(cluster.demand)}${unit} needed${cluster.is_task_assumed ? ', assuming one task in each process' : ''}`;
 const commands = () => cluster.commands ?? 'commands';
 
 // The service level that is expected, or else the one that can be promised.

@@ -1,6 +1,6 @@
 'use strict';
 // The section of the designs: the controls, the chart and the table.
-const first_screen = 890; // Pixels. The chart ends above this line of the page if its panels can shrink enough.
+const first_screen = 890; // Pixels. The chart ends so far below the top of the header if its panels can shrink enough.
 const paper_width = 860; // Pixels. Scaled to the width of A4, the text of the chart has about 8 points.
 
 const tick_box = (label, is_on, choose) =>
@@ -131,7 +131,7 @@ function designs_section() {
     filters = filter_menus(view, update),
     zoom = tick_box('Whole range of costs', false, is_on => update(() => (view.whole_range = is_on)));
   function draw(width = chart.clientWidth) {
-    const top = chart.getBoundingClientRect().top + scrollY,
+    const top = chart.getBoundingClientRect().top - document.getElementById('answer').getBoundingClientRect().top,
       room = designs.kind === 'comparison' ? Infinity : first_screen - top;
     if (width > 0) chart.replaceChildren(figure(scene, {width, room, paint: name => `var(--${name})`, on_point: pointing(scene, card)}));
   }

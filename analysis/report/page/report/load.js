@@ -11,7 +11,7 @@ function load_section() {
   return section(
     'load',
     'Load',
-    el('h2', null, carried + (demand > 0 ? `; ${rate(demand)}/s needed` : '')),
+    el('h2', null, carried + (demand > 0 ? `; ${needed_words('/s')}` : '')),
     el('p', null, `${capital(commands())} a second until the first resource is used up.`),
     bars(
       capacities.map(row => ({

@@ -1,5 +1,5 @@
 'use strict';
-// The page: the answer at the top, the designs if there are several, and below them the sections of one scenario and one of its clusters.
+// The page: the decision paper if there is one, the answer, the designs if there are several, and the sections of one scenario and one of its clusters.
 const of_designs = designs ? [designs_section(), designs_answer_section()].filter(Boolean) : [],
   of_scenario = el('div', {id: 'scenario'});
 
@@ -13,11 +13,15 @@ function draw_sections() {
     .replaceChildren(...[...of_designs, ...shown].map(one => el('a', {href: '#' + one.id}, one.getAttribute('aria-label'))));
 }
 
+function program() {
+  const {version, build} = found?.run ?? designs;
+  return build ? `nines ${version} (build ${build})` : 'an earlier version of nines';
+}
+
 function source() {
-  const {version, build, scenario, seed} = found?.run ?? designs,
-    program = build ? `nines ${version} (build ${build})` : 'an earlier version of nines';
-  if (!found) return `Calculated by ${program}.`;
-  return `Calculated by ${program}, scenario ${scenario.name}${scenario.hash && ` (${scenario.hash})`}, seed ${seed}.`;
+  if (!found) return `Calculated by ${program()}.`;
+  const {scenario, seed} = found.run;
+  return `Calculated by ${program()}, scenario ${scenario.name}${scenario.hash && ` (${scenario.hash})`}, seed ${seed}.`;
 }
 
 // Lists of scenarios and clusters, where there are several.
@@ -40,7 +44,7 @@ function choices() {
     cluster = one;
     draw_sections();
   }
-  const scenarios = list('Scenario', data.answers, show_scenario);
+  const scenarios = list('Scenario', answers, show_scenario);
   show_scenario(found);
   return (scenarios || clusters.firstElementChild) && el('div', {class: 'choose controls screen'}, scenarios, clusters);
 }
@@ -49,8 +53,12 @@ const page_name = designs?.name ?? found.name,
   header = document.getElementById('answer');
 header.classList.toggle('brief', designs !== null && designs.kind !== 'comparison');
 header.append(
-  el('nav', {'aria-label': 'Sections'}, el('b', null, shortened(page_name, 60)), el('span', {id: 'links'})),
+  el('nav', {'aria-label': 'Sections'}, el('b', null, shortened(paper ? 'Details' : page_name, 60)), el('span', {id: 'links'})),
   ...(designs ? designs_header() : scenario_header()).filter(Boolean),
 );
-document.title = `${page_name}: ${header.querySelector('h1').textContent}`;
+if (paper) {
+  header.before(paper_section(program()));
+  fit_to_a4(header.previousElementSibling);
+}
+document.title = `${page_name}: ${document.querySelector('h1').textContent}`;
 document.getElementById('sections').append(...[...of_designs, choices(), of_scenario].filter(Boolean));

@@ -20,16 +20,17 @@ function after_loss(lost) {
 }
 
 function places_title() {
+  const [zone, region] = [zone_word(found.picture), region_word(found.picture)];
   const losses = rows_of('survival'),
     survives = place => losses.some(row => row.lose === place) && losses.filter(row => row.lose === place).every(row => row.no_quorum === 0);
   const {brokers} = cluster.places,
     several = key => new Set(brokers.map(broker => broker[key])).size > 1;
-  if (several('region') && survives('region')) return 'It survives the loss of any one region';
-  if (several('region') && cluster.places.failover?.carries > 0) return 'If a region fails, operators fail over to the other';
-  if (several('zone') && survives('two zones')) return 'It survives the loss of any two zones';
-  if (several('zone') && survives('zone')) return 'It survives the loss of any one zone, but not of two';
+  if (several('region') && survives('region')) return `It survives the loss of any one ${region}`;
+  if (several('region') && cluster.places.failover?.carries > 0) return `If a ${region} fails, operators fail over to the other`;
+  if (several('zone') && survives('two zones')) return `It survives the loss of any two ${zone}s`;
+  if (several('zone') && survives('zone')) return `It survives the loss of any one ${zone}, but not of two`;
   if (several('node') && survives('node'))
-    return several('zone') ? 'It survives the loss of any node, but not of every zone' : 'It survives the loss of any node, but not of its zone';
+    return `It survives the loss of any node, but not of ${several('zone') ? 'every' : 'its'} ${zone}`;
   return brokers.length > 1 ? 'The failure of one node can stop partitions' : 'Everything depends on one node';
 }
 
@@ -55,12 +56,21 @@ function places_section() {
   update();
   const key = (kind, words) => el('span', null, el('span', {class: 'replica ' + kind}), words);
   const legend = el('div', {class: 'legend'}, key('leads', 'leads'), key('', 'follows'), key('stands', 'no quorum'), key('gone', 'gone'));
+  const {picture} = found,
+    has_parts = picture.embedded.length + picture.external.length > 0 || picture.zones.some(zone => zone.parts.some(part => !part.is_broker)),
+    elsewhere = picture.zones.filter(zone => !cluster.places.brokers.some(broker => broker.zone === zone.name));
   return section(
     'places',
     'Places',
     el('h2', null, places_title()),
     el('p', {class: 'screen'}, 'Choose a place to see what its loss means.'),
-    el('div', {class: 'map' + (map.is_crowded ? ' many' : '')}, el('div', null, map.node, map.node.querySelector('.replica') && legend), meaning),
+    el(
+      'div',
+      {class: 'map' + (map.is_crowded ? ' many' : '')},
+      el('div', null, map.node, map.node.querySelector('.replica') && legend, has_parts && other_parts(picture, elsewhere)),
+      meaning,
+    ),
+    picture.functions.length > 0 && [el('h3', null, 'What users can do'), functions_table(picture.functions)],
     behind(
       'Table: what survives which loss',
       [
@@ -92,11 +102,14 @@ function places_map(toggle) {
   const node_box = ([name, here]) => box('node', name, name, {class: 'copies', nodes: here.map(i => copies[i].node)});
   function zone_box([name, here]) {
     const nodes = groups('node', here);
-    const node = box('zone', name, 'Zone ' + name.split('/').pop(), {class: 'nodes', nodes: nodes.map(node_box)});
+    const node = box('zone', name, zone_title(found.picture, name), {class: 'nodes', nodes: nodes.map(node_box)}),
+      parts = found.picture.zones.find(zone => zone.name === name).parts;
+    node.append(part_list(parts.filter(part => !part.is_broker)) || '');
     if (!is_crowded) node.style.setProperty('--span', Math.min(3, nodes.length));
     return node;
   }
-  const region_box = ([name, here]) => box('region', name, 'Region ' + name, {class: 'zones', nodes: groups('zone', here).map(zone_box)});
+  const region_box = ([name, here]) =>
+    box('region', name, `${capital(region_word(found.picture))} ${name}`, {class: 'zones', nodes: groups('zone', here).map(zone_box)});
   const regions = groups('region', all),
     most = key => Math.min(3, Math.max(...regions.map(([, here]) => groups(key, here).length)));
   const node = el(
@@ -144,7 +157,7 @@ function explain_loss(states, lost) {
   const {carries_without, outages, brokers, failover} = cluster.places,
     wait = value_of('failover.mean') ?? value_of('failover.p50');
   const healthy = value_of('throughput.healthy'),
-    needed = cluster.demand > 0 ? `; ${rate(cluster.demand)} needed` : '';
+    needed = cluster.demand > 0 ? `; ${needed_words('')}` : '';
   if (lost.size === 0) {
     const carried = is_number(healthy) && el('ul', null, el('li', null, `Throughput: ${rate(healthy)} ${commands()} a second${needed}.`));
     return [el('b', null, 'The cluster is healthy'), carried].filter(Boolean);
@@ -170,7 +183,7 @@ function explain_loss(states, lost) {
     if (stopped < states.length && is_number(carries) && stopped === 0) facts.push(`Throughput: ${rate(carries)} ${commands()} a second${needed}.`);
     if (often.per_year > 0)
       facts.push(
-        `A ${kind} fails about ${how_often(often.per_year)}` +
+        `A ${{node: 'node', zone: zone_word(found.picture), region: region_word(found.picture)}[kind]} fails about ${how_often(often.per_year)}` +
           (is_number(often.mean_s) && !fails_over ? `, on average for ${duration(often.mean_s)}.` : '.'),
       );
   }

@@ -1,0 +1,153 @@
+'use strict';
+// The decision paper: two sheets before the details of an advice or a comparison. scenarios/report/paper.hpp has its words.
+const paper = data.paper ?? null;
+
+// No text may push the paper onto a third page. The details have the whole texts.
+const paper_words = (text, most = 420) => shortened(expected(text), most);
+const paper_name = text => shortened(text, 60);
+
+// Keeps names such as eu-central-1 on one line.
+const unbroken = text => text.split(/\b((?=[\w-]{3,16}(?![\w-]))\w+(?:-\w+)+)/).map((part, i) => (i % 2 ? el('span', {class: 'short'}, part) : part));
+
+function paper_facts(lines) {
+  return el(
+    'dl',
+    {class: 'facts'},
+    lines.flatMap(({label, words}) => [el('dt', null, paper_name(label)), el('dd', null, capital(paper_words(words, 600)))]),
+  );
+}
+
+function paper_alarms() {
+  const shown = paper.alarms.slice(0, 4).map(alarm => paper_words(alarm, 300)),
+    more = paper.alarms.length - shown.length;
+  return alarms(more > 0 ? [...shown, `The details have ${counted(more, 'more alarm', 'more alarms')}.`] : shown);
+}
+
+function options_table() {
+  const cell = ({text, note, is_bad}) =>
+      el('td', {class: is_bad && 'bad'}, el('span', null, unbroken(paper_words(text, 120) || '–')), note && el('small', null, paper_words(note, 170))),
+    row = ({label, cells}) => el('tr', null, el('th', {scope: 'row'}, label), cells.map(cell));
+  const heading = el('th', {scope: 'rowgroup', colspan: paper.options.length + 1}, el('span', null, 'Mean time to recover (RTO) and data lost (RPO)'));
+  const titles = paper.options.map(title => el('th', {scope: 'col'}, paper_name(title)));
+  return el(
+    'div',
+    {class: 'scroll', tabindex: 0, role: 'region', 'aria-label': 'Table of the options'},
+    el(
+      'table',
+      {class: 'options', style: `--options:${paper.options.length}`},
+      el('thead', null, el('tr', null, el('td'), titles)),
+      el('tbody', null, paper.figures.map(row)),
+      paper.losses.length > 0 && el('tbody', null, el('tr', {class: 'group'}, heading), paper.losses.map(row)),
+    ),
+  );
+}
+
+function paper_bill() {
+  const {items, total, parts, left_out, currency} = paper.bill,
+    row = (label, amount) => el('tr', null, el('td', null, unbroken(paper_words(label, 90))), el('td', {class: 'right'}, amount));
+  if (!total) return el('div', null, el('h2', null, 'The bill'), el('p', null, 'No prices are known.'));
+  return el(
+    'div',
+    {class: 'bill'},
+    el('h2', null, `The bill: ${tight(total)} a month`),
+    el(
+      'table',
+      null,
+      el('thead', null, el('tr', null, el('th', {scope: 'col'}, 'Item'), el('th', {scope: 'col', class: 'right'}, currency))),
+      el(
+        'tbody',
+        null,
+        items.map(item => row(item.label, item.words)),
+      ),
+    ),
+    parts && el('p', {class: 'remark'}, `By part: ${paper_words(parts)}.`),
+    left_out.length > 0 && el('p', {class: 'remark'}, el('b', null, 'Not included: '), paper_words(listed(left_out)) + '.'),
+  );
+}
+
+function paper_functions() {
+  const {functions} = paper.picture,
+    shown = functions.slice(0, 12);
+  return (
+    shown.length > 0 &&
+    el(
+      'div',
+      null,
+      el('h2', null, 'What users can do'),
+      el('table', null, ...functions_table(shown).querySelector('table').children),
+      shown.length < functions.length && el('p', {class: 'remark'}, `The details have all ${functions.length} functions.`),
+    )
+  );
+}
+
+// The file holds no date, so that the same command writes the same bytes. The date is the day on which the paper is read or printed.
+function paper_date() {
+  const node = el('time');
+  function show_today() {
+    const now = new Date();
+    node.textContent = [now.getFullYear(), now.getMonth() + 1, now.getDate()].map(part => String(part).padStart(2, '0')).join('-');
+  }
+  show_today();
+  addEventListener('beforeprint', show_today);
+  return node;
+}
+
+function paper_sheet(number, program, ...content) {
+  const prices = paper.bill.dates !== '' && el('span', {class: 'prices'}, ` Catalogue prices ${paper.bill.dates}.`);
+  return el(
+    'div',
+    {class: 'sheet'},
+    ...content,
+    el(
+      'div',
+      {class: 'foot'},
+      el('span', null, el('span', {class: 'screen'}, 'Viewed'), el('span', {class: 'printed'}, 'Printed'), ' on ', paper_date(), `. Calculated by ${program}.`, prices),
+      el('span', null, `Page ${number} of 2`),
+    ),
+  );
+}
+
+// `program` names the version that calculated the figures.
+function paper_section(program) {
+  const first = paper_sheet(
+    1,
+    program,
+    el('p', {class: 'kind'}, el('b', null, 'Decision paper'), el('span', null, paper_words(paper.subject, 200))),
+    el('h1', null, shortened(paper.headline, 120)),
+    el('p', {class: 'lead'}, paper_words(paper.sentences.join(' '), 800)),
+    paper_alarms(),
+    paper.requirements.length > 0 && [el('h2', null, 'Requirements'), paper_facts(paper.requirements)],
+    el('h2', null, paper.options.length > 1 ? 'Options' : 'The design'),
+    options_table(),
+    paper.notes.slice(0, 4).map(note => el('p', {class: 'remark'}, paper_words(note, 300))),
+  );
+  const second = paper_sheet(
+    2,
+    program,
+    el('h2', null, `The installation: ${paper_name(paper.options[0])}`),
+    paper.picture.zones.length > 0 ? installation_picture(paper.picture) : el('p', null, 'Its result does not contain the scenario.'),
+    paper.sizes.length > 0 && paper_facts(paper.sizes),
+    el('div', {class: 'pair'}, paper_bill(), paper_functions()),
+    el('h2', null, 'Assumptions'),
+    paper_facts(paper.assumptions),
+  );
+  const tools = el(
+    'div',
+    {class: 'controls screen'},
+    el('a', {href: '#answer'}, 'Go to the details'),
+    el('button', {type: 'button', onclick: () => print()}, 'Print'),
+  );
+  return el('section', {id: 'paper', 'aria-label': 'Decision paper'}, tools, first, second);
+}
+
+// Finds the largest type with which each sheet fits on A4. The class `measured` gives the sheets their printed width, see paper.css.
+function fit_to_a4(node) {
+  const most_px = (255 * 96) / 25.4; // Of 265 mm between the margins. Printers break lines a little differently.
+  node.classList.add('measured');
+  for (const sheet of node.querySelectorAll('.sheet'))
+    for (let points = 9.5; points >= 4; points -= 0.25) {
+      sheet.style.setProperty('--printed', points + 'pt');
+      if (sheet.offsetHeight <= most_px) break;
+    }
+  node.classList.remove('measured');
+}

@@ -1,0 +1,180 @@
+#include "scenarios/report/paper.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/report/cluster_lines.hpp"
+#include "analysis/report/layout.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/text.hpp"
+#include "scenarios/report/paper_losses.hpp"
+#include "scenarios/run/cost_answer.hpp"
+#include "scenarios/run/subject.hpp"
+#include "scenarios/run/translate.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+struct PaperColumn {
+  const PaperOption* option = nullptr;
+  std::optional<world::Options> world{};
+  analysis::ClusterFigures figures{};
+  PlaceWords places{};
+};
+
+PaperColumn paper_column(const PaperOption& option, const PlaceWords& places) {
+  PaperColumn column{.option = &option, .figures = {&option.metrics, option.prefix}, .places = places};
+  if (option.scenario == nullptr) return column;
+  column.world = to_world(*option.scenario);
+  column.figures.cluster = subject_of(option.scenario->clusters[option.cluster], *column.world, option.cluster);
+  return column;
+}
+
+Paper::Cell design_cell(const PaperColumn& column) {
+  if (!column.world) return {};
+  const analysis::Subject::Cluster& cluster = column.figures.cluster;
+  const std::string where = cluster.regions.size() == 1 ? fmt::format("{} {}{} of ", cluster.zones, column.places.zone, cluster.zones > 1 ? "s" : "") : "";
+  return {analysis::number_of(cluster.brokers, "broker", "brokers") + " in " + where + analysis::listed(cluster.regions),
+          (column.option->prefix.empty() ? "" : "cluster " + cluster.name + ": ") + analysis::number_of(cluster.partitions, "partition", "partitions") +
+              ", " + analysis::number_of(cluster.copies, "replica", "replicas")};
+}
+
+Paper::Cell cost_cell(const PaperColumn& column) {
+  const analysis::Metric* cost = find(column.option->metrics, analysis::named::cost_month);
+  if (cost == nullptr || (!cost->value && !cost->low)) return {};
+  const std::string money = analysis::money_said(cost->value.value_or(cost->low.value_or(0)), cost->unit.substr(0, cost->unit.find('/')));
+  return cost->value ? Paper::Cell{money} : Paper::Cell{"at least " + money, "some prices are missing"};
+}
+
+Paper::Cell availability_cell(const PaperColumn& column) {
+  const analysis::Metric *up = column.figures.find(analysis::named::uptime_all), *down = column.figures.find(analysis::named::downtime);
+  const std::string note = down != nullptr && down->value ? "down " + analysis::time_said(60 * *down->value) + " a year" + analysis::ranges_said(*down) : "";
+  return up == nullptr ? Paper::Cell{note} : Paper::Cell{analysis::availability_said(*up), note};
+}
+
+Paper::Cell throughput_cell(const PaperColumn& column) {
+  const auto healthy = column.figures.value(analysis::named::throughput_healthy);
+  if (!healthy) return {};
+  const analysis::Subject::Cluster& cluster = column.figures.cluster;
+  Paper::Cell cell{analysis::throughput_said(*healthy, cluster.commands), {}, *healthy < cluster.demand_per_s};
+  for (const auto& [name, place] : {std::pair{analysis::named::throughput_node_lost, "node"}, {analysis::named::throughput_zone_lost, column.places.zone}})
+    if (const double left = column.figures.value(name).value_or(0); left > 0) cell.note = analysis::rate_number(left) + " without a " + place;
+  if (cluster.demand_per_s > 0)
+    cell.note += (cell.note.empty() ? "" : "; ") + analysis::rate_number(cluster.demand_per_s) + " needed" +
+                 (cluster.is_task_assumed ? ", assuming one task each" : "");
+  return cell;
+}
+
+Paper::Cell latency_cell(const PaperColumn& column) {
+  const analysis::Metric* latency = column.figures.find(analysis::named::latency_p99);
+  if (latency == nullptr) return {};
+  return latency->value ? Paper::Cell{analysis::time_said(*latency->value)} : Paper::Cell{"overloaded", {}, true};
+}
+
+// Leaves out rows for which no option has a figure.
+std::vector<Paper::Row> figure_rows(const std::vector<PaperColumn>& columns) {
+  std::vector<Paper::Row> rows;
+  const auto add = [&](const char* label, const std::function<Paper::Cell(const PaperColumn&)>& cell_of) {
+    Paper::Row row{label, {}};
+    for (const PaperColumn& column : columns) row.cells.push_back(cell_of(column));
+    if (std::any_of(row.cells.begin(), row.cells.end(), [](const Paper::Cell& cell) { return !cell.text.empty(); })) rows.push_back(std::move(row));
+  };
+  add("Verdict", [](const PaperColumn& column) { return column.option->verdict; });
+  add("Design", design_cell);
+  add(paper_cost_label, cost_cell);
+  add("Availability", availability_cell);
+  add("Throughput", throughput_cell);
+  add("Latency (p99)", latency_cell);
+  return rows;
+}
+
+Paper::Bill paper_bill(const Scenario& scenario) {
+  constexpr std::size_t most_items = 9;
+  const CostAnswer costs(scenario);
+  const auto words = costs.words();
+  if (!words) return {};
+  const Priced& priced = *costs.bill();
+  Paper::Bill bill{.currency = priced.bill.currency, .total = words->total, .parts = words->parts, .left_out = priced.missing};
+  bill.left_out.insert(bill.left_out.end(), priced.left_out.begin(), priced.left_out.end());
+  std::vector<cost::Item> items = priced.bill.items;
+  std::erase_if(items, [](const cost::Item& item) { return item.category == cost::Category::downtime || item.amount.micros <= 0; });
+  std::stable_sort(items.begin(), items.end(), [](const cost::Item& a, const cost::Item& b) { return a.amount.micros > b.amount.micros; });
+  const std::size_t shown = items.size() > most_items ? most_items - 1 : items.size();
+  const auto amount = [](std::int64_t micros) {
+    return micros < cost::millionths_of_one / 2 ? "< 1" : analysis::grouped(static_cast<std::uint64_t>(std::llround(cost::value_of(micros))));
+  };
+  std::int64_t rest = 0;
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    if (i < shown)
+      bill.items.push_back({items[i].what, amount(items[i].amount.micros)});
+    else
+      rest += items[i].amount.micros;
+  }
+  if (rest > 0) bill.items.push_back({fmt::format("{} other items", items.size() - shown), amount(rest)});
+  bill.dates = dates_of_prices(priced.bill).value_or("");
+  return bill;
+}
+
+std::vector<Paper::Line> machine_lines(const Scenario& scenario) {
+  std::vector<std::string> pools;
+  for (const NodePool& pool : scenario.topology.pools)
+    pools.push_back(fmt::format("{} x {} ({})", pool.nodes, pool.type.empty() ? fmt::format("{} vCPU", pool.machine.cores) : pool.type, pool.name));
+  return {{"Machines", analysis::listed(pools)}};
+}
+
+std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
+  std::vector<Paper::Line> lines;
+  if (first.world) {
+    const Scenario& scenario = *first.option->scenario;
+    if (std::string rates = failure_rates_said(*first.world, first.option->cluster, first.places); !rates.empty())
+      lines.push_back({"Failures", std::move(rates)});
+    std::string source = scenario.catalogs.faults == "none" ? "those of the scenario" : "the catalogue " + scenario.catalogs.faults + ", unless the scenario sets them";
+    if (const double share = first.figures.value(analysis::named::downtime_assumed).value_or(0); share >= 0.005)
+      source += fmt::format("; {:.0f} % of the downtime rests on rates that are assumed, not measured", 100 * share);
+    lines.push_back({"Failure rates", std::move(source)});
+  }
+  if (const analysis::AnswerLine causes = analysis::causes_line(first.figures, 3); !causes.words.empty()) lines.push_back({"Downtime from", causes.words});
+  if (const analysis::AnswerLine beyond = analysis::extrapolation_line(first.figures); !beyond.words.empty()) lines.push_back({beyond.figure, beyond.words});
+  lines.push_back({"Method",
+                   "all figures come from a model, not from a measurement of this installation. Available means that every partition accepts writes. A "
+                   "range shows the effect of rarer or more frequent failures. Confirm the throughput with a load test."});
+  return lines;
+}
+
+}  // namespace
+
+Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole) {
+  const bool are_own = std::all_of(options.begin(), options.end(), [](const PaperOption& one) { return one.scenario != nullptr && has_own_sites(*one.scenario); });
+  const PlaceWords places = are_own ? PlaceWords{"hall", "site"} : PlaceWords{};
+  Paper paper;
+  std::vector<PaperColumn> columns;
+  std::vector<std::string> others;
+  for (const PaperOption& option : options) {
+    if (columns.size() == most_paper_options) {
+      others.push_back(option.title);
+      continue;
+    }
+    paper.options.push_back(option.title);
+    columns.push_back(paper_column(option, places));
+  }
+  paper.figures = figure_rows(columns);
+  std::vector<ClusterInWorld> clusters;
+  clusters.reserve(columns.size());
+  for (const PaperColumn& column : columns) clusters.push_back({column.world ? &*column.world : nullptr, column.option->cluster});
+  paper.losses = loss_rows(clusters, places);
+  if (!others.empty()) paper.notes.push_back("Also weighed, but without a column: " + analysis::listed(others) + '.');
+  paper.assumptions = assumption_lines(columns.front());
+  if (whole.scenario == nullptr) return paper;
+  paper.picture = picture_of(*whole.scenario, to_world(*whole.scenario), whole.metrics);
+  paper.sizes = machine_lines(*whole.scenario);
+  paper.bill = paper_bill(*whole.scenario);
+  return paper;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,75 @@
+// The decision paper with which the page of an advice or a comparison begins. It is a value with all its words; the page only lays it out.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "analysis/report/short_answer.hpp"
+#include "scenarios/compare/side.hpp"
+#include "scenarios/report/picture.hpp"
+
+namespace nines::scenarios {
+
+struct Advice;
+
+struct Paper {
+  struct Line {
+    std::string label, words;
+  };
+  struct Cell {
+    std::string text, note{};
+    bool is_bad = false;
+    bool operator==(const Cell&) const = default;
+  };
+  struct Row {
+    std::string label;
+    std::vector<Cell> cells;  // One for each option.
+  };
+  struct Bill {
+    std::string currency{};
+    std::vector<Line> items{};  // The largest first, with their amounts of a month.
+    std::string total{}, parts{};
+    std::vector<std::string> left_out{};
+    std::string dates{};  // Of the prices.
+  };
+
+  // The first page.
+  std::string subject{}, headline{};
+  std::vector<std::string> sentences{}, alarms{};
+  std::vector<Line> requirements{};
+  std::vector<std::string> options{};  // The titles of the columns. The best option comes first.
+  std::vector<Row> figures{}, losses{};
+  std::vector<std::string> notes{};
+
+  // The second page describes the first option.
+  Picture picture{};
+  std::vector<Line> sizes{};
+  Bill bill{};
+  std::vector<Line> assumptions{};
+
+  std::size_t first = 0;  // Of a comparison: the position of the first option among the designs as the user gave them.
+};
+
+// A design whose figures are known. Making a paper of it neither solves nor simulates anything.
+struct PaperOption {
+  std::string title;
+  analysis::Metrics metrics;
+  const Scenario* scenario = nullptr;  // Null if only the metrics are known.
+  std::size_t cluster = 0;             // The one that the paper describes.
+  std::string prefix{};                // Of that cluster's metrics.
+  Paper::Cell verdict{};
+};
+
+inline constexpr std::size_t most_paper_options = 4;  // More columns do not fit on A4.
+inline constexpr const char* paper_cost_label = "Cost a month";
+
+// The tables of both pages, without the recommendation. `options` must not be empty. `whole` is the first one, with all that runs next to its brokers.
+Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole);
+
+// `answer` is what the command prints. The advice must have alternatives.
+Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer);
+// `sides` must not be empty.
+Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnswer& answer);
+
+}  // namespace nines::scenarios

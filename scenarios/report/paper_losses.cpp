@@ -1,0 +1,113 @@
+#include "scenarios/report/paper_losses.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/report/words.hpp"
+#include "analysis/why/recovery.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using analysis::Recovery;
+
+std::array<std::pair<failure::Scope, const char*>, 3> kinds_of_places(const PlaceWords& places) {
+  return {{{failure::Scope::node, "node"}, {failure::Scope::zone, places.zone}, {failure::Scope::region, places.region}}};
+}
+
+// The most frequent unplanned fault of this kind that hits the cluster. Null if there is none.
+const failure::Mode* usual_fault(const world::Options& world, std::size_t cluster, failure::Scope scope, failure::Effect effect) {
+  const world::Impacts impacts(world, cluster);
+  const failure::Mode* usual = nullptr;
+  for (const failure::Mode& mode : world.modes) {
+    if (mode.scope != scope || mode.effect != effect || mode.rollout || mode.replacement || impacts.of(mode).empty()) continue;
+    if (usual == nullptr || mode.up_time.mean_s() < usual->up_time.mean_s()) usual = &mode;
+  }
+  return usual;
+}
+
+std::string recovery_time_said(const Recovery& recovery) {
+  if (recovery.by == Recovery::By::nothing) return "no outage";
+  if (!recovery.time) return "until it is repaired";
+  const std::string time = analysis::time_said(recovery.time->mean.value);
+  switch (recovery.by) {
+    case Recovery::By::election: return time + ", automatic";
+    case Recovery::By::failover: return time + ", manual failover";
+    case Recovery::By::last_replica: return time + ", manual restart";
+    case Recovery::By::restore: return time + ", restore";
+    default: return time + (recovery.loss == Recovery::Loss::all ? ", starts empty" : ", until it is back");
+  }
+}
+
+std::string lost_data_said(const Recovery& recovery, const ClusterInWorld& in, failure::Scope scope) {
+  switch (recovery.loss) {
+    case Recovery::Loss::nothing: return "no data lost";
+    case Recovery::Loss::last_writes: return "the last " + analysis::time_said(recovery.lost.value) + " of data lost";
+    case Recovery::Loss::unknown: return "data can be lost";
+    case Recovery::Loss::perhaps_all: return "all data can be lost";
+    case Recovery::Loss::all: return "all data lost";
+    case Recovery::Loss::since_copy: break;
+  }
+  const world::BackupRestore& restore = *world::restore_of(*in.world, in.cluster);
+  return "up to " + analysis::time_said(world::lost_work(restore, world::restore_from(*in.world, restore, scope)).most_s) + " of data lost";
+}
+
+// Empty if the model has no such fault.
+Paper::Cell loss_cell(const ClusterInWorld& in, const analysis::Recoveries& recoveries, failure::Scope scope, failure::Effect effect) {
+  const failure::Mode* mode = usual_fault(*in.world, in.cluster, scope, effect);
+  const auto recovery = mode == nullptr ? std::nullopt : recoveries.after(*mode);
+  if (!recovery) return {};
+  return {recovery_time_said(*recovery), lost_data_said(*recovery, in, scope), recovery->loss != Recovery::Loss::nothing};
+}
+
+std::string frequency_said(const failure::Mode& mode) {
+  const double per_year = seconds(year) / mode.up_time.mean_s();
+  return per_year < 0.5 ? analysis::once_in(per_year) : analysis::said(per_year) + " times a year";
+}
+
+}  // namespace
+
+std::vector<Paper::Row> loss_rows(const std::vector<ClusterInWorld>& clusters, const PlaceWords& places) {
+  std::vector<std::optional<analysis::Recoveries>> recoveries(clusters.size());
+  for (std::size_t i = 0; i < clusters.size(); ++i)
+    if (clusters[i].world != nullptr) recoveries[i].emplace(*clusters[i].world, clusters[i].cluster);
+  std::vector<Paper::Row> rows;
+  const auto add = [&](const std::string& label, std::vector<Paper::Cell> cells) {
+    if (std::all_of(cells.begin(), cells.end(), [](const Paper::Cell& cell) { return cell.text.empty(); })) return;
+    for (std::size_t i = 0; i < cells.size(); ++i)
+      if (cells[i].text.empty()) cells[i].text = recoveries[i] ? "not in its model" : "not stored";
+    rows.push_back({label, std::move(cells)});
+  };
+  for (const auto& [scope, name] : kinds_of_places(places)) {
+    std::vector<Paper::Cell> outages(clusters.size()), losses(clusters.size());
+    for (std::size_t i = 0; i < clusters.size(); ++i) {
+      if (!recoveries[i]) continue;
+      outages[i] = loss_cell(clusters[i], *recoveries[i], scope, failure::Effect::stop);
+      losses[i] = loss_cell(clusters[i], *recoveries[i], scope, failure::Effect::replace);
+    }
+    const bool are_equal = outages == losses;
+    add(fmt::format("A {} fails{}", name, are_equal ? " or is destroyed" : ""), std::move(outages));
+    if (!are_equal) add(scope == failure::Scope::node ? "A node loses its disk" : fmt::format("A {} is destroyed", name), std::move(losses));
+  }
+  return rows;
+}
+
+std::string failure_rates_said(const world::Options& world, std::size_t cluster, const PlaceWords& places) {
+  std::string words;
+  for (const auto& [scope, name] : kinds_of_places(places)) {
+    std::vector<std::string> faults;
+    for (const auto& [effect, verb] : {std::pair{failure::Effect::stop, "fails "},
+                                       {failure::Effect::replace, scope == failure::Scope::node ? "loses its disk " : "is destroyed "}})
+      if (const failure::Mode* mode = usual_fault(world, cluster, scope, effect); mode != nullptr && std::isfinite(mode->up_time.mean_s()))
+        faults.push_back(verb + frequency_said(*mode));
+    if (!faults.empty()) words += fmt::format("{}a {} {}", words.empty() ? "" : "; ", name, analysis::listed(faults));
+  }
+  return words;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,94 @@
+// The decision paper: node paper.mjs FOLDER CHECK... report_test.sh and report_long.sh write the pages into that folder.
+import {changed_page, check, check_layout, finish, is, launch, open, shows, texts} from './browser.mjs';
+
+const [folder, ...wanted] = process.argv.slice(2),
+  browser = await launch();
+
+// Prints the page without some of its parts.
+async function printed_pages(page, hidden) {
+  const hide = display => page.evaluate(([parts, value]) => document.querySelectorAll(parts).forEach(one => (one.style.display = value)), [hidden, display]);
+  await hide('none');
+  const pdf = (await page.pdf({preferCSSPageSize: true})).toString('latin1');
+  await hide('');
+  check(/\/MediaBox \[0 0 59[45][.\d]* 84[12][.\d]*\]/.test(pdf), `${page.title_of_test} is not printed on A4`);
+  return pdf.match(/\/Type \/Page\b/g).length;
+}
+
+async function check_two_pages(page, least_points) {
+  is(page, await printed_pages(page, 'header, main'), 2, 'the printed pages of the paper');
+  const points = await page.$$eval('.sheet', sheets => sheets.map(sheet => parseFloat(sheet.style.getPropertyValue('--printed'))));
+  check(points.length === 2 && points.every(size => size >= least_points), `${page.title_of_test}: the paper is printed in ${points} points`);
+}
+
+const row = (page, label) => texts(page, `.options tr:has(> th:text-is("${label}")) td`);
+async function row_says(page, label, ...patterns) {
+  const cells = await row(page, label);
+  check(
+    patterns.every((pattern, i) => pattern.test(cells[i])),
+    `${page.title_of_test}: the row "${label}" is ${cells.join(' | ')}`,
+  );
+}
+
+async function advice() {
+  const page = await open(browser, `${folder}/advice.html`);
+  await check_two_pages(page, 8);
+  await shows(page, '#paper h1', /^Recommended: 3 zones$/);
+  await shows(page, '#paper .lead', /^Take 3 brokers in 3 zones of us-east-1.*The whole installation costs [\d,]+ USD a month\./);
+  await shows(page, '#paper dd', /^100 instances\/s; 125\/s at peaks; one task in each process is assumed$/, /^1,200 USD a month$/, /people on call/);
+  await row_says(page, 'Verdict', /^Recommended/);
+  await row_says(page, 'Cost a month, only the brokers', /^\d+ USD$/);
+  await row_says(page, 'A region is destroyed', /^[\d.]+ (h|days), restoreup to 24 h of data lost$/);
+  await shows(page, '#paper .area li', /^Broker$/, /Elasticsearch$/, /Connectors$/);
+  await shows(page, '#paper .pair td', /m7i\.xlarge/, /^User tasks$/);
+  await shows(page, '#paper .foot', /on \d{4}-\d\d-\d\d\. Calculated by nines \d.* Catalogue prices of \d{4}-\d\d-\d\d.*Page 2 of 2$/);
+}
+
+async function both() {
+  const page = await open(browser, `${folder}/both.html`);
+  await check_two_pages(page, 8);
+  is(page, await printed_pages(page, 'script'), 2 + (await printed_pages(page, '#paper')), 'the pages of the paper and the details');
+  await shows(page, '#paper h1', /^Recommended: three-zones$/);
+  is(page, await texts(page, '.options thead th'), ['three-zones', 'one-zone'], 'the columns');
+  await row_says(page, 'Verdict', /^Recommended/, /^Ruled outIt misses availability at least 99\.97 %\.$/);
+  await row_says(page, 'A zone is destroyed', /s, automaticno data lost$/, /all data lost$/);
+  await row_says(page, 'A region is destroyed', /restoreup to 6 h of data lost$/, /all data lost$/);
+  is(page, await page.locator('.choose option:checked').textContent(), 'three-zones', 'the design in the details');
+}
+
+// Every text is long and looks like markup, and there are four options.
+async function long_texts() {
+  const markup = '<img src=x></script><b>bold</b> ',
+    changed = value =>
+      typeof value === 'string'
+        ? markup + value
+        : Array.isArray(value)
+          ? value.map(changed)
+          : typeof value === 'object'
+            ? Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, changed(inner)]))
+            : value;
+  changed_page(`${folder}/both.html`, `${folder}/long.html`, data => {
+    const paper = (data.paper = changed(data.paper));
+    paper.alarms = paper.sentences = paper.notes = Array(9).fill(markup.repeat(30));
+    for (const list of [paper.options, ...[...paper.figures, ...paper.losses].map(one => one.cells)]) list.push(...list);
+  });
+  const page = await open(browser, `${folder}/long.html`, {width: 390});
+  await check_two_pages(page, 5);
+  await check_layout(page);
+  is(page, await page.locator('#paper img, #paper b:text-is("bold")').count(), 0, 'elements from texts');
+  for (const part of ['h1', 'thead th', '.parts li', '.bill td', 'dd']) await shows(page, `#paper ${part}`, /^<img src=x><\/script>/);
+  await shows(page, '#paper .alarms li', /^The details have 5 more alarms\.$/);
+}
+
+async function sites() {
+  const page = await open(browser, `${folder}/sites.html`);
+  await check_two_pages(page, 8);
+  await shows(page, '#paper h1', /^Recommended: two sites and a small third$/);
+  is(page, (await texts(page, '.options thead th')).length, 4, 'the columns');
+  await row_says(page, 'A site is destroyed', /s, automaticno data lost$/, /manual failover/, /of data lost$/);
+  await shows(page, '#paper .area > :is(b, span)', /^Site leipzig$/, /^Hall 2$/);
+  check(!(await texts(page, '#paper th, #paper .area')).some(text => /\b(zone|region)/i.test(text)), 'own sites are called regions or zones');
+}
+
+await Promise.all(wanted.map(name => ({advice, both, long_texts, sites})[name]()));
+await browser.close();
+finish();

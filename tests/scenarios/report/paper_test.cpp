@@ -1,0 +1,116 @@
+#include "scenarios/report/paper.hpp"
+
+#include <deque>
+#include <string>
+#include <vector>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "analysis/stats/known_metrics.hpp"
+#include "scenarios/report/paper_json.hpp"
+#include "scenarios/report/stored_advice.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+class ComparisonPaper : public testing::Test {
+ protected:
+  // Adds a design with these figures. `more` are further lines of its scenario.
+  Side& add(const std::string& name, double cost, double down_minutes, const std::string& more = "") {
+    const std::string text = R"(apiVersion: nines/v1
+kind: Scenario
+metadata: {name: design}
+catalogs: {prices: aws}
+topology:
+  regions: [{name: us-east-1, zones: [a, b, c]}]
+  nodePools: {pool: {zones: us-east-1/*, nodes: 3, type: m6i.large, disk: {type: gp3, size: 32Gi}}}
+cluster: {profile: zeebe-8.9, nodePool: pool, brokers: 3, partitions: 1, replication: 3, load: none}
+)" + more;
+    scenarios_.push_back(read_scenario(text, name, embedded_catalogs()).value());
+    const auto exact = [](const char* metric, double value, const char* unit) {
+      return analysis::Metric{.name = metric, .value = value, .low = value, .high = value, .unit = unit, .method = "exact", .exact = true};
+    };
+    return sides_.emplace_back(Side{.name = name,
+                                    .operand = name,
+                                    .metrics = {exact(analysis::named::cost_month, cost, "USD/month"), exact(analysis::named::downtime, down_minutes, "min/year"),
+                                                exact(analysis::named::uptime_all, 1 - down_minutes / 525'960, "1")},
+                                    .scenario = &scenarios_.back()});
+  }
+  Paper paper() const { return comparison_paper(sides_, {}); }
+
+  const std::string four_nines = "expect: [uptime.all >= 99.99%]";
+
+ private:
+  std::deque<Scenario> scenarios_;
+  std::vector<Side> sides_;
+};
+
+TEST_F(ComparisonPaper, RecommendsTheCheapestDesignThatMeetsItsExpectations) {
+  add("weak", 100, 500, four_nines);
+  add("best", 900, 10, four_nines);
+  add("enough", 300, 40, four_nines);
+  const Paper made = paper();
+  EXPECT_EQ(made.headline, "Recommended: enough");
+  EXPECT_THAT(made.options, ElementsAre("enough", "best", "weak"));
+  EXPECT_EQ(made.first, 2U);
+  EXPECT_THAT(made.figures.front().cells.back().note, HasSubstr("misses uptime.all >= 99.99%"));
+}
+
+TEST_F(ComparisonPaper, JudgesADesignWithoutExpectationsByThoseOfAnother) {
+  add("silent", 100, 500);
+  add("strict", 300, 40, four_nines);
+  EXPECT_EQ(paper().headline, "Recommended: strict");
+  EXPECT_THAT(paper().notes, ElementsAre("The expectations of strict are also applied to silent."));
+}
+
+TEST_F(ComparisonPaper, RecommendsNoDesignThatIsTooSmall) {
+  add("small", 100, 10, four_nines).alarms.push_back({analysis::Alarm::Kind::too_small, "", "It is too small."});
+  add("large", 300, 40, four_nines);
+  EXPECT_EQ(paper().headline, "Recommended: large");
+}
+
+TEST_F(ComparisonPaper, RecommendsNothingIfAllDesignsMiss) {
+  add("worse", 100, 500, four_nines);
+  add("bad", 300, 400, four_nines);
+  EXPECT_EQ(paper().headline, "No design meets its expectations");
+  EXPECT_EQ(paper().options.front(), "bad");
+}
+
+TEST_F(ComparisonPaper, LeavesATradeOffToTheReaderIfNothingIsExpected) {
+  add("cheap", 100, 500);
+  add("good", 300, 40);
+  EXPECT_EQ(paper().headline, "good is the most available, but not the cheapest");
+  add("both", 50, 30);
+  EXPECT_EQ(paper().headline, "Recommended: both");
+}
+
+TEST_F(ComparisonPaper, WarnsIfTheFirstBillCoversLess) {
+  add("bare", 100, 40);
+  add("complete", 300, 40, "costs: {services: {load-balancer: 1}}");
+  EXPECT_THAT(paper().alarms, ElementsAre(HasSubstr("The bill of bare leaves out what that of complete includes: load balancers")));
+}
+
+TEST_F(ComparisonPaper, NamesTheDesignsThatGetNoColumn) {
+  for (const char* name : {"a", "b", "c", "d", "e"}) add(name, 100, 40);
+  EXPECT_EQ(paper().options.size(), most_paper_options);
+  EXPECT_THAT(paper().notes, ElementsAre(HasSubstr("without a column: e.")));
+}
+
+TEST_F(ComparisonPaper, IsStoredWithAnAdviceAndAbsentInEarlierResults) {
+  add("kept", 100, 40, "operations: {backup: {every: 6h}}");
+  StoredAdvice advice{.answer = analysis::ShortAnswer{}};
+  const StoredAdvice earlier = read_advice(stored_text(advice));
+  EXPECT_TRUE(earlier.answer);
+  EXPECT_EQ(earlier.paper, nullptr);
+  advice.paper = std::make_shared<const Paper>(paper());
+  const std::string again = paper_json(*read_advice(stored_text(advice)).paper);
+  EXPECT_EQ(again, paper_json(*advice.paper));
+  EXPECT_THAT(again, HasSubstr("up to 6 h of data lost"));
+}
+
+}  // namespace
+}  // namespace nines::scenarios
