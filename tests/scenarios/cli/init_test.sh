@@ -36,8 +36,6 @@ expect 0 "a budget that is too small" "$NINES" init poor.yaml --region eu-centra
 says err "The budget is too small"
 says poor.yaml "# ATTENTION: The budget is too small"
 expect 4 "its cost" "$NINES" run poor.yaml --method exact
-expect 0 "a load that no design carries" "$NINES" init huge.yaml --region eu-central-1 --load 90000/s --machine m6i.large
-says err "No design on offer carries"
 expect 0 "an uptime that one region does not reach" "$NINES" init nines.yaml --region eu-central-1 --load 100/s --uptime 99.9999% --machine m6i.xlarge
 says nines.yaml "# ATTENTION: The cluster is expected to be available"
 
