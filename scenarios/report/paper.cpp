@@ -41,8 +41,8 @@ Paper::Cell design_cell(const PaperColumn& column) {
   const analysis::Subject::Cluster& cluster = column.figures.cluster;
   const std::string where = cluster.regions.size() == 1 ? fmt::format("{} {}{} of ", cluster.zones, column.places.zone, cluster.zones > 1 ? "s" : "") : "";
   return {analysis::number_of(cluster.brokers, "broker", "brokers") + " in " + where + analysis::listed(cluster.regions),
-          (column.option->prefix.empty() ? "" : "cluster " + cluster.name + ": ") + analysis::number_of(cluster.partitions, "partition", "partitions") +
-              ", " + analysis::number_of(cluster.copies, "replica", "replicas")};
+          (column.option->prefix.empty() ? "" : "cluster " + cluster.name + ": ") +
+              analysis::number_of(cluster.partitions, "partition", "partitions") + ", " + analysis::number_of(cluster.copies, "replica", "replicas")};
 }
 
 Paper::Cell cost_cell(const PaperColumn& column) {
@@ -134,23 +134,28 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
     const Scenario& scenario = *first.option->scenario;
     if (std::string rates = failure_rates_said(*first.world, first.option->cluster, first.places); !rates.empty())
       lines.push_back({"Failures", std::move(rates)});
-    std::string source = scenario.catalogs.faults == "none" ? "those of the scenario" : "the catalogue " + scenario.catalogs.faults + ", unless the scenario sets them";
+    std::string source =
+        scenario.catalogs.faults == "none" ? "those of the scenario" : "the catalogue " + scenario.catalogs.faults + ", unless the scenario sets them";
     if (const double share = first.figures.value(analysis::named::downtime_assumed).value_or(0); share >= 0.005)
       source += fmt::format("; {:.0f} % of the downtime rests on rates that are assumed, not measured", 100 * share);
     lines.push_back({"Failure rates", std::move(source)});
   }
-  if (const analysis::AnswerLine causes = analysis::causes_line(first.figures, 3); !causes.words.empty()) lines.push_back({"Downtime from", causes.words});
-  if (const analysis::AnswerLine beyond = analysis::extrapolation_line(first.figures); !beyond.words.empty()) lines.push_back({beyond.figure, beyond.words});
-  lines.push_back({"Method",
-                   "all figures come from a model, not from a measurement of this installation. Available means that every partition accepts writes. A "
-                   "range shows the effect of rarer or more frequent failures. Confirm the throughput with a load test."});
+  if (const analysis::AnswerLine causes = analysis::causes_line(first.figures, 3); !causes.words.empty())
+    lines.push_back({"Downtime from", causes.words});
+  if (const analysis::AnswerLine beyond = analysis::extrapolation_line(first.figures); !beyond.words.empty())
+    lines.push_back({beyond.figure, beyond.words});
+  lines.push_back(
+      {"Method",
+       "all figures come from a model, not from a measurement of this installation. Available means that every partition accepts writes. A "
+       "range shows the effect of rarer or more frequent failures. Confirm the throughput with a load test."});
   return lines;
 }
 
 }  // namespace
 
 Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole) {
-  const bool are_own = std::all_of(options.begin(), options.end(), [](const PaperOption& one) { return one.scenario != nullptr && has_own_sites(*one.scenario); });
+  const bool are_own =
+      std::all_of(options.begin(), options.end(), [](const PaperOption& one) { return one.scenario != nullptr && has_own_sites(*one.scenario); });
   const PlaceWords places = are_own ? PlaceWords{"hall", "site"} : PlaceWords{};
   Paper paper;
   std::vector<PaperColumn> columns;

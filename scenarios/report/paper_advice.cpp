@@ -22,18 +22,16 @@ namespace {
 
 PaperOption option_without_figures(const std::string& title, const Candidate& candidate, const Needs& needs) {
   const std::size_t cluster = needs.start ? needs.start->index : 0;
-  return {.title = title,
-          .metrics = {},
-          .scenario = &candidate.evaluation->scenario(),
-          .cluster = cluster,
-          .prefix = metric_prefix(candidate.evaluation->world(), cluster)};
+  return {
+      .title = title, .metrics = {}, .scenario = &candidate.evaluation->scenario(), .cluster = cluster, .prefix = metric_prefix(candidate.evaluation->world(), cluster)};
 }
 
 PaperOption alternative_option(const Alternative& alternative, const Needs& needs) {
   namespace named = analysis::named;
   const Candidate& candidate = alternative.candidate;
   PaperOption option = option_without_figures(alternative.title, candidate, needs);
-  option.verdict = alternative.objection.empty() ? Paper::Cell{"Possible", "It meets every requirement."} : Paper::Cell{"Ruled out", alternative.objection, true};
+  option.verdict =
+      alternative.objection.empty() ? Paper::Cell{"Possible", "It meets every requirement."} : Paper::Cell{"Ruled out", alternative.objection, true};
   for (const char* name : {named::cost_month, named::throughput_healthy, named::throughput_node_lost, named::throughput_zone_lost, named::latency_p99})
     if (auto metric = candidate.evaluation->metric(option.cluster, name)) option.metrics.push_back(std::move(*metric));
   if (!std::isfinite(candidate.down_minutes)) return option;
@@ -54,7 +52,8 @@ std::vector<PaperOption> advised_options(const Advice& advice) {
   std::stable_sort(others.begin(), others.end(), [&](const Alternative& a, const Alternative& b) { return rank(a) < rank(b); });
   std::vector<PaperOption> options{option_without_figures(advice.alternatives.front().title, advice.alternatives.front().candidate, advice.needs)};
   options.front().metrics = advice.report.metrics;
-  options.front().verdict = advice.fits ? Paper::Cell{"Recommended", "It meets every requirement."} : Paper::Cell{"Closest", "It misses a requirement.", true};
+  options.front().verdict =
+      advice.fits ? Paper::Cell{"Recommended", "It meets every requirement."} : Paper::Cell{"Closest", "It misses a requirement.", true};
   for (const Alternative& other : others) options.push_back(alternative_option(other, advice.needs));
   return options;
 }
@@ -68,7 +67,8 @@ std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
                                                  : analysis::level_text(needs.asked_uptime()) + (needs.uptime ? "" : " (assumed)")});
   std::vector<std::string> limits;
   if (needs.lost_data)
-    limits.push_back(*needs.lost_data == Duration{0} ? "no data lost" : "at most " + analysis::exact_time_said(seconds(*needs.lost_data)) + " of data lost");
+    limits.push_back(*needs.lost_data == Duration{0} ? "no data lost"
+                                                     : "at most " + analysis::exact_time_said(seconds(*needs.lost_data)) + " of data lost");
   if (needs.recovery) limits.push_back("at most " + analysis::exact_time_said(seconds(*needs.recovery)) + " to recover");
   if (!limits.empty()) lines.push_back({needs.has_own_sites() ? "Loss of a site" : "Loss of a region", analysis::listed(limits)});
   if (needs.business.latency) lines.push_back({"Latency", "at most " + analysis::time_said(seconds(*needs.business.latency))});
@@ -111,7 +111,8 @@ Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
   paper.headline = advice.fits ? "Recommended: " + title : "No design meets every requirement";
   paper.sentences = {answer.sentences.front()};
   if (const double cost = advice.choice->figures.cost; advice.fits && std::isfinite(cost))
-    paper.sentences.push_back(fmt::format("At {} a month{}, it is the cheapest design that meets every requirement.", analysis::money_said(cost, advice.currency),
+    paper.sentences.push_back(fmt::format("At {} a month{}, it is the cheapest design that meets every requirement.",
+                                          analysis::money_said(cost, advice.currency),
                                           has_larger_whole(advice) ? fmt::format(" for {}", advised_scope(needs)) : ""));
   paper.alarms = answer.alarms;
   paper.requirements = required_lines(needs, options.front().scenario->clusters[whole.cluster].load);

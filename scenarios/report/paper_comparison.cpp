@@ -20,7 +20,7 @@ struct RankedSide {
   const Side* side = nullptr;
   const analysis::Metric* down = nullptr;  // Of the cluster that is down most.
   std::vector<std::string> expected{}, missed{}, undecided{};
-  std::string flaw{};                   // Why it does not work as described.
+  std::string flaw{};                     // Why it does not work as described.
   std::optional<double> cost{}, total{};  // Of a month; `total` includes the cost of downtime.
 
   bool is_possible() const { return flaw.empty() && missed.empty() && undecided.empty(); }
@@ -44,11 +44,13 @@ bool has_expect_lines(const Side& side) { return side.scenario != nullptr && !si
 RankedSide ranked_side(const Side& side, const Side* model) {
   RankedSide ranked{.side = &side};
   for (const analysis::Metric& metric : side.metrics)
-    if (analysis::without_cluster(metric.name) == analysis::named::downtime && (ranked.down == nullptr || metric.value > ranked.down->value)) ranked.down = &metric;
+    if (analysis::without_cluster(metric.name) == analysis::named::downtime && (ranked.down == nullptr || metric.value > ranked.down->value))
+      ranked.down = &metric;
   if (const Side* judged_by = has_expect_lines(side) ? &side : model)
     for (const analysis::Expectation& line : judge(judged_by->scenario->expect, side.metrics)) {
       ranked.expected.push_back(line.text);
-      if (line.verdict != analysis::Verdict::passed) (line.verdict == analysis::Verdict::failed ? ranked.missed : ranked.undecided).push_back(line.text);
+      if (line.verdict != analysis::Verdict::passed)
+        (line.verdict == analysis::Verdict::failed ? ranked.missed : ranked.undecided).push_back(line.text);
     }
   for (const analysis::Alarm& alarm : side.alarms)
     if (ranked.flaw.empty()) ranked.flaw = flaw_said(alarm.kind);
@@ -87,14 +89,20 @@ PaperVerdict sort_and_decide(std::vector<RankedSide>& all) {
   std::stable_sort(all.begin(), all.end(), [&](const RankedSide& a, const RankedSide& b) { return rank(a) < rank(b); });
   const auto recommend = [&](const std::string& reason) { return PaperVerdict{"Recommended: " + all.front().side->name, reason, "Recommended"}; };
   if (!all.front().is_possible())
-    return {!has_lines ? "No design works as described" : all.front().flaw.empty() && all.front().missed.empty() ? "No design is sure to meet its expectations" : "No design meets its expectations",
+    return {!has_lines                                               ? "No design works as described"
+            : all.front().flaw.empty() && all.front().missed.empty() ? "No design is sure to meet its expectations"
+                                                                     : "No design meets its expectations",
             all.front().side->name + " comes closest.", "Closest"};
   const auto end = std::find_if(all.begin(), all.end(), [](const RankedSide& one) { return !one.is_possible(); });
-  if (end == all.begin() + 1) return recommend(has_lines ? "It is the only design that works and meets all its expectations." : "It is the only design that works as described.");
-  const std::string among = has_lines ? "Of the designs that meet all their expectations, it " : end == all.end() ? "It " : "Of the designs that work, it ";
+  if (end == all.begin() + 1)
+    return recommend(has_lines ? "It is the only design that works and meets all its expectations." : "It is the only design that works as described.");
+  const std::string among = has_lines          ? "Of the designs that meet all their expectations, it "
+                            : end == all.end() ? "It "
+                                               : "Of the designs that work, it ";
   if (has_totals) return recommend(among + "has the lowest sum of the bill and the cost of downtime.");
   if (has_lines) return recommend(among + (is_priced ? "is the cheapest." : "has the least downtime. The bills cannot be compared."));
-  const auto cheapest = !is_priced ? end : std::min_element(all.begin(), end, [](const RankedSide& a, const RankedSide& b) { return *a.cost < *b.cost; });
+  const auto cheapest =
+      !is_priced ? end : std::min_element(all.begin(), end, [](const RankedSide& a, const RankedSide& b) { return *a.cost < *b.cost; });
   if (cheapest != end && !is_surely_down_less(all.front(), *cheapest)) {
     std::rotate(all.begin(), cheapest, cheapest + 1);
     return recommend(among + "is the cheapest, and no other is measurably more available.");
@@ -107,10 +115,13 @@ PaperVerdict sort_and_decide(std::vector<RankedSide>& all) {
 PaperOption compared_option(const RankedSide& ranked, const std::string& word) {
   const Side& side = *ranked.side;
   PaperOption option{.title = side.name, .metrics = side.metrics, .scenario = side.scenario};
-  if (ranked.down != nullptr) option.prefix = ranked.down->name.substr(0, ranked.down->name.size() - analysis::without_cluster(ranked.down->name).size());
+  if (ranked.down != nullptr)
+    option.prefix = ranked.down->name.substr(0, ranked.down->name.size() - analysis::without_cluster(ranked.down->name).size());
   for (std::size_t c = 0; side.scenario != nullptr && c < side.scenario->clusters.size(); ++c)
     if (side.scenario->clusters[c].name + '.' == option.prefix) option.cluster = c;
-  const auto verdict = [&](const char* usual, std::string note) { return Paper::Cell{word.empty() ? usual : word, std::move(note), !ranked.is_possible()}; };
+  const auto verdict = [&](const char* usual, std::string note) {
+    return Paper::Cell{word.empty() ? usual : word, std::move(note), !ranked.is_possible()};
+  };
   option.verdict = !ranked.flaw.empty()        ? verdict("Ruled out", ranked.flaw)
                    : !ranked.missed.empty()    ? verdict("Ruled out", "It misses " + analysis::listed(ranked.missed) + '.')
                    : !ranked.undecided.empty() ? verdict("Undecided", "It may miss " + analysis::listed(ranked.undecided) + '.')
@@ -131,7 +142,8 @@ void warn_of_unequal_scopes(const std::vector<PaperOption>& options, Paper& pape
     std::vector<std::string> lacking = left_out.front();
     std::erase_if(lacking, [&](const std::string& item) { return std::find(left_out[i].begin(), left_out[i].end(), item) != left_out[i].end(); });
     if (lacking.empty() || find(options[i].metrics, analysis::named::cost_month) == nullptr) continue;
-    paper.alarms.push_back("The bill of " + options.front().title + " leaves out what that of " + options[i].title + " includes: " + analysis::listed(lacking) + '.');
+    paper.alarms.push_back("The bill of " + options.front().title + " leaves out what that of " + options[i].title +
+                           " includes: " + analysis::listed(lacking) + '.');
     break;
   }
   if (loads.size() > 1) paper.alarms.emplace_back("The designs have different loads.");
@@ -161,7 +173,8 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
   paper.alarms = answer.alarms;
   warn_of_unequal_scopes(options, paper);
   if (model == sides.end()) return paper;
-  if (!without_lines.empty()) paper.notes.push_back("The expectations of " + model->name + " are also applied to " + analysis::listed(without_lines) + '.');
+  if (!without_lines.empty())
+    paper.notes.push_back("The expectations of " + model->name + " are also applied to " + analysis::listed(without_lines) + '.');
   if (std::all_of(all.begin(), all.end(), [&](const RankedSide& one) { return one.expected == all.front().expected; })) {
     paper.requirements = {{"Expected", analysis::listed(all.front().expected)}};
     return paper;

@@ -13,8 +13,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Line, label, words)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Cell, text, note, is_bad)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Row, label, cells)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Bill, currency, items, total, parts, left_out, dates)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper, subject, headline, sentences, alarms, requirements, options, figures, losses, notes, picture, sizes, bill,
-                                   assumptions, first)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper, subject, headline, sentences, alarms, requirements, options, figures, losses, notes, picture, sizes, bill, assumptions, first)
 
 std::string paper_json(const Paper& paper) { return nlohmann::json(paper).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace); }
 

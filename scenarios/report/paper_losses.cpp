@@ -101,8 +101,8 @@ std::string failure_rates_said(const world::Options& world, std::size_t cluster,
   std::string words;
   for (const auto& [scope, name] : kinds_of_places(places)) {
     std::vector<std::string> faults;
-    for (const auto& [effect, verb] : {std::pair{failure::Effect::stop, "fails "},
-                                       {failure::Effect::replace, scope == failure::Scope::node ? "loses its disk " : "is destroyed "}})
+    for (const auto& [effect, verb] :
+         {std::pair{failure::Effect::stop, "fails "}, {failure::Effect::replace, scope == failure::Scope::node ? "loses its disk " : "is destroyed "}})
       if (const failure::Mode* mode = usual_fault(world, cluster, scope, effect); mode != nullptr && std::isfinite(mode->up_time.mean_s()))
         faults.push_back(verb + frequency_said(*mode));
     if (!faults.empty()) words += fmt::format("{}a {} {}", words.empty() ? "" : "; ", name, analysis::listed(faults));

@@ -66,10 +66,10 @@ void draw_functions(const std::vector<CapabilitySpec>& capabilities, const std::
   for (const CapabilitySpec& capability : capabilities) {
     const analysis::Metric* up = find(metrics, prefix + "capability." + capability.name + ".uptime");
     if (up == nullptr) continue;
-    picture.functions.push_back(
-        {.name = analysis::capitalized(analysis::function_called(capability.name)) + (prefix.empty() ? "" : " (" + prefix.substr(0, prefix.size() - 1) + ')'),
-         .availability = analysis::availability_said(*up),
-         .downtime = up->value ? analysis::time_said((1 - *up->value) * seconds(year)) : ""});
+    picture.functions.push_back({.name = analysis::capitalized(analysis::function_called(capability.name)) +
+                                         (prefix.empty() ? "" : " (" + prefix.substr(0, prefix.size() - 1) + ')'),
+                                 .availability = analysis::availability_said(*up),
+                                 .downtime = up->value ? analysis::time_said((1 - *up->value) * seconds(year)) : ""});
   }
 }
 

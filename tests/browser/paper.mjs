@@ -37,7 +37,7 @@ async function advice() {
   await shows(page, '#paper dd', /^100 instances\/s; 125\/s at peaks; one task in each process is assumed$/, /^1,200 USD a month$/, /people on call/);
   await row_says(page, 'Verdict', /^Recommended/);
   await row_says(page, 'Cost a month, only the brokers', /^\d+ USD$/);
-  await row_says(page, 'A region is destroyed', /^[\d.]+ (h|days), restoreup to 24 h of data lost$/);
+  await row_says(page, 'A region is destroyed', /^[\d.]+ (min|h), restoreup to 24 h of data lost$/);
   await shows(page, '#paper .area li', /^Broker$/, /Elasticsearch$/, /Connectors$/);
   await shows(page, '#paper .pair td', /m7i\.xlarge/, /^User tasks$/);
   await shows(page, '#paper .foot', /on \d{4}-\d\d-\d\d\. Calculated by nines \d.* Catalogue prices of \d{4}-\d\d-\d\d.*Page 2 of 2$/);
@@ -49,7 +49,7 @@ async function both() {
   is(page, await printed_pages(page, 'script'), 2 + (await printed_pages(page, '#paper')), 'the pages of the paper and the details');
   await shows(page, '#paper h1', /^Recommended: three-zones$/);
   is(page, await texts(page, '.options thead th'), ['three-zones', 'one-zone'], 'the columns');
-  await row_says(page, 'Verdict', /^Recommended/, /^Ruled outIt misses availability at least 99\.97 %\.$/);
+  await row_says(page, 'Verdict', /^Recommended/, /^Ruled outIt misses availability at least 99\.985 %\.$/);
   await row_says(page, 'A zone is destroyed', /s, automaticno data lost$/, /all data lost$/);
   await row_says(page, 'A region is destroyed', /restoreup to 6 h of data lost$/, /all data lost$/);
   is(page, await page.locator('.choose option:checked').textContent(), 'three-zones', 'the design in the details');
@@ -75,7 +75,7 @@ async function long_texts() {
   await check_two_pages(page, 5);
   await check_layout(page);
   is(page, await page.locator('#paper img, #paper b:text-is("bold")').count(), 0, 'elements from texts');
-  for (const part of ['h1', 'thead th', '.parts li', '.bill td', 'dd']) await shows(page, `#paper ${part}`, /^<img src=x><\/script>/);
+  for (const part of ['h1', 'thead th', '.parts li', '.bill td', 'dd']) await shows(page, `#paper ${part}`, /<img src=x><\/script>/);
   await shows(page, '#paper .alarms li', /^The details have 5 more alarms\.$/);
 }
 

@@ -18,7 +18,7 @@ topology:
   nodePools: {pool: {zones: us-east-1/*, nodes: 3, type: m6i.large, disk: {type: gp3, size: 32Gi}}}
 cluster: {profile: zeebe-8.9, nodePool: pool, brokers: 3, partitions: 3, replication: 3, load: {processInstances: 5/s}}
 operations: {backup: {every: 6h}}
-expect: [uptime.all >= 99.97%]
+expect: [uptime.all >= 99.985%]
 YAML
 sed -e 's/three-zones/one-zone/' -e 's|us-east-1/\*|us-east-1/a|' -e '/^operations/d' three-zones.yaml >one-zone.yaml
 "$NINES" report one-zone.yaml three-zones.yaml --quiet -o both.html >out || { cat out; exit 1; }

@@ -35,11 +35,12 @@ cluster: {profile: zeebe-8.9, nodePool: pool, brokers: 3, partitions: 1, replica
     const auto exact = [](const char* metric, double value, const char* unit) {
       return analysis::Metric{.name = metric, .value = value, .low = value, .high = value, .unit = unit, .method = "exact", .exact = true};
     };
-    return sides_.emplace_back(Side{.name = name,
-                                    .operand = name,
-                                    .metrics = {exact(analysis::named::cost_month, cost, "USD/month"), exact(analysis::named::downtime, down_minutes, "min/year"),
-                                                exact(analysis::named::uptime_all, 1 - down_minutes / 525'960, "1")},
-                                    .scenario = &scenarios_.back()});
+    return sides_.emplace_back(
+        Side{.name = name,
+             .operand = name,
+             .metrics = {exact(analysis::named::cost_month, cost, "USD/month"), exact(analysis::named::downtime, down_minutes, "min/year"),
+                         exact(analysis::named::uptime_all, 1 - down_minutes / 525'960, "1")},
+             .scenario = &scenarios_.back()});
   }
   Paper paper() const { return comparison_paper(sides_, {}); }
 

@@ -53,7 +53,7 @@ function functions_table(functions) {
     [
       {title: 'Function', key: 'name'},
       {title: 'Availability', right: true, show: row => tight(row.availability)},
-      {title: 'Down a year', right: true, show: row => tight(row.downtime) || null},
+      {title: 'Down\u00a0a\u00a0year', right: true, show: row => tight(row.downtime) || null},
     ],
     functions,
     {label: 'Availability of what users do'},

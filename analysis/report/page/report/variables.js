@@ -119,7 +119,7 @@ function line_on(variable, limit) {
   const {value, kind} = limit;
   if (kind !== 'expected') {
     const applies = name === 'throughput.healthy' && variable.common.startsWith('throughput.');
-    return applies ? {value, text: `${rate(value)}/s ${kind === 'peak' ? 'at peaks' : 'needed'}`} : null;
+    return applies ? {value, text: `${rate(value)}/s ${kind === 'peak' ? 'with headroom' : 'needed'}`} : null;
   }
   if (name === 'uptime.all' && limit.minimum && variable.common === 'downtime.minutes_per_year')
     return {value: (1 - value) * minutes_a_year, text: `${level(value)} allows ${rounded((1 - value) * minutes_a_year)}\u00a0min`};
