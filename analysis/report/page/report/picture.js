@@ -17,7 +17,7 @@ function other_parts(picture, zones = []) {
     rows = [
       ...zones.map(zone => [`In ${zone.name}`, part_list(zone.parts)]),
       ['In each broker', named(picture.embedded)],
-      ['External services', named(picture.external)],
+      ['External', named(picture.external)],
       ['Backups', picture.backups ? capital(tight(picture.backups)) : 'None'],
     ];
   return el(
