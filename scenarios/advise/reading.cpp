@@ -13,7 +13,9 @@ namespace nines::scenarios {
 Source source_of(const Needs& needs, const Offer& offer, const Design& design, const Catalogs& catalogs) {
   Inputs inputs{.scenario = {"design.yaml", scenario_text(needs, offer, design)}};
   if (needs.start) inputs.trace = needs.start->trace;
-  auto source = Source::of(std::move(inputs), {}, catalogs);
+  auto decoded = read_scenario(inputs.scenario.text, inputs.scenario.name, catalogs);  // `catalogs` already holds the files that it names.
+  SIM_CHECK(decoded.has_value(), "the file of a valid design can be read");
+  auto source = Source::of(std::move(*decoded), std::move(inputs), {}, catalogs);
   SIM_CHECK(source.has_value(), "the file of a valid design can be loaded");
   return std::move(*source);
 }

@@ -103,9 +103,11 @@ tl::expected<Needs, Exit> needs_of(const AdviceInputs& inputs, const Relocation&
   return tl::unexpected(Exit::usage);
 }
 
-// Writes a scenario, and its trace if it needs a copy. Errors are logged.
+// Writes a scenario, and the copies that it needs of its trace and catalogues. Errors are logged.
 bool write_with_trace(const std::string& file, const std::string& text, const Relocation& relocated) {
   auto written = relocated.copy ? analysis::write_file(relocated.copy->name, relocated.copy->text) : Result<void>();
+  for (const SourceFile& copy : relocated.catalog_copies)
+    if (written) written = analysis::write_file(copy.name, copy.text);
   if (written) written = analysis::write_file(file, text);
   if (!written) log_errors(written.error());
   return written.has_value();
@@ -162,7 +164,8 @@ Exit advise(const Arguments& typed) {
     }
   }
   inputs->options.jobs = arguments.threads();
-  auto adviser = Adviser::of(*needs, embedded_catalogs(), inputs->options);
+  const SharedCatalogs catalogs = catalogs_with(embedded_catalogs(), relocated.catalogs);
+  auto adviser = Adviser::of(*needs, *catalogs, inputs->options);
   if (!adviser) {
     log_errors(adviser.error());
     return Exit::usage;

@@ -32,8 +32,8 @@ constexpr const char* choice_attachment = "number of the advised point";
 constexpr const char* answer_attachment = "answer of the advice";
 
 tl::expected<AdviceInputs, Exit> with_start(AdviceInputs inputs, Source source) {
-  for (const char* name : {"cloud", "region", "regions", "profile", "platform", "coverage", "clients", "max-loss", "max-recovery", "data-in", "tasks", "bpmn", "payload",
-                           "duration", "running", "sites", "round-trips", "machines", "disk-price"}) {
+  for (const char* name : {"cloud", "region", "regions", "profile", "platform", "coverage", "clients", "max-loss", "max-recovery", "data-in", "tasks",
+                           "bpmn", "payload", "duration", "running", "sites", "round-trips", "machines", "disk-price"}) {
     if (!inputs.arguments.has_typed(name)) continue;
     log_error(fmt::format("the scenario already says what --{} would: change the scenario, or give only requirements", name));
     return tl::unexpected(Exit::usage);
@@ -97,6 +97,8 @@ tl::expected<AdviceInputs, Exit> from_designs(const Arguments& typed) {
   for (const auto& [name, text] : from.attachments) {
     if (name == start_attachment)
       texts.scenario.text = text;
+    else if (is_catalog_path(name))
+      texts.catalogs.push_back({name, text});
     else if (name != choice_attachment && name != answer_attachment)
       texts.trace = SourceFile{name, text};
   }
@@ -120,12 +122,38 @@ bool file_holds(const std::filesystem::path& file, const std::string& text) {
 }
 
 // A name next to `new_file` that is free, or whose file has this text already.
-std::string name_for_trace(const std::string& new_file, const std::string& text) {
+std::string name_for_copy(const std::string& new_file, const std::string& text, const std::string& what, const char* extension) {
   const std::string stem = std::filesystem::path(new_file).replace_extension().string();
   std::error_code ignored;
-  std::string name = stem + "-trace.csv";
-  for (int next = 2; std::filesystem::exists(name, ignored) && !file_holds(name, text); ++next) name = fmt::format("{}-trace-{}.csv", stem, next);
+  std::string name = fmt::format("{}-{}.{}", stem, what, extension);
+  for (int next = 2; std::filesystem::exists(name, ignored) && !file_holds(name, text); ++next)
+    name = fmt::format("{}-{}-{}.{}", stem, what, next, extension);
   return name;
+}
+
+Node quoted_node(const std::string& text) { return {.kind = Node::Kind::scalar, .quoted = true, .place = {}, .text = text, .entries = {}}; }
+
+void relocate_catalogs(const Source& start, const std::string& new_file, Relocation& out) {
+  const Inputs& inputs = start.inputs();
+  out.catalogs = inputs.catalogs;
+  Node further{.kind = Node::Kind::list, .place = {}, .entries = {}};
+  for (const CatalogPath& named : catalog_paths(inputs.scenario, start.settings())) {
+    const auto is_it = [&](const SourceFile& file) { return file.name == named.path; };
+    const std::string& text = std::find_if(inputs.catalogs.begin(), inputs.catalogs.end(), is_it)->text;
+    std::string file = catalog_location(named, inputs);
+    const bool is_unchanged = file_holds(file, text);
+    if (!is_unchanged) {
+      file = name_for_copy(new_file, text, named.key == "files" ? fmt::format("catalog{}", further.items.size() + 1) : named.key, "yaml");
+      out.catalog_copies.push_back({file, text});
+    }
+    const std::string path = is_unchanged && std::filesystem::path(named.path).is_absolute() ? named.path : path_from(new_file, file);
+    if (path != named.path) out.catalogs.push_back({path, text});
+    if (named.key == "files")
+      further.items.push_back(quoted_node(path));
+    else if (path != named.path)
+      out.settings.push_back({"catalogs." + named.key, quoted_node(path).written()});
+  }
+  if (!further.items.empty() && out.catalogs.size() > inputs.catalogs.size()) out.settings.push_back({"catalogs.files", further.written()});
 }
 
 }  // namespace
@@ -144,14 +172,14 @@ Relocation relocation(const AdviceInputs& inputs, const std::string& new_file) {
   const std::filesystem::path folder = inputs.start->inputs().folder;
   const auto moved = [&](const std::string& file) { return std::filesystem::path(file).is_absolute() ? file : path_from(new_file, folder / file); };
   const auto set = [&](const std::string& path, const std::string& before, const std::string& now) {
-    if (now != before)
-      out.settings.push_back({path, Node{.kind = Node::Kind::scalar, .quoted = true, .place = {}, .text = now, .entries = {}}.written()});
+    if (now != before) out.settings.push_back({path, quoted_node(now).written()});
   };
+  relocate_catalogs(*inputs.start, new_file, out);
   for (const Incident& incident : scenario.incidents)
     if (!incident.arrivals.empty()) set(fmt::format("incidents.{}.load.trace", incident.name), incident.arrivals, moved(incident.arrivals));
   if (!scenario.trace) return out;
   const std::string& text = inputs.start->inputs().trace->text;
-  if (!file_holds(folder / scenario.trace->file, text)) out.copy = SourceFile{name_for_trace(new_file, text), text};
+  if (!file_holds(folder / scenario.trace->file, text)) out.copy = SourceFile{name_for_copy(new_file, text, "trace", "csv"), text};
   out.trace = out.copy ? path_from(new_file, out.copy->name) : moved(scenario.trace->file);
   set("faults.trace.file", scenario.trace->file, out.trace);
   return out;
@@ -167,6 +195,7 @@ std::vector<analysis::Provenance::Attachment> attachments_of(const AdviceInputs&
   if (!inputs.start) return all;
   const Inputs& texts = inputs.start->inputs();
   if (texts.trace) all.push_back({relocated.trace, texts.trace->text});
+  for (const SourceFile& file : relocated.catalogs) all.push_back({file.name, file.text});
   all.push_back({start_attachment, texts.scenario.text});
   return all;
 }
@@ -188,7 +217,10 @@ bool has_same_start(const analysis::Provenance& from, const std::string& operand
   if (!can_be_read_again(operand)) return false;
   const auto now = read_inputs(operand);
   const auto start = attached(from.attachments, start_attachment);
-  return now && (start ? now->scenario.text == start->text : is_requirements(now->scenario.text));
+  if (!now || !start) return now && is_requirements(now->scenario.text);
+  const auto files = read_catalog_files(catalog_paths(now->scenario, {}), *now);
+  const auto is_stored = [&](const SourceFile& file) { return attached(from.attachments, file.name).value_or(SourceFile{}).text == file.text; };
+  return now->scenario.text == start->text && files && std::all_of(files->begin(), files->end(), is_stored);
 }
 
 }  // namespace nines::scenarios

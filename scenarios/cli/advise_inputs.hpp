@@ -26,8 +26,10 @@ tl::expected<AdviceInputs, Exit> advice_inputs(const Arguments& typed);
 // How a new scenario file finds the files that the scenario to improve names.
 struct Relocation {
   std::vector<Setting> settings{};
-  std::string trace{};               // The path of the trace in the new file.
-  std::optional<SourceFile> copy{};  // A copy of the trace to write, because the original is gone or has changed.
+  std::string trace{};                       // The path of the trace in the new file.
+  std::optional<SourceFile> copy{};          // A copy of the trace to write, because the original is gone or has changed.
+  std::vector<SourceFile> catalogs{};        // The catalogue files, by their paths in the new file and in the old one.
+  std::vector<SourceFile> catalog_copies{};  // Those to write, for the same reason as `copy`.
 };
 Relocation relocation(const AdviceInputs& inputs, const std::string& new_file);
 

@@ -147,7 +147,7 @@ tl::expected<Verdict, Refusal> verdict_on(const std::string& operand, const Cata
   if (!has_sweep) return Verdict{.scenario = std::move(loaded->scenario), .texts = std::move(loaded->texts)};
   auto sweep = load_sweep(operand, catalogs, settings);
   if (!sweep) return tl::unexpected<Refusal>(std::move(sweep.error()));
-  const auto space = Space::of(std::move(sweep->source), catalogs);
+  const auto space = Space::of(std::move(sweep->source), *sweep->catalogs);
   if (!space) return tl::unexpected<Refusal>(Refusal{Exit::scenario_invalid, render(space.error(), sweep->texts)});
   auto points = counted(*space, sweep->texts);
   if (!points) return tl::unexpected<Refusal>(Refusal{Exit::scenario_invalid, std::move(points.error())});

@@ -22,6 +22,29 @@ bool describes_cluster(const Arguments& arguments) {
                      [](const std::string& option) { return option != "out" && option != "quiet" && option != "verbose"; });
 }
 
+// The built-in catalogue for `nines init KIND/NAME -o FILE`.
+tl::expected<std::string, Exit> built_in_catalog(const Arguments& arguments) {
+  const std::string& name = arguments.operands.front();
+  const std::vector<SourceFile> files = embedded_files("catalog");
+  const auto find = [&](const std::string& path) {
+    return std::find_if(files.begin(), files.end(), [&](const SourceFile& one) { return one.name == path; });
+  };
+  std::vector<std::string> known;
+  for (const SourceFile& file : files) {
+    const std::string stem = file.name.substr(0, file.name.rfind('.'));
+    if (is_catalog_path(file.name) && !stem.starts_with("charts/") && find(stem + ".csv") == files.end()) known.push_back(stem);
+  }
+  if (name.starts_with("prices/") && find(name + ".csv") != files.end())
+    log_error("the prices of a cloud are large tables and cannot be copied. Start from prices/hetzner, or give a node pool its own 'price'");
+  else if (std::find(known.begin(), known.end(), name) == known.end())
+    log_error("no built-in catalogue is called " + shown(name) + suggest(name, known));
+  else if (describes_cluster(arguments) || !is_catalog_path(arguments.out))
+    log_error("a catalogue is copied as it is, to a file that ends in .yaml: nines init " + name + " -o ours.yaml");
+  else
+    return find(name + ".yaml")->text;
+  return tl::unexpected(Exit::usage);
+}
+
 // The built-in scenario for `nines init NAME -o FILE`.
 tl::expected<std::string, Exit> built_in_text(const Arguments& arguments) {
   const std::string& name = arguments.operands.front();
@@ -69,7 +92,9 @@ Exit init(const Arguments& arguments) {
     log_error("'" + path + "' already exists and is not overwritten");
     return Exit::input_or_output;
   }
-  const auto text = is_copy ? built_in_text(arguments) : text_for(arguments);
+  const std::string name = is_copy ? arguments.operands.front() : "", kind = name.substr(0, name.find('/'));
+  const bool is_catalog = kind != name && !library_file(name);
+  const auto text = is_catalog ? built_in_catalog(arguments) : is_copy ? built_in_text(arguments) : text_for(arguments);
   if (!text) return text.error();
   if (path.empty()) return print(*text);
   if (const auto written = analysis::write_file(path, *text); !written) {
@@ -79,7 +104,10 @@ Exit init(const Arguments& arguments) {
   if (library_file(path))
     log_warning("the file " + shown(path) + " now hides the built-in scenario of this name. To copy that scenario: nines init " + path +
                 " -o mine.yaml");
-  if (!arguments.quiet) log_plain("Wrote " + path + ". Next: nines run " + quoted(path) + '\n');
+  const std::string key = kind == "prices" || kind == "faults" || kind == "distances" ? kind : "files";
+  const std::string next =
+      is_catalog ? "edit it, and name it in a scenario or with --set " + quoted("catalogs." + key + '=' + path) : "nines run " + quoted(path);
+  if (!arguments.quiet) log_plain("Wrote " + path + ". Next: " + next + '\n');
   return Exit::fine;
 }
 

@@ -19,9 +19,10 @@ tl::unexpected<Refusal> refuse(Exit exit, std::string text) { return tl::unexpec
 
 // `texts` are further files that the errors may refer to.
 tl::unexpected<Refusal> refuse(const LoadFailure& failure, std::vector<SourceFile> texts) {
-  if (failure.kind == LoadFailure::Kind::unreadable) return refuse(Exit::input_or_output, "nines: error: " + failure.errors.front().what + '\n');
+  const bool is_unreadable = failure.kind == LoadFailure::Kind::unreadable;
+  if (is_unreadable && failure.texts.empty()) return refuse(Exit::input_or_output, "nines: error: " + failure.errors.front().what + '\n');
   texts.insert(texts.end(), failure.texts.begin(), failure.texts.end());
-  return refuse(Exit::scenario_invalid, render(failure.errors, texts));
+  return refuse(is_unreadable ? Exit::input_or_output : Exit::scenario_invalid, render(failure.errors, texts));
 }
 
 bool is_file(const std::string& operand) {
@@ -57,6 +58,14 @@ tl::expected<SourceFile, Refusal> scenario_beside(const std::string& operand, co
   if (!source) return source;
   if (kind_of(source->text) == FileKind::scenario) return source;
   return refuse(Exit::scenario_invalid, render({{scenario.place, "'" + scenario.text + "' is no scenario itself; name the scenario that it uses"}}, file.text));
+}
+
+// The inputs of the scenario at `place`. Its catalogue files are looked up in `stored` first.
+Inputs inputs_at(const std::string& place, const SourceFile& scenario, const Attachments& stored) {
+  Inputs inputs{.scenario = scenario, .folder = path_beside(place, "")};
+  for (const auto& [name, text] : stored)
+    if (is_catalog_path(name)) inputs.catalogs.push_back({name, text});
+  return inputs;
 }
 
 tl::expected<std::optional<TraceFile>, Refusal> load_trace(const std::string& operand, Scenario& scenario, const std::vector<SourceFile>& texts) {
@@ -112,14 +121,11 @@ tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& c
     return refuse(Exit::usage, "nines: error: " + source->name + " is an incident: use 'nines incident'\n");
   std::string place = operand;  // The operand or path of the scenario. The path of its trace is relative to it.
   std::vector<Setting> applied = settings;
-  auto scenario = [&]() -> tl::expected<Scenario, Refusal> {
-    if (kind == FileKind::scenario) {
-      auto read = read_scenario(source->text, source->name, catalogs, settings);
-      if (!read) return refuse(Exit::scenario_invalid, render(read.error(), loaded.texts));
-      return std::move(*read);
-    }
-    const auto incident = read_incident_file(source->text, source->name);
-    if (!incident) return refuse(Exit::scenario_invalid, render(incident.error(), loaded.texts));
+  std::optional<IncidentFile> incident;
+  if (kind == FileKind::incident) {
+    auto read = read_incident_file(source->text, source->name);
+    if (!read) return refuse(Exit::scenario_invalid, render(read.error(), loaded.texts));
+    incident = std::move(*read);
     const WrittenText& name = incident->beside.scenario;
     std::optional<SourceFile> other = attached(stored, name.text);
     if (!other) {
@@ -132,12 +138,16 @@ tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& c
     loaded.attachments.push_back({name.text, other->text});
     std::erase_if(applied, [](const Setting& setting) { return setting.path.starts_with("incidents."); });  // The scenario's text lacks the incident.
     applied.insert(applied.begin(), incident->beside.settings.begin(), incident->beside.settings.end());
-    auto read = read_incident_scenario(*incident, other->text, other->name, catalogs, settings);
-    if (!read) return refuse(Exit::scenario_invalid, render(read.error(), loaded.texts));
-    return std::move(*read);
-  }();
-  if (!scenario) return tl::unexpected<Refusal>(std::move(scenario.error()));
-  Inputs inputs{.scenario = loaded.texts.back(), .folder = path_beside(place, "")};
+  }
+  Inputs inputs = inputs_at(place, loaded.texts.back(), stored);
+  auto files = read_catalog_files(catalog_paths(inputs.scenario, applied), inputs);
+  if (!files) return refuse(files.error(), loaded.texts);
+  inputs.catalogs = std::move(*files);
+  for (const SourceFile& file : inputs.catalogs) loaded.attachments.push_back({file.name, file.text});
+  const SharedCatalogs all = catalogs_with(catalogs, inputs.catalogs);
+  auto scenario = incident ? read_incident_scenario(*incident, inputs.scenario.text, inputs.scenario.name, *all, settings)
+                           : read_scenario(inputs.scenario.text, inputs.scenario.name, *all, settings);
+  if (!scenario) return refuse(Exit::scenario_invalid, render(scenario.error(), loaded.texts));
   if (scenario->trace) inputs.trace = attached(stored, scenario->trace->file);
   auto whole = Source::of(std::move(*scenario), std::move(inputs), std::move(applied), catalogs);
   if (!whole) return refuse(whole.error(), loaded.texts);
@@ -150,8 +160,9 @@ tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& c
 
 namespace {
 
-// Reads a sweep from its texts: a scenario with `sweep:`, or a sweep file and its scenario. The trace is not read yet.
-tl::expected<LoadedSweep, Refusal> assemble(std::vector<SourceFile> texts, const Catalogs& catalogs, const std::vector<Setting>& settings) {
+// Reads a sweep from its texts: a scenario with `sweep:`, or a sweep file and its scenario, which lies at `place`. The trace is not read yet.
+tl::expected<LoadedSweep, Refusal> assemble(std::vector<SourceFile> texts, const Catalogs& catalogs, const std::vector<Setting>& settings,
+                                            const std::string& place, const Attachments& stored) {
   LoadedSweep loaded;
   loaded.texts = std::move(texts);
   const SourceFile& first = loaded.texts.front();
@@ -166,14 +177,26 @@ tl::expected<LoadedSweep, Refusal> assemble(std::vector<SourceFile> texts, const
     space = {.text = loaded.texts[1].text, .file = loaded.texts[1].name, .sweep = std::move(file->sweep), .settings = std::move(file->beside.settings)};
   }
   space.settings.insert(space.settings.end(), settings.begin(), settings.end());
-  auto scenario = read_scenario(space.text, space.file, catalogs, space.settings);
+  const Inputs inputs = inputs_at(place, loaded.texts.back(), stored);
+  std::vector<CatalogPath> paths = catalog_paths(inputs.scenario, space.settings);
+  auto files = read_catalog_files(paths, inputs);
+  if (!files) return refuse(files.error(), loaded.texts);
+  auto scenario = read_scenario(space.text, space.file, *catalogs_with(catalogs, *files), space.settings);
   if (!scenario) return refuse(Exit::scenario_invalid, render(scenario.error(), loaded.texts));
   loaded.scenario = std::move(*scenario);
-  if (stands_alone) return loaded;
-  if (!loaded.scenario.sweep)
-    return refuse(Exit::scenario_invalid, "nines: error: " + space.file + " has no 'sweep' that says which values to vary\n");
-  space.sweep = *loaded.scenario.sweep;
-  loaded.metadata = loaded.scenario.metadata;
+  if (!stands_alone) {
+    if (!loaded.scenario.sweep)
+      return refuse(Exit::scenario_invalid, "nines: error: " + space.file + " has no 'sweep' that says which values to vary\n");
+    space.sweep = *loaded.scenario.sweep;
+    loaded.metadata = loaded.scenario.metadata;
+  }
+  const auto varied = catalog_paths(inputs.scenario, space.settings, space.sweep);
+  if (!varied) return refuse(Exit::scenario_invalid, render(varied.error(), loaded.texts));
+  paths.insert(paths.end(), varied->begin(), varied->end());
+  if (!varied->empty()) files = read_catalog_files(paths, inputs);
+  if (!files) return refuse(files.error(), loaded.texts);
+  loaded.catalog_files = std::move(*files);
+  loaded.catalogs = catalogs_with(catalogs, loaded.catalog_files);
   return loaded;
 }
 
@@ -196,7 +219,7 @@ tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const 
     if (!other) return tl::unexpected<Refusal>(std::move(other.error()));
     texts.push_back(std::move(*other));
   }
-  auto loaded = assemble(std::move(texts), catalogs, settings);
+  auto loaded = assemble(std::move(texts), catalogs, settings, place, {});
   if (!loaded) return loaded;
   auto trace = load_trace(place, loaded->scenario, loaded->texts);
   if (!trace) return tl::unexpected<Refusal>(std::move(trace.error()));
@@ -205,8 +228,9 @@ tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const 
 }
 
 tl::expected<LoadedSweep, Refusal> read_sweep(std::vector<SourceFile> texts, std::optional<TraceFile> trace, const Catalogs& catalogs,
-                                              const std::vector<Setting>& settings) {
-  auto loaded = assemble(std::move(texts), catalogs, settings);
+                                              const std::vector<Setting>& settings, const Attachments& stored) {
+  const std::string place = texts.back().name;
+  auto loaded = assemble(std::move(texts), catalogs, settings, place, stored);
   if (!loaded || !trace) return loaded;
   if (const auto read = read_trace(trace->csv, trace->file, loaded->scenario); !read)
     return refuse(Exit::scenario_invalid, render(read.error(), loaded->texts));

@@ -7,6 +7,7 @@
 
 #include "scenarios/cli/arguments.hpp"
 #include "scenarios/cli/exit.hpp"
+#include "scenarios/run/catalog_files.hpp"
 #include "scenarios/run/source.hpp"
 #include "scenarios/schema/scenario.hpp"
 #include "scenarios/schema/standalone.hpp"
@@ -24,11 +25,13 @@ struct Loaded {
 
 // A sweep from a scenario with `sweep:`, or from a sweep file that names a scenario.
 struct LoadedSweep {
-  Metadata metadata;              // The metadata of the file that describes the sweep.
-  std::string text;               // The text of this file.
-  Scenario scenario;              // The scenario before the sweep changes anything.
-  SpaceSource source;             // The input of Space::of().
-  std::vector<SourceFile> texts;  // All files that were read. Error messages quote them.
+  Metadata metadata;                        // The metadata of the file that describes the sweep.
+  std::string text;                         // The text of this file.
+  Scenario scenario;                        // The scenario before the sweep changes anything.
+  SpaceSource source;                       // The input of Space::of().
+  std::vector<SourceFile> texts;            // All files that were read. Error messages quote them.
+  std::vector<SourceFile> catalog_files{};  // Those that the scenario and the axes name.
+  SharedCatalogs catalogs{};                // With these files. It must outlive the space.
 };
 
 // Why something cannot be loaded: the exit code, and the text for standard error.
@@ -56,9 +59,10 @@ enum class Wanted : unsigned char { scenario, scenario_or_incident };
 tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings,
                                    Wanted wanted = Wanted::scenario, const std::string& text_of_it = {}, const Attachments& stored = {});
 tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings);
-// Loads a sweep from the texts of its files: first the file that describes the sweep, then the scenario that it names, if any.
+// Loads a sweep from the texts of its files: first the file that describes the sweep, then the scenario that it names, if any. `stored`
+// holds the catalogue files that it names.
 tl::expected<LoadedSweep, Refusal> read_sweep(std::vector<SourceFile> texts, std::optional<TraceFile> trace, const Catalogs& catalogs,
-                                              const std::vector<Setting>& settings);
+                                              const std::vector<Setting>& settings, const Attachments& stored);
 
 // Reads the recorded arrival times of an incident. Their path is relative to the file of the scenario.
 tl::expected<void, Refusal> load_arrivals(const Arguments& arguments, Loaded& loaded, Incident& incident);

@@ -37,6 +37,12 @@ bool is_typed(const std::vector<Setting>& settings, const std::string& path) {
   return std::any_of(settings.begin(), settings.end(), [&](const Setting& setting) { return setting.path == path; });
 }
 
+// The stored files, without the catalogues that the user names again: those are read as they are now.
+Attachments still_stored(Attachments stored, const std::vector<Setting>& typed) {
+  std::erase_if(stored, [&](const auto& file) { return is_named_anew(file.name, typed); });
+  return stored;
+}
+
 }  // namespace
 
 std::optional<Arguments> recorded_arguments(const std::string& command) {
@@ -84,7 +90,7 @@ Result<Arguments> with_stored_scenario(const Arguments& typed, const analysis::S
   if (!recorded) return fail(Place{}, file + " was made by a command that this program does not know: " + from.command);
   Arguments out = typed;
   out.scenario_text = from.scenario_text;
-  out.attachments = from.attachments;
+  out.attachments = still_stored(from.attachments, typed.settings);
   out.recorded_operand = recorded->operands.empty() ? file : recorded->operands.front();
   out.settings.insert(out.settings.begin(), recorded->settings.begin(), recorded->settings.end());
   if (kind_of(stored.sweep_text) == FileKind::sweep)
@@ -104,7 +110,7 @@ Result<Arguments> with_stored_scenario(const Arguments& typed, const analysis::S
 tl::expected<LoadedSweep, Refusal> stored_sweep(const analysis::Provenance& from, const std::string& sweep_text, const Arguments& again) {
   std::vector<SourceFile> texts{{again.recorded_operand, again.scenario_text}};
   if (kind_of(sweep_text) == FileKind::sweep) texts.insert(texts.begin(), {again.recorded_operand, sweep_text});
-  auto sweep = read_sweep(std::move(texts), {}, embedded_catalogs(), recorded_arguments(from.command).value().settings);
+  auto sweep = read_sweep(std::move(texts), {}, embedded_catalogs(), recorded_arguments(from.command).value().settings, from.attachments);
   if (!sweep || !sweep->scenario.trace) return sweep;
   if (const auto trace = attached(again.attachments, sweep->scenario.trace->file)) sweep->source.trace = {trace->text, trace->name};
   return sweep;
@@ -119,7 +125,7 @@ Result<Arguments> recalled(const Arguments& typed, const analysis::RunReading& r
 
   Arguments out = typed;
   out.scenario_text = run.provenance.scenario_text;
-  out.attachments = run.provenance.attachments;
+  out.attachments = still_stored(run.provenance.attachments, typed.settings);
   out.recorded_operand = recorded->operands.front();
   out.settings = recorded->settings;
   const bool ended_by_itself = recorded->relative_error || recorded->only_replication || recorded->method.value_or(Method::simulate) != Method::simulate;

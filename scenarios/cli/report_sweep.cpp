@@ -87,7 +87,7 @@ MaybeReported reported_sweep(const Arguments& again, const analysis::SweepStream
   if (!sweep) return page_refused(sweep.error());
   if (sweep->scenario.trace && !sweep->source.trace)
     return page_refused(name + " replays recorded faults, which are not in the file: repeat the sweep with this version of nines", Exit::input_or_output);
-  const auto space = Space::of(sweep->source, embedded_catalogs());
+  const auto space = Space::of(sweep->source, *sweep->catalogs);
   if (!space || space->points() != stream.points)
     return page_refused(name + " does not fit its own sweep: repeat the sweep with this version of nines", Exit::input_or_output);
   const bool is_advice = recorded_arguments(stream.provenance.command).value().command == Command::advise;

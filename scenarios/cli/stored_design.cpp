@@ -54,7 +54,7 @@ tl::expected<Arguments, Exit> with_stored_design(const Arguments& typed, const a
   if (stored.kind != analysis::StoredInputs::Kind::sweep) return std::move(*again);
 
   const auto sweep = stored_sweep(stored.provenance, stored.sweep_text, *again);
-  const auto space = sweep ? Space::of(sweep->source, embedded_catalogs()) : Result<Space>(fail(Errors{}));
+  const auto space = sweep ? Space::of(sweep->source, *sweep->catalogs) : Result<Space>(fail(Errors{}));
   const bool is_advice = recorded_arguments(stored.provenance.command).value().command == Command::advise;
   if (const auto point = is_advice && space ? advised_point(file, stored.provenance, *space) : std::nullopt) {
     again->settings = space->settings(*point);

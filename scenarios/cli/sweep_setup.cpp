@@ -58,6 +58,7 @@ std::string identity_of(const SweepSetup& setup, const Arguments& arguments) {
                 {"settings", json_of(arguments.settings)},
                 {"files", Json::array()}};
   for (const SourceFile& file : setup.loaded.texts) identity["files"].push_back({{"name", file.name}, {"text", file.text}});
+  for (const SourceFile& file : setup.loaded.catalog_files) identity["catalog_files"].push_back({{"name", file.name}, {"text", file.text}});
   if (source.trace) identity["trace"] = {{"name", source.trace->file}, {"text", source.trace->csv}};
   return identity.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
@@ -92,7 +93,7 @@ tl::unexpected<Exit> refuse(const Refusal& refusal) {
 
 // Completes the setup after the files are loaded.
 tl::expected<SweepSetup, Exit> finished(SweepSetup setup, const Arguments& arguments) {
-  auto space = Space::of(setup.loaded.source, *setup.catalogs);
+  auto space = Space::of(setup.loaded.source, *setup.loaded.catalogs);
   if (!space) {
     log_plain(arguments.as_typed(render(space.error(), setup.loaded.texts)));
     return tl::unexpected<Exit>(Exit::scenario_invalid);
@@ -109,10 +110,11 @@ tl::expected<SweepSetup, Exit> finished(SweepSetup setup, const Arguments& argum
   setup.provenance.version = program_version();
   setup.provenance.build = program_sources();
   if (base.trace && setup.loaded.source.trace) setup.provenance.attachments = {{base.trace->file, setup.loaded.source.trace->csv}};
+  for (const SourceFile& file : setup.loaded.catalog_files) setup.provenance.attachments.push_back({file.name, file.text});
   setup.provenance.scenario = setup.loaded.metadata.name.empty() ? base.metadata.name : setup.loaded.metadata.name;
   setup.provenance.question = setup.loaded.metadata.question.empty() ? base.metadata.question : setup.loaded.metadata.question;
   setup.provenance.scenario_text = setup.loaded.source.text;
-  setup.provenance.scenario_hash = analysis::hexadecimal(hash_of(setup.loaded.source.text));
+  setup.provenance.scenario_hash = scenario_hash(setup.loaded.source.text, setup.loaded.catalog_files);
   setup.provenance.command = arguments.canonical();
   setup.provenance.seed = base.simulation.seed;
   setup.identity = identity_of(setup, arguments);
@@ -132,10 +134,8 @@ std::string to_repeat(Arguments arguments, const Unit& unit) {
 }
 
 tl::expected<SweepSetup, Exit> set_up_sweep(const Arguments& arguments) {
-  const Catalogs& catalogs = embedded_catalogs();
   SweepSetup setup;
-  setup.catalogs = std::make_shared<const Catalogs>(catalogs);
-  auto loaded = load_sweep(arguments.operands.front(), *setup.catalogs, arguments.settings);
+  auto loaded = load_sweep(arguments.operands.front(), embedded_catalogs(), arguments.settings);
   if (!loaded) return refuse({loaded.error().exit, arguments.as_typed(loaded.error().text)});
   setup.loaded = std::move(*loaded);
   if (!arguments.quiet) log_plain(render(setup.loaded.scenario.warnings, setup.loaded.texts, "warning"));
@@ -188,6 +188,7 @@ tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const s
   Arguments arguments;
   LoadedSweep loaded;
   std::optional<TraceFile> trace;
+  Attachments catalog_files;
   try {
     arguments.command = Command::sweep;
     arguments.operands = {json.at("operand").get<std::string>()};
@@ -200,16 +201,16 @@ tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const s
     for (const Json& setting : json.at("settings"))
       arguments.settings.push_back({setting.at(0).get<std::string>(), setting.at(1).get<std::string>()});
     for (const Json& file : json.at("files")) loaded.texts.push_back({file.at("name").get<std::string>(), file.at("text").get<std::string>()});
+    for (const Json& file : json.value("catalog_files", Json::array()))
+      catalog_files.push_back({file.at("name").get<std::string>(), file.at("text").get<std::string>()});
     if (json.contains("trace"))
       trace = TraceFile{.csv = json.at("trace").at("text").get<std::string>(), .file = json.at("trace").at("name").get<std::string>()};
     if (loaded.texts.empty()) return damaged("this is not a journal of nines");
   } catch (const Json::exception&) {
     return damaged("this is not a journal of nines");
   }
-  const Catalogs& catalogs = embedded_catalogs();
   SweepSetup setup;
-  setup.catalogs = std::make_shared<const Catalogs>(catalogs);
-  auto read = read_sweep(std::move(loaded.texts), std::move(trace), *setup.catalogs, arguments.settings);
+  auto read = read_sweep(std::move(loaded.texts), std::move(trace), embedded_catalogs(), arguments.settings, catalog_files);
   if (!read) return refuse(read.error());
   setup.loaded = std::move(*read);
   auto done = finished(std::move(setup), arguments);

@@ -16,7 +16,6 @@
 namespace nines::scenarios {
 
 struct SweepSetup {
-  std::shared_ptr<const Catalogs> catalogs;  // The points refer to it.
   LoadedSweep loaded;
   Sweep::Method method = Sweep::Method::simulate;
   std::shared_ptr<const Points> points;

@@ -8,8 +8,9 @@ namespace {
 
 constexpr Term rows[] = {
     {"The cluster", ""},
-    {"region", "a location of a cloud provider, such as eu-central-1"},
-    {"zone", "data centres of a region with their own power and network; zones fail separately"},
+    {"region", "a location of a cloud provider, such as eu-central-1, or one of your sites"},
+    {"zone", "a part of a region with its own power and network, such as a hall of a site"},
+    {"site", "a data centre of your own; write it as a region, and its halls as zones"},
     {"node", "a physical or virtual machine"},
     {"broker", "a server process of the cluster; it stores data and answers requests"},
     {"partition", "a part of the data with a log of its own; partitions work in parallel"},
@@ -47,7 +48,7 @@ constexpr Term rows[] = {
     {"scenario", "a file that describes a cluster, its load and what you expect of it"},
     {"expectation", "a line below 'expect:'; the exit code says whether all of them hold"},
     {"profile", "timers and rules of one product and version, such as camunda-8.9"},
-    {"catalogue", "built-in failure rates, prices, distances and machines, with their sources"},
+    {"catalogue", "failure rates, prices, distances or machines, built in or in your own file"},
     {"replications", "how often the scenario is simulated, each time with other random failures"},
     {"seed", "the number that all random failures follow from; repeat it to repeat a run"},
     {"fingerprint", "a checksum of everything that was simulated; equal runs have equal ones"},

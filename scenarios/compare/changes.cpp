@@ -37,6 +37,7 @@ std::string subject_of(const ChangedSetting& changed) {
       {"faults", "the failures"},
       {"catalogs.prices", "the prices"},
       {"catalogs.distances", "the distances"},
+      {"catalogs.files", "the catalogue files"},
       {"topology.distances", "the distances"},
       {"operations.backup", "backups"},
       {"costs.backups", "backups"},

@@ -2,6 +2,7 @@
 # What do three servers of one's own in three rooms promise, when people come on working days from nine to five? Hardware fails by the log of Los Alamos, disks go with their
 # server, and whoever has to come for it comes in these hours only (faults on-prem, repair: people). Every price is an assumption to be replaced by one's own.
 # --set operations.coverage=24x7 is the other half of the question.
+# A site is a data centre and is written as a region; its halls or rooms are zones. A second data centre is a second region.
 apiVersion: nines/v1
 kind: Scenario
 metadata:

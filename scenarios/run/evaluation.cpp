@@ -13,6 +13,7 @@
 #include "models/cost/bill.hpp"
 #include "models/workload/capacity.hpp"
 #include "models/world/slowdown.hpp"
+#include "scenarios/run/catalog_files.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/run/diagnosis.hpp"
@@ -22,7 +23,6 @@
 #include "scenarios/run/translate.hpp"
 #include "scenarios/run/uncertain_design.hpp"
 #include "scenarios/run/unrest.hpp"
-#include "scenarios/text/files.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -307,7 +307,8 @@ Evaluation Evaluator::evaluate(const Source& source, const Request& request) con
   Question question = question_for(source.scenario(), request);
   const Inputs& inputs = source.inputs();
   question.provenance.scenario_text = inputs.scenario.text;
-  question.provenance.scenario_hash = analysis::hexadecimal(hash_of(inputs.scenario.text));
+  question.provenance.scenario_hash = scenario_hash(inputs.scenario.text, inputs.catalogs);
+  for (const SourceFile& file : inputs.catalogs) question.provenance.attachments.push_back({file.name, file.text});
   if (inputs.trace) question.provenance.attachments.push_back({source.scenario().trace->file, inputs.trace->text});
   Evaluation evaluation = evaluate(std::move(question), request.method, request.effort);
   evaluation.state_->owner = std::make_shared<const Source>(source);

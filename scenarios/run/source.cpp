@@ -1,10 +1,12 @@
 #include "scenarios/run/source.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <stdexcept>
 #include <system_error>
 #include <utility>
 
+#include "scenarios/run/catalog_files.hpp"
 #include "scenarios/run/resources.hpp"
 #include "scenarios/run/unrest.hpp"
 #include "scenarios/text/csv.hpp"
@@ -48,7 +50,43 @@ struct Source::Parts {
   Scenario scenario;
   Inputs inputs;
   std::vector<Setting> settings;
-  const Catalogs* catalogs = nullptr;
+  const Catalogs* base = nullptr;
+  SharedCatalogs catalogs;  // `base` and the files of `inputs.catalogs`.
+
+  // Decodes the scenario, and completes it.
+  Loaded decode() && {
+    auto decoded = read_scenario(inputs.scenario.text, inputs.scenario.name, *catalogs, settings);
+    if (!decoded) return invalid(std::move(decoded.error()), inputs);
+    if (decoded->trace && scenario.trace && decoded->trace->file != scenario.trace->file) inputs.trace.reset();
+    scenario = std::move(*decoded);
+    return std::move(*this).complete();
+  }
+
+  // Reads the catalogue files before it decodes the scenario.
+  Loaded load() && {
+    auto files = read_catalog_files(catalog_paths(inputs.scenario, settings), inputs);
+    if (!files) return tl::unexpected(std::move(files.error()));
+    inputs.catalogs = std::move(*files);
+    catalogs = catalogs_with(*base, inputs.catalogs);
+    return std::move(*this).decode();
+  }
+
+  // Adds the trace to the decoded scenario.
+  Loaded complete() && {
+    if (!scenario.trace) {
+      inputs.trace.reset();
+    } else {
+      if (!inputs.trace) {
+        const std::string path = (std::filesystem::path(inputs.folder) / scenario.trace->file).string();
+        auto csv = read_text(path, csv_most_bytes);
+        if (!csv) return unreadable(std::move(csv.error()));
+        inputs.trace = SourceFile{path, std::move(*csv)};
+      }
+      if (auto read = read_trace(inputs.trace->text, inputs.trace->name, scenario); !read) return invalid(std::move(read.error()), inputs);
+    }
+    fit_to_unrest(scenario);
+    return Source(std::make_shared<const Parts>(std::move(*this)));
+  }
 };
 
 Source::Source(std::shared_ptr<const Parts> parts) : parts_(std::move(parts)) {}
@@ -60,35 +98,20 @@ Source::Loaded Source::open(const std::string& file_or_name, std::vector<Setting
 }
 
 Source::Loaded Source::of(Inputs inputs, std::vector<Setting> settings, const Catalogs& catalogs) {
-  auto decoded = read_scenario(inputs.scenario.text, inputs.scenario.name, catalogs, settings);
-  if (!decoded) return invalid(std::move(decoded.error()), inputs);
-  return of(std::move(*decoded), std::move(inputs), std::move(settings), catalogs);
+  return Parts{{}, std::move(inputs), std::move(settings), &catalogs, nullptr}.load();
 }
 
 Source::Loaded Source::of(Scenario decoded, Inputs inputs, std::vector<Setting> settings, const Catalogs& catalogs) {
-  if (!decoded.trace) {
-    inputs.trace.reset();
-  } else {
-    if (!inputs.trace) {
-      const std::string path = (std::filesystem::path(inputs.folder) / decoded.trace->file).string();
-      auto csv = read_text(path, csv_most_bytes);
-      if (!csv) return unreadable(std::move(csv.error()));
-      inputs.trace = SourceFile{path, std::move(*csv)};
-    }
-    if (auto read = read_trace(inputs.trace->text, inputs.trace->name, decoded); !read) return invalid(std::move(read.error()), inputs);
-  }
-  fit_to_unrest(decoded);
-  return Source(std::make_shared<const Parts>(Parts{std::move(decoded), std::move(inputs), std::move(settings), &catalogs}));
+  SharedCatalogs all = catalogs_with(catalogs, inputs.catalogs);
+  return Parts{std::move(decoded), std::move(inputs), std::move(settings), &catalogs, std::move(all)}.complete();
 }
 
 Source::Loaded Source::with(const std::vector<Setting>& more) const {
-  std::vector<Setting> all = settings();
-  all.insert(all.end(), more.begin(), more.end());
-  Inputs texts = inputs();
-  auto decoded = read_scenario(texts.scenario.text, texts.scenario.name, catalogs(), all);
-  if (!decoded) return invalid(std::move(decoded.error()), texts);
-  if (decoded->trace && scenario().trace && decoded->trace->file != scenario().trace->file) texts.trace.reset();
-  return of(std::move(*decoded), std::move(texts), std::move(all), catalogs());
+  Parts parts = *parts_;
+  parts.settings.insert(parts.settings.end(), more.begin(), more.end());
+  if (std::none_of(more.begin(), more.end(), [](const Setting& setting) { return sets_catalogs(setting.path); })) return std::move(parts).decode();
+  std::erase_if(parts.inputs.catalogs, [&](const SourceFile& file) { return is_named_anew(file.name, more); });
+  return std::move(parts).load();
 }
 
 const Scenario& Source::scenario() const { return parts_->scenario; }

@@ -1,6 +1,8 @@
 // The field tables of a scenario file. README.md says where a new key goes.
 #include "scenarios/schema/document.hpp"
 
+#include "scenarios/schema/catalog_paths.hpp"
+
 namespace nines::scenarios {
 
 template <>
@@ -25,6 +27,25 @@ struct Seed {
   static std::string schema(Definitions&) { return count_schema("integer"); }
 };
 
+struct CatalogFileText {
+  using Value = std::string;
+  static bool read(const Node& node, std::string& out, Context& context) {
+    if (!Text::read(node, out, context)) return false;
+    return is_catalog_path(out) || context.error(node.place, "expected the path of a file that ends in .yaml or .yml, such as 'ours.yaml'");
+  }
+  static std::string schema(Definitions&) { return called(pattern_schema("\\.ya?ml$"), "a path"); }
+};
+
+// The name of a built-in catalogue, or the path of a file.
+struct CatalogText {
+  using Value = std::string;
+  static bool read(const Node& node, std::string& out, Context& context) {
+    const bool is_path = is_catalog_path(node.text) || node.text.find('/') != std::string::npos;
+    return is_path ? CatalogFileText::read(node, out, context) : Name::read(node, out, context);
+  }
+  static std::string schema(Definitions& definitions) { return any_of({Name::schema(definitions), CatalogFileText::schema(definitions)}); }
+};
+
 }  // namespace
 
 Fields<MetadataDocument> Table<MetadataDocument>::fields() {
@@ -40,10 +61,13 @@ struct Table<CatalogsDocument> {
   static const char* name() { return "catalogs"; }
   static Fields<CatalogsDocument> fields() {
     static constexpr Field<CatalogsDocument> all[]{
-        field<Name, &CatalogsDocument::prices>("prices", "none", "nothing is priced unless it is asked for", "The price catalogue, or 'none'."),
-        field<Name, &CatalogsDocument::distances>("distances", "aws", "the provider with the most published round-trip times",
-                                                  "The catalogue of round-trip times between regions and zones."),
-        field<Name, &CatalogsDocument::faults>("faults", "public-cloud", "most clusters run in one", "The catalogue of failure modes, or 'none'."),
+        field<CatalogText, &CatalogsDocument::prices>("prices", "none", "nothing is priced unless it is asked for", "The price catalogue, or 'none'."),
+        field<CatalogText, &CatalogsDocument::distances>("distances", "aws", "the provider with the most published round-trip times",
+                                                         "The catalogue of round-trip times between regions and zones."),
+        field<CatalogText, &CatalogsDocument::faults>("faults", "public-cloud", "most clusters run in one",
+                                                      "The catalogue of failure modes, or 'none'."),
+        optional_field<List<CatalogFileText, 0, Single::allowed>, &CatalogsDocument::files>(
+            "files", "Your own catalogues of machines, disks, profiles and services."),
     };
     return all;
   }

@@ -50,6 +50,7 @@ struct Table<MetadataDocument> {
 };
 struct CatalogsDocument {
   Written<std::string> prices, distances, faults;
+  std::vector<std::string> files{};
 };
 
 struct ZoneDocument {

@@ -48,7 +48,8 @@ change these values wherever they occur, and so do the axes `region`, `machine` 
 | a text | up to 2000 bytes. Put words such as `yes`, `off` and `1.10` into quotes. |
 )"},
     {"catalogs", R"(Catalogues hold the prices, network distances and failure modes that a scenario does not give itself. `nines list` shows
-their names, and [their README](../catalog/README.md) the sources.
+their names, and [their README](../catalog/README.md) the sources. A value that ends in `.yaml` or `.yml` is the path
+of [a catalogue of your own](../catalog/README.md#your-own-catalogues), relative to the scenario.
 )"},
     {"topology", R"(Regions contain zones, and zones may contain racks. Node pools are groups of equal machines.
 

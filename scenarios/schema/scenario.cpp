@@ -8,6 +8,7 @@
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/no_effect.hpp"
 #include "scenarios/schema/resolve.hpp"
+#include "scenarios/schema/sites.hpp"
 #include "scenarios/schema/storage_size.hpp"
 
 namespace nines::scenarios {
@@ -104,6 +105,7 @@ Result<Scenario> read_root(const Node& root, const std::string& file, const Cata
   scenario.explanations = std::move(context.explanations);
   warn_of_wasted_zones(scenario, context);
   warn_of_continuous_backups(scenario, context);
+  warn_of_sites_as_zones(root, scenario, context);
   sort_by_place(context.warnings);
   scenario.warnings = std::move(context.warnings);
   return scenario;

@@ -53,8 +53,8 @@ analysis::AnswerTable::Heading column_heading(std::string_view name, std::string
                                                                                          {named::failover_p99, "Failover p99"},
                                                                                          {named::failover_per_year, "Failovers"},
                                                                                          {named::latency_p99, "Latency p99"},
-                                                                                         {"rto.site-loss", "Site lost: RTO"},
-                                                                                         {"rpo.site-loss", "Site lost: RPO"}}};
+                                                                                         {"rto.site-loss", "Location lost: RTO"},
+                                                                                         {"rpo.site-loss", "Location lost: RPO"}}};
   const auto* const known = std::find_if(titles.begin(), titles.end(), [&](const auto& one) { return one.first == name; });
   analysis::AnswerTable::Heading heading{std::string(known == titles.end() ? name : known->second), {}, analysis::AnswerTable::Align::right};
   switch (column_quantity(name)) {

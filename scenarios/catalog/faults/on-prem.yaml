@@ -1,12 +1,13 @@
-# What fails on machines of one's own: hardware and disks by field studies, rooms and sites by published outages. A zone is a room or hall with power and
-# cooling of its own, a region a site. "assumption" means that nobody published a rate; the bounds say how little is known, durationRange the same of the
+# What fails on machines of one's own: hardware and disks by field studies, halls and sites by published outages.
+# A site is a data centre and is written as a region. Its zones are halls with power and cooling of their own.
+# "assumption" means that nobody published a rate; the bounds say how little is known, durationRange the same of the
 # mean duration, as factors on it. What needs hands waits for them where operations.coverage has nights. A year has 365.25 days. All files were read in 2026-07.
 # A stop lasts until the process runs again. The start of a broker, from opening its state to catching up, is added to that.
 apiVersion: nines/v1
 kind: Faults
 metadata:
   name: on-prem
-  description: "Bare metal in rooms of a site of one's own."
+  description: "Your own servers. Each site is a region, and its halls are zones."
 faults:
   broker-crash:
     scope: broker

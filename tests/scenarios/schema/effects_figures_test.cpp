@@ -12,6 +12,7 @@
 #include "models/world/simulate.hpp"
 #include "scenarios/incident/incident.hpp"
 #include "scenarios/run/cannot_work.hpp"
+#include "scenarios/run/catalog_files.hpp"
 #include "scenarios/run/load_study.hpp"
 #include "scenarios/run/resources.hpp"
 #include "scenarios/run/tally.hpp"
@@ -128,7 +129,9 @@ Scenario scenario_of(const std::string& text) {
     const IncidentFile file = must(read_incident_file(text, "case"));
     return must(read_incident_scenario(file, text_of_base(file.beside.scenario), "base", catalogs(), {}));
   }
-  Scenario scenario = must(read_scenario(text, "case", catalogs()));
+  std::vector<SourceFile> files;
+  for (const CatalogPath& named : catalog_paths({"case", text}, {})) files.push_back({named.path, at(common("files"), named.path).text});
+  Scenario scenario = must(read_scenario(text, "case", *catalogs_with(catalogs(), files)));
   if (scenario.trace) must(read_trace(at(common("files"), scenario.trace->file).text, "trace", scenario));
   for (Incident& incident : scenario.incidents)
     if (!incident.arrivals.empty()) must(read_arrivals(at(common("files"), incident.arrivals).text, "arrivals", incident));

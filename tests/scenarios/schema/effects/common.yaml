@@ -67,6 +67,7 @@ bases:
         hang: {scope: node, effect: hung-disk, rate: 1/h, duration: 10s}
 
 files:
+  slow-disks.yaml: "{apiVersion: nines/v1, kind: Disks, metadata: {name: slow}, disks: {gp3: {fsync: {lognormal: {median: 9ms, sigma: 0.3}, max: 50ms}, source: assumption}}}"
   faults.csv: |
     start,end,element,cause,earlier,later,other,why,short,long
     01/01/2025 00:00,01/01/2025 01:00,pool-2,power,01/01/2025 00:00,01/01/2025 02:00,pool-2,a,1h,2h

@@ -3,6 +3,7 @@
   with: {topology.nodePools.small: {zones: us-east-1/a, nodes: 3, type: m6i.large}}
   changes:
     catalogs.distances: azure
+    catalogs.files: [slow-disks.yaml]
     topology.nodePools.pool.disk.fsync: 9ms
     cluster.profile: etcd-3.5
     cluster.nodePool: small
