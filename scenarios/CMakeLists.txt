@@ -22,7 +22,7 @@ nines_library(scenarios/fuzz models_raft scenarios_parallel)
 
 nines_library(scenarios/explain scenarios_run)
 nines_library(scenarios/incident scenarios_run)
-nines_library(scenarios/import scenarios_schema pugixml::pugixml)
+nines_library(scenarios/import scenarios_run pugixml::pugixml)
 nines_library(scenarios/compare scenarios_run)
 nines_library(scenarios/sweep scenarios_compare scenarios_explain)
 nines_library(scenarios/advise scenarios_sweep)

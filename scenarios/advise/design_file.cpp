@@ -201,6 +201,16 @@ std::string FileKey::flow() const {
   return fmt::format("{{{}}}", fmt::join(parts, ", "));
 }
 
+std::string commented_text(const std::vector<std::string>& head, const std::vector<FileKey>& sections) {
+  Page page;
+  for (const std::string& line : head) page.remark(line);
+  for (const FileKey& section : sections) {
+    page.line("");
+    page.keys({section}, "");
+  }
+  return page.take();
+}
+
 std::string pool_zones_value(const Site& site) { return site.regions.size() == 1 ? site.regions.front().name + "/*" : zones_value(site); }
 
 std::string size_value(std::int64_t bytes) {

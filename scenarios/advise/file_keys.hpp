@@ -18,6 +18,9 @@ struct FileKey {
   std::string flow() const;  // Its value on one line.
 };
 
+// A YAML file with the lines of `head` as a comment, and an empty line before each section.
+std::string commented_text(const std::vector<std::string>& head, const std::vector<FileKey>& sections);
+
 // What an installation adds to each section of a scenario.
 struct InstallationKeys {
   std::vector<FileKey> pools{}, cluster{}, management{}, costs{};

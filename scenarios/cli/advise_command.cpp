@@ -12,6 +12,7 @@
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/advice_answer.hpp"
 #include "scenarios/advise/advise.hpp"
+#include "scenarios/advise/helm_values.hpp"
 #include "scenarios/cli/advise_inputs.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/file_guard.hpp"
@@ -33,7 +34,7 @@ namespace {
 std::string free_name(const Arguments& arguments) {
   std::error_code ignored;
   std::string name = "advice.yaml";
-  for (int next = 2; std::filesystem::exists(name, ignored) || is_same_file(name, arguments.space); ++next)
+  for (int next = 2; std::filesystem::exists(name, ignored) || is_same_file(name, arguments.space) || is_same_file(name, arguments.helm); ++next)
     name = "advice-" + std::to_string(next) + ".yaml";
   return name;
 }
@@ -123,6 +124,12 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
     book.answer.next.push_back(fmt::format("Written to {}{}. Next: {}", scenario_file, relocated.copy ? " and " + relocated.copy->name : "",
                                            command_line("explain", scenario_file)));
   }
+  const bool writes_values = advice.choice && !arguments.helm.empty();
+  const auto values = writes_values ? helm_values(advice, embedded_catalogs()) : Result<std::string>();
+  if (writes_values && values) {
+    if (!write_with_trace(arguments.helm, *values, {})) return Exit::input_or_output;
+    book.answer.next.push_back("Helm values written to " + arguments.helm + ". Their first lines say what you must fill in.");
+  }
   const Format format = arguments.format.value_or(Format::table);
   if (const Exit printed = format == Format::table ? print(book, arguments) : print(advice_text(book, format)); printed != Exit::fine) return printed;
   if (!arguments.space.empty()) {
@@ -135,6 +142,10 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
   }
   const auto is_broken = [](const analysis::Alarm& alarm) { return alarm.kind == analysis::Alarm::Kind::broken; };
   if (std::any_of(advice.report.raised.begin(), advice.report.raised.end(), is_broken)) return Exit::internal_error;
+  if (!values) {
+    log_errors(values.error());
+    return Exit::usage;
+  }
   return advice.fits ? Exit::fine : Exit::expectation_failed;
 }
 
@@ -152,11 +163,15 @@ Exit advise(const Arguments& typed) {
   const Relocation relocated = relocation(*inputs, scenario_file);
   const auto needs = needs_of(*inputs, relocated);
   if (!needs) return needs.error();
+  if (const auto checked = arguments.helm.empty() ? Result<void>() : check_helm_needs(*needs, embedded_catalogs()); !checked) {
+    log_errors(checked.error());
+    return Exit::usage;
+  }
   if (const auto probed = AnswerWriter::probe(arguments); !probed) {
     log_errors(probed.error());
     return Exit::input_or_output;
   }
-  for (const std::string& file : {arguments.space, scenario_file}) {
+  for (const std::string& file : {arguments.space, arguments.helm, scenario_file}) {
     if (file.empty()) continue;
     if (const auto probed = analysis::PendingFile::probe(file); !probed) {
       log_errors(probed.error());

@@ -146,6 +146,7 @@ struct Arguments {
   Needs needs;       // Of nines advise and nines init.
   std::string from;  // The result file with which nines advise begins.
   std::string space;
+  std::string helm;  // The file for the Helm values of the advice.
   bool against_reference = false;
   bool gate = false;
   GateRules gates;

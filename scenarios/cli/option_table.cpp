@@ -141,6 +141,7 @@ std::vector<Option> options_into(Arguments& a) {
        of_advise, texts(a.answer_paths), Option::in_output},
       {"space", "FILE", "also write the designs to FILE as a sweep, for 'nines sweep' on several machines", of_advise, text(a.space), Option::in_output},
       {"write", "FILE", "the file of the recommended scenario (default: advice.yaml)", of_advise, text(a.write), Option::in_output},
+      {"helm", "FILE", "also write values for Camunda's Helm chart (8.8 to 8.10) to FILE", of_advise, text(a.helm), Option::in_output},
       {"seconds", "N", "how long to search, unless --seeds is given (default: 60)", of_fuzz,
        parsed(a.max_time, read_plain_seconds, "a number of seconds")},
       {"seeds", "N", "how many seeds to run, one run each", of_fuzz, whole<std::uint64_t>(a.seeds, 1, 1'000'000'000'000)},

@@ -250,6 +250,9 @@ Result<void> read_broker_settings(const Lists& lists, const ImportSettings& sett
   assume("number of partitions", deployment.partitions, deployment, brokers);
   assume("replication", deployment.replication, deployment, brokers);
   read_version(lists, settings, catalogs, deployment);
+  const ServiceCatalog* services = services_of(deployment, catalogs);
+  deployment.requests = read_requests(container, "resources.requests", services == nullptr ? Resources{} : services->broker_request);
+  if (!container.errors().empty()) return fail(std::move(container.errors()));
   return {};
 }
 

@@ -55,12 +55,15 @@ Tag find_tag(const Node& values) {
 }
 
 // The chart that knows the most keys of the values. Among equals: the newest release, but 8.10 last. Values that fit both 8.9 and 8.10
-// get the stricter limits of 8.9, which is also the default of nines advise.
+// get the stricter limits of 8.9, which is also the default of nines advise. The release that `nines advise --helm` has noted wins only among
+// equals, because the note may have outlived an upgrade.
 std::string release_by_keys(const Node& values, const Catalogs& catalogs) {
   std::string best = "8.9";
   std::size_t least = 0;
   bool is_first = true;
-  for (const char* release : {"8.9", "8.8", "8.7", "8.6", "8.5", "8.10"}) {
+  const Node* noted = &values;
+  for (const char* key : {"orchestration", "podAnnotations", "nines/release"}) noted = noted == nullptr ? nullptr : noted->find(key);
+  for (const char* release : {noted == nullptr ? "" : noted->text.c_str(), "8.9", "8.8", "8.7", "8.6", "8.5", "8.10"}) {
     const ChartDefaults* chart = find_chart(catalogs, release);
     if (chart == nullptr) continue;
     const std::size_t unknown = count_unknown_keys(values, *chart);

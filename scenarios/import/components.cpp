@@ -14,7 +14,10 @@ std::string value_of(const ImportedComponent& component) {
   if (!component.kind.empty()) add("kind", component.kind);
   if (component.replicas > 0) add("replicas", std::to_string(component.replicas));
   if (!component.runs.empty()) add("runs", component.runs);
-  if (component.cpu > 0) add("resources", "{cpu: " + number_text(component.cpu) + '}');
+  if (!component.pool.empty()) add("nodePool", component.pool);
+  std::string resources = component.cpu > 0 ? "cpu: " + number_text(component.cpu) : "";
+  if (!component.requests.empty()) resources += (resources.empty() ? "" : ", ") + component.requests.text();
+  if (!resources.empty()) add("resources", '{' + resources + '}');
   return inside.empty() ? "on" : '{' + inside + '}';
 }
 
@@ -34,7 +37,9 @@ void write_management(const Deployment& deployment, Page& page) {
   const auto manages = [](const ImportedComponent& component) { return component.belongs == Belongs::management && component.on; };
   if (std::none_of(deployment.components.begin(), deployment.components.end(), manages)) return;
   page.line("management:");
-  page.line("  nodePool: " + deployment.pools.back().name, "assumed: nothing that was read says where they run");
+  const std::string& last = deployment.pools.back().name;
+  page.line("  nodePool: " + (last == "storage" ? deployment.pools.front().name : last),
+            last == "programs" ? "the nodes that the values select" : "assumed: nothing that was read says where they run");
   page.line("  manages: [cluster]");
   if (!deployment.management_identity.value.empty())
     page.line("  identity: " + deployment.management_identity.value, deployment.management_identity.how);

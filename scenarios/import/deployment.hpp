@@ -26,6 +26,16 @@ struct ImportedPool {
   int nodes = 0;
   std::string nodes_how;
   Said<std::string> type;
+  Said<std::optional<double>> disk_bytes{};  // Absent: as the brokers' disks.
+};
+
+// The requests of a pod that differ from the defaults of a scenario, which are those of the chart.
+struct ImportedRequests {
+  std::optional<double> cpu{}, memory_bytes{};
+
+  bool empty() const { return !cpu && !memory_bytes; }
+  std::string text() const;  // "requests: {cpu: 2, memory: 6144Mi}"
+  Resources over(const Resources& usual) const;
 };
 
 enum class Belongs : std::uint8_t { cluster, management };
@@ -38,6 +48,8 @@ struct ImportedComponent {
   std::string runs{};  // "external": a service outside of this installation. Empty: the default of the product.
   Belongs belongs = Belongs::cluster;
   double cpu{};  // The limit of each process in cores; 0: not written.
+  ImportedRequests requests{};
+  std::string pool{};  // Empty: that of the brokers, or of the management cluster.
 };
 
 struct Deployment {
@@ -62,10 +74,16 @@ struct Deployment {
   Errors warnings;                        // Weaknesses of the deployment, and settings that the import ignored.
   Said<std::string> compression{};        // "gzip" or "snappy"; empty: none.
   Said<std::optional<int>> probe_s{};     // How long a probe lets a broker start.
+  ImportedRequests requests{};            // Of each broker.
 };
 
 // Warns if the replication factor does not tolerate the loss of a broker. `key` is the user's name for the setting.
 void warn_of_replication(Deployment& deployment, const std::string& key);
+
+const ServiceCatalog* services_of(const Deployment& deployment, const Catalogs& catalogs);  // Of its release; null if there are none.
+
+// Reads the requests at `path`, such as "connectors.resources.requests", and keeps those that differ from `usual`.
+ImportedRequests read_requests(Asked& asked, const std::string& path, const Resources& usual);
 
 // Takes the brokers' compression from the value of a setting, such as GZIP. Warns of a value that is no algorithm.
 void take_compression(const Node& value, const std::string& how, Deployment& deployment);

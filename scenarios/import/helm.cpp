@@ -10,6 +10,7 @@
 #include "scenarios/import/cloud.hpp"
 #include "scenarios/import/cluster_settings.hpp"
 #include "scenarios/import/helm_components.hpp"
+#include "scenarios/import/helm_pods.hpp"
 #include "scenarios/import/probe.hpp"
 #include "scenarios/import/resources.hpp"
 #include "scenarios/import/scheduling.hpp"
@@ -330,6 +331,7 @@ Result<Deployment> read_helm(const std::vector<SourceFile>& files, const ImportS
   deployment.probe_s = probe_of_chart(asked, base);
   warn_of_replication(deployment, base + ".replicationFactor");
   read_helm_components(asked, *chart, name, deployment);
+  read_helm_pods(asked, base, settings, catalogs, deployment);
   Said<std::string> storage_class;
   asked.word(base + ".pvcStorageClassName", storage_class);
   if (!asked.errors().empty()) return fail(std::move(asked.errors()));

@@ -51,18 +51,19 @@ void add_storage(Asked& asked, const ChartDefaults& chart, const std::string& ve
     component.runs = "external";
   } else if (own.value && is_bundled && !external.value) {
     Said<int> masters, data;
+    const auto regions = static_cast<int>(deployment.regions.size());
     asked.whole("elasticsearch.master.replicaCount", 0, most_component_replicas, masters);
     asked.whole("elasticsearch.data.replicaCount", 0, most_component_replicas, data);
     component.kind = "elasticsearch";
-    component.replicas = std::min(most_component_replicas, masters.value + data.value);
-    component.how = masters.how;
+    component.replicas = std::min(most_component_replicas, (masters.value + data.value) * regions);
+    component.how = masters.how + (regions > 1 ? ", in each region" : "");
     if (data.value == 0) {  // Otherwise the data nodes take the records, and they have other resources.
       Said<std::optional<double>> cpu;
       asked.quantity("elasticsearch.master.resources.limits.cpu", 0.01, 1024, "2000m or 2", cpu);
       component.cpu = cpu.value.value_or(0);
       if (cpu.value) component.how += "; " + cpu.how;
     }
-    if (component.replicas == 1)
+    if (masters.value + data.value == 1)
       deployment.warnings.push_back(
           {masters.place, "Elasticsearch runs once (elasticsearch.master.replicaCount): its node's loss takes Operate, Tasklist and queries along"});
   } else if (elasticsearch.value || external.value || type.value == "elasticsearch") {
@@ -103,6 +104,12 @@ void add_provider_of_new(Asked& asked, const std::string& base, Deployment& depl
   deployment.components.push_back({"identityProvider", true, keycloak.value ? "keycloak" : "", 0, method.how + ": oidc", keycloak.value ? "process" : "external"});
 }
 
+Said<bool> has_own_database(Asked& asked) {
+  Said<bool> on{.value = true};
+  asked.yes_or_no("identityKeycloak.postgresql.enabled", on);
+  return on;
+}
+
 // Adds Console and Web Modeler, and the service that authenticates their users.
 void add_management(Asked& asked, Deployment& deployment) {
   Said<std::string> mode;
@@ -127,6 +134,16 @@ void add_management(Asked& asked, Deployment& deployment) {
   deployment.management_identity.value = !identity.value ? "none" : keycloak.value ? "bundled" : "external";
   deployment.management_identity.how = !identity.value ? identity.how : keycloak.how;
   if (deployment.management_identity.how.empty()) deployment.management_identity.how = "the chart brings no Keycloak with it";
+  const auto is_running = [](const ImportedComponent& one) { return one.belongs == Belongs::management && one.on; };
+  if (deployment.management_identity.value != "bundled" || std::none_of(deployment.components.begin(), deployment.components.end(), is_running))
+    return;
+  for (ImportedComponent& one : deployment.components)  // One Keycloak serves both clusters.
+    if (one.name == "identityProvider" && one.runs == "process") {
+      one.kind.clear();
+      one.runs = "management";
+    }
+  if (const Said<bool> database = has_own_database(asked); !database.value)
+    deployment.components.push_back({"managementDatabase", true, {}, 0, database.how + " is false", "external", Belongs::management});
 }
 
 }  // namespace
@@ -152,10 +169,14 @@ void read_helm_components(Asked& asked, const ChartDefaults& chart, const std::s
   }
   add_plain(asked, "optimize", "optimize.enabled", "", deployment);
   add_plain(asked, "connectors", "connectors.enabled", "connectors.replicas", deployment);
+  if (ImportedComponent& connectors = deployment.components.back(); connectors.replicas > 0 && deployment.regions.size() > 1) {
+    connectors.replicas = std::min(most_component_replicas, connectors.replicas * static_cast<int>(deployment.regions.size()));
+    connectors.how += ", in each region";
+  }
   add_management(asked, deployment);
   if (keycloak.value && !knows(chart, "identityKeycloak.enabled"))
     deployment.warnings.push_back({keycloak.place, "the chart of " + version + " brings no Keycloak with it: identityKeycloak.enabled has no effect"});
-  else if (keycloak.value && identity.value)
+  else if (keycloak.value && identity.value && has_own_database(asked).value)
     deployment.warnings.push_back({keycloak.place, "Keycloak's PostgreSQL runs once (identityKeycloak.enabled): nobody can log in while it is down"});
 }
 

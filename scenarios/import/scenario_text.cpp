@@ -59,7 +59,8 @@ void write_topology(const Deployment& deployment, Page& page) {
     if (!pool.type.value.empty()) page.line("      type: " + pool.type.value, pool.type.how);
     page.line("      disk:");
     page.line("        type: " + deployment.disk_type.value, deployment.disk_type.how);
-    page.line("        size: " + size_text(deployment.disk_bytes.value.value_or(0x1p35)), deployment.disk_bytes.how);
+    const auto& disk = pool.disk_bytes.value ? pool.disk_bytes : deployment.disk_bytes;
+    page.line("        size: " + size_text(disk.value.value_or(0x1p35)), disk.how);
   }
 }
 
@@ -96,11 +97,15 @@ void write_cluster(const Deployment& deployment, const Layout& layout, Page& pag
             deployment.spread.how);
   if (!layout.number_of.empty()) write_placement(layout, page);
   if (!deployment.compression.value.empty()) page.line("  compression: " + deployment.compression.value, deployment.compression.how);
-  if (deployment.cpu.value)
-    page.line("  resources: {cpu: " + cores_text(*deployment.cpu.value) + (deployment.memory.empty() ? "" : ", memory: " + deployment.memory) + '}',
-              deployment.cpu.how);
-  else if (!deployment.memory.empty())
-    page.line("  resources: {memory: " + deployment.memory + '}', "resources.limits.memory");
+  std::vector<std::string> resources;
+  if (deployment.cpu.value) resources.push_back("cpu: " + cores_text(*deployment.cpu.value));
+  if (!deployment.memory.empty()) resources.push_back("memory: " + deployment.memory);
+  std::string how = deployment.cpu.value ? deployment.cpu.how : deployment.memory.empty() ? "" : "resources.limits.memory";
+  if (!deployment.requests.empty()) {
+    resources.push_back(deployment.requests.text());
+    how += how.empty() ? "resources.requests" : "; resources.requests";
+  }
+  if (!resources.empty()) page.line("  resources: {" + joined(resources) + '}', how);
   if (deployment.probe_s.value) page.line("  start: {probe: " + std::to_string(*deployment.probe_s.value) + "s}", deployment.probe_s.how);
   page.line("  load: {processInstances: 10/s, payload: 0.5KiB}", "assumed: nothing that was read says what clients do; put your own");
   write_components(deployment, page);
@@ -119,6 +124,31 @@ std::string Page::text() const {
     out += text + '\n';
   }
   return out;
+}
+
+std::string ImportedRequests::text() const {
+  std::vector<std::string> parts;
+  if (cpu) parts.push_back("cpu: " + (*cpu > 0 ? cores_text(*cpu) : "0"));
+  if (memory_bytes) parts.push_back("memory: " + size_text(*memory_bytes));
+  return "requests: {" + joined(parts) + '}';
+}
+
+Resources ImportedRequests::over(const Resources& usual) const {
+  return {cpu.value_or(usual.cpu), memory_bytes ? std::llround(*memory_bytes) : usual.memory_bytes};
+}
+
+const ServiceCatalog* services_of(const Deployment& deployment, const Catalogs& catalogs) {
+  const ProfileEntry* entry = catalogs.profile(deployment.profile.value);
+  return entry == nullptr ? nullptr : catalogs.services_of(entry->profile.name);
+}
+
+ImportedRequests read_requests(Asked& asked, const std::string& path, const Resources& usual) {
+  Said<std::optional<double>> cpu, memory;
+  asked.quantity(path + ".cpu", 0, 1024, "1000m or 1", cpu);
+  asked.quantity(path + ".memory", 0, 1e15, "1500Mi or 4Gi", memory);
+  if (cpu.value && std::abs(*cpu.value - usual.cpu) < 1e-6) cpu.value.reset();
+  if (memory.value && std::llround(*memory.value) == usual.memory_bytes) memory.value.reset();
+  return {cpu.value, memory.value};
 }
 
 void take_compression(const Node& value, const std::string& how, Deployment& deployment) {

@@ -1,0 +1,103 @@
+#include "scenarios/advise/helm_file.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "sim/base/characters.hpp"
+#include "sim/base/check.hpp"
+
+namespace nines::scenarios {
+
+const NodePool& HelmDesign::pool(const std::string& name) const {
+  const std::vector<NodePool>& pools = scenario.topology.pools;
+  const auto found = std::find_if(pools.begin(), pools.end(), [&](const NodePool& one) { return one.name == name; });
+  SIM_CHECK(found != pools.end(), "the reader has checked the names of the pools");
+  return *found;
+}
+
+const Component* HelmDesign::component(std::string_view name) const {
+  for (const Component& one : cluster.components)
+    if (one.spec.name == name) return &one;
+  if (scenario.management)
+    for (const Component& one : scenario.management->components)
+      if (one.spec.name == name) return &one;
+  return nullptr;
+}
+
+bool HelmDesign::is_in_cloud() const {
+  const std::string& prices = scenario.catalogs.prices;
+  return installation.is_in_cloud && (prices == "aws" || prices == "azure" || prices == "gcp");
+}
+
+std::string HelmDesign::selector(const std::string& name) const {
+  const std::string& type = pool(name).type;
+  return "{pool: " + helm_string(name) + (is_in_cloud() && !type.empty() ? ", node.kubernetes.io/instance-type: " + helm_string(type) : "") + '}';
+}
+
+FileKey& HelmFile::at(std::string_view path) {
+  FileKey* key = &root_;
+  while (!path.empty()) {
+    const std::string_view name = path.substr(0, path.find('.'));
+    path.remove_prefix(std::min(path.size(), name.size() + 1));
+    const auto found = std::find_if(key->below.begin(), key->below.end(), [&](const FileKey& one) { return one.name == name; });
+    key = found != key->below.end() ? &*found : &key->below.emplace_back(FileKey{std::string(name)});
+  }
+  return *key;
+}
+
+void HelmFile::set(std::string_view path, std::string value, std::string remark) {
+  FileKey& key = at(path);
+  key.value = std::move(value);
+  key.remark = safe_line(remark);
+}
+
+void HelmFile::append(std::string_view path, std::initializer_list<FileKey> item) {
+  FileKey& list = at(path);
+  for (const FileKey& key : item) list.below.push_back({(&key == item.begin() ? "- " : "  ") + key.name, key.value, safe_line(key.remark)});
+}
+
+void HelmFile::set_variable(const std::string& section, const std::string& name, const std::string& value, std::string remark) {
+  append(section + ".env", {{"name", name}, {"value", helm_string(value), std::move(remark)}});
+}
+
+std::string HelmFile::secret_key(const std::string& key) {
+  if (std::find(secret_keys_.begin(), secret_keys_.end(), key) == secret_keys_.end()) secret_keys_.push_back(key);
+  return key;
+}
+
+void HelmFile::set_secret(const std::string& path, const std::string& key) {
+  set(path + ".secret", fmt::format("{{existingSecret: {}, existingSecretKey: {}}}", secret_name, secret_key(key)));
+}
+
+void HelmFile::spread_over_zones(const std::string& section, const std::string& labels) {
+  append(section + ".topologySpreadConstraints", {{"topologyKey", "topology.kubernetes.io/zone"},
+                                                  {"maxSkew", "1"},
+                                                  {"whenUnsatisfiable", "DoNotSchedule"},
+                                                  {"labelSelector", "{matchLabels: {" + labels + "}}"}});
+}
+
+std::string HelmFile::text(std::vector<std::string> head) const {
+  head.insert(head.end(), {"", "Before you install:", "* Replace every FILL-IN."});
+  if (!secret_keys_.empty()) head.push_back(fmt::format("* Create the Secret {} with the keys {}.", secret_name, fmt::join(secret_keys_, ", ")));
+  for (const std::string& task : tasks_) head.push_back("* " + task);
+  for (std::string& line : head) line = safe_line(line);
+  return commented_text(head, root_.below);
+}
+
+std::string helm_string(std::string text) {
+  return Node{.kind = Node::Kind::scalar, .quoted = true, .place = {}, .text = std::move(text), .entries = {}}.written();
+}
+
+std::string helm_size(std::int64_t bytes) { return size_value(std::max<std::int64_t>(1, (bytes + (1 << 20) - 1) >> 20) << 20); }
+
+std::string helm_resources(const Resources& resources) {
+  const std::string cpu = resources.cpu > 0 ? fmt::format("{}m", std::llround(resources.cpu * 1000)) : "null";
+  return fmt::format("{{cpu: {}, memory: {}}}", cpu, helm_size(resources.memory_bytes));
+}
+
+int whole_days(Duration time) { return std::max(1, static_cast<int>((time + 24h - 1ns) / 24h)); }
+
+}  // namespace nines::scenarios

@@ -1,0 +1,64 @@
+// A file of Helm values while it is written, and the design that it describes.
+#pragma once
+
+#include <initializer_list>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/advise/file_keys.hpp"
+#include "scenarios/advise/installation.hpp"
+
+namespace nines::scenarios {
+
+struct HelmDesign {
+  const Needs& needs;
+  const Installation& installation;
+  const Scenario& scenario;
+  const Cluster& cluster;
+  std::string release;  // "8.9"
+  int regions = 1;      // Each has its own Helm release.
+
+  // The chart of 8.10 brings no Elasticsearch, Keycloak or PostgreSQL.
+  bool has_subcharts() const { return release == "8.8" || release == "8.9"; }
+  const NodePool& pool(const std::string& name) const;
+  const Component* component(std::string_view name) const;  // Of the cluster or of the management cluster; null if it is off.
+  int in_each_region(int count) const { return (count + regions - 1) / regions; }
+  bool is_in_cloud() const;
+  std::string selector(const std::string& pool) const;  // The value of a nodeSelector.
+};
+
+class HelmFile {
+ public:
+  // Sets a key such as "orchestration.pvcSize" to a value in YAML.
+  void set(std::string_view path, std::string value, std::string remark = {});
+  // Appends a map to the list at `path`. Each of its values is on one line.
+  void append(std::string_view path, std::initializer_list<FileKey> item);
+  void set_variable(const std::string& section, const std::string& name, const std::string& value, std::string remark = {});
+  // Refers to a key of the installation's Secret.
+  void set_secret(const std::string& path, const std::string& key);
+  std::string secret_key(const std::string& key);  // Returns `key`, and lists it among those that the user must create.
+  void spread_over_zones(const std::string& section, const std::string& labels);
+
+  void ask(std::string sentence) { tasks_.push_back(std::move(sentence)); }  // What the user must do before the installation.
+  std::string text(std::vector<std::string> head) const;
+
+  static constexpr const char* secret_name = "camunda-credentials";  // As in the chart's defaults.
+
+ private:
+  FileKey& at(std::string_view path);
+
+  FileKey root_;
+  std::vector<std::string> tasks_, secret_keys_;
+};
+
+std::string helm_string(std::string text);               // A text in quotation marks.
+std::string helm_resources(const Resources& resources);  // "{cpu: 600m, memory: 1Gi}"
+std::string helm_size(std::int64_t bytes);               // In Gi or Mi, rounded up.
+int whole_days(Duration time);                           // Rounded up.
+
+// Both are implemented in helm_parts.cpp.
+void add_helm_storage(const HelmDesign& design, HelmFile& file);
+void add_helm_programs(const HelmDesign& design, HelmFile& file);
+
+}  // namespace nines::scenarios

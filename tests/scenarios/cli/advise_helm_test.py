@@ -1,0 +1,24 @@
+#!/usr/bin/python3
+"""`nines advise --helm` writes values from which `nines import helm` gets the design back, and refuses what the chart cannot run."""
+import pathlib
+import tempfile
+
+from advised_values import CLOUD, THREE, advise, check_import, nines, number, yaml
+
+with tempfile.TemporaryDirectory() as name:
+    folder = pathlib.Path(name)
+    for words, message in (("--profile etcd-3.5", "the profile is etcd-3.5"), ("--profile camunda-8.7", "it knows the charts of camunda-8.8"),
+                           ("--platform vm", "needs the platform kubernetes"), ("--write values.yaml", "name the same file")):
+        assert message in nines(folder, f"advise {CLOUD} --helm values.yaml {words}", code=2).stderr, words
+        assert not list(folder.iterdir()), "a refusal before the search writes nothing"
+
+    design = advise(folder, f"{CLOUD} {THREE} --tasks 10 --profile camunda-8.8 --retention 45days --with optimize,web-modeler,console")
+    values = yaml.safe_load((folder / "values.yaml").read_text())
+    assert values["orchestration"]["history"]["retention"] == {"enabled": True, "minimumAge": "45d"}
+    assert values["optimize"]["partitionCount"] == "6"
+    assert {"name": "CAMUNDA_OPTIMIZE_HISTORY_CLEANUP_TTL", "value": "P45D"} in values["optimize"]["env"]
+    back = check_import(folder, design)
+    for pool in ("storage", "programs"):
+        advised, found = (one["topology"]["nodePools"][pool] for one in (design, back))
+        assert (found["type"], number(found["disk"]["size"])) == (advised["type"], number(advised["disk"]["size"]))
+    assert back["cluster"]["components"]["identityProvider"] == {"runs": "management"}

@@ -1,0 +1,72 @@
+"""Runs `nines advise --helm`, and compares the design with what `nines import helm` reads from the values."""
+import os
+import re
+import subprocess
+import sys
+
+try:
+    import yaml
+except ImportError:
+    print("skipped: no PyYAML")
+    sys.exit(77)
+
+CLOUD = "--region frankfurt --load 20,000/day --machine m6g.xlarge --only disk=gp3"
+THREE = "--only brokers=3 --only partitions=6 --only copies=3"
+TWO_REGIONS = "--regions eu-west-3 --max-loss 0s --only regions=2 --only brokers=6 --only partitions=6"
+
+
+def nines(folder, words, code=0):
+    done = subprocess.run([os.environ["NINES"], *words.split()], cwd=folder, capture_output=True, text=True, timeout=600)
+    assert done.returncode == code, f"nines {words}: exit code {done.returncode}\n{done.stdout}{done.stderr}"
+    return done
+
+
+def number(quantity):
+    """Cores or bytes."""
+    if quantity is None:
+        return None
+    digits, unit = re.fullmatch(r"([0-9.]+)(m|Mi|Gi|)B?", str(quantity)).groups()
+    return float(digits) * {"": 1, "m": 0.001, "Mi": 2**20, "Gi": 2**30}[unit]
+
+
+def advise(folder, words):
+    """Returns the advised scenario. Its values are in values.yaml."""
+    nines(folder, f"advise {words} --write mine.yaml --helm values.yaml")
+    return yaml.safe_load((folder / "mine.yaml").read_text())
+
+
+def programs(scenario):
+    """The optional programs that run."""
+    parts = dict(scenario["cluster"]["components"])
+    parts.update(scenario.get("management", {"components": {"console": False, "webModeler": False}}).get("components", {}))
+    return {name for name in ("connectors", "optimize", "console", "webModeler") if parts.get(name, True) is not False}
+
+
+def summary(scenario):
+    cluster = scenario["cluster"]
+    resources, disk = cluster["resources"], scenario["topology"]["nodePools"]["brokers"]["disk"]
+    return {**{key: cluster[key] for key in ("profile", "brokers", "partitions", "replication")},
+            "spread": cluster.get("spread", "zone"), "regions": len(scenario["topology"]["regions"]),
+            "disk": (disk["type"], number(disk["size"])), "programs": programs(scenario),
+            "limits": [number(resources.get(key)) for key in ("cpu", "memory")],
+            "requests": [number(resources["requests"].get(key)) for key in ("cpu", "memory")],
+            "storage": cluster["components"]["secondaryStorage"]["kind"].replace("postgresql", "rdbms")}
+
+
+def check_import(folder, design, words=""):
+    """Returns the imported scenario."""
+    warnings = nines(folder, f"import helm -f values.yaml {words}")
+    assert all(re.search("Keycloak's PostgreSQL runs once|the loss of the region", line)
+               for line in warnings.stderr.splitlines() if "warning" in line), warnings.stderr
+    (folder / "back.yaml").write_text(warnings.stdout)
+    back = yaml.safe_load(warnings.stdout)
+    assert summary(back) == summary(design), f"\n{summary(back)}\n{summary(design)}"
+    regions = len(design["topology"]["regions"])
+    assert back["operations"]["maxUnavailable"] == regions * design["operations"]["maxUnavailable"]
+    advised, found = (one["cluster"]["components"]["secondaryStorage"] for one in (design, back))
+    if found.get("runs") != "external":
+        assert found["replicas"] == advised["replicas"], (found, advised)
+        assert number(found["resources"]["requests"]["memory"]) == number(advised["resources"]["requests"]["memory"])
+    answer = nines(folder, "run back.yaml --method exact" if regions == 1 else "run back.yaml --replications 2")
+    assert "has room for" not in " ".join(answer.stdout.split()), answer.stdout
+    return back
