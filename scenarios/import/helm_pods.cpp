@@ -42,7 +42,8 @@ bool excludes(const Node* one, const Node* other) {
 
 // By the form of its name: "m6i.xlarge", "n2-standard-4", "Standard_D4s_v5".
 std::string provider_of(const MachineType& type) {
-  return type.name.starts_with("Standard_") ? "azure" : type.name.find('.') == std::string::npos ? "gcp" : "aws";
+  const auto has = [&](char sign) { return type.name.find(sign) != std::string::npos; };
+  return type.name.starts_with("Standard_") ? "azure" : has('.') ? "aws" : has('-') ? "gcp" : "other";
 }
 
 class PodReader {
