@@ -48,7 +48,7 @@ struct Region {
   double latitude = 0;      // Degrees.
   double longitude = 0;
   std::vector<std::string> zones{};
-  std::string source{};  // Of the zones.
+  std::string source{};   // Of the zones.
   std::string city{};     // The city or area after which the provider names it: "Frankfurt". May be empty.
   std::string country{};  // "Germany". May be empty.
 };

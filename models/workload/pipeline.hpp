@@ -218,8 +218,8 @@ struct Timeline {
   std::uint64_t lost = 0;                     // Entries that were appended and never committed, because their leader went.
   std::uint64_t batches = 0, replicated = 0;  // Sent to followers, and the entries in them.
   std::uint64_t events = 0;
-  std::size_t places = 0;         // Records and places of queues that were ever needed at once: memory, which does not grow with the run.
-  std::uint64_t fingerprint = 0;  // Of all events.
+  std::size_t places = 0;           // Records and places of queues that were ever needed at once: memory, which does not grow with the run.
+  std::uint64_t fingerprint = 0;    // Of all events.
   std::int64_t exported_again = 0;  // The most records that one new leader exported a second time.
   // The greatest utilisation among those that decide; nullptr without stations. A window that is full because something else is names that.
   const Station* busiest() const;

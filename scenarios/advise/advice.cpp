@@ -117,8 +117,7 @@ Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& given, const Catalogs&
   if (const ProfileEntry* profile = catalogs.profile(needs.profile); profile != nullptr && !needs.start) needs.low_end = profile->costs.least_carried;
   auto choices = choices_for(needs, *offer, catalogs);
   if (!choices) return fail(std::move(choices.error()));
-  if (options.detail == Detail::choice)
-    choices->keep([&](const Arrangement& layout) { return is_site_allowed(choices->sites[layout.site], needs); });
+  if (options.detail == Detail::choice) choices->keep([&](const Arrangement& layout) { return is_site_allowed(choices->sites[layout.site], needs); });
   if (options.narrow) options.narrow(*choices);
   if (choices->layouts.empty()) return fail(Place{}, "no site meets the requirements on zones and regions");
   std::string text = sweep_text(needs, *offer, *choices);
@@ -273,8 +272,8 @@ std::vector<std::string> Adviser::missed_by(const Confirmation& found) const {
   const Aim aim = this->aim();
   if (choice.figures.healthy < aim.peak_per_s)
     missed.push_back("No design on offer carries " + (aim.peak_per_s > needs_.peak() ? "the load with its margin, " : std::string("peaks of ")) +
-                     analysis::rate_said(aim.peak_per_s) + ". This one comes closest, with " +
-                     analysis::rate_said(choice.figures.healthy) + ": divide the load among several clusters" +
+                     analysis::rate_said(aim.peak_per_s) + ". This one comes closest, with " + analysis::rate_said(choice.figures.healthy) +
+                     ": divide the load among several clusters" +
                      (needs_.start && !needs_.only.empty() ? ", or leave out --only."
                       : needs_.machine.empty()             ? "."
                                                            : ", or choose a larger --machine."));
@@ -305,7 +304,9 @@ Advice Adviser::advise(Detail detail) {
   if (!choice_ && has_margin_ && !needs_.business.covers_whole() && !needs_.has_own_sites()) choice_ = search_without_margin();
   Advice advice;
   advice.needs = needs_;
-  advice.place = needs_.has_own_sites() ? "your own sites" : needs_.business.is_named_by_city ? offer_.city + " (" + offer_.region + ')' : offer_.region;
+  advice.place = needs_.has_own_sites()             ? "your own sites"
+                 : needs_.business.is_named_by_city ? offer_.city + " (" + offer_.region + ')'
+                                                    : offer_.region;
   advice.currency = offer_.currency;
   advice.designs = choices_.designs();
   Reasons reasons(*this);

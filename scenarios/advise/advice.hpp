@@ -102,7 +102,7 @@ class Adviser {
     // The rows and the text() of an earlier search by this build. They are used if that search had the same designs.
     std::vector<std::optional<analysis::SweepRow>> points{};
     std::string text{};
-    std::function<bool()> interrupted{};  // Only for advice_for(), which handles the end of the search.
+    std::function<bool()> interrupted{};     // Only for advice_for(), which handles the end of the search.
     std::function<void(Choices&)> narrow{};  // May remove layouts and disk types before they are priced.
   };
   static Result<std::unique_ptr<Adviser>> of(const Needs& needs, const Catalogs& catalogs, const Options& options);

@@ -66,7 +66,8 @@ void add_uptime(const Advice& advice, const analysis::ClusterFigures& figures, s
 void add_users(const Advice& advice, std::vector<AnswerLine>& lines) {
   if (!advice.whole) return;
   std::string words;
-  for (const auto& [name, what] : {std::pair{"start-process-instance", "start a process"}, {"work-on-user-tasks", "work on a task"}, {"log-in", "log in"}})
+  for (const auto& [name, what] :
+       {std::pair{"start-process-instance", "start a process"}, {"work-on-user-tasks", "work on a task"}, {"log-in", "log in"}})
     if (const auto up = advice.whole->evaluation->metric(advice.needs.start ? advice.needs.start->index : 0, fmt::format("capability.{}.uptime", name)))
       words += fmt::format("{}{} {}", words.empty() ? "" : ", ", what, analysis::availability_said(*up));
   if (!words.empty()) lines.push_back({"Users can", words + (advice.choice->design.installation == nullptr ? " (whole installation)" : "")});
@@ -116,8 +117,8 @@ void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
   if (needs.has_own_sites()) lost.figure = "Site lost";
   analysis::add_line(std::move(lost), lines);
   if (const auto recovery = figures.value(recovery_metric); needs.recovery && recovery)
-    lines.push_back({"Recovery", fmt::format("{} on average after a {} is lost; {} allowed", analysis::time_said(*recovery), needs.has_own_sites() ? "site" : "region",
-                                             analysis::time_said(seconds(*needs.recovery)))});
+    lines.push_back({"Recovery", fmt::format("{} on average after a {} is lost; {} allowed", analysis::time_said(*recovery),
+                                             needs.has_own_sites() ? "site" : "region", analysis::time_said(seconds(*needs.recovery)))});
   add_costs(advice, lines);
   if (auto assumed = analysis::assumed_said(figures.find(analysis::named::downtime_assumed))) lines.push_back(std::move(*assumed));
   analysis::add_line(analysis::extrapolation_line(figures), lines);
@@ -173,8 +174,8 @@ analysis::Sheet design_sheet(const Advice& advice) {
 analysis::Book book_of(const Advice& advice) {
   analysis::Book book{.title = "Advice", .headline = {}, .sheets = {}, .notes = {}};
   analysis::ShortAnswer& answer = book.answer;
-  answer.title = "Advice for " + load_said(advice.needs) + (advice.needs.has_own_sites() ? " at " : " in ") + (advice.place.empty() ? advice.needs.region : advice.place) + ", from " +
-                 analysis::counted(advice.designs, "designs");
+  answer.title = "Advice for " + load_said(advice.needs) + (advice.needs.has_own_sites() ? " at " : " in ") +
+                 (advice.place.empty() ? advice.needs.region : advice.place) + ", from " + analysis::counted(advice.designs, "designs");
   if (!advice.choice) {
     answer.alarms.emplace_back("No cluster carries this load: divide it among several clusters.");
     return book;
@@ -196,7 +197,8 @@ analysis::Book book_of(const Advice& advice) {
     for (std::size_t i = 1; i < advice.changes.size(); ++i) changes += (i + 1 == advice.changes.size() ? ", or if " : ", if ") + advice.changes[i];
     answer.lines.push_back({"Limits", changes});
   }
-  if (const auto assumed = assumptions_of(advice.needs); !assumed.empty()) answer.lines.push_back({"Defaults", analysis::plain(analysis::listed(assumed))});
+  if (const auto assumed = assumptions_of(advice.needs); !assumed.empty())
+    answer.lines.push_back({"Defaults", analysis::plain(analysis::listed(assumed))});
   if (advice.simulated_years > 0)
     book.notes.push_back(fmt::format("The exact method cannot answer this design, so it was simulated for {} years.", analysis::said(advice.simulated_years)));
   book.sheets.push_back(design_sheet(advice));

@@ -21,7 +21,8 @@ std::string left_out(const Advice& advice) {
 std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
   const Candidate& choice = *advice.choice;
   const std::string place = offer.is_own ? "in " + choice.design.site.words() : "in " + offer.region + " (" + offer.title + ')';
-  std::vector<std::string> lines{"A cluster for " + rate_text(advice.needs.load()) + " (" + load_words(advice.needs) + ") " + place + ", found by 'nines advise' among " + analysis::grouped(advice.designs) + " designs."};
+  std::vector<std::string> lines{"A cluster for " + rate_text(advice.needs.load()) + " (" + load_words(advice.needs) + ") " + place +
+                                 ", found by 'nines advise' among " + analysis::grouped(advice.designs) + " designs."};
   for (const std::string& missed : advice.missed) lines.push_back("ATTENTION: " + missed);
   for (const analysis::Alarm& alarm : advice.report.raised) lines.push_back("ATTENTION: " + alarm.text);
   for (const std::string& warning : advice.warnings) lines.push_back("Note: " + warning);
@@ -33,8 +34,7 @@ std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
   if (choice.left.per_s > 0) lines.insert(lines.end() - 1, "           " + analysis::rate_said(choice.left.per_s) + " without a " + choice.left.lost);
   if (std::isfinite(choice.figures.cost)) lines.push_back("Cost:      " + analysis::money_said(choice.figures.cost, advice.currency) + " a month");
   lines.insert(lines.end(),
-               {"Not included: " + left_out(advice), "",
-                advice.simulated_years > 0 ? "Answer: nines run THIS-FILE" : "Answer: nines run THIS-FILE --method exact",
+               {"Not included: " + left_out(advice), "", advice.simulated_years > 0 ? "Answer: nines run THIS-FILE" : "Answer: nines run THIS-FILE --method exact",
                 "Reasons, and what would help: nines explain THIS-FILE", "All values and their sources: nines validate THIS-FILE --explain"});
   return lines;
 }
@@ -62,7 +62,9 @@ std::string recommended_scenario(const Advice& advice, const Offer& offer) {
         std::to_string(design.partitions / design.brokers) + (design.partitions > design.brokers ? " leaders" : " leader") + " on each broker.";
   remarks.copies = design.site.zones() >= 3 && design.copies >= 3 ? "One zone can fail." : design.copies >= 3 ? "One broker can fail." : "";
   remarks.load = is_camunda(needs) ? "With one task each, which is assumed: set tasksPerInstance." : "Assumed. Put your own.";
-  remarks.backup = design.site.regions.size() > 1 ? "Replicas do not undo a mistake." : needs.lost_data ? "At most their sum is lost with a region." : "Assumed. About this much is lost with a region.";
+  remarks.backup = design.site.regions.size() > 1 ? "Replicas do not undo a mistake."
+                   : needs.lost_data              ? "At most their sum is lost with a region."
+                                                  : "Assumed. About this much is lost with a region.";
   remarks.uptime = needs.uptime ? "The load is carried." : "The load is carried. Assumed.";
   return scenario_text(needs, offer, design, remarks);
 }

@@ -75,14 +75,16 @@ void Adviser::add_warnings(Advice& advice) {
   }
   const double budget = aim().cost;
   if (advice.whole && advice.whole->figures.cost > budget && choice.figures.cost <= budget)
-    advice.warnings.push_back(fmt::format("The whole installation costs {} a month, which is more than the budget of {}. To apply the budget to it, add --whole.",
-                                          money(advice.whole->figures.cost), money(budget)));
+    advice.warnings.push_back(
+        fmt::format("The whole installation costs {} a month, which is more than the budget of {}. To apply the budget to it, add --whole.",
+                    money(advice.whole->figures.cost), money(budget)));
   const auto capacity = choice.evaluation->metric(choices_.cluster, analysis::named::throughput_healthy);
   const double low = capacity ? capacity->band_low.value_or(choice.figures.healthy) : choice.figures.healthy;
   const double needed = needs_.peak_per_s ? needs_.peak() : needs_.load();
   if (advice.fits && low < needed * (1 - 1e-9))
-    advice.warnings.push_back(fmt::format("This design has no margin: at the low end of its range it carries {} of the {}. No design with a margin meets the other requirements.",
-                                          analysis::rate_said(low), analysis::rate_said(needed)));
+    advice.warnings.push_back(fmt::format(
+        "This design has no margin: at the low end of its range it carries {} of the {}. No design with a margin meets the other requirements.",
+        analysis::rate_said(low), analysis::rate_said(needed)));
   if (choice.design.site.fallback == Site::Fallback::local_backups)
     advice.warnings.push_back(needs_.has_own_sites() ? "There is no second site, so the backups are lost with the cluster."
                                                      : offer_.title + " has no second region in " + needs_.business.data_in +

@@ -87,12 +87,12 @@ class Probe {
 
 // What a small cluster carries on the strongest machine type, and how much it stores.
 struct Measured {
-  double broker_per_s = 0;       // Commands a second for each broker, with enough partitions.
+  double broker_per_s = 0;                                         // Commands a second for each broker, with enough partitions.
   double weakest_per_s = std::numeric_limits<double>::infinity();  // The same on the weakest type.
-  double partition_per_s = 0;    // The most that a partition carries.
-  double log_bytes_per_s = 0;    // Of all partitions, without copies.
-  double kept_log_s = 0;         // The most log that a disk must hold, with exports or without.
-  std::int64_t state_bytes = 0;  // Of a partition.
+  double partition_per_s = 0;                                      // The most that a partition carries.
+  double log_bytes_per_s = 0;                                      // Of all partitions, without copies.
+  double kept_log_s = 0;                                           // The most log that a disk must hold, with exports or without.
+  std::int64_t state_bytes = 0;                                    // Of a partition.
   Footprint footprint;
   double running = 0;  // Instances, if the requirements name them.
   double payload_bytes = 0;
@@ -253,7 +253,13 @@ class Layouts {
     };
     if (std::any_of(all_.begin(), all_.end(), is_same)) return;
     const int gib = needs_.start && needs_.start->disk_gib > 0 ? needs_.start->disk_gib : disk_gib(measured_, brokers, partitions, copies);
-    all_.push_back({.site = site, .brokers = brokers, .partitions = partitions, .copies = copies, .disk_gib = gib, .state_bytes = state_bytes(measured_, partitions), .stored_bytes = stored_bytes(measured_, partitions)});
+    all_.push_back({.site = site,
+                    .brokers = brokers,
+                    .partitions = partitions,
+                    .copies = copies,
+                    .disk_gib = gib,
+                    .state_bytes = state_bytes(measured_, partitions),
+                    .stored_bytes = stored_bytes(measured_, partitions)});
   }
 
   const Needs& needs_;

@@ -94,7 +94,8 @@ Result<void> check_restrictions(const Needs& needs) {
       const std::string name = one.substr(0, one.find('='));
       if (one.find('=') != std::string::npos && std::find(properties.begin(), properties.end(), name) != properties.end()) continue;
       return fail(Place{},
-                  "--only and --without need PROPERTY=VALUE with one of zones, regions, sites, standby, brokers, partitions, copies, machine and disk, not '" +
+                  "--only and --without need PROPERTY=VALUE with one of zones, regions, sites, standby, brokers, partitions, copies, machine and "
+                  "disk, not '" +
                       one.substr(0, 80) + "'");
     }
   }

@@ -53,7 +53,7 @@ struct Design {
   std::string machine;
   std::string disk;
   int disk_gib = 0;
-  int replications = 0;  // Of a simulation of its file. 0: the default.
+  int replications = 0;                                // Of a simulation of its file. 0: the default.
   std::shared_ptr<const Installation> installation{};  // Everything but the brokers; null if the design covers only them.
   // Of each broker. Without CPU it has its machine for itself, and without memory it has no limit.
   Resources resources{};

@@ -122,10 +122,10 @@ std::vector<FileKey> cluster_keys(const Needs& needs, const Design& design, cons
   if (design.partitions > 1 || is_camunda(needs)) keys.push_back({"partitions", std::to_string(design.partitions), remarks.partitions});
   keys.push_back({"replication", std::to_string(design.copies), remarks.copies});
   if (const std::vector<Site::Region>& sites = design.site.regions; design.site.has_small_third)
-    keys.push_back({"placement",
-                    fmt::format("{{zoneAware: [{{zone: {}, replicas: 2, priority: 1000}}, {{zone: {}, replicas: 2, priority: 500}}, {{zone: {}, "
-                                "replicas: 1, priority: 10}}]}}",
-                                sites[0].name, sites[1].name, sites[2].name)});
+    keys.push_back(
+        {"placement", fmt::format("{{zoneAware: [{{zone: {}, replicas: 2, priority: 1000}}, {{zone: {}, replicas: 2, priority: 500}}, {{zone: {}, "
+                                  "replicas: 1, priority: 10}}]}}",
+                                  sites[0].name, sites[1].name, sites[2].name)});
   if (design.state_bytes > 0) keys.push_back({"state", size_value(design.state_bytes), "Of the running instances in one partition."});
   if (design.resources.memory_bytes > 0) keys.push_back({"resources", resources_value(design.resources)});
   keys.push_back({.name = "load", .below = load_keys(needs, remarks)});
@@ -184,7 +184,8 @@ std::vector<FileKey> cost_keys(const Needs& needs, const Offer& offer, const Des
   std::vector<FileKey> keys;
   if (offer.has_prices && (offer.is_own || offer.currency != "USD")) keys.push_back({"currency", offer.currency});
   if (offer.is_own && needs.has_pods()) keys.push_back({"kubernetesFee", "false"});
-  if (needs.premises.disk_price) keys.push_back({"disks", fmt::format("{{{}: {{perGiB: {}}}}}", offer.disk, price_value(*needs.premises.disk_price))});
+  if (needs.premises.disk_price)
+    keys.push_back({"disks", fmt::format("{{{}: {{perGiB: {}}}}}", offer.disk, price_value(*needs.premises.disk_price))});
   if (has_backups(needs, design)) keys.push_back({"backups", "{kept: 7}"});
   if (const double share = profile_of(needs).mean_per_s() / needs.load(); share < 0.99)
     keys.push_back({"traffic", fmt::format("{{meanLoad: {}%}}", std::ceil(100 * share)), "The load is not constant."});

@@ -206,9 +206,7 @@ Store InstallationSizer::managed_store(const Demand& demand, const Site& site) c
 
 // The programs with the requests of the release's chart. Kubernetes moves a lost pod; elsewhere, and in several regions, a second process stands by.
 Installation InstallationSizer::without_nodes(const Site& site) const {
-  Installation installation{.disk = offer_.disk,
-                            .has_own_database = offer_.is_own,
-                            .is_in_cloud = !offer_.is_own};
+  Installation installation{.disk = offer_.disk, .has_own_database = offer_.is_own, .is_in_cloud = !offer_.is_own};
   const ServiceCatalog* catalog = catalogs_.services_of(cluster_.profile.name);
   if (catalog == nullptr || (needs_.start && needs_.start->has_components)) return installation;
   installation.storage = Store{.kind = storage_for(needs_, cluster_.support, site)};

@@ -20,8 +20,8 @@ struct Store {
   // Of each node.
   double vcpus = 0;
   int memory_gib = 0, disk_gib = 0;
-  std::string machine{};  // Empty if it is managed, or if it runs on the brokers' machines.
-  double data_bytes = 0;  // The history, without replicas.
+  std::string machine{};      // Empty if it is managed, or if it runs on the brokers' machines.
+  double data_bytes = 0;      // The history, without replicas.
   bool is_too_small = false;  // No machines on offer are enough.
 };
 

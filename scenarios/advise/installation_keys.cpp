@@ -35,7 +35,8 @@ FileKey pool_key(const char* name, const Site& site, int nodes, const std::strin
 std::vector<FileKey> pool_keys(const Installation& installation, Site site) {
   std::vector<FileKey> keys;
   if (!installation.machine.empty())
-    keys.push_back(pool_key("programs", site, installation.nodes, installation.machine, installation.disk, boot_disk_gib, "Connectors, Keycloak and the like."));
+    keys.push_back(
+        pool_key("programs", site, installation.nodes, installation.machine, installation.disk, boot_disk_gib, "Connectors, Keycloak and the like."));
   site.has_small_third = false;  // The third node of a database decides between the two others, like the fifth broker.
   const auto add = [&](const char* name, const std::optional<Store>& store, const char* what) {
     if (store && !store->machine.empty())
@@ -51,13 +52,17 @@ FileKey storage_key(const Store& store, const std::string& brokers_pool) {
   FileKey key{.name = "secondaryStorage", .below = {{"kind", store.kind == StorageKind::rdbms ? "postgresql" : Enum<StorageKind>::word(store.kind)}}};
   const std::string memory = fmt::format("memory: {}Gi", store.memory_gib);
   if (store.hosting == Hosting::managed)
-    key.below.insert(key.below.end(), {{"runs", "external"}, {"replicas", std::to_string(store.nodes)}, {"resources", fmt::format("{{cpu: {:g}}}", store.vcpus)}});
+    key.below.insert(key.below.end(),
+                     {{"runs", "external"}, {"replicas", std::to_string(store.nodes)}, {"resources", fmt::format("{{cpu: {:g}}}", store.vcpus)}});
   else if (store.machine.empty())
-    key.below.insert(key.below.end(), {{"runs", "process"}, {"replicas", std::to_string(store.nodes)}, {"nodePool", brokers_pool},
+    key.below.insert(key.below.end(), {{"runs", "process"},
+                                       {"replicas", std::to_string(store.nodes)},
+                                       {"nodePool", brokers_pool},
                                        {"resources", fmt::format("{{cpu: {0:g}, requests: {{cpu: {0:g}, {1}}}}}", store.vcpus, memory)}});
   else
-    key.below.insert(key.below.end(), {{"runs", "process"}, {"replicas", std::to_string(store.nodes)}, {"nodePool", "storage"},
-                                       {"resources", fmt::format("{{requests: {{{}}}}}", memory)}});
+    key.below.insert(
+        key.below.end(),
+        {{"runs", "process"}, {"replicas", std::to_string(store.nodes)}, {"nodePool", "storage"}, {"resources", fmt::format("{{requests: {{{}}}}}", memory)}});
   return key;
 }
 

@@ -20,7 +20,8 @@ namespace nines::scenarios {
 enum class Platform : std::uint8_t { kubernetes, vm, bare_metal, openshift };
 template <>
 struct Words<Platform> {
-  static constexpr std::pair<const char*, Platform> words[] = {{"kubernetes", Platform::kubernetes}, {"vm", Platform::vm}, {"bare-metal", Platform::bare_metal}, {"openshift", Platform::openshift}};
+  static constexpr std::pair<const char*, Platform> words[] = {
+      {"kubernetes", Platform::kubernetes}, {"vm", Platform::vm}, {"bare-metal", Platform::bare_metal}, {"openshift", Platform::openshift}};
 };
 
 struct Needs {

@@ -105,7 +105,8 @@ Offer scenario_offer(const Catalogs& catalogs, const Needs& needs) {
   const cost::PriceBook* book = find_cloud(catalogs, needs.cloud);
   if (book == nullptr || start.machines.size() > 1 || start.machines.front().month) return offer;
   const std::vector<MachineOffer> rented = machine_offers(catalogs, *book, needs.region);
-  if (std::none_of(rented.begin(), rented.end(), [&](const MachineOffer& one) { return one.machine.name == offer.machines.front().name; })) return offer;
+  if (std::none_of(rented.begin(), rented.end(), [&](const MachineOffer& one) { return one.machine.name == offer.machines.front().name; }))
+    return offer;
   offer.machines.clear();
   offer.prices.clear();
   for (const MachineOffer& one : rented) add_machine({one.machine, one.month}, offer);
@@ -162,9 +163,9 @@ Result<Offer> offer_of(const Catalogs& catalogs, const Needs& needs) {
   if (auto checked = check_premises(needs.premises); !checked) return fail(std::move(checked.error()));
   if (needs.has_own_sites() && (!needs.cloud.empty() || !needs.region.empty() || !needs.regions.empty() || !needs.business.data_in.empty()))
     return fail(Place{}, "'sites' are your own: leave out cloud, region, regions and data-in");
-  auto offer = needs.has_own_sites()                            ? own_offer(needs.premises)
+  auto offer = needs.has_own_sites()                           ? own_offer(needs.premises)
                : needs.start && !needs.start->machines.empty() ? scenario_offer(catalogs, needs)
-                                                                : offer_of(catalogs, needs.cloud, needs.region);
+                                                               : offer_of(catalogs, needs.cloud, needs.region);
   if (!offer) return offer;
   if (needs.start && !needs.start->currency.empty()) offer->currency = needs.start->currency;
   const std::string of_budget = needs.budget ? needs.budget->currency : "";

@@ -179,8 +179,9 @@ Result<void> check_premises(const Premises& premises) {
   for (std::size_t b = 0; b < names.size() && errors.empty(); ++b)
     for (std::size_t a = 0; a < b; ++a)
       if (!premises.round_trip(names[a], names[b]))
-        errors.push_back({premises.trips.empty() ? Place{} : premises.trips.back().place,
-                          fmt::format("a round trip is missing. Under 'round-trips', add {{between: [{}, {}], rtt: 5ms}} with your own time", names[a], names[b])});
+        errors.push_back(
+            {premises.trips.empty() ? Place{} : premises.trips.back().place,
+             fmt::format("a round trip is missing. Under 'round-trips', add {{between: [{}, {}], rtt: 5ms}} with your own time", names[a], names[b])});
   if (!errors.empty()) return fail(std::move(errors));
   return {};
 }

@@ -171,8 +171,8 @@ void Reasons::add_cheaper(const Candidate& choice, std::vector<Reason>& reasons)
     reasons.push_back({"Cheaper?", "No: with " + site_words(choice.design.site) + ", this is the cheapest cluster that carries the load" +
                                        (aim.lines.empty() ? "." : " and meets the other requirements.")});
   else
-    reasons.push_back(
-        {"Cheaper?", "Only with less uptime: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) + '.' + changes_said(choice, *other)});
+    reasons.push_back({"Cheaper?", "Only with less uptime: " + words_of(other->design, adviser_.needs_) + ' ' +
+                                       difference(choice, *other, number_of(*other)) + '.' + changes_said(choice, *other)});
 }
 
 std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vector<Reason>& reasons) {
@@ -210,7 +210,8 @@ std::string Reasons::objection_to(const Elsewhere& other) const {
   const Site& site = other.candidate.design.site;
   const Needs& needs = adviser_.needs_;
   if (!site.unsupported.empty()) return site.unsupported + '.';
-  if (needs.may_lose() == Duration{0} && site.regions.size() < 2) return site.is_own ? "It can lose data with its site." : "It can lose data with its region.";
+  if (needs.may_lose() == Duration{0} && site.regions.size() < 2)
+    return site.is_own ? "It can lose data with its site." : "It can lose data with its region.";
   if (needs.recovery && site.recovery > *needs.recovery) return "It recovers too slowly.";
   if (1 - other.candidate.down_minutes / minutes_a_year < needs.asked_uptime()) return "It is down for too long.";
   if (!other.is_enough) return "That misses the requirement.";
@@ -228,8 +229,8 @@ std::vector<Alternative> Reasons::alternatives(const Candidate& choice) {
     if (!other) continue;
     Candidate& candidate = other->candidate;
     candidate.evaluation = std::make_shared<const Evaluation>(adviser_.judge_.rank(adviser_.judge_.scenario(candidate.index)));
-    all.push_back({analysis::capitalized(site_words(candidate.design.site)), candidate, scenario_text(adviser_.needs_, adviser_.offer_, candidate.design),
-                   objection_to(*other)});
+    all.push_back({analysis::capitalized(site_words(candidate.design.site)), candidate,
+                   scenario_text(adviser_.needs_, adviser_.offer_, candidate.design), objection_to(*other)});
   }
   return all;
 }
@@ -260,7 +261,8 @@ void Reasons::add_copies(const Candidate& choice, std::vector<Reason>& reasons) 
     return adviser_.choices_.site_of(design) == choice.design.site && adviser_.choices_.layout_of(design).copies == copies;
   };
   auto other = cheapest(usual_aim(), among);
-  if (!other) other = cheapest({.per_s = adviser_.needs_.load(), .peak_per_s = adviser_.needs_.least_capacity(), .carries = Aim::Carries::always}, among);
+  if (!other)
+    other = cheapest({.per_s = adviser_.needs_.load(), .peak_per_s = adviser_.needs_.least_capacity(), .carries = Aim::Carries::always}, among);
   if (other) reasons.push_back({std::to_string(copies) + " replicas?", sentence(difference(choice, *other)) + changes_said(choice, *other)});
 }
 
@@ -270,7 +272,8 @@ void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons
   const std::size_t layout = adviser_.choices_.layout_index(choice.index);
   const auto other = cheapest(aim, [&](std::uint64_t design) { return adviser_.choices_.layout_index(design) == layout; });
   if (!other || !std::isfinite(other->figures.cost - choice.figures.cost)) return;
-  std::string words = changed_parts(choice.design, other->design) + " costs " + money(other->figures.cost - choice.figures.cost) + " a month more and carries ";
+  std::string words =
+      changed_parts(choice.design, other->design) + " costs " + money(other->figures.cost - choice.figures.cost) + " a month more and carries ";
   words += other->left.per_s > 0
                ? analysis::rate_said(other->left.per_s) + " after a " + other->left.lost + " fails, not " + analysis::rate_said(choice.left.per_s)
                : analysis::rate_said(other->figures.healthy) + ", not " + analysis::rate_said(choice.figures.healthy);
@@ -367,8 +370,9 @@ std::vector<Reason> Reasons::ways_out(std::optional<Candidate>& nearest) {
     const Candidate other = adviser_.option(way.design);
     const std::string cluster = nearest == other ? std::string("The cluster above") : analysis::capitalized(words_of(other.design, adviser_.needs_));
     const std::string price = std::isfinite(other.figures.cost) ? fmt::format(" for {} a month", money(other.figures.cost)) : "";
-    reasons.push_back({way.subject, fmt::format("{}: {} available{}.{}{}", cluster, analysis::percent_up(1 - other.down_minutes / minutes_a_year),
-                                                price, nearest ? changes_said(*nearest, other) : "", nearest == other && other.design.site.is_own ? "" : allowed_by(other))});
+    reasons.push_back(
+        {way.subject, fmt::format("{}: {} available{}.{}{}", cluster, analysis::percent_up(1 - other.down_minutes / minutes_a_year), price,
+                                  nearest ? changes_said(*nearest, other) : "", nearest == other && other.design.site.is_own ? "" : allowed_by(other))});
   }
   return reasons;
 }

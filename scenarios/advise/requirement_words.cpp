@@ -17,13 +17,16 @@
 namespace nines::scenarios {
 namespace {
 
-std::string count_said(double count) { return count < 1000 ? analysis::said(count) : analysis::grouped(static_cast<std::uint64_t>(std::llround(count))); }
+std::string count_said(double count) {
+  return count < 1000 ? analysis::said(count) : analysis::grouped(static_cast<std::uint64_t>(std::llround(count)));
+}
 std::string span_said(Duration time) { return analysis::exact_time_said(seconds(time)); }
 std::string gib_said(double gib) { return analysis::size_said(gib * 0x1p30); }
 
 std::string stated_said(const StatedLoad& load, const Needs& needs) {
   const char* what = load.counts_tasks ? "tasks" : is_camunda(needs) ? "instances" : "appends";
-  constexpr std::array<std::pair<double, const char*>, 4> units{{{360 * 86'400, " a year"}, {28 * 86'400, " a month"}, {7 * 86'400, " a week"}, {86'400, " a day"}}};
+  constexpr std::array<std::pair<double, const char*>, 4> units{
+      {{360 * 86'400, " a year"}, {28 * 86'400, " a month"}, {7 * 86'400, " a week"}, {86'400, " a day"}}};
   const auto* unit = std::find_if(units.begin(), units.end(), [&](const auto& one) { return load.unit_s >= one.first; });
   return count_said(load.count) + ' ' + what + (unit == units.end() ? '/' + load.unit : unit->second);
 }
@@ -32,7 +35,8 @@ std::string load_line(const Needs& needs) {
   const Business& business = needs.business;
   const LoadProfile profile = profile_of(needs);
   std::string words = business.load ? stated_said(*business.load, needs) : "";
-  if (business.load && business.load->unit_s > seconds(24h)) words += fmt::format(", or {} on each of {:.0f} days", count_said(profile.per_day), profile.days);
+  if (business.load && business.load->unit_s > seconds(24h))
+    words += fmt::format(", or {} on each of {:.0f} days", count_said(profile.per_day), profile.days);
   if (business.busiest_day) words += fmt::format("{}{} on the busiest day", words.empty() ? "" : "; ", count_said(*business.busiest_day));
   if (profile.hours < 24)
     words += fmt::format(", in {:g} hours", profile.hours);
@@ -54,16 +58,16 @@ std::string process_line(const Needs& needs) {
   if (business.payload_bytes) parts.push_back(analysis::size_said(static_cast<double>(*business.payload_bytes)) + " of data");
   std::string words = (business.process ? analysis::plain(business.process->name) + ": " : "") + analysis::listed(parts);
   if (const double running = running_instances(business, profile_of(needs)); running > 0)
-    words += fmt::format("{}{}{} run at a time", parts.empty() ? "" : "; ", business.runs_for ? "each takes " + span_said(*business.runs_for) + ", so " : "",
-                         count_said(running));
+    words += fmt::format("{}{}{} run at a time", parts.empty() ? "" : "; ",
+                         business.runs_for ? "each takes " + span_said(*business.runs_for) + ", so " : "", count_said(running));
   return words;
 }
 
 std::string program_called(const std::string& name) {
-  static const std::map<std::string, std::string> names{{"identityProvider", "Keycloak"}, {"managementProvider", "Keycloak"},
-                                                        {"managementIdentity", "Identity"}, {"database", "PostgreSQL"},
-                                                        {"managementDatabase", "PostgreSQL"}, {"webModeler", "Web Modeler"},
-                                                        {"gateway", "gateways"}};
+  static const std::map<std::string, std::string> names{
+      {"identityProvider", "Keycloak"}, {"managementProvider", "Keycloak"},   {"managementIdentity", "Identity"},
+      {"database", "PostgreSQL"},       {"managementDatabase", "PostgreSQL"}, {"webModeler", "Web Modeler"},
+      {"gateway", "gateways"}};
   const auto found = names.find(name);
   return found != names.end() ? found->second : analysis::capitalized(name);
 }
@@ -84,13 +88,19 @@ SizedPart brokers_of(const Candidate& whole, const Needs& needs) {
   const auto pool = std::find_if(scenario.topology.pools.begin(), scenario.topology.pools.end(),
                                  [&](const NodePool& one) { return one.name == cluster.pools.front(); });
   const std::int64_t memory = cluster.memory_limit_bytes > 0 ? cluster.memory_limit_bytes : pool->machine.memory_bytes;
-  return {"Brokers", design.brokers, cluster.cpu_limit > 0 ? cluster.cpu_limit : pool->machine.cores, static_cast<double>(memory) / 0x1p30,
-          1.0 * design.disk_gib, design.machine, design.stored_bytes * design.partitions};
+  return {"Brokers",
+          design.brokers,
+          cluster.cpu_limit > 0 ? cluster.cpu_limit : pool->machine.cores,
+          static_cast<double>(memory) / 0x1p30,
+          1.0 * design.disk_gib,
+          design.machine,
+          design.stored_bytes * design.partitions};
 }
 
 SizedPart part_of(const Store& store) {
-  return {storage_called(store), store.nodes, store.vcpus, 1.0 * store.memory_gib, 1.0 * store.disk_gib,
-          store.hosting == Hosting::managed ? "managed" : store.machine, store.data_bytes};
+  return {storage_called(store),  store.nodes,          store.vcpus,
+          1.0 * store.memory_gib, 1.0 * store.disk_gib, store.hosting == Hosting::managed ? "managed" : store.machine,
+          store.data_bytes};
 }
 
 std::string part_said(const SizedPart& part, const char* data) {
@@ -161,19 +171,29 @@ analysis::Sheet installation_sheet(const Candidate& whole, const Needs& needs) {
   for (const auto& store : {installation.storage, installation.reports})
     if (store) parts.push_back(part_of(*store));
   for (const Program& program : installation.programs)
-      parts.push_back({program_called(program.name), program.replicas, program.request.cpu, static_cast<double>(program.request.memory_bytes) / 0x1p30, 0,
-                       installation.machine});
+    parts.push_back({program_called(program.name), program.replicas, program.request.cpu, static_cast<double>(program.request.memory_bytes) / 0x1p30,
+                     0, installation.machine});
   analysis::Sheet sheet{.key = "installation",
                         .title = "The whole installation",
                         .method = "brokers by the search, the other parts by rule; sizes are those of one process",
-                        .columns = {{"part", "part", ""}, {"count", "count", "1"}, {"vcpus", "vCPU", "1"}, {"memory", "memory, GiB", "GiB"},
-                                    {"disk", "disk, GiB", "GiB"}, {"data", "data of all, GiB", "GiB"}, {"machine", "machine", ""}},
+                        .columns = {{"part", "part", ""},
+                                    {"count", "count", "1"},
+                                    {"vcpus", "vCPU", "1"},
+                                    {"memory", "memory, GiB", "GiB"},
+                                    {"disk", "disk, GiB", "GiB"},
+                                    {"data", "data of all, GiB", "GiB"},
+                                    {"machine", "machine", ""}},
                         .rows = {},
                         .shown = 20,
                         .notes = {}};
   const auto cell = [](double number) { return number > 0 ? analysis::Cell{analysis::said(number), number} : analysis::Cell{"-", 0.0}; };
   for (const SizedPart& part : parts)
-    sheet.rows.push_back({{part.name}, cell(part.count), cell(part.vcpus), cell(part.memory_gib), cell(part.disk_gib), cell(part.data_bytes / 0x1p30),
+    sheet.rows.push_back({{part.name},
+                          cell(part.count),
+                          cell(part.vcpus),
+                          cell(part.memory_gib),
+                          cell(part.disk_gib),
+                          cell(part.data_bytes / 0x1p30),
                           {part.machine.empty() ? whole.design.machine : part.machine}});
   return sheet;
 }

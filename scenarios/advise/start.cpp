@@ -148,8 +148,9 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
   if (!needs.zones) needs.zones = std::min(Needs::usual_zones, static_cast<int>(zones));
   const Business& business = needs.business;
   if (start.has_components && (business.retention || business.storage || business.hosting || !business.with.empty()))
-    return fail(scenario.place_of(cluster.path + ".components"),
-                "the scenario already describes its storage and components: change them there, and leave out --retention, --storage, --hosting and --with");
+    return fail(
+        scenario.place_of(cluster.path + ".components"),
+        "the scenario already describes its storage and components: change them there, and leave out --retention, --storage, --hosting and --with");
   if (business.load && business.load->counts_tasks)
     return fail(scenario.place_of(cluster.path + ".load"), "for a scenario, give --load in process instances, not in tasks");
   take_load(cluster, start, needs);

@@ -32,7 +32,8 @@ double Processor::speed(double busy_vcpus) const {
 double busy_vcpu_speed() { return busy_m6i_vcpu; }
 
 MachineType own_machine_type(std::string name, const Resources& size, double speed) {
-  MachineType type{.name = std::move(name), .cores = static_cast<int>(size.cpu), .memory_bytes = size.memory_bytes, .speed = speed, .source = "the scenario"};
+  MachineType type{
+      .name = std::move(name), .cores = static_cast<int>(size.cpu), .memory_bytes = size.memory_bytes, .speed = speed, .source = "the scenario"};
   if (speed > 0) return type;
   type.speed = 0.78;
   type.thread_speed = 0.73;

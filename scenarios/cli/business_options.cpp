@@ -61,13 +61,15 @@ OptionValue payload(std::optional<std::int64_t>& out) {
     out = std::llround(std::clamp(bytes, 0.0, most));
     return bytes >= 1 && bytes <= most;
   };
-  return {.read = read, .expected = "a size up to 4MiB, such as 11KB", .stored = if_given(out, [](std::int64_t bytes) { return std::to_string(bytes) + 'B'; })};
+  return {.read = read, .expected = "a size up to 4MiB, such as 11KB", .stored = if_given(out, [](std::int64_t bytes) {
+                                                                         return std::to_string(bytes) + 'B';
+                                                                       })};
 }
 
 OptionValue disk_price(Premises& out) {
   const auto write = [](const cost::Money& price) { return cost::decimal(price.micros, 0) + ' ' + price.currency; };
-  return with_yaml_reader({.read = {}, .expected = "the price of a GiB for a month, such as '0.10 EUR'", .stored = if_given(out.disk_price, write)}, out,
-                          read_disk_price);
+  return with_yaml_reader({.read = {}, .expected = "the price of a GiB for a month, such as '0.10 EUR'", .stored = if_given(out.disk_price, write)},
+                          out, read_disk_price);
 }
 
 OptionValue yaml(Premises& out, Errors (*read)(const Node&, Premises&), std::string Premises::*text, const std::string& expected) {

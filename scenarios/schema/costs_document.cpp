@@ -132,8 +132,9 @@ struct Table<TrafficDocument> {
             "exporter", "The traffic to the secondary storage. Default: the uncompressed log if there is a secondary storage, else none."),
         field<ByteRate, &D::snapshots>("snapshots", "0B/s", "followers rarely need one", "The snapshots that leaders send to each follower."),
         field<ByteRate, &D::internet>("internet", "0B/s", "no such traffic is assumed", "The traffic from the first region to the internet."),
-        field<Fraction, &D::mean_load>("meanLoad", "100%", "the load is constant",
-                                       "The mean load of a month as a share of the clusters' load. It scales the traffic that follows from the load."),
+        field<Fraction, &D::mean_load>(
+            "meanLoad", "100%", "the load is constant",
+            "The mean load of a month as a share of the clusters' load. It scales the traffic that follows from the load."),
     };
     return all;
   }

@@ -68,7 +68,7 @@ struct Business {
 
   std::optional<Duration> latency{};  // The 99th percentile of one instance, without the time of its workers.
   std::string currency{};
-  std::string data_in{};  // A country or the EU.
+  std::string data_in{};          // A country or the EU.
   bool is_named_by_city = false;  // The user named the region so. The adviser sets it.
 
   // Sources: camunda-docs, sizing-your-environment.md@01130ec. Camunda's SaaS keeps history for so long (zeebe-chaos, 2026-07-09).
@@ -76,7 +76,9 @@ struct Business {
   static constexpr Duration usual_retention = 30 * 24h, usual_optimize_retention = 180 * 24h;
 
   // Whether design and budget cover the whole installation, and not only the brokers.
-  bool covers_whole() const { return whole || tasks || retention || optimize_retention || storage || hosting || !with.empty() || !bpmn.empty() || process; }
+  bool covers_whole() const {
+    return whole || tasks || retention || optimize_retention || storage || hosting || !with.empty() || !bpmn.empty() || process;
+  }
   bool describes_process() const { return tasks || process; }
   double tasks_each() const { return tasks.value_or(process ? process->tasks : 1); }
   bool has(std::string_view component) const;

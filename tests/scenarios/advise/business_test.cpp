@@ -7,7 +7,8 @@ namespace nines::scenarios::business_test {
 double per_s(const char* text, const Business& business = {}) { return instances_per_s(read_load(text).value(), business); }
 
 TEST(Business, ReadsLoadsAsPeopleWriteThem) {
-  for (const char* text : {"20000/day", "20,000/day", "20 000/day", "20k/day", "20K a day", "0.02M per day", "20,000 process instances a day", "140k/week"})
+  for (const char* text :
+       {"20000/day", "20,000/day", "20 000/day", "20k/day", "20K a day", "0.02M per day", "20,000 process instances a day", "140k/week"})
     EXPECT_DOUBLE_EQ(per_s(text), 20'000.0 / 86'400) << text;
   EXPECT_DOUBLE_EQ(per_s("3.6k an hour"), 1);
   EXPECT_DOUBLE_EQ(per_s("100 tasks/s", {.tasks = 20}), 5);
@@ -19,7 +20,8 @@ TEST(Business, RefusesALoadThatCouldMeanTwoThings) {
 }
 
 TEST(Business, ALoadIsReadAgainFromItsOwnText) {
-  for (const char* text : {"5M/year", "1.5 tasks per second", "7k/month"}) EXPECT_DOUBLE_EQ(per_s(read_load(text).value().text().c_str()), per_s(text)) << text;
+  for (const char* text : {"5M/year", "1.5 tasks per second", "7k/month"})
+    EXPECT_DOUBLE_EQ(per_s(read_load(text).value().text().c_str()), per_s(text)) << text;
 }
 
 // The example of camunda-docs, sizing-your-environment.md.
