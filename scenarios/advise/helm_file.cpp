@@ -48,7 +48,7 @@ FileKey& HelmFile::at(std::string_view path) {
   return *key;
 }
 
-void HelmFile::set(std::string_view path, std::string value, std::string remark) {
+void HelmFile::set(std::string_view path, std::string value, std::string_view remark) {
   FileKey& key = at(path);
   key.value = std::move(value);
   key.remark = safe_line(remark);

@@ -31,7 +31,7 @@ struct HelmDesign {
 class HelmFile {
  public:
   // Sets a key such as "orchestration.pvcSize" to a value in YAML.
-  void set(std::string_view path, std::string value, std::string remark = {});
+  void set(std::string_view path, std::string value, std::string_view remark = {});
   // Appends a map to the list at `path`. Each of its values is on one line.
   void append(std::string_view path, std::initializer_list<FileKey> item);
   void set_variable(const std::string& section, const std::string& name, const std::string& value, std::string remark = {});
