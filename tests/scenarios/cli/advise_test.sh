@@ -2,9 +2,9 @@
 # `nines advise` finds a cluster for requirements, writes it as a scenario, and answers with other requirements from the designs that it has written.
 . "$(dirname "$0")/common.sh"
 
-# The example of the README, over at least 20,000 designs.
+# Brokers alone, over at least 20,000 designs.
 expect 0 "Frankfurt" "$NINES" advise --load 200/s --uptime 99.95% --budget 3000 --cloud aws --region eu-central-1 -o designs.h5
-for text in "Take 3 brokers in 3 zones of eu-central-1" "99.95 % availability" "One zone?" "the advice changes if " "Next: nines explain advice.yaml"; do says out "$text"; done
+for text in "Take 6 brokers in 3 zones of eu-central-1" "99.95 % availability" "One zone?" "the advice changes if " "Next: nines explain advice.yaml"; do says out "$text"; done
 [ "$(sed -n 's/.*from \([0-9,]*\) designs.*/\1/p' out | tr -d ,)" -ge 20000 ] || fail "fewer than 20,000 designs"
 expect 0 "its own expectations" "$NINES" run advice.yaml --replications 200
 says advice.yaml "demand_met >= 99.95%"
