@@ -320,19 +320,18 @@ int replicas_in_memory(const MachineType& type, const Footprint& footprint) {
 
 // Gives each layout its installation and the memory of its brokers. Own machines get further layouts, in which all programs share them.
 void add_installations(const Needs& needs, const InstallationSizer& sizer, const VendorSupport& support, Choices& choices) {
-  std::vector<std::shared_ptr<const Installation>> of_site;
-  of_site.reserve(choices.sites.size());
-  for (const Site& site : choices.sites) of_site.push_back(std::make_shared<const Installation>(sizer.on_own_nodes(site)));
+  for (const Site& site : choices.sites) choices.installations.push_back(std::make_shared<const Installation>(sizer.on_own_nodes(site)));
   const int most_cores = *std::max_element(choices.cores.begin(), choices.cores.end());
   std::vector<Arrangement> all;
   for (Arrangement layout : choices.layouts) {
-    layout.installation = of_site[layout.site];
+    layout.installation = layout.site;
     const std::int64_t memory = support.memory_per_replica * most_replicas(layout.brokers, layout.partitions, layout.copies);
     if (!needs.start) layout.resources.memory_bytes = std::max(least_broker_memory, ((memory - 1) / (1 << 30) + 1) << 30);
     all.push_back(layout);
     const auto together = needs.has_own_sites() ? sizer.next_to_brokers(choices.sites[layout.site], layout.brokers) : std::nullopt;
     if (!together) continue;
-    layout.installation = std::make_shared<const Installation>(*together);
+    layout.installation = choices.installations.size();
+    choices.installations.push_back(std::make_shared<const Installation>(*together));
     for (const int cores : shared_cores) {
       layout.resources.cpu = cores;
       if (cores + together->storage.value().vcpus < most_cores) all.push_back(layout);
@@ -391,7 +390,7 @@ Design Choices::design(std::uint64_t index) const {
           .machine = machines[index / disks.size() % machines.size()],
           .disk = disks[index % disks.size()],
           .disk_gib = layout.disk_gib,
-          .installation = layout.installation,
+          .installation = layout.installation ? installations[*layout.installation] : nullptr,
           .resources = layout.resources,
           .state_bytes = layout.state_bytes,
           .stored_bytes = layout.stored_bytes};

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -24,8 +25,8 @@ struct Arrangement {
   int partitions = 0;
   int copies = 0;
   int disk_gib = 0;
+  std::optional<std::size_t> installation{};  // An index in Choices::installations.
   // As in Design.
-  std::shared_ptr<const Installation> installation{};
   Resources resources{};
   std::int64_t state_bytes{};
   double stored_bytes{};
@@ -43,6 +44,7 @@ struct Choices {
   std::set<std::pair<std::string, int>> unsupported_disks{};
   std::vector<int> replicas_in_memory{};  // For each machine type, the most replicas that its memory holds.
   std::vector<bool> is_too_small{};       // For each layout and machine type: pods or disks do not fit on it. May be empty.
+  std::vector<std::shared_ptr<const Installation>> installations{};
 
   // The number of designs. A design has the same index as the point of the sweep in sweep_text().
   std::uint64_t designs() const { return std::uint64_t{layouts.size()} * machines.size() * disks.size(); }

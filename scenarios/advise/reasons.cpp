@@ -272,6 +272,9 @@ void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons
   const std::size_t layout = adviser_.choices_.layout_index(choice.index);
   const auto other = cheapest(aim, [&](std::uint64_t design) { return adviser_.choices_.layout_index(design) == layout; });
   if (!other || !std::isfinite(other->figures.cost - choice.figures.cost)) return;
+  constexpr double noticeable = 1.05;  // Less is gained if the storage is the limit.
+  const bool has_loss = other->left.per_s > 0;
+  if ((has_loss ? other->left.per_s : other->figures.healthy) < noticeable * (has_loss ? choice.left.per_s : choice.figures.healthy)) return;
   std::string words =
       changed_parts(choice.design, other->design) + " costs " + money(other->figures.cost - choice.figures.cost) + " a month more and carries ";
   words += other->left.per_s > 0

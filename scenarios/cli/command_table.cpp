@@ -48,8 +48,7 @@ constexpr CommandText command_rows[] = {
     {Command::list, "list", "list [scenarios|sweeps|profiles|faults|distances|disks|prices] [options]", "list the built-in scenarios and catalogues",
      "nines list profiles", list},
     {Command::init, "init", "init [FILE] [options]",
-     "write a scenario: a cluster sized for a region and a load, an example to edit, or with NAME -o FILE a built-in scenario or "
-     "catalogue, such as prices/own-hardware",
+     "write a scenario: sized for a region and a load, or an example; NAME -o FILE copies a built-in scenario or catalogue",
      "nines init mine.yaml --region eu-central-1 --load 200/s --uptime 99.95% --budget 2000", init},
     {Command::fit, "fit", "fit FILE.csv --elements N --window TIME [options]",
      "compute failure rates and durations from a log of incidents, as YAML for a scenario",

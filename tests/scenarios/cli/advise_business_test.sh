@@ -82,7 +82,7 @@ wrong "a misspelt key" 's/halls/hals/' 5:12 "halls"
 wrong "a misspelt site" 's/.hamburg, leipzig/[hamburg, lepzig/' 11: "did you mean 'leipzig'?"
 wrong "a missing round trip" '/berlin, leipzig/d' 10: "between: [berlin, leipzig]"
 expect 3 "a file that is no BPMN" "$NINES" advise --region frankfurt --bpmn needs.yaml
-says err "needs.yaml:1:"
+says err "needs.yaml: error: this is not XML"
 expect 8 "a BPMN file that is missing" "$NINES" advise needs.yaml
 
 # A scenario on own machines can be improved too.

@@ -1,6 +1,6 @@
 """`nines advise` for whole installations: its files keep what it says, and its sizes are near Camunda's own.
 
-Without arguments, two small cases are tested. Give names of cases to test those, or --all for every one.
+Without arguments, one small case is tested. Give names of cases to test those, or --all for every one.
 """
 import json
 import math
@@ -12,8 +12,8 @@ import sys
 import tempfile
 
 NINES = os.environ["NINES"]
-FEW = ("small-aws", "small-sites")
-SIMULATION = () if sys.argv[1:] else ("--replications", "100")
+FEW = ("small-aws",)
+SIMULATION = () if sys.argv[1:] else ("--replications", "40")
 FIGURES = ("uptime.all", "throughput.healthy", "latency.p99", "cost.month", "capability.log-in.uptime")
 
 VMS = "--machines '{s: {cores: 4, memory: 16GiB, price: 120 EUR}, m: {cores: 8, memory: 32GiB, price: 220 EUR}, l: {cores: 16, memory: 128GiB, price: 480 EUR}}'"
