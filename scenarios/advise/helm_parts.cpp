@@ -69,7 +69,8 @@ void add_bundled_elasticsearch(const HelmDesign& design, const HelmStore& store,
 void ask_for_store(const HelmDesign& design, const HelmStore& store, HelmFile& file) {
   const char* product = store.kind == "rdbms" ? "PostgreSQL" : store.kind == "opensearch" ? "OpenSearch" : "Elasticsearch";
   const bool is_one_database = store.kind == "rdbms";
-  const int nodes = is_one_database ? design.component("secondaryStorage")->spec.replicas : store.nodes;
+  const Component* storage = design.component("secondaryStorage");
+  const int nodes = is_one_database && storage != nullptr ? storage->spec.replicas : store.nodes;
   const std::string size = store.disk_bytes == 0 ? ""
                                                  : fmt::format(": {} nodes, each with {:g} vCPUs, {} of memory and {} of disk", nodes,
                                                                store.cpu_limit, helm_size(store.request.memory_bytes), helm_size(store.disk_bytes));

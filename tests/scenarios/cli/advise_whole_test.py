@@ -16,7 +16,8 @@ FEW = ("small-aws",)
 SIMULATION = () if sys.argv[1:] else ("--replications", "40")
 FIGURES = ("uptime.all", "throughput.healthy", "latency.p99", "cost.month", "capability.log-in.uptime")
 
-VMS = "--machines '{s: {cores: 4, memory: 16GiB, price: 120 EUR}, m: {cores: 8, memory: 32GiB, price: 220 EUR}, l: {cores: 16, memory: 128GiB, price: 480 EUR}}'"
+VMS = ("--machines '{s: {cores: 4, memory: 16GiB, price: 120 EUR}, m: {cores: 8, memory: 32GiB, price: 220 EUR}, "
+       "l: {cores: 16, memory: 128GiB, price: 480 EUR}}'")
 SERVERS = "--machines '{server: {cores: 64, memory: 256GiB, disk: 8TiB, price: 600 CHF/month}}'"
 ONE = "--sites '{basel: {halls: 3}}'"
 TWO = "--sites '{berlin: {halls: 3}, hamburg: {halls: 3}}' --round-trips 6ms"

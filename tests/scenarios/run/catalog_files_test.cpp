@@ -27,7 +27,7 @@ TEST(CatalogFiles, ASourceKeepsOnlyTheTextsThatItsScenarioNames) {
 
 TEST(CatalogFiles, AVariantKeepsTheFilesAfterItsOriginIsGone) {
   const Source variant = with_six_cores().with({{"cluster.partitions", "6"}}).value();
-  EXPECT_EQ(cores_of(variant.with({{"catalogs.faults", "none"}}).value()), 6);
+  EXPECT_EQ(cores_of(variant.with({{"cluster.partitions", "9"}}).value()), 6);
 }
 
 TEST(CatalogFiles, AVariantWithoutTheFileHasTheBuiltInMachine) {
