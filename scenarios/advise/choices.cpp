@@ -407,6 +407,8 @@ Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalo
     }
     return fail(Place{}, "there is no profile '" + needs.profile.substr(0, 80) + "'" + did_you_mean(needs.profile, known));
   }
+  Needs placed = needs;  // Only to check them: programs may call this function without an Adviser.
+  if (auto checked = settle_places(placed, offer, catalogs); !checked) return fail(std::move(checked.error()));
   if (auto checked = check_business(needs, offer, *profile); !checked) return fail(std::move(checked.error()));
   auto machines = machines_for(needs, offer, catalogs);
   if (!machines) return fail(std::move(machines.error()));
