@@ -13,7 +13,7 @@ components:
   gateway:
     {runs: process, stateless: true, replicas: 2, requests: {cpu: 0.4, memory: 800Mi}, loss: "At once: clients reach no broker.", source: "camunda-platform-helm 8.7: two gateways; camunda-docs: stateless"}
   secondaryStorage:
-    {runs: process, replicas: 3, needed: majority, requests: {cpu: 1, memory: 2048Mi}, loss: "At once for whoever reads it. Brokers go on and keep what they cannot export, until their disks are full.", source: "camunda-platform-helm 8.7: three Elasticsearch nodes; camunda-docs data-flow.md"}
+    {runs: process, replicas: 3, needed: majority, requests: {cpu: 1, memory: 2048Mi}, loss: "Reads fail at once. Brokers keep running and store unexported records until their disks are full.", source: "camunda-platform-helm 8.7: three Elasticsearch nodes; camunda-docs data-flow.md"}
   importer:
     {runs: process, stateless: true, single: true, needs: [secondaryStorage], loss: "After a backlog: what users see falls behind; nothing is lost.", source: "camunda-docs reference-architecture.md: importers and archivers of Operate and Tasklist run once"}
   identityProvider:

@@ -14,7 +14,7 @@ components:
   gateway:
     {runs: brokers, requests: {cpu: 0.4, memory: 800Mi}, loss: "At once: clients reach no broker. Any broker is a gateway.", source: "camunda-docs reference-architecture.md: the orchestration cluster is one program"}
   secondaryStorage:
-    {runs: process, replicas: 3, needed: majority, requests: {cpu: 1, memory: 2048Mi}, loss: "At once for whoever reads it, REST queries too. Brokers go on and keep what they cannot export, until their disks are full. A new cluster does not start.", source: "camunda-platform-helm 8.9: three Elasticsearch nodes; camunda-docs data-flow.md"}
+    {runs: process, replicas: 3, needed: majority, requests: {cpu: 1, memory: 2048Mi}, loss: "Reads and REST queries fail at once. Brokers keep running and store unexported records until their disks are full. A new cluster does not start.", source: "camunda-platform-helm 8.9: three Elasticsearch nodes; camunda-docs data-flow.md"}
   operate:
     {runs: brokers, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody sees or mends process instances.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
   tasklist:
