@@ -1,6 +1,8 @@
 // What sleeping needs of a replica: is it calm, and what is its state at a later instant of the calm stretch. Whatever these states leave
 // open (contacts, acknowledgements in flight) is overwritten by the look-back window that is run after every jump.
 #include <algorithm>
+#include <array>
+#include <limits>
 
 #include "models/raft/core.hpp"
 
@@ -24,7 +26,24 @@ bool Core::leads_calmly(Instant now, std::uint16_t live, bool loaded) const {
       return false;
     }
   }
-  return true;
+  return quorum::has_quorum(MemberSet(live), configuration_) || commits_no_more(live);
+}
+
+// Without a quorum among `live`, entries that the absent members once acknowledged may still become committed.
+bool Core::commits_no_more(std::uint16_t live) const {
+  if (profile_->check_quorum.window > 0ns || profile_->flush.leader_before_commit || profile_->quiesce_after > 0ns || pulls()) return false;
+  std::array<Index, max_members> held{};
+  for (Member member = 0; member < identity_.members; ++member)
+    held[member] = (live >> member & 1) != 0 ? std::numeric_limits<Index>::max() : progress_[member].match;
+  return quorum::committed_index({held.data(), identity_.members}, configuration_) <= commit_;
+}
+
+// Does this leader only send heartbeats, to members that it has all taken for gone, and never step down?
+bool Core::beats_in_vain() const {
+  if (profile_->check_quorum.window > 0ns || profile_->quiesce_after > 0ns || pulls() || transferee_ != nobody || beat_ == 0) return false;
+  for (Member member = 0; member < identity_.members; ++member)
+    if (quorum::contains(peers(), member) && beat_time(beat_ - 1) - progress_[member].last_ack <= silent_after()) return false;
+  return writing_since_ == never;
 }
 
 Instant Core::gone_by(std::uint16_t live) const {
@@ -87,7 +106,8 @@ void Core::jump_as_leader(const Jump& jump) {
   const Index known = early ? last - std::min<Index>(jump.unacked, last - commit_) : last;
   beat_ = jump.to < first_beat_ ? 0 : static_cast<std::uint64_t>((jump.to - first_beat_) / profile_->heartbeat) + 1;
   deadline_ = beat_time(beat_);
-  commit_ = applied_ = durable_index_ = known;
+  durable_index_ = known;
+  if (quorum::has_quorum(MemberSet(jump.live), configuration_)) commit_ = applied_ = known;
   if (jump.arrivals > 0) busy_at_ = jump.last_arrival;
   writing_since_ = never;
   if (profile_->flush.leader_before_commit) flushing_to_ = known;
@@ -96,7 +116,8 @@ void Core::jump_as_leader(const Jump& jump) {
     Progress& p = progress_[member];
     if ((jump.live >> member & 1) != 0) {
       p.fetching = pulls();
-      p.match = p.told_commit = known;
+      p.match = known;
+      p.told_commit = commit_;
       p.next = last + 1;
       p.in_flight = 0;
       p.paused = false;
@@ -133,6 +154,7 @@ void Core::rejoin(const Core& leader, Instant now, Duration phase, Output& out) 
 }
 
 Duration Core::polls_every() const {
+  if (role_ == Role::leader) return beats_in_vain() ? profile_->heartbeat : 0ns;
   if (profile_->pre_vote == PreVote::off || leader_ != nobody) return 0ns;
   const bool polls = role_ == Role::pre_candidate;
   if (polls && profile_->priority_election && identity_.priority < target_priority_) return 0ns;  // It was told to poll before its turn, this once.
@@ -148,8 +170,12 @@ Duration Core::polls_every() const {
 }
 
 void Core::jump_as_outsider(Duration later, std::uint64_t polls) {
-  last_contact_ += later;
   deadline_ += later;
+  if (role_ == Role::leader) {
+    beat_ += polls;
+    return;
+  }
+  last_contact_ += later;
   attempt_ += polls;
 }
 

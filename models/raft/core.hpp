@@ -107,7 +107,7 @@ class Core {
   // --- Calm: a leader whose every live follower follows, with no timer about to fire (DESIGN: quiet time costs nothing) ---
 
   // Would this leader's state, but for contacts and its log's tail, be the same after any time, if nothing around it changed?
-  // `live` are the members that run and are reached both ways; the leader is one of them.
+  // `live` are the members that run and are reached both ways; the leader is one of them. They need not be a quorum if it never steps down.
   bool leads_calmly(Instant now, std::uint16_t live, bool loaded) const;
   // Under load: when this leader will have taken every member for gone that is not live. Until then it sends them what nobody answers. long_ago: it has.
   Instant gone_by(std::uint16_t live) const;
@@ -141,7 +141,7 @@ class Core {
   // A calm follower was gone and came back at `now`, and follows again; jump_as_follower() says the rest.
   void rejoin(const Core& leader, Instant now, Duration phase, Output& out);
   // Somebody who runs, cannot reach the leader, and polls in vain: how long until it is in the same state again, but for its instants and the
-  // number of its attempts. 0: it does not repeat itself.
+  // number of its attempts. 0: it does not repeat itself. For an old leader that nobody hears, its heartbeats are the polls.
   Duration polls_every() const;
   Instant waits_since() const { return last_contact_; }
   void jump_as_outsider(Duration later, std::uint64_t polls);
@@ -264,6 +264,10 @@ class Core {
   void on_closed(Instant now, const Message& m);
   void after_refusing(Instant now, const Message& request);
   void after_stale_leader(Instant now, const Message& m);
+
+  // calm.cpp
+  bool commits_no_more(std::uint16_t live) const;
+  bool beats_in_vain() const;
 
   // quiescence.cpp
   void fall_quiet(Instant now, Output& out);

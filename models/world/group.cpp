@@ -291,7 +291,10 @@ void Group::step(const Context& c, raft::Member member, const raft::Input& input
   note_step(member, input.index());
   const Office before{cores_[member].role() == raft::Role::leader, cores_[member].committed_in_term()};
   cores_[member].step(now(), input, c.out);
-  if (std::holds_alternative<raft::TimedOut>(input)) (cores_[member].role() == raft::Role::leader ? beat_ : in_vain_) = true;
+  if (std::holds_alternative<raft::TimedOut>(input)) {
+    if (cores_[member].role() != raft::Role::leader) in_vain_ = true;
+    if (cores_[member].role() == raft::Role::leader && member == present_leader()) beat_ = true;
+  }
   carry_out(c, member);
   look_at_disks(c, member, before);
   if (!std::holds_alternative<raft::TimedOut>(input)) return;

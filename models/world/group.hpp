@@ -164,6 +164,7 @@ class Group {
 
   // group_calm.cpp
   void work_out_quiet(const Context& c);
+  raft::Member present_leader() const;
   raft::Member calm_leader(const Context& c, MemberSet& apart) const;
   MemberSet unheard_by(raft::Member leader) const;
   void jump_before(const Context& c, Instant t);
@@ -173,6 +174,7 @@ class Group {
   // group_apart.cpp
   static bool is_poll(const raft::Brief& m) { return m.pre && (m.kind == raft::Kind::vote || m.kind == raft::Kind::vote_reply); }
   bool stands_apart(const Context& c, raft::Member member, raft::Member leader) const;
+  bool leads_in_vain(raft::Member member) const;
   bool campaigns_in_vain(const Context& c, raft::Member member, raft::Member leader) const;
   bool refuses(const Context& c, raft::Member voter, raft::Member member, raft::Member leader) const;
   Duration round_of(const Context& c, raft::Member member, raft::Member leader) const;

@@ -8,8 +8,9 @@
 // * The same without pre-votes, but with a vote lease (etcd 3.4): yes. The campaigns of this member are simulated, and the others ignore them.
 // * The same with neither (Raft as published): no. Each campaign unseats the leader.
 // * Nobody hears the leader: its followers elect another one, which the old leader hears. This is then the first case.
-// * The leader hears nobody: it steps down, and its pre-votes fail. Without check-quorum it stays leader, nobody can write, and the group does not
-//   sleep.
+// * The leader hears nobody: it steps down, and its pre-votes fail. Without check-quorum it stays leader and sleeps, and nobody can write.
+//
+// Without check-quorum, an old leader is apart too if it is cut off from all members.
 #include <algorithm>
 #include <utility>
 
@@ -23,6 +24,7 @@ bool Group::stands_apart(const Context& c, raft::Member member, raft::Member lea
   const raft::Core& core = cores_[member];
   if (forced_.on || lossy_) return false;
   if (leader != raft::nobody && has(around_.reaches[leader], member)) return false;
+  if (core.role() == raft::Role::leader) return leader != raft::nobody && leads_in_vain(member);
   // A follower that still believes in its leader may send it fetch requests.
   if (leader != raft::nobody && has(around_.reaches[member], leader) && core.leader() != raft::nobody) return false;
   if (c.profile.pre_vote == raft::PreVote::off) return leader != raft::nobody && campaigns_in_vain(c, member, leader);
@@ -37,6 +39,13 @@ bool Group::stands_apart(const Context& c, raft::Member member, raft::Member lea
     if (there && back && !refuses(c, other, member, leader)) ++may_grant;
   }
   return may_grant < c.group.members / 2u + 1;
+}
+
+// Returns whether `member` is a replaced leader that only sends heartbeats which nobody gets.
+bool Group::leads_in_vain(raft::Member member) const {
+  for (raft::Member other = 0; other < cores_.size(); ++other)
+    if (other != member && has(around_.alive, other) && (has(around_.reaches[member], other) || has(around_.reaches[other], member))) return false;
+  return member != proposer() && cores_[member].polls_every() > 0ns;
 }
 
 // Without pre-votes, `member` begins a new term with each campaign. Returns whether its campaigns have no effect: `leader` and all its followers

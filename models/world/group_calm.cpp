@@ -31,10 +31,15 @@ MemberSet Group::unheard_by(raft::Member leader) const {
   return unheard;
 }
 
+// The member that can write, or else the newest leader.
+raft::Member Group::present_leader() const { return writer_ != raft::nobody ? writer_ : proposer(); }
+
 // The leader of a calm group, or nobody. Members may stand apart and poll in vain, and others may hear the leader without being heard.
+// A leader that never steps down may also be calm without a quorum: it appends what is proposed, and commits nothing.
 raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
-  if (writer_ == raft::nobody || !ledger_.writable() || !disks_settled() || !settled_in()) return raft::nobody;
-  const raft::Member leader = writer_;
+  const raft::Member leader = present_leader();
+  if (leader == raft::nobody || !disks_settled() || !settled_in()) return raft::nobody;
+  if (writer_ == raft::nobody ? c.profile.check_quorum.window > 0ns || forced_.on || lossy_ : !ledger_.writable()) return raft::nobody;
   const raft::Core& lead = cores_[leader];
   const bool loaded = c.group.arrival_interval > 0ns;
   const MemberSet unheard = unheard_by(leader);
@@ -58,6 +63,7 @@ raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
   }
   if (!links_settled(c, leader, apart)) return raft::nobody;
   const auto live = around_.alive - (apart | unheard);
+  if (writer_ == raft::nobody && quorum::has_quorum(live, lead.configuration())) return raft::nobody;
   if (!lead.leads_calmly(now(), live, loaded) || lead.may_fall_silent(loaded ? next_arrival_ - c.group.arrival_interval : never, live))
     return raft::nobody;
   // Whatever is sent to somebody who stands still waits there. Once taken for gone it is sent heartbeats only, which wait as one; the last may be late.
@@ -174,7 +180,7 @@ void Group::jump(const Context& c, raft::Member leader, MemberSet apart, Instant
       if (!has(apart, other)) channels_[static_cast<std::size_t>(m) * c.group.members + other].last_arrival = long_ago;
   }
   cores_[leader].jump_as_leader(jump);
-  if (flushes_late(c) && jump.arrivals > 0)
+  if (flushes_late(c) && disks_.leader == leader && jump.arrivals > 0)
     disks_.written.add({jump.last_arrival - static_cast<std::int64_t>(jump.arrivals / c.group.arrival_entries - 1) * interval, interval,
                         jump.arrivals / c.group.arrival_entries, cores_[leader].log().last_index(), c.group.arrival_entries},
                        now() - c.profile.flush.delay);

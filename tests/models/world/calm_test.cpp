@@ -62,6 +62,21 @@ TEST(Calm, ALongFaultCostsLittleMoreThanAShortOne) {
   }
 }
 
+// Without check-quorum a leader stays in office for as long as the fault lasts: alone, with one follower, or cut off and replaced.
+TEST(Calm, ALeaderThatNeverStepsDownSleepsWithoutAQuorum) {
+  raft::Profile profile = testing_worlds::etcd(raft::PreVote::freshness);
+  profile.check_quorum = {};
+  const auto expect_cheap = [&](const std::string& effect, const std::vector<std::string>& on) {
+    EXPECT_LT(events_with(profile, effect, on, std::chrono::hours{8}), 10 * events_with(profile, effect, on, 60s)) << effect << ' ' << on[0];
+  };
+  const auto broker = [](int number) { return "b" + std::to_string(number % 5); };
+  for (int first = 0; first < 5; ++first) {
+    expect_cheap("stop", {broker(first), broker(first + 1), broker(first + 2)});
+    expect_cheap("stop", {broker(first), broker(first + 1), broker(first + 2), broker(first + 3)});
+    expect_cheap("cut", {broker(first)});
+  }
+}
+
 TEST(Calm, LossesThatNoTimerMindsWakeNobody) {
   for (const raft::Profile& profile : {testing_worlds::zeebe(), testing_worlds::etcd(raft::PreVote::freshness), testing_worlds::kraft()})
     EXPECT_LT(events_with(profile, "gray", {"n0"}, std::chrono::hours{8}), 100 * events_with(profile, "gray", {"n0"}, 60s)) << profile.name;
