@@ -67,7 +67,7 @@ raft:
   gateway: {value: embedded, source: "RabbitMQ: every node takes connections"}
   clientTimeout: {value: 60s, source: "assumption: publishers wait for a confirm until the heartbeat timeout of AMQP"}
   servicesStart: {value: 0, source: "assumption: a queue takes messages with its first commit"}
-  linkHeartbeat: {value: 0, source: "Erlang distribution: one connection between two nodes"}
+  linkHeartbeat: {value: 100ms, source: "aten aten_emitter.erl: the detector's heartbeats use the one connection between two nodes"}
   detectorInterval: {value: 5s, source: "read from a running RabbitMQ 4.2.5: aten poll_interval"}
   detectorSilence: {value: 150ms, source: "aten aten_detect.erl: 1.5 times the interval that 99 % of the heartbeats keep"}
   shortWaitMin: {value: 100ms, source: "Ra ra_server_proc.erl, election_timeout_action(short)"}
