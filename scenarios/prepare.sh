@@ -3,36 +3,96 @@
 
 say() { printf '%s\n' "$*" >&2; }
 
-# packages_for demo|test|all: names of the list, one a line.
+# packages_for demo|test|ci|all: names of the list, one a line.
 packages_for() {
-  awk -v want="$1" 'BEGIN { rank["demo"] = 1; rank["test"] = 2; rank["all"] = 3 }
+  awk -v want="$1" 'BEGIN { rank["demo"] = 1; rank["test"] = 2; rank["ci"] = 3; rank["all"] = 4 }
                     /^[^#]/ && NF >= 2 && rank[$2] <= rank[want] { print $1 }' scenarios/packages.txt
 }
 
-# install_packages demo|test|all: through apt-get, and only if something is missing.
-install_packages() {
-  if ! command -v dpkg-query >/dev/null 2>&1; then
-    say "This is no Debian: nothing is installed. Needed are the counterparts of" $(packages_for "$1")
-    return 0
+has() { command -v "$1" >/dev/null 2>&1; }
+is_debian() { has dpkg-query && has apt-get; }
+
+# missing_packages LEVEL: prints the packages that are not installed, each after a blank. On other systems than Debian, it prints all.
+missing_packages() {
+  present=
+  if is_debian; then
+    # Some packages contain others: NodeSource's nodejs provides npm.
+    present=$(dpkg-query -W -f='${db:Status-Status} ${Package} ${Provides}\n' | sed -n 's/^installed / /p' | tr ',\n' '  ')
   fi
-  missing=
-  provided=" $(dpkg-query -W -f='${Provides}, ' | tr -d ',') "   # Some packages contain others: NodeSource's nodejs has npm.
   for package in $(packages_for "$1"); do
-    case $provided in *" $package "*) continue ;; esac
-    status=$(dpkg-query -W -f='${db:Status-Status}\n' "$package" 2>/dev/null | head -n 1)
-    [ "$status" = installed ] || missing="$missing $package"
+    case "$present " in *" $package "*) ;; *) printf ' %s' "$package" ;; esac
   done
-  [ -n "$missing" ] || return 0
-  if [ "$(id -u)" != 0 ]; then
-    say "Packages are missing. Run this line as root, then this command again:"
-    say "  apt-get update && apt-get install -y --no-install-recommends$missing"
-    exit 1
-  fi
+}
+
+# may_install: whether this user may run apt-get. It sets $as_root to the command that gives the right. Only a terminal is asked for a password.
+may_install() {
+  as_root=
+  [ -z "${NINES_NO_INSTALL:-}" ] && is_debian || return 1
+  [ "$(id -u)" != 0 ] || return 0
+  has sudo || return 1
+  as_root="sudo -n"
+  sudo -n apt-get --version >/dev/null 2>&1 && return 0
+  [ -t 0 ] || return 1
+  as_root=sudo
+  say "sudo is needed to install$missing"
+  sudo -v
+}
+
+# apt_install: installs the packages in $missing, or ends the script.
+apt_install() {
   say "Installing$missing"
   mkdir -p build
-  if ! { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends $missing; } >build/install.log 2>&1 </dev/null; then
+  # One source of packages that is out of order lets the update fail, although the others may have all that is needed.
+  $as_root apt-get update >build/install.log 2>&1 </dev/null || true
+  if ! $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends --no-remove $missing >>build/install.log 2>&1 </dev/null; then
     tail -n 30 build/install.log >&2
     say "apt-get failed; its whole output is in build/install.log"
+    exit 1
+  fi
+}
+
+# cmake_finds PRESET: whether CMake finds a compiler and all libraries, for example in a conda environment. It uses a folder of its own, because
+# CMake would remember the tools of a failed attempt.
+cmake_finds() {
+  mkdir -p build
+  rm -rf build/probe
+  found=0
+  cmake --preset "$1" -B build/probe >build/probe.log 2>&1 </dev/null || found=1
+  rm -rf build/probe
+  return $found
+}
+
+# explain_missing: says why the build cannot start and what helps.
+explain_missing() {
+  if has cmake; then
+    say "CMake does not find all that the build needs (see build/probe.log):"
+    grep -m 1 -A 3 'CMake Error' build/probe.log >&2 || true
+  else
+    say "CMake is not installed."
+  fi
+  if is_debian; then
+    say "Run this line as root, then this command again:"
+    say "  apt-get update && apt-get install -y --no-install-recommends$missing"
+  else
+    say "This system has no apt-get. Install its counterparts of these Debian packages, then run this command again:"
+    say " $missing"
+  fi
+  say "Without root, use a conda environment: see scenarios/guide/install.md"
+}
+
+# install_packages demo|test|ci|all: installs what is missing, as root or through sudo, and leaves the packages that are still missing in $missing.
+# The demo installs nothing if CMake finds the libraries. The tests go on without packages that cannot be installed, if they can be built.
+install_packages() {
+  missing=$(missing_packages "$1")
+  [ -n "$missing" ] || return 0
+  if [ "$1" = demo ] && cmake_finds release; then return 0; fi
+  if may_install; then
+    apt_install
+    missing=
+  elif [ "$1" != demo ] && cmake_finds test; then
+    say "Nothing is installed. Tests are skipped if they need one of these Debian packages and find no counterpart:$missing"
+  else
+    explain_missing
     exit 1
   fi
 }

@@ -1,51 +1,102 @@
 #!/bin/sh
-# Runs both commands of the README on a base Debian 12: apt-get, sh, git, root and nothing else. Needs root, debootstrap and a Debian mirror.
-#   sh tests/house/bare_machine.sh [demo|test|both]      default: both
-# What is committed is what is tested: the machine gets a clone. NINES_BARE names the folder of the machine; it is kept when it is given.
+# Runs both commands of the README on a base Debian that has apt-get, sh, git and nothing else. Needs root, debootstrap and a Debian mirror.
+#   sh tests/house/bare_machine.sh [--debian 12|13] [--user] [demo|test|both|configure]      default: Debian 12, as root, both
+#   --user      root only installs the packages; a user without root or sudo runs the commands
+#   configure   builds nothing: installs the packages of both commands, and configures every preset
+# The machine gets a clone, so only committed work is tested. NINES_BARE names the folder of the machine, which is then kept for the next run.
+# NINES_MIRROR names another mirror.
 set -eu
 cd "$(dirname "$0")/../.."
-what=${1:-both}
 source=$PWD
-[ "$(id -u)" = 0 ] || { echo "This needs root: debootstrap and chroot." >&2; exit 1; }
-command -v debootstrap >/dev/null 2>&1 || { echo "Install debootstrap first: apt-get install -y debootstrap" >&2; exit 1; }
+stop() { echo "$1" >&2; exit "${2:-1}"; }
+usage() { stop "$(sed -n '3,5s/^# *//p' tests/house/bare_machine.sh)" 2; }
+
+release=12 user=root what=both
+while [ $# -gt 0 ]; do
+  case $1 in
+    --debian) [ $# -gt 1 ] || usage; release=$2; shift ;;
+    --user) user=newcomer ;;
+    demo | test | both | configure) what=$1 ;;
+    *) usage ;;
+  esac
+  shift
+done
+case $release in
+  12) suite=bookworm ;;
+  13) suite=trixie ;;
+  *) usage ;;
+esac
+PATH=$PATH:/usr/sbin:/sbin
+[ "$(id -u)" = 0 ] || stop "This needs root: debootstrap and chroot."
+command -v debootstrap >/dev/null 2>&1 || stop "Install debootstrap first: apt-get install -y debootstrap"
 
 keep=${NINES_BARE:+yes}
-machine=${NINES_BARE:-$(mktemp -d)}
+machine=$(realpath -m "${NINES_BARE:-$(mktemp -d)}")
 mirror=${NINES_MIRROR:-http://deb.debian.org/debian}
-clean_up() {
-  umount -l "$machine/proc" 2>/dev/null || true
-  [ -n "$keep" ] || rm -rf --one-file-system "$machine"
-}
-trap clean_up EXIT
+[ "$machine" != / ] || stop "NINES_BARE must name a folder of its own."
+trap '[ -n "$keep" ] || rm -rf --one-file-system "$machine"' EXIT
 trap 'exit 130' INT TERM
 
 began=$(date +%s)
 say() { echo "== $(($(date +%s) - began)) s: $*"; }
 
 if [ ! -x "$machine/usr/bin/git" ]; then
-  say "a base Debian 12 into $machine"
-  debootstrap --variant=minbase --include=git bookworm "$machine" "$mirror" >"$machine.log" 2>&1 || { tail "$machine.log"; exit 1; }
+  say "a base Debian $release into $machine"
+  debootstrap --variant=minbase --include=git $suite "$machine" "$mirror" >"$machine.log" 2>&1 || { tail "$machine.log"; exit 1; }
   rm -f "$machine.log"
 fi
-cp /etc/resolv.conf "$machine/etc/resolv.conf"
-echo "deb $mirror bookworm main" >"$machine/etc/apt/sources.list"
-mount -t proc proc "$machine/proc"
+grep -qx "VERSION_CODENAME=$suite" "$machine/usr/lib/os-release" || stop "$machine is not Debian $release."
+chmod 755 "$machine"
+cp /etc/resolv.conf /etc/hosts "$machine/etc"
+echo "deb $mirror $suite main" >"$machine/etc/apt/sources.list"
+printf '#!/bin/sh\nexit 101\n' >"$machine/usr/sbin/policy-rc.d"   # A package must not start a daemon that outlives this script.
+chmod +x "$machine/usr/sbin/policy-rc.d"
 rm -rf "$machine/srv/nines"
 git clone -q --no-local "$source" "$machine/srv/nines"
 
+# in_machine USER COMMAND: runs a command at the top of the clone. Its mounts are in a namespace of their own and end with it.
+# The machine's root is a mount point, as on a real one: Chromium's sandbox and `unshare` need that.
 in_machine() {
-  chroot "$machine" env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/srv \
-    ${http_proxy:+http_proxy="$http_proxy"} ${https_proxy:+https_proxy="$https_proxy"} sh -c "cd /srv/nines && $1"
+  home=/home/$1
+  [ "$1" != root ] || home=/root
+  unshare --mount sh -ec '
+    mount --bind "$0" "$0"
+    mount -t proc proc "$0/proc"
+    mount -t sysfs -o ro sysfs "$0/sys"
+    mount -t tmpfs tmpfs "$0/dev/shm"
+    mount -t devpts -o newinstance,ptmxmode=666 devpts "$0/dev/pts"
+    exec chroot "$@"' "$machine" --userspec="$1:$1" "$machine" \
+    env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME="$home" \
+    ${http_proxy:+http_proxy="$http_proxy"} ${https_proxy:+https_proxy="$https_proxy"} sh -ec "cd /srv/nines; $2"
 }
+
 status=0
-if [ "$what" != test ]; then
-  say "sh scenarios/demo.sh"
-  in_machine "sh scenarios/demo.sh" || { status=1; say "the demo FAILED"; }
+# check USER COMMAND
+check() {
+  say "$1: $2"
+  in_machine "$1" "$2" || { status=1; say "FAILED"; }
+}
+
+# install LEVEL: installs the packages of a command, without the command.
+install() { check root ". scenarios/prepare.sh; install_packages $1"; }
+
+# hand_over: gives the clone to the user, who is created if need be.
+hand_over() { in_machine root "id $user >/dev/null 2>&1 || useradd --create-home $user; chown -R $user: ."; }
+
+configure() {
+  for preset in "$@"; do check $user ". scenarios/prepare.sh; quietly build/$preset.configure.log cmake --preset $preset"; done
+}
+
+if [ $what != test ]; then
+  if [ $user != root ] || [ $what = configure ]; then install demo; fi
+  hand_over
+  if [ $what = configure ]; then configure release package; else check $user "sh scenarios/demo.sh"; fi
 fi
-if [ "$what" != demo ]; then
-  say "sh tests/run.sh"
-  in_machine "sh tests/run.sh" || { status=1; say "the tests FAILED"; }
+if [ $what != demo ]; then
+  if [ $user != root ] || [ $what = configure ]; then install test; fi
+  hand_over
+  if [ $what = configure ]; then configure mpi test dev asan tsan tidy; else check $user "sh tests/run.sh"; fi
 fi
-in_machine "git status --short" | head
+in_machine $user "git status --short" | head
 say "done, status $status"
 exit $status
