@@ -1,19 +1,13 @@
 #include "analysis/export/sweep_shape.hpp"
 
-#include <charconv>
-#include <system_error>
-
 #include "sim/base/check.hpp"
+#include "sim/base/decimal.hpp"
 
 namespace nines::analysis {
 
 bool SweepDimension::labels_say_more() const {
-  for (std::size_t at = 0; at < numbers.size(); ++at) {
-    const std::string& label = labels[at];
-    double number = 0;
-    const auto [end, error] = std::from_chars(label.data(), label.data() + label.size(), number);
-    if (error != std::errc() || end != label.data() + label.size() || number != numbers[at]) return true;
-  }
+  for (std::size_t at = 0; at < numbers.size(); ++at)
+    if (parse_double(labels[at]) != numbers[at]) return true;
   return false;
 }
 

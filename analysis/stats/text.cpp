@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/base/characters.hpp"
+#include "sim/base/decimal.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -21,9 +22,7 @@ std::string convert(double value, Format... format) {
 bool is_number(std::string_view text) {
   if (text.starts_with('+')) text.remove_prefix(1);
   if (text.ends_with('%')) text.remove_suffix(1);
-  double value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return error == std::errc{} && end == text.data() + text.size();
+  return parse_double(text).has_value();
 }
 
 // Whether a spreadsheet takes a cell with this text for a formula. Some also convert the wide forms of these characters.

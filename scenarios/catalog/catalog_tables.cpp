@@ -1,13 +1,13 @@
 #include "scenarios/catalog/catalog_tables.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "scenarios/text/csv.hpp"
+#include "sim/base/decimal.hpp"
 
 namespace nines::scenarios {
 
@@ -63,10 +63,9 @@ class TableReader {
 
  private:
   double number_in(const CsvRecord& record, const std::string& cell) {
-    double value = 0;
-    if (const auto [end, wrong] = std::from_chars(cell.data(), cell.data() + cell.size(), value); wrong != std::errc{} || end != cell.data() + cell.size())
-      error(record, "'" + cell.substr(0, 80) + "' is no number");
-    return value;
+    const auto value = parse_double(cell);
+    if (!value) error(record, "'" + cell.substr(0, 80) + "' is no number");
+    return value.value_or(0);
   }
 
   const CsvTable& csv_;

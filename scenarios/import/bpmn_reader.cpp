@@ -2,7 +2,6 @@
 #include "scenarios/import/bpmn_graph.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <functional>
 #include <map>
 #include <utility>
@@ -10,6 +9,7 @@
 #include <pugixml.hpp>
 
 #include "scenarios/import/bpmn_text.hpp"
+#include "sim/base/decimal.hpp"
 
 namespace nines::scenarios::bpmn {
 namespace {
@@ -90,8 +90,7 @@ std::optional<double> cardinality_of(Xml characteristics) {
   text.remove_prefix(std::min(text.find_first_not_of(" \t\n=$#{"), text.size()));
   text = text.substr(0, text.find_last_not_of(" \t\n}") + 1);
   if (text.empty() || text.find_first_not_of("0123456789") != std::string_view::npos) return std::nullopt;
-  double number = std::numeric_limits<double>::max();  // A number that is out of range leaves it unchanged.
-  std::from_chars(text.data(), text.data() + text.size(), number);
+  const double number = parse_double(text).value_or(std::numeric_limits<double>::max());  // Digits fail only if they are too many.
   return number > 0 ? std::optional(number) : std::nullopt;
 }
 

@@ -6,6 +6,8 @@
 #include <cmath>
 #include <system_error>
 
+#include "sim/base/decimal.hpp"
+
 namespace nines::scenarios {
 
 namespace {
@@ -134,10 +136,7 @@ std::optional<double> read_number(std::string_view text) {
   if (digits.empty() || !is_digit(digits.front())) return std::nullopt;
   if (digits.size() > 1 && digits[0] == '0' && is_digit(digits[1])) return std::nullopt;
   if (!text.empty() && text.front() == '+') text.remove_prefix(1);
-  double value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value, std::chars_format::general);
-  if (error != std::errc{} || end != text.data() + text.size() || !std::isfinite(value)) return std::nullopt;
-  return value;
+  return parse_double(text);
 }
 
 std::optional<std::int64_t> read_whole(std::string_view text) {
