@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <cstdint>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -60,22 +61,43 @@ std::string name_of(const Arguments& arguments) {
   return name;
 }
 
+// By default, Slurm refuses array indices above 1,000 (MaxArraySize) and more than 10,000 jobs and tasks in all (MaxJobCount); see slurm.conf(5).
+// Several arrays would hit the second limit, so a task works on several shards instead.
+constexpr std::uint32_t most_slurm_tasks = 1000;
+
+// The commands of a task of the array.
+std::string slurm_task(const Arguments& arguments) {
+  const std::string shards = std::to_string(arguments.submit.shards);
+  const std::string sweep = shell_line(sweep_words(arguments)) + " --jobs \"${SLURM_CPUS_PER_TASK:-1}\"";
+  if (arguments.submit.shards <= most_slurm_tasks)
+    return "export NINES_SHARDS=" + shards + "   # Needed to submit a single task again: sbatch --array=3.\nexec " + sweep + "\n";
+  const std::string step = std::to_string(most_slurm_tasks);
+  std::string out;
+  out += "# Slurm limits the size of an array, so each task works on several of the " + shards + " shards, one after the other.\n";
+  out += "shard=$((SLURM_ARRAY_TASK_ID + 1))\n";
+  out += "while [ $shard -le " + shards + " ]; do\n";
+  out += "  " + sweep + " --shard $shard/" + shards + " || exit\n";
+  out += "  shard=$((shard + " + step + "))\n";
+  out += "done\n";
+  return out;
+}
+
 std::string slurm_script(const Arguments& arguments) {
-  const std::string name = name_of(arguments), shards = std::to_string(arguments.submit.shards);
+  const std::string name = name_of(arguments);
+  const std::uint32_t tasks = std::min(arguments.submit.shards, most_slurm_tasks);
   const std::string jobs = std::to_string(std::max(1, arguments.jobs));
   std::string out;
   out += "#!/bin/sh\n";
   out += "# Printed by: " + submitted(arguments) + "\n";
-  out += "# Run it with sh, in a folder that all nodes share. It submits " + shards + " tasks, and a job that merges their results.\n";
+  out += "# Run it with sh, in a folder that all nodes share. It submits " + std::to_string(tasks) + " tasks, and a job that merges their results.\n";
   out += "# If your cluster needs --partition, --account or --time, set SBATCH_PARTITION, SBATCH_ACCOUNT or SBATCH_TIMELIMIT.\n";
   out += "# After the loss of a node, Slurm starts the task again, and it continues from its journal. Failed tasks are not started again:\n";
   out += "# exit code 3 means that the scenario is invalid, 6 that the time was up. To continue them, run this script again.\n";
   out += "set -eu\n";
-  out += "tasks=$(sbatch --parsable --job-name=" + name + " --array=0-" + std::to_string(arguments.submit.shards - 1) +
+  out += "tasks=$(sbatch --parsable --job-name=" + name + " --array=0-" + std::to_string(tasks - 1) +
          " --requeue --open-mode=append --ntasks=1 --cpus-per-task=" + jobs + " <<'TASK'\n";
   out += "#!/bin/sh\n";
-  out += "export NINES_SHARDS=" + shards + "   # Needed to submit a single task again: sbatch --array=3.\n";
-  out += "exec " + shell_line(sweep_words(arguments)) + " --jobs \"${SLURM_CPUS_PER_TASK:-1}\"\n";
+  out += slurm_task(arguments);
   out += "TASK\n";
   out += ")\n";
   out +=
@@ -101,9 +123,13 @@ std::string yaml(const Words& words) {
 std::string pod(const Arguments& arguments, const Words& command, const std::string& jobs, const std::string& variables) {
   Words words = command;
   words.insert(words.end(), {"--jobs", jobs});
+  const std::string label = "{nines/sweep: " + name_of(arguments) + "}";
   std::string out;
   out += "  template:\n";
+  out += "    metadata: {labels: " + label + "}\n";
   out += "    spec:\n";
+  out += "      affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: " + label +
+         "}, topologyKey: kubernetes.io/hostname}]}}\n";
   out += "      restartPolicy: Never\n";
   out += "      containers:\n";
   out += "        - name: nines\n";
@@ -133,11 +159,16 @@ std::string kubernetes_manifest(const Arguments& arguments) {
   out += "#\n";
   out += "# Needs Kubernetes 1.33, in which backoffLimitPerIndex and the action FailIndex are stable. All pods mount the volume as /work.\n";
   out += "# It must contain all files of the sweep, and the scenario unless it is built into nines.\n";
+  out += "#\n";
+  out += "# The volume has the default storage class. That is usually a disk for one node, such as EBS, so all pods run on one node.\n";
+  out += "# To use several nodes, set storageClassName to a class of shared file systems (EFS, Filestore, Azure Files, NFS),\n";
+  out += "# change ReadWriteOnce to ReadWriteMany, and delete both lines 'affinity'. A cluster without a default class also needs the name.\n";
   out += "apiVersion: v1\n";
   out += "kind: PersistentVolumeClaim\n";
   out += "metadata: {name: " + name + "}\n";
   out += "spec:\n";
-  out += "  accessModes: [ReadWriteMany]\n";
+  out += "  # storageClassName: NAME\n";
+  out += "  accessModes: [ReadWriteOnce]\n";
   out += "  resources: {requests: {storage: 10Gi}}\n";
   out += "---\n";
   out += "apiVersion: batch/v1\n";
@@ -189,6 +220,7 @@ Exit submit(const Arguments& arguments) {
     log_error("'" + path + "' is not in the volume that the pods mount: use a path relative to this volume");
     return Exit::usage;
   }
+  if (!arguments.quiet) log_plain("All pods will run on one node. The top of the manifest says how to use several.\n");
   return print(kubernetes_manifest(arguments));
 }
 

@@ -1,7 +1,7 @@
 #!/bin/sh
 # -o x.html of run, sweep, merge, compare and advise: the page of nines report, with the command's own figures and with commands that repeat them.
 . "$(dirname "$0")/common.sh"
-command -v python3 >/dev/null || exit 77
+command -v python3 >/dev/null || { echo "skipped: python3 is not installed"; exit 77; }
 sed -i 's/partitions: 3/partitions: 1/' small.yaml
 
 # part PAGE EXPRESSION: prints a part of the page's data `d`. A list is printed line by line.

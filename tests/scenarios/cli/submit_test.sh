@@ -48,6 +48,28 @@ rm -r "Results (1).h5.journal"
 expect 0 "the same alone" "$NINES" sweep "it's big.yaml" -o "Results (1).h5" --set 'expect=[uptime.all >= 50%]' --replications 60 -q
 cmp shards.h5 "Results (1).h5" || fail "the script's result has other bytes"
 
+# Slurm's default MaxArraySize is 1,001. With more shards, the tasks together must still work on each shard once.
+mkdir many
+cat >many/sbatch <<'SH'
+#!/bin/sh
+cat >task.sh
+case "$*" in
+*--array=0-999\ *)
+  nines() { for last; do :; done; echo "$last" >>worked; }
+  for SLURM_ARRAY_TASK_ID in $(seq 0 999); do . ./task.sh; done ;;
+*--array=*) exit 1 ;;
+esac
+echo 7
+SH
+printf '#!/bin/sh\nexit 6\n' >many/nines
+chmod +x many/sbatch many/nines
+expect 0 "more shards than an array has tasks" "$NINES" submit "it's big.yaml" -o many.h5 --engine slurm --shards 2500 -q
+cp out script
+expect 0 "their script" env PATH="$PWD/many:$PATH" sh script
+[ "$(sort -n worked)" = "$(seq -f %g/2500 2500)" ] || fail "the tasks do not work on each shard once"
+sed -n "/<<'TASK'/,/^TASK/p" script | sed '1d;$d' >task.sh
+expect 6 "a task whose first shard fails" env PATH="$PWD/many:$PATH" SLURM_ARRAY_TASK_ID=0 sh task.sh
+
 expect 0 "a manifest for Kubernetes" "$NINES" submit "$@" --engine kubernetes --image registry.example/nines:1 --jobs 2 -q
 golden kubernetes.yaml
 python3 - "it's big.yaml" <<'PY' || fail "the manifest does not say what it should"
@@ -55,7 +77,8 @@ import sys
 import yaml
 claim, job, merge = yaml.safe_load_all(open("out"))
 assert (claim["kind"], job["kind"], merge["kind"]) == ("PersistentVolumeClaim", "Job", "Job")
-assert claim["spec"]["accessModes"] == ["ReadWriteMany"]
+# The default storage classes of the large clouds are disks that only one node can mount.
+assert claim["spec"]["accessModes"] == ["ReadWriteOnce"] and "storageClassName" not in claim["spec"]
 spec = job["spec"]
 assert (spec["completionMode"], spec["completions"], spec["parallelism"]) == ("Indexed", 3, 3)
 assert spec["backoffLimitPerIndex"] > 0
@@ -65,6 +88,10 @@ assert rules["Ignore"]["onPodConditions"] == [{"type": "DisruptionTarget"}]
 for one in (job, merge):
     pod = one["spec"]["template"]["spec"]
     assert pod["restartPolicy"] == "Never"
+    (together,) = pod["affinity"]["podAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
+    assert together["topologyKey"] == "kubernetes.io/hostname"
+    # The first pod can start only if it matches its own selector.
+    assert together["labelSelector"]["matchLabels"] == one["spec"]["template"]["metadata"]["labels"]
     (container,) = pod["containers"]
     assert container["image"] == "registry.example/nines:1"
     assert pod["volumes"][0]["persistentVolumeClaim"]["claimName"] == claim["metadata"]["name"]

@@ -31,7 +31,7 @@ YAML
 
 # Git without the user's and the machine's configuration, and without repositories above the test's folder.
 in_git() {
-  command -v git >/dev/null || exit 77
+  command -v git >/dev/null || { echo "skipped: git is not installed"; exit 77; }
   export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1 GIT_CEILING_DIRECTORIES="$scratch"
   export GIT_AUTHOR_NAME=t GIT_AUTHOR_EMAIL=t@example.org GIT_COMMITTER_NAME=t GIT_COMMITTER_EMAIL=t@example.org
   cd team || exit 1

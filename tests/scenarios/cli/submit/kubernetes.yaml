@@ -8,11 +8,16 @@
 #
 # Needs Kubernetes 1.33, in which backoffLimitPerIndex and the action FailIndex are stable. All pods mount the volume as /work.
 # It must contain all files of the sweep, and the scenario unless it is built into nines.
+#
+# The volume has the default storage class. That is usually a disk for one node, such as EBS, so all pods run on one node.
+# To use several nodes, set storageClassName to a class of shared file systems (EFS, Filestore, Azure Files, NFS),
+# change ReadWriteOnce to ReadWriteMany, and delete both lines 'affinity'. A cluster without a default class also needs the name.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: nines-results-1}
 spec:
-  accessModes: [ReadWriteMany]
+  # storageClassName: NAME
+  accessModes: [ReadWriteOnce]
   resources: {requests: {storage: 10Gi}}
 ---
 apiVersion: batch/v1
@@ -30,7 +35,9 @@ spec:
       # The command line (2) or the scenario (3) is wrong, so a retry does not help.
       - {action: FailIndex, onExitCodes: {containerName: nines, operator: In, values: [2, 3]}}
   template:
+    metadata: {labels: {nines/sweep: nines-results-1}}
     spec:
+      affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {nines/sweep: nines-results-1}}, topologyKey: kubernetes.io/hostname}]}}
       restartPolicy: Never
       containers:
         - name: nines
@@ -50,7 +57,9 @@ spec:
   suspend: true
   backoffLimit: 0   # An exit code such as 4, an expectation failed, is a result and needs no retry.
   template:
+    metadata: {labels: {nines/sweep: nines-results-1}}
     spec:
+      affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {nines/sweep: nines-results-1}}, topologyKey: kubernetes.io/hostname}]}}
       restartPolicy: Never
       containers:
         - name: nines
