@@ -26,10 +26,11 @@ function(nines_sources target)
 endfunction()
 
 # nines_quick(-O1 TARGET...) sets a lower optimisation level for Release, and none for sanitizers. It is for readers, writers and commands, which take
-# longer to compile than to run. Without NINES_BATCHES, as in builds for packages, it changes nothing in Release.
+# longer to compile than to run. Without NINES_BATCHES or with NINES_OPTIMIZE_ALL, as for packages, it changes nothing in Release.
 function(nines_quick level)
   foreach(target ${ARGN})
-    target_compile_options(${target} PRIVATE $<$<AND:$<CONFIG:Release>,$<BOOL:${NINES_BATCHES}>>:${level}> $<$<CONFIG:Sanitize>:-O0>)
+    target_compile_options(${target} PRIVATE $<$<AND:$<CONFIG:Release>,$<BOOL:${NINES_BATCHES}>,$<NOT:$<BOOL:${NINES_OPTIMIZE_ALL}>>>:${level}>
+                           $<$<CONFIG:Sanitize>:-O0>)
   endforeach()
 endfunction()
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The packages as they are released: built file by file, fully optimised, then looked into and used.
+# The packages as they are released: fully optimised, then inspected and used.
 set -eu
 : "${NINES_SOURCE_DIR:?the source tree}"
 built=$(mktemp -d)
