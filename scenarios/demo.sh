@@ -1,5 +1,6 @@
 #!/bin/sh
 # The first command of the README: installs what is missing, builds `nines` and asks how many nines three zones give.
+# It installs packages as root or through sudo, and only if CMake does not find the libraries. With NINES_NO_INSTALL=1 it installs nothing.
 # Options go to `nines run`: sh scenarios/demo.sh --seed 2
 set -eu
 cd "$(dirname "$0")/.."

@@ -104,7 +104,8 @@ def make_jobs(tests: list[Test]) -> list[Job]:
 class Run:
     """Works off the jobs with several threads and keeps the results."""
 
-    def __init__(self, jobs: list[Job], workers: int, results: pathlib.Path) -> None:
+    def __init__(self, jobs: list[Job], workers: int, results: pathlib.Path, must_run: str | None) -> None:
+        self.must_run = must_run
         self.jobs = jobs
         self.workers = workers
         self.folder = results
@@ -137,6 +138,8 @@ class Run:
                 self.run_script(job.tests[0])
 
     def add(self, result: Result) -> None:
+        if result.outcome == "skipped" and self.must_run and re.search(self.must_run, result.name):
+            result = Result(result.name, "failed", result.seconds, f"This test must not be skipped here: {reason_of(result)}")
         with self.lock:
             self.results.append(result)
             if result.outcome == "failed":
@@ -216,6 +219,12 @@ class Run:
                 self.add(Result(f"{tests[0].name}, the end of its program", "failed", 0, "".join(lines) + f"the program ended with {code}"))
 
 
+def reason_of(skipped: Result) -> str:
+    """A test that skips says why in its last line."""
+    lines = [line.strip() for line in skipped.output.splitlines() if line.strip() and not MARK.search(line) and not line.endswith(": Skipped")]
+    return lines[-1].removeprefix("skipped: ") if lines else "it gives no reason"
+
+
 def stop(process: subprocess.Popen[str]) -> None:
     try:
         os.killpg(process.pid, signal.SIGKILL)
@@ -237,6 +246,8 @@ def main() -> int:
     arguments.add_argument("-E", "--exclude-regex", help="no tests whose name matches")
     arguments.add_argument("-j", "--parallel", type=int, default=os.cpu_count(), help="how many processes at a time")
     arguments.add_argument("-N", "--show-only", action="store_true", help="list the tests without running them")
+    arguments.add_argument("--must-run", metavar="REGEX", help="a skipped test whose name matches counts as failed")
+    arguments.add_argument("--not-built", nargs=2, action="append", default=[], metavar=("NAME", "REASON"), help="a build that counts as skipped")
     arguments.add_argument("--slowest", type=int, default=20, metavar="N", help="how many of the slowest tests to list at the end")
     arguments.add_argument("--results", type=pathlib.Path, default=pathlib.Path("build/tests/results"), help="where GoogleTest's reports go")
     options = arguments.parse_args()
@@ -257,7 +268,9 @@ def main() -> int:
         print("No test has such a name.\n0 passed, 0 failed")
         return 1
 
-    run = Run(make_jobs(tests), options.parallel, results)
+    run = Run(make_jobs(tests), options.parallel, results, options.must_run)
+    for name, reason in options.not_built:
+        run.add(Result(name, "skipped", 0, reason))
     try:
         run.all()
     except KeyboardInterrupt:
@@ -271,9 +284,10 @@ def main() -> int:
     for result in sorted(run.results, key=lambda result: -result.seconds)[:options.slowest]:
         print(f"{result.seconds:7.1f} s  {result.name}")
     count = {outcome: [result for result in run.results if result.outcome == outcome] for outcome in ("passed", "failed", "skipped")}
-    for outcome in ("skipped", "failed"):
-        if count[outcome]:
-            print(f"\n{outcome.capitalize()}:", *(f"  {result.name}" for result in count[outcome]), sep="\n")
+    if count["skipped"]:
+        print("\nSkipped:", *(f"  {result.name}: {reason_of(result)}" for result in count["skipped"]), sep="\n")
+    if count["failed"]:
+        print("\nFailed:", *(f"  {result.name}" for result in count["failed"]), sep="\n")
     print(f"\nRan for {time.monotonic() - run.began:.0f} s.")
     print(f"{len(count['passed'])} passed, {len(count['failed'])} failed" + (f", {len(count['skipped'])} skipped" if count["skipped"] else ""))
     return 1 if count["failed"] else 0

@@ -3,6 +3,7 @@
 #   sh tests/run.sh                  what every change must pass
 #   sh tests/run.sh --all            also what takes long; tests/README.md lists it
 #   sh tests/run.sh models/raft      after a change: only the tests of these folders, units under the address sanitizer
+# It installs packages as root or through sudo, and no daemon without --all. With NINES_NO_INSTALL=1 it installs nothing.
 # Options choose tests, for example -R Election; the whole list: sh tests/run.sh --help
 set -eu
 cd "$(dirname "$0")/.."
@@ -19,6 +20,7 @@ case " $* " in
 esac
 
 install_packages $packages
+has python3 || { say "The tests need python3, which is not installed."; exit 1; }
 
 trees=
 # add PRESET [cmake options]: builds a tree, whose tests are run.
@@ -48,11 +50,32 @@ for folder in $folders; do
   set -- --below "$folder" "$@"
 done
 
-targets=$others
-[ -n "$folders" ] && [ -z "$others" ] || add test -DNINES_LONG_TESTS=$long -DNINES_UNITS=$long
-targets=$units
-[ -n "$folders" ] && [ -z "$units" ] || add asan -DNINES_LONG_TESTS=$long -DNINES_FUZZ_SECONDS=$fuzz_seconds
-targets=
-[ -n "$folders" ] || add tsan -DNINES_LONG_TESTS=$long
+# links COMPILER SANITIZERS: whether the compiler has these sanitizers. It is asked only if packages are missing.
+links() {
+  [ -z "$missing" ] || echo 'int main() {}' | $1 -fsanitize="$2" -x c++ - -o build/sanitized >/dev/null 2>&1
+}
+
+plain_units=$long with_asan=yes with_tsan=yes
+if ! links clang++ address,undefined; then
+  set -- --not-built build.asan "clang or its sanitizers are missing, so the unit tests ran without them" "$@"
+  plain_units=ON with_asan= others="$others$units"
+fi
+if [ -z "$folders" ] && ! links "${CXX:-c++}" thread; then
+  set -- --not-built build.tsan "the compiler has no thread sanitizer" "$@"
+  with_tsan=
+fi
+
+if [ -z "$folders" ] || [ -n "$others" ]; then
+  targets=$others
+  add test -DNINES_LONG_TESTS=$long -DNINES_UNITS=$plain_units
+fi
+if [ -n "$with_asan" ] && { [ -z "$folders" ] || [ -n "$units" ]; }; then
+  targets=$units
+  add asan -DNINES_LONG_TESTS=$long -DNINES_FUZZ_SECONDS=$fuzz_seconds
+fi
+if [ -n "$with_tsan" ] && [ -z "$folders" ]; then
+  targets=
+  add tsan -DNINES_LONG_TESTS=$long
+fi
 
 exec python3 tests/run.py $trees "$@"

@@ -27,7 +27,7 @@ for test in $tests; do
   case $test in
     *Crash) echo before the crash; kill -SEGV $$ ;;
     *Bad) echo what is wrong; printf "no new line"; echo "[  FAILED  ] $test (1 ms)" ;;
-    *Skips) echo "[  SKIPPED ] $test (1 ms)" ;;
+    *Skips) printf 'a_test.cpp:3: Skipped\\nno peer data\\n\\n'; echo "[  SKIPPED ] $test (1 ms)" ;;
     *Sleeps) sleep 60 ;;
     *) printf "no new line"; echo "[       OK ] $test (1 ms)" ;;
   esac
@@ -82,6 +82,16 @@ class Runner(unittest.TestCase):
         self.script("skips", "sh -c \"exit 77\"")
         self.case("Suite.Good")
         self.assertEqual(self.run_all(status=0).splitlines()[-1], "3 passed, 0 failed, 1 skipped")
+
+    def test_skipped_tests_are_listed_with_their_reason_or_fail_if_they_must_run(self) -> None:
+        self.script("house.lint", "sh -c \"echo begins; echo skipped: another version; exit 77\"")
+        self.case("Suite.Skips")
+        said = self.run_all("--not-built", "build.asan", "no clang", status=0)
+        for line in ("house.lint: another version", "Suite.Skips: no peer data", "build.asan: no clang"):
+            self.assertIn(f"\n  {line}\n", said)
+        said = self.run_all("--must-run", "^house", status=1)
+        self.assertIn("must not be skipped here: another version", said)
+        self.assertEqual(said.splitlines()[-1], "0 passed, 1 failed, 1 skipped")
 
     def test_tests_are_chosen_by_name_and_by_folder(self) -> None:
         self.case("Suite.Good")

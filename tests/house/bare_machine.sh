@@ -51,6 +51,7 @@ cp /etc/resolv.conf /etc/hosts "$machine/etc"
 echo "deb $mirror $suite main" >"$machine/etc/apt/sources.list"
 printf '#!/bin/sh\nexit 101\n' >"$machine/usr/sbin/policy-rc.d"   # A package must not start a daemon that outlives this script.
 chmod +x "$machine/usr/sbin/policy-rc.d"
+echo force-unsafe-io >"$machine/etc/dpkg/dpkg.cfg.d/quick"   # No fsync after each file.
 rm -rf "$machine/srv/nines"
 git clone -q --no-local "$source" "$machine/srv/nines"
 

@@ -1,9 +1,10 @@
 """Headers compile alone: those changed since the commit in tests/house/linted, or with --all every one."""
 import concurrent.futures
+import shutil
 import subprocess
 import sys
 
-from lint_test import FLAGS, JOBS, SOURCE, changed_lines, files, linted_commit
+from lint_test import FLAGS, JOBS, SOURCE, changed_lines, files, linted_commit, require_debian_headers, skip
 
 
 def errors_in(header: str) -> str:
@@ -14,6 +15,11 @@ def errors_in(header: str) -> str:
 
 
 def main() -> int:
+    require_debian_headers()
+    if not shutil.which("clang++"):
+        skip("clang++ is not installed")
+    if "--all" in sys.argv and not (SOURCE / ".git").exists():
+        skip(f"{SOURCE} is not a git checkout")
     headers = files("*.hpp", ":!bench") if "--all" in sys.argv else [path for path in changed_lines(linted_commit()) if path.endswith(".hpp")]
     with concurrent.futures.ThreadPoolExecutor(JOBS) as pool:
         errors = {header: text for header, text in zip(headers, pool.map(errors_in, headers)) if text}

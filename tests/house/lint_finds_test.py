@@ -7,6 +7,8 @@ import sys
 import tempfile
 import unittest
 
+from lint_test import require_linters, skip
+
 HOUSE = pathlib.Path(__file__).parent
 GIT = ["git", "-c", "user.name=nobody", "-c", "user.email=nobody@example.org", "-c", "commit.gpgsign=false", "-c", "core.hooksPath=none"]
 
@@ -94,4 +96,7 @@ class Lint(unittest.TestCase):
 
 
 if __name__ == "__main__":
+    if not shutil.which("git"):
+        skip("git is not installed")
+    require_linters()
     unittest.main()

@@ -10,6 +10,7 @@ When --deep or --all finds nothing in changed lines, it writes the present commi
 """
 import collections
 import concurrent.futures
+import functools
 import hashlib
 import os
 import pathlib
@@ -29,7 +30,8 @@ CPP = ("*.cpp", "*.hpp", ":!bench")  # What a benchmark includes is installed fo
 # clang-tidy needs no build tree: our includes start at the source tree, Debian's libraries are below /usr/include.
 FLAGS = ["-std=c++20", "-ferror-limit=0", f"-I{SOURCE}", f"-I{SOURCE}/scenarios/package/released"]
 FLAGS += [f'-DNINES_SOURCE_DIR="{SOURCE}"', f'-DNINES_BINARY_DIR="{BINARY}"', '-DNINES_VERSION="0"']
-FLAGS += [f"-isystem{folder}" for folder in ("/usr/include/eigen3", "/usr/include/hdf5/serial", *pathlib.Path("/usr/lib").glob("*/openmpi/include"))]
+DEBIAN_HEADERS = ("/usr/include/eigen3", "/usr/include/hdf5/serial")
+FLAGS += [f"-isystem{folder}" for folder in (*DEBIAN_HEADERS, *pathlib.Path("/usr/lib").glob("*/openmpi/include"))]
 # How many states of a function the static analyzer visits, in each test run and with --deep. Its own default, 225,000, takes four times as long.
 SHORT, LONG = 4000, 20000
 
@@ -50,12 +52,34 @@ def skip(reason: str) -> NoReturn:
     sys.exit(77)
 
 
+@functools.cache
+def linter(name: str) -> str:
+    """The command of a linter. The test is skipped unless it has the version for which the rules are written."""
+    found = subprocess.run(["sh", pathlib.Path(__file__).with_name("linter.sh"), name], capture_output=True, text=True)
+    if found.returncode != 0:
+        skip(found.stdout.strip().removeprefix("skipped: "))
+    return found.stdout.strip()
+
+
+def require_debian_headers() -> None:
+    if not all(os.path.isdir(folder) for folder in DEBIAN_HEADERS):
+        skip("the libraries are not where Debian installs them")
+
+
+def require_linters() -> None:
+    require_debian_headers()
+    for name in ("clang-tidy", "flake8", "mypy"):
+        linter(name)
+
+
 def git(*arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(["git", "-c", "core.quotePath=off", *arguments], cwd=SOURCE, capture_output=True, text=True, errors="replace")
 
 
 def linted_commit() -> str:
     """The commit up to which everything is checked."""
+    if not shutil.which("git"):
+        skip("git is not installed")
     if git("rev-parse", "--git-dir").returncode != 0:
         skip(f"{SOURCE} is not a git checkout, so changed lines are unknown. " + git("rev-parse", "--git-dir").stderr.strip())
     commit = (SOURCE / "tests/house/linted").read_text().strip()
@@ -165,8 +189,8 @@ def clang_tidy(paths: list[str], nodes: int) -> list[Finding]:
             origins += [(path, number) for number in range(-1, text.count("\n") - len(origins))]
     batch = WORK / (hashlib.sha256(" ".join(paths).encode()).hexdigest()[:16] + ".cpp")
     batch.write_text(text)
-    command = ["clang-tidy", "--quiet", f"--config-file={SOURCE}/.clang-tidy", f"--header-filter=^{re.escape(str(SOURCE))}/", str(batch), "--", *FLAGS]
-    command += ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={nodes}"]
+    command = [linter("clang-tidy"), "--quiet", f"--config-file={SOURCE}/.clang-tidy", f"--header-filter=^{re.escape(str(SOURCE))}/", str(batch)]
+    command += ["--", *FLAGS, "-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={nodes}"]
     findings = run(command, r"^(/.+?):(\d+):\d+: (?:error|warning): (.+)$")
     batch.unlink()
     return [Finding(*origins[line], text) if path == str(batch) else Finding(os.path.relpath(path, SOURCE), line, text) for path, line, text in findings]
@@ -207,12 +231,12 @@ def check_python(paths: list[str]) -> list[Finding]:
 
     The package in analysis/python must pass mypy --strict.
     """
-    findings = run(["flake8", *paths], r"^(.+?):(\d+):\d+: (.+)$") if paths else []
+    findings = run([linter("flake8"), *paths], r"^(.+?):(\d+):\d+: (.+)$") if paths else []
     typed = [path for path in paths if not path.startswith("tests/")]
     package = [path for path in typed if path.startswith("analysis/python/")]
     for chosen, cache, options in (([path for path in typed if path not in package], "mypy", []), (package, "mypy-strict", ["--strict"])):
         if chosen:
-            findings += run(["mypy", "--no-error-summary", f"--cache-dir={WORK}/{cache}", *options, *chosen], r"^(.+?):(\d+): error: (.+)$")
+            findings += run([linter("mypy"), "--no-error-summary", f"--cache-dir={WORK}/{cache}", *options, *chosen], r"^(.+?):(\d+): error: (.+)$")
     return findings
 
 
@@ -233,10 +257,8 @@ def move_forward() -> None:
 
 
 def main(arguments: list[str]) -> int:
-    missing = [tool for tool in ("git", "clang-tidy", "flake8", "mypy") if not shutil.which(tool)]
-    if missing:
-        skip(f"not installed: {' '.join(missing)}. To install: apt-get install {' '.join(missing)}")
     commit = linted_commit()
+    require_linters()
     (WORK / "clean").mkdir(parents=True, exist_ok=True)
     changed, python = changed_lines(commit), files("*.py")
     deep = arguments in (["--deep"], ["--all"])

@@ -18,7 +18,7 @@ started=
 end() {
   status=$?
   trap - EXIT
-  [ $status = 0 ] || tail -n 20 "$folder"/*.log 2>/dev/null >&2 || true
+  [ $status = 0 ] || tail -n 20 "$folder"/*.log "$folder"/*.out >&2 || true
   for process in $started; do kill "$process" 2>/dev/null || true; done
   for process in $started; do wait "$process" 2>/dev/null || true; done
   cd /
