@@ -173,10 +173,10 @@ std::vector<GapSampler::Trial> GapSampler::draw(const Streams& streams, std::siz
     const auto& [which, lasts, phase, grows] = numbers[i];
     failure::Element element = elements[static_cast<std::size_t>(which * static_cast<double>(elements.size()))];
     if (fault.rollout) element = first_updated(plan_->site, *fault.rollout, element);
-    const failure::Element enclosing = fault.escalation ? failure::enclosing(plan_->site, element, fault.escalation->to) : element;
+    const failure::Element whole = fault.escalation ? failure::enclosing(plan_->site, element, fault.escalation->to) : element;
     // A lockout costs its own length and nothing else, so its mean length gives the mean cost without noise.
     const Duration length = fault.effect == Effect::cut_clients ? from_seconds(world::mean_repair_s(fault)) : fault.duration.sample(lasts);
-    trials.push_back({m, element, failure::struck(fault, element, enclosing, grows), length, share_of(phases, phase), stream.uniform({2, i})});
+    trials.push_back({m, element, failure::struck(fault, element, whole, grows), length, share_of(phases, phase), stream.uniform({2, i})});
   }
   return trials;
 }
