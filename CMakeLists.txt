@@ -46,6 +46,12 @@ target_compile_options(nines_options INTERFACE
 target_compile_options(nines_options INTERFACE -Wno-pedantic)   # The key of an event is an unsigned __int128, which -Wpedantic rejects.
 # With little optimisation, g++ 12 warns wrongly that the value of an empty std::optional is read.
 target_compile_options(nines_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+# The warnings of g++'s optimiser differ from release to release and are often wrong. They are errors only with g++ 12, which CI uses.
+if(NINES_WERROR AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  foreach(warning null-dereference array-bounds restrict stringop-overflow stringop-overread free-nonheap-object)
+    target_compile_options(nines_options INTERFACE -Wno-error=${warning})
+  endforeach()
+endif()
 # In a batch, g++ treats every file but the first as a header. It then warns about types with members from an anonymous namespace.
 target_compile_options(nines_options INTERFACE $<$<AND:$<CXX_COMPILER_ID:GNU>,$<BOOL:${NINES_BATCHES}>>:-Wno-subobject-linkage>)
 if(NINES_SANITIZE)

@@ -40,6 +40,8 @@ may_install() {
 
 # apt_install: installs the packages in $missing, or ends the script.
 apt_install() {
+  # Chromium needs a session bus. On a system without one, apt-get would choose the one that brings systemd and the daemon of the system bus.
+  case "$missing " in *" chromium "*) dpkg-query -W -f='${Provides}\n' | grep -q dbus-session-bus || missing="$missing dbus-x11" ;; esac
   say "Installing$missing"
   mkdir -p build
   # One source of packages that is out of order lets the update fail, although the others may have all that is needed.

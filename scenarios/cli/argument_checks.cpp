@@ -65,8 +65,9 @@ void check_submit(const Arguments& arguments, const Wrong& wrong) {
   if (arguments.answer_paths.empty()) wrong("where to? -o RESULT: the file that the shards and the merge write");
   if (submit.engine == Engine::kubernetes && submit.image.empty()) wrong("which image? --image NAME, one that has nines in its PATH");
   if (submit.engine != Engine::kubernetes && !submit.image.empty()) wrong("--image needs --engine kubernetes");
+  if (submit.engine != Engine::kubernetes && !submit.storage_class.empty()) wrong("--storage-class needs --engine kubernetes");
   if (!arguments.operands.empty() && arguments.operands.front() == "-") wrong("the shards cannot read this standard input: give a file or a name");
-  std::string script = arguments.canonical() + submit.image;
+  std::string script = arguments.canonical() + submit.image + submit.storage_class;
   for (const std::string& path : arguments.answer_paths) script += path;
   if (std::any_of(script.begin(), script.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; }))
     wrong("a script cannot contain line breaks or other control characters");

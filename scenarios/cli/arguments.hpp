@@ -113,6 +113,7 @@ struct SubmitOptions {
   std::optional<Engine> engine;
   std::uint32_t shards = 0;
   std::string image;
+  std::string storage_class;  // Of a volume that several nodes can mount. Empty: the default class, and one node.
 };
 
 struct ImportOptions {

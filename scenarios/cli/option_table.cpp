@@ -182,6 +182,7 @@ std::vector<Option> options_into(Arguments& a) {
       {"engine", "KIND", "slurm (a job array) or kubernetes (an Indexed Job)", of_submit, choice(a.submit.engine, "slurm kubernetes")},
       {"shards", "N", "how many parts; each should take at least half a minute", of_submit, whole(a.submit.shards, 2u, most_shards)},
       {"image", "NAME", "the container image, with nines in its PATH", of_submit, text(a.submit.image)},
+      {"storage-class", "NAME", "a class of shared file systems, so that pods run on several nodes (default: one node)", of_submit, text(a.submit.storage_class)},
       {"write", "FILE", "write the cheapest design that meets every expectation to FILE, as a scenario", of_sweep, text(a.write), Option::in_output},
       {"metrics", "METRIC,...", "the columns of the table: metrics such as failover.p99, or sections such as load", of_sweeps,
        list(

@@ -10,14 +10,14 @@
 namespace nines::scenarios {
 namespace {
 
-std::atomic<bool> asked{false};
+std::atomic<bool> got_signal{false};
 static_assert(std::atomic<bool>::is_always_lock_free, "a signal handler sets it");
 
 }  // namespace
 
 void listen_to_signals() {
   struct sigaction action {};
-  action.sa_handler = [](int) { asked = true; };
+  action.sa_handler = [](int) { got_signal = true; };
   action.sa_flags = static_cast<int>(SA_RESETHAND);
   sigemptyset(&action.sa_mask);
   sigaction(SIGINT, &action, nullptr);
@@ -30,7 +30,7 @@ void listen_to_signals() {
   sigaction(SIGHUP, &action, nullptr);
 }
 
-bool stop_asked() { return asked; }
+bool stop_asked() { return got_signal; }
 
 bool is_terminal(int descriptor) {
   const char* terminal = std::getenv("TERM");

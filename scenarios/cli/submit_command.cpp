@@ -41,6 +41,7 @@ std::string submitted(const Arguments& arguments) {
   append_answer_paths(words, arguments);
   words.insert(words.end(), {"--engine", Enum<Engine>::word(*arguments.submit.engine), "--shards", std::to_string(arguments.submit.shards)});
   if (!arguments.submit.image.empty()) words.insert(words.end(), {"--image", arguments.submit.image});
+  if (!arguments.submit.storage_class.empty()) words.insert(words.end(), {"--storage-class", arguments.submit.storage_class});
   return shell_line(words);
 }
 
@@ -128,8 +129,12 @@ std::string pod(const Arguments& arguments, const Words& command, const std::str
   out += "  template:\n";
   out += "    metadata: {labels: " + label + "}\n";
   out += "    spec:\n";
-  out += "      affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: " + label +
-         "}, topologyKey: kubernetes.io/hostname}]}}\n";
+  if (arguments.submit.storage_class.empty()) {
+    out += "      affinity:\n";
+    out += "        podAffinity:\n";
+    out += "          requiredDuringSchedulingIgnoredDuringExecution:\n";
+    out += "            - {labelSelector: {matchLabels: " + label + "}, topologyKey: kubernetes.io/hostname}\n";
+  }
   out += "      restartPolicy: Never\n";
   out += "      containers:\n";
   out += "        - name: nines\n";
@@ -140,6 +145,24 @@ std::string pod(const Arguments& arguments, const Words& command, const std::str
   out += "          resources: {requests: {cpu: \"" + jobs + "\"}}\n";
   out += "          volumeMounts: [{name: work, mountPath: /work}]\n";
   out += "      volumes: [{name: work, persistentVolumeClaim: {claimName: " + name_of(arguments) + "}}]\n";
+  return out;
+}
+
+// The default storage classes of the large clouds are disks that only one node can mount. EBS refuses a claim for ReadWriteMany.
+std::string volume_claim(const Arguments& arguments) {
+  const std::string& storage_class = arguments.submit.storage_class;
+  std::string out;
+  if (storage_class.empty()) {
+    out += "# The volume has the default storage class, which is usually a disk for one node. All pods therefore run on one node.\n";
+    out += "# For several nodes, add --storage-class NAME: a class of shared file systems such as EFS, Filestore, Azure Files or NFS.\n";
+  }
+  out += "apiVersion: v1\n";
+  out += "kind: PersistentVolumeClaim\n";
+  out += "metadata: {name: " + name_of(arguments) + "}\n";
+  out += "spec:\n";
+  out +=
+      storage_class.empty() ? "  accessModes: [ReadWriteOnce]\n" : "  accessModes: [ReadWriteMany]\n  storageClassName: " + yaml(storage_class) + "\n";
+  out += "  resources: {requests: {storage: 10Gi}}\n";
   return out;
 }
 
@@ -159,17 +182,7 @@ std::string kubernetes_manifest(const Arguments& arguments) {
   out += "#\n";
   out += "# Needs Kubernetes 1.33, in which backoffLimitPerIndex and the action FailIndex are stable. All pods mount the volume as /work.\n";
   out += "# It must contain all files of the sweep, and the scenario unless it is built into nines.\n";
-  out += "#\n";
-  out += "# The volume has the default storage class. That is usually a disk for one node, such as EBS, so all pods run on one node.\n";
-  out += "# To use several nodes, set storageClassName to a class of shared file systems (EFS, Filestore, Azure Files, NFS),\n";
-  out += "# change ReadWriteOnce to ReadWriteMany, and delete both lines 'affinity'. A cluster without a default class also needs the name.\n";
-  out += "apiVersion: v1\n";
-  out += "kind: PersistentVolumeClaim\n";
-  out += "metadata: {name: " + name + "}\n";
-  out += "spec:\n";
-  out += "  # storageClassName: NAME\n";
-  out += "  accessModes: [ReadWriteOnce]\n";
-  out += "  resources: {requests: {storage: 10Gi}}\n";
+  out += volume_claim(arguments);
   out += "---\n";
   out += "apiVersion: batch/v1\n";
   out += "kind: Job\n";
@@ -220,7 +233,8 @@ Exit submit(const Arguments& arguments) {
     log_error("'" + path + "' is not in the volume that the pods mount: use a path relative to this volume");
     return Exit::usage;
   }
-  if (!arguments.quiet) log_plain("All pods will run on one node. The top of the manifest says how to use several.\n");
+  if (!arguments.quiet && arguments.submit.storage_class.empty())
+    log_plain("All pods will run on one node. For several nodes, name a class of shared file systems with --storage-class.\n");
   return print(kubernetes_manifest(arguments));
 }
 

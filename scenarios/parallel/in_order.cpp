@@ -6,6 +6,8 @@
 #include <map>
 #include <mutex>
 
+// Boost 1.74 would use std::result_of, which C++20 has removed and libc++ lacks.
+#define BOOST_ASIO_HAS_STD_INVOKE_RESULT 1
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
 

@@ -10,7 +10,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 constexpr double enough_s = 2;
-constexpr std::size_t most_tried = 16;
+constexpr std::size_t most_timed = 16;
 
 // Estimates the seconds for all units from a few units, which are distributed over the whole list.
 double tried(const Points& points, const Survey& survey, const std::vector<Unit>& units, std::uint64_t& count) {
@@ -22,7 +22,7 @@ double tried(const Points& points, const Survey& survey, const std::vector<Unit>
   for (const Unit& unit : units) all += weight(unit);
   const auto start = Clock::now();
   double seconds = 0;
-  for (std::size_t i = 0; i < std::min(most_tried, units.size()) && (i == 0 || seconds < enough_s); ++i) {
+  for (std::size_t i = 0; i < std::min(most_timed, units.size()) && (i == 0 || seconds < enough_s); ++i) {
     // Multiples of the golden ratio, modulo 1, are evenly distributed.
     const double at = std::fmod(0.5 + static_cast<double>(i) * 0.6180339887498949, 1.0);
     const Unit& unit = units[static_cast<std::size_t>(at * static_cast<double>(units.size()))];

@@ -112,7 +112,7 @@ class Installing(Machine):
         for command, expected in (("sh tests/run.sh", False), ("sh tests/run.sh --all", True), ("bash .ci/run", True)):
             self.install()
             self.call(command)
-            self.assertIn("libgtest-dev", self.installed)
+            self.assertLessEqual({"libgtest-dev", "dbus-x11"}, self.installed)
             self.assertEqual(any(re.search("slurm|munge", name) for name in self.installed), expected, command)
             self.assertIn("tests/run.py build/test build/asan build/tsan", self.calls)
         self.assertRegex("house.lint", re.search("--must-run (.*)", self.calls)[1])

@@ -128,6 +128,18 @@ for end in "SuccessCriteriaMet Complete" "FailureTarget Failed"; do
 done
 rm bin/sleep
 
+expect 0 "a shared file system" "$NINES" submit "$@" --engine kubernetes --image i --storage-class efs
+python3 - <<'PY' || fail "the pods of a shared file system cannot use several nodes"
+import yaml
+claim, *jobs = yaml.safe_load_all(open("out"))
+assert (claim["spec"]["accessModes"], claim["spec"]["storageClassName"]) == (["ReadWriteMany"], "efs")
+assert ["affinity" in job["spec"]["template"]["spec"] for job in jobs] == [False, False]
+PY
+! grep -q "one node" out err || fail "a shared file system is said to need one node"
+expect 0 "the default storage class" "$NINES" submit "$@" --engine kubernetes --image i
+says err "All pods will run on one node"
+expect 2 "a storage class for Slurm" "$NINES" submit "$@" --engine slurm --storage-class efs
+
 # A pod reads its part of the sweep from environment variables.
 rm -rf ./*.h5 ./*.journal
 expect 0 "a pod" env JOB_COMPLETION_INDEX=1 NINES_SHARDS=3 "$NINES" sweep "it's big.yaml" -o pod.h5 --resume

@@ -2,14 +2,14 @@
 # The script of `nines submit --engine slurm` under a real Slurm of one node, started for this test and ended with it: the merged result has the bytes
 # of one thread, and a task that is submitted again does nothing twice.
 . "$(dirname "$0")/sweeps.sh"
-for program in slurmctld slurmd sbatch squeue scontrol munged mungekey munge; do
+for program in slurmctld slurmd sbatch squeue scontrol scancel sinfo munged mungekey munge; do
   if ! PATH="$PATH:/usr/sbin" command -v $program >/dev/null 2>&1; then
-    echo "$program is not installed"
+    echo "skipped: $program is not installed; tests/run.sh --all installs Slurm"
     exit 77
   fi
 done
 if [ "$(id -u)" != 0 ]; then
-  echo "slurmd runs tasks for others, and this is not root"
+  echo "skipped: slurmd needs root"
   exit 77
 fi
 PATH="$PATH:/usr/sbin"
@@ -28,13 +28,13 @@ end() {
 trap end EXIT
 trap 'exit 1' INT TERM
 
-# until_it WHAT SECONDS COMMAND...: asked ten times a second.
+# until_it WHAT SECONDS COMMAND...: repeats the command until it succeeds. Fails when the time is up or a daemon has ended.
 until_it() {
-  what=$1 tries=$(($2 * 10))
+  what=$1 deadline=$(($(date +%s) + $2))
   shift 2
   while ! "$@" >/dev/null 2>&1; do
-    tries=$((tries - 1))
-    [ $tries -gt 0 ] || fail "$what"
+    for process in $started; do kill -0 "$process" 2>/dev/null || fail "$what: a daemon has ended"; done
+    [ "$(date +%s)" -lt $deadline ] || fail "$what"
     sleep 0.1
   done
 }
@@ -47,6 +47,12 @@ for one in held:
     one.bind(("127.0.0.1", 0))
 print(*[one.getsockname()[1] for one in held])')
 host=$(hostname -s)
+# Slurm listens either on the address of the host's name or on all addresses. The first is enough if it is a loopback address.
+address=$(getent ahostsv4 "$(hostname)" | awk 'NR == 1 { print $1 }')
+case $address in
+  127.*) listening=CommunicationParameters=NoInAddrAny,NoCtldInAddrAny ;;
+  *) address=127.0.0.1 listening= ;;
+esac
 chmod 755 "$folder"
 mkdir state spool munge
 chmod 755 munge
@@ -59,7 +65,8 @@ until_it "munged does not answer" 20 munge --socket="$folder/munge/socket" --no-
 export SLURM_CONF="$folder/slurm.conf"
 cat >slurm.conf <<CONF
 ClusterName=nines
-SlurmctldHost=$host(127.0.0.1)
+SlurmctldHost=$host($address)
+$listening
 SlurmUser=root
 AuthType=auth/munge
 AuthInfo=socket=$folder/munge/socket
@@ -79,18 +86,23 @@ AccountingStorageType=accounting_storage/none
 MpiDefault=none
 SwitchType=switch/none
 ReturnToService=2
+SlurmdParameters=config_overrides
 SelectType=select/cons_tres
 SelectTypeParameters=CR_Core
 SchedulerParameters=sched_interval=1,bf_interval=1,batch_sched_delay=0
-NodeName=$host NodeAddr=127.0.0.1 CPUs=2 Sockets=1 CoresPerSocket=2 ThreadsPerCore=1 RealMemory=500 State=UNKNOWN
+NodeName=$host NodeAddr=$address CPUs=2 Sockets=1 CoresPerSocket=2 ThreadsPerCore=1 RealMemory=500 State=UNKNOWN
 PartitionName=debug Nodes=$host Default=YES MaxTime=INFINITE State=UP
 CONF
+# slurmd detects the version of cgroups even if no plugin uses them, and ends if none are mounted, as in a chroot. Slurm 24.05 can turn them off.
+# Earlier releases skip the detection if a version is named, and the plugin of version 1 does nothing until it is used.
+release=$(slurmd -V | sed 's/^[^0-9]*\([0-9]*\).*/\1/')
+if [ "$release" -ge 24 ]; then echo CgroupPlugin=disabled; else echo CgroupPlugin=cgroup/v1; fi >cgroup.conf
 slurmctld -D >slurmctld.out 2>&1 &
 started="$! $started"
 slurmd -D -N "$host" >slurmd.out 2>&1 &
 started="$! $started"
 node_is_idle() { sinfo -h -o %t 2>/dev/null | grep -qx idle; }
-until_it "no node comes up" 30 node_is_idle
+until_it "no node comes up" 60 node_is_idle
 
 mkdir bin
 ln -s "$NINES" bin/nines
@@ -113,6 +125,11 @@ cp shards.h5.journal/2-of-3.journal before
 sed -n "/<<'TASK'/,/^TASK/p" script.sh | sed '1d;$d' >task.sh
 sbatch --wait --array=1 task.sh >/dev/null || fail "a task that is submitted again fails: $(cat slurm-*.out)"
 cmp before shards.h5.journal/2-of-3.journal || fail "a task that is submitted again does its part again"
+
+# More shards than an array may have tasks: Slurm accepts the script. The jobs are held and cancelled, because 1,000 tasks take minutes.
+nines submit simulated.yaml -o many.h5 --engine slurm --shards 20000 -q | sed 's/sbatch --parsable/& --hold/' >many.sh
+jobs=$(sh many.sh) || fail "Slurm's default limits refuse 20,000 shards: $jobs"
+scancel $jobs
 
 # A scenario that becomes invalid: its tasks end with 3, nobody tries again, and there is no merge.
 rm shards.h5

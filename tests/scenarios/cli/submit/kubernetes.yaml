@@ -8,15 +8,12 @@
 #
 # Needs Kubernetes 1.33, in which backoffLimitPerIndex and the action FailIndex are stable. All pods mount the volume as /work.
 # It must contain all files of the sweep, and the scenario unless it is built into nines.
-#
-# The volume has the default storage class. That is usually a disk for one node, such as EBS, so all pods run on one node.
-# To use several nodes, set storageClassName to a class of shared file systems (EFS, Filestore, Azure Files, NFS),
-# change ReadWriteOnce to ReadWriteMany, and delete both lines 'affinity'. A cluster without a default class also needs the name.
+# The volume has the default storage class, which is usually a disk for one node. All pods therefore run on one node.
+# For several nodes, add --storage-class NAME: a class of shared file systems such as EFS, Filestore, Azure Files or NFS.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: nines-results-1}
 spec:
-  # storageClassName: NAME
   accessModes: [ReadWriteOnce]
   resources: {requests: {storage: 10Gi}}
 ---
@@ -37,7 +34,10 @@ spec:
   template:
     metadata: {labels: {nines/sweep: nines-results-1}}
     spec:
-      affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {nines/sweep: nines-results-1}}, topologyKey: kubernetes.io/hostname}]}}
+      affinity:
+        podAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {labelSelector: {matchLabels: {nines/sweep: nines-results-1}}, topologyKey: kubernetes.io/hostname}
       restartPolicy: Never
       containers:
         - name: nines
@@ -59,7 +59,10 @@ spec:
   template:
     metadata: {labels: {nines/sweep: nines-results-1}}
     spec:
-      affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {nines/sweep: nines-results-1}}, topologyKey: kubernetes.io/hostname}]}}
+      affinity:
+        podAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {labelSelector: {matchLabels: {nines/sweep: nines-results-1}}, topologyKey: kubernetes.io/hostname}
       restartPolicy: Never
       containers:
         - name: nines
