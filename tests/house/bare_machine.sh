@@ -53,13 +53,12 @@ printf '#!/bin/sh\nexit 101\n' >"$machine/usr/sbin/policy-rc.d"   # A package mu
 chmod +x "$machine/usr/sbin/policy-rc.d"
 echo force-unsafe-io >"$machine/etc/dpkg/dpkg.cfg.d/quick"   # No fsync after each file.
 rm -rf "$machine/srv/nines"
+mkdir -p "$machine/srv/root" "$machine/srv/$user"
 git clone -q --no-local "$source" "$machine/srv/nines"
 
 # in_machine USER COMMAND: runs a command at the top of the clone. Its mounts are in a namespace of their own and end with it.
-# The machine's root is a mount point, as on a real one: Chromium's sandbox and `unshare` need that.
+# The machine's root folder is a mount point, as on a real one.
 in_machine() {
-  home=/home/$1
-  [ "$1" != root ] || home=/root
   unshare --mount sh -ec '
     mount --bind "$0" "$0"
     mount -t proc proc "$0/proc"
@@ -67,7 +66,7 @@ in_machine() {
     mount -t tmpfs tmpfs "$0/dev/shm"
     mount -t devpts -o newinstance,ptmxmode=666 devpts "$0/dev/pts"
     exec chroot "$@"' "$machine" --userspec="$1:$1" "$machine" \
-    env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME="$home" \
+    env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME="/srv/$1" \
     ${http_proxy:+http_proxy="$http_proxy"} ${https_proxy:+https_proxy="$https_proxy"} sh -ec "cd /srv/nines; $2"
 }
 
@@ -82,7 +81,7 @@ check() {
 install() { check root ". scenarios/prepare.sh; install_packages $1"; }
 
 # hand_over: gives the clone to the user, who is created if need be.
-hand_over() { in_machine root "id $user >/dev/null 2>&1 || useradd --create-home $user; chown -R $user: ."; }
+hand_over() { in_machine root "id $user >/dev/null 2>&1 || useradd --home-dir /srv/$user $user; chown -R $user: . /srv/$user"; }
 
 configure() {
   for preset in "$@"; do check $user ". scenarios/prepare.sh; quietly build/$preset.configure.log cmake --preset $preset"; done
