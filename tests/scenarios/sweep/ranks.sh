@@ -11,7 +11,7 @@ fi
 ranks() {
   count=$1
   shift
-  OMPI_MCA_plm=isolated OMPI_MCA_rmaps_base_oversubscribe=1 OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 timeout 120 mpirun -n "$count" --bind-to none "$@"
+  OMPI_MCA_plm=isolated OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 timeout 120 mpirun --oversubscribe -n "$count" --bind-to none "$@"
 }
 
 # same_bytes KIND: three ranks do what one process does, and speak as one.
