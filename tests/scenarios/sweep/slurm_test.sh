@@ -126,10 +126,14 @@ sed -n "/<<'TASK'/,/^TASK/p" script.sh | sed '1d;$d' >task.sh
 sbatch --wait --array=1 task.sh >/dev/null || fail "a task that is submitted again fails: $(cat slurm-*.out)"
 cmp before shards.h5.journal/2-of-3.journal || fail "a task that is submitted again does its part again"
 
-# More shards than an array may have tasks: Slurm accepts the script. The jobs are held and cancelled, because 1,000 tasks take minutes.
-nines submit simulated.yaml -o many.h5 --engine slurm --shards 20000 -q | sed 's/sbatch --parsable/& --hold/' >many.sh
-jobs=$(sh many.sh) || fail "Slurm's default limits refuse 20,000 shards: $jobs"
+# More shards than an array may have tasks: Slurm accepts the script. Only one task is released, because 1,000 would take minutes.
+nines submit simulated.yaml -o many.h5 --engine slurm --shards 2000 -q | sed 's/sbatch --parsable/& --hold/' >many.sh
+jobs=$(sh many.sh) || fail "Slurm's default limits refuse 2,000 shards: $jobs"
+scontrol release "${jobs% *}_1"
+has_ended() { [ "$(state "$1")" = JobState=COMPLETED ]; }
+until_it "a task with two shards does not end" 60 has_ended "${jobs% *}_1"
 scancel $jobs
+[ "$(echo $(ls many.h5.journal | sort -n))" = "2-of-2000.journal 1002-of-2000.journal" ] || fail "journals of one task: $(ls many.h5.journal)"
 
 # A scenario that becomes invalid: its tasks end with 3, nobody tries again, and there is no merge.
 rm shards.h5
