@@ -196,7 +196,10 @@ std::optional<ProductValue> find_value(const SeenProgram& program, std::string_v
 std::string scenario_value(Unit unit, const std::string& text) {
   if (unit == Unit::pre_vote) return text == "true" ? "freshness" : text == "false" ? "\"off\"" : "";
   if (unit == Unit::rack_awareness) return text == "true" ? "across-zones" : text == "false" ? "random" : "";
-  if (unit == Unit::sync) return text == "always" ? "0s" : "";
+  if (unit == Unit::sync) {
+    const double interval_s = text.ends_with('m') ? 60 * read_number(text.substr(0, text.size() - 1)).value_or(0) : read_seconds(text).value_or(0);
+    return text == "always" ? "0s" : interval_s >= 0.001 && interval_s <= 3600 ? std::to_string(std::llround(1000 * interval_s)) + "ms" : "";
+  }
   const auto number = read_number(text);
   if (!number || *number < 1 || *number > 1e15) return {};
   const auto whole = static_cast<std::int64_t>(*number);
@@ -277,6 +280,14 @@ void read_settings(const SeenProgram& member, std::span<const SourceFile> files,
   }
 }
 
+// "3" for rabbitmq:3-management. Empty unless the tag names only a major release.
+std::string major_release_of(const Node& image, const Image& parts) {
+  if (!image.text.starts_with(parts.repository + ':')) return {};
+  const std::string tag = image.text.substr(parts.repository.size() + 1);
+  std::string major = tag.substr(0, tag.find_first_of("-@"));
+  return major.size() <= 2 && std::all_of(major.begin(), major.end(), is_digit) ? major : std::string();
+}
+
 void choose_profile(const SeenProgram& member, const KnownProduct& product, Deployment& deployment) {
   const Node* image = member.container->find("image");
   const Image parts = member.image();
@@ -284,7 +295,15 @@ void choose_profile(const SeenProgram& member, const KnownProduct& product, Depl
   const bool has_own_numbers = parts.name.starts_with("cp-") || parts.repository.find("strimzi") != std::string::npos;
   const std::string release = has_own_numbers ? std::string() : parts.release, title(product.title);
   deployment.profile = {std::string(product.profile), assumed("the files name no release of ") + title};
-  if (image == nullptr || release.empty()) return;
+  if (image == nullptr) return;
+  if (release.empty()) {
+    const std::string major = has_own_numbers ? std::string() : major_release_of(*image, parts);
+    if (major.empty() || product.releases.empty()) return;
+    deployment.profile.how = assumed("the files name only the major release of ") + title;
+    if (!product.releases.starts_with(major + '.'))
+      deployment.warnings.push_back({image->place, title + ' ' + major + " has no profile; the scenario uses " + deployment.profile.value});
+    return;
+  }
   deployment.profile = {std::string(product.profile), origin_of(*image, harmless(image->text)), image->place, true};
   const std::size_t dot = std::min(release.find('.'), release.size());
   const ReleaseNumber number{read_whole(release.substr(0, dot)).value_or(0), read_whole(release.substr(std::min(dot + 1, release.size()))).value_or(0)};
@@ -405,10 +424,17 @@ Result<void> read_product(const SeenProgram& member, std::span<const SourceFile>
     return {};
   }
   if (!deployment.partitions.is_given) deployment.partitions = {members.value, assumed("one Raft group for each node")};
-  if (!deployment.replication.is_given) deployment.replication = {members.value < 3 ? 1 : 3, assumed("the usual replication of ") + title};
+  // RabbitMQ puts a quorum queue on all nodes if there are fewer than three. The others need three nodes to replicate.
+  const bool is_rabbitmq = member.role == Role::rabbitmq;
+  const int usual = members.value >= 3 ? 3 : is_rabbitmq ? members.value : 1;
+  if (!deployment.replication.is_given) deployment.replication = {usual, assumed("the usual replication of ") + title};
+  if (is_rabbitmq || member.role == Role::nats)
+    deployment.warnings.push_back({members.place, is_rabbitmq ? "the scenario is about quorum queues; classic queues are not replicated"
+                                                              : "a stream of NATS has one replica unless its creator asks for more"});
   deployment.warnings.push_back(
       {members.place, title + " creates its Raft groups at run time. The scenario has " + std::to_string(deployment.partitions.value) + " with " +
-                          std::to_string(deployment.replication.value) + " replicas each; correct cluster.partitions and cluster.replication"});
+                          std::to_string(deployment.replication.value) + (deployment.replication.value == 1 ? " replica" : " replicas") +
+                          " each; correct cluster.partitions and cluster.replication"});
   return {};
 }
 

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/import/rabbitmq_operator.hpp"
 #include "scenarios/import/strimzi.hpp"
 #include "scenarios/text/quantity.hpp"
 
@@ -205,6 +206,7 @@ Result<std::vector<SeenProgram>> declared_programs(const Lists& lists, MadeNodes
   for (const Node* resource : lists.others)
     for (const Operated& kind : operated)
       if (auto added = add_operated(*resource, kind, programs); !added) return fail(std::move(added.error()));
+  if (auto added = add_rabbitmq_clusters(lists.others, made, programs); !added) return fail(std::move(added.error()));
   if (auto added = add_strimzi(lists.others, made, programs); !added) return fail(std::move(added.error()));
   return programs;
 }

@@ -240,6 +240,29 @@ TEST(ImportProducts, KnowsEveryProductThatHasAProfile) {
   EXPECT_THAT(import_text(workload("web", 3, "image: nginx")).errors, HasSubstr("none of these resources runs a broker"));
 }
 
+TEST(ImportProducts, ReadsTheResourceOfRabbitMqsOperator) {
+  const std::string head = "apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: mq}\n";
+  EXPECT_THAT(import_text(head).text, AllOf(HasSubstr("profile: rabbitmq-4"), HasSubstr("brokers: 1"), HasSubstr("10Gi")));
+  const std::string spec = R"(spec:
+  replicas: 5
+  persistence: {storage: 200Gi}
+  rabbitmq:
+    additionalConfig: |
+      quorum_queue.initial_cluster_size = 5
+)";
+  EXPECT_THAT(import_text(head + spec).text, AllOf(HasSubstr("brokers: 5"), HasSubstr("replication: 5"), HasSubstr("200Gi")));
+  EXPECT_THAT(import_text(head + spec + workload("mq-server", 3, "image: rabbitmq")).text, HasSubstr("brokers: 3"));
+  EXPECT_THAT(import_text(head + "spec: {replicas: many}\n").errors, HasSubstr("RabbitmqCluster mq"));
+}
+
+TEST(ImportProducts, ReadsMajorReleasesSyncIntervalsAndPairsOfNodes) {
+  EXPECT_THAT(import_text(workload("mq", 3, "image: 'rabbitmq:3-management'")).warnings, HasSubstr("RabbitMQ 3 has no profile"));
+  EXPECT_THAT(import_text(workload("mq", 3, "image: 'rabbitmq:4-management'")).warnings, testing::Not(HasSubstr("has no profile")));
+  EXPECT_THAT(import_text(workload("mq", 2, "image: rabbitmq")).text, HasSubstr("replication: 2"));
+  EXPECT_THAT(import_text(workload("js", 3, "image: nats, args: [-js, --sync_interval=10s]")).text, HasSubstr("flushDelay: 10000ms"));
+  EXPECT_THAT(import_text(workload("js", 3, "image: nats, args: [-js, --sync_interval=1m]")).text, HasSubstr("flushDelay: 60000ms"));
+}
+
 TEST(ImportProducts, TakesTheControllersOfStrimzi) {
   const std::string head = "---\napiVersion: kafka.strimzi.io/v1beta2\nkind: ";
   const std::string kafka =
