@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "analysis/report/format.hpp"
+#include "analysis/report/rewording.hpp"
 #include "analysis/stats/text.hpp"
 #include "models/workload/capacity.hpp"
 #include "sim/base/characters.hpp"
@@ -159,6 +160,9 @@ std::vector<Chapter> chapters(const Report& report) {
     add_headline(chapter, nines, all, minutes, others);
     std::stable_sort(chapter.bars.begin(), chapter.bars.end(), [](const Bar& x, const Bar& y) { return x.share > y.share; });
     for (const std::string& mode : unseen) chapter.unseen += (chapter.unseen.empty() ? "" : ", ") + mode;
+    const ProductWords words = table_words(report.subject);
+    for (std::string& line : chapter.headline) line = reworded(line, words);
+    for (Section& section : chapter.sections) section.title = reworded(section.title, words);
     out.push_back(std::move(chapter));
     begin = end;
   }

@@ -3,12 +3,13 @@
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/report.hpp"
+#include "analysis/report/rewording.hpp"
 #include "analysis/report/short_answer.hpp"
 
 namespace nines::analysis {
 namespace {
 
-void add_chapter(std::string& out, const Chapter& chapter) {
+void add_chapter(std::string& out, const Chapter& chapter, const ProductWords& words) {
   if (!chapter.cluster.empty()) out += "### " + escaped(chapter.cluster) + "\n\n";
   for (std::size_t line = 0; line < chapter.headline.size(); ++line) {
     out += line == 0 ? "**" + chapter.headline[line] + "**" : "<br>" + escaped(chapter.headline[line]);
@@ -24,8 +25,8 @@ void add_chapter(std::string& out, const Chapter& chapter) {
   for (const Section& section : chapter.sections) {
     for (const Metric* metric : section.rows) {
       const Cells shown = cells(*metric);
-      out += "| `" + plain(without_cluster(metric->name)) + "` | " + meaning_of(*metric) + " | " + shown.value + " | " + shown.range +
-             (bands ? " | " + shown.band : "") + " | " + escaped(metric->method) + " |\n";
+      out += "| `" + plain(without_cluster(metric->name)) + "` | " + reworded(meaning_of(*metric), words) + " | " + shown.value + " | " +
+             shown.range + (bands ? " | " + shown.band : "") + " | " + escaped(reworded(metric->method, words)) + " |\n";
     }
   }
   if (!chapter.bars.empty()) out += "\n| downtime by the fault that began it | share | 95 % interval, or outages |\n|---|---:|---|\n";
@@ -40,7 +41,7 @@ std::string markdown(const Report& report) {
   std::string out = markdown(short_answer(report), from.scenario);
   if (!from.question.empty()) out += escaped(from.question) + "\n\n";
   for (const Chapter& chapter : chapters(report)) {
-    add_chapter(out, chapter);
+    add_chapter(out, chapter, table_words(report.subject));
     out += '\n';
   }
   for (const Expectation& expectation : report.expectations) {

@@ -5,6 +5,7 @@
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/report.hpp"
+#include "analysis/report/rewording.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -56,15 +57,15 @@ class Chosen {
   const std::vector<std::string>* sections_;
 };
 
-void add_sections(std::string& out, const Chapter& chapter, const Paint& paint) {
+void add_sections(std::string& out, const Chapter& chapter, const ProductWords& words, const Paint& paint) {
   struct Row {
     std::string name, meaning;
     Cells cells;
     std::string method;
   };
   std::size_t names = 0, meanings = 0, values = 5, ranges = 13, bands = 0;
-  const auto row_of = [](const Metric& metric) {
-    return Row{plain(without_cluster(metric.name)), meaning_of(metric), cells(metric), plain(metric.method)};
+  const auto row_of = [&](const Metric& metric) {
+    return Row{plain(without_cluster(metric.name)), reworded(meaning_of(metric), words), cells(metric), reworded(plain(metric.method), words)};
   };
   for (const Section& section : chapter.sections) {
     for (const Metric* metric : section.rows) {
@@ -149,7 +150,7 @@ std::string figures(const Report& report, Color color, const std::vector<std::st
              '\n';
     }
     if (chapter.has_bands && !chapter.headline.empty()) out += "  " + paint.dim(bands_explained) + '\n';
-    add_sections(out, chapter, paint);
+    add_sections(out, chapter, table_words(report.subject), paint);
     add_bars(out, chapter, paint);
   }
   if (!report.expectations.empty() && chosen.has("checks")) {

@@ -31,11 +31,12 @@ std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
   for (const analysis::Alarm& alarm : advice.report.raised) lines.push_back("ATTENTION: " + alarm.text);
   for (const std::string& warning : advice.warnings) lines.push_back("Note: " + warning);
   for (const Reason& line : business_lines(advice.needs)) lines.push_back(line.subject + ": " + line.words);
-  lines.insert(
-      lines.end(),
-      {"", "Available: " + (std::isfinite(choice.down_minutes) ? analysis::percent_up(1 - choice.down_minutes / minutes_a_year) + " of the time" : "not known"),
-       "Carried:   " + analysis::rate_said(choice.figures.healthy) + words.say(" when all {broker}s run"),
-       "           " + analysis::rate_said(choice.always_carried) + words.say(" if one {broker} also leads every {partition} that it has a replica of")});
+  lines.insert(lines.end(),
+               {"", "Available: " + (std::isfinite(choice.down_minutes) ? analysis::percent_up(1 - choice.down_minutes / minutes_a_year) + " of the time" : "not known"),
+                "Carried:   " + analysis::rate_said(choice.figures.healthy) + words.say(" when all {broker}s run"),
+                "           " + analysis::rate_said(choice.always_carried) +
+                    words.say(product_of(advice.needs).is_one_group ? " at least, whichever {broker} leads"
+                                                                    : " if one {broker} also leads every {partition} that it has a replica of")});
   if (choice.left.per_s > 0) lines.insert(lines.end() - 1, "           " + analysis::rate_said(choice.left.per_s) + " without a " + choice.left.lost);
   if (std::isfinite(choice.figures.cost)) lines.push_back("Cost:      " + analysis::money_said(choice.figures.cost, advice.currency) + " a month");
   lines.insert(lines.end(),

@@ -24,7 +24,8 @@ bool is_as_large(const MachineType& type, const RecommendedSize& size) {
   return type.cores >= size.cores && (type.memory_bytes == 0 || type.memory_bytes >= size.memory_bytes);
 }
 
-std::optional<Reason> vendor_line(const Scenario& scenario, const Cluster& cluster, const Needs& needs) {
+std::optional<Reason> vendor_line(const Candidate& choice, const Cluster& cluster, const Needs& needs) {
+  const Scenario& scenario = choice.evaluation->scenario();
   const RecommendedSize* size = recommended_size(needs);
   if (size == nullptr) return std::nullopt;
   std::vector<std::string> parts;
@@ -33,8 +34,10 @@ std::optional<Reason> vendor_line(const Scenario& scenario, const Cluster& clust
   const bool is_met = std::all_of(scenario.topology.pools.begin(), scenario.topology.pools.end(),
                                   [&](const NodePool& pool) { return pool.name != cluster.pools.front() || is_as_large(pool.machine, *size); });
   const Product& product = product_of(needs);
-  return Reason{"Machines", fmt::format("{}'s guide asks for {}{}{}", product.words.name, analysis::listed(parts), product.sizes.size() > 1 ? " at this load" : "",
-                                        is_met ? "; to try a smaller type, name it with --machine" : "; these have less")};
+  const bool could_be_smaller = needs.machine.empty() && choice.figures.healthy >= needs.least_capacity();
+  const char* remark = !is_met ? "; these have less" : could_be_smaller ? "; to try a smaller type, name it with --machine" : "";
+  return Reason{"Machines", fmt::format("{}'s guide asks for {}{}{}", product.words.name, analysis::listed(parts),
+                                        product.sizes.size() > 1 ? " at this load" : "", remark)};
 }
 
 std::optional<Reason> retention_line(const Design& design, const Cluster& cluster, const Needs& needs) {
@@ -64,7 +67,7 @@ std::vector<Reason> product_lines(const Candidate& choice, const Needs& needs) {
   const Scenario& scenario = choice.evaluation->scenario();
   const Cluster& cluster = scenario.clusters[needs.start ? needs.start->index : 0];
   std::vector<Reason> lines;
-  for (const auto& line : {vendor_line(scenario, cluster, needs), retention_line(choice.design, cluster, needs)})
+  for (const auto& line : {vendor_line(choice, cluster, needs), retention_line(choice.design, cluster, needs)})
     if (line) lines.push_back(*line);
   const Product& product = product_of(cluster);
   if (cluster.brokers > cluster.replication && product.placement == PlacementRule::across_zones && !product.zone_setting.empty())

@@ -9,6 +9,7 @@
 #include "analysis/report/csv.hpp"
 #include "analysis/report/gate.hpp"
 #include "analysis/report/layout.hpp"
+#include "analysis/report/rewording.hpp"
 #include "analysis/stats/decision.hpp"
 #include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/base_side.hpp"
@@ -25,6 +26,7 @@
 #include "scenarios/compare/compare.hpp"
 #include "scenarios/compare/contest.hpp"
 #include "scenarios/compare/gate_answer.hpp"
+#include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -122,7 +124,10 @@ void name_versions(const OtherVersions& others, const std::vector<Contender>& al
 analysis::Book book_of(const std::vector<Contender>& all, const Gated& gated, const Arguments& arguments) {
   std::vector<Side> answers;
   for (const Contender& one : all) answers.push_back(one.side);
-  analysis::Book book = comparison(answers);
+  std::vector<analysis::ProductWords> products;
+  products.reserve(answers.size());
+  for (const Side& side : answers) products.push_back(side.scenario != nullptr ? table_words_of(*side.scenario) : analysis::ProductWords{});
+  analysis::Book book = reworded(comparison(answers), analysis::table_words(products));
   if (all.size() != 2) return book;
   book.sheets.insert(book.sheets.begin(), gated.sheets.begin(), gated.sheets.end());
   book.notes.insert(book.notes.end(), gated.notes.begin(), gated.notes.end());

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/report/rewording.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/answer_files.hpp"
@@ -124,6 +125,7 @@ Exit cost(const Arguments& arguments) {
     book.headline.push_back("1 " + rate.from + " = " + cost::decimal(rate.rate.millionths, 2) + ' ' + rate.to + " on " + cost::text(rate.date) +
                             ", by " + rate.source);
   book.sheets = bill_sheets(bill);
+  book = reworded(std::move(book), table_words_of(scenario));
   const auto written = out->write([&](Format format) { return bill_text(book, format); });
   if (!written) log_errors(written.error());
   const Format format = arguments.format.value_or(Format::table);

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "analysis/report/rewording.hpp"
 #include "analysis/why/picture.hpp"
 #include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
@@ -9,6 +10,7 @@
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/explain/explanation.hpp"
+#include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -44,7 +46,7 @@ Exit explain(const Arguments& arguments) {
     listen_to_signals();
     explained = arguments.against_reference ? against_reference(evaluation, request) : explain(*loaded->source, evaluation, request);
   }
-  analysis::Book& book = explained.book;
+  analysis::Book book = reworded(std::move(explained.book), table_words_of(evaluation.scenario()));
   if (!arguments.full && !arguments.against_reference) book.answer.next.emplace_back("All causes, places and changes: --full");
   const auto written = out->write([&](Format of_file) { return explanation_text(evaluation, book, of_file); });
   if (!written) log_errors(written.error());

@@ -395,7 +395,11 @@ class Cutter {
 }  // namespace
 
 Film cut(const Scenario& scenario, const Played& played, Moment& moment, PartitionId partition) {
-  return Cutter(scenario, played, partition).film(moment);
+  Film film = Cutter(scenario, played, partition).film(moment);
+  const analysis::ProductWords words = table_words_of(scenario);
+  film.broker_noun = words.broker;
+  film.partition_noun = words.partition;
+  return film;
 }
 
 Film film_of(const Scenario& scenario, const Played& played) {

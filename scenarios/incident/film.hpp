@@ -91,6 +91,7 @@ struct Film {
   std::string scenario{};  // The scenario's name.
   std::string subtitle{};  // Which incident or outage this is, and the size of the cluster.
   std::vector<Span> spans{};
+  std::string broker_noun = "broker", partition_noun = "partition";  // The page puts them into all texts.
 };
 
 // Simulates the brokers of the incident again, event by event. They do the same as in `played`; the fingerprints are compared.

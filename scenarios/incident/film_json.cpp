@@ -71,6 +71,12 @@ std::string json(const Film& film) {
   out.text("cluster", film.cluster);
   out.number("partition", film.partition);
   out.number("length", micros(film.length));
+  if (const Film usual; film.broker_noun != usual.broker_noun || film.partition_noun != usual.partition_noun) {
+    out.open("nouns");
+    out.text("broker", film.broker_noun);
+    out.text("partition", film.partition_noun);
+    out.close();
+  }
   out.open("places");
   out.column("name", film.places, [](const Film::Place& p) { return p.name; });
   out.column("kind", film.places, [](const Film::Place& p) { return std::string(p.is_region ? "region" : "zone"); });

@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "analysis/report/product_lines.hpp"
+#include "analysis/report/rewording.hpp"
 #include "analysis/stats/provenance.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
@@ -185,6 +186,7 @@ analysis::Sheet outcome_sheet(const Played& played) {
 }
 
 analysis::Sheet phase_sheet(const Played& played) {
+  const bool exports = played.deployment.service.exported > 0;
   analysis::Sheet sheet{.key = "phases",
                         .title = "Phases",
                         .method = method_of(played) + "; failed and timed out are commands, the latencies those of the phase's completions",
@@ -201,11 +203,11 @@ analysis::Sheet phase_sheet(const Played& played) {
                                     {"latency_p99", "p99", "s"},
                                     {"latency_max", "longest", "s"},
                                     {"in_flight", "in work", "1"},
-                                    {"export_backlog", "not exported", "1"},
+                                    {"export_backlog", exports ? "not exported" : "", "1"},
                                     {"client_retries", played.incident.load.retries.attempts > 1 ? "retries /s" : "", "1/s"}},
                         .rows = {},
                         .shown = 20,
-                        .notes = {"In work and records not exported: at the phase's end."}};
+                        .notes = {exports ? "In work and records not exported: at the phase's end." : "In work: at the phase's end."}};
   for (const IncidentPhase& phase : played.phases) {
     const Interval& of = phase.of;
     sheet.rows.push_back({{phase.name, {}},
@@ -409,7 +411,7 @@ analysis::Book book_of(const Played& played, const Scenario& scenario, Readers r
         "them instead, until its disks are full.");
   if (played.options.load.standalone_gateways > 0)
     book.notes.push_back("standalone gateways hold the connections of clients; their work is charged to the CPU of the brokers.");
-  return book;
+  return readers == Readers::programs ? book : reworded(std::move(book), table_words_of(scenario));
 }
 
 std::string csv_of(const Played& played) {

@@ -11,6 +11,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "analysis/report/rewording.hpp"
 #include "analysis/report/short_answer.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/extrapolation.hpp"
@@ -278,6 +279,11 @@ std::string page_data(const std::vector<Findings>& answers, const Designs* desig
   Json all = Json::array();
   for (const Findings& found : answers) all.push_back(found_json(found));
   Json page{{"format", "nines-report/1"}, {"answers", std::move(all)}};
+  std::vector<analysis::ProductWords> products;
+  products.reserve(answers.size());
+  for (const Findings& found : answers) products.push_back(table_words(found.report.subject));
+  const analysis::ProductWords words = analysis::table_words(products), usual;
+  if (words.broker != usual.broker || words.partition != usual.partition) page["nouns"] = {{"broker", words.broker}, {"partition", words.partition}};
   if (designs != nullptr) page["designs"] = Json::parse(designs_json(*designs));
   if (designs != nullptr && designs->paper) page["paper"] = Json::parse(paper_json(*designs->paper));
   return page.dump(-1, ' ', false, Json::error_handler_t::replace);

@@ -33,7 +33,7 @@ void add_site(analysis::Subject::Cluster& cluster, const world::Options& world, 
 analysis::UnsyncedWrites unsynced_writes(const Cluster& cluster, const world::Options& world, std::size_t index) {
   const Product& product = product_of(cluster);
   analysis::UnsyncedWrites risk{.seconds = seconds(cluster.profile.flush.delay), .per_year = 0, .remedy = "write 'raft.flushDelay: 0'"};
-  if (!product.sync_setting.empty()) risk.remedy = product.sync_setting + " (here: 'raft.flushDelay: 0')";
+  if (!product.sync_setting.empty()) risk.remedy = product.sync_setting + " (in the scenario: 'raft.flushDelay: 0')";
   const world::Impacts impacts(world, index);
   for (const failure::Mode& mode : world.modes) {
     if (mode.effect != failure::Effect::stop || !failure::stops_machines(mode.scope, mode.effect)) continue;

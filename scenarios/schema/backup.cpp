@@ -33,7 +33,9 @@ double replayed_bytes(const Scenario& scenario, const Cluster& cluster) {
 std::vector<std::string> obstacles_to_backups(const Scenario& scenario, const Cluster& cluster) {
   if (!scenario.operations || !scenario.operations->backup || !scenario.operations->backup->continuous) return {};
   std::vector<std::string> sentences;
-  if (!product_of(cluster).has_continuous_backups) sentences.push_back("Continuous backups need Camunda 8.9 or later, not " + cluster.profile_name);
+  if (const Product& product = product_of(cluster); !product.has_continuous_backups)
+    sentences.push_back(product.counts_instances() ? "Continuous backups need Camunda 8.9 or later, not " + cluster.profile_name
+                                                   : product.words.name + " has no continuous backups");
   for (const Component& component : cluster.components)
     if (component.spec.name == "secondaryStorage" && (component.kind == "elasticsearch" || component.kind == "opensearch"))
       sentences.push_back("Continuous backups do not work with " + component.kind + "; they need a relational secondary storage, or none");

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "analysis/report/product_lines.hpp"
+#include "analysis/report/rewording.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/schema/layout.hpp"
 
@@ -75,6 +76,13 @@ std::string placement_caveat(const Scenario& scenario, std::size_t index) {
       product.words.name, product.zone_setting);
 }
 
+std::vector<analysis::ProductWords> words_of_clusters(const Scenario& scenario) {
+  std::vector<analysis::ProductWords> products;
+  products.reserve(scenario.clusters.size());
+  for (const Cluster& cluster : scenario.clusters) products.push_back(product_of(cluster).words);
+  return products;
+}
+
 }  // namespace
 
 std::vector<Rejection> rejections_of(const Cluster& cluster) {
@@ -100,11 +108,8 @@ void warn_of_product_rules(const Scenario& scenario, Context& context) {
   }
 }
 
-std::string scope_of(const Scenario& scenario) {
-  std::vector<analysis::ProductWords> products;
-  products.reserve(scenario.clusters.size());
-  for (const Cluster& cluster : scenario.clusters) products.push_back(product_of(cluster).words);
-  return analysis::scope_said(products);
-}
+std::string scope_of(const Scenario& scenario) { return analysis::scope_said(words_of_clusters(scenario)); }
+
+analysis::ProductWords table_words_of(const Scenario& scenario) { return analysis::table_words(words_of_clusters(scenario)); }
 
 }  // namespace nines::scenarios

@@ -26,4 +26,7 @@ void warn_of_product_rules(const Scenario& scenario, Context& context);
 // The end of an answer's title if some profile covers only a part of its product; see analysis::scope_said().
 std::string scope_of(const Scenario& scenario);
 
+// The nouns for the scenario's tables; see analysis::table_words().
+analysis::ProductWords table_words_of(const Scenario& scenario);
+
 }  // namespace nines::scenarios

@@ -37,6 +37,9 @@ void resolve_failover(const RegionFailoverDocument& written, const Place& place,
       context.error(
           place, cluster.name + ": " + cluster.profile.name +
                      " changes its members one at a time, and a failover is simulated for systems that change several at once; leave failover out");
+    else if (const Product& product = product_of(cluster); !product.has_region_failover)
+      context.warning(place, "the steps of a failover and their default times are Camunda's; check that " + product.words.name +
+                                 " can go on without the replicas of a lost region, and give your own times");
   }
   if (!spans_regions) context.warning(place, "'operations.failover' has no effect: no cluster has brokers in two regions");
 }

@@ -214,7 +214,8 @@ TEST(Products, ALeaderBalancerRunsUnlessItIsSwitchedOff) {
 
 TEST(Products, NatsSaysThatAPowerFailureLosesDataAndHowToPreventIt) {
   EXPECT_THAT(lines_of(with("nats-2.14")),
-              testing::Contains(testing::AllOf(HasSubstr("Power loss: of a majority loses up to 2 min"), HasSubstr("sync_interval"))));
+              testing::Contains(testing::AllOf(HasSubstr("Power loss: up to 2 min of acknowledged data is lost if most replicas lose power"),
+                                               HasSubstr("sync_interval"))));
   EXPECT_THAT(lines_of(with("nats-2.14", {{"cluster.raft.flushDelay", "0"}})), Not(testing::Contains(HasSubstr("Power loss"))));
   const Settings faults{{"catalogs.faults", "none"},
                         {"faults.region", "{scope: region, effect: stop, rate: 0.1/year, duration: 1h}"},
@@ -249,6 +250,18 @@ TEST(Products, AWrongSectionIsAnErrorWithItsLine) {
   EXPECT_THAT(error_of("balancesEvery: {value: 1min, source: s}"), HasSubstr("raft.rebalance"));
   EXPECT_THAT(error_of("sizes: {value: [{cores: 4}, {upTo: 1/s, cores: 2}], source: s}"), HasSubstr("ascending"));
   EXPECT_THAT(error_of("placement: {value: across-zone, source: s}"), HasSubstr("did you mean 'across-zones'"));
+}
+
+TEST(Products, WarnThatAFailoverBetweenRegionsIsCamundasProcedure) {
+  const Settings two_regions{{"topology.regions", "[{name: us-east-1, zones: [a, b]}, {name: us-east-2, zones: [a]}]"},
+                             {"topology.nodePools.pool.zones", "[us-east-1/*, us-east-2/*]"},
+                             {"operations.failover", "{}"}};
+  EXPECT_THAT(warnings_of(with("redpanda-24", two_regions)), HasSubstr("check that Redpanda can go on"));
+  EXPECT_THAT(warnings_of(with("zeebe-8.9", two_regions)), Not(HasSubstr("can go on")));
+}
+
+TEST(Products, DoNotNameCamundaForContinuousBackups) {
+  EXPECT_THAT(warnings_of(with("nats-2.14", {{"operations.backup", "{every: 1h, continuous: true}"}})), HasSubstr("NATS has no continuous backups"));
 }
 
 }  // namespace products_test

@@ -6,7 +6,7 @@ function pace_in_words(factor) {
   return factor < 1 ? `${rounded(1 / factor)} times slower` : `${rounded(factor)} times faster`;
 }
 // "broker 0" and "5 s" stay on one line.
-const unbroken = words => words.replace(/ (?=\d)|(?<=\d) (?=(ms|s|min|h|days)\b)/g, '\u00a0');
+const unbroken = words => reworded(words).replace(/ (?=\d)|(?<=\d) (?=(ms|s|min|h|days)\b)/g, '\u00a0');
 function caption(i) {
   by_id('what').textContent = unbroken(data.events.text[i]);
   by_id('why').textContent = unbroken(data.events.why[i]);

@@ -41,10 +41,11 @@ function text(pen, words, x, y, colour, {bold, align = 'left', size = 1, room = 
   pen.fillStyle = colour;
   pen.textAlign = align;
   pen.textBaseline = 'alphabetic';
-  let fits = [words].flat().find(one => pen.measureText(one).width <= room);
+  const choices = [words].flat().map(reworded);
+  let fits = choices.find(one => pen.measureText(one).width <= room);
   if (fits === undefined && cut)
-    for (fits = [words].flat().at(-1); fits.length > 1 && pen.measureText(fits + '…').width > room;) fits = fits.slice(0, -1);
-  if (cut && ![words].flat().includes(fits)) fits += '…';
+    for (fits = choices.at(-1); fits.length > 1 && pen.measureText(fits + '…').width > room;) fits = fits.slice(0, -1);
+  if (cut && !choices.includes(fits)) fits += '…';
   if (fits === undefined) return 0;
   pen.fillText(fits, x, y);
   return pen.measureText(fits).width;

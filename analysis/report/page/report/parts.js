@@ -19,7 +19,7 @@ function table(columns, rows, {label, sortable, chosen, first = Infinity} = {}) 
     count = rows.length > 2 * first ? first : rows.length;
   const heads = columns.map(column => {
     const head = el(column.title ? 'th' : 'td', {scope: column.title ? 'col' : null, class: column.right && 'right'});
-    head.append(sortable ? el('button', {type: 'button', onclick: () => sort(column, head)}, column.title) : column.title);
+    head.append(sortable ? el('button', {type: 'button', onclick: () => sort(column, head)}, column.title) : reworded(column.title));
     if (column.unit) head.append(el('small', null, column.unit));
     return head;
   });

@@ -147,7 +147,7 @@ function copies_of(broker) {
     held.forEach((partition, i) => {
       const kind = kind_of(states[partition]);
       circles[i].className = 'replica ' + kind;
-      circles[i].title = `partition ${partition + 1} ${words[kind]}`;
+      circles[i].title = reworded(`partition ${partition + 1} ${words[kind]}`);
       circles[i].setAttribute('aria-label', circles[i].title);
     });
   return {node: el('div', {class: 'replicas'}, ...circles), show, number: held.length};

@@ -6,6 +6,16 @@ const data = JSON.parse(document.getElementById('data').textContent);
 const theme = new URLSearchParams(location.search).get('theme');
 if (theme) document.documentElement.dataset.theme = theme;
 
+// Puts the product's own nouns into a text: "2 brokers" gives "2 servers". Keys and names stay, by the rules of rewording.hpp.
+const usual_noun = /(?<=^|[\s(])(?<!pool |network )([Bb]roker|[Pp]artition)(?=s?(?:$|[\s,;)?']|-failover|\.(?:$|\s)|:(?:$|\s(?!\d))))/g;
+function reworded(text) {
+  if (!data.nouns || typeof text !== 'string') return text;
+  return text.replace(usual_noun, usual => {
+    const own = data.nouns[usual.toLowerCase()];
+    return usual === usual.toLowerCase() ? own : own[0].toUpperCase() + own.slice(1);
+  });
+}
+
 // Elements. Text from the data is only ever set as text, never as markup. Styles are set as properties, because the content security policy forbids
 // attributes with styles.
 function fill(node, attributes, children) {
@@ -14,7 +24,7 @@ function fill(node, attributes, children) {
     else if (name === 'style') node.style.cssText = value;
     else if (value !== null && value !== undefined && value !== false) node.setAttribute(name, value === true ? '' : value);
   }
-  node.append(...children.flat().filter(child => child !== null && child !== undefined && child !== false));
+  node.append(...children.flat().filter(child => child !== null && child !== undefined && child !== false).map(reworded));
   return node;
 }
 const el = (tag, attributes, ...children) => fill(document.createElement(tag), attributes, children);

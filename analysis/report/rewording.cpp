@@ -1,0 +1,83 @@
+#include "analysis/report/rewording.hpp"
+
+#include <algorithm>
+#include <vector>
+
+#include "analysis/report/words.hpp"
+
+namespace nines::analysis {
+namespace {
+
+std::string shared_noun(std::span<const ProductWords> products, std::string ProductWords::*noun) {
+  std::string usual = ProductWords{}.*noun;
+  if (products.empty()) return usual;
+  const std::string& first = products.front().*noun;
+  const bool is_shared = std::all_of(products.begin(), products.end(), [&](const ProductWords& one) { return one.*noun == first; });
+  return is_shared && first != "node" && first != "zone" && first != "region" ? first : usual;
+}
+
+// Whether a noun between these texts is a word of a sentence, and no part of a key or a name.
+bool is_prose(std::string_view before, std::string_view after) {
+  if (!before.empty() && before.back() != ' ' && before.back() != '(') return false;
+  if (before.ends_with("pool ") || before.ends_with("network ")) return false;
+  if (after.starts_with('s')) after.remove_prefix(1);
+  if (after.empty() || after.find_first_of(" ,;)?'") == 0 || after.starts_with("-failover")) return true;
+  if (after.front() != '.' && after.front() != ':') return false;
+  const bool is_assignment = after.front() == ':' && after.find_first_of("0123456789") == 2;
+  return after.size() == 1 || (after[1] == ' ' && !is_assignment);
+}
+
+void replace_noun(std::string& text, const std::string& usual, const std::string& own) {
+  for (std::size_t at = text.find(usual); at != std::string::npos; at = text.find(usual, at)) {
+    const bool fits = is_prose(std::string_view(text).substr(0, at), std::string_view(text).substr(at + usual.size()));
+    if (fits) text.replace(at, usual.size(), own);
+    at += fits ? own.size() : usual.size();
+  }
+}
+
+}  // namespace
+
+ProductWords table_words(std::span<const ProductWords> products) {
+  return {.broker = shared_noun(products, &ProductWords::broker), .partition = shared_noun(products, &ProductWords::partition)};
+}
+
+ProductWords table_words(const Subject& subject) {
+  std::vector<ProductWords> products;
+  products.reserve(subject.clusters.size());
+  for (const Subject::Cluster& cluster : subject.clusters) products.push_back(cluster.words);
+  return table_words(products);
+}
+
+std::string reworded(std::string_view text, const ProductWords& words) {
+  std::string out(text);
+  const ProductWords usual;
+  for (const auto noun : {&ProductWords::broker, &ProductWords::partition}) {
+    if (words.*noun == usual.*noun) continue;
+    replace_noun(out, usual.*noun, words.*noun);
+    replace_noun(out, capitalized(usual.*noun), capitalized(words.*noun));
+  }
+  return out;
+}
+
+Book reworded(Book book, const ProductWords& words) {
+  const auto one = [&](std::string& text) { text = reworded(text, words); };
+  const auto all = [&](std::vector<std::string>& texts) { std::for_each(texts.begin(), texts.end(), one); };
+  for (auto* texts : {&book.answer.alarms, &book.answer.sentences, &book.answer.table.notes, &book.headline, &book.notes}) all(*texts);
+  for (AnswerLine& line : book.answer.lines) {
+    one(line.figure);
+    one(line.words);
+  }
+  for (AnswerTable::Heading& heading : book.answer.table.headings) one(heading.title);
+  for (Sheet& sheet : book.sheets) {
+    one(sheet.title);
+    one(sheet.method);
+    all(sheet.notes);
+    for (Column& column : sheet.columns) one(column.title);
+    for (std::vector<Cell>& row : sheet.rows)
+      for (Cell& cell : row)
+        if (cell.text.find(' ') != std::string::npos) one(cell.text);
+  }
+  return book;
+}
+
+}  // namespace nines::analysis
