@@ -5,7 +5,6 @@
 #include <cmath>
 #include <limits>
 #include <map>
-#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -178,40 +177,34 @@ void Reasons::add_cheaper(const Candidate& choice, std::vector<Reason>& reasons)
                                        difference(choice, *other, number_of(*other)) + '.' + changes_said(choice, *other, adviser_.needs_)});
 }
 
-// Whether the smallest layout that carries the load, with the site and the replicas of this design, meets the aim.
-bool Reasons::has_small_design_for(const Aim& aim, std::uint64_t design) {
-  Judge& judge = adviser_.judge_;
-  const Choices& choices = adviser_.choices_;
-  std::set<std::pair<int, int>> sizes;  // Partitions and brokers.
-  for (const Arrangement& layout : choices.layouts) sizes.emplace(layout.partitions, layout.brokers);
-  Aim any_uptime = aim;
-  any_uptime.uptime = any_uptime.promise = 0;
-  for (const std::pair<int, int>& size : sizes) {
-    const auto among = [&](std::uint64_t other) {
-      const Arrangement& layout = choices.layout_of(other);
-      return std::pair(layout.partitions, layout.brokers) == size && judge.family_of(other) == judge.family_of(design) && adviser_.is_included(other);
-    };
-    if (judge.cheapest(any_uptime, among)) return judge.cheapest(aim, among).has_value();
-  }
-  return false;
+// Leaves out designs with far more brokers than the choice, unless no smaller one of their family carries the load. They are not more available, and
+// each takes up to a minute to evaluate. They are the cheapest ones if disks make up most of the price.
+Judge::Among Reasons::near_in_size(const Candidate& choice) {
+  constexpr int few_brokers = 9;
+  const int most = std::max(few_brokers, choice.design.brokers * 3 / 2);
+  return [this, most, has_small = std::map<Judge::Family, bool>()](std::uint64_t design) mutable {
+    Judge& judge = adviser_.judge_;
+    const auto is_small = [&](std::uint64_t one) { return adviser_.choices_.layout_of(one).brokers <= most; };
+    if (is_small(design)) return true;
+    const auto [known, is_new] = has_small.try_emplace(judge.family_of(design));
+    if (is_new) {
+      Aim aim = usual_aim();
+      aim.uptime = aim.promise = 0;
+      const auto among = [&](std::uint64_t one) {
+        return is_small(one) && judge.family_of(one) == judge.family_of(design) && adviser_.is_included(one);
+      };
+      known->second = judge.cheapest(aim, among).has_value();
+    }
+    return !known->second;
+  };
 }
 
 std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vector<Reason>& reasons) {
   constexpr double better = 0.95;  // A step that saves less of the downtime is not worth a line.
   Aim aim = usual_aim();
   aim.uptime = std::max(aim.uptime, 1 - better * choice.down_minutes / minutes_a_year);
-  // A large layout takes up to a minute to evaluate, and is not more available than a small one of its family. So the small one is tried first.
-  constexpr int few_replicas = 36;
-  const int large = std::max(few_replicas, 2 * choice.design.partitions * choice.design.copies);
-  std::map<Judge::Family, bool> promising;
-  const auto is_worth_trying = [&](std::uint64_t design) {
-    const Arrangement& layout = adviser_.choices_.layout_of(design);
-    if (layout.partitions * layout.copies <= large) return true;
-    const auto [known, is_new] = promising.try_emplace(adviser_.judge_.family_of(design));
-    if (is_new) known->second = has_small_design_for(aim, design);
-    return known->second;
-  };
-  auto other = cheapest(aim, [&](std::uint64_t design) { return adviser_.choices_.site_of(design).unsupported.empty() && is_worth_trying(design); });
+  const Judge::Among is_near = near_in_size(choice);
+  auto other = cheapest(aim, [&](std::uint64_t design) { return adviser_.choices_.site_of(design).unsupported.empty() && is_near(design); });
   if (other && (other->down_minutes >= choice.down_minutes || !is_measurable(choice, *other))) {
     reasons.push_back({"Better?", "Not measurably: the downtime of the next candidate is within the uncertainty of this one."});
     return std::nullopt;
@@ -219,7 +212,7 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
   if (other)
     reasons.push_back({"Better?", "Yes: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) + '.' +
                                       changes_said(choice, *other, adviser_.needs_) + allowed_by(*other, restrictions_for(*other))});
-  else if (const auto unsupported = cheapest(aim, is_worth_trying))
+  else if (const auto unsupported = cheapest(aim, is_near))
     reasons.push_back({"Better?", "Only with " + site_words(unsupported->design.site) + ", see below."});
   else
     reasons.push_back({"Better?", "No design of this search is down for much less time."});
@@ -289,8 +282,9 @@ void Reasons::add_sites(const Candidate& choice, const std::optional<Candidate>&
 
 void Reasons::add_copies(const Candidate& choice, std::vector<Reason>& reasons) {
   const int copies = choice.design.copies >= 5 ? 3 : 5;
+  const Judge::Among is_near = near_in_size(choice);
   const auto among = [&](std::uint64_t design) {
-    return adviser_.choices_.site_of(design) == choice.design.site && adviser_.choices_.layout_of(design).copies == copies;
+    return adviser_.choices_.site_of(design) == choice.design.site && adviser_.choices_.layout_of(design).copies == copies && is_near(design);
   };
   auto other = cheapest(usual_aim(), among);
   if (!other)

@@ -49,7 +49,7 @@ class Reasons {
   };
   std::optional<Elsewhere> cheapest_at(std::size_t site);
   std::string objection_to(const Elsewhere& other) const;
-  bool has_small_design_for(const Aim& aim, std::uint64_t design);
+  Judge::Among near_in_size(const Candidate& choice);
   std::optional<Candidate> add_better(const Candidate& choice, std::vector<Reason>& reasons);
   void add_sites(const Candidate& choice, const std::optional<Candidate>& better, std::vector<Reason>& reasons);
   void add_copies(const Candidate& choice, std::vector<Reason>& reasons);
