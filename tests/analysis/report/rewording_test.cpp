@@ -10,8 +10,8 @@ namespace nines::analysis::rewording_test {
 ProductWords nats() { return {.broker = "server", .partition = "stream"}; }
 
 TEST(Rewording, ReplacesTheNounsOfSentences) {
-  EXPECT_EQ(reworded("Partitions: 2 brokers (broker 0) hold a partition's replicas, says the broker.", nats()),
-            "Streams: 2 servers (server 0) hold a stream's replicas, says the server.");
+  EXPECT_EQ(reworded("Partitions wait: 2 brokers (broker 0) hold a partition's replicas, says the broker.", nats()),
+            "Streams wait: 2 servers (server 0) hold a stream's replicas, says the server.");
 }
 
 TEST(Rewording, KeepsKeysOptionsAndNames) {
