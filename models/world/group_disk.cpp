@@ -353,19 +353,21 @@ void Group::look_for_loss(const Context& c, raft::Member leader) {
   disks_.committed_term = log.term_at(held);
 }
 
-// Would this message replace what its receiver knows to be committed?
+// Does this message name another entry than its receiver knows to be committed? The two would exchange refusals without end.
 bool Group::contradicts(const raft::Message& message) const {
   const raft::Log& log = cores_[message.to].log();
   const raft::Index commit = cores_[message.to].commit();
   raft::Index before = message.index;
   const auto replaces = [&](raft::Term term, std::uint64_t entries) {
     const raft::Index end = before + entries, from = std::max(before, log.base());
-    before = end;
+    const bool ends_snapshot = std::exchange(before, end) < log.base() && end >= log.base();
+    if (ends_snapshot && term != log.term_at(log.base())) return true;
     if (end <= log.base()) return false;
     const std::uint64_t same = log.held(from + 1, end - from, term);
     return same < end - from && from + same < commit;
   };
   if (message.kind != raft::Kind::append) return false;
+  if (message.index >= log.base() && message.index <= commit && !log.matches(message.index, message.log_term)) return true;
   if (replaces(message.entries_term, message.entries)) return true;
   for (std::uint8_t i = 0; i < message.more_runs; ++i)
     if (replaces(message.more[i].term, message.more[i].count)) return true;

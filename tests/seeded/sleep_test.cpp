@@ -169,16 +169,25 @@ TEST(Sleep, SilenceAndWhatEndsItAreTheSameForTheSleeper) {
 }
 
 // Failure detectors, closed connections, short waits and timers that other members restart: with all kinds of faults, and with long quiet times.
+RandomWorld with_detection(std::uint64_t seed) {
+  RandomWorld random = seeded::detecting_world(seed);
+  if (seed % 8 == 4) random.options.clusters[0].profile.flush.delay = 1min;
+  if (seed % 8 == 5) testing_worlds::let_disks_fail(random, seed);
+  if (seed % 8 == 6) testing_worlds::cut_one_way(random, seed);
+  return seed % 8 == 7 ? far_apart(random) : random;
+}
+
+// 1484: a leader without a quorum slept beside a newer one that had not committed yet. The others: after lost disks, a follower's last committed
+// entry or its snapshot contradicted the leader, and the two exchanged refusals without end.
+TEST(Sleep, LeadersThatCannotCommitAreTheSameForTheSleeper) {
+  Sums sums;
+  for (const std::uint64_t seed : {1484U, 3285U, 8725U, 14061U}) expect_equal_digests(with_detection(seed), seed, sums);
+}
+
 TEST(Sleep, RulesOfDetectionAreTheSameForTheSleeper) {
   Sums sums;
   const std::uint64_t count = seeds(80);
-  for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) {
-    RandomWorld random = seeded::detecting_world(seed);
-    if (seed % 8 == 4) random.options.clusters[0].profile.flush.delay = 1min;
-    if (seed % 8 == 5) testing_worlds::let_disks_fail(random, seed);
-    if (seed % 8 == 6) testing_worlds::cut_one_way(random, seed);
-    expect_equal_digests(seed % 8 == 7 ? far_apart(random) : random, seed, sums);
-  }
+  for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) expect_equal_digests(with_detection(seed), seed, sums);
   EXPECT_GT(seconds(sums.calm), 0.3 * seconds(sums.all));
   EXPECT_GT(sums.absorbed, sums.changes / 100);
 }
