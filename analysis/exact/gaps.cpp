@@ -3,12 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <limits>
 #include <numeric>
 #include <utility>
 
-#include "analysis/stats/interval.hpp"
-#include "analysis/stats/metric.hpp"
+#include "analysis/exact/window.hpp"
 #include "models/failure/rolling_update.hpp"
 #include "models/world/recovery_times.hpp"
 #include "sim/base/check.hpp"
@@ -23,9 +21,7 @@ using failure::Stage;
 constexpr Duration settled = 15min;           // After the last repair: everybody is back, and whoever lost a disk has been sent its data.
 constexpr Duration phases = 1min;             // Longer than the period of anything that a group does when it is quiet.
 constexpr Duration longest_wait = 100 * 24h;  // For what goes on at the sampled instant.
-constexpr Duration whole = 1min;              // So long each lossy link is followed: what that costs grows with its length.
-constexpr double least_share = 5e-3;          // Of all gaps: what leaves less is tried no more often than it must be.
-constexpr std::uint32_t faults_a_life = 40;   // Beside the least of each mode.
+constexpr Duration followed_at_least = 1min;  // So long each lossy link is followed: what that costs grows with its length.
 
 // Where leadership goes back to its first choice at intervals, what that costs belongs to the fault that moved it.
 Duration settled_in(const world::World& world) {
@@ -52,8 +48,10 @@ failure::Element first_updated(const failure::Site& site, const failure::Rollout
 }
 
 // Runs one whole update of the broker's cluster from `at` on. Leaders move differently in it than in single stops. `u` chooses its random numbers.
-world::Record inject_update(world::World& world, Instant at, std::size_t index, failure::Mode mode, std::uint32_t broker, double u) {
+// `stopped` gets the instant at which each broker's step began.
+world::Record inject_update(world::World& world, Instant at, std::size_t index, failure::Mode mode, std::uint32_t broker, double u, std::vector<Instant>& stopped) {
   const failure::Site& site = world.plan().site;
+  stopped.assign(site.brokers.size(), never);
   const std::uint32_t cluster = site.broker_cluster[broker];
   mode.recorded = false;
   failure::Timeline timeline({std::move(mode)}, {}, site, Streams(static_cast<std::uint64_t>(std::ldexp(u, 52))));
@@ -66,6 +64,7 @@ world::Record inject_update(world::World& world, Instant at, std::size_t index, 
     change.at = at = change.at + *shift;
     change.mode = static_cast<std::uint16_t>(index);
     world.apply(change);
+    stopped[change.element.a] = std::min(stopped[change.element.a], at);
     left -= change.stage == Stage::end ? 1 : 0;
   }
   return world.outages_by(follow_to_rest(world, at));
@@ -75,22 +74,24 @@ world::Record inject_update(world::World& world, Instant at, std::size_t index, 
 
 bool comes_regularly(const failure::Mode& mode) { return mode.up_time.kind == Law::Kind::fixed && mode.up_time.mean_s() < seconds(year); }
 
-GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t seed) : plan_(std::move(plan)), seed_(seed) {
+GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t seed, Extent extent) : plan_(std::move(plan)), seed_(seed) {
   for (const failure::Mode& mode : plan_->options.modes) elements_.push_back(failure::elements_of(plan_->site, mode));
   before_ = plan_->options.modes;
   for (failure::Mode& mode : before_)
-    if (mode.effect == Effect::lossy && mode.duration.sample_mean_s() > seconds(whole)) mode.duration = Law::fixed(whole);
+    if (mode.effect == Effect::lossy && mode.duration.sample_mean_s() > seconds(followed_at_least)) mode.duration = Law::fixed(followed_at_least);
   rates_ = fault_rates(plan_->site, plan_->options.modes);
   // Long enough for leaders to forget where they began.
   const double all = std::accumulate(rates_.begin(), rates_.end(), 0.0) / static_cast<double>(std::max<std::size_t>(1, plan_->options.brokers.size()));
   constexpr double enough_faults = 10;  // Of a broker. In 2,000 lives and more, four times as many make no difference.
   longest_life_ = std::min(all > 0 ? from_seconds(enough_faults / all) : 250 * year, 250 * year);
+  if (extent == Extent::automatic) windows_ = windows_of(*plan_, rates_);
 }
 
 std::vector<std::uint32_t> GapSampler::in_rounds(std::vector<std::uint32_t> times) const {
   for (std::size_t m = 0; m < times.size(); ++m) {
-    const auto round = static_cast<std::uint32_t>(elements_[m].size());
-    if (round > 0 && 2 * times[m] > round) times[m] = (times[m] + round / 2) / round * round;
+    const bool in_window = windows_ && is_narrow(plan_->options.modes[m]);
+    const auto round = static_cast<std::uint32_t>((in_window ? windows_->all.front().elements(m) : elements_[m]).size());
+    if (round > 0 && times[m] != now_and_then && 2 * times[m] > round) times[m] = (times[m] + round / 2) / round * round;
   }
   return times;
 }
@@ -125,12 +126,13 @@ struct GapSampler::Scene {
   }
   // A copy in which what goes on at `from` has ended, and nothing else has begun.
   Rest at_rest(Instant from) const {
-    Scene scene = *this;
-    const Instant since = scene.rest(from);
-    scene.world.forget_books();
-    return {std::move(scene.world), since};
+    Rest rest = going.empty() ? Rest{world, from} : Scene(*this).without_faults(from);
+    rest.since = follow_to_rest(rest.world, rest.since);
+    rest.world.follow(rest.since);
+    rest.world.forget_books();
+    return rest;
   }
-  Instant rest(Instant from) {
+  Rest without_faults(Instant from) && {
     for (const Instant until = from + longest_wait; !going.empty() && next.at < until;) {
       if (next.stage > Stage::begin && goes_on(next)) {
         from = next.at;
@@ -139,9 +141,7 @@ struct GapSampler::Scene {
         next = timeline.next(next.at);
       }
     }
-    const Instant at_rest = follow_to_rest(world, from);
-    world.follow(at_rest);
-    return at_rest;
+    return {std::move(world), from};
   }
 };
 
@@ -151,14 +151,87 @@ struct GapSampler::Trial {
   failure::Element begins, grown;  // Where it begins, and what it has grown to.
   Duration lasts{0}, phase{0};     // Its phase is against what a quiet group repeats.
   double followed = 0;             // Decides how far a lossy link is followed, and how old the snapshots are at a stop.
+  double weight = 1;
+  bool is_wide = false;  // See window.hpp.
+
+  world::Record inject(world::World& world, Instant at, const failure::Mode& fault, Instant until) const;
 };
 
-// Faults as `fault` says, which stands for mode `m`. In each of their numbers they are spread evenly, independently of the others (a Latin hypercube): each
-// by itself is as any other, and their sum varies less.
-std::vector<GapSampler::Trial> GapSampler::draw(const Streams& streams, std::size_t m, std::uint32_t times, const failure::Mode& fault) const {
-  const Stream stream = streams.of(m + 1, Purpose::injection);
-  const std::vector<failure::Element>& elements = elements_[m];
-  std::vector<std::array<double, 4>> numbers(elements.empty() ? 0 : times);
+// `until`: the fault is followed no further.
+world::Record GapSampler::Trial::inject(world::World& world, Instant at, const failure::Mode& fault, Instant until) const {
+  Change change{.at = at,
+                .element = grown,
+                .effect = fault.effect,
+                .stage = Stage::begin,
+                .mode = static_cast<std::uint16_t>(mode),
+                .extra_delay = fault.extra_delay,
+                .loss = fault.loss};
+  if (fault.effect == Effect::planned_stop) {
+    change.stage = Stage::announce;
+    world.apply(change);
+    change.stage = Stage::begin;
+    change.at += failure::notice;
+  }
+  world.apply(change);
+  const Instant end = change.at + lasts;
+  if (fault.effect == Effect::cut_out && lasts > failure::widening) {
+    change.at += failure::widening;
+    change.stage = Stage::widen;
+    world.apply(change);
+  }
+  if (until < end) return world.outages_by(until);
+  const failure::StartTable* starts = world.plan().site.starts.get();
+  if (const auto* entry = starts == nullptr ? nullptr : starts->find(change.element, fault.effect))
+    change.start = entry->steps.after(followed * entry->steps.period_s, seconds(lasts));
+  change.at = after(end, change.start.counts());
+  change.stage = Stage::end;
+  world.apply(change);
+  return world.outages_by(follow_to_rest(world, change.at));
+}
+
+// One life: its random numbers, and its window if the cluster has windows.
+class GapSampler::Life {
+ public:
+  Life(const GapSampler& sampler, std::uint64_t index);
+
+  // Faults as `fault` says, which stands for mode `m`.
+  std::vector<Trial> draw(std::size_t m, std::uint32_t times, const failure::Mode& fault) const;
+  // The trials for the world that is always simulated, and for the whole cluster beside a window.
+  std::vector<Trial> for_window(std::vector<Trial> trials) const;
+  std::vector<Trial> for_whole(std::vector<Trial> trials) const;
+  const std::shared_ptr<const world::Plan>& plan() const { return window_ != nullptr ? window_->plan() : sampler_.plan_; }
+
+  // Runs a world of `plan` and adds the cost of each trial to `sums`, which is by mode and cluster. Returns the sampled instant.
+  Rest run(const std::shared_ptr<const world::Plan>& plan, std::vector<Trial> trials, std::vector<Excess>& sums);
+  // Adds what the fault costs to `sums`, which is by cluster.
+  void strike(const Rest& rest, const Trial& trial, const failure::Mode& fault, Excess* sums);
+
+ private:
+  const GapSampler& sampler_;
+  Streams streams_;
+  const Window* window_ = nullptr;
+  double whole_weight_ = 0;              // 0: the whole cluster is not simulated beside the window.
+  std::optional<world::World> scratch_;  // A copy of a world whose memory is used again.
+};
+
+// The streams are numbered apart from the replications of a simulation with the same seed.
+GapSampler::Life::Life(const GapSampler& sampler, std::uint64_t index)
+    : sampler_(sampler), streams_(sampler.seed_, (std::uint64_t{1} << 40) + index) {
+  if (!sampler.windows_) return;
+  window_ = &sampler.windows_->chosen_by(streams_.of(0, Purpose::injection).uniform({1, 0}));
+  // At equal distances, from a random first one on. The pilot only shares out the faults, and needs none.
+  const std::uint64_t every = sampler.windows_->whole_every, first = Streams(sampler.seed_).of(0, Purpose::injection).words({})[0] % every;
+  if (index < first_pilot && index % every == first) whole_weight_ = static_cast<double>(every);
+}
+
+// In each of their numbers the faults are spread evenly, independently of the others (a Latin hypercube): each by itself is as any other, and their
+// sum varies less.
+std::vector<GapSampler::Trial> GapSampler::Life::draw(std::size_t m, std::uint32_t times, const failure::Mode& fault) const {
+  const Stream stream = streams_.of(m + 1, Purpose::injection);
+  const failure::Site& site = sampler_.plan_->site;
+  const double on_average = faults_on_average(times);
+  if (times == now_and_then) times = stream.uniform({3, 0}) < on_average ? 1 : 0;
+  std::vector<std::array<double, 4>> numbers(sampler_.elements_[m].empty() ? 0 : times);
   std::vector<std::pair<std::uint64_t, std::size_t>> order(numbers.size());
   for (std::size_t d = 0; d < 4; ++d) {
     for (std::size_t i = 0; i < order.size(); ++i) order[i] = {stream.words({1, i})[d], i};
@@ -171,115 +244,122 @@ std::vector<GapSampler::Trial> GapSampler::draw(const Streams& streams, std::siz
   std::vector<Trial> trials;
   for (std::uint64_t i = 0; i < numbers.size(); ++i) {
     const auto& [which, lasts, phase, grows] = numbers[i];
+    const bool is_wide = !is_narrow(fault) || (fault.escalation && grows < fault.escalation->probability);
+    const std::vector<failure::Element>& elements = window_ == nullptr || is_wide ? sampler_.elements_[m] : window_->elements(m);
+    if (elements.empty()) continue;
     failure::Element element = elements[static_cast<std::size_t>(which * static_cast<double>(elements.size()))];
-    if (fault.rollout) element = first_updated(plan_->site, *fault.rollout, element);
-    const failure::Element whole = fault.escalation ? failure::enclosing(plan_->site, element, fault.escalation->to) : element;
+    double weight = 1 / on_average;
+    if (fault.rollout) {
+      element = first_updated(site, *fault.rollout, element);
+      // The mode's rate counts each broker's stop.
+      weight /= static_cast<double>(std::count(site.broker_cluster.begin(), site.broker_cluster.end(), site.broker_cluster[element.a]));
+    }
+    const failure::Element whole = fault.escalation ? failure::enclosing(site, element, fault.escalation->to) : element;
     // A lockout costs its own length and nothing else, so its mean length gives the mean cost without noise.
     const Duration length = fault.effect == Effect::cut_clients ? from_seconds(world::mean_repair_s(fault)) : fault.duration.sample(lasts);
-    trials.push_back({m, element, failure::struck(fault, element, whole, grows), length, share_of(phases, phase), stream.uniform({2, i})});
+    trials.push_back({m, element, failure::struck(fault, element, whole, grows), length, share_of(phases, phase), stream.uniform({2, i}), weight, is_wide});
   }
   return trials;
 }
 
-Streams GapSampler::streams_of(std::uint64_t life) const {
-  constexpr std::uint64_t apart = std::uint64_t{1} << 40;  // From the replications of a simulation with the same seed.
-  return Streams(seed_, apart + life);
+std::vector<GapSampler::Trial> GapSampler::Life::for_window(std::vector<Trial> trials) const {
+  if (window_ == nullptr) return trials;
+  std::vector<Trial> inside;
+  for (Trial trial : trials) {
+    const std::optional<failure::Rollout>& rollout = sampler_.plan_->options.modes[trial.mode].rollout;
+    const std::optional<failure::Element> grown =
+        rollout ? first_updated(window_->plan()->site, *rollout, {failure::Scope::broker, 0, 0}) : window_->find(trial.grown);
+    if (!grown) continue;
+    trial.begins = rollout ? *grown : window_->find(trial.begins).value_or(*grown);
+    trial.grown = *grown;
+    inside.push_back(trial);
+  }
+  return inside;
 }
 
-// What each fault costs, by cluster, added to `sums` with `weight`.
-void GapSampler::strike(const Rest& rest, const Trial& trial, const failure::Mode& fault, double weight, std::optional<world::World>& scratch, Excess* sums) const {
-  scratch = rest.world;
+std::vector<GapSampler::Trial> GapSampler::Life::for_whole(std::vector<Trial> trials) const {
+  std::erase_if(trials, [&](const Trial& trial) { return whole_weight_ == 0 || !trial.is_wide; });
+  for (Trial& trial : trials) trial.weight *= whole_weight_;
+  return trials;
+}
+
+void GapSampler::Life::strike(const Rest& rest, const Trial& trial, const failure::Mode& fault, Excess* sums) {
+  scratch_ = rest.world;
   const Instant at = rest.since + trial.phase;
-  const Thinning thinning = fault.effect == Effect::lossy ? Thinning(at, at + trial.lasts, whole, trial.followed) : Thinning{};
-  const world::Record record = fault.rollout ? inject_update(*scratch, at, trial.mode, fault, trial.begins.a, trial.followed)
-                                             : inject(*scratch, at, trial, fault, thinning.followed_until());
-  if (const std::vector<std::uint32_t>& of = plan_->site.broker_cluster; fault.rollout)  // The mode's rate counts each broker's stop.
-    weight /= static_cast<double>(std::count(of.begin(), of.end(), of[trial.begins.a]));
-  for (std::uint32_t c = 0, first = 0; c < clusters(); ++c) {
-    const auto partitions = static_cast<std::uint32_t>(plan_->options.clusters[c].partitions.size());
-    const Excess excess = excess_of(record, rest.since, first, partitions, thinning);
-    sums[c].add(excess, weight);
+  const Thinning thinning = fault.effect == Effect::lossy ? Thinning(at, at + trial.lasts, followed_at_least, trial.followed) : Thinning{};
+  std::vector<Instant> stopped;
+  const world::Record record = fault.rollout ? inject_update(*scratch_, at, trial.mode, fault, trial.begins.a, trial.followed, stopped)
+                                             : trial.inject(*scratch_, at, fault, thinning.followed_until());
+  const auto add = [&](const Excess& excess, Excess& sum) {
+    sum.add(excess, trial.weight);
     for (FailoverTimes::Sample sample : excess.failover_times) {
-      sample.weight *= static_cast<float>(weight);
-      sums[c].failover_times.push_back(sample);
+      sample.weight *= static_cast<float>(trial.weight);
+      sum.failover_times.push_back(sample);
     }
+  };
+  if (window_ != nullptr) {
+    const Observed seen{record, rest.since, thinning};
+    if (&rest.world.plan() == sampler_.plan_.get()) return add(window_->missed_of_wide_fault(seen), *sums);
+    if (trial.is_wide) return add(window_->of_wide_fault(seen), *sums);
+    return add(fault.rollout ? window_->of_update(seen, stopped) : window_->of_narrow_fault(seen, trial.mode), *sums);
+  }
+  for (std::uint32_t c = 0, first = 0; c < sampler_.clusters(); ++c) {
+    const auto partitions = static_cast<std::uint32_t>(sampler_.plan_->options.clusters[c].partitions.size());
+    add(excess_of(record, rest.since, first, partitions, thinning), sums[c]);
     first += partitions;
   }
 }
 
 // Who leads where depends on how long ago the same was done to the element before, where that is always as long. So there each element is looked at where its
 // next fault of that kind would come; the life goes on once and passes all these places.
-std::vector<Excess> GapSampler::life(std::uint64_t index, const std::vector<std::uint32_t>& times, std::unique_ptr<const Rest>* kept) const {
-  const world::Options& options = plan_->options;
-  const Streams streams = streams_of(index);
-  std::vector<Trial> trials;
-  for (std::size_t m = 0; m < modes(); ++m) {
-    const std::vector<Trial> own = draw(streams, m, times[m], options.modes[m]);
-    trials.insert(trials.end(), own.begin(), own.end());
-  }
-  failure::Timeline timeline(before_, {}, plan_->site, streams);
-  Scene life{timeline, world::World(plan_, streams, timeline.active()), {}, {}};
+GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>& plan, std::vector<Trial> trials, std::vector<Excess>& sums) {
+  const world::Options& options = plan->options;
+  failure::Timeline timeline(sampler_.before_, {}, plan->site, streams_);
+  Scene life{timeline, world::World(plan, streams_, timeline.active()), {}, {}};
   for (const Change& change : timeline.active())
     if (change.stage == Stage::begin) life.going.push_back(change);
   life.next = life.timeline.next(Instant{});
-  const Instant sampled = Instant{} + share_of(std::min(options.horizon, longest_life_), streams.of(0, Purpose::injection).uniform({}));
+  const Instant sampled = Instant{} + share_of(std::min(options.horizon, sampler_.longest_life_), streams_.of(0, Purpose::injection).uniform({}));
   life.run(sampled);
 
-  std::vector<Excess> result(modes() * clusters());
-  std::optional<world::World> scratch;
   const auto strike_all = [&](const Rest& rest, const auto& are_due) {
     const auto due = std::stable_partition(trials.begin(), trials.end(), [&](const Trial& trial) { return !are_due(trial); });
-    for (auto trial = due; trial != trials.end(); ++trial)
-      strike(rest, *trial, options.modes[trial->mode], 1.0 / times[trial->mode], scratch, &result[trial->mode * clusters()]);
+    for (auto trial = due; trial != trials.end(); ++trial) strike(rest, *trial, options.modes[trial->mode], &sums[trial->mode * sampler_.clusters()]);
     trials.erase(due, trials.end());
   };
-  auto rest = std::make_unique<const Rest>(life.at_rest(sampled));
-  strike_all(*rest, [&](const Trial& trial) { return !comes_regularly(options.modes[trial.mode]); });
-  if (kept != nullptr) *kept = std::move(rest);
+  Rest rest = life.at_rest(sampled);
+  strike_all(rest, [&](const Trial& trial) { return !comes_regularly(options.modes[trial.mode]); });
   for (; !trials.empty(); life.apply()) {
     const bool last = life.next.at >= sampled + 2 * year;
     const auto is_due = [&](const Trial& trial) { return last || life.begins(trial.mode, trial.begins); };
     if (std::any_of(trials.begin(), trials.end(), is_due)) strike_all(life.at_rest(life.next.at), is_due);
   }
+  return rest;
+}
+
+std::vector<Excess> GapSampler::life(std::uint64_t index, const std::vector<std::uint32_t>& times, std::unique_ptr<const Rest>* kept) const {
+  Life life(*this, index);
+  std::vector<Trial> trials;
+  for (std::size_t m = 0; m < modes(); ++m) {
+    const std::vector<Trial> own = life.draw(m, times[m], plan_->options.modes[m]);
+    trials.insert(trials.end(), own.begin(), own.end());
+  }
+  std::vector<Excess> result(modes() * clusters());
+  Rest rest = life.run(life.plan(), life.for_window(trials), result);
+  if (std::vector<Trial> wide = life.for_whole(std::move(trials)); !wide.empty())
+    rest.whole = std::make_shared<const Rest>(life.run(plan_, std::move(wide), result));
+  if (kept != nullptr) *kept = std::make_unique<const Rest>(std::move(rest));
   return result;
 }
 
 std::vector<Excess> GapSampler::again(const Rest& rest, std::uint64_t index, std::size_t m, std::uint32_t times, const failure::Mode& fault) const {
+  Life life(*this, index);
+  const std::vector<Trial> trials = life.draw(m, times, fault);
   std::vector<Excess> result(clusters());
-  std::optional<world::World> scratch;
-  for (const Trial& trial : draw(streams_of(index), m, times, fault)) strike(rest, trial, fault, 1.0 / times, scratch, result.data());
+  for (const Trial& trial : life.for_window(trials)) life.strike(rest, trial, fault, result.data());
+  if (rest.whole)
+    for (const Trial& trial : life.for_whole(trials)) life.strike(*rest.whole, trial, fault, result.data());
   return result;
-}
-
-world::Record GapSampler::inject(world::World& world, Instant at, const Trial& trial, const failure::Mode& mode, Instant until) {
-  Change change{.at = at,
-                .element = trial.grown,
-                .effect = mode.effect,
-                .stage = Stage::begin,
-                .mode = static_cast<std::uint16_t>(trial.mode),
-                .extra_delay = mode.extra_delay,
-                .loss = mode.loss};
-  if (mode.effect == Effect::planned_stop) {
-    change.stage = Stage::announce;
-    world.apply(change);
-    change.stage = Stage::begin;
-    change.at += failure::notice;
-  }
-  world.apply(change);
-  const Instant end = change.at + trial.lasts;
-  if (mode.effect == Effect::cut_out && trial.lasts > failure::widening) {
-    change.at += failure::widening;
-    change.stage = Stage::widen;
-    world.apply(change);
-  }
-  if (until < end) return world.outages_by(until);
-  const failure::StartTable* starts = world.plan().site.starts.get();
-  if (const auto* entry = starts == nullptr ? nullptr : starts->find(change.element, mode.effect))
-    change.start = entry->steps.after(trial.followed * entry->steps.period_s, seconds(trial.lasts));
-  change.at = after(end, change.start.counts());
-  change.stage = Stage::end;
-  world.apply(change);
-  return world.outages_by(follow_to_rest(world, change.at));
 }
 
 std::vector<double> fault_rates(const failure::Site& site, const std::vector<failure::Mode>& modes) {
@@ -287,117 +367,6 @@ std::vector<double> fault_rates(const failure::Site& site, const std::vector<fai
   for (const failure::Mode& mode : modes)
     rates.push_back(static_cast<double>(failure::elements_of(site, mode).size()) / (mode.up_time.sample_mean_s() + mode.duration.sample_mean_s()));
   return rates;
-}
-
-GapSum::GapSum(const GapSampler& sampler, std::size_t cluster, std::vector<std::uint32_t> times)
-    : GapSum(sampler.rates(), cluster, sampler.clusters(), std::move(times)) {}
-
-GapSum::GapSum(std::vector<double> per_s, std::size_t cluster, std::size_t clusters, std::vector<std::uint32_t> times)
-    : per_s_(std::move(per_s)), cluster_(cluster), clusters_(clusters), times_(std::move(times)), by_mode_(per_s_.size()), by_mode_squares_(per_s_.size()) {}
-
-namespace {
-
-constexpr double Excess::*fields[] = {&Excess::some_s, &Excess::every_s, &Excess::mean_s, &Excess::failovers, &Excess::failover_s};
-
-void add_value(const Excess& value, std::uint64_t n, Excess& mean, Excess& squares) {
-  for (double Excess::*field : fields) {
-    const double difference = value.*field - mean.*field;
-    mean.*field += difference / static_cast<double>(n);
-    squares.*field += difference * (value.*field - mean.*field);
-  }
-}
-
-double variance_of_mean(double squares, std::uint64_t n) {
-  const double lives = static_cast<double>(n);
-  return n < 2 ? 0 : squares / (lives - 1) / lives;
-}
-
-}  // namespace
-
-void GapSum::add(const std::vector<Excess>& life) {
-  ++lives_;
-  Excess total;
-  for (std::size_t m = 0; m < by_mode_.size(); ++m) {
-    Excess one;
-    one.add(life[m * clusters_ + cluster_], per_s_[m]);
-    failover_times_.add(life[m * clusters_ + cluster_].failover_times, per_s_[m], lives_);
-    total.add(one, 1);
-    add_value(one, lives_, by_mode_[m], by_mode_squares_[m]);
-  }
-  add_value(total, lives_, total_, total_squares_);
-  for (double Excess::*field : fields) largest_.*field = std::max(largest_.*field, total.*field);
-}
-
-std::uint64_t GapSum::faults() const { return lives_ * std::accumulate(times_.begin(), times_.end(), std::uint64_t{0}); }
-
-GapSum::Mean GapSum::mean(double Excess::*what) const {
-  double variance = variance_of_mean(total_squares_.*what, lives_);
-  for (std::size_t m = 0; m < by_mode_.size() && lives_ > 0; ++m) {
-    const double one = by_mode_[m].*what / (static_cast<double>(lives_) * times_[m]);
-    variance += one * one;
-  }
-  return {total_.*what, std::sqrt(variance), largest_.*what};
-}
-
-GapSum::Mean GapSum::some_of(std::size_t mode) const {
-  return {.value = by_mode_[mode].some_s, .error = std::sqrt(variance_of_mean(by_mode_squares_[mode].some_s, lives_))};
-}
-
-double GapSum::unseen_per_s() const {
-  if (lives_ == 0) return std::numeric_limits<double>::infinity();
-  const double most_events = garwood(0, confidence, Sides::upper_only).high;
-  double often = 0;
-  for (std::size_t m = 0; m < per_s_.size(); ++m) often += per_s_[m] * most_events / (times_[m] * static_cast<double>(lives_));
-  return often;
-}
-
-std::vector<std::uint32_t> allocate(const GapSum& pilot, std::size_t modes, std::uint32_t faults) {
-  double all = 0, gaps = 0;
-  for (std::size_t m = 0; m < modes; ++m) {
-    all += pilot.some_of(m).error;
-    gaps += pilot.some_of(m).value;
-  }
-  std::vector<std::uint32_t> times(modes, least_faults);
-  for (std::size_t m = 0; m < modes; ++m) {
-    if (pilot.some_of(m).value > least_share * gaps) ++times[m];
-    if (all > 0) times[m] += static_cast<std::uint32_t>(faults * pilot.some_of(m).error / all);
-  }
-  return times;
-}
-
-std::vector<std::uint32_t> allocate(const std::vector<GapSum>& pilots, std::size_t modes) {
-  std::vector<std::uint32_t> times(modes, least_faults);
-  for (const GapSum& pilot : pilots) {
-    const std::vector<std::uint32_t> own = allocate(pilot, modes, faults_a_life);
-    for (std::size_t m = 0; m < modes; ++m) times[m] = std::max(times[m], own[m]);
-  }
-  return times;
-}
-
-Lives live(const GapSampler& sampler, std::uint64_t count, const ForEach& for_each) {
-  const auto some = [&](std::vector<std::uint32_t> times, std::uint64_t first, std::uint64_t lives) {
-    Lives lived{.times = std::move(times), .excess = {}, .rests = {}};
-    lived.excess.resize(lives);
-    lived.rests.resize(lives);
-    const auto one = [&](std::uint64_t i) { lived.excess[i] = sampler.life(first + i, lived.times, &lived.rests[i]); };
-    if (for_each)
-      for_each(lives, one);
-    else
-      for (std::uint64_t i = 0; i < lives; ++i) one(i);
-    return lived;
-  };
-  const Lives pilot = some(std::vector<std::uint32_t>(sampler.modes(), pilot_faults), first_pilot, pilot_lives);
-  return some(sampler.in_rounds(allocate(sum_of(pilot, sampler.rates(), sampler.clusters()), sampler.modes())), 0, count);
-}
-
-std::vector<GapSum> sum_of(const std::vector<std::vector<Excess>>& lives, const std::vector<std::uint32_t>& times, const std::vector<double>& per_s,
-                           std::size_t clusters) {
-  std::vector<GapSum> sums;
-  for (std::size_t c = 0; c < clusters; ++c) {
-    GapSum& sum = sums.emplace_back(per_s, c, clusters, times);
-    for (const std::vector<Excess>& life : lives) sum.add(life);
-  }
-  return sums;
 }
 
 }  // namespace nines::analysis

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <limits>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -17,16 +18,22 @@
 
 namespace nines::analysis {
 
+class Window;
+struct Windows;
+
 // Single faults in a world that is otherwise whole. Leaders stand where a life under all failure modes has put them: the world is taken at a random
-// instant of the horizon, and what is going on there is waited for.
+// instant of the horizon, and what is going on there is waited for. Of a large cluster, each life simulates only a few nodes (window.hpp).
 class GapSampler {
  public:
-  GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t seed);
+  enum class Extent : std::uint8_t { automatic, whole_cluster };
+  GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t seed, Extent extent = Extent::automatic);
 
   std::size_t modes() const { return rates_.size(); }
   std::size_t clusters() const { return plan_->options.clusters.size(); }
   double per_s(std::size_t mode) const { return rates_[mode]; }  // Faults of a mode, of all its elements together.
   const std::vector<double>& rates() const { return rates_; }    // The same, by mode.
+  bool uses_windows() const { return windows_ != nullptr; }
+  std::vector<std::uint32_t> pilot_times() const;  // The faults of each mode in a life of the pilot.
   // The nearest numbers of faults with which every element of a mode is hit equally often: which of them leads is then no matter of chance.
   std::vector<std::uint32_t> in_rounds(std::vector<std::uint32_t> times) const;
 
@@ -34,6 +41,9 @@ class GapSampler {
   struct Rest {
     world::World world;
     Instant since;
+    std::shared_ptr<const Rest> whole{};  // If `world` is a window: the whole cluster, in those lives that simulate it too.
+
+    std::size_t bytes() const { return world.bytes() + (whole ? whole->bytes() : 0); }
   };
   // One life: `times[m]` faults of each mode m, every one in a copy of the same instant. Per mode and cluster (mode * clusters() + cluster) the
   // excess per fault, averaged. Lives are independent of each other; equal arguments give equal results, on any thread. `kept`: gets that instant.
@@ -44,12 +54,7 @@ class GapSampler {
  private:
   struct Scene;
   struct Trial;
-  Streams streams_of(std::uint64_t life) const;
-  std::vector<Trial> draw(const Streams& streams, std::size_t m, std::uint32_t times, const failure::Mode& fault) const;
-  // `scratch`: a copy of a world whose memory is used again.
-  void strike(const Rest& rest, const Trial& trial, const failure::Mode& fault, double weight, std::optional<world::World>& scratch, Excess* sums) const;
-  // `until`: the fault is followed no further.
-  static world::Record inject(world::World& world, Instant at, const Trial& trial, const failure::Mode& mode, Instant until);
+  class Life;
 
   std::shared_ptr<const world::Plan> plan_;
   std::uint64_t seed_;
@@ -57,6 +62,7 @@ class GapSampler {
   std::vector<double> rates_;
   std::vector<failure::Mode> before_;  // What puts leaders where they stand: lossy links take long to simulate, and do that soon or never.
   Duration longest_life_;
+  std::shared_ptr<const Windows> windows_;  // Null: every life simulates the whole cluster.
 };
 
 // Always as long after the last time, and so often that who leads where depends on it.
@@ -91,7 +97,8 @@ class GapSum {
   Mean failovers() const { return mean(&Excess::failovers); }
   Mean failover_time() const { return mean(&Excess::failover_s); }
   const FailoverTimes& failover_times() const { return failover_times_; }
-  Mean some_of(std::size_t mode) const;  // One mode's part of some(); with the spread between lives only.
+  bool is_negligible(std::size_t mode) const;  // Is the mode rare, and has it added next to nothing to any of the figures above?
+  Mean some_of(std::size_t mode) const;        // One mode's part of some(); with the spread between lives only.
 
   // Where no fault left a gap: at most so many of them did (rule of three, each mode by itself). Infinity before the first life.
   double unseen_per_s() const;
@@ -111,6 +118,9 @@ class GapSum {
 
 inline constexpr std::uint32_t least_faults = 1;  // Of each mode in a life; one more where gaps of the pilot matter.
 inline constexpr std::uint32_t pilot_faults = 3;
+// In place of a number of faults in a life: one fault in one life of four, which counts four times.
+inline constexpr std::uint32_t now_and_then = std::numeric_limits<std::uint32_t>::max();
+constexpr double faults_on_average(std::uint32_t times) { return times == now_and_then ? 0.25 : times; }
 
 // How often each mode is to be tried in a life, from a few lives with one fault each: by its share of the spread.
 std::vector<std::uint32_t> allocate(const GapSum& pilot, std::size_t modes, std::uint32_t faults);

@@ -15,7 +15,7 @@ GapLives::GapLives(const Question& question, WallTime start)
       sampler_(stoppable_plan(question.world, work_), question.provenance.seed),
       election_s_(seconds(analysis::RepairTimes(question.world).election())),
       // A pilot with a few faults of each mode determines how often each mode is injected in the runs that count.
-      times_(sampler_.modes(), analysis::pilot_faults) {
+      times_(sampler_.pilot_times()) {
   begin();
   run(analysis::first_pilot, analysis::pilot_lives);
   if (stop_ != Stop::budget) return;

@@ -62,7 +62,7 @@ struct Kind {
 
   std::size_t bytes() const {
     std::size_t sum = structure.bytes();
-    for (std::size_t i = 0; i < lives.excess.size(); ++i) sum += bytes_of(lives.excess[i]) + lives.rests[i]->world.bytes();
+    for (std::size_t i = 0; i < lives.excess.size(); ++i) sum += bytes_of(lives.excess[i]) + lives.rests[i]->bytes();
     return sum;
   }
 };

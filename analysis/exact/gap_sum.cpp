@@ -1,0 +1,155 @@
+// What the lives of a GapSampler add up to, and how the faults of a life are shared among the modes.
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <limits>
+#include <numeric>
+#include <utility>
+
+#include "analysis/exact/gaps.hpp"
+#include "analysis/stats/interval.hpp"
+#include "analysis/stats/metric.hpp"
+
+namespace nines::analysis {
+
+GapSum::GapSum(const GapSampler& sampler, std::size_t cluster, std::vector<std::uint32_t> times)
+    : GapSum(sampler.rates(), cluster, sampler.clusters(), std::move(times)) {}
+
+GapSum::GapSum(std::vector<double> per_s, std::size_t cluster, std::size_t clusters, std::vector<std::uint32_t> times)
+    : per_s_(std::move(per_s)), cluster_(cluster), clusters_(clusters), times_(std::move(times)), by_mode_(per_s_.size()), by_mode_squares_(per_s_.size()) {}
+
+namespace {
+
+constexpr double least_share = 5e-3;         // Of all gaps: what leaves less is tried no more often than it must be.
+constexpr std::uint32_t faults_a_life = 40;  // Beside the least of each mode.
+
+constexpr double Excess::*fields[] = {&Excess::some_s, &Excess::every_s, &Excess::mean_s, &Excess::failovers, &Excess::failover_s};
+
+void add_value(const Excess& value, std::uint64_t n, Excess& mean, Excess& squares) {
+  for (double Excess::*field : fields) {
+    const double difference = value.*field - mean.*field;
+    mean.*field += difference / static_cast<double>(n);
+    squares.*field += difference * (value.*field - mean.*field);
+  }
+}
+
+bool is_rare_mode(const std::vector<double>& per_s, std::size_t mode) {
+  constexpr double rare = 0.02;  // Of all faults.
+  return per_s[mode] < rare * std::accumulate(per_s.begin(), per_s.end(), 0.0);
+}
+
+double variance_of_mean(double squares, std::uint64_t n) {
+  const double lives = static_cast<double>(n);
+  return n < 2 ? 0 : squares / (lives - 1) / lives;
+}
+
+}  // namespace
+
+std::vector<std::uint32_t> GapSampler::pilot_times() const {
+  std::vector<std::uint32_t> times;
+  for (std::size_t m = 0; m < modes(); ++m) times.push_back(is_rare_mode(rates_, m) ? least_faults : pilot_faults);
+  return times;
+}
+
+void GapSum::add(const std::vector<Excess>& life) {
+  ++lives_;
+  Excess total;
+  for (std::size_t m = 0; m < by_mode_.size(); ++m) {
+    Excess one;
+    one.add(life[m * clusters_ + cluster_], per_s_[m]);
+    failover_times_.add(life[m * clusters_ + cluster_].failover_times, per_s_[m], lives_);
+    total.add(one, 1);
+    add_value(one, lives_, by_mode_[m], by_mode_squares_[m]);
+  }
+  add_value(total, lives_, total_, total_squares_);
+  for (double Excess::*field : fields) largest_.*field = std::max(largest_.*field, total.*field);
+}
+
+std::uint64_t GapSum::faults() const {
+  const double each = std::transform_reduce(times_.begin(), times_.end(), 0.0, std::plus<>(), faults_on_average);
+  return static_cast<std::uint64_t>(static_cast<double>(lives_) * each);
+}
+
+GapSum::Mean GapSum::mean(double Excess::*what) const {
+  double variance = variance_of_mean(total_squares_.*what, lives_);
+  for (std::size_t m = 0; m < by_mode_.size() && lives_ > 0; ++m) {
+    const double one = by_mode_[m].*what / (static_cast<double>(lives_) * faults_on_average(times_[m]));
+    variance += one * one;
+  }
+  // The correction of a window may be negative, and by chance larger than all the rest.
+  return {std::max(0.0, total_.*what), std::sqrt(variance), largest_.*what};
+}
+
+// All partitions are down at once only after a few kinds of faults, so that figure has fewer modes and each has a larger share.
+bool GapSum::is_negligible(std::size_t mode) const {
+  constexpr double share_of_every = 0.03;
+  if (!is_rare_mode(per_s_, mode) || total_.some_s <= 0) return false;
+  return std::all_of(std::begin(fields), std::end(fields), [&](double Excess::*field) {
+    return by_mode_[mode].*field <= (field == &Excess::every_s ? share_of_every : least_share) * total_.*field;
+  });
+}
+
+GapSum::Mean GapSum::some_of(std::size_t mode) const {
+  return {.value = std::max(0.0, by_mode_[mode].some_s), .error = std::sqrt(variance_of_mean(by_mode_squares_[mode].some_s, lives_))};
+}
+
+double GapSum::unseen_per_s() const {
+  if (lives_ == 0) return std::numeric_limits<double>::infinity();
+  const double most_events = garwood(0, confidence, Sides::upper_only).high;
+  double often = 0;
+  for (std::size_t m = 0; m < per_s_.size(); ++m) often += per_s_[m] * most_events / (faults_on_average(times_[m]) * static_cast<double>(lives_));
+  return often;
+}
+
+std::vector<std::uint32_t> allocate(const GapSum& pilot, std::size_t modes, std::uint32_t faults) {
+  double all = 0, gaps = 0;
+  for (std::size_t m = 0; m < modes; ++m) {
+    all += pilot.some_of(m).error;
+    gaps += pilot.some_of(m).value;
+  }
+  std::vector<std::uint32_t> times(modes, least_faults);
+  for (std::size_t m = 0; m < modes; ++m) {
+    if (pilot.some_of(m).value > least_share * gaps) ++times[m];
+    if (all > 0) times[m] += static_cast<std::uint32_t>(faults * pilot.some_of(m).error / all);
+    if (pilot.is_negligible(m)) times[m] = now_and_then;
+  }
+  return times;
+}
+
+std::vector<std::uint32_t> allocate(const std::vector<GapSum>& pilots, std::size_t modes) {
+  const auto is_fewer = [](std::uint32_t a, std::uint32_t b) { return faults_on_average(a) < faults_on_average(b); };
+  std::vector<std::uint32_t> times(modes, pilots.empty() ? least_faults : now_and_then);
+  for (const GapSum& pilot : pilots) {
+    const std::vector<std::uint32_t> own = allocate(pilot, modes, faults_a_life);
+    for (std::size_t m = 0; m < modes; ++m) times[m] = std::max(times[m], own[m], is_fewer);
+  }
+  return times;
+}
+
+Lives live(const GapSampler& sampler, std::uint64_t count, const ForEach& for_each) {
+  const auto some = [&](std::vector<std::uint32_t> times, std::uint64_t first, std::uint64_t lives) {
+    Lives lived{.times = std::move(times), .excess = {}, .rests = {}};
+    lived.excess.resize(lives);
+    lived.rests.resize(lives);
+    const auto one = [&](std::uint64_t i) { lived.excess[i] = sampler.life(first + i, lived.times, &lived.rests[i]); };
+    if (for_each)
+      for_each(lives, one);
+    else
+      for (std::uint64_t i = 0; i < lives; ++i) one(i);
+    return lived;
+  };
+  const Lives pilot = some(sampler.pilot_times(), first_pilot, pilot_lives);
+  return some(sampler.in_rounds(allocate(sum_of(pilot, sampler.rates(), sampler.clusters()), sampler.modes())), 0, count);
+}
+
+std::vector<GapSum> sum_of(const std::vector<std::vector<Excess>>& lives, const std::vector<std::uint32_t>& times, const std::vector<double>& per_s,
+                           std::size_t clusters) {
+  std::vector<GapSum> sums;
+  for (std::size_t c = 0; c < clusters; ++c) {
+    GapSum& sum = sums.emplace_back(per_s, c, clusters, times);
+    for (const std::vector<Excess>& life : lives) sum.add(life);
+  }
+  return sums;
+}
+
+}  // namespace nines::analysis
