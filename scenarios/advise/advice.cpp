@@ -14,6 +14,7 @@
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
+#include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/advise/reasons.hpp"
 #include "scenarios/catalog/region_trip.hpp"
@@ -105,15 +106,16 @@ struct Adviser::Confirmation {
   bool fits = false;
 };
 
-Adviser::Adviser(const Catalogs& catalogs, Needs needs, Offer offer, Choices choices, std::string text, Space space, KnownDesigns known, const Options& options)
+Adviser::Adviser(const Catalogs& catalogs, Needs needs, Offer offer, Choices choices, std::string text, Space space,
+                 std::shared_ptr<PriceList> prices, std::map<std::size_t, Availability> solutions, const Options& options)
     : catalogs_(&catalogs),
       needs_(std::move(needs)),
       offer_(std::move(offer)),
       choices_(std::move(choices)),
       text_(std::move(text)),
       space_(std::move(space)),
-      figures_(std::move(known.figures)),
-      judge_(choices_, space_, figures_, std::move(known.solutions), options.jobs, options.interrupted),
+      prices_(std::move(prices)),
+      judge_(choices_, space_, prices_, std::move(solutions), options.jobs, options.interrupted),
       jobs_(options.jobs) {}
 
 Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& needs, const Catalogs& catalogs, int jobs, Detail detail,
@@ -142,12 +144,13 @@ Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& given, const Catalogs&
   if (is_known && options.points.size() != space->points())
     return fail(Place{}, "the result file is of another version of nines or of its catalogues, which knows other designs");
   if (auto checked = check_matches(needs, *choices); !checked) return fail(std::move(checked.error()));
-  KnownDesigns known = is_known ? known_from(options.points, *choices)
-                                : KnownDesigns{.figures = figures_of(*space, choices->cluster, options.jobs, options.interrupted), .solutions = {}};
-  if (std::none_of(known.figures.begin(), known.figures.end(), [](const Figures& figures) { return figures.healthy > 0; }))
+  KnownDesigns known = is_known ? known_from(options.points, *choices) : KnownDesigns{};
+  auto prices = is_known ? std::make_shared<PriceList>(*choices, *space, known.figures)
+                         : std::make_shared<PriceList>(*choices, *space, options.jobs, options.interrupted);
+  if (!prices->cheapest_valid())
     return fail(Place{}, "no cluster carries " + analysis::rate_said(needs.load()) + ": divide the load among several clusters");
-  return std::unique_ptr<Adviser>(
-      new Adviser(catalogs, std::move(needs), std::move(*offer), std::move(*choices), std::move(text), std::move(*space), std::move(known), options));
+  return std::unique_ptr<Adviser>(new Adviser(catalogs, std::move(needs), std::move(*offer), std::move(*choices), std::move(text), std::move(*space),
+                                              std::move(prices), std::move(known.solutions), options));
 }
 
 std::string Adviser::text_with(const std::vector<Setting>& paths) const {
@@ -203,7 +206,7 @@ const Adviser::Confirmation& Adviser::confirm(std::uint64_t design) {
   Design written = choices_.design(design);
   Evaluation evaluation = judge_.in_full(source_of(needs_, offer_, written, *catalogs_));
   constexpr int to_decide = 100, to_estimate = 16;  // A design that is too small fails whatever its uptime is.
-  written.replications = bounded_replications(evaluation, written, figures_[design].healthy >= needs_.peak() ? to_decide : to_estimate);
+  written.replications = bounded_replications(evaluation, written, prices_->of(design).healthy >= needs_.peak() ? to_decide : to_estimate);
   if (written.replications > 0) evaluation = judge_.in_full(source_of(needs_, offer_, written, *catalogs_));
   std::vector<Expectation> lines = evaluation.scenario().expect;
   for (Expectation& line : required_lines(needs_, offer_)) {

@@ -91,7 +91,7 @@ class Adviser {
  public:
   // Without reasons, designs that the requirements exclude are not even read.
   enum class Detail : std::uint8_t { choice, reasons };
-  // Reads and prices all designs. `catalogs` must outlive the object. If `points` are the rows of an earlier search for the same designs, they are used
+  // Lists all designs. `catalogs` must outlive the object. If `points` are the rows of an earlier search for the same designs, they are used
   // instead.
   static Result<std::unique_ptr<Adviser>> of(const Needs& needs, const Catalogs& catalogs, int jobs, Detail detail = Detail::reasons,
                                              const std::vector<std::optional<analysis::SweepRow>>& points = {});
@@ -117,7 +117,8 @@ class Adviser {
 
  private:
   friend class Reasons;
-  Adviser(const Catalogs& catalogs, Needs needs, Offer offer, Choices choices, std::string text, Space space, KnownDesigns known, const Options& options);
+  Adviser(const Catalogs& catalogs, Needs needs, Offer offer, Choices choices, std::string text, Space space, std::shared_ptr<PriceList> prices,
+          std::map<std::size_t, Availability> solutions, const Options& options);
 
   Aim aim() const;
   bool is_included(std::uint64_t design) const;  // See --only and --without.
@@ -148,7 +149,7 @@ class Adviser {
   Choices choices_;
   std::string text_;
   Space space_;
-  std::vector<Figures> figures_;
+  std::shared_ptr<PriceList> prices_;
   Judge judge_;
   std::optional<std::uint64_t> choice_;
   std::optional<std::uint64_t> shown_;  // The choice or the nearest miss.

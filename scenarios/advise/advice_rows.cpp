@@ -6,6 +6,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/lines.hpp"
+#include "scenarios/advise/price_list.hpp"
 #include "scenarios/run/parts.hpp"
 #include "scenarios/sweep/rows.hpp"
 
@@ -39,8 +40,9 @@ void add_confirmed(const analysis::Report& report, const std::vector<Expectation
 
 void Adviser::each_row(const std::function<void(Row&&)>& to) {
   const Aim aim = this->aim();
-  for (std::uint64_t design = 0; design < figures_.size(); ++design) {
-    const Figures& figures = figures_[design];
+  prices_->price_all();
+  for (std::uint64_t design = 0; design < choices_.designs(); ++design) {
+    const Figures& figures = prices_->of(design);
     Row row;
     row.point = design;
     const auto solved = judge_.solutions().find(choices_.layout_index(design));

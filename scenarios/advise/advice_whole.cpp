@@ -10,6 +10,7 @@
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/reading.hpp"
+#include "scenarios/advise/price_list.hpp"
 
 namespace nines::scenarios {
 
@@ -61,7 +62,7 @@ std::optional<double> Adviser::cost_with_usual_tasks(const Design& choice) const
   Adviser& adviser = **other;
   const Aim aim{.per_s = adviser.needs_.load(), .peak_per_s = adviser.needs_.least_capacity(), .carries = Aim::Carries::always};
   const auto design = adviser.judge_.cheapest(aim, [&](std::uint64_t one) { return adviser.choices_.has_enough_memory(one); });
-  return design && std::isfinite(adviser.figures_[*design].cost) ? std::optional(adviser.figures_[*design].cost) : std::nullopt;
+  return design && std::isfinite(adviser.prices_->of(*design).cost) ? std::optional(adviser.prices_->of(*design).cost) : std::nullopt;
 }
 
 void Adviser::add_warnings(Advice& advice) {

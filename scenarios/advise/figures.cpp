@@ -1,5 +1,7 @@
 #include "scenarios/advise/figures.hpp"
 
+#include <numeric>
+
 #include "scenarios/advise/reading.hpp"
 
 namespace nines::scenarios {
@@ -8,6 +10,10 @@ Figures figures_of(const Scenario& scenario) { return figures_of(Evaluator().eva
 
 Left left_after_loss(const Scenario& scenario) { return left_after_loss(Evaluator().evaluate(scenario), 0); }
 
-std::vector<Figures> figures_of(const Space& space, int jobs) { return figures_of(space, 0, jobs, {}); }
+std::vector<Figures> figures_of(const Space& space, int jobs) {
+  std::vector<std::uint64_t> points(space.points());
+  std::iota(points.begin(), points.end(), std::uint64_t{0});
+  return figures_of(space, points, 0, jobs, {});
+}
 
 }  // namespace nines::scenarios

@@ -3,14 +3,13 @@
 #include <algorithm>
 #include <cmath>
 #include <iterator>
-#include <numeric>
 #include <string>
-#include <tuple>
 #include <utility>
 
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/replication.hpp"
 #include "scenarios/advise/lines.hpp"
+#include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/run/cannot_work.hpp"
 #include "scenarios/run/deployment_of.hpp"
@@ -46,6 +45,8 @@ std::vector<Expectation> lines_on(Ground ground, const Aim& aim) {
   std::copy_if(aim.lines.begin(), aim.lines.end(), std::back_inserter(lines), [&](const Expectation& line) { return ground_of(line) == ground; });
   return lines;
 }
+
+PriceList::Limits limits_of(const Aim& aim) { return {.cost = aim.cost, .per_s = std::max(aim.per_s, aim.peak_per_s)}; }
 
 // The other clusters with a load that run on the machines of this one.
 std::vector<std::size_t> neighbours_of(const Scenario& scenario, std::size_t cluster) {
@@ -99,26 +100,19 @@ bool Judge::is_enough(const Availability& available, const Aim& aim) {
 
 Judge::Judge(const Choices& choices, const Space& space, const std::vector<Figures>& figures, std::map<std::size_t, Availability> solutions, int jobs,
              std::function<bool()> interrupted)
+    : Judge(choices, space, std::make_shared<PriceList>(choices, space, figures), std::move(solutions), jobs, std::move(interrupted)) {}
+
+Judge::Judge(const Choices& choices, const Space& space, std::shared_ptr<PriceList> prices, std::map<std::size_t, Availability> solutions, int jobs,
+             std::function<bool()> interrupted)
     : choices_(choices),
       space_(space),
-      figures_(figures),
+      prices_(std::move(prices)),
       jobs_(jobs),
-      by_cost_(figures.size()),
       solutions_(std::move(solutions)),
       interrupted_(std::move(interrupted)),
       memory_(std::make_unique<Memory>()) {
-  std::iota(by_cost_.begin(), by_cost_.end(), std::uint64_t{0});
-  const auto cost = [&](std::uint64_t design) {
-    return std::isnan(figures_[design].cost) ? std::numeric_limits<double>::infinity() : figures_[design].cost;
-  };
-  // Without prices, the design with the fewest cores is best. At the same price, fewer partitions have fewer elections.
-  const auto order = [&](std::uint64_t design) {
-    return std::tuple(cost(design), std::isinf(cost(design)) ? choices_.cores_of(design) : 0, choices_.layout_of(design).partitions);
-  };
-  std::stable_sort(by_cost_.begin(), by_cost_.end(), [&](std::uint64_t a, std::uint64_t b) { return order(a) < order(b); });
-  const auto is_valid = [&](std::uint64_t design) { return figures_[design].healthy > 0; };
-  const auto first = std::find_if(by_cost_.begin(), by_cost_.end(), is_valid);
-  SIM_CHECK(first != by_cost_.end(), "at least one design is valid");
+  const std::optional<std::uint64_t> first = prices_->cheapest_valid();
+  SIM_CHECK(first.has_value(), "at least one design is valid");
   const Evaluation base = rank(scenario(*first));
   memory_->evaluator = Evaluator(base.world(), base.scenario().simulation.seed);
   memory_->neighbours = neighbours_of(base.scenario(), choices_.cluster);
@@ -156,7 +150,7 @@ const Evaluation& Judge::of_layout(std::uint64_t design) {
   const std::size_t layout = choices_.layout_index(design);
   if (!memory_->layouts.contains(layout)) {
     const std::uint64_t usual = design - design % choices_.disks.size();  // With the default disk type.
-    memory_->layouts.emplace(layout, rank(scenario(figures_[usual].healthy > 0 ? usual : design)));
+    memory_->layouts.emplace(layout, rank(scenario(prices_->of(usual).healthy > 0 ? usual : design)));
   }
   return memory_->layouts.at(layout);
 }
@@ -221,7 +215,7 @@ bool Judge::carries_often_enough(std::uint64_t design, const Aim& aim) {
   // A design misses its load as well if a stronger one with the same layout does.
   const auto is_stronger = [&](const Memory::Missed& other) {
     return other.per_s <= aim.per_s && other.allowed >= allowed && always_carried(other.design) >= always_carried(design) &&
-           figures_[other.design].healthy >= figures_[design].healthy;
+           prices_->of(other.design).healthy >= prices_->of(design).healthy;
   };
   if (std::any_of(missed.begin(), missed.end(), is_stronger)) return false;
   const Evaluation evaluation = rank(scenario(design));
@@ -238,7 +232,7 @@ bool Judge::carries_often_enough(std::uint64_t design, const Aim& aim) {
 
 double Judge::highest_load(std::uint64_t design, Aim aim) {
   constexpr double precise = 1.02;
-  double low = always_carried(design), high = figures_[design].healthy;
+  double low = always_carried(design), high = prices_->of(design).healthy;
   while (high > precise * std::max(1e-9, low)) {
     aim.per_s = std::sqrt(std::max(1e-9, low) * high);
     (may_carry(design, aim) && carries_often_enough(design, aim) ? low : high) = aim.per_s;
@@ -266,7 +260,7 @@ bool Judge::meets_formulas(std::uint64_t design, const Aim& aim) {
   }
   for (const Expectation& line : lines_on(Ground::machines, aim)) {
     // No loss leaves more than the healthy cluster carries.
-    if (line.metric.starts_with("throughput.") && is_lower_limit(line) && figures_[design].healthy < line.value) return false;
+    if (line.metric.starts_with("throughput.") && is_lower_limit(line) && prices_->of(design).healthy < line.value) return false;
     const auto [known, is_new] = memory_->met.try_emplace({design, line.text});
     if (is_new) known->second = is_met(line, evaluation().check({line}).front().verdict);
     if (!known->second) return false;
@@ -286,7 +280,7 @@ bool Judge::meets_over_time(std::uint64_t design, const Aim& aim) {
   for (const Expectation& line : lines_on(Ground::leaders, aim)) {
     const std::string& cluster = of_layout(design).scenario().clusters[choices_.cluster].name;
     if (!is_lower_limit(line) || (line.metric != named::throughput_long_run && !line.metric.starts_with(cluster + '.'))) continue;
-    if (figures_[design].healthy < line.value) return false;
+    if (prices_->of(design).healthy < line.value) return false;
     if (always_carried(design) * upper_bound(design) >= line.value) continue;
     const auto [known, is_new] = memory_->met.try_emplace({design, line.text});
     if (is_new && memory_->simulated_misses < most_simulated_misses) {
@@ -305,31 +299,32 @@ bool Judge::is_available(std::uint64_t design, const Aim& aim) {
 
 std::optional<std::uint64_t> Judge::cheapest(const Aim& aim, const Among& among) {
   std::map<Family, std::vector<const Arrangement*>> missed;  // Layouts that are not available enough.
-  for (const std::uint64_t design : by_cost_) {
-    const Figures& figures = figures_[design];
-    if (figures.cost > aim.cost || figures.healthy < std::max(aim.per_s, aim.peak_per_s) || !among(design)) continue;
+  const double uptime = std::max(aim.uptime, aim.promise);
+  const auto is_open = [&](std::uint64_t design) {
+    const auto bound = memory_->upper_bounds.find(choices_.layout_index(design));
+    if (bound != memory_->upper_bounds.end() && bound->second < uptime) return false;
     const Arrangement& layout = choices_.layout_of(design);
-    std::vector<const Arrangement*>& smaller = missed[family_of(design)];
+    const std::vector<const Arrangement*>& smaller = missed[family_of(design)];
     const auto is_smaller = [&](const Arrangement* other) { return other->brokers <= layout.brokers && other->partitions <= layout.partitions; };
-    if (std::any_of(smaller.begin(), smaller.end(), is_smaller)) continue;
-    if (upper_bound(design) < std::max(aim.uptime, aim.promise) || !meets_formulas(design, aim) || !may_carry(design, aim) || !meets_over_time(design, aim))
-      continue;
-    if (!is_available(design, aim) || !meets_with_layout(design, aim)) {
-      smaller.push_back(&layout);
-      continue;
-    }
-    if (carries_often_enough(design, aim)) return design;
-  }
-  return std::nullopt;
+    return std::none_of(smaller.begin(), smaller.end(), is_smaller) && among(design);
+  };
+  return prices_->find(limits_of(aim), is_open, [&](std::uint64_t design) {
+    if (!is_open(design) || upper_bound(design) < uptime) return false;
+    if (!meets_formulas(design, aim) || !may_carry(design, aim) || !meets_over_time(design, aim)) return false;
+    if (is_available(design, aim) && meets_with_layout(design, aim)) return carries_often_enough(design, aim);
+    missed[family_of(design)].push_back(&choices_.layout_of(design));
+    return false;
+  });
 }
 
 std::optional<std::uint64_t> Judge::most_available(const Aim& aim, const Among& among) {
   std::map<Family, std::uint64_t> cheapest;
-  for (const std::uint64_t design : by_cost_) {
-    if (figures_[design].cost > aim.cost || figures_[design].healthy < std::max(aim.per_s, aim.peak_per_s) || !among(design)) continue;
-    if (cheapest.contains(family_of(design)) || !meets_formulas(design, aim)) continue;
-    if (always_carried(design) >= aim.per_s && meets_over_time(design, aim)) cheapest.emplace(family_of(design), design);
-  }
+  const auto is_open = [&](std::uint64_t design) { return !cheapest.contains(family_of(design)) && among(design); };
+  prices_->find(limits_of(aim), is_open, [&](std::uint64_t design) {
+    if (is_open(design) && meets_formulas(design, aim) && always_carried(design) >= aim.per_s && meets_over_time(design, aim))
+      cheapest.emplace(family_of(design), design);
+    return false;
+  });
   std::vector<std::uint64_t> designs;
   designs.reserve(cheapest.size());
   for (const auto& [family, design] : cheapest) designs.push_back(design);

@@ -25,6 +25,7 @@
 namespace nines::scenarios {
 
 class Evaluation;
+class PriceList;
 class Source;
 
 // What a design must achieve.
@@ -59,9 +60,11 @@ class Judge {
  public:
   using Among = std::function<bool(std::uint64_t design)>;
 
-  // The first three arguments must outlive the object. `figures` has an element for each design. `solutions` are known from an earlier search.
+  // The first two arguments must outlive the object. `figures` has an element for each design. `solutions` are known from an earlier search.
   Judge(const Choices& choices, const Space& space, const std::vector<Figures>& figures, std::map<std::size_t, Availability> solutions, int jobs,
         std::function<bool()> interrupted = {});
+  Judge(const Choices& choices, const Space& space, std::shared_ptr<PriceList> prices, std::map<std::size_t, Availability> solutions, int jobs,
+        std::function<bool()> interrupted);
   ~Judge();
 
   // The cheapest design that meets the aim, among those for which `among` is true. Without prices, the first design in the order of the space.
@@ -120,9 +123,8 @@ class Judge {
 
   const Choices& choices_;
   const Space& space_;
-  const std::vector<Figures>& figures_;
+  std::shared_ptr<PriceList> prices_;
   int jobs_;
-  std::vector<std::uint64_t> by_cost_;
   std::map<std::size_t, Availability> solutions_;
   std::function<bool()> interrupted_;
   std::unique_ptr<Memory> memory_;

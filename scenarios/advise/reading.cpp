@@ -40,25 +40,25 @@ Left left_after_loss(const Evaluation& evaluation, std::size_t cluster) {
   return {};
 }
 
-std::vector<Figures> figures_of(const Space& space, std::size_t cluster, int jobs, const std::function<bool()>& interrupted) {
-  constexpr std::uint64_t block = 64;  // Points that a thread processes at a time.
-  const std::uint64_t points = space.points();
-  const Evaluator evaluator;
+Figures figures_of(const Space& space, std::uint64_t point, std::size_t cluster) {
+  auto scenario = space.without_trace(point);
+  if (!scenario || !*scenario) return {};
+  (*scenario)->trace.reset();  // Recorded faults change neither price nor capacity.
+  return figures_of(Evaluator().evaluate(std::move(**scenario)), cluster);
+}
+
+std::vector<Figures> figures_of(const Space& space, const std::vector<std::uint64_t>& points, std::size_t cluster, int jobs, const std::function<bool()>& interrupted) {
+  constexpr std::size_t block = 16;  // Points that a thread processes at a time.
   std::vector<Figures> all;
-  all.reserve(points);
+  all.reserve(points.size());
   const auto some = [&](std::uint64_t index) {
     if (interrupted && interrupted()) throw SearchInterrupted{};
     std::vector<Figures> figures;
-    for (std::uint64_t point = index * block; point < std::min(points, (index + 1) * block); ++point) {
-      Figures& own = figures.emplace_back();
-      auto scenario = space.without_trace(point);
-      if (!scenario || !*scenario) continue;
-      (*scenario)->trace.reset();  // Recorded faults change neither price nor capacity.
-      own = figures_of(evaluator.evaluate(std::move(**scenario)), cluster);
-    }
+    for (std::size_t i = index * block; i < std::min(points.size(), (index + 1) * block); ++i)
+      figures.push_back(figures_of(space, points[i], cluster));
     return figures;
   };
-  in_order<std::vector<Figures>>((points + block - 1) / block, jobs, some,
+  in_order<std::vector<Figures>>((points.size() + block - 1) / block, jobs, some,
                                  [&](std::uint64_t, std::vector<Figures>&& figures) { all.insert(all.end(), figures.begin(), figures.end()); });
   return all;
 }

@@ -21,7 +21,8 @@ Result<Scenario> scenario_of(const Needs& needs, const Offer& offer, const Desig
 
 Figures figures_of(const Evaluation& evaluation, std::size_t cluster);
 Left left_after_loss(const Evaluation& evaluation, std::size_t cluster);
+Figures figures_of(const Space& space, std::uint64_t point, std::size_t cluster);
 // `interrupted` may be empty.
-std::vector<Figures> figures_of(const Space& space, std::size_t cluster, int jobs, const std::function<bool()>& interrupted);
+std::vector<Figures> figures_of(const Space& space, const std::vector<std::uint64_t>& points, std::size_t cluster, int jobs, const std::function<bool()>& interrupted);
 
 }  // namespace nines::scenarios

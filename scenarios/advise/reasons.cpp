@@ -13,6 +13,7 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/locations.hpp"
+#include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/catalog/product.hpp"
 #include "scenarios/run/evaluation.hpp"
@@ -143,12 +144,12 @@ std::string Reasons::allowed_by(const Candidate& other, const std::string& restr
 std::string Reasons::restrictions_for(const Candidate& other) const {
   const Design& own = other.design;
   std::vector<Design> rivals;
-  for (std::uint64_t design = 0; design < adviser_.choices_.designs(); ++design) {
-    const Figures& figures = adviser_.figures_[design];
-    if (figures.cost < other.figures.cost && figures.healthy >= adviser_.needs_.least_capacity() && adviser_.choices_.site_of(design) == own.site &&
-        adviser_.is_included(design))
-      rivals.push_back(adviser_.choices_.design(design));
-  }
+  const auto is_rival = [&](std::uint64_t design) { return adviser_.choices_.site_of(design) == own.site && adviser_.is_included(design); };
+  if (std::isfinite(other.figures.cost))
+    adviser_.prices_->find({.cost = other.figures.cost, .per_s = adviser_.needs_.least_capacity()}, is_rival, [&](std::uint64_t design) {
+      if (adviser_.prices_->of(design).cost < other.figures.cost) rivals.push_back(adviser_.choices_.design(design));
+      return false;
+    });
   std::string options;
   for (const std::string& property : {"machine=" + own.machine, fmt::format("brokers={}", own.brokers), fmt::format("copies={}", own.copies),
                                       fmt::format("partitions={}", own.partitions), "disk=" + own.disk})
@@ -369,7 +370,7 @@ std::vector<Reasons::Way> Reasons::find_ways() {
   Aim rich = aim;
   rich.cost = any_price;
   if (std::isfinite(aim.cost))
-    if (const auto dearer = judge.cheapest(rich, allowed); dearer && adviser_.figures_[*dearer].cost > aim.cost) add("More money", dearer);
+    if (const auto dearer = judge.cheapest(rich, allowed); dearer && adviser_.prices_->of(*dearer).cost > aim.cost) add("More money", dearer);
   if (!aim.lines.empty())
     if (const auto way = without_lines(aim)) ways.push_back(*way);
   // No single concession helps: what does a cluster that carries the load cost?
@@ -385,10 +386,11 @@ std::vector<Reasons::Way> Reasons::find_ways() {
 
 // The design that carries the most, at an allowed site if there is one.
 std::optional<std::uint64_t> Reasons::strongest() const {
-  const auto rank = [&](std::uint64_t design) { return std::pair(adviser_.is_allowed(design), adviser_.figures_[design].healthy); };
+  adviser_.prices_->price_all();
+  const auto rank = [&](std::uint64_t design) { return std::pair(adviser_.is_allowed(design), adviser_.prices_->of(design).healthy); };
   std::optional<std::uint64_t> best;
   for (std::uint64_t design = 0; design < adviser_.choices_.designs(); ++design)
-    if (adviser_.figures_[design].healthy > 0 && adviser_.is_included(design) && (!best || rank(design) > rank(*best))) best = design;
+    if (adviser_.prices_->of(design).healthy > 0 && adviser_.is_included(design) && (!best || rank(design) > rank(*best))) best = design;
   return best;
 }
 
