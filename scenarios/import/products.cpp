@@ -273,7 +273,7 @@ void read_settings(const SeenProgram& member, std::span<const SourceFile> files,
       if (!is_named && (found->text != "false" || setting.name.starts_with("hibernate") || setting.name == "sync_log"))
         deployment.unread.push_back({found->name, found->text, found->place});
     } else if (setting.key.empty()) {
-      (setting.unit == Unit::partitions ? deployment.partitions : deployment.replication) = {std::stoi(value), how, found->place, true};
+      (setting.unit == Unit::partitions ? deployment.partitions : deployment.replication) = Said<int>{std::stoi(value), How(how), found->place, true};
     } else {
       set_key(deployment, "cluster." + std::string(setting.key), {value, how, found->place, true});
     }
