@@ -1,0 +1,101 @@
+"""What large clusters, advice and long faults cost: CPU time on one thread, in turns with a build of the release e527e878.
+
+    python3 bench/scale.py OLD/nines                 # all cases, three rounds
+    python3 bench/scale.py OLD/nines solve --rounds 1   # the cases whose names begin so
+
+Prints each ratio of medians next to its bound, and ends with 1 if one is missed. NINES is the program; build/release/nines by default.
+"""
+import argparse
+import dataclasses
+import json
+import os
+import statistics
+import subprocess
+import sys
+import tempfile
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+NINES = os.path.abspath(os.environ.get("NINES", os.path.join(HERE, "..", "build", "release", "nines")))
+HUNG_DISKS = "faults: {hang: {scope: node, effect: hung-disk, rate: 5/year, duration: 30min, source: assumption}}\n"
+
+
+@dataclasses.dataclass(frozen=True)
+class Case:
+    name: str
+    command: str
+    most: float  # The CPU time, as a multiple of the reference.
+    reference: str = ""  # Another command of the same program. Empty: the same command of the old one.
+
+
+CASES = [
+    Case("solve-3", "run 3.yaml --method exact --jobs 1 --format json", 1),
+    Case("solve-300", "run 300.yaml --method exact --jobs 1 --format json", 1 / 10),
+    Case("report-300", "report 300.yaml --jobs 1 -o report.html", 1 / 10),
+    Case("advise-200", "advise --region eu-central-1 --load 200/s --uptime 99.95% --jobs 1", 1 / 3),
+    Case("advise-2000", "advise --region eu-central-1 --load 2000/s --uptime 99.95% --jobs 1", 1 / 3),
+    Case("run", "run camunda-three-zones --jobs 1", 1),
+    Case("hung-disks", "run hung.yaml --replications 100 --jobs 1", 3, reference="run 3.yaml --replications 100 --jobs 1"),
+    Case("incident-2000", "incident 2000.yaml", 12, reference="incident 200.yaml"),
+]
+
+
+def scenario(brokers: int) -> str:
+    return f"""apiVersion: nines/v1
+kind: Scenario
+metadata: {{name: brokers-{brokers}}}
+catalogs: {{prices: aws}}
+topology:
+  regions: [{{name: eu-west-1, zones: [a, b, c]}}]
+  nodePools: {{brokers: {{zones: eu-west-1/*, nodes: {brokers}, type: m6i.xlarge}}}}
+cluster: {{profile: camunda-8.9, brokers: {brokers}, partitions: {brokers}, replication: 3, load: {{processInstances: 20/s}}}}
+"""
+
+
+def timed(program: str, command: str, folder: str) -> tuple[float, str]:
+    """The CPU time in seconds, and what the command printed."""
+    with tempfile.TemporaryFile("w+") as out:
+        process = subprocess.Popen([program, *command.split()], cwd=folder, stdout=out, stderr=subprocess.DEVNULL)
+        _, status, usage = os.wait4(process.pid, 0)
+        if os.waitstatus_to_exitcode(status) not in (0, 4, 7):
+            sys.exit(f"{program} {command} ended with {os.waitstatus_to_exitcode(status)}")
+        out.seek(0)
+        return usage.ru_utime + usage.ru_stime, out.read()
+
+
+def width(answer: str) -> float:
+    """Of the 95 % interval of the downtime, as a share of it."""
+    uptime = json.loads(answer)["metrics"]["uptime.all"]
+    return float((uptime["high"] - uptime["low"]) / (1 - uptime["value"]))
+
+
+def is_met(case: Case, old: str, rounds: int, folder: str) -> bool:
+    turns = [(timed(NINES if case.reference else old, case.reference or case.command, folder), timed(NINES, case.command, folder)) for _ in range(rounds)]
+    before, now = (statistics.median(turn[side][0] for turn in turns) for side in (0, 1))
+    met = now <= case.most * before
+    line = f"{case.name}: {now:.2f} s against {before:.2f} s, {now / before:.3f} x its time (at most {case.most:.3f})"
+    if "json" in case.command:
+        widths = [width(answer) for _, answer in turns[0]]
+        met = met and widths[1] <= widths[0]
+        line += f"; interval {widths[1]:.2%} of the downtime against {widths[0]:.2%}"
+    print(line + ("" if met else "  MISSED"), flush=True)
+    return met
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("old", metavar="PROGRAM")
+    parser.add_argument("names", nargs="*")
+    parser.add_argument("--rounds", type=int, default=3)
+    arguments = parser.parse_args()
+    cases = [case for case in CASES if case.name.startswith(tuple(arguments.names or [""]))]
+    if not cases or arguments.rounds < 1:
+        parser.error("--rounds must be at least 1, and the cases are " + ", ".join(case.name for case in CASES))
+    with tempfile.TemporaryDirectory() as folder:
+        for name, text in [("hung", scenario(3) + HUNG_DISKS), *((str(size), scenario(size)) for size in (3, 200, 300, 2000))]:
+            with open(os.path.join(folder, f"{name}.yaml"), "w") as file:
+                file.write(text)
+        return 0 if all([is_met(case, os.path.abspath(arguments.old), arguments.rounds, folder) for case in cases]) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
