@@ -47,14 +47,17 @@ class Recording:
         return float(self.facts["length_s"])
 
     def match_losses(self) -> tuple[int, list[str]]:
-        """How many losses of a quorum both sides have, and the others. A real one counts only if its partition took no writes in the middle of it."""
+        """How many losses of a quorum both sides have, and the others.
+
+        A real one counts only if its partition took no writes in its last second. Its start is uncertain, because an orderly stop can take seconds.
+        """
         both, others = 0, []
         for number, (gaps, losses, simulated) in enumerate(zip(self.real.gaps, self.real.losses, self.simulated[0].losses), 1):
             for start, end in covered(losses + simulated):
                 middle = (start + end) / 2
                 if end - start < SHORTEST_LOSS_S:
                     continue
-                if contains(losses, middle) and contains(gaps, middle) and contains(simulated, middle):
+                if contains(losses, middle) and contains(gaps, end - SHORTEST_LOSS_S) and contains(simulated, middle):
                     both += 1
                 else:
                     others.append(f"{self.name}: partition {number} at {start:.0f} s")

@@ -1,0 +1,1124 @@
+# 679 faults, drawn with seed 301 and played on etcd 3.4.23. The starts are taken from the servers' logs.
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: real-etcd, question: "Does the simulated cluster have the downtime of the real one?"}
+catalogs: {faults: none}
+topology:
+  regions: [{name: lab, zones: [a, b, c]}]
+  distances:
+    - {between: [lab/a, lab/b], rtt: {p50: 2ms}}
+    - {between: [lab/a, lab/c], rtt: {p50: 2ms}}
+    - {between: [lab/b, lab/c], rtt: {p50: 2ms}}
+  nodePools: {node: {zones: lab/*, nodes: 5, disk: {fsync: 1us}}}
+cluster:
+  profile: etcd-3.4
+  brokers: 5
+  partitions: 1
+  replication: 5
+  load: {appends: 20/s, size: 64B}
+  start: {addToFaults: false}
+  placement:
+    fixed:  # The first replica led at the beginning.
+      - {partition: 1, replicas: [{broker: 1, priority: 5}, {broker: 0, priority: 4}, {broker: 2, priority: 3}, {broker: 3, priority: 2}, {broker: 4, priority: 1}]}
+simulation: {years: 0.001, replications: 100}
+script:
+  - {at: 1.718s, fault: planned-stop, on: broker-1, for: 3.425s}
+  - {at: 5.095s, fault: stop, on: broker-1, for: 0.152s}  # start
+  - {at: 8.143s, fault: stop, on: broker-0, for: 2.237s}
+  - {at: 10.331s, fault: stop, on: broker-0, for: 0.122s}  # start
+  - {at: 13.380s, fault: cut, on: node-0, for: 2.927s}
+  - {at: 13.599s, fault: stop, on: node-2, for: 1.793s}
+  - {at: 14.371s, fault: planned-stop, on: broker-3, for: 2.178s}
+  - {at: 15.344s, fault: stop, on: broker-2, for: 0.115s}  # start
+  - {at: 16.499s, fault: stop, on: broker-3, for: 0.121s}  # start
+  - {at: 19.200s, fault: stop, on: lab/c, for: 2.493s}
+  - {at: 21.643s, fault: stop, on: broker-2, for: 0.110s}  # start
+  - {at: 24.692s, fault: pause, on: broker-1, for: 1.671s}
+  - {at: 28.248s, fault: stop, on: broker-4, for: 2.871s}
+  - {at: 28.767s, fault: stop, on: node-0, for: 3.048s}
+  - {at: 31.070s, fault: stop, on: broker-4, for: 0.116s}  # start
+  - {at: 31.766s, fault: stop, on: broker-0, for: 0.105s}  # start
+  - {at: 32.145s, fault: stop, on: broker-3, for: 3.038s}
+  - {at: 35.134s, fault: stop, on: broker-3, for: 0.137s}  # start
+  - {at: 38.183s, fault: stop, on: broker-1, for: 2.936s}
+  - {at: 39.027s, fault: cut, on: node-3, for: 2.224s}
+  - {at: 39.285s, fault: stop, on: broker-4, for: 2.798s}
+  - {at: 40.828s, fault: pause, on: broker-2, for: 3.284s}
+  - {at: 41.070s, fault: stop, on: broker-1, for: 0.118s}  # start
+  - {at: 42.034s, fault: stop, on: broker-4, for: 0.136s}  # start
+  - {at: 43.328s, fault: stop, on: broker-3, for: 1.698s}
+  - {at: 44.977s, fault: stop, on: broker-3, for: 0.159s}  # start
+  - {at: 48.026s, fault: pause, on: broker-4, for: 3.146s}
+  - {at: 52.894s, fault: planned-stop, on: broker-1, for: 1.539s}
+  - {at: 53.792s, fault: planned-stop, on: broker-2, for: 2.521s}
+  - {at: 54.383s, fault: stop, on: broker-1, for: 0.142s}  # start
+  - {at: 56.264s, fault: stop, on: broker-2, for: 0.129s}  # start
+  - {at: 59.314s, fault: pause, on: broker-4, for: 3.048s}
+  - {at: 64.599s, fault: stop, on: lab/c, for: 1.576s}
+  - {at: 66.126s, fault: stop, on: broker-2, for: 0.202s}  # start
+  - {at: 68.890s, fault: stop, on: node-2, for: 3.607s}
+  - {at: 72.448s, fault: stop, on: broker-2, for: 0.137s}  # start
+  - {at: 75.497s, fault: cut, on: lab/c, for: 1.605s}
+  - {at: 76.180s, fault: pause, on: broker-3, for: 3.776s}
+  - {at: 82.956s, fault: cut, on: node-4, for: 1.873s}
+  - {at: 84.113s, fault: stop, on: broker-0, for: 3.212s}
+  - {at: 87.276s, fault: stop, on: broker-0, for: 0.119s}  # start
+  - {at: 90.326s, fault: stop, on: node-2, for: 1.829s}
+  - {at: 92.106s, fault: stop, on: broker-2, for: 0.114s}  # start
+  - {at: 94.570s, fault: cut, on: node-1, for: 3.880s}
+  - {at: 101.450s, fault: stop, on: broker-4, for: 2.561s}
+  - {at: 103.962s, fault: stop, on: broker-4, for: 0.125s}  # start
+  - {at: 104.982s, fault: stop, on: broker-1, for: 2.548s}
+  - {at: 107.481s, fault: stop, on: broker-1, for: 0.135s}  # start
+  - {at: 110.530s, fault: stop, on: node-2, for: 3.037s}
+  - {at: 113.518s, fault: stop, on: broker-2, for: 0.120s}  # start
+  - {at: 116.567s, fault: cut, on: lab/a, for: 3.933s}
+  - {at: 123.344s, fault: stop, on: node-3, for: 3.816s}
+  - {at: 124.886s, fault: pause, on: broker-2, for: 1.842s}
+  - {at: 127.111s, fault: stop, on: broker-3, for: 0.232s}  # start
+  - {at: 128.922s, fault: cut, on: node-2, for: 1.722s}
+  - {at: 131.750s, fault: stop, on: lab/c, for: 1.731s}
+  - {at: 133.431s, fault: stop, on: broker-2, for: 0.133s}  # start
+  - {at: 134.379s, fault: cut, on: node-4, for: 2.730s}
+  - {at: 140.109s, fault: stop, on: node-2, for: 3.498s}
+  - {at: 143.558s, fault: stop, on: broker-2, for: 0.135s}  # start
+  - {at: 144.753s, fault: pause, on: broker-2, for: 2.092s}
+  - {at: 149.844s, fault: stop, on: broker-1, for: 2.610s}
+  - {at: 152.405s, fault: stop, on: broker-1, for: 0.163s}  # start
+  - {at: 154.684s, fault: cut, on: node-3, for: 2.690s}
+  - {at: 156.997s, fault: stop, on: node-0, for: 2.615s}
+  - {at: 158.993s, fault: cut, on: node-1, for: 2.356s}
+  - {at: 159.563s, fault: stop, on: broker-0, for: 0.212s}  # start
+  - {at: 163.719s, fault: cut, on: lab/b, for: 2.479s}
+  - {at: 166.343s, fault: pause, on: broker-2, for: 3.306s}
+  - {at: 167.180s, fault: pause, on: broker-0, for: 3.341s}
+  - {at: 173.521s, fault: stop, on: node-2, for: 3.794s}
+  - {at: 177.267s, fault: stop, on: broker-2, for: 0.176s}  # start
+  - {at: 180.315s, fault: stop, on: broker-2, for: 2.923s}
+  - {at: 183.189s, fault: stop, on: broker-2, for: 0.146s}  # start
+  - {at: 186.238s, fault: stop, on: broker-4, for: 2.292s}
+  - {at: 188.481s, fault: stop, on: broker-4, for: 0.160s}  # start
+  - {at: 191.530s, fault: pause, on: broker-3, for: 3.872s}
+  - {at: 194.401s, fault: cut, on: node-2, for: 3.476s}
+  - {at: 199.703s, fault: pause, on: broker-2, for: 3.096s}
+  - {at: 205.799s, fault: stop, on: broker-4, for: 2.683s}
+  - {at: 208.433s, fault: stop, on: broker-4, for: 0.133s}  # start
+  - {at: 211.324s, fault: pause, on: broker-3, for: 2.998s}
+  - {at: 216.339s, fault: cut, on: node-0, for: 1.788s}
+  - {at: 221.127s, fault: cut, on: node-1, for: 2.174s}
+  - {at: 225.146s, fault: cut, on: node-2, for: 2.703s}
+  - {at: 229.517s, fault: stop, on: broker-0, for: 2.517s}
+  - {at: 231.984s, fault: stop, on: broker-0, for: 0.136s}  # start
+  - {at: 234.842s, fault: stop, on: broker-1, for: 2.334s}
+  - {at: 237.127s, fault: stop, on: broker-1, for: 0.146s}  # start
+  - {at: 240.176s, fault: cut, on: node-0, for: 1.711s}
+  - {at: 244.887s, fault: cut, on: node-4, for: 2.344s}
+  - {at: 250.231s, fault: cut, on: node-1, for: 3.098s}
+  - {at: 256.329s, fault: stop, on: lab/a, for: 1.779s}
+  - {at: 258.060s, fault: stop, on: broker-0, for: 0.151s}  # start
+  - {at: 258.060s, fault: stop, on: broker-3, for: 0.247s}  # start
+  - {at: 261.108s, fault: pause, on: broker-4, for: 3.495s}
+  - {at: 267.603s, fault: pause, on: broker-2, for: 3.585s}
+  - {at: 274.188s, fault: pause, on: broker-0, for: 1.685s}
+  - {at: 278.873s, fault: pause, on: broker-2, for: 1.583s}
+  - {at: 283.456s, fault: pause, on: broker-3, for: 3.094s}
+  - {at: 289.549s, fault: stop, on: node-4, for: 2.944s}
+  - {at: 290.161s, fault: stop, on: node-2, for: 3.204s}
+  - {at: 292.444s, fault: stop, on: broker-4, for: 0.146s}  # start
+  - {at: 293.316s, fault: stop, on: broker-2, for: 0.144s}  # start
+  - {at: 296.365s, fault: cut, on: node-1, for: 1.654s}
+  - {at: 301.019s, fault: cut, on: node-4, for: 1.709s}
+  - {at: 305.728s, fault: stop, on: node-2, for: 2.371s}
+  - {at: 306.382s, fault: cut, on: node-4, for: 3.089s}
+  - {at: 308.050s, fault: stop, on: broker-2, for: 0.169s}  # start
+  - {at: 312.471s, fault: pause, on: broker-1, for: 2.340s}
+  - {at: 316.510s, fault: stop, on: node-0, for: 3.539s}
+  - {at: 319.934s, fault: stop, on: broker-2, for: 1.599s}
+  - {at: 320.001s, fault: stop, on: broker-0, for: 0.192s}  # start
+  - {at: 321.483s, fault: stop, on: broker-2, for: 0.160s}  # start
+  - {at: 324.532s, fault: planned-stop, on: broker-4, for: 2.643s}
+  - {at: 327.125s, fault: stop, on: broker-4, for: 0.178s}  # start
+  - {at: 330.175s, fault: stop, on: node-3, for: 2.543s}
+  - {at: 332.670s, fault: stop, on: broker-3, for: 0.207s}  # start
+  - {at: 335.650s, fault: stop, on: broker-4, for: 2.285s}
+  - {at: 337.055s, fault: planned-stop, on: broker-0, for: 2.786s}
+  - {at: 337.821s, fault: stop, on: broker-3, for: 1.898s}
+  - {at: 337.886s, fault: stop, on: broker-4, for: 0.251s}  # start
+  - {at: 339.670s, fault: stop, on: broker-3, for: 0.245s}  # start
+  - {at: 339.793s, fault: stop, on: broker-0, for: 0.295s}  # start
+  - {at: 342.841s, fault: stop, on: node-1, for: 2.419s}
+  - {at: 345.211s, fault: stop, on: broker-1, for: 0.176s}  # start
+  - {at: 348.261s, fault: stop, on: broker-3, for: 2.095s}
+  - {at: 350.306s, fault: stop, on: broker-3, for: 0.158s}  # start
+  - {at: 350.900s, fault: stop, on: broker-4, for: 2.972s}
+  - {at: 353.676s, fault: stop, on: node-3, for: 2.410s}
+  - {at: 353.822s, fault: stop, on: broker-4, for: 0.164s}  # start
+  - {at: 355.268s, fault: stop, on: node-4, for: 3.447s}
+  - {at: 356.038s, fault: stop, on: broker-3, for: 0.194s}  # start
+  - {at: 356.641s, fault: pause, on: broker-0, for: 2.313s}
+  - {at: 358.666s, fault: stop, on: broker-4, for: 0.149s}  # start
+  - {at: 361.954s, fault: pause, on: broker-1, for: 2.983s}
+  - {at: 363.445s, fault: stop, on: node-3, for: 3.422s}
+  - {at: 366.819s, fault: stop, on: broker-3, for: 0.162s}  # start
+  - {at: 369.868s, fault: pause, on: broker-3, for: 2.179s}
+  - {at: 370.445s, fault: cut, on: node-1, for: 1.867s}
+  - {at: 375.312s, fault: stop, on: lab/c, for: 3.182s}
+  - {at: 378.445s, fault: stop, on: broker-2, for: 0.156s}  # start
+  - {at: 381.493s, fault: stop, on: node-1, for: 2.688s}
+  - {at: 384.133s, fault: stop, on: broker-1, for: 0.187s}  # start
+  - {at: 385.230s, fault: cut, on: node-3, for: 3.820s}
+  - {at: 392.050s, fault: cut, on: node-3, for: 2.579s}
+  - {at: 397.629s, fault: pause, on: broker-3, for: 3.226s}
+  - {at: 402.583s, fault: stop, on: broker-0, for: 3.324s}
+  - {at: 405.483s, fault: stop, on: lab/c, for: 3.882s}
+  - {at: 405.857s, fault: stop, on: broker-0, for: 0.164s}  # start
+  - {at: 406.678s, fault: cut, on: node-1, for: 2.496s}
+  - {at: 409.315s, fault: stop, on: broker-2, for: 0.174s}  # start
+  - {at: 409.616s, fault: stop, on: node-0, for: 1.582s}
+  - {at: 411.150s, fault: stop, on: broker-0, for: 0.180s}  # start
+  - {at: 414.199s, fault: cut, on: node-0, for: 3.788s}
+  - {at: 420.987s, fault: cut, on: node-2, for: 1.571s}
+  - {at: 424.842s, fault: planned-stop, on: broker-0, for: 3.194s}
+  - {at: 427.988s, fault: stop, on: broker-0, for: 0.259s}  # start
+  - {at: 431.036s, fault: stop, on: broker-4, for: 2.205s}
+  - {at: 433.193s, fault: stop, on: broker-4, for: 0.197s}  # start
+  - {at: 435.022s, fault: cut, on: node-0, for: 2.940s}
+  - {at: 440.963s, fault: pause, on: broker-0, for: 2.686s}
+  - {at: 446.649s, fault: stop, on: node-3, for: 3.196s}
+  - {at: 449.796s, fault: stop, on: broker-3, for: 0.177s}  # start
+  - {at: 452.845s, fault: cut, on: lab/a, for: 1.955s}
+  - {at: 454.004s, fault: stop, on: node-2, for: 2.214s}
+  - {at: 455.761s, fault: stop, on: broker-4, for: 2.635s}
+  - {at: 456.169s, fault: stop, on: broker-2, for: 0.236s}  # start
+  - {at: 457.627s, fault: cut, on: node-1, for: 2.219s}
+  - {at: 458.346s, fault: stop, on: broker-4, for: 0.219s}  # start
+  - {at: 462.845s, fault: pause, on: broker-1, for: 3.580s}
+  - {at: 469.425s, fault: stop, on: broker-3, for: 3.936s}
+  - {at: 473.312s, fault: stop, on: broker-3, for: 0.174s}  # start
+  - {at: 473.651s, fault: planned-stop, on: broker-4, for: 2.046s}
+  - {at: 475.648s, fault: stop, on: broker-4, for: 0.177s}  # start
+  - {at: 478.697s, fault: planned-stop, on: broker-3, for: 1.659s}
+  - {at: 480.306s, fault: stop, on: broker-3, for: 0.201s}  # start
+  - {at: 483.356s, fault: cut, on: node-1, for: 3.081s}
+  - {at: 486.656s, fault: planned-stop, on: broker-0, for: 2.045s}
+  - {at: 488.652s, fault: stop, on: broker-0, for: 0.242s}  # start
+  - {at: 489.674s, fault: cut, on: node-1, for: 2.654s}
+  - {at: 492.858s, fault: stop, on: node-0, for: 2.297s}
+  - {at: 495.106s, fault: stop, on: broker-0, for: 0.207s}  # start
+  - {at: 498.155s, fault: pause, on: broker-4, for: 1.569s}
+  - {at: 502.724s, fault: stop, on: node-0, for: 3.350s}
+  - {at: 504.721s, fault: pause, on: broker-3, for: 2.163s}
+  - {at: 506.025s, fault: stop, on: broker-0, for: 0.310s}  # start
+  - {at: 509.885s, fault: pause, on: broker-0, for: 3.183s}
+  - {at: 510.253s, fault: pause, on: broker-2, for: 1.540s}
+  - {at: 513.324s, fault: stop, on: broker-4, for: 3.109s}
+  - {at: 516.383s, fault: stop, on: broker-4, for: 0.331s}  # start
+  - {at: 519.433s, fault: stop, on: broker-1, for: 1.740s}
+  - {at: 521.123s, fault: stop, on: broker-1, for: 0.249s}  # start
+  - {at: 524.173s, fault: stop, on: lab/c, for: 2.981s}
+  - {at: 527.104s, fault: stop, on: broker-2, for: 0.244s}  # start
+  - {at: 530.154s, fault: pause, on: broker-0, for: 1.537s}
+  - {at: 534.691s, fault: cut, on: node-3, for: 3.948s}
+  - {at: 541.639s, fault: pause, on: broker-4, for: 3.721s}
+  - {at: 547.333s, fault: cut, on: node-2, for: 3.109s}
+  - {at: 553.442s, fault: cut, on: node-2, for: 1.710s}
+  - {at: 554.031s, fault: pause, on: broker-0, for: 3.545s}
+  - {at: 557.783s, fault: stop, on: broker-1, for: 3.003s}
+  - {at: 560.736s, fault: stop, on: broker-1, for: 0.246s}  # start
+  - {at: 563.479s, fault: cut, on: lab/b, for: 3.788s}
+  - {at: 563.573s, fault: stop, on: node-3, for: 1.643s}
+  - {at: 565.167s, fault: stop, on: broker-3, for: 0.242s}  # start
+  - {at: 570.128s, fault: cut, on: node-3, for: 2.950s}
+  - {at: 576.078s, fault: cut, on: node-0, for: 3.445s}
+  - {at: 577.652s, fault: pause, on: broker-3, for: 3.700s}
+  - {at: 580.367s, fault: planned-stop, on: broker-1, for: 2.235s}
+  - {at: 582.553s, fault: stop, on: broker-1, for: 0.266s}  # start
+  - {at: 585.602s, fault: cut, on: node-0, for: 2.204s}
+  - {at: 590.806s, fault: cut, on: node-4, for: 2.155s}
+  - {at: 595.961s, fault: stop, on: broker-4, for: 1.600s}
+  - {at: 597.512s, fault: stop, on: broker-4, for: 0.218s}  # start
+  - {at: 599.873s, fault: pause, on: broker-0, for: 1.824s}
+  - {at: 601.535s, fault: cut, on: lab/c, for: 2.759s}
+  - {at: 603.257s, fault: planned-stop, on: broker-1, for: 2.513s}
+  - {at: 605.721s, fault: stop, on: broker-1, for: 0.201s}  # start
+  - {at: 608.771s, fault: pause, on: broker-2, for: 2.487s}
+  - {at: 612.958s, fault: stop, on: node-1, for: 3.613s}
+  - {at: 613.122s, fault: stop, on: broker-2, for: 1.562s}
+  - {at: 614.635s, fault: stop, on: broker-2, for: 0.191s}  # start
+  - {at: 616.522s, fault: stop, on: broker-1, for: 0.189s}  # start
+  - {at: 619.571s, fault: pause, on: broker-4, for: 3.989s}
+  - {at: 623.899s, fault: stop, on: lab/a, for: 1.981s}
+  - {at: 625.831s, fault: stop, on: broker-0, for: 0.350s}  # start
+  - {at: 625.831s, fault: stop, on: broker-3, for: 0.310s}  # start
+  - {at: 628.880s, fault: stop, on: lab/c, for: 3.630s}
+  - {at: 631.305s, fault: pause, on: broker-0, for: 3.861s}
+  - {at: 632.461s, fault: stop, on: broker-2, for: 0.329s}  # start
+  - {at: 638.166s, fault: stop, on: node-0, for: 3.875s}
+  - {at: 641.992s, fault: stop, on: broker-0, for: 0.243s}  # start
+  - {at: 645.040s, fault: stop, on: broker-1, for: 2.871s}
+  - {at: 647.862s, fault: stop, on: broker-1, for: 0.235s}  # start
+  - {at: 648.641s, fault: pause, on: broker-3, for: 3.792s}
+  - {at: 655.433s, fault: stop, on: node-0, for: 3.918s}
+  - {at: 656.961s, fault: cut, on: node-2, for: 3.753s}
+  - {at: 659.302s, fault: stop, on: broker-0, for: 0.218s}  # start
+  - {at: 663.054s, fault: stop, on: broker-0, for: 2.564s}
+  - {at: 663.513s, fault: cut, on: node-1, for: 3.109s}
+  - {at: 665.193s, fault: stop, on: broker-4, for: 1.504s}
+  - {at: 665.569s, fault: stop, on: broker-0, for: 0.216s}  # start
+  - {at: 666.648s, fault: stop, on: broker-4, for: 0.215s}  # start
+  - {at: 668.082s, fault: stop, on: node-1, for: 2.084s}
+  - {at: 668.138s, fault: planned-stop, on: broker-3, for: 2.360s}
+  - {at: 670.117s, fault: stop, on: broker-1, for: 0.202s}  # start
+  - {at: 670.448s, fault: stop, on: broker-3, for: 0.266s}  # start
+  - {at: 673.498s, fault: stop, on: broker-3, for: 3.784s}
+  - {at: 677.233s, fault: stop, on: broker-3, for: 0.209s}  # start
+  - {at: 680.282s, fault: cut, on: node-3, for: 3.300s}
+  - {at: 680.944s, fault: stop, on: broker-4, for: 2.304s}
+  - {at: 681.432s, fault: stop, on: node-1, for: 2.592s}
+  - {at: 683.199s, fault: stop, on: broker-4, for: 0.231s}  # start
+  - {at: 683.489s, fault: pause, on: broker-2, for: 3.178s}
+  - {at: 683.976s, fault: stop, on: broker-1, for: 0.216s}  # start
+  - {at: 689.668s, fault: planned-stop, on: broker-2, for: 2.052s}
+  - {at: 691.671s, fault: stop, on: broker-2, for: 0.311s}  # start
+  - {at: 694.720s, fault: stop, on: node-2, for: 3.747s}
+  - {at: 698.417s, fault: stop, on: broker-2, for: 0.343s}  # start
+  - {at: 701.467s, fault: stop, on: node-1, for: 3.572s}
+  - {at: 704.983s, fault: pause, on: broker-3, for: 2.649s}
+  - {at: 704.991s, fault: stop, on: broker-1, for: 0.329s}  # start
+  - {at: 710.632s, fault: pause, on: broker-2, for: 2.586s}
+  - {at: 711.337s, fault: pause, on: broker-3, for: 3.948s}
+  - {at: 712.811s, fault: cut, on: node-4, for: 3.672s}
+  - {at: 719.482s, fault: stop, on: node-0, for: 3.631s}
+  - {at: 721.904s, fault: cut, on: node-4, for: 2.112s}
+  - {at: 722.932s, fault: pause, on: broker-1, for: 2.494s}
+  - {at: 723.065s, fault: stop, on: broker-0, for: 0.454s}  # start
+  - {at: 724.667s, fault: stop, on: node-3, for: 2.697s}
+  - {at: 727.316s, fault: stop, on: broker-3, for: 0.354s}  # start
+  - {at: 730.364s, fault: planned-stop, on: broker-3, for: 3.596s}
+  - {at: 730.796s, fault: stop, on: broker-1, for: 2.425s}
+  - {at: 733.171s, fault: stop, on: broker-1, for: 0.289s}  # start
+  - {at: 733.911s, fault: stop, on: broker-3, for: 0.229s}  # start
+  - {at: 736.960s, fault: cut, on: lab/c, for: 3.882s}
+  - {at: 741.638s, fault: cut, on: node-4, for: 3.867s}
+  - {at: 748.505s, fault: cut, on: node-1, for: 1.794s}
+  - {at: 750.975s, fault: stop, on: node-2, for: 3.082s}
+  - {at: 754.004s, fault: pause, on: broker-1, for: 1.636s}
+  - {at: 754.008s, fault: stop, on: broker-2, for: 0.277s}  # start
+  - {at: 758.162s, fault: stop, on: node-2, for: 2.723s}
+  - {at: 760.836s, fault: stop, on: broker-2, for: 0.391s}  # start
+  - {at: 763.885s, fault: cut, on: lab/b, for: 3.217s}
+  - {at: 770.102s, fault: pause, on: broker-0, for: 2.557s}
+  - {at: 772.215s, fault: stop, on: node-4, for: 1.853s}
+  - {at: 774.019s, fault: stop, on: broker-4, for: 0.270s}  # start
+  - {at: 777.068s, fault: pause, on: broker-1, for: 3.284s}
+  - {at: 782.231s, fault: cut, on: node-0, for: 1.788s}
+  - {at: 787.019s, fault: planned-stop, on: broker-0, for: 2.512s}
+  - {at: 789.482s, fault: stop, on: broker-0, for: 0.297s}  # start
+  - {at: 792.531s, fault: stop, on: broker-3, for: 2.407s}
+  - {at: 794.865s, fault: pause, on: broker-1, for: 3.030s}
+  - {at: 794.889s, fault: stop, on: broker-3, for: 0.279s}  # start
+  - {at: 800.895s, fault: stop, on: broker-2, for: 2.181s}
+  - {at: 801.939s, fault: stop, on: broker-1, for: 2.356s}
+  - {at: 802.167s, fault: stop, on: broker-4, for: 3.885s}
+  - {at: 803.027s, fault: stop, on: broker-2, for: 0.435s}  # start
+  - {at: 804.246s, fault: stop, on: broker-1, for: 0.291s}  # start
+  - {at: 806.004s, fault: stop, on: broker-4, for: 0.282s}  # start
+  - {at: 808.495s, fault: cut, on: node-4, for: 2.328s}
+  - {at: 808.853s, fault: cut, on: node-2, for: 2.571s}
+  - {at: 814.424s, fault: stop, on: node-0, for: 2.376s}
+  - {at: 816.752s, fault: stop, on: broker-0, for: 0.443s}  # start
+  - {at: 819.000s, fault: cut, on: node-3, for: 3.624s}
+  - {at: 821.282s, fault: stop, on: node-1, for: 1.651s}
+  - {at: 822.884s, fault: stop, on: broker-1, for: 0.250s}  # start
+  - {at: 824.945s, fault: cut, on: node-0, for: 1.855s}
+  - {at: 829.800s, fault: stop, on: broker-0, for: 3.456s}
+  - {at: 833.207s, fault: stop, on: broker-0, for: 0.289s}  # start
+  - {at: 835.718s, fault: stop, on: broker-4, for: 2.517s}
+  - {at: 838.185s, fault: stop, on: broker-4, for: 0.326s}  # start
+  - {at: 841.234s, fault: stop, on: lab/b, for: 2.898s}
+  - {at: 844.084s, fault: stop, on: broker-1, for: 0.213s}  # start
+  - {at: 844.084s, fault: stop, on: broker-4, for: 0.207s}  # start
+  - {at: 846.447s, fault: cut, on: node-2, for: 1.791s}
+  - {at: 847.635s, fault: planned-stop, on: broker-4, for: 3.738s}
+  - {at: 851.324s, fault: stop, on: broker-4, for: 0.212s}  # start
+  - {at: 854.374s, fault: pause, on: broker-1, for: 1.964s}
+  - {at: 859.338s, fault: pause, on: broker-3, for: 3.416s}
+  - {at: 863.986s, fault: stop, on: node-2, for: 3.304s}
+  - {at: 867.242s, fault: stop, on: broker-2, for: 0.217s}  # start
+  - {at: 870.290s, fault: cut, on: node-0, for: 3.515s}
+  - {at: 872.054s, fault: cut, on: node-2, for: 1.753s}
+  - {at: 876.807s, fault: stop, on: node-0, for: 3.126s}
+  - {at: 877.400s, fault: pause, on: broker-1, for: 2.702s}
+  - {at: 877.405s, fault: stop, on: broker-2, for: 3.586s}
+  - {at: 879.883s, fault: stop, on: broker-0, for: 0.274s}  # start
+  - {at: 880.942s, fault: stop, on: broker-2, for: 0.251s}  # start
+  - {at: 883.115s, fault: cut, on: node-0, for: 3.337s}
+  - {at: 884.907s, fault: stop, on: node-1, for: 3.380s}
+  - {at: 888.239s, fault: stop, on: broker-1, for: 0.246s}  # start
+  - {at: 891.286s, fault: pause, on: broker-0, for: 1.727s}
+  - {at: 896.014s, fault: cut, on: node-1, for: 1.935s}
+  - {at: 900.493s, fault: stop, on: broker-2, for: 1.963s}
+  - {at: 902.407s, fault: stop, on: broker-2, for: 0.383s}  # start
+  - {at: 905.456s, fault: stop, on: node-4, for: 2.375s}
+  - {at: 906.499s, fault: stop, on: node-1, for: 3.143s}
+  - {at: 907.782s, fault: stop, on: broker-4, for: 0.302s}  # start
+  - {at: 909.593s, fault: stop, on: broker-1, for: 0.292s}  # start
+  - {at: 910.745s, fault: cut, on: node-1, for: 3.743s}
+  - {at: 917.483s, fault: stop, on: lab/a, for: 2.065s}
+  - {at: 918.921s, fault: stop, on: broker-1, for: 1.849s}
+  - {at: 919.499s, fault: stop, on: broker-0, for: 0.313s}  # start
+  - {at: 919.499s, fault: stop, on: broker-3, for: 0.213s}  # start
+  - {at: 920.720s, fault: stop, on: broker-1, for: 0.271s}  # start
+  - {at: 923.770s, fault: pause, on: broker-1, for: 2.314s}
+  - {at: 928.682s, fault: cut, on: node-4, for: 1.562s}
+  - {at: 933.244s, fault: stop, on: lab/a, for: 2.334s}
+  - {at: 935.530s, fault: stop, on: broker-0, for: 0.235s}  # start
+  - {at: 935.530s, fault: stop, on: broker-3, for: 0.410s}  # start
+  - {at: 938.578s, fault: stop, on: broker-0, for: 3.948s}
+  - {at: 941.670s, fault: stop, on: broker-4, for: 1.941s}
+  - {at: 942.477s, fault: stop, on: broker-0, for: 0.357s}  # start
+  - {at: 943.562s, fault: stop, on: broker-4, for: 0.280s}  # start
+  - {at: 946.612s, fault: cut, on: node-3, for: 2.966s}
+  - {at: 947.210s, fault: pause, on: broker-2, for: 2.197s}
+  - {at: 952.578s, fault: stop, on: lab/c, for: 3.816s}
+  - {at: 953.571s, fault: stop, on: broker-1, for: 2.246s}
+  - {at: 955.768s, fault: stop, on: broker-1, for: 0.270s}  # start
+  - {at: 956.298s, fault: cut, on: node-3, for: 3.774s}
+  - {at: 956.345s, fault: stop, on: broker-2, for: 0.289s}  # start
+  - {at: 956.936s, fault: pause, on: broker-0, for: 2.808s}
+  - {at: 961.506s, fault: stop, on: lab/c, for: 1.846s}
+  - {at: 963.304s, fault: stop, on: broker-2, for: 0.377s}  # start
+  - {at: 966.352s, fault: cut, on: node-2, for: 2.426s}
+  - {at: 971.778s, fault: stop, on: broker-1, for: 1.756s}
+  - {at: 972.825s, fault: stop, on: broker-2, for: 1.649s}
+  - {at: 973.485s, fault: stop, on: broker-1, for: 0.305s}  # start
+  - {at: 974.426s, fault: stop, on: broker-2, for: 0.295s}  # start
+  - {at: 975.320s, fault: cut, on: node-3, for: 3.138s}
+  - {at: 981.459s, fault: pause, on: broker-3, for: 2.195s}
+  - {at: 982.737s, fault: pause, on: broker-1, for: 2.150s}
+  - {at: 986.097s, fault: pause, on: broker-4, for: 1.762s}
+  - {at: 990.859s, fault: stop, on: broker-0, for: 2.429s}
+  - {at: 991.527s, fault: planned-stop, on: broker-1, for: 3.283s}
+  - {at: 993.239s, fault: stop, on: broker-0, for: 0.430s}  # start
+  - {at: 993.554s, fault: cut, on: node-3, for: 2.125s}
+  - {at: 993.950s, fault: pause, on: broker-4, for: 3.983s}
+  - {at: 994.761s, fault: stop, on: broker-1, for: 0.449s}  # start
+  - {at: 995.481s, fault: stop, on: broker-0, for: 2.928s}
+  - {at: 998.359s, fault: stop, on: broker-0, for: 0.418s}  # start
+  - {at: 1001.409s, fault: pause, on: broker-1, for: 2.260s}
+  - {at: 1006.286s, fault: pause, on: broker-4, for: 3.009s}
+  - {at: 1010.480s, fault: cut, on: node-2, for: 2.864s}
+  - {at: 1012.184s, fault: stop, on: broker-3, for: 1.880s}
+  - {at: 1014.014s, fault: stop, on: broker-3, for: 0.314s}  # start
+  - {at: 1017.064s, fault: stop, on: lab/b, for: 3.921s}
+  - {at: 1020.936s, fault: stop, on: broker-1, for: 0.498s}  # start
+  - {at: 1020.937s, fault: stop, on: broker-4, for: 0.431s}  # start
+  - {at: 1023.985s, fault: stop, on: broker-2, for: 1.819s}
+  - {at: 1025.754s, fault: stop, on: broker-2, for: 0.358s}  # start
+  - {at: 1027.356s, fault: cut, on: lab/b, for: 2.810s}
+  - {at: 1032.466s, fault: cut, on: node-4, for: 3.193s}
+  - {at: 1032.789s, fault: cut, on: node-1, for: 2.185s}
+  - {at: 1036.713s, fault: stop, on: node-3, for: 3.187s}
+  - {at: 1039.851s, fault: stop, on: broker-3, for: 0.319s}  # start
+  - {at: 1042.900s, fault: planned-stop, on: broker-2, for: 2.344s}
+  - {at: 1045.067s, fault: stop, on: broker-1, for: 2.200s}
+  - {at: 1045.196s, fault: stop, on: broker-2, for: 0.367s}  # start
+  - {at: 1047.218s, fault: stop, on: broker-1, for: 0.463s}  # start
+  - {at: 1050.267s, fault: stop, on: lab/c, for: 3.118s}
+  - {at: 1053.336s, fault: stop, on: broker-2, for: 0.396s}  # start
+  - {at: 1056.385s, fault: pause, on: broker-4, for: 2.182s}
+  - {at: 1061.567s, fault: stop, on: broker-0, for: 1.620s}
+  - {at: 1063.138s, fault: stop, on: broker-0, for: 0.298s}  # start
+  - {at: 1066.187s, fault: planned-stop, on: broker-1, for: 1.738s}
+  - {at: 1067.875s, fault: stop, on: broker-1, for: 0.337s}  # start
+  - {at: 1070.037s, fault: stop, on: node-3, for: 2.537s}
+  - {at: 1072.525s, fault: stop, on: broker-3, for: 0.464s}  # start
+  - {at: 1075.119s, fault: pause, on: broker-3, for: 2.715s}
+  - {at: 1080.834s, fault: stop, on: node-3, for: 3.688s}
+  - {at: 1082.604s, fault: pause, on: broker-4, for: 1.875s}
+  - {at: 1084.473s, fault: stop, on: broker-3, for: 0.552s}  # start
+  - {at: 1087.522s, fault: cut, on: lab/a, for: 1.519s}
+  - {at: 1092.041s, fault: stop, on: node-0, for: 1.984s}
+  - {at: 1093.976s, fault: stop, on: broker-0, for: 0.416s}  # start
+  - {at: 1097.025s, fault: pause, on: broker-0, for: 2.720s}
+  - {at: 1102.124s, fault: pause, on: broker-0, for: 3.158s}
+  - {at: 1102.993s, fault: pause, on: broker-1, for: 1.711s}
+  - {at: 1106.182s, fault: cut, on: node-2, for: 1.563s}
+  - {at: 1107.950s, fault: cut, on: lab/a, for: 2.678s}
+  - {at: 1113.628s, fault: pause, on: broker-4, for: 1.615s}
+  - {at: 1118.243s, fault: planned-stop, on: broker-2, for: 2.003s}
+  - {at: 1120.197s, fault: stop, on: broker-2, for: 0.373s}  # start
+  - {at: 1123.246s, fault: stop, on: node-2, for: 1.745s}
+  - {at: 1124.083s, fault: stop, on: lab/b, for: 2.986s}
+  - {at: 1124.942s, fault: stop, on: broker-2, for: 0.323s}  # start
+  - {at: 1125.548s, fault: cut, on: node-0, for: 2.459s}
+  - {at: 1126.974s, fault: planned-stop, on: broker-3, for: 1.734s}
+  - {at: 1127.020s, fault: stop, on: broker-1, for: 0.294s}  # start
+  - {at: 1127.021s, fault: stop, on: broker-4, for: 0.456s}  # start
+  - {at: 1128.659s, fault: stop, on: broker-3, for: 0.362s}  # start
+  - {at: 1129.764s, fault: pause, on: broker-0, for: 3.268s}
+  - {at: 1136.032s, fault: stop, on: broker-2, for: 2.715s}
+  - {at: 1138.697s, fault: stop, on: broker-2, for: 0.360s}  # start
+  - {at: 1141.746s, fault: cut, on: node-1, for: 3.018s}
+  - {at: 1147.764s, fault: stop, on: lab/b, for: 2.735s}
+  - {at: 1148.317s, fault: stop, on: broker-2, for: 2.808s}
+  - {at: 1150.450s, fault: stop, on: broker-1, for: 0.464s}  # start
+  - {at: 1150.450s, fault: stop, on: broker-4, for: 0.463s}  # start
+  - {at: 1151.076s, fault: stop, on: broker-2, for: 0.732s}  # start
+  - {at: 1153.192s, fault: stop, on: node-3, for: 3.501s}
+  - {at: 1156.644s, fault: stop, on: broker-3, for: 0.353s}  # start
+  - {at: 1159.693s, fault: planned-stop, on: broker-2, for: 3.834s}
+  - {at: 1163.349s, fault: pause, on: broker-4, for: 1.928s}
+  - {at: 1163.478s, fault: stop, on: broker-2, for: 0.443s}  # start
+  - {at: 1168.277s, fault: stop, on: broker-1, for: 3.570s}
+  - {at: 1171.798s, fault: stop, on: broker-1, for: 0.363s}  # start
+  - {at: 1174.847s, fault: stop, on: broker-1, for: 2.850s}
+  - {at: 1177.648s, fault: stop, on: broker-1, for: 0.304s}  # start
+  - {at: 1179.706s, fault: pause, on: broker-3, for: 2.175s}
+  - {at: 1182.317s, fault: stop, on: lab/c, for: 1.956s}
+  - {at: 1183.287s, fault: stop, on: node-3, for: 3.483s}
+  - {at: 1184.223s, fault: stop, on: broker-2, for: 0.347s}  # start
+  - {at: 1186.721s, fault: stop, on: broker-3, for: 0.251s}  # start
+  - {at: 1187.869s, fault: stop, on: node-4, for: 1.941s}
+  - {at: 1189.761s, fault: stop, on: broker-4, for: 0.251s}  # start
+  - {at: 1192.265s, fault: planned-stop, on: broker-2, for: 2.593s}
+  - {at: 1194.591s, fault: pause, on: broker-4, for: 3.429s}
+  - {at: 1194.808s, fault: stop, on: broker-2, for: 0.250s}  # start
+  - {at: 1198.727s, fault: cut, on: lab/c, for: 2.500s}
+  - {at: 1204.227s, fault: stop, on: broker-4, for: 3.195s}
+  - {at: 1207.373s, fault: stop, on: broker-4, for: 0.479s}  # start
+  - {at: 1210.422s, fault: stop, on: broker-1, for: 2.563s}
+  - {at: 1212.936s, fault: stop, on: broker-1, for: 0.283s}  # start
+  - {at: 1215.188s, fault: stop, on: node-3, for: 2.946s}
+  - {at: 1218.085s, fault: stop, on: broker-3, for: 0.292s}  # start
+  - {at: 1218.208s, fault: pause, on: broker-0, for: 1.988s}
+  - {at: 1223.196s, fault: pause, on: broker-4, for: 2.254s}
+  - {at: 1227.906s, fault: stop, on: node-1, for: 3.306s}
+  - {at: 1231.163s, fault: stop, on: broker-1, for: 0.312s}  # start
+  - {at: 1234.212s, fault: planned-stop, on: broker-2, for: 2.472s}
+  - {at: 1236.635s, fault: stop, on: broker-2, for: 0.454s}  # start
+  - {at: 1238.431s, fault: pause, on: broker-0, for: 1.577s}
+  - {at: 1243.008s, fault: stop, on: node-1, for: 2.853s}
+  - {at: 1245.811s, fault: stop, on: broker-1, for: 0.359s}  # start
+  - {at: 1248.861s, fault: cut, on: node-2, for: 1.557s}
+  - {at: 1251.634s, fault: stop, on: node-3, for: 2.688s}
+  - {at: 1254.273s, fault: stop, on: broker-3, for: 0.319s}  # start
+  - {at: 1257.322s, fault: pause, on: broker-1, for: 3.375s}
+  - {at: 1259.395s, fault: stop, on: lab/c, for: 3.148s}
+  - {at: 1262.495s, fault: stop, on: broker-2, for: 0.366s}  # start
+  - {at: 1264.376s, fault: stop, on: node-1, for: 2.378s}
+  - {at: 1264.999s, fault: stop, on: node-0, for: 3.690s}
+  - {at: 1265.782s, fault: stop, on: broker-2, for: 2.116s}
+  - {at: 1266.707s, fault: stop, on: broker-1, for: 0.452s}  # start
+  - {at: 1267.849s, fault: stop, on: broker-2, for: 0.654s}  # start
+  - {at: 1268.641s, fault: stop, on: broker-0, for: 0.571s}  # start
+  - {at: 1271.690s, fault: pause, on: broker-4, for: 1.993s}
+  - {at: 1276.683s, fault: stop, on: lab/a, for: 3.861s}
+  - {at: 1280.494s, fault: stop, on: broker-0, for: 0.399s}  # start
+  - {at: 1280.494s, fault: stop, on: broker-3, for: 0.271s}  # start
+  - {at: 1281.807s, fault: cut, on: node-0, for: 3.884s}
+  - {at: 1282.701s, fault: pause, on: broker-2, for: 2.770s}
+  - {at: 1288.690s, fault: stop, on: lab/c, for: 2.434s}
+  - {at: 1291.076s, fault: stop, on: broker-2, for: 0.339s}  # start
+  - {at: 1291.803s, fault: stop, on: broker-4, for: 3.983s}
+  - {at: 1295.682s, fault: pause, on: broker-2, for: 2.888s}
+  - {at: 1295.737s, fault: stop, on: broker-4, for: 0.306s}  # start
+  - {at: 1301.570s, fault: stop, on: node-4, for: 2.897s}
+  - {at: 1303.072s, fault: cut, on: node-1, for: 3.015s}
+  - {at: 1304.418s, fault: stop, on: broker-4, for: 0.337s}  # start
+  - {at: 1309.087s, fault: stop, on: node-2, for: 3.451s}
+  - {at: 1312.489s, fault: stop, on: broker-2, for: 0.337s}  # start
+  - {at: 1315.538s, fault: stop, on: broker-1, for: 3.378s}
+  - {at: 1318.867s, fault: stop, on: broker-1, for: 0.320s}  # start
+  - {at: 1320.126s, fault: pause, on: broker-0, for: 3.516s}
+  - {at: 1326.642s, fault: planned-stop, on: broker-1, for: 3.766s}
+  - {at: 1330.359s, fault: stop, on: broker-1, for: 0.274s}  # start
+  - {at: 1333.275s, fault: stop, on: broker-2, for: 3.691s}
+  - {at: 1336.916s, fault: stop, on: broker-2, for: 0.261s}  # start
+  - {at: 1337.223s, fault: stop, on: node-0, for: 2.007s}
+  - {at: 1339.181s, fault: stop, on: broker-0, for: 0.277s}  # start
+  - {at: 1341.745s, fault: stop, on: node-1, for: 1.737s}
+  - {at: 1343.434s, fault: stop, on: broker-1, for: 0.362s}  # start
+  - {at: 1346.482s, fault: planned-stop, on: broker-3, for: 2.792s}
+  - {at: 1348.689s, fault: stop, on: broker-4, for: 2.365s}
+  - {at: 1349.226s, fault: stop, on: broker-3, for: 0.294s}  # start
+  - {at: 1351.005s, fault: stop, on: broker-4, for: 0.265s}  # start
+  - {at: 1354.053s, fault: stop, on: node-3, for: 2.303s}
+  - {at: 1356.307s, fault: stop, on: broker-3, for: 0.325s}  # start
+  - {at: 1359.356s, fault: stop, on: node-0, for: 2.137s}
+  - {at: 1361.443s, fault: stop, on: broker-0, for: 0.346s}  # start
+  - {at: 1364.493s, fault: cut, on: node-3, for: 3.024s}
+  - {at: 1370.517s, fault: pause, on: broker-0, for: 3.515s}
+  - {at: 1372.452s, fault: stop, on: node-1, for: 1.697s}
+  - {at: 1374.101s, fault: stop, on: broker-1, for: 0.335s}  # start
+  - {at: 1377.150s, fault: cut, on: node-1, for: 1.679s}
+  - {at: 1381.829s, fault: stop, on: broker-0, for: 1.801s}
+  - {at: 1383.155s, fault: pause, on: broker-2, for: 3.322s}
+  - {at: 1383.581s, fault: stop, on: broker-0, for: 0.290s}  # start
+  - {at: 1386.466s, fault: stop, on: broker-4, for: 1.968s}
+  - {at: 1388.384s, fault: stop, on: broker-4, for: 0.332s}  # start
+  - {at: 1388.741s, fault: stop, on: broker-0, for: 2.081s}
+  - {at: 1390.713s, fault: stop, on: lab/c, for: 3.618s}
+  - {at: 1390.772s, fault: stop, on: broker-0, for: 0.261s}  # start
+  - {at: 1394.282s, fault: stop, on: broker-2, for: 0.284s}  # start
+  - {at: 1397.331s, fault: pause, on: broker-4, for: 3.240s}
+  - {at: 1398.633s, fault: cut, on: node-3, for: 2.702s}
+  - {at: 1401.884s, fault: cut, on: node-4, for: 2.176s}
+  - {at: 1405.735s, fault: planned-stop, on: broker-2, for: 2.992s}
+  - {at: 1408.677s, fault: stop, on: broker-2, for: 0.290s}  # start
+  - {at: 1410.703s, fault: stop, on: lab/b, for: 2.190s}
+  - {at: 1412.258s, fault: stop, on: lab/c, for: 1.983s}
+  - {at: 1412.845s, fault: stop, on: broker-1, for: 0.275s}  # start
+  - {at: 1412.845s, fault: stop, on: broker-4, for: 0.273s}  # start
+  - {at: 1414.192s, fault: stop, on: broker-2, for: 0.342s}  # start
+  - {at: 1417.241s, fault: pause, on: broker-1, for: 2.268s}
+  - {at: 1422.428s, fault: pause, on: broker-0, for: 3.665s}
+  - {at: 1426.398s, fault: stop, on: node-2, for: 3.486s}
+  - {at: 1429.835s, fault: stop, on: broker-2, for: 0.285s}  # start
+  - {at: 1431.842s, fault: stop, on: node-0, for: 2.507s}
+  - {at: 1433.303s, fault: stop, on: lab/b, for: 3.211s}
+  - {at: 1433.676s, fault: stop, on: lab/c, for: 2.232s}
+  - {at: 1434.196s, fault: planned-stop, on: broker-3, for: 2.094s}
+  - {at: 1434.300s, fault: stop, on: broker-0, for: 0.302s}  # start
+  - {at: 1435.859s, fault: stop, on: broker-2, for: 0.269s}  # start
+  - {at: 1436.240s, fault: stop, on: broker-3, for: 0.294s}  # start
+  - {at: 1436.466s, fault: stop, on: broker-1, for: 0.342s}  # start
+  - {at: 1436.466s, fault: stop, on: broker-4, for: 0.380s}  # start
+  - {at: 1439.514s, fault: planned-stop, on: broker-2, for: 2.718s}
+  - {at: 1442.183s, fault: stop, on: broker-2, for: 0.352s}  # start
+  - {at: 1445.232s, fault: stop, on: node-0, for: 2.188s}
+  - {at: 1447.372s, fault: stop, on: broker-0, for: 0.289s}  # start
+  - {at: 1447.923s, fault: cut, on: node-2, for: 1.524s}
+  - {at: 1452.447s, fault: planned-stop, on: broker-2, for: 3.895s}
+  - {at: 1454.150s, fault: stop, on: node-4, for: 2.969s}
+  - {at: 1456.293s, fault: stop, on: broker-2, for: 0.268s}  # start
+  - {at: 1457.071s, fault: stop, on: broker-4, for: 0.246s}  # start
+  - {at: 1459.440s, fault: stop, on: node-3, for: 3.389s}
+  - {at: 1462.781s, fault: stop, on: broker-3, for: 0.285s}  # start
+  - {at: 1465.183s, fault: pause, on: broker-3, for: 1.844s}
+  - {at: 1470.026s, fault: pause, on: broker-4, for: 2.756s}
+  - {at: 1470.485s, fault: cut, on: lab/c, for: 2.016s}
+  - {at: 1473.932s, fault: pause, on: broker-0, for: 1.917s}
+  - {at: 1474.376s, fault: stop, on: node-1, for: 2.232s}
+  - {at: 1476.560s, fault: stop, on: broker-1, for: 0.272s}  # start
+  - {at: 1479.608s, fault: pause, on: broker-3, for: 1.623s}
+  - {at: 1484.232s, fault: cut, on: lab/c, for: 3.918s}
+  - {at: 1489.398s, fault: cut, on: node-2, for: 2.538s}
+  - {at: 1490.247s, fault: stop, on: node-3, for: 2.693s}
+  - {at: 1492.892s, fault: stop, on: broker-3, for: 0.546s}  # start
+  - {at: 1495.941s, fault: stop, on: broker-0, for: 3.381s}
+  - {at: 1499.273s, fault: stop, on: broker-0, for: 0.301s}  # start
+  - {at: 1500.729s, fault: pause, on: broker-2, for: 1.726s}
+  - {at: 1505.455s, fault: planned-stop, on: broker-1, for: 2.957s}
+  - {at: 1507.953s, fault: stop, on: broker-2, for: 3.073s}
+  - {at: 1508.363s, fault: stop, on: broker-1, for: 0.378s}  # start
+  - {at: 1510.976s, fault: stop, on: broker-2, for: 0.385s}  # start
+  - {at: 1514.026s, fault: stop, on: node-0, for: 2.331s}
+  - {at: 1516.310s, fault: stop, on: broker-0, for: 0.286s}  # start
+  - {at: 1519.353s, fault: stop, on: node-2, for: 2.794s}
+  - {at: 1522.098s, fault: stop, on: broker-2, for: 0.344s}  # start
+  - {at: 1525.147s, fault: cut, on: node-2, for: 1.815s}
+  - {at: 1525.222s, fault: stop, on: lab/b, for: 2.881s}
+  - {at: 1528.055s, fault: stop, on: broker-1, for: 0.587s}  # start
+  - {at: 1528.055s, fault: stop, on: broker-4, for: 0.382s}  # start
+  - {at: 1530.079s, fault: cut, on: node-3, for: 1.567s}
+  - {at: 1533.463s, fault: pause, on: broker-2, for: 1.781s}
+  - {at: 1535.080s, fault: planned-stop, on: broker-3, for: 1.822s}
+  - {at: 1536.852s, fault: stop, on: broker-3, for: 0.344s}  # start
+  - {at: 1537.982s, fault: cut, on: node-1, for: 2.310s}
+  - {at: 1543.292s, fault: stop, on: node-3, for: 2.538s}
+  - {at: 1545.781s, fault: stop, on: broker-3, for: 0.284s}  # start
+  - {at: 1548.830s, fault: stop, on: lab/a, for: 1.928s}
+  - {at: 1550.709s, fault: stop, on: broker-0, for: 0.298s}  # start
+  - {at: 1550.709s, fault: stop, on: broker-3, for: 0.293s}  # start
+  - {at: 1553.758s, fault: stop, on: lab/c, for: 1.543s}
+  - {at: 1555.251s, fault: stop, on: broker-2, for: 0.272s}  # start
+  - {at: 1558.300s, fault: stop, on: node-1, for: 3.107s}
+  - {at: 1561.358s, fault: stop, on: broker-1, for: 0.378s}  # start
+  - {at: 1563.375s, fault: pause, on: broker-4, for: 2.861s}
+  - {at: 1569.236s, fault: stop, on: node-1, for: 2.166s}
+  - {at: 1571.353s, fault: stop, on: broker-1, for: 0.305s}  # start
+  - {at: 1572.311s, fault: cut, on: node-4, for: 2.317s}
+  - {at: 1577.628s, fault: pause, on: broker-4, for: 2.481s}
+  - {at: 1583.109s, fault: stop, on: node-0, for: 2.233s}
+  - {at: 1584.669s, fault: stop, on: lab/c, for: 3.560s}
+  - {at: 1585.292s, fault: stop, on: broker-0, for: 0.314s}  # start
+  - {at: 1588.181s, fault: stop, on: broker-2, for: 0.308s}  # start
+  - {at: 1591.229s, fault: stop, on: node-3, for: 3.569s}
+  - {at: 1594.750s, fault: stop, on: broker-3, for: 0.286s}  # start
+  - {at: 1596.135s, fault: cut, on: node-4, for: 1.646s}
+  - {at: 1597.438s, fault: pause, on: broker-3, for: 1.742s}
+  - {at: 1600.213s, fault: stop, on: broker-3, for: 3.639s}
+  - {at: 1600.864s, fault: cut, on: node-2, for: 3.373s}
+  - {at: 1603.803s, fault: stop, on: broker-3, for: 0.277s}  # start
+  - {at: 1607.237s, fault: stop, on: broker-3, for: 3.085s}
+  - {at: 1609.493s, fault: stop, on: broker-0, for: 3.404s}
+  - {at: 1610.273s, fault: stop, on: broker-3, for: 0.304s}  # start
+  - {at: 1612.848s, fault: stop, on: broker-0, for: 0.418s}  # start
+  - {at: 1615.898s, fault: cut, on: lab/a, for: 3.981s}
+  - {at: 1621.152s, fault: stop, on: broker-1, for: 2.424s}
+  - {at: 1623.527s, fault: stop, on: broker-1, for: 0.566s}  # start
+  - {at: 1626.576s, fault: cut, on: node-2, for: 2.791s}
+  - {at: 1629.556s, fault: stop, on: node-4, for: 2.768s}
+  - {at: 1632.275s, fault: stop, on: broker-4, for: 0.521s}  # start
+  - {at: 1635.323s, fault: stop, on: lab/c, for: 3.860s}
+  - {at: 1639.135s, fault: stop, on: broker-2, for: 0.287s}  # start
+  - {at: 1642.184s, fault: stop, on: node-1, for: 3.232s}
+  - {at: 1642.584s, fault: stop, on: lab/c, for: 2.418s}
+  - {at: 1644.954s, fault: stop, on: broker-2, for: 0.286s}  # start
+  - {at: 1645.366s, fault: stop, on: broker-1, for: 0.300s}  # start
+  - {at: 1648.415s, fault: pause, on: broker-2, for: 2.473s}
+  - {at: 1648.479s, fault: cut, on: node-1, for: 3.275s}
+  - {at: 1648.932s, fault: planned-stop, on: broker-4, for: 2.804s}
+  - {at: 1651.687s, fault: stop, on: broker-4, for: 0.346s}  # start
+  - {at: 1652.681s, fault: cut, on: lab/c, for: 2.984s}
+  - {at: 1654.032s, fault: stop, on: broker-3, for: 3.010s}
+  - {at: 1656.994s, fault: stop, on: broker-3, for: 0.312s}  # start
+  - {at: 1658.001s, fault: cut, on: node-0, for: 1.817s}
+  - {at: 1658.260s, fault: stop, on: node-1, for: 2.007s}
+  - {at: 1660.218s, fault: stop, on: broker-1, for: 0.308s}  # start
+  - {at: 1663.266s, fault: stop, on: broker-0, for: 2.948s}
+  - {at: 1666.165s, fault: stop, on: broker-0, for: 0.307s}  # start
+  - {at: 1669.214s, fault: stop, on: node-4, for: 1.587s}
+  - {at: 1670.545s, fault: stop, on: lab/a, for: 2.740s}
+  - {at: 1670.753s, fault: stop, on: broker-4, for: 0.404s}  # start
+  - {at: 1673.236s, fault: stop, on: broker-0, for: 0.359s}  # start
+  - {at: 1673.236s, fault: stop, on: broker-3, for: 0.583s}  # start
+  - {at: 1676.285s, fault: stop, on: broker-3, for: 3.953s}
+  - {at: 1677.097s, fault: stop, on: node-4, for: 1.923s}
+  - {at: 1678.971s, fault: stop, on: broker-4, for: 0.298s}  # start
+  - {at: 1679.945s, fault: planned-stop, on: broker-2, for: 3.317s}
+  - {at: 1680.188s, fault: stop, on: broker-3, for: 0.305s}  # start
+  - {at: 1683.213s, fault: stop, on: broker-2, for: 0.407s}  # start
+  - {at: 1686.263s, fault: cut, on: node-1, for: 2.550s}
+  - {at: 1687.874s, fault: stop, on: lab/c, for: 1.758s}
+  - {at: 1689.582s, fault: stop, on: broker-2, for: 0.331s}  # start
+  - {at: 1691.154s, fault: planned-stop, on: broker-3, for: 3.706s}
+  - {at: 1694.811s, fault: stop, on: broker-3, for: 0.332s}  # start
+  - {at: 1697.860s, fault: stop, on: node-4, for: 2.815s}
+  - {at: 1700.296s, fault: cut, on: node-3, for: 3.176s}
+  - {at: 1700.626s, fault: stop, on: broker-4, for: 0.314s}  # start
+  - {at: 1702.229s, fault: stop, on: node-2, for: 2.399s}
+  - {at: 1704.579s, fault: stop, on: broker-2, for: 0.350s}  # start
+  - {at: 1707.628s, fault: stop, on: broker-0, for: 2.366s}
+  - {at: 1709.946s, fault: stop, on: broker-0, for: 0.316s}  # start
+  - {at: 1711.240s, fault: stop, on: node-4, for: 3.552s}
+  - {at: 1714.743s, fault: stop, on: broker-4, for: 0.367s}  # start
+  - {at: 1716.722s, fault: stop, on: lab/b, for: 2.103s}
+  - {at: 1718.776s, fault: stop, on: broker-1, for: 0.301s}  # start
+  - {at: 1718.776s, fault: stop, on: broker-4, for: 0.301s}  # start
+  - {at: 1719.214s, fault: cut, on: node-3, for: 1.517s}
+  - {at: 1723.730s, fault: stop, on: lab/a, for: 3.968s}
+  - {at: 1727.274s, fault: pause, on: broker-2, for: 3.355s}
+  - {at: 1727.650s, fault: stop, on: broker-0, for: 0.546s}  # start
+  - {at: 1727.650s, fault: stop, on: broker-3, for: 0.405s}  # start
+  - {at: 1732.388s, fault: stop, on: node-4, for: 2.258s}
+  - {at: 1734.597s, fault: stop, on: broker-4, for: 0.364s}  # start
+  - {at: 1736.684s, fault: cut, on: lab/a, for: 3.179s}
+  - {at: 1742.862s, fault: stop, on: broker-2, for: 1.680s}
+  - {at: 1744.495s, fault: stop, on: broker-2, for: 0.285s}  # start
+  - {at: 1745.664s, fault: stop, on: broker-1, for: 1.965s}
+  - {at: 1746.054s, fault: pause, on: broker-3, for: 3.136s}
+  - {at: 1747.580s, fault: stop, on: broker-1, for: 0.404s}  # start
+  - {at: 1749.973s, fault: cut, on: node-1, for: 1.900s}
+  - {at: 1754.872s, fault: planned-stop, on: broker-0, for: 1.771s}
+  - {at: 1756.595s, fault: stop, on: broker-0, for: 0.379s}  # start
+  - {at: 1759.337s, fault: stop, on: broker-4, for: 3.256s}
+  - {at: 1759.756s, fault: stop, on: node-1, for: 3.196s}
+  - {at: 1760.816s, fault: pause, on: broker-0, for: 2.527s}
+  - {at: 1761.611s, fault: pause, on: broker-2, for: 1.770s}
+  - {at: 1762.543s, fault: stop, on: broker-4, for: 0.293s}  # start
+  - {at: 1762.903s, fault: stop, on: broker-1, for: 0.293s}  # start
+  - {at: 1766.382s, fault: stop, on: lab/a, for: 3.527s}
+  - {at: 1769.859s, fault: stop, on: broker-0, for: 0.500s}  # start
+  - {at: 1769.859s, fault: stop, on: broker-3, for: 0.322s}  # start
+  - {at: 1772.908s, fault: cut, on: node-2, for: 2.765s}
+  - {at: 1777.593s, fault: stop, on: node-0, for: 1.561s}
+  - {at: 1779.105s, fault: stop, on: broker-0, for: 0.321s}  # start
+  - {at: 1781.732s, fault: stop, on: broker-2, for: 3.268s}
+  - {at: 1784.528s, fault: stop, on: broker-1, for: 1.686s}
+  - {at: 1784.951s, fault: stop, on: broker-2, for: 0.313s}  # start
+  - {at: 1786.165s, fault: stop, on: broker-1, for: 0.375s}  # start
+  - {at: 1789.214s, fault: stop, on: node-1, for: 3.265s}
+  - {at: 1792.430s, fault: stop, on: broker-1, for: 0.385s}  # start
+  - {at: 1795.479s, fault: stop, on: broker-1, for: 2.601s}
+  - {at: 1795.692s, fault: stop, on: lab/c, for: 2.616s}
+  - {at: 1796.545s, fault: stop, on: broker-4, for: 3.085s}
+  - {at: 1797.771s, fault: cut, on: node-0, for: 3.930s}
+  - {at: 1798.031s, fault: stop, on: broker-1, for: 0.467s}  # start
+  - {at: 1798.260s, fault: stop, on: broker-2, for: 0.352s}  # start
+  - {at: 1799.580s, fault: stop, on: broker-4, for: 0.435s}  # start
+  - {at: 1804.031s, fault: cut, on: lab/c, for: 1.569s}
+  - {at: 1805.104s, fault: cut, on: node-4, for: 3.767s}
+  - {at: 1808.689s, fault: stop, on: node-0, for: 3.421s}
+  - {at: 1812.061s, fault: stop, on: broker-0, for: 0.395s}  # start
+  - {at: 1813.778s, fault: stop, on: lab/b, for: 3.301s}
+  - {at: 1817.031s, fault: stop, on: broker-1, for: 0.339s}  # start
+  - {at: 1817.031s, fault: stop, on: broker-4, for: 0.509s}  # start
+  - {at: 1820.080s, fault: pause, on: broker-0, for: 1.575s}
+  - {at: 1821.734s, fault: stop, on: node-1, for: 1.871s}
+  - {at: 1823.557s, fault: stop, on: broker-1, for: 0.397s}  # start
+  - {at: 1826.605s, fault: stop, on: broker-0, for: 2.970s}
+  - {at: 1829.527s, fault: stop, on: broker-0, for: 0.332s}  # start
+  - {at: 1829.922s, fault: pause, on: broker-2, for: 2.199s}
+  - {at: 1835.120s, fault: stop, on: broker-1, for: 1.824s}
+  - {at: 1836.895s, fault: stop, on: broker-1, for: 0.462s}  # start
+  - {at: 1839.944s, fault: cut, on: lab/b, for: 3.596s}
+  - {at: 1843.926s, fault: planned-stop, on: broker-0, for: 2.707s}
+  - {at: 1846.583s, fault: stop, on: broker-0, for: 0.452s}  # start
+  - {at: 1849.086s, fault: pause, on: broker-4, for: 2.624s}
+  - {at: 1854.710s, fault: stop, on: lab/b, for: 3.406s}
+  - {at: 1858.067s, fault: stop, on: broker-1, for: 0.356s}  # start
+  - {at: 1858.067s, fault: stop, on: broker-4, for: 0.390s}  # start
+  - {at: 1858.803s, fault: planned-stop, on: broker-0, for: 1.838s}
+  - {at: 1860.591s, fault: stop, on: broker-0, for: 0.397s}  # start
+  - {at: 1863.641s, fault: pause, on: broker-3, for: 3.378s}
+  - {at: 1864.951s, fault: pause, on: broker-4, for: 2.506s}
+  - {at: 1866.497s, fault: cut, on: node-0, for: 2.327s}
+  - {at: 1871.824s, fault: stop, on: node-3, for: 2.523s}
+  - {at: 1874.298s, fault: stop, on: broker-3, for: 0.486s}  # start
+  - {at: 1874.952s, fault: stop, on: broker-2, for: 2.268s}
+  - {at: 1877.097s, fault: planned-stop, on: broker-1, for: 3.031s}
+  - {at: 1877.170s, fault: stop, on: broker-2, for: 0.445s}  # start
+  - {at: 1879.488s, fault: cut, on: node-2, for: 2.796s}
+  - {at: 1880.079s, fault: stop, on: broker-1, for: 0.676s}  # start
+  - {at: 1880.795s, fault: planned-stop, on: broker-3, for: 2.784s}
+  - {at: 1883.530s, fault: stop, on: broker-3, for: 0.532s}  # start
+  - {at: 1885.227s, fault: cut, on: node-1, for: 2.593s}
+  - {at: 1886.134s, fault: stop, on: node-0, for: 3.119s}
+  - {at: 1889.204s, fault: stop, on: broker-0, for: 0.463s}  # start
+  - {at: 1892.253s, fault: stop, on: node-1, for: 2.353s}
+  - {at: 1894.557s, fault: stop, on: broker-1, for: 0.532s}  # start
+  - {at: 1897.606s, fault: stop, on: node-3, for: 2.011s}
+  - {at: 1899.569s, fault: stop, on: broker-3, for: 0.789s}  # start
+  - {at: 1900.987s, fault: stop, on: lab/b, for: 1.776s}
+  - {at: 1902.715s, fault: stop, on: broker-1, for: 0.698s}  # start
+  - {at: 1902.715s, fault: stop, on: broker-4, for: 0.696s}  # start
+  - {at: 1905.763s, fault: pause, on: broker-3, for: 2.233s}
+  - {at: 1910.996s, fault: pause, on: broker-4, for: 2.338s}
+  - {at: 1916.334s, fault: pause, on: broker-0, for: 3.607s}
+  - {at: 1922.941s, fault: planned-stop, on: broker-0, for: 2.200s}
+  - {at: 1925.093s, fault: stop, on: broker-0, for: 0.489s}  # start
+  - {at: 1926.467s, fault: stop, on: lab/b, for: 2.592s}
+  - {at: 1929.011s, fault: stop, on: broker-1, for: 0.604s}  # start
+  - {at: 1929.011s, fault: stop, on: broker-4, for: 0.634s}  # start
+  - {at: 1932.059s, fault: stop, on: node-4, for: 2.635s}
+  - {at: 1934.645s, fault: stop, on: broker-4, for: 0.688s}  # start
+  - {at: 1937.694s, fault: cut, on: node-3, for: 2.228s}
+  - {at: 1942.922s, fault: pause, on: broker-2, for: 3.278s}
+  - {at: 1946.696s, fault: stop, on: broker-0, for: 2.573s}
+  - {at: 1949.220s, fault: stop, on: broker-0, for: 0.621s}  # start
+  - {at: 1952.269s, fault: stop, on: node-2, for: 3.412s}
+  - {at: 1955.633s, fault: stop, on: broker-2, for: 0.723s}  # start
+  - {at: 1958.681s, fault: stop, on: lab/a, for: 2.864s}
+  - {at: 1961.496s, fault: stop, on: broker-0, for: 0.715s}  # start
+  - {at: 1961.497s, fault: stop, on: broker-3, for: 0.730s}  # start
+  - {at: 1964.545s, fault: stop, on: broker-3, for: 3.024s}
+  - {at: 1967.489s, fault: stop, on: broker-0, for: 3.885s}
+  - {at: 1967.521s, fault: stop, on: broker-3, for: 0.798s}  # start
+  - {at: 1971.325s, fault: stop, on: broker-0, for: 0.595s}  # start
+  - {at: 1971.513s, fault: cut, on: node-4, for: 3.194s}
+  - {at: 1977.706s, fault: stop, on: broker-1, for: 3.371s}
+  - {at: 1981.028s, fault: stop, on: broker-1, for: 0.670s}  # start
+  - {at: 1984.077s, fault: planned-stop, on: broker-1, for: 2.410s}
+  - {at: 1985.354s, fault: stop, on: node-3, for: 1.917s}
+  - {at: 1986.439s, fault: stop, on: broker-1, for: 0.477s}  # start
+  - {at: 1987.222s, fault: stop, on: broker-3, for: 0.467s}  # start
+  - {at: 1988.643s, fault: stop, on: lab/b, for: 3.808s}
+  - {at: 1992.403s, fault: stop, on: broker-1, for: 0.791s}  # start
+  - {at: 1992.404s, fault: stop, on: broker-4, for: 0.435s}  # start
+  - {at: 1995.451s, fault: cut, on: node-4, for: 3.240s}
+  - {at: 1996.751s, fault: planned-stop, on: broker-1, for: 3.942s}
+  - {at: 2000.644s, fault: stop, on: broker-1, for: 0.471s}  # start
+  - {at: 2003.693s, fault: cut, on: lab/a, for: 3.197s}
+  - {at: 2009.890s, fault: stop, on: node-1, for: 2.131s}
+  - {at: 2011.972s, fault: stop, on: broker-1, for: 0.491s}  # start
+  - {at: 2015.020s, fault: stop, on: broker-0, for: 3.219s}
+  - {at: 2018.191s, fault: stop, on: broker-0, for: 0.481s}  # start
+  - {at: 2018.687s, fault: cut, on: node-3, for: 2.347s}
+  - {at: 2020.663s, fault: stop, on: lab/c, for: 1.686s}
+  - {at: 2022.300s, fault: stop, on: broker-2, for: 0.588s}  # start
+  - {at: 2023.272s, fault: stop, on: node-1, for: 2.906s}
+  - {at: 2026.130s, fault: stop, on: broker-1, for: 0.813s}  # start
+  - {at: 2028.519s, fault: stop, on: lab/a, for: 3.643s}
+  - {at: 2031.166s, fault: pause, on: broker-4, for: 2.032s}
+  - {at: 2032.114s, fault: stop, on: broker-0, for: 0.674s}  # start
+  - {at: 2032.114s, fault: stop, on: broker-3, for: 0.416s}  # start
+  - {at: 2035.243s, fault: stop, on: lab/a, for: 3.234s}
+  - {at: 2036.159s, fault: stop, on: lab/c, for: 2.785s}
+  - {at: 2038.427s, fault: stop, on: broker-0, for: 0.749s}  # start
+  - {at: 2038.428s, fault: stop, on: broker-3, for: 0.501s}  # start
+  - {at: 2038.895s, fault: stop, on: broker-2, for: 0.843s}  # start
+  - {at: 2041.056s, fault: stop, on: lab/a, for: 2.825s}
+  - {at: 2043.270s, fault: stop, on: lab/b, for: 1.756s}
+  - {at: 2043.833s, fault: stop, on: broker-0, for: 0.351s}  # start
+  - {at: 2043.833s, fault: stop, on: broker-3, for: 0.558s}  # start
+  - {at: 2044.978s, fault: stop, on: broker-1, for: 0.639s}  # start
+  - {at: 2044.978s, fault: stop, on: broker-4, for: 0.440s}  # start
+  - {at: 2048.026s, fault: pause, on: broker-1, for: 3.889s}
+  - {at: 2054.916s, fault: stop, on: node-2, for: 3.515s}
+  - {at: 2058.382s, fault: stop, on: broker-2, for: 0.428s}  # start
+  - {at: 2061.430s, fault: stop, on: broker-1, for: 1.558s}
+  - {at: 2062.939s, fault: stop, on: broker-1, for: 0.367s}  # start
+  - {at: 2065.989s, fault: pause, on: broker-1, for: 1.557s}
+  - {at: 2067.217s, fault: planned-stop, on: broker-4, for: 2.568s}
+  - {at: 2069.736s, fault: stop, on: broker-4, for: 0.360s}  # start
+  - {at: 2072.785s, fault: cut, on: node-4, for: 3.216s}
+  - {at: 2079.001s, fault: pause, on: broker-0, for: 2.858s}
+  - {at: 2080.097s, fault: cut, on: node-4, for: 3.489s}
+  - {at: 2086.587s, fault: stop, on: broker-4, for: 1.676s}
+  - {at: 2087.273s, fault: planned-stop, on: broker-2, for: 2.778s}
+  - {at: 2088.213s, fault: stop, on: broker-4, for: 0.418s}  # start
+  - {at: 2090.001s, fault: stop, on: broker-2, for: 0.375s}  # start
+  - {at: 2091.911s, fault: stop, on: node-0, for: 1.721s}
+  - {at: 2093.582s, fault: stop, on: broker-0, for: 0.375s}  # start
+  - {at: 2096.631s, fault: cut, on: lab/a, for: 2.429s}
+  - {at: 2102.061s, fault: stop, on: node-3, for: 2.918s}
+  - {at: 2104.930s, fault: stop, on: broker-3, for: 0.452s}  # start
+  - {at: 2107.511s, fault: stop, on: node-1, for: 1.694s}
+  - {at: 2109.156s, fault: stop, on: broker-1, for: 0.507s}  # start
+  - {at: 2112.205s, fault: stop, on: lab/a, for: 3.905s}
+  - {at: 2116.061s, fault: stop, on: broker-0, for: 0.786s}  # start
+  - {at: 2116.061s, fault: stop, on: broker-3, for: 0.768s}  # start
+  - {at: 2117.850s, fault: planned-stop, on: broker-4, for: 3.301s}
+  - {at: 2119.478s, fault: pause, on: broker-1, for: 2.247s}
+  - {at: 2121.101s, fault: stop, on: broker-4, for: 0.373s}  # start
+  - {at: 2124.726s, fault: stop, on: node-4, for: 2.824s}
+  - {at: 2127.500s, fault: stop, on: broker-4, for: 0.390s}  # start
+  - {at: 2127.556s, fault: stop, on: node-2, for: 3.015s}
+  - {at: 2130.522s, fault: stop, on: broker-2, for: 0.441s}  # start
+  - {at: 2130.884s, fault: cut, on: node-3, for: 3.614s}
+  - {at: 2137.365s, fault: cut, on: lab/b, for: 3.297s}
+  - {at: 2139.583s, fault: cut, on: node-3, for: 3.636s}
+  - {at: 2146.219s, fault: cut, on: node-1, for: 1.832s}
+  - {at: 2151.051s, fault: stop, on: broker-3, for: 3.129s}
+  - {at: 2154.131s, fault: stop, on: broker-3, for: 0.387s}  # start
+  - {at: 2157.180s, fault: stop, on: node-1, for: 2.229s}
+  - {at: 2159.360s, fault: stop, on: broker-1, for: 0.377s}  # start
+  - {at: 2162.409s, fault: cut, on: lab/a, for: 2.021s}
+  - {at: 2165.460s, fault: stop, on: node-3, for: 2.153s}
+  - {at: 2167.564s, fault: stop, on: broker-3, for: 0.345s}  # start
+  - {at: 2170.612s, fault: cut, on: node-4, for: 3.405s}
+  - {at: 2173.890s, fault: stop, on: broker-2, for: 3.976s}
+  - {at: 2177.819s, fault: stop, on: broker-2, for: 0.393s}  # start
+  - {at: 2178.880s, fault: pause, on: broker-3, for: 3.950s}
+  - {at: 2185.830s, fault: cut, on: node-3, for: 3.844s}
+  - {at: 2186.692s, fault: cut, on: node-0, for: 3.108s}
+  - {at: 2191.325s, fault: cut, on: node-2, for: 3.986s}
+  - {at: 2198.310s, fault: stop, on: broker-4, for: 3.053s}
+  - {at: 2198.965s, fault: planned-stop, on: broker-0, for: 2.664s}
+  - {at: 2199.080s, fault: cut, on: node-2, for: 2.578s}
+  - {at: 2201.315s, fault: stop, on: broker-4, for: 0.593s}  # start
+  - {at: 2201.580s, fault: stop, on: broker-0, for: 0.611s}  # start
+  - {at: 2203.427s, fault: stop, on: broker-4, for: 1.803s}
+  - {at: 2204.457s, fault: stop, on: lab/c, for: 1.640s}
+  - {at: 2205.181s, fault: stop, on: broker-4, for: 0.786s}  # start
+  - {at: 2206.048s, fault: stop, on: broker-2, for: 0.474s}  # start
+  - {at: 2206.807s, fault: stop, on: node-0, for: 1.966s}
+  - {at: 2208.725s, fault: stop, on: broker-0, for: 0.506s}  # start
+  - {at: 2211.774s, fault: pause, on: broker-0, for: 1.605s}
+  - {at: 2216.379s, fault: pause, on: broker-3, for: 2.240s}
+  - {at: 2221.619s, fault: stop, on: node-2, for: 3.233s}
+  - {at: 2224.218s, fault: cut, on: node-4, for: 2.919s}
+  - {at: 2224.804s, fault: stop, on: broker-2, for: 0.770s}  # start
+  - {at: 2230.137s, fault: stop, on: broker-0, for: 3.424s}
+  - {at: 2230.272s, fault: pause, on: broker-3, for: 2.805s}
+  - {at: 2230.377s, fault: stop, on: broker-4, for: 2.958s}
+  - {at: 2233.286s, fault: stop, on: broker-4, for: 0.404s}  # start
+  - {at: 2233.512s, fault: stop, on: broker-0, for: 0.436s}  # start
+  - {at: 2236.242s, fault: stop, on: broker-4, for: 1.848s}
+  - {at: 2236.463s, fault: cut, on: node-2, for: 2.324s}
+  - {at: 2237.686s, fault: planned-stop, on: broker-1, for: 3.090s}
+  - {at: 2238.041s, fault: stop, on: broker-4, for: 0.501s}  # start
+  - {at: 2238.123s, fault: cut, on: node-0, for: 2.501s}
+  - {at: 2239.916s, fault: pause, on: broker-4, for: 3.245s}
+  - {at: 2240.728s, fault: stop, on: broker-1, for: 0.657s}  # start
+  - {at: 2246.162s, fault: stop, on: broker-1, for: 1.777s}
+  - {at: 2247.890s, fault: stop, on: broker-1, for: 0.398s}  # start
+  - {at: 2250.938s, fault: stop, on: node-1, for: 3.441s}
+  - {at: 2254.331s, fault: stop, on: broker-1, for: 0.538s}  # start
+  - {at: 2257.380s, fault: cut, on: node-1, for: 2.669s}
+  - {at: 2257.752s, fault: planned-stop, on: broker-3, for: 2.893s}
+  - {at: 2260.596s, fault: stop, on: broker-3, for: 0.593s}  # start
+  - {at: 2263.645s, fault: planned-stop, on: broker-2, for: 3.433s}
+  - {at: 2263.966s, fault: stop, on: node-0, for: 2.692s}
+  - {at: 2266.610s, fault: stop, on: broker-0, for: 0.635s}  # start
+  - {at: 2267.030s, fault: stop, on: broker-2, for: 0.563s}  # start
+  - {at: 2268.714s, fault: pause, on: broker-2, for: 3.185s}
+  - {at: 2274.899s, fault: stop, on: broker-2, for: 2.577s}
+  - {at: 2276.909s, fault: stop, on: broker-0, for: 2.777s}
+  - {at: 2277.426s, fault: stop, on: broker-2, for: 0.473s}  # start
+  - {at: 2279.637s, fault: stop, on: broker-0, for: 0.395s}  # start
+  - {at: 2281.954s, fault: stop, on: node-2, for: 2.702s}
+  - {at: 2284.606s, fault: stop, on: broker-2, for: 0.386s}  # start
+  - {at: 2284.916s, fault: stop, on: node-1, for: 2.495s}
+  - {at: 2287.362s, fault: stop, on: broker-1, for: 0.582s}  # start
+  - {at: 2290.411s, fault: pause, on: broker-2, for: 2.334s}
+  - {at: 2290.461s, fault: cut, on: node-0, for: 1.621s}
+  - {at: 2294.541s, fault: stop, on: broker-0, for: 2.416s}
+  - {at: 2294.699s, fault: cut, on: node-3, for: 1.955s}
+  - {at: 2296.907s, fault: stop, on: broker-0, for: 0.512s}  # start
+  - {at: 2297.324s, fault: stop, on: broker-4, for: 3.714s}
+  - {at: 2300.937s, fault: stop, on: node-0, for: 2.146s}
+  - {at: 2300.989s, fault: stop, on: broker-4, for: 0.469s}  # start
+  - {at: 2303.033s, fault: stop, on: broker-0, for: 0.374s}  # start
+  - {at: 2303.975s, fault: planned-stop, on: broker-4, for: 2.330s}
+  - {at: 2304.218s, fault: stop, on: broker-0, for: 3.408s}
+  - {at: 2306.255s, fault: stop, on: broker-4, for: 0.384s}  # start
+  - {at: 2307.576s, fault: stop, on: broker-0, for: 0.364s}  # start
+  - {at: 2310.626s, fault: cut, on: lab/b, for: 2.405s}
+  - {at: 2316.031s, fault: stop, on: node-0, for: 2.943s}
+  - {at: 2316.410s, fault: stop, on: lab/c, for: 2.461s}
+  - {at: 2318.823s, fault: stop, on: broker-2, for: 0.441s}  # start
+  - {at: 2318.925s, fault: stop, on: broker-0, for: 0.754s}  # start
+  - {at: 2321.974s, fault: stop, on: broker-1, for: 3.046s}
+  - {at: 2324.971s, fault: stop, on: broker-1, for: 0.556s}  # start
+  - {at: 2328.020s, fault: planned-stop, on: broker-1, for: 2.713s}
+  - {at: 2330.683s, fault: stop, on: broker-1, for: 0.486s}  # start
+  - {at: 2331.427s, fault: pause, on: broker-0, for: 2.890s}
+  - {at: 2332.983s, fault: pause, on: broker-2, for: 1.728s}
+  - {at: 2336.354s, fault: planned-stop, on: broker-4, for: 3.458s}
+  - {at: 2339.762s, fault: stop, on: broker-4, for: 0.555s}  # start
+  - {at: 2342.812s, fault: cut, on: node-3, for: 1.641s}
+  - {at: 2347.453s, fault: stop, on: node-1, for: 2.395s}
+  - {at: 2349.800s, fault: stop, on: broker-1, for: 0.834s}  # start
+  - {at: 2351.688s, fault: pause, on: broker-4, for: 1.535s}
+  - {at: 2356.222s, fault: stop, on: node-4, for: 3.604s}
+  - {at: 2359.778s, fault: stop, on: broker-4, for: 0.540s}  # start
+  - {at: 2362.826s, fault: stop, on: broker-3, for: 3.304s}
+  - {at: 2365.481s, fault: pause, on: broker-2, for: 3.187s}
+  - {at: 2366.081s, fault: stop, on: broker-3, for: 0.581s}  # start
+  - {at: 2371.669s, fault: stop, on: broker-0, for: 1.982s}
+  - {at: 2373.602s, fault: stop, on: broker-0, for: 0.729s}  # start
+  - {at: 2376.651s, fault: pause, on: broker-4, for: 1.679s}
+  - {at: 2381.329s, fault: stop, on: lab/c, for: 3.901s}
+  - {at: 2385.182s, fault: stop, on: broker-2, for: 0.737s}  # start
+  - {at: 2388.230s, fault: stop, on: broker-3, for: 3.389s}
+  - {at: 2390.416s, fault: stop, on: broker-2, for: 2.583s}
+  - {at: 2390.917s, fault: stop, on: broker-4, for: 2.272s}
+  - {at: 2391.570s, fault: stop, on: broker-3, for: 0.505s}  # start
+  - {at: 2392.950s, fault: stop, on: broker-2, for: 0.737s}  # start
+  - {at: 2393.061s, fault: stop, on: broker-1, for: 2.788s}
+  - {at: 2393.140s, fault: stop, on: broker-4, for: 0.530s}  # start
+  - {at: 2395.800s, fault: stop, on: broker-1, for: 0.621s}  # start
+  - {at: 2398.705s, fault: stop, on: broker-0, for: 3.260s}
+  - {at: 2401.795s, fault: cut, on: node-1, for: 2.204s}
+  - {at: 2401.917s, fault: stop, on: broker-0, for: 0.618s}  # start
+  - {at: 2406.999s, fault: stop, on: node-4, for: 3.154s}
+  - {at: 2410.104s, fault: stop, on: broker-4, for: 0.770s}  # start
+  - {at: 2410.209s, fault: stop, on: node-1, for: 1.847s}
+  - {at: 2412.007s, fault: stop, on: broker-1, for: 0.533s}  # start
+  - {at: 2413.030s, fault: pause, on: broker-0, for: 2.072s}
+  - {at: 2418.101s, fault: cut, on: lab/a, for: 2.443s}
+  - {at: 2418.981s, fault: stop, on: node-4, for: 3.822s}
+  - {at: 2421.333s, fault: pause, on: broker-1, for: 2.306s}
+  - {at: 2422.754s, fault: stop, on: broker-4, for: 0.611s}  # start
+  - {at: 2425.088s, fault: stop, on: lab/c, for: 2.851s}
+  - {at: 2425.334s, fault: pause, on: broker-4, for: 3.378s}
+  - {at: 2427.891s, fault: stop, on: broker-2, for: 0.594s}  # start
+  - {at: 2428.864s, fault: stop, on: broker-3, for: 2.684s}
+  - {at: 2431.499s, fault: stop, on: broker-3, for: 0.529s}  # start
+  - {at: 2434.548s, fault: stop, on: lab/c, for: 2.938s}
+  - {at: 2435.748s, fault: stop, on: node-3, for: 2.888s}
+  - {at: 2437.438s, fault: stop, on: broker-2, for: 0.844s}  # start
+  - {at: 2438.588s, fault: stop, on: broker-3, for: 0.696s}  # start
+  - {at: 2441.637s, fault: stop, on: broker-2, for: 2.880s}
+  - {at: 2444.468s, fault: stop, on: broker-2, for: 0.820s}  # start
+  - {at: 2447.517s, fault: pause, on: broker-3, for: 1.568s}
+  - {at: 2452.085s, fault: pause, on: broker-1, for: 3.972s}
+  - {at: 2452.792s, fault: stop, on: broker-3, for: 1.603s}
+  - {at: 2454.345s, fault: stop, on: broker-3, for: 0.584s}  # start
+  - {at: 2458.415s, fault: stop, on: node-2, for: 2.325s}
+  - {at: 2460.690s, fault: stop, on: broker-2, for: 0.503s}  # start
+  - {at: 2463.739s, fault: stop, on: node-3, for: 3.669s}
+  - {at: 2467.359s, fault: stop, on: broker-3, for: 0.523s}  # start
+  - {at: 2470.389s, fault: cut, on: node-1, for: 3.644s}
+  - {at: 2473.641s, fault: planned-stop, on: broker-0, for: 2.680s}
+  - {at: 2476.271s, fault: stop, on: broker-0, for: 0.672s}  # start
+  - {at: 2479.321s, fault: stop, on: lab/b, for: 3.168s}
+  - {at: 2479.855s, fault: pause, on: broker-2, for: 2.554s}
+  - {at: 2482.440s, fault: stop, on: broker-1, for: 0.821s}  # start
+  - {at: 2482.440s, fault: stop, on: broker-4, for: 0.820s}  # start
+  - {at: 2482.723s, fault: planned-stop, on: broker-0, for: 1.617s}
+  - {at: 2484.290s, fault: stop, on: broker-0, for: 0.652s}  # start
+  - {at: 2485.591s, fault: planned-stop, on: broker-2, for: 2.561s}
+  - {at: 2488.103s, fault: stop, on: broker-2, for: 0.616s}  # start
+  - {at: 2489.123s, fault: stop, on: broker-1, for: 3.878s}
+  - {at: 2492.953s, fault: stop, on: broker-1, for: 0.714s}  # start
+  - {at: 2496.001s, fault: cut, on: lab/c, for: 3.581s}
+  - {at: 2497.799s, fault: cut, on: node-1, for: 3.880s}
+  - {at: 2503.651s, fault: stop, on: node-2, for: 2.161s}
+  - {at: 2505.763s, fault: stop, on: broker-2, for: 0.622s}  # start
+  - {at: 2507.680s, fault: stop, on: lab/b, for: 3.384s}
+  - {at: 2511.016s, fault: stop, on: broker-1, for: 0.775s}  # start
+  - {at: 2511.016s, fault: stop, on: broker-4, for: 0.475s}  # start
+  - {at: 2514.064s, fault: stop, on: node-1, for: 2.981s}
+  - {at: 2514.580s, fault: cut, on: lab/a, for: 3.632s}
+  - {at: 2516.997s, fault: stop, on: broker-1, for: 0.926s}  # start
+  - {at: 2519.250s, fault: pause, on: broker-3, for: 2.284s}
+  - {at: 2522.488s, fault: stop, on: lab/b, for: 2.295s}
+  - {at: 2524.734s, fault: stop, on: broker-1, for: 0.639s}  # start
+  - {at: 2524.735s, fault: stop, on: broker-4, for: 0.841s}  # start
+  - {at: 2526.020s, fault: stop, on: node-3, for: 3.316s}
+  - {at: 2529.287s, fault: stop, on: broker-3, for: 0.732s}  # start
+  - {at: 2531.309s, fault: stop, on: node-4, for: 2.618s}
+  - {at: 2532.629s, fault: cut, on: node-0, for: 3.411s}
+  - {at: 2533.879s, fault: stop, on: broker-4, for: 0.497s}  # start
+  - {at: 2537.075s, fault: cut, on: lab/b, for: 3.680s}
+  - {at: 2542.524s, fault: stop, on: node-4, for: 3.784s}
+  - {at: 2546.260s, fault: stop, on: broker-4, for: 0.659s}  # start
+  - {at: 2549.309s, fault: cut, on: node-1, for: 3.163s}
+  - {at: 2555.471s, fault: stop, on: lab/c, for: 3.323s}
+  - {at: 2558.746s, fault: stop, on: broker-2, for: 0.973s}  # start
+  - {at: 2559.340s, fault: stop, on: node-0, for: 2.868s}
+  - {at: 2562.159s, fault: stop, on: broker-0, for: 0.538s}  # start
+  - {at: 2565.208s, fault: cut, on: node-0, for: 1.630s}
+  - {at: 2569.838s, fault: pause, on: broker-4, for: 1.701s}
+  - {at: 2570.033s, fault: stop, on: broker-2, for: 1.751s}
+  - {at: 2571.735s, fault: stop, on: broker-2, for: 0.532s}  # start
+  - {at: 2574.784s, fault: stop, on: broker-2, for: 3.932s}
+  - {at: 2578.667s, fault: stop, on: broker-2, for: 0.494s}  # start
+  - {at: 2581.716s, fault: stop, on: node-1, for: 2.746s}
+  - {at: 2583.981s, fault: stop, on: broker-4, for: 3.251s}
+  - {at: 2584.413s, fault: stop, on: broker-1, for: 0.618s}  # start
+  - {at: 2587.182s, fault: stop, on: broker-4, for: 0.520s}  # start
+  - {at: 2590.083s, fault: cut, on: node-1, for: 2.580s}
+  - {at: 2593.889s, fault: stop, on: broker-3, for: 1.957s}
+  - {at: 2595.797s, fault: stop, on: broker-3, for: 0.967s}  # start
+  - {at: 2595.805s, fault: stop, on: node-4, for: 2.717s}
+  - {at: 2598.473s, fault: stop, on: broker-4, for: 0.666s}  # start
+  - {at: 2601.523s, fault: stop, on: node-1, for: 3.103s}
+  - {at: 2604.262s, fault: cut, on: lab/a, for: 3.900s}
+  - {at: 2604.577s, fault: stop, on: broker-1, for: 1.314s}  # start
+  - {at: 2611.162s, fault: stop, on: broker-1, for: 3.072s}
+  - {at: 2614.184s, fault: stop, on: broker-1, for: 0.893s}  # start
+  - {at: 2617.093s, fault: stop, on: broker-1, for: 2.723s}
+  - {at: 2619.551s, fault: pause, on: broker-2, for: 2.768s}
+  - {at: 2619.766s, fault: stop, on: broker-1, for: 0.894s}  # start
+  - {at: 2625.318s, fault: pause, on: broker-4, for: 3.453s}
+  - {at: 2631.772s, fault: pause, on: broker-0, for: 3.129s}
+  - {at: 2637.900s, fault: pause, on: broker-3, for: 2.644s}
+  - {at: 2643.544s, fault: stop, on: node-4, for: 3.149s}
+  - {at: 2644.376s, fault: stop, on: node-0, for: 1.844s}
+  - {at: 2646.172s, fault: stop, on: broker-0, for: 0.998s}  # start
+  - {at: 2646.645s, fault: stop, on: broker-4, for: 1.043s}  # start
+  - {at: 2649.514s, fault: stop, on: node-3, for: 2.577s}
+  - {at: 2652.043s, fault: stop, on: broker-3, for: 0.767s}  # start
+  - {at: 2654.881s, fault: stop, on: node-1, for: 1.626s}
+  - {at: 2656.458s, fault: stop, on: broker-1, for: 0.934s}  # start
+  - {at: 2659.507s, fault: stop, on: lab/b, for: 2.526s}
+  - {at: 2661.293s, fault: stop, on: broker-2, for: 1.782s}
+  - {at: 2661.985s, fault: stop, on: broker-1, for: 0.848s}  # start
+  - {at: 2661.985s, fault: stop, on: broker-4, for: 0.709s}  # start
+  - {at: 2663.069s, fault: stop, on: broker-2, for: 0.754s}  # start
+  - {at: 2665.625s, fault: pause, on: broker-4, for: 1.971s}
+  - {at: 2667.167s, fault: stop, on: broker-1, for: 3.663s}
+  - {at: 2670.781s, fault: stop, on: broker-1, for: 0.756s}  # start
+  - {at: 2672.518s, fault: pause, on: broker-3, for: 3.553s}
+  - {at: 2674.371s, fault: pause, on: broker-0, for: 3.897s}
+  - {at: 2679.777s, fault: cut, on: lab/a, for: 2.744s}
+  - {at: 2685.521s, fault: cut, on: node-0, for: 2.732s}
+  - {at: 2691.252s, fault: stop, on: broker-1, for: 2.232s}
+  - {at: 2693.299s, fault: stop, on: broker-4, for: 3.337s}
+  - {at: 2693.435s, fault: stop, on: broker-1, for: 0.563s}  # start
+  - {at: 2696.587s, fault: stop, on: broker-4, for: 0.822s}  # start

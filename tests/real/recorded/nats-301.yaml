@@ -1,0 +1,217 @@
+# 109 faults, drawn with seed 301 and played on nats-server 2.9.10. The starts are taken from the servers' logs.
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: real-nats, question: "Does the simulated cluster have the downtime of the real one?"}
+catalogs: {faults: none}
+topology:
+  regions: [{name: lab, zones: [a, b, c]}]
+  distances:
+    - {between: [lab/a, lab/b], rtt: {p50: 2ms}}
+    - {between: [lab/a, lab/c], rtt: {p50: 2ms}}
+    - {between: [lab/b, lab/c], rtt: {p50: 2ms}}
+  nodePools: {node: {zones: lab/*, nodes: 6, disk: {fsync: 1us}}}
+cluster:
+  profile: nats-2.9
+  brokers: 6
+  partitions: 12
+  replication: 3
+  load: {appends: 120/s, size: 64B}
+  start: {addToFaults: false}
+  raft: {flushDelay: 0s}
+  placement:
+    fixed:  # The first replica led at the beginning.
+      - {partition: 1, replicas: [{broker: 1, priority: 3}, {broker: 3, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 2, replicas: [{broker: 0, priority: 3}, {broker: 1, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 3, replicas: [{broker: 3, priority: 3}, {broker: 1, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 4, replicas: [{broker: 0, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 5, replicas: [{broker: 2, priority: 3}, {broker: 0, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 6, replicas: [{broker: 1, priority: 3}, {broker: 2, priority: 2}, {broker: 3, priority: 1}]}
+      - {partition: 7, replicas: [{broker: 0, priority: 3}, {broker: 1, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 8, replicas: [{broker: 3, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 9, replicas: [{broker: 3, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 10, replicas: [{broker: 1, priority: 3}, {broker: 2, priority: 2}, {broker: 3, priority: 1}]}
+      - {partition: 11, replicas: [{broker: 1, priority: 3}, {broker: 3, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 12, replicas: [{broker: 4, priority: 3}, {broker: 0, priority: 2}, {broker: 2, priority: 1}]}
+simulation: {years: 0.001, replications: 100}
+script:
+  - {at: 16.495s, fault: planned-stop, on: broker-1, for: 15.241s}
+  - {at: 31.687s, fault: stop, on: broker-1, for: 0.072s}  # start
+  - {at: 38.614s, fault: pause, on: broker-1, for: 15.089s}
+  - {at: 73.703s, fault: stop, on: broker-0, for: 9.537s}
+  - {at: 83.191s, fault: stop, on: broker-0, for: 0.069s}  # start
+  - {at: 103.240s, fault: cut, on: node-0, for: 12.850s}
+  - {at: 105.335s, fault: stop, on: node-2, for: 7.409s}
+  - {at: 112.696s, fault: stop, on: broker-2, for: 0.139s}  # start
+  - {at: 112.747s, fault: planned-stop, on: broker-3, for: 9.256s}
+  - {at: 118.812s, fault: stop, on: lab/c, for: 10.765s}
+  - {at: 121.954s, fault: stop, on: broker-3, for: 0.072s}  # start
+  - {at: 129.528s, fault: stop, on: broker-2, for: 0.070s}  # start
+  - {at: 129.528s, fault: stop, on: broker-5, for: 0.067s}  # start
+  - {at: 149.577s, fault: pause, on: broker-1, for: 6.822s}
+  - {at: 174.056s, fault: pause, on: broker-5, for: 8.797s}
+  - {at: 201.196s, fault: stop, on: broker-4, for: 12.582s}
+  - {at: 206.178s, fault: stop, on: node-0, for: 13.430s}
+  - {at: 213.729s, fault: stop, on: broker-4, for: 0.072s}  # start
+  - {at: 219.559s, fault: stop, on: broker-0, for: 0.074s}  # start
+  - {at: 238.609s, fault: stop, on: broker-3, for: 13.385s}
+  - {at: 251.945s, fault: stop, on: broker-3, for: 0.085s}  # start
+  - {at: 262.946s, fault: stop, on: node-3, for: 14.777s}
+  - {at: 277.674s, fault: stop, on: broker-3, for: 0.082s}  # start
+  - {at: 297.723s, fault: stop, on: broker-4, for: 12.231s}
+  - {at: 302.127s, fault: stop, on: broker-1, for: 12.891s}
+  - {at: 309.906s, fault: stop, on: broker-4, for: 0.100s}  # start
+  - {at: 310.224s, fault: cut, on: node-3, for: 9.475s}
+  - {at: 314.968s, fault: stop, on: broker-1, for: 0.091s}  # start
+  - {at: 327.520s, fault: pause, on: broker-2, for: 14.565s}
+  - {at: 335.729s, fault: stop, on: broker-3, for: 6.951s}
+  - {at: 342.631s, fault: stop, on: broker-3, for: 0.074s}  # start
+  - {at: 362.680s, fault: pause, on: broker-4, for: 13.901s}
+  - {at: 371.766s, fault: stop, on: lab/c, for: 6.363s}
+  - {at: 378.080s, fault: stop, on: broker-2, for: 0.118s}  # start
+  - {at: 378.080s, fault: stop, on: broker-5, for: 0.070s}  # start
+  - {at: 391.774s, fault: planned-stop, on: broker-1, for: 6.187s}
+  - {at: 397.912s, fault: stop, on: broker-1, for: 0.065s}  # start
+  - {at: 417.961s, fault: planned-stop, on: broker-2, for: 10.901s}
+  - {at: 428.813s, fault: stop, on: broker-2, for: 0.071s}  # start
+  - {at: 448.862s, fault: pause, on: broker-4, for: 13.430s}
+  - {at: 481.324s, fault: stop, on: node-5, for: 10.480s}
+  - {at: 486.233s, fault: planned-stop, on: broker-4, for: 8.994s}
+  - {at: 491.756s, fault: stop, on: broker-5, for: 0.095s}  # start
+  - {at: 495.178s, fault: stop, on: broker-4, for: 0.074s}  # start
+  - {at: 497.292s, fault: cut, on: lab/c, for: 6.502s}
+  - {at: 523.794s, fault: stop, on: node-2, for: 16.114s}
+  - {at: 539.859s, fault: stop, on: broker-2, for: 0.102s}  # start
+  - {at: 559.908s, fault: cut, on: node-5, for: 16.456s}
+  - {at: 596.364s, fault: pause, on: broker-3, for: 16.925s}
+  - {at: 633.289s, fault: stop, on: broker-0, for: 14.220s}
+  - {at: 634.112s, fault: cut, on: node-4, for: 7.789s}
+  - {at: 647.459s, fault: stop, on: broker-0, for: 0.100s}  # start
+  - {at: 667.508s, fault: stop, on: node-2, for: 7.578s}
+  - {at: 675.037s, fault: stop, on: broker-2, for: 0.106s}  # start
+  - {at: 695.086s, fault: cut, on: node-1, for: 17.426s}
+  - {at: 732.512s, fault: stop, on: broker-5, for: 13.346s}
+  - {at: 745.809s, fault: stop, on: broker-5, for: 0.157s}  # start
+  - {at: 765.637s, fault: stop, on: broker-4, for: 11.094s}
+  - {at: 776.683s, fault: stop, on: broker-4, for: 0.128s}  # start
+  - {at: 796.732s, fault: stop, on: broker-1, for: 11.029s}
+  - {at: 807.712s, fault: stop, on: broker-1, for: 0.198s}  # start
+  - {at: 811.322s, fault: cut, on: lab/a, for: 17.677s}
+  - {at: 848.998s, fault: stop, on: lab/c, for: 7.107s}
+  - {at: 856.056s, fault: stop, on: broker-2, for: 0.203s}  # start
+  - {at: 856.056s, fault: stop, on: broker-5, for: 0.103s}  # start
+  - {at: 876.105s, fault: stop, on: node-2, for: 13.377s}
+  - {at: 889.433s, fault: stop, on: broker-2, for: 0.121s}  # start
+  - {at: 909.482s, fault: pause, on: broker-3, for: 9.022s}
+  - {at: 922.410s, fault: stop, on: node-0, for: 9.184s}
+  - {at: 931.544s, fault: stop, on: broker-0, for: 0.161s}  # start
+  - {at: 942.066s, fault: cut, on: lab/b, for: 10.699s}
+  - {at: 951.189s, fault: stop, on: node-3, for: 17.116s}
+  - {at: 966.206s, fault: pause, on: broker-2, for: 7.641s}
+  - {at: 968.256s, fault: stop, on: broker-3, for: 0.133s}  # start
+  - {at: 990.601s, fault: cut, on: node-3, for: 11.927s}
+  - {at: 1021.918s, fault: cut, on: node-2, for: 7.067s}
+  - {at: 1048.984s, fault: cut, on: node-4, for: 11.904s}
+  - {at: 1062.467s, fault: stop, on: node-2, for: 15.591s}
+  - {at: 1077.447s, fault: stop, on: node-4, for: 8.027s}
+  - {at: 1078.009s, fault: stop, on: broker-2, for: 0.220s}  # start
+  - {at: 1085.426s, fault: stop, on: broker-4, for: 0.143s}  # start
+  - {at: 1105.475s, fault: cut, on: node-2, for: 10.023s}
+  - {at: 1135.497s, fault: stop, on: broker-1, for: 11.327s}
+  - {at: 1146.775s, fault: stop, on: broker-1, for: 0.157s}  # start
+  - {at: 1166.824s, fault: cut, on: node-3, for: 11.714s}
+  - {at: 1187.818s, fault: stop, on: node-0, for: 11.352s}
+  - {at: 1199.122s, fault: stop, on: broker-0, for: 0.186s}  # start
+  - {at: 1214.562s, fault: cut, on: node-1, for: 10.110s}
+  - {at: 1214.825s, fault: stop, on: broker-0, for: 8.172s}
+  - {at: 1222.948s, fault: stop, on: broker-0, for: 0.258s}  # start
+  - {at: 1244.672s, fault: pause, on: broker-2, for: 14.666s}
+  - {at: 1279.338s, fault: pause, on: broker-0, for: 14.837s}
+  - {at: 1313.469s, fault: stop, on: node-2, for: 17.011s}
+  - {at: 1330.432s, fault: stop, on: broker-2, for: 0.163s}  # start
+  - {at: 1350.481s, fault: stop, on: broker-2, for: 12.830s}
+  - {at: 1360.925s, fault: stop, on: broker-5, for: 16.457s}
+  - {at: 1363.262s, fault: stop, on: broker-2, for: 0.149s}  # start
+  - {at: 1377.333s, fault: stop, on: broker-5, for: 0.156s}  # start
+  - {at: 1397.382s, fault: stop, on: broker-4, for: 9.802s}
+  - {at: 1407.135s, fault: stop, on: broker-4, for: 0.145s}  # start
+  - {at: 1427.184s, fault: pause, on: broker-3, for: 17.384s}
+  - {at: 1463.600s, fault: cut, on: node-2, for: 15.485s}
+  - {at: 1499.085s, fault: stop, on: broker-4, for: 11.679s}
+  - {at: 1510.714s, fault: stop, on: broker-4, for: 0.148s}  # start
+  - {at: 1524.356s, fault: planned-stop, on: broker-5, for: 15.334s}
+  - {at: 1539.640s, fault: stop, on: broker-5, for: 0.067s}  # start
+  - {at: 1556.908s, fault: pause, on: broker-3, for: 13.191s}
+  - {at: 1583.014s, fault: stop, on: lab/a, for: 7.341s}
+  - {at: 1590.306s, fault: stop, on: broker-0, for: 0.141s}  # start
+  - {at: 1590.306s, fault: stop, on: broker-3, for: 0.176s}  # start
+  - {at: 1610.355s, fault: cut, on: node-0, for: 7.380s}
+  - {at: 1637.735s, fault: cut, on: node-1, for: 9.236s}
+  - {at: 1666.971s, fault: cut, on: node-2, for: 11.777s}
+  - {at: 1698.748s, fault: stop, on: broker-0, for: 10.881s}
+  - {at: 1709.579s, fault: stop, on: broker-0, for: 0.166s}  # start
+  - {at: 1729.629s, fault: stop, on: broker-1, for: 10.005s}
+  - {at: 1739.584s, fault: stop, on: broker-1, for: 0.221s}  # start
+  - {at: 1759.634s, fault: cut, on: node-0, for: 7.012s}
+  - {at: 1786.645s, fault: cut, on: node-4, for: 10.053s}
+  - {at: 1816.699s, fault: cut, on: node-1, for: 13.669s}
+  - {at: 1850.368s, fault: pause, on: broker-4, for: 15.575s}
+  - {at: 1885.943s, fault: stop, on: lab/b, for: 10.040s}
+  - {at: 1895.934s, fault: stop, on: broker-1, for: 0.276s}  # start
+  - {at: 1895.934s, fault: stop, on: broker-4, for: 0.157s}  # start
+  - {at: 1915.983s, fault: pause, on: broker-2, for: 16.007s}
+  - {at: 1951.990s, fault: pause, on: broker-2, for: 6.398s}
+  - {at: 1961.507s, fault: pause, on: broker-0, for: 6.887s}
+  - {at: 1988.394s, fault: pause, on: broker-3, for: 13.649s}
+  - {at: 2022.043s, fault: planned-stop, on: broker-5, for: 11.593s}
+  - {at: 2028.169s, fault: stop, on: node-2, for: 14.177s}
+  - {at: 2033.587s, fault: stop, on: broker-5, for: 0.066s}  # start
+  - {at: 2042.297s, fault: stop, on: broker-2, for: 0.283s}  # start
+  - {at: 2062.346s, fault: stop, on: node-4, for: 12.929s}
+  - {at: 2075.227s, fault: stop, on: broker-4, for: 0.155s}  # start
+  - {at: 2082.680s, fault: cut, on: node-1, for: 6.741s}
+  - {at: 2109.421s, fault: planned-stop, on: broker-5, for: 17.466s}
+  - {at: 2126.840s, fault: stop, on: broker-5, for: 0.066s}  # start
+  - {at: 2130.465s, fault: cut, on: node-4, for: 7.004s}
+  - {at: 2157.469s, fault: stop, on: node-2, for: 10.181s}
+  - {at: 2167.602s, fault: stop, on: broker-2, for: 0.225s}  # start
+  - {at: 2187.651s, fault: cut, on: node-4, for: 13.626s}
+  - {at: 2221.276s, fault: pause, on: broker-1, for: 10.032s}
+  - {at: 2245.598s, fault: stop, on: node-0, for: 15.789s}
+  - {at: 2261.338s, fault: stop, on: broker-0, for: 0.172s}  # start
+  - {at: 2262.571s, fault: stop, on: lab/c, for: 14.073s}
+  - {at: 2276.596s, fault: stop, on: broker-2, for: 0.342s}  # start
+  - {at: 2276.596s, fault: stop, on: broker-5, for: 0.178s}  # start
+  - {at: 2296.644s, fault: stop, on: broker-2, for: 6.474s}
+  - {at: 2303.069s, fault: stop, on: broker-2, for: 0.230s}  # start
+  - {at: 2323.118s, fault: planned-stop, on: broker-4, for: 11.485s}
+  - {at: 2334.555s, fault: stop, on: broker-4, for: 0.073s}  # start
+  - {at: 2354.603s, fault: stop, on: lab/c, for: 17.432s}
+  - {at: 2369.173s, fault: stop, on: node-3, for: 11.006s}
+  - {at: 2371.986s, fault: stop, on: broker-2, for: 0.405s}  # start
+  - {at: 2371.986s, fault: stop, on: broker-5, for: 0.302s}  # start
+  - {at: 2380.130s, fault: stop, on: broker-3, for: 0.158s}  # start
+  - {at: 2400.179s, fault: stop, on: broker-4, for: 9.767s}
+  - {at: 2409.897s, fault: stop, on: broker-4, for: 0.242s}  # start
+  - {at: 2429.946s, fault: stop, on: broker-3, for: 7.908s}
+  - {at: 2437.804s, fault: stop, on: broker-3, for: 0.269s}  # start
+  - {at: 2447.726s, fault: planned-stop, on: broker-0, for: 12.173s}
+  - {at: 2459.851s, fault: stop, on: broker-0, for: 0.061s}  # start
+  - {at: 2479.899s, fault: stop, on: lab/a, for: 11.623s}
+  - {at: 2491.474s, fault: stop, on: broker-0, for: 0.328s}  # start
+  - {at: 2491.474s, fault: stop, on: broker-3, for: 0.409s}  # start
+  - {at: 2509.324s, fault: stop, on: node-1, for: 10.413s}
+  - {at: 2517.289s, fault: cut, on: node-5, for: 11.313s}
+  - {at: 2519.689s, fault: stop, on: broker-1, for: 0.412s}  # start
+  - {at: 2548.602s, fault: stop, on: node-5, for: 13.868s}
+  - {at: 2562.421s, fault: stop, on: broker-5, for: 0.220s}  # start
+  - {at: 2582.469s, fault: stop, on: broker-5, for: 13.160s}
+  - {at: 2595.580s, fault: stop, on: broker-5, for: 0.428s}  # start
+  - {at: 2609.887s, fault: stop, on: broker-5, for: 9.579s}
+  - {at: 2619.417s, fault: stop, on: broker-5, for: 0.275s}  # start
+  - {at: 2639.466s, fault: stop, on: broker-4, for: 13.066s}
+  - {at: 2652.483s, fault: stop, on: broker-4, for: 1.083s}  # start
+  - {at: 2660.241s, fault: stop, on: broker-3, for: 8.855s}
+  - {at: 2669.048s, fault: stop, on: broker-3, for: 0.489s}  # start
+  - {at: 2680.892s, fault: cut, on: node-4, for: 10.860s}
+  - {at: 2681.751s, fault: stop, on: node-3, for: 10.367s}
+  - {at: 2692.069s, fault: stop, on: broker-3, for: 0.413s}  # start

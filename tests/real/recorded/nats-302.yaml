@@ -1,0 +1,224 @@
+# 117 faults, drawn with seed 302 and played on nats-server 2.9.10. The starts are taken from the servers' logs.
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: real-nats, question: "Does the simulated cluster have the downtime of the real one?"}
+catalogs: {faults: none}
+topology:
+  regions: [{name: lab, zones: [a, b, c]}]
+  distances:
+    - {between: [lab/a, lab/b], rtt: {p50: 2ms}}
+    - {between: [lab/a, lab/c], rtt: {p50: 2ms}}
+    - {between: [lab/b, lab/c], rtt: {p50: 2ms}}
+  nodePools: {node: {zones: lab/*, nodes: 6, disk: {fsync: 1us}}}
+cluster:
+  profile: nats-2.9
+  brokers: 6
+  partitions: 12
+  replication: 3
+  load: {appends: 120/s, size: 64B}
+  start: {addToFaults: false}
+  raft: {flushDelay: 0s}
+  placement:
+    fixed:  # The first replica led at the beginning.
+      - {partition: 1, replicas: [{broker: 4, priority: 3}, {broker: 2, priority: 2}, {broker: 3, priority: 1}]}
+      - {partition: 2, replicas: [{broker: 5, priority: 3}, {broker: 0, priority: 2}, {broker: 1, priority: 1}]}
+      - {partition: 3, replicas: [{broker: 3, priority: 3}, {broker: 4, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 4, replicas: [{broker: 4, priority: 3}, {broker: 3, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 5, replicas: [{broker: 0, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 6, replicas: [{broker: 4, priority: 3}, {broker: 2, priority: 2}, {broker: 3, priority: 1}]}
+      - {partition: 7, replicas: [{broker: 3, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 8, replicas: [{broker: 3, priority: 3}, {broker: 4, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 9, replicas: [{broker: 1, priority: 3}, {broker: 0, priority: 2}, {broker: 2, priority: 1}]}
+      - {partition: 10, replicas: [{broker: 2, priority: 3}, {broker: 3, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 11, replicas: [{broker: 3, priority: 3}, {broker: 1, priority: 2}, {broker: 2, priority: 1}]}
+      - {partition: 12, replicas: [{broker: 0, priority: 3}, {broker: 1, priority: 2}, {broker: 2, priority: 1}]}
+simulation: {years: 0.001, replications: 100}
+script:
+  - {at: 20.000s, fault: cut, on: node-3, for: 9.690s}
+  - {at: 49.690s, fault: stop, on: broker-3, for: 14.569s}
+  - {at: 64.211s, fault: stop, on: broker-3, for: 0.073s}  # start
+  - {at: 84.260s, fault: planned-stop, on: broker-1, for: 10.398s}
+  - {at: 94.609s, fault: stop, on: broker-1, for: 0.067s}  # start
+  - {at: 114.658s, fault: pause, on: broker-0, for: 9.979s}
+  - {at: 124.415s, fault: stop, on: broker-1, for: 7.126s}
+  - {at: 131.492s, fault: stop, on: broker-1, for: 0.074s}  # start
+  - {at: 151.541s, fault: stop, on: lab/c, for: 13.421s}
+  - {at: 164.915s, fault: stop, on: broker-2, for: 0.125s}  # start
+  - {at: 164.915s, fault: stop, on: broker-5, for: 0.083s}  # start
+  - {at: 183.511s, fault: pause, on: broker-3, for: 14.916s}
+  - {at: 218.427s, fault: stop, on: lab/a, for: 6.615s}
+  - {at: 224.993s, fault: stop, on: broker-0, for: 0.069s}  # start
+  - {at: 224.993s, fault: stop, on: broker-3, for: 0.074s}  # start
+  - {at: 243.261s, fault: stop, on: broker-0, for: 16.340s}
+  - {at: 245.896s, fault: pause, on: broker-2, for: 15.140s}
+  - {at: 259.551s, fault: stop, on: broker-0, for: 0.069s}  # start
+  - {at: 273.077s, fault: pause, on: broker-3, for: 17.027s}
+  - {at: 300.887s, fault: pause, on: broker-3, for: 13.349s}
+  - {at: 301.927s, fault: cut, on: node-0, for: 7.017s}
+  - {at: 328.126s, fault: stop, on: node-0, for: 16.957s}
+  - {at: 345.034s, fault: stop, on: broker-0, for: 0.084s}  # start
+  - {at: 361.658s, fault: cut, on: node-2, for: 11.559s}
+  - {at: 374.775s, fault: pause, on: broker-0, for: 11.321s}
+  - {at: 406.096s, fault: stop, on: node-3, for: 8.528s}
+  - {at: 414.575s, fault: stop, on: broker-3, for: 0.100s}  # start
+  - {at: 418.703s, fault: pause, on: broker-3, for: 6.240s}
+  - {at: 424.170s, fault: stop, on: broker-2, for: 9.776s}
+  - {at: 433.897s, fault: stop, on: broker-2, for: 0.103s}  # start
+  - {at: 453.946s, fault: cut, on: node-4, for: 15.758s}
+  - {at: 487.134s, fault: cut, on: node-3, for: 17.043s}
+  - {at: 489.029s, fault: stop, on: broker-1, for: 6.225s}
+  - {at: 491.361s, fault: cut, on: node-4, for: 6.754s}
+  - {at: 495.205s, fault: stop, on: broker-1, for: 0.101s}  # start
+  - {at: 524.176s, fault: pause, on: broker-2, for: 17.194s}
+  - {at: 543.963s, fault: stop, on: broker-0, for: 14.815s}
+  - {at: 558.729s, fault: stop, on: broker-0, for: 0.096s}  # start
+  - {at: 578.777s, fault: cut, on: node-1, for: 15.425s}
+  - {at: 614.202s, fault: pause, on: broker-2, for: 13.818s}
+  - {at: 648.019s, fault: stop, on: broker-0, for: 10.930s}
+  - {at: 658.901s, fault: stop, on: broker-0, for: 0.091s}  # start
+  - {at: 678.950s, fault: pause, on: broker-2, for: 17.941s}
+  - {at: 705.271s, fault: cut, on: node-5, for: 15.130s}
+  - {at: 725.654s, fault: pause, on: broker-5, for: 10.313s}
+  - {at: 740.336s, fault: cut, on: lab/c, for: 14.793s}
+  - {at: 758.546s, fault: stop, on: lab/b, for: 7.427s}
+  - {at: 765.925s, fault: stop, on: broker-1, for: 0.132s}  # start
+  - {at: 765.925s, fault: stop, on: broker-4, for: 0.130s}  # start
+  - {at: 785.973s, fault: cut, on: node-1, for: 6.717s}
+  - {at: 797.697s, fault: stop, on: broker-0, for: 15.465s}
+  - {at: 807.186s, fault: stop, on: node-3, for: 17.965s}
+  - {at: 813.113s, fault: stop, on: broker-0, for: 0.089s}  # start
+  - {at: 825.102s, fault: stop, on: broker-3, for: 0.196s}  # start
+  - {at: 832.360s, fault: pause, on: broker-1, for: 14.918s}
+  - {at: 842.709s, fault: cut, on: node-5, for: 8.687s}
+  - {at: 861.837s, fault: stop, on: node-0, for: 11.718s}
+  - {at: 869.672s, fault: stop, on: broker-3, for: 16.282s}
+  - {at: 873.505s, fault: stop, on: broker-0, for: 0.095s}  # start
+  - {at: 885.905s, fault: stop, on: broker-3, for: 0.170s}  # start
+  - {at: 905.954s, fault: planned-stop, on: broker-2, for: 12.923s}
+  - {at: 918.829s, fault: stop, on: broker-2, for: 0.080s}  # start
+  - {at: 926.340s, fault: pause, on: broker-1, for: 14.806s}
+  - {at: 961.146s, fault: pause, on: broker-5, for: 8.057s}
+  - {at: 989.203s, fault: stop, on: node-0, for: 14.552s}
+  - {at: 1003.706s, fault: stop, on: broker-0, for: 0.111s}  # start
+  - {at: 1012.192s, fault: stop, on: broker-4, for: 12.335s}
+  - {at: 1014.348s, fault: stop, on: broker-0, for: 9.498s}
+  - {at: 1023.796s, fault: stop, on: broker-0, for: 0.088s}  # start
+  - {at: 1024.478s, fault: stop, on: broker-4, for: 0.130s}  # start
+  - {at: 1024.519s, fault: cut, on: node-1, for: 8.193s}
+  - {at: 1052.712s, fault: stop, on: broker-5, for: 12.539s}
+  - {at: 1065.203s, fault: stop, on: broker-5, for: 0.145s}  # start
+  - {at: 1085.251s, fault: stop, on: node-5, for: 12.357s}
+  - {at: 1097.559s, fault: stop, on: broker-5, for: 0.221s}  # start
+  - {at: 1102.639s, fault: stop, on: node-1, for: 16.680s}
+  - {at: 1106.142s, fault: stop, on: node-5, for: 8.589s}
+  - {at: 1109.577s, fault: pause, on: broker-2, for: 12.386s}
+  - {at: 1114.683s, fault: stop, on: broker-5, for: 0.110s}  # start
+  - {at: 1119.271s, fault: stop, on: broker-1, for: 0.125s}  # start
+  - {at: 1141.962s, fault: stop, on: broker-3, for: 7.447s}
+  - {at: 1149.360s, fault: stop, on: broker-3, for: 0.174s}  # start
+  - {at: 1163.162s, fault: stop, on: broker-2, for: 8.823s}
+  - {at: 1166.311s, fault: pause, on: broker-1, for: 6.919s}
+  - {at: 1171.936s, fault: stop, on: broker-2, for: 0.132s}  # start
+  - {at: 1193.230s, fault: planned-stop, on: broker-5, for: 11.117s}
+  - {at: 1204.297s, fault: stop, on: broker-5, for: 0.064s}  # start
+  - {at: 1208.056s, fault: cut, on: node-2, for: 11.603s}
+  - {at: 1213.475s, fault: cut, on: node-1, for: 9.354s}
+  - {at: 1242.830s, fault: stop, on: lab/c, for: 15.711s}
+  - {at: 1258.493s, fault: stop, on: broker-2, for: 0.260s}  # start
+  - {at: 1258.493s, fault: stop, on: broker-5, for: 0.150s}  # start
+  - {at: 1278.540s, fault: stop, on: lab/b, for: 14.587s}
+  - {at: 1293.079s, fault: stop, on: broker-1, for: 0.126s}  # start
+  - {at: 1293.079s, fault: stop, on: broker-4, for: 0.234s}  # start
+  - {at: 1313.128s, fault: planned-stop, on: broker-5, for: 16.108s}
+  - {at: 1329.187s, fault: stop, on: broker-5, for: 0.065s}  # start
+  - {at: 1333.595s, fault: cut, on: node-1, for: 6.862s}
+  - {at: 1342.567s, fault: pause, on: broker-0, for: 6.596s}
+  - {at: 1369.163s, fault: pause, on: broker-4, for: 6.814s}
+  - {at: 1395.978s, fault: stop, on: broker-5, for: 11.909s}
+  - {at: 1407.838s, fault: stop, on: broker-5, for: 0.121s}  # start
+  - {at: 1427.887s, fault: stop, on: node-0, for: 15.293s}
+  - {at: 1443.131s, fault: stop, on: broker-0, for: 0.140s}  # start
+  - {at: 1463.180s, fault: stop, on: node-3, for: 17.948s}
+  - {at: 1481.078s, fault: stop, on: broker-3, for: 0.171s}  # start
+  - {at: 1501.128s, fault: pause, on: broker-0, for: 17.959s}
+  - {at: 1539.086s, fault: cut, on: node-5, for: 12.103s}
+  - {at: 1568.907s, fault: stop, on: broker-3, for: 8.161s}
+  - {at: 1577.019s, fault: stop, on: broker-3, for: 0.165s}  # start
+  - {at: 1597.068s, fault: pause, on: broker-1, for: 15.927s}
+  - {at: 1632.995s, fault: pause, on: broker-5, for: 7.215s}
+  - {at: 1660.210s, fault: planned-stop, on: broker-5, for: 14.221s}
+  - {at: 1674.382s, fault: stop, on: broker-5, for: 0.069s}  # start
+  - {at: 1694.431s, fault: pause, on: broker-1, for: 8.370s}
+  - {at: 1719.692s, fault: pause, on: broker-2, for: 12.252s}
+  - {at: 1730.373s, fault: planned-stop, on: broker-5, for: 16.218s}
+  - {at: 1746.542s, fault: stop, on: broker-5, for: 0.063s}  # start
+  - {at: 1754.117s, fault: stop, on: broker-4, for: 10.859s}
+  - {at: 1764.926s, fault: stop, on: broker-4, for: 0.203s}  # start
+  - {at: 1784.975s, fault: planned-stop, on: broker-2, for: 13.745s}
+  - {at: 1798.671s, fault: stop, on: broker-2, for: 0.078s}  # start
+  - {at: 1818.721s, fault: pause, on: broker-4, for: 10.869s}
+  - {at: 1829.183s, fault: pause, on: broker-0, for: 10.536s}
+  - {at: 1859.719s, fault: stop, on: lab/a, for: 14.404s}
+  - {at: 1874.074s, fault: stop, on: broker-0, for: 0.139s}  # start
+  - {at: 1874.074s, fault: stop, on: broker-3, for: 0.202s}  # start
+  - {at: 1894.123s, fault: cut, on: node-2, for: 15.465s}
+  - {at: 1929.588s, fault: stop, on: lab/c, for: 14.343s}
+  - {at: 1943.882s, fault: stop, on: broker-2, for: 0.396s}  # start
+  - {at: 1943.882s, fault: stop, on: broker-5, for: 0.175s}  # start
+  - {at: 1963.931s, fault: pause, on: broker-3, for: 16.680s}
+  - {at: 1969.961s, fault: pause, on: broker-1, for: 11.746s}
+  - {at: 1987.910s, fault: pause, on: broker-0, for: 12.743s}
+  - {at: 2020.653s, fault: stop, on: broker-5, for: 8.486s}
+  - {at: 2027.410s, fault: stop, on: broker-3, for: 14.865s}
+  - {at: 2029.090s, fault: stop, on: broker-5, for: 0.160s}  # start
+  - {at: 2042.225s, fault: stop, on: broker-3, for: 0.232s}  # start
+  - {at: 2062.275s, fault: cut, on: lab/c, for: 13.470s}
+  - {at: 2094.376s, fault: stop, on: broker-0, for: 6.598s}
+  - {at: 2100.925s, fault: stop, on: broker-0, for: 0.152s}  # start
+  - {at: 2120.974s, fault: pause, on: broker-0, for: 17.223s}
+  - {at: 2158.197s, fault: planned-stop, on: broker-5, for: 16.656s}
+  - {at: 2174.803s, fault: stop, on: broker-5, for: 0.069s}  # start
+  - {at: 2181.964s, fault: planned-stop, on: broker-3, for: 14.022s}
+  - {at: 2195.937s, fault: stop, on: broker-3, for: 0.076s}  # start
+  - {at: 2202.526s, fault: cut, on: node-5, for: 14.425s}
+  - {at: 2236.951s, fault: planned-stop, on: broker-1, for: 14.963s}
+  - {at: 2251.864s, fault: stop, on: broker-1, for: 0.062s}  # start
+  - {at: 2261.742s, fault: pause, on: broker-1, for: 10.605s}
+  - {at: 2292.347s, fault: pause, on: broker-3, for: 7.497s}
+  - {at: 2292.736s, fault: stop, on: node-2, for: 9.072s}
+  - {at: 2293.511s, fault: stop, on: node-4, for: 13.670s}
+  - {at: 2301.759s, fault: stop, on: broker-2, for: 0.266s}  # start
+  - {at: 2307.132s, fault: stop, on: broker-4, for: 0.311s}  # start
+  - {at: 2317.201s, fault: stop, on: lab/b, for: 14.689s}
+  - {at: 2321.569s, fault: planned-stop, on: broker-2, for: 15.092s}
+  - {at: 2331.843s, fault: stop, on: broker-1, for: 0.252s}  # start
+  - {at: 2331.843s, fault: stop, on: broker-4, for: 0.264s}  # start
+  - {at: 2336.613s, fault: stop, on: broker-2, for: 0.085s}  # start
+  - {at: 2356.661s, fault: stop, on: node-3, for: 11.078s}
+  - {at: 2367.690s, fault: stop, on: broker-3, for: 0.435s}  # start
+  - {at: 2387.739s, fault: stop, on: lab/a, for: 8.763s}
+  - {at: 2388.847s, fault: stop, on: broker-2, for: 11.136s}
+  - {at: 2396.454s, fault: stop, on: broker-0, for: 0.306s}  # start
+  - {at: 2396.454s, fault: stop, on: broker-3, for: 0.469s}  # start
+  - {at: 2399.934s, fault: stop, on: broker-2, for: 0.364s}  # start
+  - {at: 2419.983s, fault: cut, on: node-0, for: 6.765s}
+  - {at: 2446.748s, fault: planned-stop, on: broker-2, for: 10.473s}
+  - {at: 2457.171s, fault: stop, on: broker-2, for: 0.067s}  # start
+  - {at: 2464.347s, fault: pause, on: broker-3, for: 10.198s}
+  - {at: 2494.545s, fault: cut, on: lab/a, for: 12.163s}
+  - {at: 2514.086s, fault: planned-stop, on: broker-0, for: 8.048s}
+  - {at: 2522.085s, fault: stop, on: broker-0, for: 0.071s}  # start
+  - {at: 2542.134s, fault: stop, on: lab/c, for: 15.092s}
+  - {at: 2557.177s, fault: stop, on: broker-2, for: 0.344s}  # start
+  - {at: 2557.177s, fault: stop, on: broker-5, for: 0.172s}  # start
+  - {at: 2570.423s, fault: pause, on: broker-5, for: 8.210s}
+  - {at: 2593.528s, fault: planned-stop, on: broker-2, for: 14.149s}
+  - {at: 2607.629s, fault: stop, on: broker-2, for: 0.083s}  # start
+  - {at: 2613.936s, fault: stop, on: broker-0, for: 13.688s}
+  - {at: 2615.918s, fault: stop, on: broker-4, for: 12.085s}
+  - {at: 2627.574s, fault: stop, on: broker-0, for: 0.299s}  # start
+  - {at: 2627.955s, fault: stop, on: broker-4, for: 0.499s}  # start
+  - {at: 2648.003s, fault: stop, on: broker-1, for: 12.006s}
+  - {at: 2650.944s, fault: cut, on: lab/a, for: 17.983s}
+  - {at: 2659.960s, fault: stop, on: broker-1, for: 0.209s}  # start
+  - {at: 2677.095s, fault: pause, on: broker-3, for: 10.003s}

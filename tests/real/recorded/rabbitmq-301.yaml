@@ -1,0 +1,269 @@
+# 143 faults, drawn with seed 301 and played on RabbitMQ 4.2.5. The starts are taken from the servers' logs.
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: real-rabbitmq, question: "Does the simulated cluster have the downtime of the real one?"}
+catalogs: {faults: none}
+topology:
+  regions: [{name: lab, zones: [a, b, c]}]
+  distances:
+    - {between: [lab/a, lab/b], rtt: {p50: 2ms}}
+    - {between: [lab/a, lab/c], rtt: {p50: 2ms}}
+    - {between: [lab/b, lab/c], rtt: {p50: 2ms}}
+  nodePools: {node: {zones: lab/*, nodes: 6, disk: {fsync: 1us}}}
+cluster:
+  profile: rabbitmq-4
+  brokers: 6
+  partitions: 12
+  replication: 3
+  load: {appends: 120/s, size: 64B}
+  start: {addToFaults: false}
+  placement:
+    fixed:  # The first replica led at the beginning.
+      - {partition: 1, replicas: [{broker: 0, priority: 3}, {broker: 1, priority: 2}, {broker: 2, priority: 1}]}
+      - {partition: 2, replicas: [{broker: 1, priority: 3}, {broker: 2, priority: 2}, {broker: 3, priority: 1}]}
+      - {partition: 3, replicas: [{broker: 2, priority: 3}, {broker: 3, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 4, replicas: [{broker: 3, priority: 3}, {broker: 4, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 5, replicas: [{broker: 4, priority: 3}, {broker: 0, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 6, replicas: [{broker: 5, priority: 3}, {broker: 0, priority: 2}, {broker: 1, priority: 1}]}
+      - {partition: 7, replicas: [{broker: 0, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 8, replicas: [{broker: 1, priority: 3}, {broker: 3, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 9, replicas: [{broker: 2, priority: 3}, {broker: 1, priority: 2}, {broker: 3, priority: 1}]}
+      - {partition: 10, replicas: [{broker: 3, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 11, replicas: [{broker: 4, priority: 3}, {broker: 3, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 12, replicas: [{broker: 5, priority: 3}, {broker: 0, priority: 2}, {broker: 4, priority: 1}]}
+simulation: {years: 0.001, replications: 100}
+script:
+  - {at: 14.000s, fault: planned-stop, on: broker-1, for: 13.701s}
+  - {at: 27.652s, fault: stop, on: broker-1, for: 5.652s}  # start
+  - {at: 41.701s, fault: pause, on: broker-1, for: 13.574s}
+  - {at: 69.275s, fault: stop, on: broker-0, for: 8.947s}
+  - {at: 78.173s, fault: stop, on: broker-0, for: 5.390s}  # start
+  - {at: 92.222s, fault: cut, on: node-0, for: 11.709s}
+  - {at: 96.151s, fault: stop, on: node-2, for: 7.174s}
+  - {at: 103.275s, fault: stop, on: broker-2, for: 18.202s}  # start
+  - {at: 110.048s, fault: planned-stop, on: broker-3, for: 8.713s}
+  - {at: 118.712s, fault: stop, on: broker-3, for: 18.430s}  # start
+  - {at: 121.420s, fault: stop, on: lab/c, for: 9.971s}
+  - {at: 131.342s, fault: stop, on: broker-2, for: 5.462s}  # start
+  - {at: 131.342s, fault: stop, on: broker-5, for: 6.491s}  # start
+  - {at: 145.391s, fault: pause, on: broker-1, for: 6.685s}
+  - {at: 166.076s, fault: pause, on: broker-5, for: 8.331s}
+  - {at: 188.407s, fault: stop, on: broker-4, for: 11.485s}
+  - {at: 197.749s, fault: stop, on: node-0, for: 12.192s}
+  - {at: 199.842s, fault: stop, on: broker-4, for: 12.468s}  # start
+  - {at: 209.892s, fault: stop, on: broker-0, for: 14.710s}  # start
+  - {at: 223.940s, fault: stop, on: broker-3, for: 12.154s}
+  - {at: 236.045s, fault: stop, on: broker-3, for: 4.509s}  # start
+  - {at: 250.094s, fault: stop, on: node-3, for: 13.314s}
+  - {at: 263.359s, fault: stop, on: broker-3, for: 4.876s}  # start
+  - {at: 277.408s, fault: stop, on: broker-4, for: 11.192s}
+  - {at: 288.552s, fault: stop, on: broker-4, for: 5.599s}  # start
+  - {at: 297.771s, fault: stop, on: broker-1, for: 11.742s}
+  - {at: 309.464s, fault: stop, on: broker-1, for: 18.774s}  # start
+  - {at: 312.954s, fault: cut, on: node-3, for: 8.896s}
+  - {at: 335.850s, fault: pause, on: broker-2, for: 13.137s}
+  - {at: 338.299s, fault: stop, on: broker-3, for: 6.793s}
+  - {at: 345.042s, fault: stop, on: broker-3, for: 5.210s}  # start
+  - {at: 362.988s, fault: pause, on: broker-4, for: 12.584s}
+  - {at: 369.811s, fault: stop, on: lab/c, for: 6.302s}
+  - {at: 376.064s, fault: stop, on: broker-2, for: 4.141s}  # start
+  - {at: 376.064s, fault: stop, on: broker-5, for: 4.417s}  # start
+  - {at: 390.113s, fault: planned-stop, on: broker-1, for: 6.156s}
+  - {at: 396.220s, fault: stop, on: broker-1, for: 4.641s}  # start
+  - {at: 410.269s, fault: planned-stop, on: broker-2, for: 10.084s}
+  - {at: 420.304s, fault: stop, on: broker-2, for: 4.913s}  # start
+  - {at: 434.353s, fault: pause, on: broker-4, for: 12.192s}
+  - {at: 460.545s, fault: stop, on: node-5, for: 9.734s}
+  - {at: 469.751s, fault: planned-stop, on: broker-4, for: 8.495s}
+  - {at: 470.230s, fault: stop, on: broker-5, for: 6.134s}  # start
+  - {at: 478.197s, fault: stop, on: broker-4, for: 6.820s}  # start
+  - {at: 481.549s, fault: planned-stop, on: broker-5, for: 15.549s}
+  - {at: 497.048s, fault: stop, on: broker-5, for: 4.945s}  # start
+  - {at: 511.098s, fault: stop, on: node-2, for: 14.428s}
+  - {at: 525.477s, fault: stop, on: broker-2, for: 5.890s}  # start
+  - {at: 539.526s, fault: cut, on: node-5, for: 14.713s}
+  - {at: 568.239s, fault: pause, on: broker-3, for: 15.104s}
+  - {at: 597.343s, fault: stop, on: broker-0, for: 12.850s}
+  - {at: 607.821s, fault: cut, on: node-4, for: 7.491s}
+  - {at: 610.144s, fault: stop, on: broker-0, for: 12.521s}  # start
+  - {at: 629.313s, fault: stop, on: node-2, for: 7.315s}
+  - {at: 636.578s, fault: stop, on: broker-2, for: 5.337s}  # start
+  - {at: 650.627s, fault: cut, on: node-1, for: 15.522s}
+  - {at: 680.149s, fault: stop, on: broker-5, for: 12.122s}
+  - {at: 692.222s, fault: stop, on: broker-5, for: 5.133s}  # start
+  - {at: 706.271s, fault: stop, on: broker-4, for: 10.245s}
+  - {at: 716.468s, fault: stop, on: broker-4, for: 5.701s}  # start
+  - {at: 730.516s, fault: stop, on: broker-1, for: 10.190s}
+  - {at: 740.657s, fault: stop, on: broker-1, for: 6.035s}  # start
+  - {at: 754.707s, fault: cut, on: lab/a, for: 15.731s}
+  - {at: 784.437s, fault: stop, on: lab/c, for: 6.923s}
+  - {at: 791.311s, fault: stop, on: broker-2, for: 14.115s}  # start
+  - {at: 791.311s, fault: stop, on: broker-5, for: 6.602s}  # start
+  - {at: 805.360s, fault: stop, on: node-2, for: 12.147s}
+  - {at: 817.458s, fault: stop, on: broker-2, for: 4.984s}  # start
+  - {at: 831.507s, fault: pause, on: broker-3, for: 8.518s}
+  - {at: 854.025s, fault: stop, on: node-0, for: 8.653s}
+  - {at: 862.630s, fault: stop, on: broker-0, for: 5.175s}  # start
+  - {at: 876.678s, fault: cut, on: lab/b, for: 9.916s}
+  - {at: 879.391s, fault: stop, on: node-3, for: 15.263s}
+  - {at: 894.605s, fault: stop, on: broker-3, for: 6.435s}  # start
+  - {at: 907.769s, fault: pause, on: broker-2, for: 7.367s}
+  - {at: 929.136s, fault: cut, on: node-3, for: 10.939s}
+  - {at: 954.075s, fault: cut, on: node-2, for: 6.889s}
+  - {at: 974.964s, fault: stop, on: node-2, for: 13.992s}
+  - {at: 984.899s, fault: cut, on: node-4, for: 10.920s}
+  - {at: 988.906s, fault: stop, on: broker-2, for: 10.844s}  # start
+  - {at: 1009.819s, fault: stop, on: node-4, for: 7.689s}
+  - {at: 1017.460s, fault: stop, on: broker-4, for: 7.057s}  # start
+  - {at: 1031.509s, fault: pause, on: broker-2, for: 8.366s}
+  - {at: 1053.875s, fault: stop, on: broker-1, for: 10.439s}
+  - {at: 1064.264s, fault: stop, on: broker-1, for: 6.621s}  # start
+  - {at: 1078.314s, fault: cut, on: node-3, for: 10.762s}
+  - {at: 1103.075s, fault: stop, on: node-0, for: 10.460s}
+  - {at: 1113.487s, fault: stop, on: broker-0, for: 7.226s}  # start
+  - {at: 1127.536s, fault: stop, on: broker-0, for: 7.810s}
+  - {at: 1132.637s, fault: cut, on: node-1, for: 9.425s}
+  - {at: 1135.297s, fault: stop, on: broker-0, for: 12.164s}  # start
+  - {at: 1156.062s, fault: pause, on: broker-2, for: 13.222s}
+  - {at: 1183.284s, fault: pause, on: broker-0, for: 13.364s}
+  - {at: 1189.708s, fault: stop, on: node-2, for: 15.176s}
+  - {at: 1204.835s, fault: stop, on: broker-2, for: 14.078s}  # start
+  - {at: 1218.884s, fault: stop, on: broker-2, for: 11.692s}
+  - {at: 1225.565s, fault: stop, on: broker-5, for: 14.715s}
+  - {at: 1230.528s, fault: stop, on: broker-2, for: 6.914s}  # start
+  - {at: 1240.230s, fault: stop, on: broker-5, for: 6.362s}  # start
+  - {at: 1254.279s, fault: stop, on: broker-4, for: 9.168s}
+  - {at: 1263.400s, fault: stop, on: broker-4, for: 5.562s}  # start
+  - {at: 1277.447s, fault: pause, on: broker-3, for: 15.487s}
+  - {at: 1306.934s, fault: cut, on: node-2, for: 13.904s}
+  - {at: 1334.838s, fault: stop, on: broker-4, for: 10.732s}
+  - {at: 1345.521s, fault: stop, on: broker-4, for: 4.001s}  # start
+  - {at: 1359.570s, fault: planned-stop, on: broker-5, for: 13.778s}
+  - {at: 1373.299s, fault: stop, on: broker-5, for: 4.304s}  # start
+  - {at: 1387.348s, fault: stop, on: node-5, for: 7.387s}
+  - {at: 1392.393s, fault: pause, on: broker-3, for: 11.993s}
+  - {at: 1394.686s, fault: stop, on: broker-5, for: 10.700s}  # start
+  - {at: 1418.386s, fault: stop, on: node-3, for: 12.186s}
+  - {at: 1430.523s, fault: stop, on: broker-3, for: 3.867s}  # start
+  - {at: 1444.572s, fault: stop, on: lab/a, for: 7.118s}
+  - {at: 1451.641s, fault: stop, on: broker-0, for: 5.298s}  # start
+  - {at: 1451.641s, fault: stop, on: broker-3, for: 5.289s}  # start
+  - {at: 1465.689s, fault: cut, on: node-0, for: 7.150s}
+  - {at: 1486.840s, fault: cut, on: node-1, for: 8.697s}
+  - {at: 1509.537s, fault: cut, on: node-2, for: 10.814s}
+  - {at: 1534.350s, fault: stop, on: broker-0, for: 10.067s}
+  - {at: 1544.369s, fault: stop, on: broker-0, for: 4.449s}  # start
+  - {at: 1558.418s, fault: stop, on: broker-1, for: 9.338s}
+  - {at: 1567.706s, fault: stop, on: broker-1, for: 4.496s}  # start
+  - {at: 1581.755s, fault: cut, on: node-0, for: 6.843s}
+  - {at: 1602.598s, fault: cut, on: node-4, for: 9.378s}
+  - {at: 1625.976s, fault: cut, on: node-1, for: 12.391s}
+  - {at: 1652.367s, fault: pause, on: broker-4, for: 13.979s}
+  - {at: 1680.346s, fault: stop, on: lab/b, for: 9.366s}
+  - {at: 1689.664s, fault: stop, on: broker-1, for: 30.801s}  # start
+  - {at: 1689.664s, fault: stop, on: broker-4, for: 5.274s}  # start
+  - {at: 1703.713s, fault: pause, on: broker-2, for: 14.339s}
+  - {at: 1732.052s, fault: pause, on: broker-2, for: 6.332s}
+  - {at: 1752.383s, fault: pause, on: broker-0, for: 6.739s}
+  - {at: 1773.122s, fault: pause, on: broker-3, for: 12.374s}
+  - {at: 1799.497s, fault: stop, on: node-2, for: 12.814s}
+  - {at: 1812.261s, fault: stop, on: broker-2, for: 5.359s}  # start
+  - {at: 1826.311s, fault: planned-stop, on: broker-5, for: 10.661s}
+  - {at: 1836.922s, fault: stop, on: broker-5, for: 6.224s}  # start
+  - {at: 1850.971s, fault: cut, on: node-1, for: 6.617s}
+  - {at: 1854.025s, fault: stop, on: node-4, for: 11.775s}
+  - {at: 1865.751s, fault: stop, on: broker-4, for: 29.864s}  # start
+  - {at: 1879.799s, fault: planned-stop, on: broker-5, for: 15.555s}
+  - {at: 1895.305s, fault: stop, on: broker-5, for: 7.702s}  # start
+  - {at: 1909.355s, fault: cut, on: node-4, for: 6.837s}
+  - {at: 1930.192s, fault: stop, on: node-2, for: 9.484s}
+  - {at: 1939.627s, fault: stop, on: broker-2, for: 6.381s}  # start
+  - {at: 1953.676s, fault: cut, on: node-4, for: 12.355s}
+  - {at: 1980.031s, fault: pause, on: broker-1, for: 9.360s}
+  - {at: 2003.391s, fault: stop, on: node-0, for: 14.157s}
+  - {at: 2017.499s, fault: stop, on: broker-0, for: 62.214s}  # start
+  - {at: 2031.548s, fault: stop, on: lab/c, for: 12.727s}
+  - {at: 2044.227s, fault: stop, on: broker-2, for: 3.635s}  # start
+  - {at: 2044.227s, fault: stop, on: broker-5, for: 4.037s}  # start
+  - {at: 2058.276s, fault: stop, on: broker-2, for: 6.395s}
+  - {at: 2064.621s, fault: stop, on: broker-2, for: 6.433s}  # start
+  - {at: 2078.670s, fault: planned-stop, on: broker-4, for: 10.571s}
+  - {at: 2089.196s, fault: stop, on: broker-4, for: 4.881s}  # start
+  - {at: 2103.241s, fault: stop, on: lab/c, for: 15.526s}
+  - {at: 2118.718s, fault: stop, on: broker-2, for: 18.460s}  # start
+  - {at: 2118.719s, fault: stop, on: broker-5, for: 18.341s}  # start
+  - {at: 2122.260s, fault: stop, on: node-3, for: 10.171s}
+  - {at: 2132.382s, fault: stop, on: broker-3, for: 5.501s}  # start
+  - {at: 2146.431s, fault: stop, on: broker-4, for: 9.139s}
+  - {at: 2155.521s, fault: stop, on: broker-4, for: 5.939s}  # start
+  - {at: 2169.570s, fault: stop, on: broker-3, for: 7.590s}
+  - {at: 2177.111s, fault: stop, on: broker-3, for: 5.472s}  # start
+  - {at: 2191.160s, fault: planned-stop, on: broker-0, for: 11.144s}
+  - {at: 2202.255s, fault: stop, on: broker-0, for: 6.206s}  # start
+  - {at: 2216.304s, fault: stop, on: lab/a, for: 10.686s}
+  - {at: 2226.942s, fault: stop, on: broker-0, for: 6.618s}  # start
+  - {at: 2226.942s, fault: stop, on: broker-3, for: 6.005s}  # start
+  - {at: 2240.990s, fault: cut, on: node-5, for: 10.427s}
+  - {at: 2242.198s, fault: stop, on: node-1, for: 9.677s}
+  - {at: 2251.826s, fault: stop, on: broker-1, for: 29.314s}  # start
+  - {at: 2265.875s, fault: stop, on: node-5, for: 12.556s}
+  - {at: 2278.382s, fault: stop, on: broker-5, for: 7.466s}  # start
+  - {at: 2292.432s, fault: stop, on: broker-5, for: 11.967s}
+  - {at: 2304.349s, fault: stop, on: broker-5, for: 6.766s}  # start
+  - {at: 2318.399s, fault: stop, on: broker-5, for: 8.982s}
+  - {at: 2327.331s, fault: stop, on: broker-5, for: 6.097s}  # start
+  - {at: 2341.381s, fault: stop, on: broker-4, for: 11.889s}
+  - {at: 2353.221s, fault: stop, on: broker-4, for: 7.623s}  # start
+  - {at: 2367.269s, fault: stop, on: broker-3, for: 8.379s}
+  - {at: 2375.601s, fault: stop, on: broker-3, for: 7.262s}  # start
+  - {at: 2384.936s, fault: cut, on: node-4, for: 10.050s}
+  - {at: 2408.986s, fault: stop, on: node-4, for: 13.787s}
+  - {at: 2422.725s, fault: stop, on: broker-4, for: 27.685s}  # start
+  - {at: 2427.702s, fault: stop, on: node-3, for: 13.690s}
+  - {at: 2431.457s, fault: pause, on: broker-0, for: 9.252s}
+  - {at: 2441.343s, fault: stop, on: broker-3, for: 9.703s}  # start
+  - {at: 2455.392s, fault: pause, on: broker-1, for: 11.931s}
+  - {at: 2481.322s, fault: cut, on: lab/a, for: 7.819s}
+  - {at: 2503.141s, fault: pause, on: broker-3, for: 8.715s}
+  - {at: 2525.856s, fault: cut, on: node-1, for: 7.467s}
+  - {at: 2547.323s, fault: cut, on: node-5, for: 12.147s}
+  - {at: 2573.470s, fault: stop, on: node-3, for: 7.645s}
+  - {at: 2581.066s, fault: stop, on: broker-3, for: 9.831s}  # start
+  - {at: 2595.115s, fault: cut, on: node-3, for: 15.280s}
+  - {at: 2601.081s, fault: stop, on: node-1, for: 10.753s}
+  - {at: 2611.785s, fault: stop, on: broker-1, for: 29.127s}  # start
+  - {at: 2625.834s, fault: cut, on: node-3, for: 10.316s}
+  - {at: 2649.887s, fault: pause, on: broker-3, for: 12.904s}
+  - {at: 2676.792s, fault: stop, on: node-5, for: 12.690s}
+  - {at: 2689.433s, fault: stop, on: broker-5, for: 5.774s}  # start
+  - {at: 2703.482s, fault: stop, on: broker-0, for: 13.297s}
+  - {at: 2705.652s, fault: cut, on: node-1, for: 9.986s}
+  - {at: 2716.730s, fault: stop, on: broker-0, for: 5.417s}  # start
+  - {at: 2730.779s, fault: stop, on: node-0, for: 6.330s}
+  - {at: 2737.059s, fault: stop, on: broker-0, for: 5.047s}  # start
+  - {at: 2751.108s, fault: stop, on: node-5, for: 7.999s}
+  - {at: 2759.059s, fault: stop, on: broker-5, for: 4.808s}  # start
+  - {at: 2773.108s, fault: cut, on: node-0, for: 15.152s}
+  - {at: 2802.260s, fault: cut, on: node-2, for: 6.283s}
+  - {at: 2822.542s, fault: stop, on: broker-4, for: 8.822s}
+  - {at: 2831.314s, fault: stop, on: broker-4, for: 4.882s}  # start
+  - {at: 2845.364s, fault: stop, on: lab/a, for: 11.991s}
+  - {at: 2857.308s, fault: stop, on: broker-0, for: 3.903s}  # start
+  - {at: 2857.308s, fault: stop, on: broker-3, for: 3.255s}  # start
+  - {at: 2871.355s, fault: planned-stop, on: broker-0, for: 12.777s}
+  - {at: 2884.083s, fault: stop, on: broker-0, for: 5.000s}  # start
+  - {at: 2896.324s, fault: stop, on: node-5, for: 6.611s}
+  - {at: 2902.886s, fault: stop, on: broker-5, for: 5.019s}  # start
+  - {at: 2916.935s, fault: cut, on: node-0, for: 11.761s}
+  - {at: 2936.953s, fault: stop, on: lab/c, for: 11.923s}
+  - {at: 2948.827s, fault: stop, on: broker-2, for: 3.161s}  # start
+  - {at: 2948.828s, fault: stop, on: broker-5, for: 3.386s}  # start
+  - {at: 2962.876s, fault: cut, on: node-5, for: 12.767s}
+  - {at: 2969.451s, fault: pause, on: broker-3, for: 12.305s}
+  - {at: 2995.756s, fault: pause, on: broker-0, for: 10.746s}
+  - {at: 3020.502s, fault: stop, on: node-2, for: 8.856s}
+  - {at: 3029.309s, fault: stop, on: broker-2, for: 5.093s}  # start
+  - {at: 3043.358s, fault: stop, on: broker-4, for: 10.539s}
+  - {at: 3053.850s, fault: stop, on: broker-4, for: 5.007s}  # start
+  - {at: 3067.898s, fault: cut, on: node-1, for: 8.874s}
+  - {at: 3090.772s, fault: pause, on: broker-1, for: 14.318s}
