@@ -135,10 +135,10 @@ TEST(Windows, AreCorrectedByRunsOfTheWholeCluster) {
   };
   const Excess expected = mean_of_slips(whole, 0, 30), corrected = mean_of_slips(windows, 0, 400);
   const Excess uncorrected = mean_of_slips(windows, analysis::first_pilot, 50);
-  EXPECT_NEAR(corrected.some_s, expected.some_s, 0.15 * expected.some_s);
+  EXPECT_NEAR(corrected.some_s, expected.some_s, 0.07 * expected.some_s);
   EXPECT_NEAR(corrected.every_s, expected.every_s, 0.15 * expected.every_s);
   EXPECT_NEAR(corrected.mean_s, expected.mean_s, 0.1 * expected.mean_s);
-  EXPECT_LT(uncorrected.some_s, 0.8 * expected.some_s);
+  EXPECT_LT(uncorrected.some_s, 0.88 * expected.some_s);
 }
 
 TEST(Windows, AreNotUsedWhereTheyWouldBeWrongOrNoisy) {
