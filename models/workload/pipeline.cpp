@@ -64,6 +64,7 @@ Pipeline::Flow::Flow(const Deployment& deployment, const PipelineOptions& option
   brokers_.resize(brokers);
   for (std::size_t b = 0; b < brokers; ++b) {
     brokers_[b].machine = deployment.machine_of[b];
+    nodes_[deployment.machine_of[b]].brokers.push_back(static_cast<std::uint16_t>(b));
     // Were all gateways to begin with the same one, it would get as many commands at once as there are gateways.
     brokers_[b].next_partition = static_cast<std::uint32_t>(b % deployment.partitions.size());
   }
@@ -75,7 +76,7 @@ Pipeline::Flow::Flow(const Deployment& deployment, const PipelineOptions& option
   if (std::any_of(deployment.links.begin(), deployment.links.end(), [](const auto& law) { return law.bandwidth_bytes_per_s > 0; })) {
     for (const topology::LinkLaw& law : deployment.links) link_bytes_.emplace_back(law.bandwidth_bytes_per_s);
   }
-  set_rates();
+  for (std::size_t machine = 0; machine < nodes_.size(); ++machine) set_rate(machine);
   for (std::size_t p = 0; p < deployment.partitions.size(); ++p) {
     Group& group = groups_.emplace_back();
     group.first = static_cast<std::uint32_t>(replicas_.size());

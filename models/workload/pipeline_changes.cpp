@@ -101,7 +101,7 @@ void Pipeline::Flow::stop(std::uint16_t index, bool told) {
   broker.paused = broker.hung = false;
   unpark(broker.parked);
   unpark(broker.unflushed);
-  set_rates();
+  set_rate(broker.machine);
   if (told) reset_connections(&Command::gateway, index);
 }
 
@@ -109,7 +109,7 @@ void Pipeline::Flow::come_back(std::uint16_t index) {
   Broker& broker = brokers_[index];
   if (broker.running) return;
   broker.running = true;
-  set_rates();
+  set_rate(broker.machine);
   for (const std::uint32_t r : broker.replicas) {
     Group& group = groups_[replicas_[r].partition];
     if (group.serving && r != group.lead) send_entries(group, r);
@@ -216,13 +216,12 @@ void Pipeline::Flow::heal(std::uint16_t a, std::uint16_t b) {
 }
 
 // What brokers take without load slows the cores of their machines.
-void Pipeline::Flow::set_rates() {
-  for (std::size_t m = 0; m < nodes_.size(); ++m) {
-    const Machine& machine = deployment_.machines[m];
-    const auto running = std::count_if(brokers_.begin(), brokers_.end(), [&](const Broker& b) { return b.machine == m && b.running; });
-    const double left = machine.cpu() - deployment_.service.idle_cores * static_cast<double>(running);
-    nodes_[m].cores.set_rate(std::max(left, 1e-3 * machine.cpu()) / machine.usable_cores());  // Hardly anything, rather than nothing.
-  }
+void Pipeline::Flow::set_rate(std::size_t m) {
+  const Machine& machine = deployment_.machines[m];
+  const std::vector<std::uint16_t>& own = nodes_[m].brokers;
+  const auto running = std::count_if(own.begin(), own.end(), [&](std::uint16_t b) { return brokers_[b].running; });
+  const double left = machine.cpu() - deployment_.service.idle_cores * static_cast<double>(running);
+  nodes_[m].cores.set_rate(std::max(left, 1e-3 * machine.cpu()) / machine.usable_cores());  // Hardly anything, rather than nothing.
 }
 
 void Pipeline::Flow::on_tick(std::uint32_t which) {
@@ -251,8 +250,8 @@ void Pipeline::Flow::on_tick(std::uint32_t which) {
 
 std::int64_t Pipeline::Flow::log_bytes(std::size_t machine) const {
   std::int64_t bytes = 0;
-  for (const Broker& broker : brokers_) {
-    if (broker.machine != machine) continue;
+  for (const std::uint16_t b : nodes_[machine].brokers) {
+    const Broker& broker = brokers_[b];
     bytes += options_.log.state_bytes + options_.log.replica_state_bytes * std::ssize(broker.replicas);
     for (const std::uint32_t r : broker.replicas) {
       bytes += std::max<std::int64_t>(0, replicas_[r].written * entry_bytes_ - groups_[replicas_[r].partition].compacted_bytes);

@@ -140,6 +140,7 @@ class Pipeline::Flow {
     int exporting = 0;                      // Lumps on its cores.
     Ring<std::uint32_t> exports_waiting;    // Partitions.
     bool rejects = false, refuses = false;  // Its disk is nearly full.
+    std::vector<std::uint16_t> brokers;
   };
   enum class Flushing : std::uint8_t { idle, waiting, running };
   struct Replica {
@@ -294,7 +295,7 @@ class Pipeline::Flow {
   void lose_leader(std::uint32_t partition);
   void forget_flight(std::uint32_t replica);
   void heal(std::uint16_t a, std::uint16_t b);
-  void set_rates();
+  void set_rate(std::size_t m);
   void on_tick(std::uint32_t which);
   void check_disks();
   std::int64_t log_bytes(std::size_t machine) const;
