@@ -98,6 +98,7 @@ struct Topology {
 
 using broker::Spread;
 
+// round_robin stands for every automatic rule, also across zones and at random. The cluster's product says which one applies.
 enum class Placement : std::uint8_t { round_robin, fixed, zone_aware };
 
 struct FixedReplica {
