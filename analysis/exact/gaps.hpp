@@ -61,7 +61,7 @@ class GapSampler {
   std::vector<std::vector<failure::Element>> elements_;  // By mode.
   std::vector<double> rates_;
   std::vector<failure::Mode> before_;  // What puts leaders where they stand: lossy links take long to simulate, and do that soon or never.
-  Duration longest_life_;
+  Duration longest_life_{};
   std::shared_ptr<const Windows> windows_;  // Null: every life simulates the whole cluster.
 };
 
