@@ -12,7 +12,7 @@ bool Core::leads_calmly(Instant now, std::uint16_t live, bool loaded) const {
   if (!committed_in_term() || transferee_ != nobody || quiescent_ || reads_waiting_ > 0) return false;
   if (configuration_.joint() || log_.changes().back().index > commit_) return false;
   const Index last = log_.last_index();
-  if (!loaded && (commit_ != last || durable_index_ != last)) return false;
+  if (!loaded && (commit_ != last || (durable_index_ != last && !disk_hangs_))) return false;
   for (Member member = 0; member < identity_.members; ++member) {
     if (member == identity_.self || !quorum::contains(configuration_.members(), member)) continue;
     const Progress& p = progress_[member];
@@ -94,6 +94,25 @@ bool Core::listens_calmly(const Core& leader, Instant now, Instant next_contact)
   return commit_ >= named || !log_.matches(named, leader.log_.term_at(named));
 }
 
+bool Core::waits_calmly(const Core& leader, Instant now, Instant next_contact, bool loaded) const {
+  if (role_ != Role::follower || quiescent_ || leader_ != leader.identity_.self || term_ != leader.term_ || deadline_ <= next_contact) return false;
+  const Progress& p = leader.progress_[identity_.self];
+  if (p.pending_snapshot != 0 || now - p.last_ack > profile_->election_timeout / 2 || leader.needs_snapshot(p)) return false;
+  if (log_.last_term() != term_ || log_.last_index() + 1 < p.next) return false;
+  // The answer to a heartbeat may yet tell the leader what was written before the disk began to hang.
+  if ((profile_->heartbeat_checks_log || !p.probing) && p.match < std::min(durable_index_, p.next - 1)) return false;
+  if (p.probing) return p.probe_sent && p.next <= leader.log_.last_index() && (durable_index_ < p.next || durable_term_ != term_);
+  if (profile_->heartbeat_only_when_idle && p.in_flight > 0 && now - p.sent_at < profile_->election_timeout) return false;
+  return leader.window_full(identity_.self) ? p.paused || !profile_->announce_commit : !loaded && p.next > leader.log_.last_index();
+}
+
+void Core::keep_hearing(std::uint16_t members, const Jump& jump) {
+  for (Member member = 0; member < identity_.members; ++member) {
+    Instant& heard = progress_[member].last_ack;
+    if ((members >> member & 1) != 0) heard = jump.edge == Edge::earliest ? std::max(heard, jump.contact) : jump.to;
+  }
+}
+
 Instant Core::last_beat_by(Instant t) const {
   if (t < first_beat_) return first_beat_ - profile_->heartbeat;
   return beat_time(static_cast<std::uint64_t>((t - first_beat_) / profile_->heartbeat));
@@ -106,8 +125,9 @@ void Core::jump_as_leader(const Jump& jump) {
   const Index known = early ? last - std::min<Index>(jump.unacked, last - commit_) : last;
   beat_ = jump.to < first_beat_ ? 0 : static_cast<std::uint64_t>((jump.to - first_beat_) / profile_->heartbeat) + 1;
   deadline_ = beat_time(beat_);
-  durable_index_ = known;
-  if (quorum::has_quorum(MemberSet(jump.live), configuration_)) commit_ = applied_ = known;
+  if (!disk_hangs_) durable_index_ = known;
+  if (quorum::has_quorum(MemberSet(jump.live), configuration_)) commit_ = known;
+  applied_ = std::min(commit_, durable_index_);
   if (jump.arrivals > 0) busy_at_ = jump.last_arrival;
   writing_since_ = never;
   if (profile_->flush.leader_before_commit) flushing_to_ = known;

@@ -120,6 +120,8 @@ class Core {
   bool follows_calmly(const Core& leader, Instant next_contact) const;
   // The same for a follower whose answers do not reach its leader: it is sent heartbeats, which tell it nothing new.
   bool listens_calmly(const Core& leader, Instant now, Instant next_contact) const;
+  // The same for a follower whose disk hangs: it answers heartbeats, and is sent no further entries, or the same probe again and again.
+  bool waits_calmly(const Core& leader, Instant now, Instant next_contact, bool loaded) const;
   enum class Edge : std::uint8_t { earliest, latest };  // Which of the states that are possible at an instant of a calm stretch.
   struct Jump {
     Instant to;
@@ -134,10 +136,11 @@ class Core {
   static std::uint64_t slot_of_empty_answer(std::uint64_t beat) { return (std::uint64_t{1} << 40) + beat; }  // pull: at a heartbeat.
   std::uint64_t next_beat() const { return beat_; }
   Instant beat_time(std::uint64_t beat) const { return first_beat_ + static_cast<std::int64_t>(beat) * profile_->heartbeat; }
-  Instant last_beat_by(Instant t) const;  // The time of the last heartbeat slot at or before t.
+  Instant last_beat_by(Instant t) const;                       // The time of the last heartbeat slot at or before t.
+  void keep_hearing(std::uint16_t members, const Jump& jump);  // Before jump_as_leader(): these are not live, but answer heartbeats.
   void jump_as_leader(const Jump& jump);
   void jump_as_follower(const Core& leader_before, const Jump& jump);
-  void jump_as_listener(const Jump& jump);  // Of a follower that its leader does not hear.
+  void jump_as_listener(const Jump& jump);  // Of a follower that its leader does not hear, or whose disk hangs.
   // A calm follower was gone and came back at `now`, and follows again; jump_as_follower() says the rest.
   void rejoin(const Core& leader, Instant now, Duration phase, Output& out);
   // Somebody who runs, cannot reach the leader, and polls in vain: how long until it is in the same state again, but for its instants and the

@@ -213,7 +213,7 @@ void Group::execute(const Context& c, Pending event) {
       return arrive(c, index);
     case Event::durable:
       if (has(around_.paused, mail_.write(index).writer)) return seats_[mail_.write(index).writer].held.push_back(event);
-      if (has(around_.hung, mail_.write(index).writer)) return disks_.stuck[mail_.write(index).writer].push_back(event);
+      if (has(around_.hung, mail_.write(index).writer)) return hold_write(event);
       return became_durable(c, index);
     case Event::alarm: return alarm(c, static_cast<raft::Member>(index), event.at());
     case Event::proposal: return propose(c);
@@ -425,7 +425,7 @@ void Group::surround(const Context& c, Instant t, const Around& given, std::uint
   if (before.reaches != next.reaches) links_changed(c, before);
   if (before.hung != next.hung)
     for (raft::Member m = 0; m < c.group.members; ++m) cores_[m].hang_disk(has(next.hung, m));
-  if (before.quality != next.quality || before.slow_disks != next.slow_disks) work_out_quiet(c);
+  if (before.quality != next.quality || before.slow_disks != next.slow_disks || before.hung != next.hung) work_out_quiet(c);
   for (raft::Member m = 0; m < c.group.members; ++m) {
     if (!has(before.alive, m) || has(next.alive, m)) continue;
     if (has(next.closed, m)) close_connections(c, m);

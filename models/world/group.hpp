@@ -166,6 +166,8 @@ class Group {
   void work_out_quiet(const Context& c);
   raft::Member present_leader() const;
   raft::Member calm_leader(const Context& c, MemberSet& apart) const;
+  MemberSet stuck_behind(raft::Member leader) const;
+  bool sleeps_with_hung_disks(const Context& c, raft::Member leader, MemberSet live) const;
   MemberSet unheard_by(raft::Member leader) const;
   void jump_before(const Context& c, Instant t);
   void jump_before(const Context& c, raft::Member leader, MemberSet apart, Instant t);
@@ -200,6 +202,7 @@ class Group {
   MemberSet without_data(const Context& c, const Around& around) const;
   void disks_changed(const Context& c, const Around& before, MemberSet running);
   void send_snapshot(const Context& c, const raft::Message& message, std::size_t channel, Duration delay);
+  void hold_write(Pending event);
   void unhang(const Context& c, MemberSet members);
   void write_to_hung_disks(const Context& c, MemberSet members);
   void forget_writes(raft::Member member);

@@ -27,7 +27,7 @@ bool Group::find_calm(const Context& c, Instant t) {
   if (calm_by_ != raft::nobody) return true;
   while (run_to_pause(c, t)) {
     MemberSet apart;
-    const raft::Member leader = lossy_ || writer_ == raft::nobody ? raft::nobody : calm_leader(c, apart);
+    const raft::Member leader = lossy_ || writer_ == raft::nobody || around_.hung != 0 ? raft::nobody : calm_leader(c, apart);
     // Not while it still sends, under load, to somebody who is not there.
     if (leader != raft::nobody && apart == 0 && unheard_by(leader) == 0 && (c.group.arrival_interval <= 0ns || cores_[leader].gone_by(around_.alive) == long_ago)) {
       calm_by_ = leader;

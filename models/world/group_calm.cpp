@@ -16,6 +16,12 @@ void Group::work_out_quiet(const Context& c) {
   lossy_ = false;
   for (std::size_t channel = 0; channel < channels_.size(); ++channel)
     lossy_ = lossy_ || (channel / c.group.members != channel % c.group.members && loss_between(c, channel) > 0);
+  if (around_.hung != 0) {
+    // The answer to each heartbeat may bring on a whole batch, which has to arrive before the next heartbeat.
+    for (const std::uint16_t link : c.group.links)
+      quiet_.lasts = quiet_.lasts && c.plan.links[link].transmission(c.profile.append_batch_bytes) + 2 * quiet_.lag < c.profile.heartbeat;
+    quiet_.window += 2 * c.profile.heartbeat;
+  }
   if (around_.slow_disks.empty()) return;
   // Writes that outlast the time between proposals overlap, and their end is no function of time.
   if (c.group.arrival_interval > 0ns && pace.flush >= c.group.arrival_interval) quiet_.lasts = false;
@@ -31,6 +37,22 @@ MemberSet Group::unheard_by(raft::Member leader) const {
   return unheard;
 }
 
+// Followers of `leader` that answer it while their disks hang.
+MemberSet Group::stuck_behind(raft::Member leader) const {
+  MemberSet stuck;
+  for (raft::Member m = 0; m < cores_.size() && around_.hung != 0; ++m)
+    if (m != leader && has(around_.running() & around_.hung, m) && around_.both_ways(leader, m)) stuck.insert(m);
+  return stuck;
+}
+
+// Only if the members whose disks work are a quorum, and the leader does not wait for its own.
+bool Group::sleeps_with_hung_disks(const Context& c, raft::Member leader, MemberSet live) const {
+  const raft::Profile& profile = c.profile;
+  if (lossy_ || forced_.on || writer_ != leader || profile.replication == raft::Replication::pull || !profile.flush.follower_before_ack) return false;
+  if (has(around_.hung, leader) && (profile.hung_disk_stops_heartbeats || profile.flush.leader_before_commit)) return false;
+  return profile.quiesce_after == 0ns && quorum::has_quorum(live - around_.hung, cores_[leader].configuration());
+}
+
 // The member that can write, or else the newest leader.
 raft::Member Group::present_leader() const { return writer_ != raft::nobody ? writer_ : proposer(); }
 
@@ -42,7 +64,7 @@ raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
   if (writer_ == raft::nobody ? c.profile.check_quorum.window > 0ns || forced_.on || lossy_ : !ledger_.writable()) return raft::nobody;
   const raft::Core& lead = cores_[leader];
   const bool loaded = c.group.arrival_interval > 0ns;
-  const MemberSet unheard = unheard_by(leader);
+  const MemberSet unheard = unheard_by(leader), stuck = stuck_behind(leader);
   if (unheard != 0 && lossy_) return raft::nobody;
   for (raft::Member m = 0; m < c.group.members; ++m) {
     if (!has(around_.alive, m) || m == leader) continue;
@@ -59,10 +81,12 @@ raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
     }
     // The first contact after now comes with the heartbeat that has just been sent, or with the next if this one waits for an append.
     const Instant next_contact = now() + quiet_.most_delay + (loaded && c.profile.heartbeat_only_when_idle ? c.profile.heartbeat + quiet_.lag : 0ns);
-    if (!cores_[m].follows_calmly(lead, next_contact)) return raft::nobody;
+    if (!(has(stuck, m) ? cores_[m].waits_calmly(lead, now(), next_contact, loaded) : cores_[m].follows_calmly(lead, next_contact)))
+      return raft::nobody;
   }
   if (!links_settled(c, leader, apart)) return raft::nobody;
-  const auto live = around_.alive - (apart | unheard);
+  const auto live = around_.alive - (apart | unheard | stuck);
+  if (around_.hung != 0 && !sleeps_with_hung_disks(c, leader, live)) return raft::nobody;
   if (writer_ == raft::nobody && quorum::has_quorum(live, lead.configuration())) return raft::nobody;
   if (!lead.leads_calmly(now(), live, loaded) || lead.may_fall_silent(loaded ? next_arrival_ - c.group.arrival_interval : never, live))
     return raft::nobody;
@@ -84,7 +108,7 @@ raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
     const std::uint32_t index = event.index();
     if (event.kind() == Event::durable) {
       const Mail::Write& write = mail_.write(index);
-      if (!loaded || has(apart | unheard, write.writer)) return raft::nobody;
+      if (!loaded || has(apart | unheard | around_.hung, write.writer)) return raft::nobody;
       for (std::uint32_t w = write.waiting; w != Mail::none; w = mail_.after(w)) {
         if (mail_.brief(w).entries > 0) ++on_the_way[write.writer];
         if (mail_.brief(w).kind == raft::Kind::append_ack && answer_is_overlooked(mail_.brief(w).slot)) return raft::nobody;
@@ -102,7 +126,7 @@ raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
       if (!is_poll(m) && !(m.kind == raft::Kind::heartbeat && has(around_.paused, m.to))) return raft::nobody;
       continue;
     }
-    if (has(unheard, m.from) || (has(unheard, m.to) && m.kind != raft::Kind::heartbeat)) return raft::nobody;
+    if (has(unheard | stuck, m.from) || (has(unheard | stuck, m.to) && m.kind != raft::Kind::heartbeat)) return raft::nobody;
     const bool routine = m.kind == raft::Kind::heartbeat || m.kind == raft::Kind::heartbeat_ack ||
                          (loaded && (m.kind == raft::Kind::append || m.kind == raft::Kind::append_ack)) ||
                          (pulls && ((m.kind == raft::Kind::append && (loaded || m.entries == 0)) || (loaded && m.kind == raft::Kind::fetch)));
@@ -146,7 +170,8 @@ void Group::jump(const Context& c, raft::Member leader, MemberSet apart, Instant
   raft::Core::Jump jump;
   jump.to = to;
   const MemberSet unheard = unheard_by(leader);
-  jump.live = around_.alive - (apart | unheard);
+  const MemberSet stuck = stuck_behind(leader);
+  jump.live = around_.alive - (apart | unheard | stuck);
   jump.edge = edge_;
   // The last heartbeat arrived no sooner than it was sent; one that waited for an append had contact through that.
   jump.contact = cores_[leader].last_beat_by(to) - (c.group.arrival_interval > 0ns && c.profile.heartbeat_only_when_idle ? quiet_.lag : 0ns);
@@ -163,7 +188,7 @@ void Group::jump(const Context& c, raft::Member leader, MemberSet apart, Instant
   forgetful_ = false;
   ++wakes_;
   calm_time_ += to - now();
-  if (apart == 0) {
+  if (apart == 0 && around_.hung == 0) {
     loop_.clear();
     mail_.clear();
   } else {
@@ -179,15 +204,22 @@ void Group::jump(const Context& c, raft::Member leader, MemberSet apart, Instant
     for (raft::Member other = 0; other < c.group.members; ++other)
       if (!has(apart, other)) channels_[static_cast<std::size_t>(m) * c.group.members + other].last_arrival = long_ago;
   }
+  cores_[leader].keep_hearing(stuck, jump);
   cores_[leader].jump_as_leader(jump);
+  if (has(around_.hung, leader) && jump.arrivals > 0) {  // Its last write waits for the disk.
+    const raft::Core& core = cores_[leader];
+    const raft::Durable last{core.term(), core.voted_for(), core.log().last_index(), core.term()};
+    const std::uint32_t write = mail_.write(last, leader, seats_[leader].epoch, std::array<raft::Message, 0>{});
+    hold_write(Pending(now(), sim::make_rank(sim::Class::durable, partition_.value, leader, 0), Event::durable, write));
+  }
   if (flushes_late(c) && disks_.leader == leader && jump.arrivals > 0)
     disks_.written.add({jump.last_arrival - static_cast<std::int64_t>(jump.arrivals / c.group.arrival_entries - 1) * interval, interval,
                         jump.arrivals / c.group.arrival_entries, cores_[leader].log().last_index(), c.group.arrival_entries},
                        now() - c.profile.flush.delay);
   arm(leader, cores_[leader].deadline());
   for (raft::Member m = 0; m < c.group.members; ++m) {
-    if (m == leader || !has(jump.live | unheard, m)) continue;
-    has(unheard, m) ? cores_[m].jump_as_listener(jump) : cores_[m].jump_as_follower(cores_[leader], jump);
+    if (m == leader || !has(jump.live | unheard | stuck, m)) continue;
+    has(unheard | stuck, m) ? cores_[m].jump_as_listener(jump) : cores_[m].jump_as_follower(cores_[leader], jump);
     arm(m, cores_[m].deadline());
   }
   if (interval > 0ns) push(next_arrival_, sim::Class::arrival, 15, 15, Event::proposal, 0);

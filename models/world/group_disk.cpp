@@ -22,8 +22,27 @@ std::size_t majority(std::size_t members) { return members / 2 + 1; }
 
 // --- Slow and hung disks ---
 
-bool Group::disks_settled() const {
-  return around_.hung == 0 && disks_.waiting == 0 && (disks_.behind & around_.alive) == 0 && now() >= disks_.settled_at;
+bool Group::disks_settled() const { return disks_.waiting == 0 && (disks_.behind & around_.alive) == 0 && now() >= disks_.settled_at; }
+
+// A write waits until the disk answers again. It replaces the one before if that only brings acknowledgements, because its own cover them.
+void Group::hold_write(Pending event) {
+  const auto acknowledgements = [&](const Mail::Write& write) {  // -1 if other messages wait too.
+    int found = 0;
+    for (std::uint32_t w = write.waiting; w != Mail::none && found >= 0; w = mail_.after(w))
+      found = mail_.brief(w).kind == raft::Kind::append_ack ? found + 1 : -1;
+    return found;
+  };
+  const Mail::Write& write = mail_.write(event.index());
+  std::vector<Pending>& stuck = disks_.stuck[write.writer];
+  if (!stuck.empty()) {
+    const Mail::Write& before = mail_.write(stuck.back().index());
+    const bool is_alike = before.epoch == write.epoch && before.durable.term == write.durable.term && before.durable.vote == write.durable.vote;
+    if (is_alike && acknowledgements(before) >= 0 && acknowledgements(before) == acknowledgements(write)) {
+      discard_write(stuck.back().index());
+      stuck.pop_back();
+    }
+  }
+  stuck.push_back(event);
 }
 
 void Group::unhang(const Context& c, MemberSet members) {

@@ -143,6 +143,21 @@ TEST(Sleep, CutsThatLastOneWayLeaveADigestThatEqualsTheOneThatNeverSlept) {
   RecordProperty("calm_share", std::to_string(seconds(sums.calm) / seconds(sums.all)));
 }
 
+// The disks of let_disks_fail() hang for seconds only, which is too short for a group to fall asleep.
+TEST(Sleep, DisksThatHangForLongAreTheSameForTheSleeper) {
+  Sums sums;
+  const std::uint64_t count = seeds(30);
+  for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) {
+    RandomWorld random = seed % 3 == 0 ? seeded::detecting_world(seed) : random_world(seed);
+    if (seed % 2 == 1) random = far_apart(random);
+    random.options.modes.push_back(testing_worlds::exponential_mode("hangs", failure::Scope::node, failure::Effect::hung_disk, 300s, 40s));
+    random.options.horizon = std::min<Duration>(random.options.horizon, 400s);
+    random.text += ", disks that hang for long";
+    expect_equal_digests(random, seed, sums);
+  }
+  EXPECT_GT(seconds(sums.calm), 0.3 * seconds(sums.all));
+}
+
 // People act on a world whatever its groups sleep through: leaders step down or hand over, after planned work and at intervals.
 TEST(Sleep, LeadershipThatGoesBackFindsTheSameLeaders) {
   Sums sums;

@@ -77,6 +77,16 @@ TEST(Calm, ALeaderThatNeverStepsDownSleepsWithoutAQuorum) {
   }
 }
 
+// The leader of etcd sends entries until its window is full, so the short fault is longer here.
+TEST(Calm, AGroupSleepsWhileADiskHangs) {
+  raft::Profile goes_on = testing_worlds::etcd(raft::PreVote::freshness), steps_down = goes_on, zeebe = testing_worlds::zeebe();
+  goes_on.hung_disk_stops_heartbeats = false;
+  steps_down.hung_disk_stops_heartbeats = zeebe.hung_disk_stops_heartbeats = true;
+  for (const raft::Profile& profile : {zeebe, goes_on, steps_down})
+    for (const char* on : {"b0", "b1", "b2", "b3", "b4"})
+      EXPECT_LT(events_with(profile, "hung-disk", {on}, std::chrono::hours{8}), 10 * events_with(profile, "hung-disk", {on}, 5min)) << profile.name << ' ' << on;
+}
+
 TEST(Calm, LossesThatNoTimerMindsWakeNobody) {
   for (const raft::Profile& profile : {testing_worlds::zeebe(), testing_worlds::etcd(raft::PreVote::freshness), testing_worlds::kraft()})
     EXPECT_LT(events_with(profile, "gray", {"n0"}, std::chrono::hours{8}), 100 * events_with(profile, "gray", {"n0"}, 60s)) << profile.name;
