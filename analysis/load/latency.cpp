@@ -125,6 +125,14 @@ class Paths {
     return ways_.emplace_back(link, way(link)).second;
   }
 
+  // The jitter is worked out once for each kind of links.
+  Ack ack_of(std::size_t leader, std::size_t follower, double more_s, const Law& flush) {
+    const std::pair links(d_.link(leader, follower), d_.link(follower, leader));
+    auto known = std::find_if(jitters_.begin(), jitters_.end(), [&](const auto& one) { return one.first == links; });
+    if (known == jitters_.end()) known = jitters_.emplace(known, links, acknowledgement(links.first, links.second, 0, flush).jitter_s);
+    return {.fixed_s = more_s + seconds(links.first.minimum) + seconds(links.second.minimum), .flush = flush, .jitter_s = known->second};
+  }
+
   std::size_t machine(const ReplicaLoad& replica) const { return d_.machine_of[replica.broker]; }
 
   // Many ways are alike.
@@ -228,8 +236,7 @@ class Paths {
     for (std::size_t r = 1; r < partition.replicas.size(); ++r) {
       const ReplicaLoad& follower = partition.replicas[r];
       const Law law = d_.replication.follower_flush ? flush(point, machine(follower), follower.batches_per_s) : Law::fixed(Duration{0});
-      acks.push_back(acknowledgement(d_.link(leader.broker, follower.broker), d_.link(follower.broker, leader.broker),
-                                     follower.cpu_s + follower.before_s + sent(point, machine(leader), machine(follower)), law));
+      acks.push_back(ack_of(leader.broker, follower.broker, follower.cpu_s + follower.before_s + sent(point, machine(leader), machine(follower)), law));
       slowest_batches = std::min(slowest_batches, follower.batches_per_s);
     }
     const std::size_t m = machine(leader);
@@ -305,6 +312,7 @@ class Paths {
   std::vector<std::size_t> running_;
   TimeSpread client_;
   std::vector<std::pair<topology::LinkLaw, TimeSpread>> ways_;
+  std::vector<std::pair<std::pair<topology::LinkLaw, topology::LinkLaw>, std::vector<double>>> jitters_;
   std::vector<Ack> last_;
   int last_needed_ = -1;
   TimeSpread last_spread_;

@@ -42,6 +42,7 @@ class Solver {
  private:
   struct Place {
     std::size_t partition, replica;
+    double round_trip_s;  // To the leader and back.
   };
 
   void place(OperatingPoint& point) {
@@ -67,7 +68,9 @@ class Solver {
       }
       for (std::size_t r = 0; r < load.replicas.size(); ++r) {
         const std::size_t m = d_.machine_of[load.replicas[r].broker];
-        here_[m].push_back({point.partitions.size(), r});
+        const std::size_t broker = load.replicas[r].broker;
+        const double round_trip_s = r == 0 ? 0 : topology::mean_delay_s(d_.link(leader, broker)) + topology::mean_delay_s(d_.link(broker, leader));
+        here_[m].push_back({point.partitions.size(), r, round_trip_s});
         if (r == 0 && !any) fixed_work_[m] += commands_ * service.gateway_s;
         count_bytes(point, load, r);
         fixed_work_[m] += commands_ * (r == 0 ? service.processing_s + service.leader_s + service.exporter_s : service.follower_s);
@@ -90,7 +93,7 @@ class Solver {
   double batch_of(const Moments& service) const { return seen_ * entries_ * service.mean_s + workload::nobody_arrives(seen_ * entries_, service); }
 
   // The load of a replica when work on its machine takes `stretch` times as long. Returns its CPU work a second for batches.
-  double batch_work(const PartitionLoad& partition, ReplicaLoad& replica, std::size_t m, double stretch) const {
+  double batch_work(const PartitionLoad& partition, ReplicaLoad& replica, double round_trip_s, std::size_t m, double stretch) const {
     const workload::Service& service = d_.service;
     const double unit = stretch / core_;
     if (replica.leads) {
@@ -103,14 +106,12 @@ class Solver {
       replica.before_s = one + workload::flush_wait_s(seen_ * entries_, write);
       return replica.batches_per_s * service.leader_batch_s;
     }
-    const std::size_t leader = partition.replicas[0].broker;
-    const double way = topology::mean_delay_s(d_.link(leader, replica.broker)) + topology::mean_delay_s(d_.link(replica.broker, leader));
     // What a leader wrote together is sent together.
     const double together = partition.replicas[0].batches_per_s > 0 ? entries_ / partition.replicas[0].batches_per_s : 1;
     double size = together;
     for (int i = 0; i < 4; ++i) {
       replica.cpu_s = (service.follower_batch_s + size * service.follower_s / service.rounds) * unit;
-      replica.ack_s = way + replica.cpu_s;
+      replica.ack_s = round_trip_s + replica.cpu_s;
       if (d_.replication.follower_flush) replica.ack_s += flush_[m].mean_s + workload::flush_wait_s(seen_ * replica.batches_per_s, flush_[m]);
       const double sendings = seen_ * entries_ / together;
       const workload::Batches batches = workload::batches(sendings, d_.replication.window, replica.ack_s);
@@ -125,7 +126,7 @@ class Solver {
     double sum = fixed_work_[m];
     for (const Place& place : here_[m]) {
       PartitionLoad& partition = point.partitions[place.partition];
-      sum += batch_work(partition, partition.replicas[place.replica], m, stretch);
+      sum += batch_work(partition, partition.replicas[place.replica], place.round_trip_s, m, stretch);
     }
     return sum;
   }
