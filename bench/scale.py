@@ -63,9 +63,9 @@ def timed(program: str, command: str, folder: str) -> tuple[float, str]:
 
 
 def width(answer: str) -> float:
-    """Of the 95 % interval of the downtime, as a share of it."""
+    """Of the 95 % interval of the downtime, in minutes a year."""
     uptime = json.loads(answer)["metrics"]["uptime.all"]
-    return float((uptime["high"] - uptime["low"]) / (1 - uptime["value"]))
+    return float(uptime["high"] - uptime["low"]) * 365.25 * 24 * 60
 
 
 def is_met(case: Case, old: str, rounds: int, folder: str) -> bool:
@@ -76,7 +76,7 @@ def is_met(case: Case, old: str, rounds: int, folder: str) -> bool:
     if "json" in case.command:
         widths = [width(answer) for _, answer in turns[0]]
         met = met and widths[1] <= widths[0]
-        line += f"; interval {widths[1]:.2%} of the downtime against {widths[0]:.2%}"
+        line += f"; interval {widths[1]:.2f} against {widths[0]:.2f} min a year"
     print(line + ("" if met else "  MISSED"), flush=True)
     return met
 
@@ -86,7 +86,7 @@ def main() -> int:
     parser.add_argument("old", metavar="PROGRAM")
     parser.add_argument("names", nargs="*")
     parser.add_argument("--rounds", type=int, default=3)
-    arguments = parser.parse_args()
+    arguments = parser.parse_intermixed_args()
     cases = [case for case in CASES if case.name.startswith(tuple(arguments.names or [""]))]
     if not cases or arguments.rounds < 1:
         parser.error("--rounds must be at least 1, and the cases are " + ", ".join(case.name for case in CASES))
