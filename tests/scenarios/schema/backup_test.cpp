@@ -63,7 +63,7 @@ TEST(Backup, AContinuousOneHoldsAllLogSinceTheLastOne) {
 TEST(Backup, ContinuousOnesWarnIfTheProductHasNone) {
   using testing::HasSubstr;
   EXPECT_THAT(continuous_warnings({{"cluster.profile", "camunda-8.8"}}), HasSubstr("need Camunda 8.9 or later"));
-  EXPECT_THAT(continuous_warnings({{"cluster.profile", "etcd-3.5"}}), HasSubstr("need Camunda 8.9 or later"));
+  EXPECT_THAT(continuous_warnings({{"cluster.profile", "etcd-3.5"}}), HasSubstr("etcd has no continuous backups"));
   EXPECT_THAT(continuous_warnings({{"cluster.components.secondaryStorage.kind", "opensearch"}}), HasSubstr("do not work with opensearch"));
   EXPECT_EQ(continuous_warnings({{"cluster.profile", "camunda-8.10"}, {"cluster.components.secondaryStorage.kind", "postgresql"}}), "");
 }
