@@ -66,7 +66,7 @@ TEST(PriceList, FindsTheSameWholeInstallation) {
   expect_the_same_as_with_all_prices({.region = "us-east-1", .per_s = 20, .business = {.tasks = 10, .retention = 24h}});
 }
 
-// The list is told that a layout has no partitions, so its bound says that it carries nothing.
+// A layout without partitions gets a capacity bound of 0. Its real capacity breaks that bound.
 TEST(PriceList, PricesAllDesignsIfABoundIsWrong) {
   auto [choices, space] = listed({.region = "eu-central-1", .per_s = 200});
   choices.layouts.back().partitions = 0;
