@@ -379,8 +379,11 @@ bool Group::contradicts(const raft::Message& message) const {
   raft::Index before = message.index;
   const auto replaces = [&](raft::Term term, std::uint64_t entries) {
     const raft::Index end = before + entries, from = std::max(before, log.base());
-    const bool ends_snapshot = std::exchange(before, end) < log.base() && end >= log.base();
-    if (ends_snapshot && term != log.term_at(log.base())) return true;
+    if (entries > 0 && before < log.base()) {  // Of a snapshot only the last term is known: no earlier entry has a later one.
+      const raft::Term last = log.term_at(log.base());
+      if (end >= log.base() ? term != last : term > last) return true;
+    }
+    before = end;
     if (end <= log.base()) return false;
     const std::uint64_t same = log.held(from + 1, end - from, term);
     return same < end - from && from + same < commit;

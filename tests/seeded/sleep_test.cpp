@@ -193,10 +193,10 @@ RandomWorld with_detection(std::uint64_t seed) {
 }
 
 // 1484: a leader without a quorum slept beside a newer one that had not committed yet. The others: after lost disks, a follower's last committed
-// entry contradicted the leader, and the two exchanged refusals without end. In world 8725 its snapshot did; that one is left to the long run.
+// entry or its snapshot contradicted the leader, and the two exchanged refusals without end.
 TEST(Sleep, LeadersThatCannotCommitAreTheSameForTheSleeper) {
   Sums sums;
-  for (const std::uint64_t seed : {1484U, 3285U, 14061U}) expect_equal_digests(with_detection(seed), seed, sums);
+  for (const std::uint64_t seed : {1484U, 3285U, 8725U, 14061U}) expect_equal_digests(with_detection(seed), seed, sums);
 }
 
 TEST(Sleep, RulesOfDetectionAreTheSameForTheSleeper) {
