@@ -224,9 +224,9 @@ void Group::execute(const Context& c, Pending event) {
 
 void Group::arrive(const Context& c, std::uint32_t message) {
   const raft::Member to = mail_.brief(message).to;
-  if (disks_.failed) refuse_contradiction(c, message);
-  const bool lost = !has(around_.alive, to) || mail_.epoch(message) != seats_[to].epoch;
-  if (lost) return mail_.discard(message);
+  const auto is_lost = [&] { return !has(around_.alive, to) || mail_.epoch(message) != seats_[to].epoch; };
+  if (disks_.failed && !is_lost()) refuse_contradiction(c, message);  // It may end the receiver's process.
+  if (is_lost()) return mail_.discard(message);
   // A copy: its place is taken again by what the step sends.
   const raft::Message received = mail_.message(message);
   mail_.discard(message);

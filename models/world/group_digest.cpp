@@ -1,5 +1,6 @@
 // All that decides what a group does next, as one number; and how much memory the group takes.
 #include <algorithm>
+#include <tuple>
 #include <vector>
 
 #include "models/world/group.hpp"
@@ -30,7 +31,9 @@ std::uint64_t Group::digest() const {
   hash.add(serving_);
   std::vector<Pending> pending;
   for (const Pending event : loop_.pending()) pending.push_back(event);
-  std::sort(pending.begin(), pending.end());
+  // A message of a connection that is gone may arrive in the same instant as one of the next connection.
+  const auto order = [&](Pending event) { return std::tuple(event.at(), event.rank(), event.kind() == Event::arrival ? mail_.epoch(event.index()) : 0, event.key()); };
+  std::sort(pending.begin(), pending.end(), [&](Pending a, Pending b) { return order(a) < order(b); });
   const auto add_message = [&](const raft::Message& m) {
     hash.add(static_cast<std::uint64_t>(m.kind) << 24 | static_cast<std::uint64_t>(m.from) << 16 | static_cast<std::uint64_t>(m.to) << 8 |
              (m.reject ? 1u : 0u) | (m.pre ? 2u : 0u) | (m.transfer ? 4u : 0u));

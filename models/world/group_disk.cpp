@@ -403,7 +403,7 @@ void Group::refuse_contradiction(const Context& c, std::uint32_t number) {
   if (kind != Kind::heartbeat && kind != Kind::append && kind != Kind::snapshot) return;
   const raft::Message message = mail_.message(number);
   const raft::Core& receiver = cores_[message.to];
-  if (!has(around_.alive, message.to) || message.term < receiver.term()) return;
+  if (message.term < receiver.term()) return;
   const bool second_leader = receiver.role() == raft::Role::leader && receiver.term() == message.term;
   if (!second_leader && !contradicts(message)) return;
   if (second_leader) {

@@ -199,6 +199,11 @@ TEST(Sleep, LeadersThatCannotCommitAreTheSameForTheSleeper) {
   for (const std::uint64_t seed : {1484U, 3285U, 8725U, 14061U}) expect_equal_digests(with_detection(seed), seed, sums);
 }
 
+TEST(Sleep, MessagesOfTwoConnectionsMayArriveInOneInstant) {
+  Sums sums;
+  expect_equal_digests(with_detection(17066), 17066, sums);
+}
+
 TEST(Sleep, RulesOfDetectionAreTheSameForTheSleeper) {
   Sums sums;
   const std::uint64_t count = seeds(80);
