@@ -18,7 +18,13 @@ inline constexpr int max_members = 16;
 
 constexpr Members member(int i) { return static_cast<Members>(1u << i); }
 constexpr Members first_members(int n) { return static_cast<Members>((1u << n) - 1u); }  // Members 0 .. n-1, n at most 16.
-constexpr int count(Members members) { return std::popcount(members); }
+// Unless the processor is known to have an instruction for it, std::popcount calls a function (Warren, Hacker's Delight, 5-1).
+constexpr int count(Members members) {
+  unsigned sum = members - ((members >> 1U) & 0x5555U);
+  sum = (sum & 0x3333U) + ((sum >> 2U) & 0x3333U);
+  sum = (sum + (sum >> 4U)) & 0x0F0FU;
+  return static_cast<int>((sum + (sum >> 8U)) & 0x1FU);
+}
 constexpr bool contains(Members members, int i) { return (members & member(i)) != 0; }
 constexpr Members intersection(Members a, Members b) { return static_cast<Members>(a & b); }
 
@@ -84,16 +90,17 @@ inline constexpr std::uint64_t everything = std::numeric_limits<std::uint64_t>::
 // span holds nothing.
 constexpr std::uint64_t committed_index(std::span<const std::uint64_t> match, Members voters) {
   if (voters == 0) return everything;
-  std::array<std::uint64_t, max_members> held{};
-  std::size_t n = 0;
-  for (Members left = voters; left != 0; left = static_cast<Members>(left & (left - 1))) {
-    const auto i = static_cast<std::size_t>(std::countr_zero(left));
-    held[n++] = i < match.size() ? match[i] : 0;
+  const int needed = majority(count(voters));
+  const auto held_by = [&](std::size_t i) { return contains(voters, static_cast<int>(i)) ? match[i] : 0; };
+  const std::size_t known = std::min<std::size_t>(match.size(), max_members);
+  std::uint64_t largest = 0;
+  for (std::size_t i = 0; i < known; ++i) {  // Nearly always 3 or 5, so that this is faster than sorting.
+    const std::uint64_t index = held_by(i);
+    int holders = 0;
+    for (std::size_t other = 0; other < known; ++other) holders += held_by(other) >= index ? 1 : 0;
+    largest = std::max(largest, holders >= needed ? index : 0);
   }
-  // Insertion sort: at most 16 values, nearly always 3 or 5.
-  for (std::size_t i = 1; i < n; ++i)
-    for (std::size_t j = i; j > 0 && held[j - 1] < held[j]; --j) std::swap(held[j - 1], held[j]);
-  return held[static_cast<std::size_t>(majority(static_cast<int>(n)) - 1)];
+  return largest;
 }
 
 constexpr std::uint64_t committed_index(std::span<const std::uint64_t> match, Configuration configuration) {

@@ -184,7 +184,7 @@ class Core {
 
   // election.cpp
   void wait_for_leader(Instant now, Slot draw);
-  void contact(Instant now, Slot draw);
+  void contact(Instant now, const Slot& draw);
   Duration draw_timeout(Slot draw) const;
   Instant after_ticks(Instant from, std::int64_t ticks) const;
   std::int64_t ticks_between(Instant from, Instant to) const;

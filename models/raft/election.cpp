@@ -59,7 +59,7 @@ void Core::wait_for_leader(Instant now, Slot draw) {
 }
 
 // The leader spoke, or this replica gave its vote: the present wait starts again.
-void Core::contact(Instant now, Slot draw) {
+void Core::contact(Instant now, const Slot& draw) {
   target_priority_ = identity_.target_priority;
   last_contact_ = now;
   fetched_again_ = false;

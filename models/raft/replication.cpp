@@ -246,8 +246,8 @@ bool Core::send_append(Instant now, Member to, Empty empty, Output& out) {
 
 // What is left goes out with the answers: one step sends at most two, whose room Output bounds.
 void Core::send_all_pending(Instant now, Member to, Output& out) {
-  for (int sent = 0; sent < 2 && send_append(now, to, Empty::skip, out); ++sent) {
-  }
+  for (int sent = 0; sent < 2 && progress_[to].next <= log_.last_index(); ++sent)
+    if (!send_append(now, to, Empty::skip, out)) return;
 }
 
 // etcd raft.go bcastAppend: what has just been committed is told at once.

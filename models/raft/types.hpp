@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <variant>
 
 #include "models/quorum/member_set.hpp"
@@ -82,7 +83,7 @@ struct Enclosure {
 };
 
 struct Message : Brief, Enclosure {
-  Message() = default;
+  Message() : Brief(), Enclosure() {}  // Not `= default`: g++ would clear all of it with an instruction that is slow for so few bytes.
   explicit Message(const Brief& brief) : Brief(brief) {}
   Message(const Brief& brief, const Enclosure& enclosure) : Brief(brief), Enclosure(enclosure) {}
 
@@ -145,7 +146,7 @@ class Inline {
   }
   T& add() {  // One more, to be filled in place.
     SIM_CHECK(size_ < capacity, "a step gave out more than its room");
-    return values_[size_++] = T{};
+    return *std::construct_at(&values_[size_++]);
   }
   bool empty() const { return size_ == 0; }
   bool full() const { return size_ == capacity; }

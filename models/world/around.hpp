@@ -17,11 +17,7 @@ using quorum::MemberSet;
 constexpr MemberSet only(raft::Member member) { return quorum::member(member); }
 constexpr bool has(MemberSet set, raft::Member member) { return set.contains(member); }
 constexpr MemberSet all_of(std::size_t members) { return quorum::first_members(static_cast<int>(members)); }
-constexpr int count(MemberSet set) {  // Without a processor's own instruction std::popcount is a call; a group has few members.
-  int members = 0;
-  for (unsigned left = set; left != 0; left &= left - 1) ++members;
-  return members;
-}
+constexpr int count(MemberSet set) { return quorum::count(set); }
 
 // What faults add to one directed link.
 struct Quality {

@@ -234,7 +234,7 @@ void Group::arrive(const Context& c, std::uint32_t message) {
   const Office before{cores_[to].role() == raft::Role::leader, cores_[to].committed_in_term()};
   cores_[to].step(now(), received, c.out);
   carry_out(c, to);
-  look_at_disks(c, to, before);
+  if (watches_disks(c)) look_at_disks(c, to, before);
 }
 
 void Group::became_durable(const Context& c, std::uint32_t write) {
@@ -296,7 +296,7 @@ void Group::step(const Context& c, raft::Member member, const raft::Input& input
     if (cores_[member].role() == raft::Role::leader && member == present_leader()) beat_ = true;
   }
   carry_out(c, member);
-  look_at_disks(c, member, before);
+  if (watches_disks(c)) look_at_disks(c, member, before);
   if (!std::holds_alternative<raft::TimedOut>(input)) return;
   if (forced_.on && cores_[member].role() == raft::Role::leader) {
     see_configuration();

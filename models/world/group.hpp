@@ -161,6 +161,7 @@ class Group {
   Instant first_too_late(const Context& c, const std::vector<Traffic>& traffic, Instant before) const;
   Instant last_rest(const Context& c, const std::vector<Traffic>& traffic, Instant before) const;
   Instant rest_before(const Context& c, raft::Member leader, Instant t);
+  raft::Member leader_despite_losses(const Context& c, Instant t);
 
   // group_calm.cpp
   void work_out_quiet(const Context& c);
@@ -222,6 +223,7 @@ class Group {
     bool led = false;
     bool committed = false;
   };
+  bool watches_disks(const Context& c) const { return disks_.failed || flushes_late(c); }
   void look_at_disks(const Context& c, raft::Member stepped, Office before);
   void look_for_loss(const Context& c, raft::Member leader);
   void refuse_contradiction(const Context& c, std::uint32_t number);
@@ -349,6 +351,7 @@ class Group {
   bool lossy_ = false;
   struct Rest {  // The last one before `wanted`, or before the first exchange that is too late.
     Instant wanted = long_ago, before = long_ago, at = long_ago;
+    Instant timely = long_ago;  // No exchange from now() to here is too late.
   } rest_;
   raft::Core::Edge edge_ = raft::Core::Edge::latest;
 

@@ -302,7 +302,7 @@ void Group::restore_backup(const Plan& plan, Instant t, Duration since_backup, s
 // A leader has taken a step, and what it was before that.
 void Group::look_at_disks(const Context& c, raft::Member stepped, Office before) {
   const raft::Core& core = cores_[stepped];
-  if ((!disks_.failed && !flushes_late(c)) || core.role() != raft::Role::leader) return;
+  if (core.role() != raft::Role::leader) return;
   if (!before.led) disks_.leader = stepped;
   if (flushes_late(c) && disks_.leader == stepped) note_written(c, stepped);
   if (!disks_.failed) return;

@@ -226,7 +226,7 @@ Instant Group::first_too_late(const Context& c, const std::vector<Traffic>& traf
       if (next.sent > one.sent && next.sent <= sent_by) longest = std::max(longest, next.there);
     return longest;
   };
-  Instant first = before, from = long_ago;
+  Instant first = before, from = now() < rest_.timely ? rest_.timely : long_ago;
   const auto look_at = [&](const Traffic& each, Instant at) {
     put_late(each, at);
     const auto found = std::find_if(late.begin(), late.end(), [&](const Traffic::Late& one) {
@@ -238,8 +238,9 @@ Instant Group::first_too_late(const Context& c, const std::vector<Traffic>& traf
     first = std::min(first, std::max(alone ? found->sent : at - near, now()));
     return false;
   };
+  const Instant start = std::max(now(), from);
   for (Duration ahead = 1s; from < first; ahead *= 2) {
-    const Instant until = before - now() <= ahead ? before : now() + ahead;
+    const Instant until = before - start <= ahead ? before : start + ahead;
     for (const Traffic& each : traffic)
       for (const Traffic::Slots& slots : each.kinds)
         Traffic::for_each_late(slots, from, std::min(first, until), often_enough(each),
@@ -283,6 +284,17 @@ Instant Group::rest_before(const Context& c, raft::Member leader, Instant t) {
   rest_ = {t, first_too_late(c, traffic, t), long_ago};
   rest_.at = last_rest(c, traffic, rest_.before);
   return rest_.at;
+}
+
+// Who leads at `t`, if no exchange before then is too late; else nobody. The group does not move beyond its next calm.
+raft::Member Group::leader_despite_losses(const Context& c, Instant t) {
+  if (now() >= rest_.timely) {
+    MemberSet apart;
+    if (!run_to_pause(c, t) || writer_ == raft::nobody || calm_leader(c, apart) != writer_ || apart != 0) return raft::nobody;
+  }
+  if (first_too_late(c, lossy_traffic(c, writer_), t) < t) return raft::nobody;
+  rest_ = {.timely = t};
+  return writer_;
 }
 
 }  // namespace nines::world

@@ -58,7 +58,7 @@ void Group::note_quorum() {
   Ledger::Quorum quorum = Ledger::Quorum::complete;
   if (!reached(around_.alive)) {
     quorum = Ledger::Quorum::lost;
-  } else if (!reached(around_.running() - waiting_for_disks())) {
+  } else if ((around_.paused | around_.hung) != 0 && !reached(around_.running() - waiting_for_disks())) {
     quorum = Ledger::Quorum::standstill;
   } else if (disks_.behind != 0 && !reached(around_.alive - disks_.behind)) {
     quorum = Ledger::Quorum::without_data;

@@ -71,7 +71,10 @@ void Group::rebalance(const Plan& plan, Instant t, raft::Output& scratch) {
   const auto is_first_choice = [&](raft::Member m) { return c.group.priorities[m] == c.group.top_priority; };
   if (c.profile.rebalance == raft::Rebalance::none) return;
   if (forgotten_by(t)) forget(c);
-  if (sleeps_ && untold_.empty() && find_calm(c, t) && is_first_choice(calm_by_)) return;
+  if (sleeps_ && untold_.empty()) {
+    const raft::Member stays = lossy_ ? leader_despite_losses(c, t) : find_calm(c, t) ? calm_by_ : raft::nobody;
+    if (stays != raft::nobody && is_first_choice(stays)) return;
+  }
   tell(c);
   run_until(c, t);
   const raft::Member leader = writer_;

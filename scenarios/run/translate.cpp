@@ -24,10 +24,13 @@ namespace {
 
 // The appends are spread evenly over the partitions, because Zeebe's gateway distributes process instances round robin. Appends within one heartbeat
 // interval, or within a quarter of a second if that is less, are proposed together. They only reset timers here, so this shortens a failover by half
-// of that time on average. Their size is 0 here, because the time that a replica needs to catch up is part of its start.
+// of that time on average. Where followers fetch, the spread of their timeouts makes up for a whole heartbeat. The size of appends is 0 here, because
+// the time that a replica needs to catch up is part of its start.
 world::Load load_of(const Cluster& cluster) {
   if (cluster.load.kind == Load::Kind::none) return {};
-  return {.appends_per_second = cluster.load.appends_per_s / cluster.partitions, .bytes = 0, .together = std::min<Duration>(cluster.profile.heartbeat, 250ms)};
+  const raft::Profile& profile = cluster.profile;
+  const Duration together = profile.replication == raft::Replication::pull ? profile.heartbeat : std::min<Duration>(profile.heartbeat, 250ms);
+  return {.appends_per_second = cluster.load.appends_per_s / cluster.partitions, .bytes = 0, .together = together};
 }
 
 // A cluster on several pools starts as on the weakest. Limits that no broker reaches are left out, so that designs on larger machines have equal worlds
