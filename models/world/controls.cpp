@@ -43,14 +43,13 @@ void Controls::restore_backup(const GroupPlan& group, Instant at, Duration since
 }
 
 void Controls::rebalance(const GroupPlan& group, Instant at) {
-  Around now = world_.around(group);
-  const MemberSet everybody = all_of(group.members);
-  if (now.running() != everybody) return;
-  for (raft::Member m = 0; m < group.members; ++m)
-    if (now.reaches[m] != everybody) return;
+  for (const BrokerId from : group.brokers) {
+    if (const World::BrokerState& broker = world_.brokers_[from.index()]; broker.stopped > 0 || broker.paused > 0) return;
+    if (world_.cuts_ > 0 && !std::all_of(group.brokers.begin(), group.brokers.end(), [&](BrokerId to) { return world_.passes(from, to); })) return;
+  }
   if (world_.waiting_.empty()) return world_.group(group.partition).rebalance(plan(), at, world_.scratch());
   std::vector<World::Waiting>& waiting = world_.waiting_[group.partition.index()];
-  waiting.push_back({at, no_mode, std::move(now), true});
+  waiting.push_back({at, no_mode, world_.around(group), true});
   if (waiting.size() >= World::together) world_.catch_up(group.partition.value);
 }
 

@@ -226,7 +226,8 @@ Instant Group::first_too_late(const Context& c, const std::vector<Traffic>& traf
       if (next.sent > one.sent && next.sent <= sent_by) longest = std::max(longest, next.there);
     return longest;
   };
-  Instant first = before, from = now() < rest_.timely ? rest_.timely : long_ago;
+  // What is known to be timely is not looked at again, except for its end: a message there may hold up a later one.
+  Instant first = before, from = now() + near < rest_.timely ? rest_.timely - near : long_ago;
   const auto look_at = [&](const Traffic& each, Instant at) {
     put_late(each, at);
     const auto found = std::find_if(late.begin(), late.end(), [&](const Traffic::Late& one) {
@@ -238,9 +239,8 @@ Instant Group::first_too_late(const Context& c, const std::vector<Traffic>& traf
     first = std::min(first, std::max(alone ? found->sent : at - near, now()));
     return false;
   };
-  const Instant start = std::max(now(), from);
-  for (Duration ahead = 1s; from < first; ahead *= 2) {
-    const Instant until = before - start <= ahead ? before : start + ahead;
+  for (Duration ahead = 1s + 2 * (std::max(now(), from) - now()); from < first; ahead *= 2) {
+    const Instant until = before - now() <= ahead ? before : now() + ahead;
     for (const Traffic& each : traffic)
       for (const Traffic::Slots& slots : each.kinds)
         Traffic::for_each_late(slots, from, std::min(first, until), often_enough(each),
@@ -292,9 +292,8 @@ raft::Member Group::leader_despite_losses(const Context& c, Instant t) {
     MemberSet apart;
     if (!run_to_pause(c, t) || writer_ == raft::nobody || calm_leader(c, apart) != writer_ || apart != 0) return raft::nobody;
   }
-  if (first_too_late(c, lossy_traffic(c, writer_), t) < t) return raft::nobody;
-  rest_ = {.timely = t};
-  return writer_;
+  rest_ = {.timely = first_too_late(c, lossy_traffic(c, writer_), t)};
+  return rest_.timely < t ? raft::nobody : writer_;
 }
 
 }  // namespace nines::world
