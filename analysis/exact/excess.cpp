@@ -78,6 +78,7 @@ Excess excess_of(const world::Record& record, Instant since, std::uint32_t first
   excess.some_s = out.some_s - lost.some_s;
   excess.every_s = out.every_s - lost.every_s;
   excess.mean_s = (out.summed_s - lost.summed_s) / count;
+  excess.every_lost_s = lost.every_s;
   return excess;
 }
 

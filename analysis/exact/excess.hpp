@@ -18,6 +18,7 @@ struct Excess {
   double failovers = 0;                                 // Elections that partitions waited for.
   double failover_s = 0;                                // And for how long, added up.
   std::vector<FailoverTimes::Sample> failover_times{};  // Each of them. add() leaves this list unchanged.
+  double every_lost_s = 0;                              // No excess, but a measure for it: the time in which no partition has a quorum.
   bool operator==(const Excess&) const = default;
   void add(const Excess& other, double times) {
     some_s += times * other.some_s;
@@ -25,6 +26,7 @@ struct Excess {
     mean_s += times * other.mean_s;
     failovers += times * other.failovers;
     failover_s += times * other.failover_s;
+    every_lost_s += times * other.every_lost_s;
   }
 };
 

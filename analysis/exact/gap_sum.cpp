@@ -20,10 +20,10 @@ GapSum::GapSum(std::vector<double> per_s, std::size_t cluster, std::size_t clust
 
 namespace {
 
-constexpr double least_share = 5e-3;         // Of all gaps: what leaves less is tried no more often than it must be.
-constexpr std::uint32_t faults_a_life = 40;  // Beside the least of each mode.
+constexpr double least_share = 5e-3;             // Of all gaps: what leaves less is tried no more often than it must be.
+constexpr double rare = 0.02, very_rare = 1e-4;  // Of all faults.
 
-constexpr double Excess::*fields[] = {&Excess::some_s, &Excess::every_s, &Excess::mean_s, &Excess::failovers, &Excess::failover_s};
+constexpr double Excess::*fields[] = {&Excess::some_s, &Excess::every_s, &Excess::mean_s, &Excess::failovers, &Excess::failover_s, &Excess::every_lost_s};
 
 void add_value(const Excess& value, std::uint64_t n, Excess& mean, Excess& squares) {
   for (double Excess::*field : fields) {
@@ -33,9 +33,20 @@ void add_value(const Excess& value, std::uint64_t n, Excess& mean, Excess& squar
   }
 }
 
-bool is_rare_mode(const std::vector<double>& per_s, std::size_t mode) {
-  constexpr double rare = 0.02;  // Of all faults.
-  return per_s[mode] < rare * std::accumulate(per_s.begin(), per_s.end(), 0.0);
+bool is_rarer_than(double share, const std::vector<double>& per_s, std::size_t mode) {
+  return per_s[mode] < share * std::accumulate(per_s.begin(), per_s.end(), 0.0);
+}
+
+Lives lives_of(const GapSampler& sampler, std::vector<std::uint32_t> times, std::uint64_t first, std::uint64_t count, const ForEach& for_each) {
+  Lives lived{.times = std::move(times), .excess = {}, .rests = {}};
+  lived.excess.resize(count);
+  lived.rests.resize(count);
+  const auto one = [&](std::uint64_t i) { lived.excess[i] = sampler.life(first + i, lived.times, first == first_pilot ? nullptr : &lived.rests[i]); };
+  if (for_each)
+    for_each(count, one);
+  else
+    for (std::uint64_t i = 0; i < count; ++i) one(i);
+  return lived;
 }
 
 double variance_of_mean(double squares, std::uint64_t n) {
@@ -45,10 +56,23 @@ double variance_of_mean(double squares, std::uint64_t n) {
 
 }  // namespace
 
+// Those of a window count as few.
+std::size_t GapSampler::simulated_brokers() const { return windows_ ? 1 : plan_->options.brokers.size(); }
+
+std::uint64_t GapSampler::pilot_count() const { return simulated_brokers() < 9 ? pilot_lives : pilot_lives / 2; }
+
 std::vector<std::uint32_t> GapSampler::pilot_times() const {
+  const auto usual = static_cast<std::uint32_t>(pilot_faults * pilot_lives / pilot_count());
   std::vector<std::uint32_t> times;
-  for (std::size_t m = 0; m < modes(); ++m) times.push_back(is_rare_mode(rates_, m) ? least_faults : pilot_faults);
+  for (std::size_t m = 0; m < modes(); ++m)
+    times.push_back(is_rarer_than(very_rare, rates_, m) ? now_and_then : is_rarer_than(rare, rates_, m) ? least_faults : usual);
   return times;
+}
+
+// With five faults for each broker, the main modes hit every broker once.
+std::vector<std::uint32_t> GapSampler::times_after(const std::vector<GapSum>& pilot) const {
+  const std::size_t faults = std::clamp<std::size_t>(5 * simulated_brokers(), usual_faults, 100);
+  return in_rounds(allocate(pilot, modes(), static_cast<std::uint32_t>(faults)));
 }
 
 void GapSum::add(const std::vector<Excess>& life) {
@@ -62,7 +86,10 @@ void GapSum::add(const std::vector<Excess>& life) {
     add_value(one, lives_, by_mode_[m], by_mode_squares_[m]);
   }
   add_value(total, lives_, total_, total_squares_);
-  for (double Excess::*field : fields) largest_.*field = std::max(largest_.*field, total.*field);
+  for (double Excess::*field : fields) {
+    largest_.*field = std::max(largest_.*field, total.*field);
+    smallest_.*field = lives_ == 1 ? total.*field : std::min(smallest_.*field, total.*field);
+  }
 }
 
 std::uint64_t GapSum::faults() const {
@@ -77,17 +104,18 @@ GapSum::Mean GapSum::mean(double Excess::*what) const {
     variance += one * one;
   }
   // The correction of a window may be negative, and by chance larger than all the rest.
-  return {std::max(0.0, total_.*what), std::sqrt(variance), largest_.*what};
+  return {std::max(0.0, total_.*what), std::sqrt(variance), largest_.*what, std::max(0.0, smallest_.*what)};
 }
 
-// All partitions are down at once only after a few kinds of faults, so that figure has fewer modes and each has a larger share.
+// The gaps of all partitions at once, and of the mean partition, are short. They are only reported together with the time without a quorum.
 bool GapSum::is_negligible(std::size_t mode) const {
-  constexpr double share_of_every = 0.03;
-  if (!is_rare_mode(per_s_, mode) || total_.some_s <= 0) return false;
-  return std::all_of(std::begin(fields), std::end(fields), [&](double Excess::*field) {
-    return by_mode_[mode].*field <= (field == &Excess::every_s ? share_of_every : least_share) * total_.*field;
-  });
+  if (!is_rarer_than(rare, per_s_, mode) || total_.some_s <= 0) return false;
+  const auto is_small = [&](double Excess::*field, double beside) { return by_mode_[mode].*field <= least_share * (total_.*field + beside); };
+  return is_small(&Excess::some_s, 0) && is_small(&Excess::failovers, 0) && is_small(&Excess::failover_s, 0) &&
+         is_small(&Excess::every_s, total_.every_lost_s) && is_small(&Excess::mean_s, total_.every_lost_s);
 }
+
+bool GapSum::is_very_rare(std::size_t mode) const { return is_rarer_than(very_rare, per_s_, mode); }
 
 GapSum::Mean GapSum::some_of(std::size_t mode) const {
   return {.value = std::max(0.0, by_mode_[mode].some_s), .error = std::sqrt(variance_of_mean(by_mode_squares_[mode].some_s, lives_))};
@@ -111,35 +139,26 @@ std::vector<std::uint32_t> allocate(const GapSum& pilot, std::size_t modes, std:
   for (std::size_t m = 0; m < modes; ++m) {
     if (pilot.some_of(m).value > least_share * gaps) ++times[m];
     if (all > 0) times[m] += static_cast<std::uint32_t>(faults * pilot.some_of(m).error / all);
-    if (pilot.is_negligible(m)) times[m] = now_and_then;
+    if (pilot.is_negligible(m)) times[m] = pilot.is_very_rare(m) ? seldom : now_and_then;
   }
   return times;
 }
 
-std::vector<std::uint32_t> allocate(const std::vector<GapSum>& pilots, std::size_t modes) {
+std::vector<std::uint32_t> allocate(const std::vector<GapSum>& pilots, std::size_t modes, std::uint32_t faults) {
   const auto is_fewer = [](std::uint32_t a, std::uint32_t b) { return faults_on_average(a) < faults_on_average(b); };
-  std::vector<std::uint32_t> times(modes, pilots.empty() ? least_faults : now_and_then);
+  std::vector<std::uint32_t> times(modes, pilots.empty() ? least_faults : seldom);
   for (const GapSum& pilot : pilots) {
-    const std::vector<std::uint32_t> own = allocate(pilot, modes, faults_a_life);
+    const std::vector<std::uint32_t> own = allocate(pilot, modes, faults);
     for (std::size_t m = 0; m < modes; ++m) times[m] = std::max(times[m], own[m], is_fewer);
   }
   return times;
 }
 
+Lives pilot_of(const GapSampler& sampler, const ForEach& for_each) { return lives_of(sampler, sampler.pilot_times(), first_pilot, sampler.pilot_count(), for_each); }
+
 Lives live(const GapSampler& sampler, std::uint64_t count, const ForEach& for_each) {
-  const auto some = [&](std::vector<std::uint32_t> times, std::uint64_t first, std::uint64_t lives) {
-    Lives lived{.times = std::move(times), .excess = {}, .rests = {}};
-    lived.excess.resize(lives);
-    lived.rests.resize(lives);
-    const auto one = [&](std::uint64_t i) { lived.excess[i] = sampler.life(first + i, lived.times, &lived.rests[i]); };
-    if (for_each)
-      for_each(lives, one);
-    else
-      for (std::uint64_t i = 0; i < lives; ++i) one(i);
-    return lived;
-  };
-  const Lives pilot = some(sampler.pilot_times(), first_pilot, pilot_lives);
-  return some(sampler.in_rounds(allocate(sum_of(pilot, sampler.rates(), sampler.clusters()), sampler.modes())), 0, count);
+  const std::vector<GapSum> pilot = sum_of(pilot_of(sampler, for_each), sampler.rates(), sampler.clusters());
+  return lives_of(sampler, sampler.times_after(pilot), 0, count, for_each);
 }
 
 std::vector<GapSum> sum_of(const std::vector<std::vector<Excess>>& lives, const std::vector<std::uint32_t>& times, const std::vector<double>& per_s,

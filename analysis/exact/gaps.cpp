@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <iterator>
 #include <numeric>
 #include <utility>
 
@@ -91,7 +92,7 @@ std::vector<std::uint32_t> GapSampler::in_rounds(std::vector<std::uint32_t> time
   for (std::size_t m = 0; m < times.size(); ++m) {
     const bool in_window = windows_ && is_narrow(plan_->options.modes[m]);
     const auto round = static_cast<std::uint32_t>((in_window ? windows_->all.front().elements(m) : elements_[m]).size());
-    if (round > 0 && times[m] != now_and_then && 2 * times[m] > round) times[m] = (times[m] + round / 2) / round * round;
+    if (round > 0 && lives_apart(times[m]) == 1 && 2 * times[m] > round) times[m] = (times[m] + round / 2) / round * round;
   }
   return times;
 }
@@ -124,15 +125,22 @@ struct GapSampler::Scene {
   bool begins(std::size_t mode, const failure::Element& element) const {
     return next.mode == mode && next.element == element && next.stage <= Stage::begin;
   }
-  // A copy in which what goes on at `from` has ended, and nothing else has begun.
-  Rest at_rest(Instant from) const {
-    Rest rest = going.empty() ? Rest{world, from} : Scene(*this).without_faults(from);
-    rest.since = follow_to_rest(rest.world, rest.since);
-    rest.world.follow(rest.since);
-    rest.world.forget_books();
-    return rest;
+  // Makes `copy` a world in which what goes on at `from` has ended, and nothing else has begun. Returns the instant at which it has settled.
+  Instant rest_in(std::optional<world::World>& copy, Instant from) const {
+    if (going.empty()) {
+      copy = world;
+    } else {
+      Scene ending(*this);
+      from = ending.end_faults(from);
+      copy = std::move(ending.world);
+    }
+    const Instant since = follow_to_rest(*copy, from);
+    copy->follow(since);
+    copy->forget_books();
+    return since;
   }
-  Rest without_faults(Instant from) && {
+  // Returns when the last one ended.
+  Instant end_faults(Instant from) {
     for (const Instant until = from + longest_wait; !going.empty() && next.at < until;) {
       if (next.stage > Stage::begin && goes_on(next)) {
         from = next.at;
@@ -141,7 +149,7 @@ struct GapSampler::Scene {
         next = timeline.next(next.at);
       }
     }
-    return {std::move(world), from};
+    return from;
   }
 };
 
@@ -207,7 +215,15 @@ class GapSampler::Life {
   void strike(const Rest& rest, const Trial& trial, const failure::Mode& fault, Excess* sums);
 
  private:
+  // True in lives that are so far apart, from a random first one on. `purpose` chooses that one.
+  bool is_one_of(std::uint64_t apart, std::uint64_t purpose) const {
+    return index_ % apart == Streams(sampler_.seed_).of(purpose, Purpose::injection).word({}) % apart;
+  }
+  // The same as strike(), in `scratch_`.
+  void strike_scratch(Instant since, const Trial& trial, const failure::Mode& fault, Excess* sums);
+
   const GapSampler& sampler_;
+  std::uint64_t index_;
   Streams streams_;
   const Window* window_ = nullptr;
   double whole_weight_ = 0;              // 0: the whole cluster is not simulated beside the window.
@@ -216,12 +232,11 @@ class GapSampler::Life {
 
 // The streams are numbered apart from the replications of a simulation with the same seed.
 GapSampler::Life::Life(const GapSampler& sampler, std::uint64_t index)
-    : sampler_(sampler), streams_(sampler.seed_, (std::uint64_t{1} << 40) + index) {
+    : sampler_(sampler), index_(index), streams_(sampler.seed_, (std::uint64_t{1} << 40) + index) {
   if (!sampler.windows_) return;
   window_ = &sampler.windows_->chosen_by(streams_.of(0, Purpose::injection).uniform({1, 0}));
-  // At equal distances, from a random first one on. The pilot only shares out the faults, and needs none.
-  const std::uint64_t every = sampler.windows_->whole_every, first = Streams(sampler.seed_).of(0, Purpose::injection).words({})[0] % every;
-  if (index < first_pilot && index % every == first) whole_weight_ = static_cast<double>(every);
+  // The pilot only shares out the faults, and needs no run of the whole cluster.
+  if (const std::uint64_t every = sampler.windows_->whole_every; index < first_pilot && is_one_of(every, 0)) whole_weight_ = static_cast<double>(every);
 }
 
 // In each of their numbers the faults are spread evenly, independently of the others (a Latin hypercube): each by itself is as any other, and their
@@ -230,7 +245,7 @@ std::vector<GapSampler::Trial> GapSampler::Life::draw(std::size_t m, std::uint32
   const Stream stream = streams_.of(m + 1, Purpose::injection);
   const failure::Site& site = sampler_.plan_->site;
   const double on_average = faults_on_average(times);
-  if (times == now_and_then) times = stream.uniform({3, 0}) < on_average ? 1 : 0;
+  if (lives_apart(times) > 1) times = is_one_of(lives_apart(times), m + 1) ? 1 : 0;
   std::vector<std::array<double, 4>> numbers(sampler_.elements_[m].empty() ? 0 : times);
   std::vector<std::pair<std::uint64_t, std::size_t>> order(numbers.size());
   for (std::size_t d = 0; d < 4; ++d) {
@@ -285,7 +300,11 @@ std::vector<GapSampler::Trial> GapSampler::Life::for_whole(std::vector<Trial> tr
 
 void GapSampler::Life::strike(const Rest& rest, const Trial& trial, const failure::Mode& fault, Excess* sums) {
   scratch_ = rest.world;
-  const Instant at = rest.since + trial.phase;
+  strike_scratch(rest.since, trial, fault, sums);
+}
+
+void GapSampler::Life::strike_scratch(Instant since, const Trial& trial, const failure::Mode& fault, Excess* sums) {
+  const Instant at = since + trial.phase;
   const Thinning thinning = fault.effect == Effect::lossy ? Thinning(at, at + trial.lasts, followed_at_least, trial.followed) : Thinning{};
   std::vector<Instant> stopped;
   const world::Record record = fault.rollout ? inject_update(*scratch_, at, trial.mode, fault, trial.begins.a, trial.followed, stopped)
@@ -298,14 +317,14 @@ void GapSampler::Life::strike(const Rest& rest, const Trial& trial, const failur
     }
   };
   if (window_ != nullptr) {
-    const Observed seen{record, rest.since, thinning};
-    if (&rest.world.plan() == sampler_.plan_.get()) return add(window_->missed_of_wide_fault(seen), *sums);
+    const Observed seen{record, since, thinning};
+    if (&scratch_->plan() == sampler_.plan_.get()) return add(window_->missed_of_wide_fault(seen), *sums);
     if (trial.is_wide) return add(window_->of_wide_fault(seen), *sums);
     return add(fault.rollout ? window_->of_update(seen, stopped) : window_->of_narrow_fault(seen, trial.mode), *sums);
   }
   for (std::uint32_t c = 0, first = 0; c < sampler_.clusters(); ++c) {
     const auto partitions = static_cast<std::uint32_t>(sampler_.plan_->options.clusters[c].partitions.size());
-    add(excess_of(record, rest.since, first, partitions, thinning), sums[c]);
+    add(excess_of(record, since, first, partitions, thinning), sums[c]);
     first += partitions;
   }
 }
@@ -322,17 +341,21 @@ GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>&
   const Instant sampled = Instant{} + share_of(std::min(options.horizon, sampler_.longest_life_), streams_.of(0, Purpose::injection).uniform({}));
   life.run(sampled);
 
-  const auto strike_all = [&](const Rest& rest, const auto& are_due) {
-    const auto due = std::stable_partition(trials.begin(), trials.end(), [&](const Trial& trial) { return !are_due(trial); });
-    for (auto trial = due; trial != trials.end(); ++trial) strike(rest, *trial, options.modes[trial->mode], &sums[trial->mode * sampler_.clusters()]);
-    trials.erase(due, trials.end());
+  const auto take_out = [&](const auto& are_due) {
+    std::vector<Trial> due;
+    std::copy_if(trials.begin(), trials.end(), std::back_inserter(due), are_due);
+    std::erase_if(trials, are_due);
+    return due;
   };
-  Rest rest = life.at_rest(sampled);
-  strike_all(rest, [&](const Trial& trial) { return !comes_regularly(options.modes[trial.mode]); });
+  const auto sums_of = [&](const Trial& trial) { return &sums[trial.mode * sampler_.clusters()]; };
+  const Instant since = life.rest_in(scratch_, sampled);
+  Rest rest{scratch_.value(), since};
+  for (const Trial& trial : take_out([&](const Trial& one) { return !comes_regularly(options.modes[one.mode]); }))
+    strike(rest, trial, options.modes[trial.mode], sums_of(trial));
   for (; !trials.empty(); life.apply()) {
     const bool last = life.next.at >= sampled + 2 * year;
-    const auto is_due = [&](const Trial& trial) { return last || life.begins(trial.mode, trial.begins); };
-    if (std::any_of(trials.begin(), trials.end(), is_due)) strike_all(life.at_rest(life.next.at), is_due);
+    for (const Trial& trial : take_out([&](const Trial& one) { return last || life.begins(one.mode, one.begins); }))
+      strike_scratch(life.rest_in(scratch_, life.next.at), trial, options.modes[trial.mode], sums_of(trial));
   }
   return rest;
 }

@@ -18,6 +18,7 @@
 
 namespace nines::analysis {
 
+class GapSum;
 class Window;
 struct Windows;
 
@@ -33,7 +34,10 @@ class GapSampler {
   double per_s(std::size_t mode) const { return rates_[mode]; }  // Faults of a mode, of all its elements together.
   const std::vector<double>& rates() const { return rates_; }    // The same, by mode.
   bool uses_windows() const { return windows_ != nullptr; }
-  std::vector<std::uint32_t> pilot_times() const;  // The faults of each mode in a life of the pilot.
+  // A life of many brokers costs more and says more. Such a cluster gets fewer lives, with more faults in each.
+  std::uint64_t pilot_count() const;
+  std::vector<std::uint32_t> pilot_times() const;                                // The faults of each mode in a life of the pilot.
+  std::vector<std::uint32_t> times_after(const std::vector<GapSum>& pilot) const;  // The same for the lives that count. `pilot` is by cluster.
   // The nearest numbers of faults with which every element of a mode is hit equally often: which of them leads is then no matter of chance.
   std::vector<std::uint32_t> in_rounds(std::vector<std::uint32_t> times) const;
 
@@ -55,6 +59,8 @@ class GapSampler {
   struct Scene;
   struct Trial;
   class Life;
+
+  std::size_t simulated_brokers() const;
 
   std::shared_ptr<const world::Plan> plan_;
   std::uint64_t seed_;
@@ -89,7 +95,7 @@ class GapSum {
     // Standard error: the spread between lives, and for each mode as if one more fault had left no gap. Where all that were tried cost the same, one
     // in so many may yet not.
     double error = 0;
-    double largest = 0;  // Of one life.
+    double largest = 0, smallest = 0;  // Of one life.
   };
   Mean some() const { return mean(&Excess::some_s); }
   Mean every() const { return mean(&Excess::every_s); }
@@ -98,7 +104,8 @@ class GapSum {
   Mean failover_time() const { return mean(&Excess::failover_s); }
   const FailoverTimes& failover_times() const { return failover_times_; }
   bool is_negligible(std::size_t mode) const;  // Is the mode rare, and has it added next to nothing to any of the figures above?
-  Mean some_of(std::size_t mode) const;        // One mode's part of some(); with the spread between lives only.
+  bool is_very_rare(std::size_t mode) const;
+  Mean some_of(std::size_t mode) const;  // One mode's part of some(); with the spread between lives only.
 
   // Where no fault left a gap: at most so many of them did (rule of three, each mode by itself). Infinity before the first life.
   double unseen_per_s() const;
@@ -111,22 +118,24 @@ class GapSum {
   std::vector<std::uint32_t> times_;
   std::uint64_t lives_ = 0;
   Excess total_, total_squares_;  // Running mean and sum of squared deviations (Welford), field by field.
-  Excess largest_;                // Of one life.
+  Excess largest_, smallest_;     // Of one life.
   std::vector<Excess> by_mode_, by_mode_squares_;
   FailoverTimes failover_times_;
 };
 
 inline constexpr std::uint32_t least_faults = 1;  // Of each mode in a life; one more where gaps of the pilot matter.
 inline constexpr std::uint32_t pilot_faults = 3;
-// In place of a number of faults in a life: one fault in one life of four, which counts four times.
-inline constexpr std::uint32_t now_and_then = std::numeric_limits<std::uint32_t>::max();
-constexpr double faults_on_average(std::uint32_t times) { return times == now_and_then ? 0.25 : times; }
+// In place of a number of faults in a life: one fault in every 4th or 16th life, which counts so many times.
+inline constexpr std::uint32_t now_and_then = std::numeric_limits<std::uint32_t>::max(), seldom = now_and_then - 1;
+constexpr std::uint32_t lives_apart(std::uint32_t times) { return times == now_and_then ? 4 : times == seldom ? 16 : 1; }
+constexpr double faults_on_average(std::uint32_t times) { return lives_apart(times) > 1 ? 1.0 / lives_apart(times) : times; }
 
 // How often each mode is to be tried in a life, from a few lives with one fault each: by its share of the spread.
 std::vector<std::uint32_t> allocate(const GapSum& pilot, std::size_t modes, std::uint32_t faults);
 
 // The same for several clusters in one world, by their pilots: each mode as often as the cluster needs that needs it most.
-std::vector<std::uint32_t> allocate(const std::vector<GapSum>& pilots, std::size_t modes);
+inline constexpr std::uint32_t usual_faults = 40;  // In a life, beside the least of each mode.
+std::vector<std::uint32_t> allocate(const std::vector<GapSum>& pilots, std::size_t modes, std::uint32_t faults = usual_faults);
 inline constexpr std::uint64_t pilot_lives = 16, first_pilot = std::uint64_t{1} << 32;  // Numbered apart from the lives that count.
 
 // Lives as they were lived, to be weighed with other rates later: see GapSampler::life().
@@ -137,6 +146,7 @@ struct Lives {
 };
 // Calls `call` with 0, 1, ... count - 1, in any order and on any thread.
 using ForEach = std::function<void(std::uint64_t count, const std::function<void(std::uint64_t)>& call)>;
+Lives pilot_of(const GapSampler& sampler, const ForEach& for_each = {});
 // A pilot, and after it so many lives that count. Without `for_each`, they are simulated one after the other.
 Lives live(const GapSampler& sampler, std::uint64_t count, const ForEach& for_each = {});
 // What lives add up to, by cluster.

@@ -4,7 +4,6 @@
 #include <limits>
 #include <map>
 #include <set>
-#include <unordered_map>
 #include <utility>
 
 #include "sim/base/check.hpp"
@@ -19,14 +18,37 @@ struct Triple {
   std::uint32_t a, b, c;
   bool operator==(const Triple&) const = default;
 };
-struct TripleHash {
-  std::size_t operator()(const Triple& t) const {
-    std::uint64_t h = (std::uint64_t{t.a} << 32 | t.b) * 0x9E3779B97F4A7C15u;
-    h = (h ^ (h >> 29) ^ t.c) * 0xBF58476D1CE4E5B9u;
-    return static_cast<std::size_t>(h ^ (h >> 32));
+
+// Nodes by three numbers, with open addressing. Boost has such a table only from 1.81 on, and std::unordered_map is five times slower here.
+class Table {
+ public:
+  // `nothing` if the key is not there.
+  std::uint32_t find(const Triple& key) const { return entries_[place_of(key)].node; }
+  // The key must be new.
+  void add(const Triple& key, std::uint32_t node) {
+    if (2 * ++size_ > entries_.size())
+      for (const Entry& entry : std::exchange(entries_, std::vector<Entry>(4 * entries_.size())))
+        if (entry.node != nothing) entries_[place_of(entry.key)] = entry;
+    entries_[place_of(key)] = {key, node};
   }
+
+ private:
+  struct Entry {
+    Triple key{};
+    std::uint32_t node = nothing;
+  };
+  std::size_t place_of(const Triple& key) const {
+    std::uint64_t hash = (std::uint64_t{key.a} << 32U | key.b) * 0x9E3779B97F4A7C15U;
+    hash = (hash ^ (hash >> 29U) ^ key.c) * 0xBF58476D1CE4E5B9U;
+    const std::size_t mask = entries_.size() - 1;
+    std::size_t place = (hash >> 32U) & mask;
+    while (entries_[place].node != nothing && entries_[place].key != key) place = (place + 1) & mask;
+    return place;
+  }
+
+  std::vector<Entry> entries_ = std::vector<Entry>(256);
+  std::size_t size_ = 0;
 };
-using Table = std::unordered_map<Triple, std::uint32_t, TripleHash>;  // Looked up, never walked through.
 
 void collect_order(const Structure& structure, std::vector<std::uint32_t>& order, std::map<std::uint32_t, std::uint32_t>& level) {
   if (structure.parts.empty() && structure.k == 0) {
@@ -68,14 +90,16 @@ class DiagramBuilder {
  private:
   std::uint32_t node(std::uint32_t level, std::uint32_t high, std::uint32_t low) {
     if (high == low || too_many_) return high;
-    const auto [entry, fresh] = unique_.emplace(Triple{level, high, low}, static_cast<std::uint32_t>(diagram_.nodes_.size()));
-    if (!fresh) return entry->second;
+    const Triple key{level, high, low};
+    if (const std::uint32_t known = unique_.find(key); known != nothing) return known;
     if (diagram_.nodes_.size() >= limit_) {
       too_many_ = true;
       return works;
     }
+    const auto made = static_cast<std::uint32_t>(diagram_.nodes_.size());
     diagram_.nodes_.push_back({level, high, low});
-    return entry->second;
+    unique_.add(key, made);
+    return made;
   }
 
   std::uint32_t if_then_else(std::uint32_t condition, std::uint32_t then, std::uint32_t otherwise) {
@@ -84,14 +108,14 @@ class DiagramBuilder {
     if (then == failed_always && otherwise == works) return condition;
     if (too_many_) return works;
     const Triple key{condition, then, otherwise};
-    if (const auto known = computed_.find(key); known != computed_.end()) return known->second;
+    if (const std::uint32_t known = computed_.find(key); known != nothing) return known;
     const std::vector<Diagram::Node>& nodes = diagram_.nodes_;
     const std::uint32_t level = std::min({nodes[condition].level, nodes[then].level, nodes[otherwise].level});
     const auto at = [&](std::uint32_t f, bool high) { return nodes[f].level != level ? f : high ? nodes[f].high : nodes[f].low; };
     const std::uint32_t high = if_then_else(at(condition, true), at(then, true), at(otherwise, true));
     const std::uint32_t low = if_then_else(at(condition, false), at(then, false), at(otherwise, false));
     const std::uint32_t made = node(level, high, low);
-    computed_.emplace(key, made);
+    computed_.add(key, made);
     return made;
   }
 

@@ -152,7 +152,7 @@ std::optional<Element> Window::find(const Element& element) const {
 Excess Window::of_all_its_partitions(const Observed& seen) const {
   const auto count = static_cast<std::uint32_t>(partitions_.size());
   Excess excess = excess_of(seen.record, seen.since, 0, count, seen.thinning);
-  excess.every_s = 0;
+  excess.every_s = excess.every_lost_s = 0;
   excess.mean_s *= static_cast<double>(count) / whole_partitions_;
   return excess;
 }
@@ -167,6 +167,7 @@ Excess Window::of_wide_fault(const Observed& seen) const {
   Excess excess = scaled(own, 1 / share_);
   excess.some_s = own.some_s;
   excess.every_s = own.every_s;
+  excess.every_lost_s = own.every_lost_s;
   excess.mean_s *= static_cast<double>(own_) / whole_partitions_;
   return excess;
 }

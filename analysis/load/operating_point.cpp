@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <map>
 
 #include "analysis/load/queue.hpp"
 #include "models/topology/delay.hpp"
@@ -34,7 +35,7 @@ class Solver {
     // Twice: what followers get depends on the batches of leaders elsewhere.
     for (int sweep = 0; sweep < 2; ++sweep) {
       point.carried = true;
-      for (std::size_t m = 0; m < d_.machines.size(); ++m) point.carried = balance(point, m) && point.carried;
+      for (std::size_t m = 0; m < d_.machines.size(); ++m) point.carried = balance_once(point, m) && point.carried;
     }
     return point;
   }
@@ -43,6 +44,12 @@ class Solver {
   struct Place {
     std::size_t partition, replica;
     double round_trip_s;  // To the leader and back.
+  };
+
+  struct Balanced {
+    bool is_carried = false;
+    MachineLoad load;
+    std::vector<ReplicaLoad> replicas;
   };
 
   void place(OperatingPoint& point) {
@@ -131,6 +138,42 @@ class Solver {
     return sum;
   }
 
+  // All that balance() reads.
+  std::vector<double> inputs_of(const OperatingPoint& point, std::size_t m) const {
+    const workload::Machine& machine = d_.machines[m];
+    const MachineLoad& load = point.machines[m];
+    std::vector<double> inputs{machine.core(), machine.usable_cores(), machine.flushes_per_s, flush_[m].mean_s, flush_[m].square_s2, fixed_work_[m], running_[m]};
+    inputs.insert(inputs.end(), {load.cores_busy, load.utilisation, load.stretch, load.flushes_per_s, load.flush_queue_s});
+    for (const Place& place : here_[m]) {
+      const std::vector<ReplicaLoad>& replicas = point.partitions[place.partition].replicas;
+      const ReplicaLoad& own = replicas[place.replica];
+      const double role = own.leads ? 0 : d_.machine_of[replicas.front().broker] == m ? static_cast<double>(place.partition + 1) : -1;
+      inputs.insert(inputs.end(), {role, place.round_trip_s, replicas.front().batches_per_s, own.batches_per_s, own.ack_s, own.before_s, own.cpu_s});
+    }
+    return inputs;
+  }
+
+  // A large cluster has only a few kinds of machines.
+  bool balance_once(OperatingPoint& point, std::size_t m) {
+    const auto [known, is_new] = balanced_.try_emplace(inputs_of(point, m));
+    Balanced& result = known->second;
+    if (is_new) {
+      result.is_carried = balance(point, m);
+      result.load = point.machines[m];
+      for (const Place& place : here_[m]) result.replicas.push_back(point.partitions[place.partition].replicas[place.replica]);
+      return result.is_carried;
+    }
+    for (const auto field : {&MachineLoad::cores_busy, &MachineLoad::utilisation, &MachineLoad::stretch, &MachineLoad::flushes_per_s, &MachineLoad::flush_queue_s})
+      point.machines[m].*field = result.load.*field;
+    for (std::size_t i = 0; i < here_[m].size(); ++i) {
+      ReplicaLoad& replica = point.partitions[here_[m][i].partition].replicas[here_[m][i].replica];
+      const std::size_t broker = replica.broker;
+      replica = result.replicas[i];
+      replica.broker = broker;
+    }
+    return result.is_carried;
+  }
+
   // The least stretch with which the machine does the work that this stretch leaves it.
   bool balance(OperatingPoint& point, std::size_t m) {
     const workload::Machine& machine = d_.machines[m];
@@ -196,6 +239,7 @@ class Solver {
   std::vector<std::vector<Place>> here_;  // Per machine.
   std::vector<double> fixed_work_, running_;
   std::vector<Moments> flush_;
+  std::map<std::vector<double>, Balanced> balanced_;  // By inputs_of().
 };
 
 }  // namespace

@@ -158,9 +158,10 @@ Attribution attribute(const Model& model, std::size_t cluster, const world::Opti
       for (std::size_t i = 0; i < within.size(); ++i) of_unit.back()[model.atoms[unit.atoms[i]].mode] += within[i];
     }
     Charged triggers(modes), cut(modes);
+    Watch watch(alone);
     double seen = 0;
     for (std::uint64_t i = 0; i < result.drawn; ++i) {
-      const Loss loss = sampler.draw(i, result.drawn, seed);
+      const Loss loss = sampler.draw(i, result.drawn, seed, watch);
       seen += loss.weight;
       triggers.add_all(loss.weight);
       triggers.add(model.atoms[loss.trigger].mode, loss.weight, loss.weight);

@@ -25,9 +25,20 @@ LossSampler::LossSampler(const Model& model, std::size_t cluster, const world::O
     }
     upto_.push_back(sum_ += probability);
   }
+  constexpr double certain = 50;  // A finite hazard for an atom that is always down.
+  double hazard = 0;
+  for (std::uint32_t a = 0; a < model.atoms.size(); ++a) {
+    if (unit_of_[a] != cuts.units.size()) hazard += std::min(certain, -std::log1p(-model.atoms[a].unavailability));
+    hazards_.push_back(hazard);
+  }
 }
 
 Loss LossSampler::draw(std::uint64_t i, std::uint64_t n, std::uint64_t seed) const {
+  Watch watch(*model_);
+  return draw(i, n, seed, watch);
+}
+
+Loss LossSampler::draw(std::uint64_t i, std::uint64_t n, std::uint64_t seed, Watch& watch) const {
   const Streams streams(seed, i);
   const auto uniform = [&](std::uint64_t atom, std::uint64_t term) { return streams.of(atom, Purpose::attribution).words({.term = term}); };
   // One offset for all, so that they stand evenly; what is left of it within a stratum is uniform there, and used up stratum by stratum.
@@ -37,7 +48,7 @@ Loss LossSampler::draw(std::uint64_t i, std::uint64_t n, std::uint64_t seed) con
   const double before = set > 0 ? upto_[set - 1] : 0;
   double left = std::clamp((at - before) / (upto_[set] - before), 0.0, 1.0);
 
-  std::vector<std::uint8_t> down(model_->atoms.size(), 0), given(model_->atoms.size(), 0);
+  std::vector<std::uint32_t> down, given;
   for (const std::uint32_t u : cuts_->sets[set]) {
     const std::vector<std::uint32_t>& atoms = cuts_->units[u].atoms;
     const double total = unavailability_of(*model_, atoms);
@@ -45,32 +56,37 @@ Loss LossSampler::draw(std::uint64_t i, std::uint64_t n, std::uint64_t seed) con
     for (std::size_t k = 0; k < atoms.size(); ++k) {
       const double first = none * model_->atoms[atoms[k]].unavailability / total;  // The first of them in their order that is down.
       none *= 1 - model_->atoms[atoms[k]].unavailability;
-      given[atoms[k]] = 1;
+      given.push_back(atoms[k]);
       if (left >= until + first && k + 1 < atoms.size()) {
         until += first;
         continue;
       }
       left = first > 0 ? std::clamp((left - until) / first, 0.0, 1.0) : 0;
-      down[atoms[k]] = 1;
+      down.push_back(atoms[k]);
       break;
     }
+  }
+  // The other atoms are down independently. Few are, so the distance to the next one is drawn.
+  double passed = 0;
+  for (std::uint64_t step = 0;; ++step) {
+    const auto next = std::upper_bound(hazards_.begin(), hazards_.end(), passed - std::log(to_unit(uniform(step, 0)[0])));
+    if (next == hazards_.end()) break;
+    passed = *next;
+    const auto a = static_cast<std::uint32_t>(next - hazards_.begin());
+    if (std::find(given.begin(), given.end(), a) == given.end()) down.push_back(a);
   }
   struct Fault {
     double age_s;
     std::uint32_t atom;
   };
   std::vector<Fault> faults;
-  for (std::uint32_t a = 0; a < model_->atoms.size(); ++a) {
-    if (unit_of_[a] == cuts_->units.size()) continue;
-    if (given[a] == 0 && to_unit(uniform(a, 0)[0]) < model_->atoms[a].unavailability) down[a] = 1;
-    if (down[a] == 0) continue;
+  for (const std::uint32_t a : down) {
     const Words words = uniform(a, 1);
     faults.push_back({seconds(options_->modes[model_->atoms[a].mode].duration.sample_residual(to_unit(words[0]), to_unit(words[1]))), a});
   }
   std::sort(faults.begin(), faults.end(), [](const Fault& x, const Fault& y) { return x.age_s != y.age_s ? x.age_s > y.age_s : x.atom < y.atom; });
 
   Loss loss;
-  Watch watch(*model_);
   std::vector<std::uint8_t> unit_down(cuts_->units.size(), 0);
   bool lost = false;
   for (const Fault& fault : faults) {
@@ -80,6 +96,7 @@ Loss LossSampler::draw(std::uint64_t i, std::uint64_t n, std::uint64_t seed) con
     lost = watch.lost_of(cluster_) > 0;
     loss.trigger = fault.atom;
   }
+  for (const Fault& fault : faults) watch.set(fault.atom, false);
   SIM_CHECK(lost, "a cut set is down and every quorum is there");
   for (std::uint32_t u = 0; u < unit_down.size(); ++u) {
     if (unit_down[u] == 0) continue;

@@ -26,6 +26,8 @@ class LossSampler {
   double sum_of_cuts() const { return sum_; }  // Of the probabilities of the cut sets.
   // The i-th of n: spread evenly over the cut sets and what may hold them down.
   Loss draw(std::uint64_t i, std::uint64_t n, std::uint64_t seed) const;
+  // The same, but faster. `watch` is of the same model; everything in it is up before and afterwards.
+  Loss draw(std::uint64_t i, std::uint64_t n, std::uint64_t seed, Watch& watch) const;
 
  private:
   const Model* model_;
@@ -35,6 +37,7 @@ class LossSampler {
   std::vector<double> upto_;                         // Of the sets' probabilities.
   std::vector<std::vector<std::uint32_t>> of_unit_;  // Per unit its sets.
   std::vector<std::uint32_t> unit_of_;               // Per atom; the number of units where it is in none.
+  std::vector<double> hazards_;                      // Per atom: -log of the probability that it and all before it are up.
   double sum_ = 0;
 };
 

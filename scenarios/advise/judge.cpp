@@ -73,6 +73,7 @@ struct Judge::Memory {
   std::vector<std::size_t> neighbours;
   std::map<std::size_t, Evaluation> layouts;
   std::map<std::size_t, double> upper_bounds;         // By layout.
+  std::map<std::size_t, double> rough_downtimes;      // By layout.
   std::map<std::size_t, std::vector<Missed>> missed;  // By layout.
   std::map<std::uint64_t, double> always_carried;
   std::map<std::pair<std::uint64_t, std::string>, bool> met;            // By design and the text of a line; no text: it can work.
@@ -294,6 +295,11 @@ bool Judge::meets_over_time(std::uint64_t design, const Aim& aim) {
 
 bool Judge::is_available(std::uint64_t design, const Aim& aim) {
   if (aim.uptime <= 0 && aim.promise <= 0) return true;
+  if (aim.is_loose) {
+    const auto [rough, is_new] = memory_->rough_downtimes.try_emplace(choices_.layout_index(design));
+    if (is_new) rough->second = of_layout(design).rough_downtime(choices_.cluster);
+    if (1 - margin * rough->second < aim.uptime) return false;
+  }
   return is_enough(availability(design), aim) && (aim.promise <= 0 || promise(design) >= aim.promise);
 }
 

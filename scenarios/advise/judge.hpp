@@ -41,6 +41,7 @@ struct Aim {
   // What counts of an uptime with a wide interval. Its upper limit suits a search whose result is confirmed afterwards.
   enum class Rough : std::uint8_t { estimate, upper_limit } rough = Rough::estimate;
   bool excludes_obstacles{};  // The design must not raise an alarm, for example because a pod does not fit or it is often overloaded.
+  bool is_loose{};            // The uptime is no requirement: a design may be passed over if a rough estimate misses it.
 };
 
 inline constexpr double minutes_a_year = 525'960;

@@ -204,8 +204,13 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
   constexpr double better = 0.95;  // A step that saves less of the downtime is not worth a line.
   Aim aim = usual_aim();
   aim.uptime = std::max(aim.uptime, 1 - better * choice.down_minutes / minutes_a_year);
+  aim.is_loose = true;
   const Judge::Among is_near = near_in_size(choice);
-  auto other = cheapest(aim, [&](std::uint64_t design) { return adviser_.choices_.site_of(design).unsupported.empty() && is_near(design); });
+  const auto is_rival = [&](std::uint64_t design) {
+    const Choices& all = adviser_.choices_;
+    return all.layout_index(design) != all.layout_index(choice.index) && all.site_of(design).unsupported.empty() && is_near(design);
+  };
+  auto other = cheapest(aim, is_rival);
   if (other && (other->down_minutes >= choice.down_minutes || !is_measurable(choice, *other))) {
     reasons.push_back({"Better?", "Not measurably: the downtime of the next candidate is within the uncertainty of this one."});
     return std::nullopt;

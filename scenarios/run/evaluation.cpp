@@ -275,6 +275,11 @@ double Evaluation::quorum_bound(std::size_t cluster, std::string_view mode, doub
   return time_without_quorum(analysis::reduce(changed).solvable, cluster);
 }
 
+double Evaluation::rough_downtime(std::size_t cluster) const {
+  if (method() == Request::Method::simulate) return quorum_bound(cluster);
+  return quorum_bound(cluster) + analysis::full_disk_shares(world(), cluster).some.value + rough_gaps(state_->question, cluster);
+}
+
 analysis::Estimate Evaluation::shortfall(std::size_t cluster, double per_s, std::uint64_t replications) const {
   analysis::ClusterPlace place{.first_broker = first_broker(scenario(), cluster)};
   for (std::size_t c = 0; c < cluster; ++c) place.first_partition += world().clusters[c].partitions.size();

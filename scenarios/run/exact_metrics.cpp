@@ -35,8 +35,10 @@ analysis::Interval limits_of(const GapSum::Mean& mean, const Gaps& gaps) {
   const double error = gaps.wider * mean.error;
   analysis::Interval sampled = analysis::student(mean.value, error * std::sqrt(lives), gaps.lives(), analysis::confidence);
   // If only a few sampled runs contain nearly all of the gaps, the next run may be as bad as the worst one so far. The limits allow for that.
-  const analysis::Interval skewed = analysis::fay_feuer(lives * mean.value, lives * error * lives * error, mean.largest, analysis::confidence);
-  sampled = {std::min(sampled.low, skewed.low / lives), std::max(sampled.high, skewed.high / lives)};
+  // They leave out what every run contains.
+  const double floor = std::min(mean.smallest, mean.value);
+  const analysis::Interval skewed = analysis::fay_feuer(lives * (mean.value - floor), lives * error * lives * error, mean.largest - floor, analysis::confidence);
+  sampled = {std::min(sampled.low, floor + skewed.low / lives), std::max(sampled.high, floor + skewed.high / lives)};
   return {sampled.low - gaps.off * mean.value, sampled.high + gaps.off * mean.value};
 }
 

@@ -3,11 +3,17 @@
 #include <algorithm>
 #include <cmath>
 #include <iterator>
+#include <set>
 
 #include "analysis/stats/replication.hpp"
 #include "scenarios/run/steps.hpp"
 
 namespace nines::scenarios {
+namespace {
+
+constexpr double usual_runs = 84, fewest_runs = 32;
+
+}  // namespace
 
 GapLives::GapLives(const Question& question, WallTime start)
     : question_(&question),
@@ -17,17 +23,29 @@ GapLives::GapLives(const Question& question, WallTime start)
       // A pilot with a few faults of each mode determines how often each mode is injected in the runs that count.
       times_(sampler_.pilot_times()) {
   begin();
-  run(analysis::first_pilot, analysis::pilot_lives);
+  run(analysis::first_pilot, sampler_.pilot_count());
   if (stop_ != Stop::budget) return;
-  times_ = sampler_.in_rounds(analysis::allocate(sums_, sampler_.modes()));
+  times_ = sampler_.times_after(sums_);
   begin();
 }
 
-// If a cluster has several partitions, the longest gaps occur while one broker leads all of them. Few sampled runs are in that state, so more runs
-// are needed.
+// If a cluster has several partitions, the gaps depend on how many brokers lead them, and the extremes are rare. So more runs are needed. A cluster
+// with more brokers than replicas has several such states in each run.
 std::uint64_t GapLives::least(const world::Options& world) {
-  const auto has_one = [](const world::Cluster& cluster) { return cluster.partitions.size() <= 1; };
-  return std::all_of(world.clusters.begin(), world.clusters.end(), has_one) ? 42 : 84;
+  double most = fewest_runs;
+  for (const world::Cluster& cluster : world.clusters) {
+    std::set<BrokerId> brokers;
+    for (const auto& partition : cluster.partitions)
+      for (const world::Replica& replica : partition) brokers.insert(replica.broker);
+    const double share = brokers.empty() ? 1 : static_cast<double>(cluster.partitions.front().size()) / static_cast<double>(brokers.size());
+    most = std::max(most, cluster.partitions.size() <= 1 ? usual_runs / 2 : usual_runs * std::sqrt(share));
+  }
+  return static_cast<std::uint64_t>(std::lround(most));
+}
+
+// A window has only a few brokers, and its runs are cheap.
+std::uint64_t GapLives::least(const world::Options& world, const analysis::GapSampler& sampler) {
+  return sampler.uses_windows() ? static_cast<std::uint64_t>(5 * usual_runs) : least(world);
 }
 
 void GapLives::begin() {

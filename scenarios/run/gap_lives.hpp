@@ -22,7 +22,8 @@ class GapLives {
 
   // The minimum number of sampled runs. With fewer, rare states are not represented well enough.
   static std::uint64_t least(const world::Options& world);
-  std::uint64_t least() const { return least(question_->world); }
+  static std::uint64_t least(const world::Options& world, const analysis::GapSampler& sampler);
+  std::uint64_t least() const { return least(question_->world, sampler_); }
   // Continues until there are `lives` sampled runs in total. Returns false if it was stopped earlier or a run broke an invariant.
   bool run(std::uint64_t lives);
 

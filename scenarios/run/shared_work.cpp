@@ -57,7 +57,7 @@ struct Kind {
   Kind(const world::Options& world, std::uint64_t seed, int jobs)
       : structure(*analysis::unchecked_model_of(world)),
         sampler(std::make_shared<const world::Plan>(world), seed),
-        lives(analysis::live(sampler, GapLives::least(world), on_threads(jobs))),
+        lives(analysis::live(sampler, GapLives::least(world, sampler), on_threads(jobs))),
         election_s(seconds(analysis::RepairTimes(world).election())) {}
 
   std::size_t bytes() const {
@@ -283,6 +283,11 @@ Done SharedWork::simulate(const Question& question, const Work& work, const Merg
 
 ExactPoints::Counts SharedWork::counts() const {
   return {.points = memory_->worlds.asked(), .kinds = memory_->kinds.made(), .worlds = memory_->worlds.made()};
+}
+
+double rough_gaps(const Question& question, std::size_t cluster) {
+  const analysis::GapSampler sampler(std::make_shared<const world::Plan>(question.world), question.provenance.seed);
+  return analysis::sum_of(analysis::pilot_of(sampler, on_threads(question.jobs)), sampler.rates(), sampler.clusters())[cluster].some().value;
 }
 
 }  // namespace nines::scenarios

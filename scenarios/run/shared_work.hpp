@@ -35,4 +35,7 @@ class SharedWork {
   std::unique_ptr<Memory> memory_;
 };
 
+// The share of time in which some partition of the cluster is in a gap, from the pilot alone: a seventh of the work, and within about a tenth.
+double rough_gaps(const Question& question, std::size_t cluster);
+
 }  // namespace nines::scenarios

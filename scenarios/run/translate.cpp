@@ -174,11 +174,9 @@ std::optional<world::BackupRestore> restore_of(const Scenario& scenario, std::ui
 
 }  // namespace
 
-world::Options to_world(const Scenario& scenario) {
+world::Options clusters_in_place(const Scenario& scenario) {
   world::Options world;
   world.topology = places_of(scenario.topology);
-  std::map<std::string, std::vector<NodeId>> nodes;
-  for (std::size_t n = 0; n < world.topology.nodes.size(); ++n) nodes[world.topology.nodes[n].pool].push_back(NodeId{n});
   std::map<std::string, const NodePool*> pools;
   for (const NodePool& pool : scenario.topology.pools) pools[pool.name] = &pool;
   for (const Cluster& cluster : scenario.clusters) {
@@ -200,6 +198,13 @@ world::Options to_world(const Scenario& scenario) {
     }
     target.start = start_options_of(cluster, target, pools);
   }
+  return world;
+}
+
+world::Options to_world(const Scenario& scenario) {
+  world::Options world = clusters_in_place(scenario);
+  std::map<std::string, std::vector<NodeId>> nodes;
+  for (std::size_t n = 0; n < world.topology.nodes.size(); ++n) nodes[world.topology.nodes[n].pool].push_back(NodeId{n});
   for (const failure::Mode& mode : scenario.faults)
     if (mode.scope != failure::Scope::component && mode.scope != failure::Scope::external && mode.effect != failure::Effect::export_stop && !is_unfelt(mode, scenario))
       world.modes.push_back(mode);
