@@ -15,7 +15,7 @@ namespace nines::scenarios {
 
 class ExactPoints {
  public:
-  static constexpr std::uint64_t lives = 84;  // The maximum number of sampled runs per kind. exact_answer() starts with the same number.
+  static constexpr std::uint64_t lives = 84;  // The sampled runs of a kind with three brokers: see GapLives::least().
   // The relative error of gaps that were measured with fault rates up to 1.42 times too high or too low. See
   // tests/scenarios/run/exact_point_test.cpp.
   static constexpr double off = 0.05;
