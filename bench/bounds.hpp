@@ -16,7 +16,7 @@ bool at_most(std::string ours, std::string floor, double bound);
 // Declares that `ours` is at least `bound` times faster per event than `peer`.
 bool at_least_faster(std::string ours, std::string peer, double bound);
 
-// Declares that `ours` completes at least `bound` of its events (years, ...) in a CPU second.
+// Declares that `ours` completes at least `bound` of its events (years, ...) in a standard second: see README.md.
 bool at_least_per_second(std::string ours, double bound, std::string_view unit);
 
 // Every benchmark ends with this: how many events its timed part held, and the checksum that must be equal for all benchmarks whose

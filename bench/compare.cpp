@@ -17,6 +17,10 @@ namespace {
 
 constexpr const char* not_built = "its program was not built";
 
+// Speeds count as on the machine for which their bounds were set. There this benchmark took so long for an event.
+constexpr const char* yardstick = "heartbeat/64/floor";
+constexpr double yardstick_ns = 24.0;
+
 struct Bound {
   enum class Kind { at_most, faster, per_second } kind;
   std::string ours, other;
@@ -102,7 +106,7 @@ int compare(int rounds) {
     const auto state = [&](const std::string& name) {
       return keeper.ns_per_event.count(name) != 0 ? "ran" : keeper.skipped.count(name) != 0 ? "skipped" : "UNKNOWN";
     };
-    const std::string ours = state(bound.ours), other = alone ? "ran" : state(bound.other);
+    const std::string ours = state(bound.ours), other = state(alone ? yardstick : bound.other);
     if (ours != "ran" || other != "ran") {
       // Only a peer that is not installed may be missing; a bound on nothing would be met for ever.
       const bool excused = ours != "UNKNOWN" && other != "UNKNOWN";
@@ -124,9 +128,9 @@ int compare(int rounds) {
         std::printf("| %s | %s | %.2f x faster | at least %.2f |", bound.ours.c_str(), bound.other.c_str(), value, bound.bound);
         break;
       case Bound::Kind::per_second:
-        value = 1e9 / keeper.median(bound.ours);
+        value = 1e9 / (yardstick_ns * keeper.median_ratio(bound.ours, yardstick));
         met = value >= bound.bound;
-        std::printf("| %s | %s per CPU second | %.4g | at least %.4g |", bound.ours.c_str(), bound.other.c_str(), value, bound.bound);
+        std::printf("| %s | %s a standard second | %.0f | at least %.0f |", bound.ours.c_str(), bound.other.c_str(), value, bound.bound);
         break;
     }
     std::printf(" %s |\n", met ? "met" : "MISSED");
