@@ -42,8 +42,9 @@ TEST(GapLives, AreFewerWhereEachHasMoreBrokers) {
 }
 
 TEST(GapLives, TryAVeryRareFaultInEverySixteenthRunWithoutBias) {
-  const std::string lockout = "  rare: {scope: cluster, effect: cut-clients, rate: 0.0001/year, duration: 1s}\n";
-  const auto plan = std::make_shared<const world::Plan>(operated::world_of({1, 3, 3, 3, fault("crash", "broker", "stop", 8, "2min") + lockout, ""}));
+  const std::string pause = "  rare: {scope: cluster, effect: pause, rate: 0.0001/year, duration: 1s}\n";
+  const auto plan = std::make_shared<const world::Plan>(operated::world_of({1, 3, 3, 3, fault("slip", "cluster", "stop", 8, "2min") + pause, ""}));
+  ASSERT_EQ(plan->options.modes.size(), 2U);
   const std::size_t rare = plan->options.modes[0].name == "rare" ? 0 : 1;
   const GapSampler sampler(plan, 1);
   const analysis::Lives lives = analysis::live(sampler, 32);
