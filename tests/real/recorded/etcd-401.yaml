@@ -1,0 +1,1226 @@
+# 708 faults, drawn with seed 401 and played on etcd 3.4.23. The starts are taken from the servers' logs.
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: real-etcd, question: "Does the simulated cluster have the downtime of the real one?"}
+catalogs: {faults: none}
+topology:
+  regions: [{name: lab, zones: [a, b, c]}]
+  distances:
+    - {between: [lab/a, lab/b], rtt: {p50: 2ms}}
+    - {between: [lab/a, lab/c], rtt: {p50: 2ms}}
+    - {between: [lab/b, lab/c], rtt: {p50: 2ms}}
+  nodePools: {node: {zones: lab/*, nodes: 5, disk: {fsync: 1us}}}
+cluster:
+  profile: etcd-3.4
+  brokers: 5
+  partitions: 1
+  replication: 5
+  load: {appends: 20/s, size: 64B}
+  start: {addToFaults: false}
+  placement:
+    fixed:  # The first replica led at the beginning.
+      - {partition: 1, replicas: [{broker: 0, priority: 5}, {broker: 1, priority: 4}, {broker: 2, priority: 3}, {broker: 3, priority: 2}, {broker: 4, priority: 1}]}
+simulation: {years: 0.001, replications: 100}
+script:
+  - {at: 3.000s, fault: stop, on: lab/c, for: 3.739s}
+  - {at: 6.690s, fault: stop, on: broker-2, for: 0.230s}  # start
+  - {at: 9.736s, fault: stop, on: broker-0, for: 2.446s}
+  - {at: 12.134s, fault: stop, on: broker-0, for: 0.145s}  # start
+  - {at: 15.183s, fault: stop, on: broker-1, for: 3.539s}
+  - {at: 18.672s, fault: stop, on: broker-1, for: 0.146s}  # start
+  - {at: 21.721s, fault: stop, on: broker-0, for: 1.705s}
+  - {at: 23.377s, fault: stop, on: broker-0, for: 0.137s}  # start
+  - {at: 26.426s, fault: stop, on: lab/b, for: 1.963s}
+  - {at: 28.340s, fault: stop, on: broker-1, for: 0.134s}  # start
+  - {at: 28.340s, fault: stop, on: broker-4, for: 0.151s}  # start
+  - {at: 31.389s, fault: stop, on: broker-2, for: 2.932s}
+  - {at: 33.867s, fault: stop, on: node-4, for: 3.881s}
+  - {at: 34.271s, fault: stop, on: broker-2, for: 0.139s}  # start
+  - {at: 37.701s, fault: stop, on: broker-4, for: 0.138s}  # start
+  - {at: 38.776s, fault: stop, on: node-1, for: 1.666s}
+  - {at: 39.346s, fault: stop, on: node-2, for: 3.933s}
+  - {at: 39.909s, fault: stop, on: lab/a, for: 1.738s}
+  - {at: 40.393s, fault: stop, on: broker-1, for: 0.127s}  # start
+  - {at: 41.598s, fault: stop, on: broker-0, for: 0.140s}  # start
+  - {at: 41.598s, fault: stop, on: broker-3, for: 0.147s}  # start
+  - {at: 43.230s, fault: stop, on: broker-2, for: 0.169s}  # start
+  - {at: 46.279s, fault: planned-stop, on: broker-2, for: 3.246s}
+  - {at: 49.475s, fault: stop, on: broker-2, for: 0.200s}  # start
+  - {at: 52.525s, fault: pause, on: broker-0, for: 1.894s}
+  - {at: 57.418s, fault: cut, on: node-0, for: 3.061s}
+  - {at: 57.762s, fault: stop, on: broker-1, for: 2.954s}
+  - {at: 60.114s, fault: stop, on: node-2, for: 2.889s}
+  - {at: 60.666s, fault: stop, on: broker-1, for: 0.177s}  # start
+  - {at: 62.020s, fault: stop, on: broker-4, for: 3.543s}
+  - {at: 62.954s, fault: stop, on: broker-2, for: 0.171s}  # start
+  - {at: 65.514s, fault: stop, on: broker-4, for: 0.170s}  # start
+  - {at: 65.630s, fault: pause, on: broker-2, for: 1.507s}
+  - {at: 69.211s, fault: cut, on: node-0, for: 3.900s}
+  - {at: 70.290s, fault: planned-stop, on: broker-1, for: 3.563s}
+  - {at: 73.804s, fault: stop, on: broker-1, for: 0.199s}  # start
+  - {at: 75.928s, fault: cut, on: node-4, for: 2.638s}
+  - {at: 81.370s, fault: pause, on: broker-4, for: 1.891s}
+  - {at: 85.703s, fault: pause, on: broker-0, for: 3.215s}
+  - {at: 87.032s, fault: cut, on: node-3, for: 1.609s}
+  - {at: 91.575s, fault: stop, on: broker-2, for: 2.479s}
+  - {at: 93.615s, fault: stop, on: node-3, for: 3.100s}
+  - {at: 94.004s, fault: stop, on: broker-2, for: 0.150s}  # start
+  - {at: 96.621s, fault: pause, on: broker-1, for: 3.380s}
+  - {at: 96.666s, fault: stop, on: broker-3, for: 0.158s}  # start
+  - {at: 103.000s, fault: stop, on: node-4, for: 3.042s}
+  - {at: 105.992s, fault: stop, on: broker-4, for: 0.191s}  # start
+  - {at: 107.205s, fault: pause, on: broker-4, for: 2.558s}
+  - {at: 107.955s, fault: stop, on: node-2, for: 2.792s}
+  - {at: 110.698s, fault: stop, on: broker-2, for: 0.155s}  # start
+  - {at: 113.747s, fault: pause, on: broker-2, for: 2.436s}
+  - {at: 113.850s, fault: pause, on: broker-1, for: 2.487s}
+  - {at: 115.040s, fault: cut, on: node-0, for: 2.066s}
+  - {at: 120.107s, fault: stop, on: node-3, for: 2.985s}
+  - {at: 123.043s, fault: stop, on: broker-3, for: 0.176s}  # start
+  - {at: 123.817s, fault: stop, on: node-1, for: 1.857s}
+  - {at: 125.625s, fault: stop, on: broker-1, for: 0.180s}  # start
+  - {at: 128.674s, fault: stop, on: lab/c, for: 1.630s}
+  - {at: 130.255s, fault: stop, on: broker-2, for: 0.201s}  # start
+  - {at: 133.304s, fault: stop, on: lab/b, for: 3.163s}
+  - {at: 136.420s, fault: stop, on: broker-1, for: 0.182s}  # start
+  - {at: 136.420s, fault: stop, on: broker-4, for: 0.174s}  # start
+  - {at: 137.375s, fault: planned-stop, on: broker-3, for: 3.996s}
+  - {at: 141.322s, fault: stop, on: broker-3, for: 0.185s}  # start
+  - {at: 142.962s, fault: stop, on: node-0, for: 1.968s}
+  - {at: 144.882s, fault: stop, on: broker-0, for: 0.129s}  # start
+  - {at: 147.406s, fault: pause, on: broker-2, for: 2.476s}
+  - {at: 151.596s, fault: cut, on: node-4, for: 2.237s}
+  - {at: 156.833s, fault: stop, on: lab/b, for: 2.120s}
+  - {at: 158.905s, fault: stop, on: broker-1, for: 0.178s}  # start
+  - {at: 158.906s, fault: stop, on: broker-4, for: 0.166s}  # start
+  - {at: 161.954s, fault: stop, on: broker-4, for: 1.614s}
+  - {at: 163.518s, fault: stop, on: broker-4, for: 0.186s}  # start
+  - {at: 165.162s, fault: planned-stop, on: broker-4, for: 1.672s}
+  - {at: 166.785s, fault: stop, on: broker-4, for: 0.205s}  # start
+  - {at: 169.834s, fault: stop, on: lab/c, for: 3.387s}
+  - {at: 173.057s, fault: cut, on: node-1, for: 3.269s}
+  - {at: 173.172s, fault: stop, on: broker-2, for: 0.176s}  # start
+  - {at: 178.205s, fault: stop, on: broker-0, for: 1.941s}
+  - {at: 180.097s, fault: stop, on: broker-0, for: 0.201s}  # start
+  - {at: 183.147s, fault: stop, on: broker-1, for: 2.525s}
+  - {at: 185.622s, fault: stop, on: broker-1, for: 0.199s}  # start
+  - {at: 188.672s, fault: cut, on: node-4, for: 2.810s}
+  - {at: 188.862s, fault: pause, on: broker-2, for: 2.128s}
+  - {at: 189.279s, fault: planned-stop, on: broker-0, for: 3.247s}
+  - {at: 190.841s, fault: stop, on: node-3, for: 1.898s}
+  - {at: 192.477s, fault: stop, on: broker-0, for: 0.194s}  # start
+  - {at: 192.691s, fault: stop, on: broker-3, for: 0.196s}  # start
+  - {at: 195.739s, fault: stop, on: broker-2, for: 1.561s}
+  - {at: 197.251s, fault: stop, on: broker-2, for: 0.172s}  # start
+  - {at: 198.960s, fault: stop, on: broker-3, for: 1.615s}
+  - {at: 200.525s, fault: stop, on: broker-3, for: 0.172s}  # start
+  - {at: 202.781s, fault: cut, on: node-0, for: 3.742s}
+  - {at: 205.017s, fault: pause, on: broker-4, for: 3.372s}
+  - {at: 205.776s, fault: stop, on: node-3, for: 2.465s}
+  - {at: 206.421s, fault: cut, on: node-2, for: 1.909s}
+  - {at: 208.192s, fault: stop, on: broker-3, for: 0.150s}  # start
+  - {at: 209.547s, fault: stop, on: broker-1, for: 1.548s}
+  - {at: 210.100s, fault: planned-stop, on: broker-3, for: 1.660s}
+  - {at: 211.046s, fault: stop, on: broker-1, for: 0.450s}  # start
+  - {at: 211.711s, fault: stop, on: broker-3, for: 0.199s}  # start
+  - {at: 213.994s, fault: cut, on: lab/c, for: 2.939s}
+  - {at: 219.486s, fault: stop, on: broker-4, for: 1.620s}
+  - {at: 221.056s, fault: stop, on: broker-4, for: 0.252s}  # start
+  - {at: 221.734s, fault: cut, on: lab/a, for: 2.558s}
+  - {at: 227.292s, fault: stop, on: broker-4, for: 3.689s}
+  - {at: 230.075s, fault: stop, on: node-2, for: 3.562s}
+  - {at: 230.669s, fault: pause, on: broker-3, for: 3.213s}
+  - {at: 230.933s, fault: stop, on: broker-4, for: 0.227s}  # start
+  - {at: 233.587s, fault: stop, on: broker-2, for: 0.184s}  # start
+  - {at: 236.882s, fault: stop, on: broker-2, for: 2.218s}
+  - {at: 238.175s, fault: cut, on: node-0, for: 3.932s}
+  - {at: 239.051s, fault: stop, on: broker-2, for: 0.202s}  # start
+  - {at: 245.107s, fault: cut, on: node-2, for: 3.856s}
+  - {at: 246.961s, fault: cut, on: lab/b, for: 2.942s}
+  - {at: 250.826s, fault: stop, on: broker-2, for: 2.680s}
+  - {at: 250.908s, fault: cut, on: node-1, for: 2.855s}
+  - {at: 251.451s, fault: planned-stop, on: broker-4, for: 1.853s}
+  - {at: 252.701s, fault: pause, on: broker-3, for: 2.887s}
+  - {at: 253.255s, fault: stop, on: broker-4, for: 0.200s}  # start
+  - {at: 253.456s, fault: stop, on: broker-2, for: 0.198s}  # start
+  - {at: 258.588s, fault: pause, on: broker-3, for: 3.273s}
+  - {at: 260.110s, fault: stop, on: node-0, for: 3.624s}
+  - {at: 263.685s, fault: stop, on: broker-0, for: 0.167s}  # start
+  - {at: 266.669s, fault: cut, on: lab/a, for: 2.165s}
+  - {at: 269.973s, fault: stop, on: node-2, for: 3.496s}
+  - {at: 273.421s, fault: stop, on: broker-2, for: 0.220s}  # start
+  - {at: 274.303s, fault: stop, on: broker-4, for: 3.080s}
+  - {at: 276.088s, fault: stop, on: node-1, for: 3.503s}
+  - {at: 277.334s, fault: stop, on: broker-4, for: 0.191s}  # start
+  - {at: 279.543s, fault: stop, on: broker-1, for: 0.227s}  # start
+  - {at: 282.591s, fault: stop, on: node-2, for: 2.439s}
+  - {at: 284.981s, fault: stop, on: broker-2, for: 0.206s}  # start
+  - {at: 285.324s, fault: pause, on: broker-4, for: 2.329s}
+  - {at: 286.126s, fault: stop, on: node-1, for: 1.772s}
+  - {at: 287.850s, fault: stop, on: broker-1, for: 0.210s}  # start
+  - {at: 290.899s, fault: stop, on: node-4, for: 2.831s}
+  - {at: 293.680s, fault: stop, on: broker-4, for: 0.167s}  # start
+  - {at: 296.729s, fault: planned-stop, on: broker-3, for: 3.378s}
+  - {at: 300.058s, fault: stop, on: broker-3, for: 0.181s}  # start
+  - {at: 303.107s, fault: stop, on: node-2, for: 2.671s}
+  - {at: 305.728s, fault: stop, on: broker-2, for: 0.172s}  # start
+  - {at: 308.777s, fault: stop, on: broker-0, for: 1.933s}
+  - {at: 310.313s, fault: stop, on: broker-4, for: 1.706s}
+  - {at: 310.662s, fault: stop, on: broker-0, for: 0.210s}  # start
+  - {at: 311.970s, fault: stop, on: broker-4, for: 0.266s}  # start
+  - {at: 315.019s, fault: stop, on: node-2, for: 2.463s}
+  - {at: 317.432s, fault: stop, on: broker-2, for: 0.139s}  # start
+  - {at: 320.482s, fault: stop, on: lab/b, for: 3.938s}
+  - {at: 323.630s, fault: planned-stop, on: broker-3, for: 3.835s}
+  - {at: 324.371s, fault: stop, on: broker-1, for: 0.170s}  # start
+  - {at: 324.371s, fault: stop, on: broker-4, for: 0.248s}  # start
+  - {at: 325.742s, fault: planned-stop, on: broker-1, for: 3.194s}
+  - {at: 327.416s, fault: stop, on: broker-3, for: 0.169s}  # start
+  - {at: 328.886s, fault: stop, on: broker-1, for: 0.173s}  # start
+  - {at: 329.677s, fault: stop, on: node-2, for: 2.476s}
+  - {at: 332.105s, fault: stop, on: broker-2, for: 0.192s}  # start
+  - {at: 335.153s, fault: stop, on: node-2, for: 3.165s}
+  - {at: 338.234s, fault: stop, on: node-3, for: 1.686s}
+  - {at: 338.270s, fault: stop, on: broker-2, for: 0.144s}  # start
+  - {at: 339.871s, fault: stop, on: broker-3, for: 0.208s}  # start
+  - {at: 342.920s, fault: pause, on: broker-3, for: 2.837s}
+  - {at: 348.757s, fault: planned-stop, on: broker-0, for: 3.248s}
+  - {at: 351.243s, fault: stop, on: broker-3, for: 2.150s}
+  - {at: 351.957s, fault: stop, on: broker-0, for: 0.172s}  # start
+  - {at: 353.344s, fault: stop, on: broker-3, for: 0.159s}  # start
+  - {at: 356.393s, fault: stop, on: node-4, for: 1.674s}
+  - {at: 358.019s, fault: stop, on: broker-4, for: 0.257s}  # start
+  - {at: 361.067s, fault: cut, on: node-1, for: 2.043s}
+  - {at: 366.111s, fault: cut, on: node-1, for: 2.361s}
+  - {at: 371.471s, fault: stop, on: node-4, for: 1.663s}
+  - {at: 373.078s, fault: planned-stop, on: broker-0, for: 3.610s}
+  - {at: 373.086s, fault: stop, on: broker-4, for: 0.221s}  # start
+  - {at: 376.639s, fault: stop, on: broker-0, for: 0.200s}  # start
+  - {at: 376.877s, fault: stop, on: lab/b, for: 3.984s}
+  - {at: 379.956s, fault: cut, on: lab/c, for: 1.582s}
+  - {at: 380.812s, fault: stop, on: broker-1, for: 0.243s}  # start
+  - {at: 380.812s, fault: stop, on: broker-4, for: 0.157s}  # start
+  - {at: 384.538s, fault: stop, on: node-4, for: 2.191s}
+  - {at: 386.680s, fault: stop, on: broker-4, for: 0.181s}  # start
+  - {at: 387.683s, fault: stop, on: broker-2, for: 3.392s}
+  - {at: 391.027s, fault: stop, on: broker-2, for: 0.207s}  # start
+  - {at: 394.075s, fault: stop, on: lab/a, for: 1.924s}
+  - {at: 395.950s, fault: stop, on: broker-0, for: 0.182s}  # start
+  - {at: 395.950s, fault: stop, on: broker-3, for: 0.162s}  # start
+  - {at: 398.354s, fault: stop, on: broker-0, for: 3.265s}
+  - {at: 398.647s, fault: cut, on: node-3, for: 2.793s}
+  - {at: 401.570s, fault: stop, on: broker-0, for: 0.155s}  # start
+  - {at: 404.619s, fault: cut, on: node-4, for: 2.317s}
+  - {at: 408.136s, fault: stop, on: node-3, for: 2.940s}
+  - {at: 411.027s, fault: stop, on: broker-3, for: 0.147s}  # start
+  - {at: 411.173s, fault: stop, on: broker-1, for: 2.442s}
+  - {at: 411.217s, fault: planned-stop, on: broker-2, for: 2.479s}
+  - {at: 412.774s, fault: pause, on: broker-4, for: 2.657s}
+  - {at: 413.566s, fault: stop, on: broker-1, for: 0.158s}  # start
+  - {at: 413.647s, fault: stop, on: broker-2, for: 0.172s}  # start
+  - {at: 416.210s, fault: stop, on: lab/a, for: 3.987s}
+  - {at: 416.576s, fault: cut, on: lab/c, for: 3.488s}
+  - {at: 420.148s, fault: stop, on: broker-0, for: 0.150s}  # start
+  - {at: 420.148s, fault: stop, on: broker-3, for: 0.147s}  # start
+  - {at: 421.357s, fault: planned-stop, on: broker-0, for: 1.556s}
+  - {at: 422.758s, fault: cut, on: node-4, for: 2.467s}
+  - {at: 422.864s, fault: stop, on: broker-0, for: 0.156s}  # start
+  - {at: 428.225s, fault: stop, on: broker-2, for: 3.641s}
+  - {at: 430.002s, fault: pause, on: broker-1, for: 3.248s}
+  - {at: 431.818s, fault: stop, on: broker-2, for: 0.169s}  # start
+  - {at: 436.250s, fault: stop, on: lab/a, for: 3.770s}
+  - {at: 439.804s, fault: stop, on: node-1, for: 2.208s}
+  - {at: 439.971s, fault: stop, on: broker-0, for: 0.182s}  # start
+  - {at: 439.971s, fault: stop, on: broker-3, for: 0.167s}  # start
+  - {at: 441.962s, fault: stop, on: broker-1, for: 0.174s}  # start
+  - {at: 445.012s, fault: stop, on: lab/b, for: 2.707s}
+  - {at: 447.670s, fault: stop, on: broker-1, for: 0.153s}  # start
+  - {at: 447.670s, fault: stop, on: broker-4, for: 0.149s}  # start
+  - {at: 450.719s, fault: stop, on: broker-3, for: 2.789s}
+  - {at: 452.262s, fault: stop, on: broker-2, for: 2.375s}
+  - {at: 453.458s, fault: stop, on: broker-3, for: 0.169s}  # start
+  - {at: 454.587s, fault: stop, on: broker-2, for: 0.162s}  # start
+  - {at: 457.637s, fault: stop, on: broker-4, for: 1.605s}
+  - {at: 458.970s, fault: stop, on: node-2, for: 1.688s}
+  - {at: 459.193s, fault: stop, on: broker-4, for: 0.178s}  # start
+  - {at: 460.610s, fault: stop, on: broker-2, for: 0.148s}  # start
+  - {at: 463.658s, fault: stop, on: node-0, for: 2.656s}
+  - {at: 465.880s, fault: cut, on: lab/c, for: 1.947s}
+  - {at: 466.265s, fault: stop, on: broker-0, for: 0.159s}  # start
+  - {at: 467.033s, fault: stop, on: node-3, for: 2.302s}
+  - {at: 469.286s, fault: stop, on: broker-3, for: 0.171s}  # start
+  - {at: 472.335s, fault: stop, on: lab/a, for: 3.693s}
+  - {at: 475.481s, fault: stop, on: node-1, for: 2.967s}
+  - {at: 475.663s, fault: pause, on: broker-2, for: 1.549s}
+  - {at: 475.979s, fault: stop, on: broker-0, for: 0.193s}  # start
+  - {at: 475.979s, fault: stop, on: broker-3, for: 0.158s}  # start
+  - {at: 478.399s, fault: stop, on: broker-1, for: 0.237s}  # start
+  - {at: 478.994s, fault: stop, on: lab/c, for: 1.577s}
+  - {at: 480.522s, fault: stop, on: broker-2, for: 0.199s}  # start
+  - {at: 483.571s, fault: cut, on: node-2, for: 2.530s}
+  - {at: 483.577s, fault: stop, on: node-0, for: 2.548s}
+  - {at: 486.076s, fault: stop, on: broker-0, for: 0.192s}  # start
+  - {at: 489.125s, fault: stop, on: broker-3, for: 3.856s}
+  - {at: 492.932s, fault: stop, on: broker-3, for: 0.238s}  # start
+  - {at: 494.674s, fault: cut, on: node-0, for: 3.259s}
+  - {at: 500.933s, fault: stop, on: broker-1, for: 3.163s}
+  - {at: 502.487s, fault: cut, on: node-3, for: 1.596s}
+  - {at: 504.047s, fault: stop, on: broker-1, for: 0.156s}  # start
+  - {at: 507.096s, fault: pause, on: broker-3, for: 2.652s}
+  - {at: 509.814s, fault: stop, on: broker-2, for: 1.733s}
+  - {at: 511.497s, fault: stop, on: broker-2, for: 0.229s}  # start
+  - {at: 513.879s, fault: pause, on: broker-4, for: 3.243s}
+  - {at: 520.122s, fault: planned-stop, on: broker-3, for: 2.613s}
+  - {at: 522.686s, fault: stop, on: broker-3, for: 0.217s}  # start
+  - {at: 525.736s, fault: stop, on: lab/c, for: 3.518s}
+  - {at: 528.985s, fault: stop, on: broker-0, for: 3.140s}
+  - {at: 529.205s, fault: stop, on: broker-2, for: 0.199s}  # start
+  - {at: 532.076s, fault: stop, on: broker-0, for: 0.256s}  # start
+  - {at: 535.126s, fault: stop, on: node-3, for: 3.411s}
+  - {at: 538.125s, fault: stop, on: broker-1, for: 1.753s}
+  - {at: 538.487s, fault: stop, on: broker-3, for: 0.289s}  # start
+  - {at: 538.707s, fault: pause, on: broker-0, for: 3.449s}
+  - {at: 539.829s, fault: stop, on: broker-1, for: 0.303s}  # start
+  - {at: 545.155s, fault: planned-stop, on: broker-2, for: 3.898s}
+  - {at: 549.004s, fault: stop, on: broker-2, for: 0.218s}  # start
+  - {at: 549.113s, fault: stop, on: node-3, for: 3.021s}
+  - {at: 551.080s, fault: stop, on: lab/b, for: 2.928s}
+  - {at: 552.086s, fault: stop, on: broker-3, for: 0.233s}  # start
+  - {at: 553.961s, fault: stop, on: broker-1, for: 0.349s}  # start
+  - {at: 553.961s, fault: stop, on: broker-4, for: 0.298s}  # start
+  - {at: 557.008s, fault: planned-stop, on: broker-3, for: 1.586s}
+  - {at: 558.544s, fault: stop, on: broker-3, for: 0.200s}  # start
+  - {at: 561.339s, fault: stop, on: broker-1, for: 3.875s}
+  - {at: 562.006s, fault: stop, on: node-0, for: 1.819s}
+  - {at: 563.776s, fault: stop, on: broker-0, for: 0.225s}  # start
+  - {at: 565.165s, fault: stop, on: broker-1, for: 0.194s}  # start
+  - {at: 568.215s, fault: stop, on: node-4, for: 3.101s}
+  - {at: 570.031s, fault: stop, on: broker-1, for: 2.804s}
+  - {at: 570.296s, fault: stop, on: broker-2, for: 2.107s}
+  - {at: 571.266s, fault: stop, on: broker-4, for: 0.187s}  # start
+  - {at: 572.354s, fault: stop, on: broker-2, for: 0.200s}  # start
+  - {at: 572.786s, fault: stop, on: broker-1, for: 0.189s}  # start
+  - {at: 575.836s, fault: pause, on: broker-1, for: 2.341s}
+  - {at: 577.450s, fault: cut, on: node-4, for: 2.909s}
+  - {at: 583.359s, fault: pause, on: broker-2, for: 3.499s}
+  - {at: 589.858s, fault: stop, on: node-3, for: 2.968s}
+  - {at: 592.776s, fault: stop, on: broker-3, for: 0.185s}  # start
+  - {at: 594.504s, fault: cut, on: node-3, for: 2.512s}
+  - {at: 596.627s, fault: stop, on: node-4, for: 3.890s}
+  - {at: 599.432s, fault: pause, on: broker-3, for: 3.423s}
+  - {at: 599.824s, fault: stop, on: node-1, for: 1.705s}
+  - {at: 600.468s, fault: stop, on: broker-4, for: 0.241s}  # start
+  - {at: 601.481s, fault: stop, on: broker-1, for: 0.224s}  # start
+  - {at: 604.724s, fault: cut, on: node-2, for: 1.688s}
+  - {at: 606.528s, fault: pause, on: broker-1, for: 2.502s}
+  - {at: 607.685s, fault: stop, on: node-4, for: 2.896s}
+  - {at: 609.335s, fault: stop, on: node-2, for: 1.892s}
+  - {at: 610.532s, fault: stop, on: broker-4, for: 0.206s}  # start
+  - {at: 611.178s, fault: stop, on: broker-2, for: 0.208s}  # start
+  - {at: 612.091s, fault: stop, on: node-3, for: 1.894s}
+  - {at: 613.530s, fault: cut, on: node-0, for: 3.755s}
+  - {at: 613.936s, fault: stop, on: broker-3, for: 0.248s}  # start
+  - {at: 619.296s, fault: stop, on: node-3, for: 3.396s}
+  - {at: 619.401s, fault: stop, on: node-0, for: 1.894s}
+  - {at: 621.245s, fault: stop, on: broker-0, for: 0.174s}  # start
+  - {at: 622.643s, fault: stop, on: broker-3, for: 0.204s}  # start
+  - {at: 623.744s, fault: stop, on: broker-4, for: 3.083s}
+  - {at: 625.839s, fault: stop, on: lab/c, for: 2.960s}
+  - {at: 626.777s, fault: stop, on: broker-4, for: 0.221s}  # start
+  - {at: 628.750s, fault: stop, on: broker-2, for: 0.172s}  # start
+  - {at: 629.637s, fault: pause, on: broker-0, for: 3.941s}
+  - {at: 636.578s, fault: planned-stop, on: broker-1, for: 3.378s}
+  - {at: 639.808s, fault: stop, on: broker-0, for: 2.101s}
+  - {at: 639.907s, fault: stop, on: broker-1, for: 0.384s}  # start
+  - {at: 641.859s, fault: stop, on: broker-0, for: 0.239s}  # start
+  - {at: 644.909s, fault: pause, on: broker-4, for: 2.507s}
+  - {at: 647.976s, fault: stop, on: broker-3, for: 2.019s}
+  - {at: 649.946s, fault: stop, on: broker-3, for: 0.297s}  # start
+  - {at: 652.995s, fault: stop, on: broker-0, for: 2.793s}
+  - {at: 655.739s, fault: stop, on: broker-0, for: 0.270s}  # start
+  - {at: 656.264s, fault: stop, on: lab/b, for: 3.353s}
+  - {at: 659.569s, fault: stop, on: broker-1, for: 0.215s}  # start
+  - {at: 659.569s, fault: stop, on: broker-4, for: 0.190s}  # start
+  - {at: 662.617s, fault: stop, on: broker-4, for: 2.478s}
+  - {at: 665.046s, fault: stop, on: broker-4, for: 0.258s}  # start
+  - {at: 666.180s, fault: stop, on: broker-1, for: 1.507s}
+  - {at: 666.384s, fault: stop, on: node-2, for: 2.083s}
+  - {at: 667.639s, fault: stop, on: broker-1, for: 0.268s}  # start
+  - {at: 668.417s, fault: stop, on: broker-2, for: 0.194s}  # start
+  - {at: 671.446s, fault: stop, on: broker-0, for: 3.531s}
+  - {at: 674.804s, fault: stop, on: node-3, for: 1.508s}
+  - {at: 674.928s, fault: stop, on: broker-0, for: 0.311s}  # start
+  - {at: 676.265s, fault: stop, on: broker-3, for: 0.221s}  # start
+  - {at: 677.787s, fault: stop, on: node-0, for: 3.256s}
+  - {at: 680.995s, fault: stop, on: broker-0, for: 0.240s}  # start
+  - {at: 684.043s, fault: stop, on: broker-4, for: 2.340s}
+  - {at: 686.334s, fault: stop, on: broker-4, for: 0.260s}  # start
+  - {at: 689.383s, fault: cut, on: node-1, for: 2.983s}
+  - {at: 694.716s, fault: stop, on: broker-2, for: 2.522s}
+  - {at: 697.189s, fault: stop, on: broker-2, for: 0.231s}  # start
+  - {at: 700.238s, fault: cut, on: node-4, for: 3.337s}
+  - {at: 702.675s, fault: stop, on: lab/c, for: 2.188s}
+  - {at: 704.815s, fault: stop, on: broker-2, for: 0.241s}  # start
+  - {at: 707.863s, fault: cut, on: node-0, for: 2.399s}
+  - {at: 708.546s, fault: pause, on: broker-4, for: 3.391s}
+  - {at: 714.937s, fault: cut, on: node-2, for: 2.776s}
+  - {at: 717.620s, fault: pause, on: broker-1, for: 1.794s}
+  - {at: 722.414s, fault: stop, on: broker-2, for: 3.175s}
+  - {at: 724.655s, fault: stop, on: node-3, for: 2.166s}
+  - {at: 725.540s, fault: stop, on: broker-2, for: 0.314s}  # start
+  - {at: 726.773s, fault: stop, on: broker-3, for: 0.380s}  # start
+  - {at: 729.609s, fault: cut, on: node-4, for: 3.494s}
+  - {at: 732.545s, fault: planned-stop, on: broker-1, for: 3.087s}
+  - {at: 735.582s, fault: stop, on: broker-1, for: 0.261s}  # start
+  - {at: 737.700s, fault: stop, on: node-2, for: 2.816s}
+  - {at: 740.087s, fault: cut, on: node-4, for: 1.905s}
+  - {at: 740.468s, fault: stop, on: broker-2, for: 0.322s}  # start
+  - {at: 744.992s, fault: stop, on: lab/b, for: 2.014s}
+  - {at: 746.957s, fault: stop, on: broker-1, for: 0.492s}  # start
+  - {at: 746.958s, fault: stop, on: broker-4, for: 0.356s}  # start
+  - {at: 748.344s, fault: stop, on: broker-1, for: 3.130s}
+  - {at: 751.425s, fault: stop, on: broker-1, for: 0.361s}  # start
+  - {at: 751.747s, fault: stop, on: broker-4, for: 2.067s}
+  - {at: 753.765s, fault: stop, on: broker-4, for: 0.420s}  # start
+  - {at: 756.814s, fault: planned-stop, on: broker-4, for: 2.308s}
+  - {at: 759.073s, fault: stop, on: broker-4, for: 0.537s}  # start
+  - {at: 762.000s, fault: cut, on: node-3, for: 2.421s}
+  - {at: 767.421s, fault: stop, on: broker-3, for: 2.247s}
+  - {at: 769.224s, fault: stop, on: node-2, for: 3.660s}
+  - {at: 769.619s, fault: stop, on: broker-3, for: 0.432s}  # start
+  - {at: 770.133s, fault: stop, on: node-0, for: 3.680s}
+  - {at: 772.835s, fault: stop, on: broker-2, for: 0.453s}  # start
+  - {at: 773.765s, fault: stop, on: broker-0, for: 0.374s}  # start
+  - {at: 776.813s, fault: planned-stop, on: broker-0, for: 2.451s}
+  - {at: 777.281s, fault: cut, on: node-1, for: 1.971s}
+  - {at: 779.215s, fault: stop, on: broker-0, for: 0.334s}  # start
+  - {at: 779.782s, fault: stop, on: broker-2, for: 2.176s}
+  - {at: 781.909s, fault: stop, on: broker-2, for: 0.364s}  # start
+  - {at: 783.374s, fault: stop, on: node-4, for: 1.604s}
+  - {at: 783.962s, fault: stop, on: node-1, for: 2.909s}
+  - {at: 784.929s, fault: stop, on: broker-4, for: 0.606s}  # start
+  - {at: 786.822s, fault: stop, on: broker-1, for: 0.267s}  # start
+  - {at: 788.187s, fault: stop, on: node-2, for: 3.341s}
+  - {at: 791.479s, fault: stop, on: broker-2, for: 0.382s}  # start
+  - {at: 794.527s, fault: stop, on: broker-3, for: 2.429s}
+  - {at: 796.070s, fault: stop, on: node-4, for: 2.031s}
+  - {at: 796.908s, fault: stop, on: broker-3, for: 0.265s}  # start
+  - {at: 798.052s, fault: stop, on: broker-4, for: 0.404s}  # start
+  - {at: 799.184s, fault: stop, on: node-2, for: 3.269s}
+  - {at: 800.620s, fault: stop, on: broker-0, for: 3.892s}
+  - {at: 802.404s, fault: stop, on: broker-2, for: 0.271s}  # start
+  - {at: 803.817s, fault: cut, on: node-1, for: 1.892s}
+  - {at: 804.462s, fault: stop, on: broker-0, for: 0.299s}  # start
+  - {at: 804.790s, fault: pause, on: broker-3, for: 2.646s}
+  - {at: 807.573s, fault: cut, on: node-2, for: 3.064s}
+  - {at: 808.786s, fault: stop, on: broker-0, for: 2.861s}
+  - {at: 811.599s, fault: stop, on: broker-0, for: 0.360s}  # start
+  - {at: 814.648s, fault: stop, on: broker-1, for: 2.738s}
+  - {at: 814.732s, fault: stop, on: broker-2, for: 3.140s}
+  - {at: 815.900s, fault: pause, on: broker-0, for: 2.064s}
+  - {at: 817.337s, fault: stop, on: broker-1, for: 0.265s}  # start
+  - {at: 817.823s, fault: stop, on: broker-2, for: 0.230s}  # start
+  - {at: 820.964s, fault: planned-stop, on: broker-0, for: 2.706s}
+  - {at: 823.622s, fault: stop, on: broker-0, for: 0.304s}  # start
+  - {at: 826.671s, fault: stop, on: node-0, for: 2.042s}
+  - {at: 828.664s, fault: stop, on: broker-0, for: 0.227s}  # start
+  - {at: 831.713s, fault: pause, on: broker-2, for: 1.824s}
+  - {at: 834.232s, fault: stop, on: lab/b, for: 3.847s}
+  - {at: 835.955s, fault: stop, on: lab/c, for: 3.883s}
+  - {at: 838.030s, fault: stop, on: broker-1, for: 0.330s}  # start
+  - {at: 838.030s, fault: stop, on: broker-4, for: 0.217s}  # start
+  - {at: 839.788s, fault: stop, on: broker-2, for: 0.382s}  # start
+  - {at: 841.428s, fault: stop, on: node-1, for: 2.497s}
+  - {at: 843.228s, fault: stop, on: node-0, for: 2.235s}
+  - {at: 843.877s, fault: stop, on: broker-1, for: 0.247s}  # start
+  - {at: 845.414s, fault: stop, on: broker-0, for: 0.232s}  # start
+  - {at: 848.462s, fault: planned-stop, on: broker-0, for: 2.629s}
+  - {at: 851.042s, fault: stop, on: broker-0, for: 0.252s}  # start
+  - {at: 851.161s, fault: stop, on: node-1, for: 2.835s}
+  - {at: 853.948s, fault: stop, on: broker-1, for: 0.227s}  # start
+  - {at: 856.996s, fault: stop, on: broker-4, for: 2.515s}
+  - {at: 859.462s, fault: stop, on: broker-4, for: 0.334s}  # start
+  - {at: 859.650s, fault: cut, on: node-2, for: 2.329s}
+  - {at: 860.747s, fault: stop, on: broker-3, for: 2.407s}
+  - {at: 860.748s, fault: cut, on: node-0, for: 1.846s}
+  - {at: 863.104s, fault: stop, on: broker-3, for: 0.245s}  # start
+  - {at: 866.153s, fault: stop, on: node-1, for: 3.591s}
+  - {at: 867.370s, fault: stop, on: node-2, for: 3.905s}
+  - {at: 869.696s, fault: stop, on: broker-1, for: 0.270s}  # start
+  - {at: 871.225s, fault: stop, on: broker-2, for: 0.321s}  # start
+  - {at: 872.790s, fault: stop, on: broker-1, for: 2.800s}
+  - {at: 875.542s, fault: stop, on: broker-1, for: 0.229s}  # start
+  - {at: 878.591s, fault: cut, on: node-0, for: 2.981s}
+  - {at: 879.548s, fault: stop, on: node-2, for: 3.979s}
+  - {at: 883.478s, fault: stop, on: broker-2, for: 0.279s}  # start
+  - {at: 885.724s, fault: planned-stop, on: broker-3, for: 1.754s}
+  - {at: 886.227s, fault: pause, on: broker-2, for: 2.995s}
+  - {at: 887.429s, fault: stop, on: broker-3, for: 0.207s}  # start
+  - {at: 890.781s, fault: stop, on: lab/b, for: 1.974s}
+  - {at: 892.706s, fault: stop, on: broker-1, for: 0.213s}  # start
+  - {at: 892.706s, fault: stop, on: broker-4, for: 0.327s}  # start
+  - {at: 895.755s, fault: stop, on: broker-4, for: 1.731s}
+  - {at: 897.437s, fault: stop, on: broker-4, for: 0.254s}  # start
+  - {at: 900.486s, fault: cut, on: node-3, for: 3.411s}
+  - {at: 903.066s, fault: pause, on: broker-2, for: 1.788s}
+  - {at: 907.854s, fault: pause, on: broker-0, for: 3.645s}
+  - {at: 914.499s, fault: stop, on: broker-3, for: 2.890s}
+  - {at: 917.340s, fault: stop, on: broker-3, for: 0.229s}  # start
+  - {at: 920.389s, fault: stop, on: lab/b, for: 2.097s}
+  - {at: 922.437s, fault: stop, on: broker-1, for: 0.335s}  # start
+  - {at: 922.437s, fault: stop, on: broker-4, for: 0.353s}  # start
+  - {at: 925.485s, fault: stop, on: broker-0, for: 1.646s}
+  - {at: 927.082s, fault: stop, on: broker-0, for: 0.452s}  # start
+  - {at: 929.363s, fault: cut, on: node-2, for: 2.988s}
+  - {at: 930.602s, fault: pause, on: broker-3, for: 1.717s}
+  - {at: 935.351s, fault: stop, on: lab/c, for: 3.069s}
+  - {at: 938.371s, fault: stop, on: broker-2, for: 0.352s}  # start
+  - {at: 940.561s, fault: stop, on: broker-0, for: 3.744s}
+  - {at: 944.255s, fault: stop, on: broker-0, for: 0.389s}  # start
+  - {at: 945.175s, fault: pause, on: broker-4, for: 1.973s}
+  - {at: 948.669s, fault: cut, on: node-3, for: 1.868s}
+  - {at: 948.815s, fault: stop, on: broker-0, for: 3.178s}
+  - {at: 951.898s, fault: cut, on: node-3, for: 2.816s}
+  - {at: 951.944s, fault: stop, on: broker-0, for: 0.433s}  # start
+  - {at: 957.714s, fault: stop, on: lab/c, for: 1.585s}
+  - {at: 957.854s, fault: pause, on: broker-3, for: 2.649s}
+  - {at: 959.249s, fault: stop, on: broker-2, for: 0.407s}  # start
+  - {at: 963.503s, fault: cut, on: node-2, for: 3.579s}
+  - {at: 968.189s, fault: planned-stop, on: broker-3, for: 1.695s}
+  - {at: 969.835s, fault: stop, on: broker-3, for: 0.394s}  # start
+  - {at: 972.884s, fault: cut, on: node-2, for: 2.615s}
+  - {at: 975.609s, fault: planned-stop, on: broker-0, for: 2.789s}
+  - {at: 978.349s, fault: stop, on: broker-0, for: 0.368s}  # start
+  - {at: 980.943s, fault: stop, on: node-1, for: 3.436s}
+  - {at: 984.331s, fault: stop, on: broker-1, for: 0.326s}  # start
+  - {at: 986.687s, fault: pause, on: broker-0, for: 1.698s}
+  - {at: 989.524s, fault: stop, on: node-4, for: 3.237s}
+  - {at: 991.492s, fault: cut, on: lab/a, for: 1.507s}
+  - {at: 992.711s, fault: stop, on: broker-4, for: 0.411s}  # start
+  - {at: 994.105s, fault: cut, on: node-4, for: 2.651s}
+  - {at: 995.144s, fault: stop, on: broker-0, for: 2.866s}
+  - {at: 997.961s, fault: stop, on: broker-0, for: 0.392s}  # start
+  - {at: 1001.011s, fault: planned-stop, on: broker-2, for: 1.577s}
+  - {at: 1002.538s, fault: stop, on: broker-2, for: 0.289s}  # start
+  - {at: 1003.102s, fault: planned-stop, on: broker-3, for: 3.161s}
+  - {at: 1006.213s, fault: stop, on: broker-3, for: 0.259s}  # start
+  - {at: 1009.263s, fault: pause, on: broker-4, for: 1.625s}
+  - {at: 1013.888s, fault: cut, on: node-1, for: 2.966s}
+  - {at: 1019.854s, fault: stop, on: node-1, for: 3.128s}
+  - {at: 1022.933s, fault: stop, on: broker-1, for: 0.326s}  # start
+  - {at: 1025.168s, fault: stop, on: broker-0, for: 2.761s}
+  - {at: 1027.880s, fault: stop, on: broker-0, for: 0.268s}  # start
+  - {at: 1030.929s, fault: stop, on: broker-4, for: 3.380s}
+  - {at: 1034.260s, fault: stop, on: broker-4, for: 0.306s}  # start
+  - {at: 1037.309s, fault: pause, on: broker-3, for: 3.871s}
+  - {at: 1044.181s, fault: cut, on: node-1, for: 2.325s}
+  - {at: 1044.898s, fault: stop, on: broker-0, for: 1.763s}
+  - {at: 1046.612s, fault: stop, on: broker-0, for: 0.309s}  # start
+  - {at: 1049.662s, fault: cut, on: lab/b, for: 1.648s}
+  - {at: 1049.807s, fault: cut, on: node-3, for: 2.627s}
+  - {at: 1055.434s, fault: stop, on: broker-4, for: 3.429s}
+  - {at: 1057.148s, fault: stop, on: node-1, for: 2.700s}
+  - {at: 1058.815s, fault: stop, on: broker-4, for: 0.275s}  # start
+  - {at: 1059.800s, fault: stop, on: broker-1, for: 0.325s}  # start
+  - {at: 1062.848s, fault: pause, on: broker-0, for: 2.956s}
+  - {at: 1068.805s, fault: stop, on: broker-3, for: 2.892s}
+  - {at: 1069.465s, fault: cut, on: lab/c, for: 1.765s}
+  - {at: 1071.648s, fault: stop, on: broker-3, for: 0.375s}  # start
+  - {at: 1071.956s, fault: pause, on: broker-4, for: 2.564s}
+  - {at: 1073.345s, fault: stop, on: lab/c, for: 2.166s}
+  - {at: 1075.462s, fault: stop, on: broker-2, for: 0.314s}  # start
+  - {at: 1076.971s, fault: stop, on: node-1, for: 2.709s}
+  - {at: 1079.631s, fault: stop, on: broker-1, for: 0.387s}  # start
+  - {at: 1082.680s, fault: cut, on: node-4, for: 2.064s}
+  - {at: 1087.743s, fault: planned-stop, on: broker-1, for: 2.922s}
+  - {at: 1090.617s, fault: stop, on: broker-1, for: 0.566s}  # start
+  - {at: 1093.666s, fault: planned-stop, on: broker-0, for: 2.931s}
+  - {at: 1096.548s, fault: stop, on: broker-0, for: 0.352s}  # start
+  - {at: 1097.365s, fault: stop, on: broker-2, for: 3.397s}
+  - {at: 1100.713s, fault: stop, on: broker-2, for: 0.297s}  # start
+  - {at: 1103.010s, fault: stop, on: lab/b, for: 3.109s}
+  - {at: 1106.071s, fault: stop, on: broker-1, for: 0.248s}  # start
+  - {at: 1106.071s, fault: stop, on: broker-4, for: 0.379s}  # start
+  - {at: 1109.120s, fault: stop, on: lab/b, for: 2.843s}
+  - {at: 1109.196s, fault: stop, on: broker-2, for: 1.943s}
+  - {at: 1111.089s, fault: stop, on: broker-2, for: 0.321s}  # start
+  - {at: 1111.914s, fault: stop, on: broker-1, for: 0.379s}  # start
+  - {at: 1111.914s, fault: stop, on: broker-4, for: 0.258s}  # start
+  - {at: 1114.963s, fault: stop, on: node-1, for: 3.551s}
+  - {at: 1115.177s, fault: stop, on: broker-2, for: 3.070s}
+  - {at: 1118.199s, fault: stop, on: broker-2, for: 0.452s}  # start
+  - {at: 1118.225s, fault: stop, on: broker-3, for: 1.919s}
+  - {at: 1118.464s, fault: stop, on: broker-1, for: 0.660s}  # start
+  - {at: 1120.096s, fault: stop, on: broker-3, for: 0.358s}  # start
+  - {at: 1123.144s, fault: stop, on: node-4, for: 3.396s}
+  - {at: 1126.491s, fault: stop, on: broker-4, for: 0.366s}  # start
+  - {at: 1129.540s, fault: stop, on: node-4, for: 2.986s}
+  - {at: 1132.477s, fault: stop, on: broker-4, for: 0.415s}  # start
+  - {at: 1133.224s, fault: cut, on: node-3, for: 3.371s}
+  - {at: 1135.229s, fault: stop, on: lab/c, for: 2.185s}
+  - {at: 1137.366s, fault: stop, on: broker-2, for: 0.406s}  # start
+  - {at: 1140.036s, fault: stop, on: node-0, for: 3.128s}
+  - {at: 1143.115s, fault: stop, on: broker-0, for: 0.389s}  # start
+  - {at: 1146.163s, fault: stop, on: node-3, for: 1.589s}
+  - {at: 1147.192s, fault: cut, on: node-4, for: 2.441s}
+  - {at: 1147.703s, fault: stop, on: broker-3, for: 0.339s}  # start
+  - {at: 1152.633s, fault: cut, on: lab/b, for: 3.611s}
+  - {at: 1159.244s, fault: stop, on: node-4, for: 3.224s}
+  - {at: 1160.633s, fault: stop, on: broker-1, for: 2.430s}
+  - {at: 1162.419s, fault: stop, on: broker-4, for: 0.337s}  # start
+  - {at: 1162.488s, fault: stop, on: node-0, for: 2.955s}
+  - {at: 1163.014s, fault: stop, on: broker-1, for: 0.271s}  # start
+  - {at: 1165.395s, fault: stop, on: broker-0, for: 0.391s}  # start
+  - {at: 1168.444s, fault: stop, on: node-0, for: 2.090s}
+  - {at: 1170.485s, fault: stop, on: broker-0, for: 0.341s}  # start
+  - {at: 1173.534s, fault: stop, on: broker-0, for: 2.410s}
+  - {at: 1173.769s, fault: stop, on: node-1, for: 3.323s}
+  - {at: 1174.378s, fault: cut, on: lab/c, for: 3.480s}
+  - {at: 1175.894s, fault: stop, on: broker-0, for: 0.262s}  # start
+  - {at: 1177.044s, fault: stop, on: broker-1, for: 0.281s}  # start
+  - {at: 1180.560s, fault: stop, on: broker-0, for: 1.520s}
+  - {at: 1181.678s, fault: stop, on: node-3, for: 3.964s}
+  - {at: 1182.032s, fault: stop, on: broker-0, for: 0.237s}  # start
+  - {at: 1185.029s, fault: stop, on: broker-2, for: 2.849s}
+  - {at: 1185.594s, fault: stop, on: broker-3, for: 0.249s}  # start
+  - {at: 1187.829s, fault: stop, on: broker-2, for: 0.281s}  # start
+  - {at: 1190.879s, fault: planned-stop, on: broker-1, for: 1.670s}
+  - {at: 1192.501s, fault: stop, on: broker-1, for: 0.303s}  # start
+  - {at: 1193.242s, fault: stop, on: broker-0, for: 1.710s}
+  - {at: 1193.528s, fault: planned-stop, on: broker-3, for: 3.154s}
+  - {at: 1193.730s, fault: pause, on: broker-4, for: 3.112s}
+  - {at: 1194.903s, fault: stop, on: broker-0, for: 0.305s}  # start
+  - {at: 1196.634s, fault: stop, on: broker-3, for: 0.297s}  # start
+  - {at: 1199.842s, fault: stop, on: node-3, for: 1.696s}
+  - {at: 1201.490s, fault: stop, on: broker-3, for: 0.288s}  # start
+  - {at: 1204.538s, fault: stop, on: broker-3, for: 3.308s}
+  - {at: 1207.797s, fault: stop, on: broker-3, for: 0.346s}  # start
+  - {at: 1210.353s, fault: pause, on: broker-1, for: 3.716s}
+  - {at: 1217.069s, fault: cut, on: node-3, for: 3.207s}
+  - {at: 1223.276s, fault: pause, on: broker-0, for: 2.965s}
+  - {at: 1229.241s, fault: stop, on: node-4, for: 3.456s}
+  - {at: 1232.648s, fault: stop, on: broker-4, for: 0.405s}  # start
+  - {at: 1235.697s, fault: stop, on: broker-0, for: 2.810s}
+  - {at: 1238.458s, fault: stop, on: broker-0, for: 0.350s}  # start
+  - {at: 1238.907s, fault: cut, on: node-3, for: 1.686s}
+  - {at: 1240.689s, fault: pause, on: broker-2, for: 2.044s}
+  - {at: 1241.745s, fault: stop, on: node-3, for: 2.834s}
+  - {at: 1242.598s, fault: cut, on: node-1, for: 2.662s}
+  - {at: 1244.530s, fault: stop, on: broker-3, for: 0.330s}  # start
+  - {at: 1245.291s, fault: stop, on: node-4, for: 2.339s}
+  - {at: 1247.580s, fault: stop, on: broker-4, for: 0.364s}  # start
+  - {at: 1247.881s, fault: pause, on: broker-3, for: 3.792s}
+  - {at: 1254.674s, fault: stop, on: broker-4, for: 3.311s}
+  - {at: 1255.279s, fault: stop, on: node-1, for: 3.960s}
+  - {at: 1257.381s, fault: pause, on: broker-2, for: 2.529s}
+  - {at: 1257.936s, fault: stop, on: broker-4, for: 0.321s}  # start
+  - {at: 1259.190s, fault: stop, on: broker-1, for: 0.343s}  # start
+  - {at: 1262.909s, fault: stop, on: broker-2, for: 3.791s}
+  - {at: 1266.089s, fault: stop, on: broker-0, for: 1.953s}
+  - {at: 1266.297s, fault: stop, on: node-4, for: 1.827s}
+  - {at: 1266.651s, fault: stop, on: broker-2, for: 0.373s}  # start
+  - {at: 1267.994s, fault: stop, on: broker-0, for: 0.314s}  # start
+  - {at: 1268.075s, fault: stop, on: broker-4, for: 0.457s}  # start
+  - {at: 1271.124s, fault: stop, on: node-0, for: 3.870s}
+  - {at: 1272.112s, fault: stop, on: node-2, for: 1.787s}
+  - {at: 1273.850s, fault: stop, on: broker-2, for: 0.272s}  # start
+  - {at: 1274.945s, fault: stop, on: broker-0, for: 0.288s}  # start
+  - {at: 1277.995s, fault: stop, on: broker-1, for: 1.707s}
+  - {at: 1279.313s, fault: pause, on: broker-0, for: 2.931s}
+  - {at: 1279.653s, fault: stop, on: broker-1, for: 0.305s}  # start
+  - {at: 1284.116s, fault: stop, on: node-1, for: 2.772s}
+  - {at: 1286.839s, fault: stop, on: broker-1, for: 0.383s}  # start
+  - {at: 1289.888s, fault: cut, on: node-4, for: 3.211s}
+  - {at: 1296.099s, fault: stop, on: lab/a, for: 2.006s}
+  - {at: 1298.056s, fault: stop, on: broker-0, for: 0.441s}  # start
+  - {at: 1298.057s, fault: stop, on: broker-3, for: 0.564s}  # start
+  - {at: 1301.105s, fault: cut, on: node-0, for: 3.144s}
+  - {at: 1302.780s, fault: planned-stop, on: broker-4, for: 3.691s}
+  - {at: 1306.423s, fault: stop, on: broker-4, for: 0.399s}  # start
+  - {at: 1309.471s, fault: planned-stop, on: broker-1, for: 1.533s}
+  - {at: 1310.954s, fault: stop, on: broker-1, for: 0.373s}  # start
+  - {at: 1311.028s, fault: stop, on: lab/a, for: 3.481s}
+  - {at: 1314.460s, fault: stop, on: broker-0, for: 0.649s}  # start
+  - {at: 1314.460s, fault: stop, on: broker-3, for: 0.453s}  # start
+  - {at: 1317.435s, fault: pause, on: broker-1, for: 2.765s}
+  - {at: 1321.553s, fault: stop, on: node-4, for: 2.205s}
+  - {at: 1323.709s, fault: stop, on: broker-4, for: 0.271s}  # start
+  - {at: 1326.758s, fault: stop, on: broker-4, for: 1.523s}
+  - {at: 1328.233s, fault: stop, on: broker-4, for: 0.390s}  # start
+  - {at: 1331.281s, fault: stop, on: node-0, for: 1.967s}
+  - {at: 1331.412s, fault: cut, on: node-3, for: 3.540s}
+  - {at: 1333.198s, fault: stop, on: broker-0, for: 0.354s}  # start
+  - {at: 1333.398s, fault: stop, on: broker-2, for: 2.865s}
+  - {at: 1333.576s, fault: planned-stop, on: broker-1, for: 3.473s}
+  - {at: 1336.214s, fault: stop, on: broker-2, for: 0.461s}  # start
+  - {at: 1337.000s, fault: stop, on: broker-1, for: 0.347s}  # start
+  - {at: 1337.464s, fault: pause, on: broker-0, for: 1.745s}
+  - {at: 1342.209s, fault: stop, on: broker-4, for: 2.746s}
+  - {at: 1344.906s, fault: stop, on: broker-4, for: 0.333s}  # start
+  - {at: 1346.426s, fault: pause, on: broker-0, for: 3.285s}
+  - {at: 1352.351s, fault: stop, on: node-2, for: 2.597s}
+  - {at: 1354.899s, fault: stop, on: broker-2, for: 0.343s}  # start
+  - {at: 1356.103s, fault: cut, on: lab/a, for: 3.871s}
+  - {at: 1362.975s, fault: pause, on: broker-4, for: 2.363s}
+  - {at: 1363.848s, fault: stop, on: node-1, for: 2.830s}
+  - {at: 1366.630s, fault: stop, on: broker-1, for: 0.415s}  # start
+  - {at: 1369.679s, fault: pause, on: broker-0, for: 3.804s}
+  - {at: 1375.383s, fault: stop, on: broker-2, for: 2.085s}
+  - {at: 1377.418s, fault: stop, on: broker-2, for: 0.355s}  # start
+  - {at: 1380.023s, fault: pause, on: broker-4, for: 3.087s}
+  - {at: 1386.110s, fault: pause, on: broker-1, for: 2.842s}
+  - {at: 1391.952s, fault: stop, on: node-3, for: 3.958s}
+  - {at: 1394.977s, fault: cut, on: node-4, for: 3.457s}
+  - {at: 1395.861s, fault: stop, on: broker-3, for: 0.396s}  # start
+  - {at: 1397.550s, fault: pause, on: broker-1, for: 1.984s}
+  - {at: 1401.680s, fault: stop, on: node-1, for: 3.661s}
+  - {at: 1405.292s, fault: stop, on: broker-1, for: 0.512s}  # start
+  - {at: 1408.341s, fault: planned-stop, on: broker-4, for: 3.960s}
+  - {at: 1412.252s, fault: stop, on: broker-4, for: 0.427s}  # start
+  - {at: 1415.301s, fault: cut, on: node-1, for: 3.630s}
+  - {at: 1417.460s, fault: stop, on: broker-4, for: 2.946s}
+  - {at: 1420.357s, fault: stop, on: broker-4, for: 0.300s}  # start
+  - {at: 1422.830s, fault: stop, on: lab/c, for: 2.961s}
+  - {at: 1424.368s, fault: stop, on: broker-3, for: 3.554s}
+  - {at: 1425.742s, fault: stop, on: broker-2, for: 0.261s}  # start
+  - {at: 1427.873s, fault: stop, on: broker-3, for: 0.322s}  # start
+  - {at: 1429.667s, fault: stop, on: lab/b, for: 1.786s}
+  - {at: 1431.405s, fault: stop, on: broker-1, for: 0.267s}  # start
+  - {at: 1431.405s, fault: stop, on: broker-4, for: 0.447s}  # start
+  - {at: 1434.270s, fault: pause, on: broker-1, for: 1.656s}
+  - {at: 1434.340s, fault: stop, on: node-4, for: 3.222s}
+  - {at: 1437.514s, fault: stop, on: broker-4, for: 0.392s}  # start
+  - {at: 1440.562s, fault: stop, on: broker-1, for: 2.092s}
+  - {at: 1442.606s, fault: stop, on: broker-1, for: 0.519s}  # start
+  - {at: 1445.654s, fault: stop, on: node-1, for: 1.918s}
+  - {at: 1447.523s, fault: stop, on: broker-1, for: 0.729s}  # start
+  - {at: 1450.560s, fault: pause, on: broker-4, for: 3.848s}
+  - {at: 1457.408s, fault: stop, on: broker-2, for: 2.791s}
+  - {at: 1460.150s, fault: stop, on: broker-2, for: 0.426s}  # start
+  - {at: 1460.988s, fault: cut, on: lab/b, for: 1.629s}
+  - {at: 1464.870s, fault: stop, on: broker-0, for: 3.558s}
+  - {at: 1466.191s, fault: stop, on: lab/b, for: 2.550s}
+  - {at: 1468.000s, fault: cut, on: node-3, for: 1.577s}
+  - {at: 1468.380s, fault: stop, on: broker-0, for: 0.442s}  # start
+  - {at: 1468.692s, fault: stop, on: broker-1, for: 0.382s}  # start
+  - {at: 1468.692s, fault: stop, on: broker-4, for: 0.645s}  # start
+  - {at: 1471.088s, fault: stop, on: lab/c, for: 3.090s}
+  - {at: 1474.128s, fault: stop, on: broker-2, for: 0.464s}  # start
+  - {at: 1477.177s, fault: cut, on: node-2, for: 3.170s}
+  - {at: 1483.348s, fault: planned-stop, on: broker-1, for: 3.229s}
+  - {at: 1486.528s, fault: stop, on: broker-1, for: 0.395s}  # start
+  - {at: 1486.975s, fault: stop, on: broker-4, for: 3.674s}
+  - {at: 1487.349s, fault: planned-stop, on: broker-2, for: 2.755s}
+  - {at: 1490.054s, fault: stop, on: broker-2, for: 0.328s}  # start
+  - {at: 1490.599s, fault: stop, on: broker-4, for: 0.311s}  # start
+  - {at: 1493.648s, fault: stop, on: node-4, for: 2.292s}
+  - {at: 1495.891s, fault: stop, on: broker-4, for: 0.360s}  # start
+  - {at: 1498.941s, fault: stop, on: node-2, for: 2.180s}
+  - {at: 1500.034s, fault: pause, on: broker-3, for: 3.141s}
+  - {at: 1501.072s, fault: stop, on: broker-2, for: 0.331s}  # start
+  - {at: 1503.985s, fault: pause, on: broker-1, for: 3.113s}
+  - {at: 1506.399s, fault: pause, on: broker-0, for: 2.887s}
+  - {at: 1512.286s, fault: pause, on: broker-1, for: 2.788s}
+  - {at: 1515.115s, fault: pause, on: broker-2, for: 2.075s}
+  - {at: 1520.190s, fault: pause, on: broker-4, for: 2.374s}
+  - {at: 1521.518s, fault: stop, on: broker-2, for: 3.838s}
+  - {at: 1525.308s, fault: stop, on: broker-2, for: 0.387s}  # start
+  - {at: 1526.140s, fault: cut, on: node-0, for: 1.719s}
+  - {at: 1526.801s, fault: pause, on: broker-4, for: 3.615s}
+  - {at: 1533.415s, fault: pause, on: broker-3, for: 3.600s}
+  - {at: 1536.198s, fault: stop, on: node-2, for: 1.854s}
+  - {at: 1536.216s, fault: stop, on: node-4, for: 2.995s}
+  - {at: 1538.003s, fault: stop, on: broker-2, for: 0.533s}  # start
+  - {at: 1539.163s, fault: stop, on: broker-4, for: 0.684s}  # start
+  - {at: 1542.212s, fault: pause, on: broker-0, for: 2.640s}
+  - {at: 1547.852s, fault: stop, on: broker-2, for: 2.110s}
+  - {at: 1549.914s, fault: stop, on: broker-2, for: 0.557s}  # start
+  - {at: 1552.091s, fault: stop, on: lab/b, for: 2.079s}
+  - {at: 1554.121s, fault: stop, on: broker-1, for: 0.503s}  # start
+  - {at: 1554.122s, fault: stop, on: broker-4, for: 0.524s}  # start
+  - {at: 1557.057s, fault: stop, on: node-2, for: 2.479s}
+  - {at: 1559.487s, fault: stop, on: broker-2, for: 0.532s}  # start
+  - {at: 1560.534s, fault: stop, on: broker-3, for: 2.311s}
+  - {at: 1562.796s, fault: stop, on: broker-3, for: 0.551s}  # start
+  - {at: 1563.911s, fault: stop, on: broker-4, for: 3.619s}
+  - {at: 1567.481s, fault: stop, on: broker-4, for: 0.678s}  # start
+  - {at: 1570.530s, fault: cut, on: node-0, for: 3.092s}
+  - {at: 1576.622s, fault: pause, on: broker-2, for: 2.825s}
+  - {at: 1577.372s, fault: stop, on: lab/a, for: 3.897s}
+  - {at: 1581.221s, fault: stop, on: broker-0, for: 0.577s}  # start
+  - {at: 1581.221s, fault: stop, on: broker-3, for: 0.356s}  # start
+  - {at: 1583.596s, fault: stop, on: node-4, for: 3.157s}
+  - {at: 1586.703s, fault: stop, on: broker-4, for: 0.487s}  # start
+  - {at: 1589.753s, fault: pause, on: broker-4, for: 1.827s}
+  - {at: 1594.580s, fault: stop, on: node-3, for: 3.762s}
+  - {at: 1596.792s, fault: stop, on: node-1, for: 2.805s}
+  - {at: 1598.294s, fault: stop, on: broker-3, for: 0.559s}  # start
+  - {at: 1599.547s, fault: stop, on: broker-1, for: 0.899s}  # start
+  - {at: 1602.596s, fault: pause, on: broker-3, for: 3.993s}
+  - {at: 1609.589s, fault: planned-stop, on: broker-0, for: 3.398s}
+  - {at: 1612.928s, fault: planned-stop, on: broker-4, for: 3.798s}
+  - {at: 1612.939s, fault: stop, on: broker-0, for: 0.547s}  # start
+  - {at: 1615.561s, fault: stop, on: broker-2, for: 2.074s}
+  - {at: 1616.679s, fault: stop, on: broker-4, for: 0.609s}  # start
+  - {at: 1617.586s, fault: stop, on: broker-2, for: 0.592s}  # start
+  - {at: 1620.635s, fault: pause, on: broker-1, for: 3.246s}
+  - {at: 1623.468s, fault: stop, on: broker-0, for: 3.088s}
+  - {at: 1626.507s, fault: stop, on: broker-0, for: 0.500s}  # start
+  - {at: 1629.556s, fault: cut, on: node-1, for: 2.519s}
+  - {at: 1635.074s, fault: pause, on: broker-2, for: 1.855s}
+  - {at: 1639.929s, fault: stop, on: broker-0, for: 2.856s}
+  - {at: 1642.737s, fault: stop, on: broker-0, for: 0.367s}  # start
+  - {at: 1645.785s, fault: pause, on: broker-3, for: 1.539s}
+  - {at: 1647.565s, fault: pause, on: broker-0, for: 3.411s}
+  - {at: 1653.977s, fault: stop, on: lab/c, for: 3.384s}
+  - {at: 1657.311s, fault: stop, on: broker-2, for: 0.596s}  # start
+  - {at: 1659.404s, fault: stop, on: lab/c, for: 2.198s}
+  - {at: 1659.685s, fault: stop, on: node-4, for: 2.151s}
+  - {at: 1661.555s, fault: stop, on: broker-2, for: 0.615s}  # start
+  - {at: 1661.788s, fault: stop, on: broker-4, for: 0.718s}  # start
+  - {at: 1662.935s, fault: stop, on: node-3, for: 1.593s}
+  - {at: 1664.481s, fault: stop, on: broker-3, for: 0.613s}  # start
+  - {at: 1666.128s, fault: planned-stop, on: broker-1, for: 1.806s}
+  - {at: 1667.884s, fault: stop, on: broker-1, for: 0.583s}  # start
+  - {at: 1670.934s, fault: stop, on: broker-4, for: 2.832s}
+  - {at: 1673.716s, fault: stop, on: broker-4, for: 0.360s}  # start
+  - {at: 1673.905s, fault: pause, on: broker-3, for: 3.626s}
+  - {at: 1675.342s, fault: stop, on: lab/c, for: 3.546s}
+  - {at: 1678.838s, fault: stop, on: broker-2, for: 0.412s}  # start
+  - {at: 1681.887s, fault: stop, on: broker-2, for: 2.097s}
+  - {at: 1682.474s, fault: stop, on: lab/b, for: 1.920s}
+  - {at: 1682.690s, fault: stop, on: node-3, for: 1.728s}
+  - {at: 1683.936s, fault: stop, on: broker-2, for: 0.397s}  # start
+  - {at: 1684.345s, fault: stop, on: broker-1, for: 0.702s}  # start
+  - {at: 1684.345s, fault: stop, on: broker-4, for: 0.355s}  # start
+  - {at: 1684.369s, fault: stop, on: broker-3, for: 0.682s}  # start
+  - {at: 1687.418s, fault: stop, on: broker-2, for: 3.696s}
+  - {at: 1689.950s, fault: stop, on: node-0, for: 3.381s}
+  - {at: 1690.146s, fault: stop, on: broker-3, for: 2.245s}
+  - {at: 1691.064s, fault: stop, on: broker-2, for: 0.356s}  # start
+  - {at: 1692.342s, fault: stop, on: broker-3, for: 0.398s}  # start
+  - {at: 1693.282s, fault: stop, on: broker-0, for: 0.413s}  # start
+  - {at: 1694.890s, fault: pause, on: broker-0, for: 2.164s}
+  - {at: 1700.054s, fault: stop, on: node-3, for: 2.328s}
+  - {at: 1702.333s, fault: stop, on: broker-3, for: 0.325s}  # start
+  - {at: 1705.382s, fault: cut, on: node-4, for: 2.477s}
+  - {at: 1710.077s, fault: pause, on: broker-4, for: 1.609s}
+  - {at: 1712.215s, fault: stop, on: node-2, for: 1.885s}
+  - {at: 1714.051s, fault: stop, on: broker-2, for: 0.473s}  # start
+  - {at: 1717.100s, fault: stop, on: node-0, for: 2.055s}
+  - {at: 1717.199s, fault: stop, on: node-1, for: 3.562s}
+  - {at: 1718.613s, fault: stop, on: node-3, for: 1.521s}
+  - {at: 1719.106s, fault: stop, on: broker-0, for: 0.440s}  # start
+  - {at: 1720.086s, fault: stop, on: broker-3, for: 0.569s}  # start
+  - {at: 1720.713s, fault: stop, on: broker-1, for: 0.545s}  # start
+  - {at: 1721.913s, fault: stop, on: broker-3, for: 2.868s}
+  - {at: 1724.731s, fault: stop, on: broker-3, for: 0.515s}  # start
+  - {at: 1727.781s, fault: pause, on: broker-2, for: 1.880s}
+  - {at: 1732.661s, fault: stop, on: broker-1, for: 2.902s}
+  - {at: 1735.514s, fault: stop, on: broker-1, for: 0.313s}  # start
+  - {at: 1738.563s, fault: pause, on: broker-1, for: 2.856s}
+  - {at: 1740.685s, fault: cut, on: node-4, for: 1.894s}
+  - {at: 1745.579s, fault: pause, on: broker-4, for: 1.952s}
+  - {at: 1746.059s, fault: stop, on: node-2, for: 1.870s}
+  - {at: 1746.898s, fault: planned-stop, on: broker-0, for: 1.653s}
+  - {at: 1747.880s, fault: stop, on: broker-2, for: 0.292s}  # start
+  - {at: 1748.503s, fault: stop, on: broker-0, for: 0.338s}  # start
+  - {at: 1751.551s, fault: stop, on: broker-1, for: 2.642s}
+  - {at: 1754.145s, fault: stop, on: broker-1, for: 0.282s}  # start
+  - {at: 1757.193s, fault: pause, on: broker-3, for: 2.183s}
+  - {at: 1762.377s, fault: stop, on: node-3, for: 1.519s}
+  - {at: 1763.847s, fault: stop, on: broker-3, for: 0.297s}  # start
+  - {at: 1766.023s, fault: stop, on: lab/b, for: 3.342s}
+  - {at: 1769.316s, fault: stop, on: broker-1, for: 0.306s}  # start
+  - {at: 1769.316s, fault: stop, on: broker-4, for: 0.306s}  # start
+  - {at: 1772.365s, fault: stop, on: broker-4, for: 2.853s}
+  - {at: 1775.168s, fault: stop, on: broker-4, for: 0.331s}  # start
+  - {at: 1776.146s, fault: cut, on: node-3, for: 3.252s}
+  - {at: 1778.961s, fault: cut, on: node-4, for: 3.896s}
+  - {at: 1785.733s, fault: stop, on: node-2, for: 3.846s}
+  - {at: 1788.633s, fault: stop, on: broker-4, for: 1.626s}
+  - {at: 1789.531s, fault: stop, on: broker-2, for: 0.303s}  # start
+  - {at: 1789.921s, fault: stop, on: node-3, for: 3.319s}
+  - {at: 1790.210s, fault: stop, on: broker-4, for: 0.295s}  # start
+  - {at: 1793.191s, fault: stop, on: broker-3, for: 0.389s}  # start
+  - {at: 1793.617s, fault: planned-stop, on: broker-4, for: 3.215s}
+  - {at: 1796.784s, fault: stop, on: broker-4, for: 0.320s}  # start
+  - {at: 1799.832s, fault: stop, on: node-4, for: 1.888s}
+  - {at: 1801.671s, fault: stop, on: broker-4, for: 0.319s}  # start
+  - {at: 1804.720s, fault: stop, on: broker-4, for: 2.675s}
+  - {at: 1807.345s, fault: stop, on: broker-4, for: 0.308s}  # start
+  - {at: 1807.513s, fault: cut, on: node-3, for: 3.048s}
+  - {at: 1812.316s, fault: stop, on: node-4, for: 3.378s}
+  - {at: 1815.645s, fault: stop, on: broker-4, for: 0.586s}  # start
+  - {at: 1818.694s, fault: cut, on: lab/a, for: 2.272s}
+  - {at: 1823.966s, fault: pause, on: broker-3, for: 2.504s}
+  - {at: 1826.397s, fault: planned-stop, on: broker-1, for: 2.316s}
+  - {at: 1828.664s, fault: stop, on: broker-1, for: 0.694s}  # start
+  - {at: 1831.713s, fault: pause, on: broker-1, for: 2.253s}
+  - {at: 1836.966s, fault: stop, on: broker-2, for: 2.447s}
+  - {at: 1837.116s, fault: stop, on: broker-4, for: 2.563s}
+  - {at: 1838.248s, fault: pause, on: broker-3, for: 1.864s}
+  - {at: 1839.363s, fault: stop, on: broker-2, for: 0.599s}  # start
+  - {at: 1839.630s, fault: stop, on: broker-4, for: 0.663s}  # start
+  - {at: 1842.939s, fault: stop, on: node-1, for: 3.834s}
+  - {at: 1843.723s, fault: cut, on: node-0, for: 3.403s}
+  - {at: 1846.724s, fault: stop, on: broker-1, for: 0.529s}  # start
+  - {at: 1848.380s, fault: cut, on: node-1, for: 3.220s}
+  - {at: 1848.761s, fault: stop, on: node-4, for: 2.251s}
+  - {at: 1850.919s, fault: cut, on: node-0, for: 3.470s}
+  - {at: 1850.963s, fault: stop, on: broker-4, for: 0.862s}  # start
+  - {at: 1855.390s, fault: stop, on: node-3, for: 1.548s}
+  - {at: 1856.890s, fault: stop, on: broker-3, for: 1.044s}  # start
+  - {at: 1857.902s, fault: pause, on: broker-2, for: 2.982s}
+  - {at: 1860.218s, fault: cut, on: node-0, for: 3.245s}
+  - {at: 1864.090s, fault: stop, on: broker-1, for: 2.885s}
+  - {at: 1866.926s, fault: stop, on: broker-1, for: 0.561s}  # start
+  - {at: 1869.975s, fault: stop, on: broker-0, for: 2.632s}
+  - {at: 1872.557s, fault: stop, on: broker-0, for: 0.581s}  # start
+  - {at: 1875.606s, fault: pause, on: broker-2, for: 3.445s}
+  - {at: 1876.312s, fault: planned-stop, on: broker-0, for: 3.975s}
+  - {at: 1880.238s, fault: stop, on: broker-0, for: 0.634s}  # start
+  - {at: 1883.287s, fault: stop, on: node-3, for: 3.035s}
+  - {at: 1883.462s, fault: stop, on: node-1, for: 2.995s}
+  - {at: 1886.273s, fault: stop, on: broker-3, for: 0.680s}  # start
+  - {at: 1886.410s, fault: stop, on: broker-1, for: 0.778s}  # start
+  - {at: 1889.458s, fault: stop, on: node-1, for: 3.075s}
+  - {at: 1890.969s, fault: stop, on: node-4, for: 2.190s}
+  - {at: 1892.250s, fault: cut, on: node-3, for: 2.913s}
+  - {at: 1892.484s, fault: stop, on: broker-1, for: 0.655s}  # start
+  - {at: 1893.112s, fault: stop, on: broker-4, for: 0.745s}  # start
+  - {at: 1893.596s, fault: stop, on: node-1, for: 3.747s}
+  - {at: 1897.294s, fault: stop, on: broker-1, for: 0.706s}  # start
+  - {at: 1900.256s, fault: stop, on: broker-1, for: 1.754s}
+  - {at: 1901.961s, fault: stop, on: broker-1, for: 0.438s}  # start
+  - {at: 1902.755s, fault: stop, on: broker-4, for: 3.604s}
+  - {at: 1906.309s, fault: stop, on: broker-4, for: 0.519s}  # start
+  - {at: 1907.426s, fault: stop, on: node-3, for: 2.626s}
+  - {at: 1910.005s, fault: stop, on: broker-3, for: 0.325s}  # start
+  - {at: 1913.052s, fault: pause, on: broker-2, for: 2.689s}
+  - {at: 1918.741s, fault: cut, on: node-0, for: 3.198s}
+  - {at: 1924.939s, fault: planned-stop, on: broker-2, for: 1.628s}
+  - {at: 1926.517s, fault: stop, on: broker-2, for: 0.469s}  # start
+  - {at: 1929.567s, fault: cut, on: lab/a, for: 3.241s}
+  - {at: 1934.243s, fault: pause, on: broker-3, for: 3.143s}
+  - {at: 1940.385s, fault: planned-stop, on: broker-0, for: 3.193s}
+  - {at: 1941.085s, fault: stop, on: node-3, for: 2.540s}
+  - {at: 1943.529s, fault: stop, on: broker-0, for: 0.709s}  # start
+  - {at: 1943.575s, fault: stop, on: broker-3, for: 1.203s}  # start
+  - {at: 1946.625s, fault: cut, on: node-1, for: 2.549s}
+  - {at: 1952.173s, fault: stop, on: node-2, for: 3.445s}
+  - {at: 1955.571s, fault: stop, on: broker-2, for: 0.371s}  # start
+  - {at: 1958.619s, fault: planned-stop, on: broker-0, for: 2.675s}
+  - {at: 1961.246s, fault: stop, on: broker-0, for: 0.690s}  # start
+  - {at: 1964.294s, fault: planned-stop, on: broker-4, for: 2.940s}
+  - {at: 1966.184s, fault: stop, on: lab/c, for: 3.344s}
+  - {at: 1966.756s, fault: pause, on: broker-1, for: 2.338s}
+  - {at: 1966.952s, fault: stop, on: broker-0, for: 1.541s}
+  - {at: 1967.185s, fault: stop, on: broker-4, for: 0.615s}  # start
+  - {at: 1968.444s, fault: stop, on: broker-0, for: 0.641s}  # start
+  - {at: 1969.479s, fault: stop, on: broker-2, for: 0.776s}  # start
+  - {at: 1972.528s, fault: cut, on: node-3, for: 1.827s}
+  - {at: 1975.703s, fault: stop, on: lab/b, for: 2.089s}
+  - {at: 1977.743s, fault: stop, on: broker-1, for: 0.666s}  # start
+  - {at: 1977.743s, fault: stop, on: broker-4, for: 0.696s}  # start
+  - {at: 1980.171s, fault: stop, on: broker-2, for: 2.019s}
+  - {at: 1980.607s, fault: stop, on: node-1, for: 3.029s}
+  - {at: 1982.141s, fault: stop, on: broker-2, for: 0.453s}  # start
+  - {at: 1983.207s, fault: stop, on: broker-0, for: 3.687s}
+  - {at: 1983.586s, fault: stop, on: broker-1, for: 0.507s}  # start
+  - {at: 1986.605s, fault: cut, on: node-3, for: 3.983s}
+  - {at: 1986.845s, fault: stop, on: broker-0, for: 1.363s}  # start
+  - {at: 1990.889s, fault: stop, on: node-2, for: 1.589s}
+  - {at: 1992.429s, fault: stop, on: broker-2, for: 0.657s}  # start
+  - {at: 1995.478s, fault: stop, on: node-2, for: 2.431s}
+  - {at: 1997.859s, fault: stop, on: broker-2, for: 0.709s}  # start
+  - {at: 1999.548s, fault: stop, on: lab/b, for: 1.872s}
+  - {at: 2001.371s, fault: stop, on: broker-1, for: 0.617s}  # start
+  - {at: 2001.371s, fault: stop, on: broker-4, for: 0.848s}  # start
+  - {at: 2003.205s, fault: stop, on: node-4, for: 2.209s}
+  - {at: 2005.364s, fault: stop, on: broker-4, for: 0.472s}  # start
+  - {at: 2008.414s, fault: pause, on: broker-2, for: 3.760s}
+  - {at: 2012.079s, fault: cut, on: node-1, for: 3.485s}
+  - {at: 2018.564s, fault: stop, on: node-4, for: 3.230s}
+  - {at: 2021.745s, fault: stop, on: broker-4, for: 0.471s}  # start
+  - {at: 2024.794s, fault: planned-stop, on: broker-4, for: 3.388s}
+  - {at: 2026.780s, fault: pause, on: broker-1, for: 2.590s}
+  - {at: 2028.132s, fault: stop, on: broker-4, for: 0.574s}  # start
+  - {at: 2031.082s, fault: stop, on: lab/a, for: 3.439s}
+  - {at: 2031.724s, fault: stop, on: node-4, for: 2.589s}
+  - {at: 2034.264s, fault: stop, on: broker-4, for: 0.727s}  # start
+  - {at: 2034.473s, fault: stop, on: broker-0, for: 0.849s}  # start
+  - {at: 2034.473s, fault: stop, on: broker-3, for: 1.747s}  # start
+  - {at: 2035.771s, fault: stop, on: broker-4, for: 2.795s}
+  - {at: 2037.774s, fault: pause, on: broker-2, for: 1.535s}
+  - {at: 2038.515s, fault: stop, on: broker-4, for: 0.686s}  # start
+  - {at: 2039.703s, fault: cut, on: lab/a, for: 2.545s}
+  - {at: 2045.248s, fault: cut, on: node-3, for: 3.511s}
+  - {at: 2045.638s, fault: pause, on: broker-0, for: 1.739s}
+  - {at: 2051.759s, fault: cut, on: node-2, for: 3.829s}
+  - {at: 2058.588s, fault: pause, on: broker-1, for: 2.909s}
+  - {at: 2064.497s, fault: cut, on: lab/a, for: 1.615s}
+  - {at: 2069.112s, fault: stop, on: node-3, for: 2.768s}
+  - {at: 2069.787s, fault: cut, on: node-0, for: 3.151s}
+  - {at: 2071.831s, fault: stop, on: broker-3, for: 0.573s}  # start
+  - {at: 2075.938s, fault: cut, on: node-4, for: 2.819s}
+  - {at: 2081.756s, fault: stop, on: lab/b, for: 3.890s}
+  - {at: 2082.625s, fault: cut, on: lab/c, for: 2.884s}
+  - {at: 2085.597s, fault: stop, on: broker-1, for: 0.842s}  # start
+  - {at: 2085.598s, fault: stop, on: broker-4, for: 0.521s}  # start
+  - {at: 2087.990s, fault: pause, on: broker-4, for: 2.733s}
+  - {at: 2092.136s, fault: cut, on: lab/a, for: 3.782s}
+  - {at: 2098.918s, fault: pause, on: broker-4, for: 3.879s}
+  - {at: 2101.512s, fault: stop, on: broker-1, for: 3.895s}
+  - {at: 2105.312s, fault: stop, on: broker-2, for: 2.845s}
+  - {at: 2105.359s, fault: stop, on: broker-1, for: 0.646s}  # start
+  - {at: 2106.817s, fault: stop, on: broker-1, for: 2.096s}
+  - {at: 2106.966s, fault: pause, on: broker-4, for: 3.767s}
+  - {at: 2108.108s, fault: stop, on: broker-2, for: 0.549s}  # start
+  - {at: 2108.864s, fault: stop, on: broker-1, for: 0.489s}  # start
+  - {at: 2112.640s, fault: stop, on: node-4, for: 1.576s}
+  - {at: 2114.168s, fault: stop, on: broker-4, for: 0.656s}  # start
+  - {at: 2117.216s, fault: cut, on: lab/c, for: 2.001s}
+  - {at: 2122.217s, fault: stop, on: node-0, for: 2.286s}
+  - {at: 2124.455s, fault: stop, on: broker-0, for: 0.498s}  # start
+  - {at: 2127.504s, fault: stop, on: broker-2, for: 2.166s}
+  - {at: 2127.939s, fault: stop, on: node-1, for: 1.723s}
+  - {at: 2129.613s, fault: stop, on: broker-1, for: 0.643s}  # start
+  - {at: 2129.621s, fault: stop, on: broker-2, for: 0.646s}  # start
+  - {at: 2132.112s, fault: stop, on: node-1, for: 2.205s}
+  - {at: 2134.269s, fault: stop, on: broker-1, for: 0.625s}  # start
+  - {at: 2134.440s, fault: stop, on: node-0, for: 3.922s}
+  - {at: 2138.314s, fault: stop, on: broker-0, for: 0.672s}  # start
+  - {at: 2141.363s, fault: planned-stop, on: broker-0, for: 2.157s}
+  - {at: 2143.470s, fault: stop, on: broker-0, for: 0.603s}  # start
+  - {at: 2146.519s, fault: cut, on: node-0, for: 2.641s}
+  - {at: 2152.160s, fault: stop, on: broker-4, for: 1.532s}
+  - {at: 2153.644s, fault: stop, on: broker-4, for: 0.616s}  # start
+  - {at: 2155.836s, fault: pause, on: broker-1, for: 1.704s}
+  - {at: 2160.540s, fault: stop, on: node-3, for: 3.705s}
+  - {at: 2164.196s, fault: stop, on: broker-3, for: 0.489s}  # start
+  - {at: 2167.245s, fault: stop, on: node-2, for: 2.643s}
+  - {at: 2169.839s, fault: stop, on: broker-2, for: 0.733s}  # start
+  - {at: 2172.888s, fault: stop, on: broker-0, for: 3.093s}
+  - {at: 2175.932s, fault: stop, on: broker-0, for: 0.475s}  # start
+  - {at: 2178.981s, fault: cut, on: lab/b, for: 3.891s}
+  - {at: 2179.288s, fault: stop, on: node-0, for: 1.922s}
+  - {at: 2181.161s, fault: stop, on: broker-0, for: 0.618s}  # start
+  - {at: 2185.872s, fault: stop, on: broker-2, for: 2.459s}
+  - {at: 2186.144s, fault: stop, on: lab/a, for: 3.707s}
+  - {at: 2188.283s, fault: stop, on: broker-2, for: 0.770s}  # start
+  - {at: 2189.803s, fault: stop, on: broker-0, for: 0.737s}  # start
+  - {at: 2189.803s, fault: stop, on: broker-3, for: 0.507s}  # start
+  - {at: 2191.108s, fault: stop, on: node-2, for: 3.601s}
+  - {at: 2191.827s, fault: stop, on: node-0, for: 2.398s}
+  - {at: 2194.176s, fault: stop, on: broker-0, for: 0.710s}  # start
+  - {at: 2194.660s, fault: stop, on: broker-2, for: 0.862s}  # start
+  - {at: 2197.709s, fault: pause, on: broker-2, for: 3.600s}
+  - {at: 2204.309s, fault: stop, on: node-4, for: 3.904s}
+  - {at: 2208.164s, fault: stop, on: broker-4, for: 0.437s}  # start
+  - {at: 2211.213s, fault: cut, on: lab/c, for: 2.390s}
+  - {at: 2213.926s, fault: pause, on: broker-0, for: 1.717s}
+  - {at: 2213.997s, fault: cut, on: node-1, for: 1.524s}
+  - {at: 2218.642s, fault: pause, on: broker-4, for: 3.543s}
+  - {at: 2225.185s, fault: stop, on: broker-4, for: 3.058s}
+  - {at: 2226.811s, fault: stop, on: node-1, for: 1.970s}
+  - {at: 2228.194s, fault: stop, on: broker-4, for: 0.651s}  # start
+  - {at: 2228.732s, fault: stop, on: broker-1, for: 0.673s}  # start
+  - {at: 2231.781s, fault: pause, on: broker-4, for: 2.696s}
+  - {at: 2237.411s, fault: stop, on: lab/b, for: 3.128s}
+  - {at: 2238.740s, fault: stop, on: lab/c, for: 3.774s}
+  - {at: 2238.850s, fault: planned-stop, on: broker-3, for: 3.688s}
+  - {at: 2240.491s, fault: stop, on: broker-1, for: 0.625s}  # start
+  - {at: 2240.491s, fault: stop, on: broker-4, for: 0.650s}  # start
+  - {at: 2242.464s, fault: stop, on: broker-2, for: 0.448s}  # start
+  - {at: 2242.490s, fault: stop, on: broker-3, for: 0.622s}  # start
+  - {at: 2245.257s, fault: stop, on: node-2, for: 3.908s}
+  - {at: 2249.115s, fault: stop, on: broker-2, for: 0.516s}  # start
+  - {at: 2252.164s, fault: stop, on: broker-4, for: 3.921s}
+  - {at: 2255.287s, fault: stop, on: node-3, for: 2.967s}
+  - {at: 2256.036s, fault: stop, on: broker-4, for: 0.417s}  # start
+  - {at: 2258.205s, fault: stop, on: broker-3, for: 0.535s}  # start
+  - {at: 2261.181s, fault: stop, on: broker-2, for: 3.539s}
+  - {at: 2264.564s, fault: pause, on: broker-3, for: 2.991s}
+  - {at: 2264.670s, fault: stop, on: broker-2, for: 0.443s}  # start
+  - {at: 2270.554s, fault: pause, on: broker-2, for: 3.904s}
+  - {at: 2277.282s, fault: stop, on: broker-0, for: 2.380s}
+  - {at: 2279.612s, fault: stop, on: broker-0, for: 0.451s}  # start
+  - {at: 2282.661s, fault: pause, on: broker-3, for: 1.729s}
+  - {at: 2284.063s, fault: stop, on: node-1, for: 2.370s}
+  - {at: 2286.384s, fault: stop, on: broker-1, for: 0.569s}  # start
+  - {at: 2289.433s, fault: cut, on: node-1, for: 3.323s}
+  - {at: 2294.158s, fault: pause, on: broker-2, for: 3.148s}
+  - {at: 2298.027s, fault: stop, on: broker-0, for: 2.712s}
+  - {at: 2300.695s, fault: stop, on: broker-0, for: 0.705s}  # start
+  - {at: 2303.739s, fault: cut, on: node-2, for: 3.576s}
+  - {at: 2310.315s, fault: pause, on: broker-4, for: 1.687s}
+  - {at: 2315.002s, fault: stop, on: node-0, for: 1.950s}
+  - {at: 2316.904s, fault: stop, on: broker-0, for: 0.950s}  # start
+  - {at: 2319.952s, fault: cut, on: lab/b, for: 3.611s}
+  - {at: 2326.555s, fault: pause, on: broker-0, for: 1.581s}
+  - {at: 2331.137s, fault: cut, on: node-3, for: 3.034s}
+  - {at: 2337.171s, fault: stop, on: broker-4, for: 2.430s}
+  - {at: 2339.151s, fault: stop, on: lab/a, for: 3.980s}
+  - {at: 2339.551s, fault: stop, on: broker-4, for: 0.564s}  # start
+  - {at: 2343.082s, fault: stop, on: broker-0, for: 0.586s}  # start
+  - {at: 2343.082s, fault: stop, on: broker-3, for: 0.922s}  # start
+  - {at: 2346.130s, fault: stop, on: broker-3, for: 3.645s}
+  - {at: 2349.726s, fault: stop, on: broker-3, for: 0.641s}  # start
+  - {at: 2352.775s, fault: cut, on: node-1, for: 2.644s}
+  - {at: 2358.419s, fault: cut, on: lab/b, for: 2.456s}
+  - {at: 2363.875s, fault: stop, on: node-3, for: 1.774s}
+  - {at: 2363.960s, fault: stop, on: node-2, for: 3.347s}
+  - {at: 2365.600s, fault: stop, on: broker-3, for: 0.591s}  # start
+  - {at: 2367.258s, fault: stop, on: broker-2, for: 0.680s}  # start
+  - {at: 2370.307s, fault: stop, on: broker-1, for: 3.776s}
+  - {at: 2374.035s, fault: stop, on: broker-1, for: 0.669s}  # start
+  - {at: 2377.083s, fault: stop, on: node-4, for: 3.205s}
+  - {at: 2380.239s, fault: stop, on: broker-4, for: 0.551s}  # start
+  - {at: 2383.288s, fault: stop, on: node-3, for: 2.230s}
+  - {at: 2385.469s, fault: stop, on: broker-3, for: 0.674s}  # start
+  - {at: 2388.518s, fault: cut, on: node-1, for: 3.802s}
+  - {at: 2393.014s, fault: planned-stop, on: broker-2, for: 2.876s}
+  - {at: 2395.842s, fault: stop, on: broker-2, for: 0.622s}  # start
+  - {at: 2398.891s, fault: cut, on: node-1, for: 2.504s}
+  - {at: 2399.983s, fault: planned-stop, on: broker-3, for: 2.518s}
+  - {at: 2402.452s, fault: stop, on: broker-3, for: 0.834s}  # start
+  - {at: 2405.501s, fault: planned-stop, on: broker-3, for: 2.766s}
+  - {at: 2408.219s, fault: stop, on: broker-3, for: 0.657s}  # start
+  - {at: 2411.268s, fault: cut, on: node-2, for: 2.981s}
+  - {at: 2412.574s, fault: stop, on: node-3, for: 3.987s}
+  - {at: 2413.751s, fault: stop, on: broker-1, for: 2.707s}
+  - {at: 2416.409s, fault: stop, on: broker-1, for: 0.806s}  # start
+  - {at: 2416.513s, fault: stop, on: broker-3, for: 1.082s}  # start
+  - {at: 2419.562s, fault: stop, on: lab/c, for: 1.556s}
+  - {at: 2421.070s, fault: stop, on: broker-2, for: 0.514s}  # start
+  - {at: 2423.468s, fault: stop, on: lab/a, for: 1.841s}
+  - {at: 2425.261s, fault: stop, on: broker-0, for: 0.402s}  # start
+  - {at: 2425.261s, fault: stop, on: broker-3, for: 0.677s}  # start
+  - {at: 2428.309s, fault: stop, on: broker-1, for: 1.628s}
+  - {at: 2429.888s, fault: stop, on: broker-1, for: 0.370s}  # start
+  - {at: 2432.937s, fault: cut, on: node-2, for: 2.087s}
+  - {at: 2438.008s, fault: stop, on: broker-2, for: 2.492s}
+  - {at: 2439.423s, fault: stop, on: broker-0, for: 3.488s}
+  - {at: 2439.884s, fault: stop, on: broker-1, for: 2.640s}
+  - {at: 2440.450s, fault: stop, on: broker-2, for: 0.467s}  # start
+  - {at: 2442.475s, fault: stop, on: broker-1, for: 0.456s}  # start
+  - {at: 2442.862s, fault: stop, on: broker-0, for: 0.527s}  # start
+  - {at: 2444.819s, fault: pause, on: broker-3, for: 3.787s}
+  - {at: 2445.323s, fault: planned-stop, on: broker-1, for: 2.463s}
+  - {at: 2447.738s, fault: stop, on: broker-1, for: 0.377s}  # start
+  - {at: 2449.719s, fault: pause, on: broker-3, for: 1.577s}
+  - {at: 2453.276s, fault: pause, on: broker-3, for: 3.900s}
+  - {at: 2456.078s, fault: stop, on: broker-0, for: 2.322s}
+  - {at: 2458.351s, fault: stop, on: broker-0, for: 0.400s}  # start
+  - {at: 2459.944s, fault: stop, on: lab/b, for: 1.816s}
+  - {at: 2461.712s, fault: stop, on: broker-1, for: 0.405s}  # start
+  - {at: 2461.712s, fault: stop, on: broker-4, for: 0.397s}  # start
+  - {at: 2464.760s, fault: stop, on: broker-2, for: 3.045s}
+  - {at: 2466.753s, fault: stop, on: lab/b, for: 3.852s}
+  - {at: 2467.757s, fault: stop, on: broker-2, for: 0.370s}  # start
+  - {at: 2470.557s, fault: stop, on: broker-1, for: 0.485s}  # start
+  - {at: 2470.557s, fault: stop, on: broker-4, for: 0.373s}  # start
+  - {at: 2472.934s, fault: planned-stop, on: broker-3, for: 3.568s}
+  - {at: 2475.832s, fault: cut, on: lab/b, for: 3.247s}
+  - {at: 2476.453s, fault: stop, on: broker-3, for: 0.384s}  # start
+  - {at: 2482.079s, fault: stop, on: broker-1, for: 3.418s}
+  - {at: 2482.473s, fault: pause, on: broker-2, for: 2.779s}
+  - {at: 2485.487s, fault: stop, on: broker-1, for: 0.363s}  # start
+  - {at: 2488.497s, fault: planned-stop, on: broker-3, for: 2.632s}
+  - {at: 2488.799s, fault: cut, on: node-1, for: 3.842s}
+  - {at: 2491.080s, fault: stop, on: broker-3, for: 0.385s}  # start
+  - {at: 2494.812s, fault: stop, on: broker-0, for: 2.082s}
+  - {at: 2496.844s, fault: stop, on: broker-0, for: 0.424s}  # start
+  - {at: 2499.893s, fault: planned-stop, on: broker-4, for: 3.492s}
+  - {at: 2503.336s, fault: stop, on: broker-4, for: 0.373s}  # start
+  - {at: 2503.949s, fault: stop, on: node-3, for: 2.359s}
+  - {at: 2506.259s, fault: stop, on: broker-3, for: 0.378s}  # start
+  - {at: 2509.308s, fault: stop, on: broker-4, for: 2.970s}
+  - {at: 2510.443s, fault: stop, on: node-0, for: 3.129s}
+  - {at: 2512.230s, fault: stop, on: broker-4, for: 0.373s}  # start
+  - {at: 2513.523s, fault: stop, on: broker-0, for: 0.424s}  # start
+  - {at: 2516.572s, fault: planned-stop, on: broker-1, for: 2.823s}
+  - {at: 2518.319s, fault: stop, on: node-2, for: 3.485s}
+  - {at: 2519.346s, fault: stop, on: broker-1, for: 0.460s}  # start
+  - {at: 2521.755s, fault: stop, on: broker-2, for: 0.445s}  # start
+  - {at: 2524.804s, fault: pause, on: broker-3, for: 1.612s}
+  - {at: 2529.415s, fault: stop, on: broker-0, for: 3.760s}
+  - {at: 2533.126s, fault: stop, on: broker-0, for: 0.381s}  # start
+  - {at: 2536.176s, fault: stop, on: node-2, for: 2.982s}
+  - {at: 2539.109s, fault: stop, on: broker-2, for: 0.372s}  # start
+  - {at: 2542.158s, fault: cut, on: lab/a, for: 3.107s}
+  - {at: 2544.312s, fault: stop, on: broker-2, for: 3.562s}
+  - {at: 2546.774s, fault: stop, on: broker-4, for: 3.801s}
+  - {at: 2547.825s, fault: stop, on: broker-2, for: 0.382s}  # start
+  - {at: 2550.526s, fault: stop, on: broker-4, for: 0.418s}  # start
+  - {at: 2551.869s, fault: stop, on: broker-2, for: 2.607s}
+  - {at: 2554.426s, fault: stop, on: broker-2, for: 0.414s}  # start
+  - {at: 2556.256s, fault: cut, on: node-2, for: 1.899s}
+  - {at: 2557.276s, fault: stop, on: node-1, for: 3.450s}
+  - {at: 2560.676s, fault: stop, on: broker-1, for: 0.464s}  # start
+  - {at: 2563.058s, fault: cut, on: lab/c, for: 2.414s}
+  - {at: 2563.753s, fault: cut, on: node-1, for: 3.793s}
+  - {at: 2564.941s, fault: stop, on: broker-3, for: 3.662s}
+  - {at: 2565.142s, fault: stop, on: node-4, for: 1.796s}
+  - {at: 2565.677s, fault: stop, on: broker-0, for: 1.668s}
+  - {at: 2566.888s, fault: stop, on: broker-4, for: 0.406s}  # start
+  - {at: 2567.298s, fault: stop, on: broker-0, for: 0.427s}  # start
+  - {at: 2568.552s, fault: stop, on: broker-3, for: 0.443s}  # start
+  - {at: 2571.602s, fault: pause, on: broker-1, for: 3.337s}
+  - {at: 2577.939s, fault: stop, on: node-0, for: 2.739s}
+  - {at: 2580.630s, fault: stop, on: broker-0, for: 0.500s}  # start
+  - {at: 2583.679s, fault: pause, on: broker-1, for: 1.966s}
+  - {at: 2584.762s, fault: planned-stop, on: broker-2, for: 2.967s}
+  - {at: 2587.679s, fault: stop, on: broker-2, for: 0.634s}  # start
+  - {at: 2589.157s, fault: cut, on: node-0, for: 2.599s}
+  - {at: 2590.940s, fault: stop, on: broker-2, for: 1.523s}
+  - {at: 2592.243s, fault: stop, on: node-3, for: 3.925s}
+  - {at: 2592.414s, fault: stop, on: broker-2, for: 0.443s}  # start
+  - {at: 2596.119s, fault: stop, on: broker-3, for: 0.396s}  # start
+  - {at: 2599.168s, fault: stop, on: node-4, for: 2.864s}
+  - {at: 2601.983s, fault: stop, on: broker-4, for: 0.706s}  # start
+  - {at: 2605.032s, fault: stop, on: node-3, for: 1.715s}
+  - {at: 2606.698s, fault: stop, on: broker-3, for: 0.543s}  # start
+  - {at: 2607.281s, fault: stop, on: lab/b, for: 2.430s}
+  - {at: 2609.663s, fault: stop, on: broker-1, for: 0.421s}  # start
+  - {at: 2609.663s, fault: stop, on: broker-4, for: 0.708s}  # start
+  - {at: 2612.712s, fault: stop, on: node-0, for: 3.095s}
+  - {at: 2613.088s, fault: cut, on: node-3, for: 1.888s}
+  - {at: 2615.758s, fault: stop, on: broker-0, for: 0.494s}  # start
+  - {at: 2618.806s, fault: stop, on: node-0, for: 1.563s}
+  - {at: 2619.510s, fault: pause, on: broker-3, for: 2.107s}
+  - {at: 2620.321s, fault: stop, on: broker-0, for: 0.418s}  # start
+  - {at: 2624.617s, fault: stop, on: broker-2, for: 3.912s}
+  - {at: 2628.479s, fault: stop, on: broker-2, for: 0.411s}  # start
+  - {at: 2629.629s, fault: planned-stop, on: broker-0, for: 3.341s}
+  - {at: 2630.664s, fault: pause, on: broker-4, for: 1.554s}
+  - {at: 2631.027s, fault: pause, on: broker-3, for: 1.525s}
+  - {at: 2632.920s, fault: stop, on: broker-0, for: 0.596s}  # start
+  - {at: 2635.969s, fault: pause, on: broker-1, for: 1.634s}
+  - {at: 2640.604s, fault: stop, on: lab/c, for: 3.711s}
+  - {at: 2644.226s, fault: cut, on: node-1, for: 2.591s}
+  - {at: 2644.266s, fault: stop, on: broker-2, for: 0.593s}  # start
+  - {at: 2649.817s, fault: stop, on: broker-2, for: 1.536s}
+  - {at: 2650.147s, fault: stop, on: lab/a, for: 3.987s}
+  - {at: 2650.377s, fault: planned-stop, on: broker-1, for: 3.278s}
+  - {at: 2651.304s, fault: stop, on: broker-2, for: 0.527s}  # start
+  - {at: 2653.606s, fault: stop, on: broker-1, for: 0.501s}  # start
+  - {at: 2654.086s, fault: stop, on: broker-0, for: 0.448s}  # start
+  - {at: 2654.086s, fault: stop, on: broker-3, for: 0.682s}  # start
+  - {at: 2657.134s, fault: stop, on: node-2, for: 2.171s}
+  - {at: 2659.256s, fault: stop, on: broker-2, for: 0.507s}  # start
+  - {at: 2662.305s, fault: stop, on: lab/a, for: 2.389s}
+  - {at: 2664.645s, fault: stop, on: broker-0, for: 1.255s}  # start
+  - {at: 2664.645s, fault: stop, on: broker-3, for: 0.925s}  # start
+  - {at: 2667.694s, fault: pause, on: broker-0, for: 3.737s}
+  - {at: 2667.753s, fault: pause, on: broker-3, for: 3.373s}
+  - {at: 2674.432s, fault: cut, on: node-3, for: 2.173s}
+  - {at: 2679.605s, fault: pause, on: broker-1, for: 1.761s}
+  - {at: 2684.366s, fault: pause, on: broker-3, for: 2.315s}
+  - {at: 2689.681s, fault: stop, on: node-2, for: 2.222s}
+  - {at: 2691.854s, fault: stop, on: broker-2, for: 0.435s}  # start
+  - {at: 2694.358s, fault: stop, on: broker-2, for: 3.232s}
+  - {at: 2694.589s, fault: planned-stop, on: broker-0, for: 3.322s}
+  - {at: 2697.542s, fault: stop, on: broker-2, for: 0.382s}  # start
+  - {at: 2697.861s, fault: stop, on: broker-0, for: 0.454s}  # start

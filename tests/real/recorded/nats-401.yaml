@@ -1,0 +1,235 @@
+# 116 faults, drawn with seed 401 and played on nats-server 2.9.10. The starts are taken from the servers' logs.
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: real-nats, question: "Does the simulated cluster have the downtime of the real one?"}
+catalogs: {faults: none}
+topology:
+  regions: [{name: lab, zones: [a, b, c]}]
+  distances:
+    - {between: [lab/a, lab/b], rtt: {p50: 2ms}}
+    - {between: [lab/a, lab/c], rtt: {p50: 2ms}}
+    - {between: [lab/b, lab/c], rtt: {p50: 2ms}}
+  nodePools: {node: {zones: lab/*, nodes: 6, disk: {fsync: 1us}}}
+cluster:
+  profile: nats-2.9
+  brokers: 6
+  partitions: 12
+  replication: 3
+  load: {appends: 120/s, size: 64B}
+  start: {addToFaults: false}
+  raft: {flushDelay: 0s}
+  placement:
+    fixed:  # The first replica led at the beginning.
+      - {partition: 1, replicas: [{broker: 1, priority: 3}, {broker: 2, priority: 2}, {broker: 3, priority: 1}]}
+      - {partition: 2, replicas: [{broker: 2, priority: 3}, {broker: 1, priority: 2}, {broker: 3, priority: 1}]}
+      - {partition: 3, replicas: [{broker: 1, priority: 3}, {broker: 0, priority: 2}, {broker: 2, priority: 1}]}
+      - {partition: 4, replicas: [{broker: 3, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 5, replicas: [{broker: 0, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 6, replicas: [{broker: 0, priority: 3}, {broker: 1, priority: 2}, {broker: 2, priority: 1}]}
+      - {partition: 7, replicas: [{broker: 3, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 8, replicas: [{broker: 4, priority: 3}, {broker: 2, priority: 2}, {broker: 3, priority: 1}]}
+      - {partition: 9, replicas: [{broker: 3, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 10, replicas: [{broker: 3, priority: 3}, {broker: 1, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 11, replicas: [{broker: 0, priority: 3}, {broker: 4, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 12, replicas: [{broker: 1, priority: 3}, {broker: 2, priority: 2}, {broker: 3, priority: 1}]}
+simulation: {years: 0.001, replications: 100}
+script:
+  - {at: 20.000s, fault: stop, on: lab/c, for: 16.746s}
+  - {at: 36.697s, fault: stop, on: broker-2, for: 0.090s}  # start
+  - {at: 36.697s, fault: stop, on: broker-5, for: 0.081s}  # start
+  - {at: 50.816s, fault: pause, on: broker-2, for: 14.705s}
+  - {at: 85.521s, fault: pause, on: broker-5, for: 14.556s}
+  - {at: 95.657s, fault: stop, on: broker-0, for: 10.543s}
+  - {at: 106.151s, fault: stop, on: broker-0, for: 0.076s}  # start
+  - {at: 126.200s, fault: stop, on: broker-1, for: 15.786s}
+  - {at: 141.937s, fault: stop, on: broker-1, for: 0.075s}  # start
+  - {at: 161.986s, fault: stop, on: broker-5, for: 13.226s}
+  - {at: 175.162s, fault: stop, on: broker-5, for: 0.073s}  # start
+  - {at: 180.396s, fault: stop, on: broker-0, for: 6.984s}
+  - {at: 187.330s, fault: stop, on: broker-0, for: 0.092s}  # start
+  - {at: 201.315s, fault: stop, on: lab/b, for: 8.221s}
+  - {at: 209.487s, fault: stop, on: broker-1, for: 0.146s}  # start
+  - {at: 209.487s, fault: stop, on: broker-4, for: 0.095s}  # start
+  - {at: 214.135s, fault: planned-stop, on: broker-0, for: 17.883s}
+  - {at: 231.970s, fault: stop, on: broker-0, for: 0.066s}  # start
+  - {at: 252.018s, fault: stop, on: lab/a, for: 7.142s}
+  - {at: 258.984s, fault: stop, on: broker-2, for: 12.873s}
+  - {at: 259.111s, fault: stop, on: broker-0, for: 0.082s}  # start
+  - {at: 259.111s, fault: stop, on: broker-3, for: 0.083s}  # start
+  - {at: 271.807s, fault: stop, on: broker-2, for: 0.109s}  # start
+  - {at: 282.774s, fault: stop, on: node-4, for: 17.430s}
+  - {at: 300.155s, fault: stop, on: broker-4, for: 0.088s}  # start
+  - {at: 320.204s, fault: stop, on: node-1, for: 6.797s}
+  - {at: 325.673s, fault: stop, on: node-2, for: 17.679s}
+  - {at: 326.953s, fault: stop, on: broker-1, for: 0.085s}  # start
+  - {at: 343.303s, fault: stop, on: broker-2, for: 0.095s}  # start
+  - {at: 363.352s, fault: planned-stop, on: broker-2, for: 14.381s}
+  - {at: 377.683s, fault: stop, on: broker-2, for: 0.070s}  # start
+  - {at: 388.493s, fault: pause, on: broker-5, for: 11.126s}
+  - {at: 419.618s, fault: pause, on: broker-0, for: 7.889s}
+  - {at: 447.507s, fault: stop, on: broker-1, for: 12.978s}
+  - {at: 460.436s, fault: stop, on: broker-1, for: 0.100s}  # start
+  - {at: 462.397s, fault: cut, on: node-0, for: 13.494s}
+  - {at: 468.200s, fault: stop, on: node-2, for: 12.666s}
+  - {at: 480.817s, fault: stop, on: broker-2, for: 0.145s}  # start
+  - {at: 500.866s, fault: stop, on: broker-4, for: 15.809s}
+  - {at: 516.625s, fault: stop, on: broker-4, for: 0.097s}  # start
+  - {at: 518.420s, fault: pause, on: broker-2, for: 6.031s}
+  - {at: 544.451s, fault: cut, on: node-0, for: 17.521s}
+  - {at: 570.698s, fault: planned-stop, on: broker-1, for: 15.904s}
+  - {at: 586.553s, fault: stop, on: broker-1, for: 0.069s}  # start
+  - {at: 606.602s, fault: cut, on: node-4, for: 11.461s}
+  - {at: 631.863s, fault: stop, on: broker-5, for: 11.237s}
+  - {at: 643.050s, fault: stop, on: broker-5, for: 0.084s}  # start
+  - {at: 658.850s, fault: pause, on: broker-4, for: 7.878s}
+  - {at: 686.727s, fault: pause, on: broker-0, for: 14.233s}
+  - {at: 709.772s, fault: cut, on: node-3, for: 6.521s}
+  - {at: 728.442s, fault: stop, on: broker-2, for: 10.697s}
+  - {at: 739.090s, fault: stop, on: broker-2, for: 0.206s}  # start
+  - {at: 759.139s, fault: stop, on: node-3, for: 13.682s}
+  - {at: 772.772s, fault: stop, on: broker-3, for: 0.204s}  # start
+  - {at: 787.996s, fault: pause, on: broker-1, for: 15.022s}
+  - {at: 823.017s, fault: stop, on: node-4, for: 13.400s}
+  - {at: 836.369s, fault: stop, on: broker-4, for: 0.153s}  # start
+  - {at: 855.267s, fault: stop, on: node-2, for: 12.201s}
+  - {at: 867.420s, fault: stop, on: broker-2, for: 0.163s}  # start
+  - {at: 872.934s, fault: pause, on: broker-4, for: 11.080s}
+  - {at: 904.014s, fault: stop, on: lab/c, for: 6.626s}
+  - {at: 910.591s, fault: stop, on: broker-2, for: 0.182s}  # start
+  - {at: 910.591s, fault: stop, on: broker-5, for: 0.436s}  # start
+  - {at: 930.639s, fault: stop, on: lab/b, for: 13.982s}
+  - {at: 944.573s, fault: stop, on: broker-1, for: 0.171s}  # start
+  - {at: 944.573s, fault: stop, on: broker-4, for: 0.170s}  # start
+  - {at: 960.036s, fault: pause, on: broker-2, for: 10.491s}
+  - {at: 962.177s, fault: cut, on: node-0, for: 8.719s}
+  - {at: 969.146s, fault: pause, on: broker-1, for: 10.740s}
+  - {at: 999.886s, fault: stop, on: node-3, for: 13.126s}
+  - {at: 1012.963s, fault: stop, on: broker-3, for: 0.167s}  # start
+  - {at: 1033.012s, fault: stop, on: node-1, for: 7.713s}
+  - {at: 1040.676s, fault: stop, on: broker-1, for: 0.150s}  # start
+  - {at: 1060.725s, fault: stop, on: lab/b, for: 8.977s}
+  - {at: 1069.653s, fault: stop, on: broker-1, for: 0.162s}  # start
+  - {at: 1069.653s, fault: stop, on: broker-4, for: 0.117s}  # start
+  - {at: 1089.702s, fault: stop, on: node-4, for: 13.875s}
+  - {at: 1103.528s, fault: stop, on: broker-4, for: 0.336s}  # start
+  - {at: 1115.960s, fault: stop, on: lab/c, for: 15.056s}
+  - {at: 1130.967s, fault: stop, on: broker-2, for: 0.366s}  # start
+  - {at: 1130.968s, fault: stop, on: broker-5, for: 0.167s}  # start
+  - {at: 1133.067s, fault: planned-stop, on: broker-3, for: 17.979s}
+  - {at: 1150.996s, fault: stop, on: broker-3, for: 0.068s}  # start
+  - {at: 1171.046s, fault: stop, on: node-0, for: 8.246s}
+  - {at: 1175.280s, fault: pause, on: broker-2, for: 10.684s}
+  - {at: 1179.242s, fault: stop, on: broker-0, for: 0.107s}  # start
+  - {at: 1205.963s, fault: cut, on: node-4, for: 9.540s}
+  - {at: 1235.503s, fault: stop, on: broker-4, for: 6.547s}
+  - {at: 1242.001s, fault: stop, on: broker-4, for: 0.155s}  # start
+  - {at: 1262.050s, fault: planned-stop, on: broker-4, for: 6.826s}
+  - {at: 1268.827s, fault: stop, on: broker-4, for: 0.071s}  # start
+  - {at: 1276.037s, fault: stop, on: node-2, for: 16.002s}
+  - {at: 1291.990s, fault: stop, on: broker-2, for: 0.243s}  # start
+  - {at: 1312.039s, fault: cut, on: node-1, for: 14.492s}
+  - {at: 1335.562s, fault: cut, on: lab/c, for: 12.906s}
+  - {at: 1339.133s, fault: stop, on: broker-0, for: 8.118s}
+  - {at: 1347.202s, fault: stop, on: broker-0, for: 0.174s}  # start
+  - {at: 1368.468s, fault: stop, on: broker-1, for: 10.920s}
+  - {at: 1375.671s, fault: cut, on: lab/a, for: 11.079s}
+  - {at: 1379.338s, fault: stop, on: broker-1, for: 0.179s}  # start
+  - {at: 1406.455s, fault: pause, on: broker-2, for: 9.012s}
+  - {at: 1430.343s, fault: cut, on: node-4, for: 12.290s}
+  - {at: 1441.689s, fault: planned-stop, on: broker-0, for: 14.385s}
+  - {at: 1445.361s, fault: stop, on: node-3, for: 7.911s}
+  - {at: 1453.224s, fault: stop, on: broker-3, for: 0.190s}  # start
+  - {at: 1456.024s, fault: stop, on: broker-0, for: 0.069s}  # start
+  - {at: 1476.074s, fault: pause, on: broker-3, for: 13.562s}
+  - {at: 1509.636s, fault: stop, on: broker-2, for: 6.295s}
+  - {at: 1515.882s, fault: stop, on: broker-2, for: 0.236s}  # start
+  - {at: 1535.931s, fault: cut, on: node-0, for: 16.762s}
+  - {at: 1546.174s, fault: stop, on: broker-3, for: 6.553s}
+  - {at: 1552.678s, fault: stop, on: broker-3, for: 0.191s}  # start
+  - {at: 1569.696s, fault: stop, on: node-3, for: 10.630s}
+  - {at: 1580.277s, fault: stop, on: broker-3, for: 0.336s}  # start
+  - {at: 1580.566s, fault: pause, on: broker-4, for: 14.985s}
+  - {at: 1600.934s, fault: stop, on: broker-1, for: 6.229s}
+  - {at: 1607.115s, fault: stop, on: broker-1, for: 0.248s}  # start
+  - {at: 1617.805s, fault: cut, on: node-2, for: 7.965s}
+  - {at: 1632.748s, fault: planned-stop, on: broker-3, for: 6.767s}
+  - {at: 1639.466s, fault: stop, on: broker-3, for: 0.112s}  # start
+  - {at: 1659.516s, fault: stop, on: broker-4, for: 6.575s}
+  - {at: 1666.042s, fault: stop, on: broker-4, for: 0.168s}  # start
+  - {at: 1669.296s, fault: cut, on: node-5, for: 10.513s}
+  - {at: 1699.809s, fault: cut, on: lab/b, for: 12.920s}
+  - {at: 1732.729s, fault: stop, on: node-2, for: 15.896s}
+  - {at: 1738.036s, fault: stop, on: broker-4, for: 16.509s}
+  - {at: 1748.575s, fault: stop, on: broker-2, for: 0.178s}  # start
+  - {at: 1754.495s, fault: stop, on: broker-4, for: 0.095s}  # start
+  - {at: 1774.545s, fault: stop, on: node-5, for: 15.949s}
+  - {at: 1778.422s, fault: pause, on: broker-3, for: 14.222s}
+  - {at: 1790.444s, fault: stop, on: broker-5, for: 0.104s}  # start
+  - {at: 1803.753s, fault: pause, on: broker-5, for: 12.228s}
+  - {at: 1835.982s, fault: stop, on: node-5, for: 7.313s}
+  - {at: 1837.499s, fault: cut, on: lab/a, for: 9.193s}
+  - {at: 1843.246s, fault: stop, on: broker-5, for: 0.147s}  # start
+  - {at: 1858.506s, fault: stop, on: lab/a, for: 14.124s}
+  - {at: 1872.583s, fault: stop, on: broker-0, for: 0.189s}  # start
+  - {at: 1872.583s, fault: stop, on: broker-3, for: 0.316s}  # start
+  - {at: 1892.630s, fault: cut, on: node-0, for: 17.676s}
+  - {at: 1899.575s, fault: stop, on: broker-2, for: 9.449s}
+  - {at: 1908.975s, fault: stop, on: broker-2, for: 0.294s}  # start
+  - {at: 1927.542s, fault: planned-stop, on: broker-5, for: 7.563s}
+  - {at: 1935.055s, fault: stop, on: broker-5, for: 0.073s}  # start
+  - {at: 1955.104s, fault: cut, on: node-2, for: 17.309s}
+  - {at: 1986.036s, fault: cut, on: node-4, for: 13.864s}
+  - {at: 1995.066s, fault: stop, on: broker-1, for: 6.971s}
+  - {at: 2001.987s, fault: stop, on: broker-1, for: 0.246s}  # start
+  - {at: 2004.268s, fault: cut, on: node-1, for: 12.504s}
+  - {at: 2005.786s, fault: pause, on: broker-3, for: 12.658s}
+  - {at: 2017.139s, fault: planned-stop, on: broker-4, for: 7.697s}
+  - {at: 2024.786s, fault: stop, on: broker-4, for: 0.076s}  # start
+  - {at: 2044.835s, fault: pause, on: broker-3, for: 14.511s}
+  - {at: 2079.346s, fault: stop, on: node-0, for: 16.194s}
+  - {at: 2095.492s, fault: stop, on: broker-0, for: 0.126s}  # start
+  - {at: 2098.235s, fault: stop, on: node-2, for: 15.582s}
+  - {at: 2113.768s, fault: stop, on: broker-2, for: 0.482s}  # start
+  - {at: 2133.817s, fault: stop, on: broker-4, for: 13.583s}
+  - {at: 2147.351s, fault: stop, on: broker-4, for: 0.566s}  # start
+  - {at: 2166.045s, fault: stop, on: node-2, for: 10.505s}
+  - {at: 2176.501s, fault: stop, on: broker-2, for: 0.547s}  # start
+  - {at: 2186.681s, fault: stop, on: node-1, for: 15.615s}
+  - {at: 2202.247s, fault: stop, on: broker-1, for: 0.188s}  # start
+  - {at: 2220.000s, fault: cut, on: lab/b, for: 14.765s}
+  - {at: 2254.765s, fault: pause, on: broker-4, for: 9.981s}
+  - {at: 2266.278s, fault: stop, on: node-1, for: 7.308s}
+  - {at: 2273.536s, fault: stop, on: broker-1, for: 0.183s}  # start
+  - {at: 2293.585s, fault: stop, on: node-4, for: 12.388s}
+  - {at: 2305.925s, fault: stop, on: broker-4, for: 0.596s}  # start
+  - {at: 2325.974s, fault: pause, on: broker-5, for: 9.448s}
+  - {at: 2355.422s, fault: stop, on: node-2, for: 11.618s}
+  - {at: 2366.993s, fault: stop, on: broker-2, for: 0.314s}  # start
+  - {at: 2369.717s, fault: planned-stop, on: broker-3, for: 15.012s}
+  - {at: 2384.679s, fault: stop, on: broker-3, for: 0.072s}  # start
+  - {at: 2404.729s, fault: stop, on: broker-4, for: 6.988s}
+  - {at: 2411.667s, fault: stop, on: broker-4, for: 0.310s}  # start
+  - {at: 2428.163s, fault: stop, on: broker-0, for: 8.079s}
+  - {at: 2436.192s, fault: stop, on: broker-0, for: 0.246s}  # start
+  - {at: 2442.466s, fault: cut, on: node-5, for: 11.703s}
+  - {at: 2474.168s, fault: stop, on: node-2, for: 10.621s}
+  - {at: 2484.741s, fault: stop, on: broker-2, for: 0.245s}  # start
+  - {at: 2504.790s, fault: stop, on: lab/b, for: 17.922s}
+  - {at: 2522.663s, fault: stop, on: broker-1, for: 0.187s}  # start
+  - {at: 2522.663s, fault: stop, on: broker-4, for: 0.196s}  # start
+  - {at: 2542.712s, fault: cut, on: lab/c, for: 6.394s}
+  - {at: 2569.106s, fault: stop, on: node-2, for: 10.687s}
+  - {at: 2579.744s, fault: stop, on: broker-2, for: 0.296s}  # start
+  - {at: 2599.792s, fault: planned-stop, on: broker-3, for: 17.209s}
+  - {at: 2616.952s, fault: stop, on: broker-3, for: 0.066s}  # start
+  - {at: 2630.119s, fault: stop, on: broker-1, for: 10.804s}
+  - {at: 2635.174s, fault: stop, on: node-5, for: 8.190s}
+  - {at: 2640.874s, fault: stop, on: broker-1, for: 0.238s}  # start
+  - {at: 2643.314s, fault: stop, on: broker-5, for: 0.128s}  # start
+  - {at: 2648.719s, fault: planned-stop, on: broker-1, for: 14.131s}
+  - {at: 2656.370s, fault: stop, on: node-2, for: 13.990s}
+  - {at: 2662.801s, fault: stop, on: broker-1, for: 0.064s}  # start
+  - {at: 2670.311s, fault: stop, on: broker-2, for: 0.268s}  # start
+  - {at: 2690.360s, fault: stop, on: lab/a, for: 8.034s}
+  - {at: 2698.344s, fault: stop, on: broker-0, for: 0.210s}  # start
+  - {at: 2698.344s, fault: stop, on: broker-3, for: 0.228s}  # start

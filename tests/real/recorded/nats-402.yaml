@@ -1,0 +1,230 @@
+# 111 faults, drawn with seed 402 and played on nats-server 2.9.10. The starts are taken from the servers' logs.
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: real-nats, question: "Does the simulated cluster have the downtime of the real one?"}
+catalogs: {faults: none}
+topology:
+  regions: [{name: lab, zones: [a, b, c]}]
+  distances:
+    - {between: [lab/a, lab/b], rtt: {p50: 2ms}}
+    - {between: [lab/a, lab/c], rtt: {p50: 2ms}}
+    - {between: [lab/b, lab/c], rtt: {p50: 2ms}}
+  nodePools: {node: {zones: lab/*, nodes: 6, disk: {fsync: 1us}}}
+cluster:
+  profile: nats-2.9
+  brokers: 6
+  partitions: 12
+  replication: 3
+  load: {appends: 120/s, size: 64B}
+  start: {addToFaults: false}
+  raft: {flushDelay: 0s}
+  placement:
+    fixed:  # The first replica led at the beginning.
+      - {partition: 1, replicas: [{broker: 1, priority: 3}, {broker: 0, priority: 2}, {broker: 2, priority: 1}]}
+      - {partition: 2, replicas: [{broker: 5, priority: 3}, {broker: 0, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 3, replicas: [{broker: 4, priority: 3}, {broker: 0, priority: 2}, {broker: 2, priority: 1}]}
+      - {partition: 4, replicas: [{broker: 4, priority: 3}, {broker: 0, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 5, replicas: [{broker: 0, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 6, replicas: [{broker: 5, priority: 3}, {broker: 0, priority: 2}, {broker: 1, priority: 1}]}
+      - {partition: 7, replicas: [{broker: 0, priority: 3}, {broker: 4, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 8, replicas: [{broker: 0, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 9, replicas: [{broker: 0, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 10, replicas: [{broker: 1, priority: 3}, {broker: 0, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 11, replicas: [{broker: 3, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 12, replicas: [{broker: 0, priority: 3}, {broker: 1, priority: 2}, {broker: 2, priority: 1}]}
+simulation: {years: 0.001, replications: 100}
+script:
+  - {at: 0.126s, fault: pause, on: broker-5, for: 13.138s}
+  - {at: 30.202s, fault: stop, on: node-1, for: 16.981s}
+  - {at: 47.134s, fault: stop, on: broker-1, for: 0.081s}  # start
+  - {at: 67.183s, fault: stop, on: broker-5, for: 8.018s}
+  - {at: 75.152s, fault: stop, on: broker-5, for: 0.082s}  # start
+  - {at: 95.201s, fault: stop, on: lab/b, for: 13.851s}
+  - {at: 109.004s, fault: stop, on: broker-1, for: 0.113s}  # start
+  - {at: 109.005s, fault: stop, on: broker-4, for: 0.114s}  # start
+  - {at: 129.053s, fault: pause, on: broker-0, for: 17.912s}
+  - {at: 133.740s, fault: cut, on: lab/b, for: 12.171s}
+  - {at: 144.554s, fault: stop, on: lab/c, for: 8.839s}
+  - {at: 153.345s, fault: stop, on: broker-2, for: 0.074s}  # start
+  - {at: 153.345s, fault: stop, on: broker-5, for: 0.072s}  # start
+  - {at: 162.308s, fault: cut, on: node-2, for: 8.332s}
+  - {at: 190.641s, fault: stop, on: broker-1, for: 17.497s}
+  - {at: 208.089s, fault: stop, on: broker-1, for: 0.084s}  # start
+  - {at: 211.813s, fault: stop, on: node-5, for: 14.914s}
+  - {at: 226.678s, fault: stop, on: broker-5, for: 0.088s}  # start
+  - {at: 230.292s, fault: stop, on: node-2, for: 11.576s}
+  - {at: 241.820s, fault: stop, on: broker-2, for: 0.093s}  # start
+  - {at: 261.868s, fault: stop, on: broker-1, for: 11.075s}
+  - {at: 272.894s, fault: stop, on: broker-1, for: 0.094s}  # start
+  - {at: 282.215s, fault: stop, on: broker-1, for: 6.239s}
+  - {at: 288.405s, fault: stop, on: broker-1, for: 0.082s}  # start
+  - {at: 291.559s, fault: cut, on: lab/c, for: 16.102s}
+  - {at: 317.827s, fault: stop, on: node-0, for: 14.061s}
+  - {at: 331.839s, fault: stop, on: broker-0, for: 0.106s}  # start
+  - {at: 351.888s, fault: cut, on: node-0, for: 12.555s}
+  - {at: 351.976s, fault: pause, on: broker-2, for: 12.690s}
+  - {at: 384.667s, fault: stop, on: lab/b, for: 7.894s}
+  - {at: 392.512s, fault: stop, on: broker-1, for: 0.084s}  # start
+  - {at: 392.512s, fault: stop, on: broker-4, for: 0.097s}  # start
+  - {at: 412.561s, fault: stop, on: broker-2, for: 16.534s}
+  - {at: 413.315s, fault: stop, on: broker-0, for: 10.354s}
+  - {at: 423.619s, fault: stop, on: broker-0, for: 0.097s}  # start
+  - {at: 429.046s, fault: stop, on: broker-2, for: 0.093s}  # start
+  - {at: 446.767s, fault: stop, on: broker-2, for: 17.485s}
+  - {at: 464.202s, fault: stop, on: broker-2, for: 0.099s}  # start
+  - {at: 484.252s, fault: stop, on: broker-4, for: 6.453s}
+  - {at: 490.656s, fault: stop, on: broker-4, for: 0.095s}  # start
+  - {at: 510.705s, fault: pause, on: broker-2, for: 11.511s}
+  - {at: 517.323s, fault: stop, on: broker-5, for: 8.572s}
+  - {at: 525.846s, fault: stop, on: broker-5, for: 0.080s}  # start
+  - {at: 533.132s, fault: stop, on: broker-5, for: 10.326s}
+  - {at: 543.409s, fault: stop, on: broker-5, for: 0.108s}  # start
+  - {at: 563.458s, fault: planned-stop, on: broker-0, for: 14.468s}
+  - {at: 577.877s, fault: stop, on: broker-0, for: 0.093s}  # start
+  - {at: 583.462s, fault: cut, on: node-1, for: 9.134s}
+  - {at: 610.395s, fault: planned-stop, on: broker-0, for: 7.260s}
+  - {at: 617.605s, fault: stop, on: broker-0, for: 0.066s}  # start
+  - {at: 637.655s, fault: planned-stop, on: broker-4, for: 13.011s}
+  - {at: 650.616s, fault: stop, on: broker-4, for: 0.067s}  # start
+  - {at: 663.624s, fault: cut, on: node-0, for: 9.063s}
+  - {at: 692.686s, fault: pause, on: broker-2, for: 15.825s}
+  - {at: 707.477s, fault: stop, on: broker-4, for: 17.748s}
+  - {at: 725.176s, fault: stop, on: broker-4, for: 0.134s}  # start
+  - {at: 745.225s, fault: planned-stop, on: broker-1, for: 13.537s}
+  - {at: 752.967s, fault: pause, on: broker-0, for: 6.114s}
+  - {at: 758.713s, fault: stop, on: broker-1, for: 0.150s}  # start
+  - {at: 779.080s, fault: planned-stop, on: broker-5, for: 15.117s}
+  - {at: 794.149s, fault: stop, on: broker-5, for: 0.069s}  # start
+  - {at: 814.197s, fault: cut, on: node-1, for: 9.942s}
+  - {at: 836.672s, fault: stop, on: broker-4, for: 8.584s}
+  - {at: 845.207s, fault: stop, on: broker-4, for: 0.132s}  # start
+  - {at: 858.004s, fault: pause, on: broker-5, for: 7.049s}
+  - {at: 865.155s, fault: stop, on: lab/b, for: 17.446s}
+  - {at: 882.552s, fault: stop, on: broker-1, for: 0.098s}  # start
+  - {at: 882.552s, fault: stop, on: broker-4, for: 0.178s}  # start
+  - {at: 902.601s, fault: stop, on: lab/a, for: 8.053s}
+  - {at: 910.605s, fault: stop, on: broker-0, for: 0.306s}  # start
+  - {at: 910.605s, fault: stop, on: broker-3, for: 0.155s}  # start
+  - {at: 930.654s, fault: stop, on: broker-2, for: 10.661s}
+  - {at: 941.265s, fault: stop, on: broker-2, for: 0.151s}  # start
+  - {at: 961.315s, fault: cut, on: node-0, for: 12.927s}
+  - {at: 981.068s, fault: pause, on: broker-2, for: 12.669s}
+  - {at: 1008.572s, fault: planned-stop, on: broker-0, for: 9.236s}
+  - {at: 1017.758s, fault: stop, on: broker-0, for: 0.079s}  # start
+  - {at: 1021.091s, fault: cut, on: node-2, for: 8.095s}
+  - {at: 1049.186s, fault: planned-stop, on: broker-0, for: 7.841s}
+  - {at: 1056.977s, fault: stop, on: broker-0, for: 0.079s}  # start
+  - {at: 1060.795s, fault: stop, on: broker-0, for: 17.265s}
+  - {at: 1078.010s, fault: stop, on: broker-0, for: 0.229s}  # start
+  - {at: 1098.059s, fault: pause, on: broker-1, for: 13.662s}
+  - {at: 1105.879s, fault: stop, on: node-5, for: 13.876s}
+  - {at: 1119.706s, fault: stop, on: broker-5, for: 0.238s}  # start
+  - {at: 1139.755s, fault: planned-stop, on: broker-1, for: 13.655s}
+  - {at: 1153.362s, fault: stop, on: broker-1, for: 0.075s}  # start
+  - {at: 1173.411s, fault: stop, on: node-5, for: 10.919s}
+  - {at: 1184.281s, fault: stop, on: broker-5, for: 0.126s}  # start
+  - {at: 1204.330s, fault: cut, on: node-5, for: 9.198s}
+  - {at: 1233.527s, fault: cut, on: node-0, for: 11.059s}
+  - {at: 1264.586s, fault: cut, on: lab/c, for: 9.365s}
+  - {at: 1293.951s, fault: stop, on: node-2, for: 7.417s}
+  - {at: 1301.319s, fault: stop, on: broker-2, for: 0.180s}  # start
+  - {at: 1315.203s, fault: cut, on: lab/a, for: 7.949s}
+  - {at: 1343.152s, fault: stop, on: lab/b, for: 12.960s}
+  - {at: 1356.064s, fault: stop, on: broker-1, for: 0.098s}  # start
+  - {at: 1356.064s, fault: stop, on: broker-4, for: 0.224s}  # start
+  - {at: 1376.112s, fault: cut, on: node-2, for: 11.902s}
+  - {at: 1408.014s, fault: cut, on: node-5, for: 14.536s}
+  - {at: 1420.729s, fault: stop, on: lab/a, for: 7.498s}
+  - {at: 1428.179s, fault: stop, on: broker-0, for: 0.311s}  # start
+  - {at: 1428.179s, fault: stop, on: broker-3, for: 0.108s}  # start
+  - {at: 1448.227s, fault: pause, on: broker-5, for: 12.826s}
+  - {at: 1481.053s, fault: stop, on: broker-2, for: 10.521s}
+  - {at: 1491.525s, fault: stop, on: broker-2, for: 0.165s}  # start
+  - {at: 1510.991s, fault: stop, on: node-1, for: 15.491s}
+  - {at: 1511.705s, fault: stop, on: lab/c, for: 7.355s}
+  - {at: 1519.011s, fault: stop, on: broker-2, for: 0.196s}  # start
+  - {at: 1519.011s, fault: stop, on: broker-5, for: 0.244s}  # start
+  - {at: 1526.433s, fault: stop, on: broker-1, for: 0.208s}  # start
+  - {at: 1546.481s, fault: stop, on: node-4, for: 9.638s}
+  - {at: 1556.071s, fault: stop, on: broker-4, for: 0.390s}  # start
+  - {at: 1576.120s, fault: stop, on: lab/a, for: 16.089s}
+  - {at: 1592.161s, fault: stop, on: broker-0, for: 0.399s}  # start
+  - {at: 1592.161s, fault: stop, on: broker-3, for: 0.123s}  # start
+  - {at: 1612.209s, fault: stop, on: broker-4, for: 15.321s}
+  - {at: 1627.481s, fault: stop, on: broker-4, for: 0.275s}  # start
+  - {at: 1647.530s, fault: stop, on: node-5, for: 15.657s}
+  - {at: 1662.637s, fault: stop, on: broker-4, for: 17.022s}
+  - {at: 1663.138s, fault: stop, on: broker-5, for: 0.135s}  # start
+  - {at: 1673.780s, fault: pause, on: broker-0, for: 13.399s}
+  - {at: 1679.610s, fault: stop, on: broker-4, for: 0.214s}  # start
+  - {at: 1707.179s, fault: cut, on: node-0, for: 15.393s}
+  - {at: 1714.686s, fault: planned-stop, on: broker-4, for: 7.452s}
+  - {at: 1722.088s, fault: stop, on: broker-4, for: 0.066s}  # start
+  - {at: 1742.572s, fault: cut, on: node-5, for: 17.050s}
+  - {at: 1772.677s, fault: stop, on: node-4, for: 6.813s}
+  - {at: 1779.441s, fault: stop, on: broker-4, for: 0.174s}  # start
+  - {at: 1783.136s, fault: stop, on: broker-2, for: 15.558s}
+  - {at: 1798.645s, fault: stop, on: broker-2, for: 0.163s}  # start
+  - {at: 1818.694s, fault: pause, on: broker-2, for: 17.822s}
+  - {at: 1837.386s, fault: pause, on: broker-5, for: 11.600s}
+  - {at: 1868.986s, fault: cut, on: lab/c, for: 6.294s}
+  - {at: 1880.356s, fault: pause, on: broker-2, for: 13.303s}
+  - {at: 1912.295s, fault: planned-stop, on: broker-4, for: 10.318s}
+  - {at: 1922.564s, fault: stop, on: broker-4, for: 0.073s}  # start
+  - {at: 1942.613s, fault: pause, on: broker-5, for: 7.941s}
+  - {at: 1970.554s, fault: cut, on: node-0, for: 8.776s}
+  - {at: 1999.330s, fault: stop, on: node-5, for: 16.363s}
+  - {at: 2015.644s, fault: stop, on: broker-5, for: 0.188s}  # start
+  - {at: 2035.692s, fault: pause, on: broker-3, for: 15.523s}
+  - {at: 2056.042s, fault: pause, on: broker-4, for: 9.801s}
+  - {at: 2072.215s, fault: planned-stop, on: broker-4, for: 15.263s}
+  - {at: 2087.430s, fault: stop, on: broker-4, for: 0.071s}  # start
+  - {at: 2093.602s, fault: stop, on: lab/b, for: 7.300s}
+  - {at: 2100.853s, fault: stop, on: broker-1, for: 0.137s}  # start
+  - {at: 2100.853s, fault: stop, on: broker-4, for: 0.276s}  # start
+  - {at: 2118.176s, fault: stop, on: broker-2, for: 14.650s}
+  - {at: 2119.353s, fault: cut, on: lab/b, for: 10.269s}
+  - {at: 2132.778s, fault: stop, on: broker-2, for: 0.346s}  # start
+  - {at: 2152.826s, fault: stop, on: broker-1, for: 13.249s}
+  - {at: 2164.043s, fault: stop, on: node-3, for: 9.503s}
+  - {at: 2166.025s, fault: stop, on: broker-1, for: 0.245s}  # start
+  - {at: 2173.497s, fault: stop, on: broker-3, for: 0.111s}  # start
+  - {at: 2193.546s, fault: planned-stop, on: broker-2, for: 6.403s}
+  - {at: 2195.610s, fault: stop, on: broker-5, for: 13.445s}
+  - {at: 2199.899s, fault: stop, on: broker-2, for: 0.071s}  # start
+  - {at: 2209.006s, fault: stop, on: broker-5, for: 0.198s}  # start
+  - {at: 2222.633s, fault: stop, on: lab/a, for: 7.734s}
+  - {at: 2230.319s, fault: stop, on: broker-0, for: 0.383s}  # start
+  - {at: 2230.319s, fault: stop, on: broker-3, for: 0.103s}  # start
+  - {at: 2233.168s, fault: pause, on: broker-3, for: 17.977s}
+  - {at: 2267.689s, fault: planned-stop, on: broker-5, for: 8.348s}
+  - {at: 2275.987s, fault: stop, on: broker-5, for: 0.070s}  # start
+  - {at: 2296.037s, fault: stop, on: node-1, for: 12.315s}
+  - {at: 2308.302s, fault: stop, on: broker-1, for: 0.248s}  # start
+  - {at: 2328.351s, fault: stop, on: node-4, for: 9.605s}
+  - {at: 2337.907s, fault: stop, on: broker-4, for: 0.300s}  # start
+  - {at: 2357.956s, fault: stop, on: lab/a, for: 16.619s}
+  - {at: 2374.526s, fault: stop, on: broker-0, for: 0.473s}  # start
+  - {at: 2374.526s, fault: stop, on: broker-3, for: 0.120s}  # start
+  - {at: 2394.575s, fault: cut, on: node-1, for: 14.913s}
+  - {at: 2429.488s, fault: stop, on: broker-0, for: 7.620s}
+  - {at: 2437.059s, fault: stop, on: broker-0, for: 0.260s}  # start
+  - {at: 2444.264s, fault: stop, on: node-2, for: 16.922s}
+  - {at: 2456.563s, fault: stop, on: broker-0, for: 17.913s}
+  - {at: 2461.137s, fault: stop, on: broker-2, for: 0.145s}  # start
+  - {at: 2474.427s, fault: stop, on: broker-0, for: 0.244s}  # start
+  - {at: 2494.476s, fault: stop, on: lab/b, for: 13.600s}
+  - {at: 2508.028s, fault: stop, on: broker-1, for: 0.135s}  # start
+  - {at: 2508.028s, fault: stop, on: broker-4, for: 0.255s}  # start
+  - {at: 2528.076s, fault: stop, on: node-4, for: 7.371s}
+  - {at: 2535.398s, fault: stop, on: broker-4, for: 0.220s}  # start
+  - {at: 2551.519s, fault: stop, on: lab/c, for: 6.862s}
+  - {at: 2558.332s, fault: stop, on: broker-2, for: 0.248s}  # start
+  - {at: 2558.332s, fault: stop, on: broker-5, for: 0.190s}  # start
+  - {at: 2578.381s, fault: pause, on: broker-4, for: 7.735s}
+  - {at: 2606.116s, fault: stop, on: broker-2, for: 8.229s}
+  - {at: 2614.296s, fault: stop, on: broker-2, for: 0.204s}  # start
+  - {at: 2619.531s, fault: cut, on: node-3, for: 8.722s}
+  - {at: 2631.034s, fault: cut, on: node-3, for: 10.683s}
+  - {at: 2658.087s, fault: stop, on: node-0, for: 15.297s}
+  - {at: 2673.335s, fault: stop, on: broker-0, for: 0.296s}  # start

@@ -1,0 +1,282 @@
+# 143 faults, drawn with seed 401 and played on RabbitMQ 4.2.5. The starts are taken from the servers' logs.
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: real-rabbitmq, question: "Does the simulated cluster have the downtime of the real one?"}
+catalogs: {faults: none}
+topology:
+  regions: [{name: lab, zones: [a, b, c]}]
+  distances:
+    - {between: [lab/a, lab/b], rtt: {p50: 2ms}}
+    - {between: [lab/a, lab/c], rtt: {p50: 2ms}}
+    - {between: [lab/b, lab/c], rtt: {p50: 2ms}}
+  nodePools: {node: {zones: lab/*, nodes: 6, disk: {fsync: 1us}}}
+cluster:
+  profile: rabbitmq-4
+  brokers: 6
+  partitions: 12
+  replication: 3
+  load: {appends: 120/s, size: 64B}
+  start: {addToFaults: false}
+  placement:
+    fixed:  # The first replica led at the beginning.
+      - {partition: 1, replicas: [{broker: 0, priority: 3}, {broker: 1, priority: 2}, {broker: 2, priority: 1}]}
+      - {partition: 2, replicas: [{broker: 1, priority: 3}, {broker: 2, priority: 2}, {broker: 3, priority: 1}]}
+      - {partition: 3, replicas: [{broker: 2, priority: 3}, {broker: 3, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 4, replicas: [{broker: 3, priority: 3}, {broker: 4, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 5, replicas: [{broker: 4, priority: 3}, {broker: 0, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 6, replicas: [{broker: 5, priority: 3}, {broker: 0, priority: 2}, {broker: 1, priority: 1}]}
+      - {partition: 7, replicas: [{broker: 0, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 8, replicas: [{broker: 1, priority: 3}, {broker: 3, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 9, replicas: [{broker: 2, priority: 3}, {broker: 1, priority: 2}, {broker: 3, priority: 1}]}
+      - {partition: 10, replicas: [{broker: 3, priority: 3}, {broker: 2, priority: 2}, {broker: 4, priority: 1}]}
+      - {partition: 11, replicas: [{broker: 4, priority: 3}, {broker: 3, priority: 2}, {broker: 5, priority: 1}]}
+      - {partition: 12, replicas: [{broker: 5, priority: 3}, {broker: 0, priority: 2}, {broker: 4, priority: 1}]}
+simulation: {years: 0.001, replications: 100}
+script:
+  - {at: 14.000s, fault: stop, on: lab/c, for: 14.955s}
+  - {at: 28.906s, fault: stop, on: broker-2, for: 7.145s}  # start
+  - {at: 28.906s, fault: stop, on: broker-5, for: 6.850s}  # start
+  - {at: 42.955s, fault: pause, on: broker-2, for: 13.254s}
+  - {at: 70.209s, fault: pause, on: broker-5, for: 13.130s}
+  - {at: 89.214s, fault: stop, on: broker-0, for: 9.786s}
+  - {at: 98.951s, fault: stop, on: broker-0, for: 5.471s}  # start
+  - {at: 113.000s, fault: stop, on: broker-1, for: 14.155s}
+  - {at: 127.107s, fault: stop, on: broker-1, for: 7.324s}  # start
+  - {at: 141.155s, fault: stop, on: broker-5, for: 12.021s}
+  - {at: 153.128s, fault: stop, on: broker-5, for: 6.072s}  # start
+  - {at: 165.691s, fault: stop, on: broker-0, for: 6.820s}
+  - {at: 172.461s, fault: stop, on: broker-0, for: 5.983s}  # start
+  - {at: 186.510s, fault: stop, on: lab/b, for: 7.851s}
+  - {at: 194.313s, fault: stop, on: broker-1, for: 5.535s}  # start
+  - {at: 194.313s, fault: stop, on: broker-4, for: 5.818s}  # start
+  - {at: 208.361s, fault: planned-stop, on: broker-0, for: 15.903s}
+  - {at: 224.215s, fault: stop, on: broker-0, for: 6.670s}  # start
+  - {at: 238.264s, fault: stop, on: lab/a, for: 6.951s}
+  - {at: 245.166s, fault: stop, on: broker-0, for: 5.912s}  # start
+  - {at: 245.166s, fault: stop, on: broker-3, for: 6.453s}  # start
+  - {at: 251.324s, fault: stop, on: broker-2, for: 11.728s}
+  - {at: 263.003s, fault: stop, on: broker-2, for: 4.433s}  # start
+  - {at: 277.051s, fault: stop, on: node-4, for: 15.525s}
+  - {at: 292.528s, fault: stop, on: broker-4, for: 4.902s}  # start
+  - {at: 306.576s, fault: stop, on: node-1, for: 6.664s}
+  - {at: 313.192s, fault: stop, on: broker-1, for: 24.911s}  # start
+  - {at: 316.830s, fault: stop, on: node-2, for: 15.733s}
+  - {at: 332.514s, fault: stop, on: broker-2, for: 5.180s}  # start
+  - {at: 346.563s, fault: planned-stop, on: broker-2, for: 12.984s}
+  - {at: 359.499s, fault: stop, on: broker-2, for: 4.251s}  # start
+  - {at: 373.547s, fault: pause, on: broker-5, for: 10.271s}
+  - {at: 397.818s, fault: pause, on: broker-0, for: 7.574s}
+  - {at: 419.392s, fault: stop, on: broker-1, for: 11.815s}
+  - {at: 431.158s, fault: stop, on: broker-1, for: 5.243s}  # start
+  - {at: 445.207s, fault: stop, on: node-2, for: 11.555s}
+  - {at: 451.743s, fault: cut, on: node-0, for: 12.245s}
+  - {at: 456.713s, fault: stop, on: broker-2, for: 10.351s}  # start
+  - {at: 477.987s, fault: stop, on: broker-4, for: 14.174s}
+  - {at: 492.112s, fault: stop, on: broker-4, for: 11.783s}  # start
+  - {at: 496.583s, fault: pause, on: broker-2, for: 6.026s}
+  - {at: 516.609s, fault: cut, on: node-0, for: 15.601s}
+  - {at: 546.210s, fault: planned-stop, on: broker-1, for: 14.253s}
+  - {at: 560.415s, fault: stop, on: broker-1, for: 4.765s}  # start
+  - {at: 574.463s, fault: cut, on: node-4, for: 10.551s}
+  - {at: 599.014s, fault: stop, on: broker-5, for: 10.364s}
+  - {at: 609.329s, fault: stop, on: broker-5, for: 5.590s}  # start
+  - {at: 623.378s, fault: pause, on: broker-4, for: 7.565s}
+  - {at: 644.943s, fault: pause, on: broker-0, for: 12.861s}
+  - {at: 671.804s, fault: cut, on: node-3, for: 6.434s}
+  - {at: 687.825s, fault: stop, on: broker-2, for: 9.914s}
+  - {at: 697.691s, fault: stop, on: broker-2, for: 9.045s}  # start
+  - {at: 711.739s, fault: stop, on: node-3, for: 12.401s}
+  - {at: 724.092s, fault: stop, on: broker-3, for: 8.979s}  # start
+  - {at: 738.141s, fault: pause, on: broker-1, for: 13.518s}
+  - {at: 765.659s, fault: stop, on: node-4, for: 12.167s}
+  - {at: 777.777s, fault: stop, on: broker-4, for: 5.328s}  # start
+  - {at: 791.825s, fault: stop, on: node-2, for: 11.168s}
+  - {at: 802.944s, fault: stop, on: broker-2, for: 25.774s}  # start
+  - {at: 816.993s, fault: pause, on: broker-4, for: 10.233s}
+  - {at: 841.226s, fault: stop, on: lab/c, for: 6.521s}
+  - {at: 847.698s, fault: stop, on: broker-2, for: 4.582s}  # start
+  - {at: 847.698s, fault: stop, on: broker-5, for: 3.956s}  # start
+  - {at: 861.748s, fault: stop, on: lab/b, for: 12.652s}
+  - {at: 874.351s, fault: stop, on: broker-1, for: 7.001s}  # start
+  - {at: 874.351s, fault: stop, on: broker-4, for: 6.972s}  # start
+  - {at: 888.399s, fault: cut, on: node-0, for: 8.266s}
+  - {at: 895.090s, fault: pause, on: broker-2, for: 9.742s}
+  - {at: 917.126s, fault: pause, on: broker-1, for: 9.950s}
+  - {at: 923.595s, fault: planned-stop, on: broker-2, for: 10.077s}
+  - {at: 933.623s, fault: stop, on: broker-2, for: 6.729s}  # start
+  - {at: 947.672s, fault: stop, on: node-3, for: 11.938s}
+  - {at: 959.561s, fault: stop, on: broker-3, for: 4.718s}  # start
+  - {at: 973.610s, fault: stop, on: node-1, for: 7.428s}
+  - {at: 980.990s, fault: stop, on: broker-1, for: 5.112s}  # start
+  - {at: 995.038s, fault: stop, on: lab/b, for: 8.481s}
+  - {at: 1003.470s, fault: stop, on: broker-1, for: 4.685s}  # start
+  - {at: 1003.470s, fault: stop, on: broker-4, for: 5.128s}  # start
+  - {at: 1017.519s, fault: stop, on: node-4, for: 12.563s}
+  - {at: 1030.033s, fault: stop, on: broker-4, for: 7.116s}  # start
+  - {at: 1044.081s, fault: stop, on: lab/c, for: 13.546s}
+  - {at: 1057.579s, fault: stop, on: broker-2, for: 7.598s}  # start
+  - {at: 1057.580s, fault: stop, on: broker-5, for: 111.085s}  # start
+  - {at: 1071.628s, fault: planned-stop, on: broker-3, for: 15.982s}
+  - {at: 1087.561s, fault: stop, on: broker-3, for: 6.442s}  # start
+  - {at: 1101.610s, fault: pause, on: broker-2, for: 9.903s}
+  - {at: 1123.200s, fault: stop, on: node-0, for: 7.872s}
+  - {at: 1131.022s, fault: stop, on: broker-0, for: 5.244s}  # start
+  - {at: 1145.071s, fault: cut, on: node-4, for: 8.950s}
+  - {at: 1168.021s, fault: stop, on: broker-4, for: 6.456s}
+  - {at: 1174.428s, fault: stop, on: broker-4, for: 6.167s}  # start
+  - {at: 1188.477s, fault: stop, on: node-2, for: 14.335s}
+  - {at: 1202.763s, fault: stop, on: broker-2, for: 5.564s}  # start
+  - {at: 1203.570s, fault: planned-stop, on: broker-4, for: 6.688s}
+  - {at: 1210.209s, fault: stop, on: broker-4, for: 6.411s}  # start
+  - {at: 1224.258s, fault: cut, on: node-1, for: 13.077s}
+  - {at: 1251.335s, fault: stop, on: broker-0, for: 7.765s}
+  - {at: 1259.051s, fault: stop, on: broker-0, for: 16.900s}  # start
+  - {at: 1260.896s, fault: cut, on: lab/c, for: 11.755s}
+  - {at: 1286.651s, fault: stop, on: broker-1, for: 10.100s}
+  - {at: 1296.702s, fault: stop, on: broker-1, for: 5.377s}  # start
+  - {at: 1310.751s, fault: cut, on: lab/a, for: 10.233s}
+  - {at: 1328.813s, fault: pause, on: broker-2, for: 8.510s}
+  - {at: 1351.323s, fault: cut, on: node-4, for: 11.242s}
+  - {at: 1373.435s, fault: stop, on: node-3, for: 7.592s}
+  - {at: 1374.845s, fault: planned-stop, on: broker-0, for: 12.987s}
+  - {at: 1380.978s, fault: stop, on: broker-3, for: 7.541s}  # start
+  - {at: 1387.783s, fault: stop, on: broker-0, for: 7.919s}  # start
+  - {at: 1401.833s, fault: pause, on: broker-3, for: 12.302s}
+  - {at: 1428.134s, fault: stop, on: broker-2, for: 6.246s}
+  - {at: 1434.331s, fault: stop, on: broker-2, for: 5.583s}  # start
+  - {at: 1448.380s, fault: cut, on: node-0, for: 14.968s}
+  - {at: 1477.348s, fault: stop, on: broker-3, for: 6.461s}
+  - {at: 1483.760s, fault: stop, on: broker-3, for: 9.150s}  # start
+  - {at: 1497.809s, fault: pause, on: broker-4, for: 13.487s}
+  - {at: 1515.409s, fault: stop, on: broker-1, for: 6.191s}
+  - {at: 1521.551s, fault: stop, on: broker-1, for: 6.564s}  # start
+  - {at: 1535.600s, fault: cut, on: node-2, for: 7.637s}
+  - {at: 1545.891s, fault: planned-stop, on: broker-3, for: 6.639s}
+  - {at: 1552.481s, fault: stop, on: broker-3, for: 7.376s}  # start
+  - {at: 1566.530s, fault: stop, on: broker-4, for: 6.479s}
+  - {at: 1572.960s, fault: stop, on: broker-4, for: 6.261s}  # start
+  - {at: 1587.009s, fault: cut, on: node-5, for: 9.761s}
+  - {at: 1610.770s, fault: cut, on: lab/b, for: 11.766s}
+  - {at: 1636.536s, fault: stop, on: node-2, for: 14.247s}
+  - {at: 1650.734s, fault: stop, on: broker-2, for: 27.535s}  # start
+  - {at: 1664.783s, fault: stop, on: broker-4, for: 14.757s}
+  - {at: 1679.492s, fault: stop, on: broker-4, for: 4.660s}  # start
+  - {at: 1693.540s, fault: pause, on: broker-3, for: 12.851s}
+  - {at: 1699.398s, fault: stop, on: node-5, for: 14.291s}
+  - {at: 1713.640s, fault: stop, on: broker-5, for: 37.079s}  # start
+  - {at: 1727.689s, fault: pause, on: broker-5, for: 11.190s}
+  - {at: 1752.879s, fault: stop, on: node-5, for: 7.094s}
+  - {at: 1759.924s, fault: stop, on: broker-5, for: 16.410s}  # start
+  - {at: 1760.798s, fault: cut, on: lab/a, for: 8.661s}
+  - {at: 1783.459s, fault: stop, on: lab/a, for: 12.770s}
+  - {at: 1796.179s, fault: stop, on: broker-0, for: 8.537s}  # start
+  - {at: 1796.179s, fault: stop, on: broker-3, for: 9.455s}  # start
+  - {at: 1810.228s, fault: cut, on: node-0, for: 15.730s}
+  - {at: 1839.958s, fault: stop, on: broker-2, for: 8.874s}
+  - {at: 1848.782s, fault: stop, on: broker-2, for: 5.896s}  # start
+  - {at: 1862.832s, fault: planned-stop, on: broker-5, for: 7.302s}
+  - {at: 1870.085s, fault: stop, on: broker-5, for: 6.531s}  # start
+  - {at: 1884.134s, fault: stop, on: broker-2, for: 10.718s}
+  - {at: 1894.804s, fault: stop, on: broker-2, for: 6.697s}  # start
+  - {at: 1907.837s, fault: cut, on: node-2, for: 15.424s}
+  - {at: 1937.261s, fault: cut, on: node-4, for: 12.553s}
+  - {at: 1942.045s, fault: stop, on: broker-1, for: 6.809s}
+  - {at: 1948.805s, fault: stop, on: broker-1, for: 7.428s}  # start
+  - {at: 1963.814s, fault: pause, on: broker-3, for: 11.548s}
+  - {at: 1973.815s, fault: cut, on: node-1, for: 11.420s}
+  - {at: 1999.234s, fault: planned-stop, on: broker-4, for: 7.414s}
+  - {at: 2006.599s, fault: stop, on: broker-4, for: 5.837s}  # start
+  - {at: 2020.648s, fault: pause, on: broker-3, for: 13.093s}
+  - {at: 2047.741s, fault: stop, on: node-2, for: 13.985s}
+  - {at: 2061.677s, fault: stop, on: broker-2, for: 35.702s}  # start
+  - {at: 2075.726s, fault: stop, on: node-0, for: 14.495s}
+  - {at: 2090.173s, fault: stop, on: broker-0, for: 7.516s}  # start
+  - {at: 2104.221s, fault: stop, on: broker-4, for: 12.319s}
+  - {at: 2116.491s, fault: stop, on: broker-4, for: 19.248s}  # start
+  - {at: 2120.203s, fault: stop, on: node-2, for: 9.754s}
+  - {at: 2129.909s, fault: stop, on: broker-2, for: 7.410s}  # start
+  - {at: 2143.957s, fault: stop, on: lab/b, for: 15.754s}
+  - {at: 2159.663s, fault: stop, on: broker-1, for: 6.772s}  # start
+  - {at: 2159.663s, fault: stop, on: broker-4, for: 7.171s}  # start
+  - {at: 2173.711s, fault: cut, on: lab/b, for: 13.304s}
+  - {at: 2201.015s, fault: pause, on: broker-4, for: 9.318s}
+  - {at: 2224.332s, fault: stop, on: node-1, for: 7.090s}
+  - {at: 2231.373s, fault: stop, on: broker-1, for: 29.463s}  # start
+  - {at: 2245.422s, fault: stop, on: node-4, for: 11.324s}
+  - {at: 2256.697s, fault: stop, on: broker-4, for: 8.253s}  # start
+  - {at: 2270.746s, fault: pause, on: broker-5, for: 8.874s}
+  - {at: 2293.619s, fault: stop, on: node-2, for: 10.682s}
+  - {at: 2304.253s, fault: stop, on: broker-2, for: 6.333s}  # start
+  - {at: 2318.301s, fault: planned-stop, on: broker-3, for: 13.510s}
+  - {at: 2331.762s, fault: stop, on: broker-3, for: 8.073s}  # start
+  - {at: 2345.811s, fault: stop, on: broker-4, for: 6.823s}
+  - {at: 2352.585s, fault: stop, on: broker-4, for: 5.915s}  # start
+  - {at: 2366.634s, fault: stop, on: broker-0, for: 7.732s}
+  - {at: 2374.317s, fault: stop, on: broker-0, for: 4.860s}  # start
+  - {at: 2388.367s, fault: stop, on: node-2, for: 9.851s}
+  - {at: 2390.994s, fault: cut, on: node-5, for: 10.752s}
+  - {at: 2398.169s, fault: stop, on: broker-2, for: 7.839s}  # start
+  - {at: 2415.746s, fault: stop, on: lab/b, for: 15.935s}
+  - {at: 2431.632s, fault: stop, on: broker-1, for: 4.808s}  # start
+  - {at: 2431.632s, fault: stop, on: broker-4, for: 4.621s}  # start
+  - {at: 2445.681s, fault: stop, on: node-2, for: 9.906s}
+  - {at: 2450.189s, fault: pause, on: broker-5, for: 13.726s}
+  - {at: 2455.538s, fault: stop, on: broker-2, for: 9.167s}  # start
+  - {at: 2477.916s, fault: planned-stop, on: broker-3, for: 15.340s}
+  - {at: 2493.208s, fault: stop, on: broker-3, for: 14.590s}  # start
+  - {at: 2493.394s, fault: stop, on: node-2, for: 12.658s}
+  - {at: 2506.003s, fault: stop, on: broker-2, for: 4.274s}  # start
+  - {at: 2520.052s, fault: stop, on: broker-1, for: 10.003s}
+  - {at: 2530.006s, fault: stop, on: broker-1, for: 5.415s}  # start
+  - {at: 2544.055s, fault: stop, on: node-5, for: 7.825s}
+  - {at: 2551.832s, fault: stop, on: broker-5, for: 7.137s}  # start
+  - {at: 2565.880s, fault: pause, on: broker-2, for: 13.008s}
+  - {at: 2572.839s, fault: planned-stop, on: broker-1, for: 12.776s}
+  - {at: 2585.565s, fault: stop, on: broker-1, for: 6.194s}  # start
+  - {at: 2599.615s, fault: stop, on: lab/a, for: 7.695s}
+  - {at: 2607.261s, fault: stop, on: broker-0, for: 5.485s}  # start
+  - {at: 2607.261s, fault: stop, on: broker-3, for: 5.544s}  # start
+  - {at: 2621.309s, fault: stop, on: node-3, for: 6.745s}
+  - {at: 2628.006s, fault: stop, on: broker-3, for: 37.599s}  # start
+  - {at: 2642.054s, fault: pause, on: broker-3, for: 11.349s}
+  - {at: 2667.403s, fault: stop, on: node-5, for: 10.065s}
+  - {at: 2677.419s, fault: stop, on: broker-5, for: 5.185s}  # start
+  - {at: 2691.468s, fault: planned-stop, on: broker-0, for: 12.994s}
+  - {at: 2704.413s, fault: stop, on: broker-0, for: 3.481s}  # start
+  - {at: 2718.462s, fault: stop, on: lab/a, for: 15.948s}
+  - {at: 2725.665s, fault: stop, on: node-4, for: 6.698s}
+  - {at: 2732.315s, fault: stop, on: broker-4, for: 5.758s}  # start
+  - {at: 2734.362s, fault: stop, on: broker-0, for: 4.043s}  # start
+  - {at: 2734.362s, fault: stop, on: broker-3, for: 4.044s}  # start
+  - {at: 2748.307s, fault: stop, on: broker-3, for: 8.598s}
+  - {at: 2749.616s, fault: cut, on: lab/c, for: 13.951s}
+  - {at: 2756.857s, fault: stop, on: broker-3, for: 34.693s}  # start
+  - {at: 2777.567s, fault: cut, on: node-1, for: 8.174s}
+  - {at: 2799.741s, fault: cut, on: node-1, for: 9.443s}
+  - {at: 2823.185s, fault: stop, on: lab/a, for: 15.079s}
+  - {at: 2827.935s, fault: stop, on: node-4, for: 6.653s}
+  - {at: 2834.540s, fault: stop, on: broker-4, for: 8.164s}  # start
+  - {at: 2838.216s, fault: stop, on: broker-0, for: 4.840s}  # start
+  - {at: 2838.216s, fault: stop, on: broker-3, for: 4.500s}  # start
+  - {at: 2852.263s, fault: planned-stop, on: broker-0, for: 14.438s}
+  - {at: 2866.652s, fault: stop, on: broker-0, for: 4.749s}  # start
+  - {at: 2880.701s, fault: stop, on: lab/b, for: 10.827s}
+  - {at: 2891.480s, fault: stop, on: broker-1, for: 4.215s}  # start
+  - {at: 2891.480s, fault: stop, on: broker-4, for: 4.516s}  # start
+  - {at: 2905.528s, fault: stop, on: node-4, for: 8.762s}
+  - {at: 2914.242s, fault: stop, on: broker-4, for: 3.442s}  # start
+  - {at: 2928.291s, fault: stop, on: broker-2, for: 13.568s}
+  - {at: 2929.601s, fault: pause, on: broker-4, for: 8.818s}
+  - {at: 2941.810s, fault: stop, on: broker-2, for: 4.803s}  # start
+  - {at: 2955.859s, fault: cut, on: node-5, for: 6.639s}
+  - {at: 2976.498s, fault: stop, on: broker-0, for: 13.060s}
+  - {at: 2989.509s, fault: stop, on: broker-0, for: 4.346s}  # start
+  - {at: 3003.558s, fault: cut, on: lab/c, for: 7.786s}
+  - {at: 3018.250s, fault: cut, on: node-3, for: 11.170s}
+  - {at: 3035.242s, fault: stop, on: node-2, for: 11.558s}
+  - {at: 3046.750s, fault: stop, on: broker-2, for: 4.622s}  # start
+  - {at: 3060.799s, fault: cut, on: node-4, for: 9.268s}
+  - {at: 3084.067s, fault: stop, on: node-3, for: 11.761s}
+  - {at: 3095.779s, fault: stop, on: broker-3, for: 4.365s}  # start
+  - {at: 3101.855s, fault: stop, on: broker-1, for: 9.770s}
+  - {at: 3111.575s, fault: stop, on: broker-1, for: 3.753s}  # start
