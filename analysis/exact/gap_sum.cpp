@@ -23,7 +23,8 @@ namespace {
 constexpr double least_share = 5e-3;             // Of all gaps: what leaves less is tried no more often than it must be.
 constexpr double rare = 0.02, very_rare = 1e-4;  // Of all faults.
 
-constexpr double Excess::*fields[] = {&Excess::some_s, &Excess::every_s, &Excess::mean_s, &Excess::failovers, &Excess::failover_s, &Excess::every_lost_s};
+constexpr double Excess::*fields[] = {&Excess::some_s,    &Excess::every_s,    &Excess::mean_s,
+                                      &Excess::failovers, &Excess::failover_s, &Excess::every_lost_s};
 
 void add_value(const Excess& value, std::uint64_t n, Excess& mean, Excess& squares) {
   for (double Excess::*field : fields) {
@@ -154,7 +155,9 @@ std::vector<std::uint32_t> allocate(const std::vector<GapSum>& pilots, std::size
   return times;
 }
 
-Lives pilot_of(const GapSampler& sampler, const ForEach& for_each) { return lives_of(sampler, sampler.pilot_times(), first_pilot, sampler.pilot_count(), for_each); }
+Lives pilot_of(const GapSampler& sampler, const ForEach& for_each) {
+  return lives_of(sampler, sampler.pilot_times(), first_pilot, sampler.pilot_count(), for_each);
+}
 
 Lives live(const GapSampler& sampler, std::uint64_t count, const ForEach& for_each) {
   const std::vector<GapSum> pilot = sum_of(pilot_of(sampler, for_each), sampler.rates(), sampler.clusters());

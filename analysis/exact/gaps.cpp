@@ -236,7 +236,8 @@ GapSampler::Life::Life(const GapSampler& sampler, std::uint64_t index)
   if (!sampler.windows_) return;
   window_ = &sampler.windows_->chosen_by(streams_.of(0, Purpose::injection).uniform({1, 0}));
   // The pilot only shares out the faults, and needs no run of the whole cluster.
-  if (const std::uint64_t every = sampler.windows_->whole_every; index < first_pilot && is_one_of(every, 0)) whole_weight_ = static_cast<double>(every);
+  if (const std::uint64_t every = sampler.windows_->whole_every; index < first_pilot && is_one_of(every, 0))
+    whole_weight_ = static_cast<double>(every);
 }
 
 // In each of their numbers the faults are spread evenly, independently of the others (a Latin hypercube): each by itself is as any other, and their

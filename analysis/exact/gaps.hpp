@@ -36,7 +36,7 @@ class GapSampler {
   bool uses_windows() const { return windows_ != nullptr; }
   // A life of many brokers costs more and says more. Such a cluster gets fewer lives, with more faults in each.
   std::uint64_t pilot_count() const;
-  std::vector<std::uint32_t> pilot_times() const;                                // The faults of each mode in a life of the pilot.
+  std::vector<std::uint32_t> pilot_times() const;                                  // The faults of each mode in a life of the pilot.
   std::vector<std::uint32_t> times_after(const std::vector<GapSum>& pilot) const;  // The same for the lives that count. `pilot` is by cluster.
   // The nearest numbers of faults with which every element of a mode is hit equally often: which of them leads is then no matter of chance.
   std::vector<std::uint32_t> in_rounds(std::vector<std::uint32_t> times) const;

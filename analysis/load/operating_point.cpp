@@ -142,7 +142,8 @@ class Solver {
   std::vector<double> inputs_of(const OperatingPoint& point, std::size_t m) const {
     const workload::Machine& machine = d_.machines[m];
     const MachineLoad& load = point.machines[m];
-    std::vector<double> inputs{machine.core(), machine.usable_cores(), machine.flushes_per_s, flush_[m].mean_s, flush_[m].square_s2, fixed_work_[m], running_[m]};
+    std::vector<double> inputs{machine.core(), machine.usable_cores(), machine.flushes_per_s, flush_[m].mean_s, flush_[m].square_s2, fixed_work_[m],
+                               running_[m]};
     inputs.insert(inputs.end(), {load.cores_busy, load.utilisation, load.stretch, load.flushes_per_s, load.flush_queue_s});
     for (const Place& place : here_[m]) {
       const std::vector<ReplicaLoad>& replicas = point.partitions[place.partition].replicas;

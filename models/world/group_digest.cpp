@@ -32,7 +32,9 @@ std::uint64_t Group::digest() const {
   std::vector<Pending> pending;
   for (const Pending event : loop_.pending()) pending.push_back(event);
   // A message of a connection that is gone may arrive in the same instant as one of the next connection.
-  const auto order = [&](Pending event) { return std::tuple(event.at(), event.rank(), event.kind() == Event::arrival ? mail_.epoch(event.index()) : 0, event.key()); };
+  const auto order = [&](Pending event) {
+    return std::tuple(event.at(), event.rank(), event.kind() == Event::arrival ? mail_.epoch(event.index()) : 0, event.key());
+  };
   std::sort(pending.begin(), pending.end(), [&](Pending a, Pending b) { return order(a) < order(b); });
   const auto add_message = [&](const raft::Message& m) {
     hash.add(static_cast<std::uint64_t>(m.kind) << 24 | static_cast<std::uint64_t>(m.from) << 16 | static_cast<std::uint64_t>(m.to) << 8 |

@@ -10,7 +10,8 @@
 
 namespace nines::scenarios::billing {
 
-Draft::Draft(const Scenario& priced_scenario) : scenario(priced_scenario), book(*scenario.prices), costs(scenario.costs), world(clusters_in_place(scenario)) {
+Draft::Draft(const Scenario& priced_scenario)
+    : scenario(priced_scenario), book(*scenario.prices), costs(scenario.costs), world(clusters_in_place(scenario)) {
   priced.bill.currency = costs.currency.empty() ? book.currency : costs.currency;
   priced.bill.exchanges = costs.exchanges;
 }

@@ -25,15 +25,18 @@ using operated::fault;
 // With the faults and the operations of a cluster in a public cloud.
 Scenario in_a_cloud(int brokers, int partitions, int replication = 3) {
   const std::string count = std::to_string(brokers);
-  const std::string text = "apiVersion: nines/v1\nkind: Scenario\nmetadata: {name: cloud}\ntopology:\n  regions: [{name: eu-west-1, zones: [a, b, c]}]\n"
-                           "  nodePools: {brokers: {zones: eu-west-1/*, nodes: " +
-                           count + "}}\ncluster: {profile: camunda-8.9, brokers: " + count + ", partitions: " + std::to_string(partitions) +
-                           ", replication: " + std::to_string(replication) + ", load: {processInstances: 20/s}}\n";
+  const std::string text =
+      "apiVersion: nines/v1\nkind: Scenario\nmetadata: {name: cloud}\ntopology:\n  regions: [{name: eu-west-1, zones: [a, b, c]}]\n"
+      "  nodePools: {brokers: {zones: eu-west-1/*, nodes: " +
+      count + "}}\ncluster: {profile: camunda-8.9, brokers: " + count + ", partitions: " + std::to_string(partitions) +
+      ", replication: " + std::to_string(replication) + ", load: {processInstances: 20/s}}\n";
   return read_scenario(text, "cloud.yaml", embedded_catalogs()).value();
 }
 
 TEST(GapLives, AreFewerWhereEachHasMoreBrokers) {
-  const auto least = [](int brokers, int partitions, int replication) { return GapLives::least(to_world(in_a_cloud(brokers, partitions, replication))); };
+  const auto least = [](int brokers, int partitions, int replication) {
+    return GapLives::least(to_world(in_a_cloud(brokers, partitions, replication)));
+  };
   EXPECT_EQ(least(3, 1, 3), 42U);
   EXPECT_EQ(least(3, 3, 3), 84U);
   EXPECT_EQ(least(5, 5, 5), 84U);
