@@ -81,7 +81,9 @@ def side_by_side(runs: list[tuple[str, str]], rounds: int, folder: str) -> list[
         results: list[tuple[float, str]] = []
         try:
             while not all(event.is_set() for event in done):
-                results.append(timed(*runs[side], folder))
+                result = timed(*runs[side], folder)
+                if not all(event.is_set() for event in done):  # Otherwise a part of it ran alone.
+                    results.append(result)
                 if len(results) >= rounds:
                     done[side].set()
         finally:
