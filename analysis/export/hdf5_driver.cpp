@@ -80,6 +80,10 @@ herr_t truncate(H5FD_t* file, hid_t, hbool_t) {
 
 H5FD_class_t driver_class() {
   H5FD_class_t made{};
+#ifdef H5FD_CLASS_VERSION  // HDF5 1.14 refuses a driver without a version.
+  made.version = H5FD_CLASS_VERSION;
+  made.value = 2 * H5_VFD_RESERVED - 1;  // Of the numbers for drivers that are not registered with The HDF Group.
+#endif
   made.name = "nines_forgiving";
   made.maxaddr = HADDR_MAX;
   made.fc_degree = H5F_CLOSE_WEAK;
