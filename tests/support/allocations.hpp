@@ -26,6 +26,9 @@ void* operator new(std::size_t size, std::align_val_t alignment) {
 void* operator new[](std::size_t size, std::align_val_t alignment) {
   return nines::testing_allocations::counted(size, static_cast<std::size_t>(alignment));
 }
+// The sanitizer's own versions of these two do not call those above. The standard library's stable_sort uses them.
+void* operator new(std::size_t size, const std::nothrow_t& /*tag*/) noexcept { return nines::testing_allocations::counted(size, 0); }
+void* operator new[](std::size_t size, const std::nothrow_t& /*tag*/) noexcept { return nines::testing_allocations::counted(size, 0); }
 void operator delete(void* memory) noexcept { std::free(memory); }
 void operator delete[](void* memory) noexcept { std::free(memory); }
 void operator delete(void* memory, std::size_t) noexcept { std::free(memory); }

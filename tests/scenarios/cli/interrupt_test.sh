@@ -28,7 +28,7 @@ interrupt_with HUP
 # nohup ignores SIGHUP, so the run ends by --max-time.
 (trap '' HUP; exec "$NINES" run small.yaml --replications 10000000 --max-time 3s -o nohup.h5 >out 2>err) &
 run=$!
-until [ -e nohup.h5.tmp ]; do sleep 0.05; done
+until [ -e nohup.h5.tmp ] || ! kill -0 $run 2>/dev/null; do sleep 0.05; done
 kill -HUP $run
 code=0
 wait $run || code=$?
