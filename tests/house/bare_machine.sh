@@ -48,6 +48,8 @@ fi
 grep -qx "VERSION_CODENAME=$suite" "$machine/usr/lib/os-release" || stop "$machine is not Debian $release."
 chmod 755 "$machine"
 cp /etc/resolv.conf /etc/hosts "$machine/etc"
+# npm in the machine trusts the same proxy as npm here.
+[ -z "${NODE_EXTRA_CA_CERTS:-}" ] || install -m 644 "$NODE_EXTRA_CA_CERTS" "$machine/etc/npm-proxy.crt"
 echo "deb $mirror $suite main" >"$machine/etc/apt/sources.list"
 printf '#!/bin/sh\nexit 101\n' >"$machine/usr/sbin/policy-rc.d"   # A package must not start a daemon that outlives this script.
 chmod +x "$machine/usr/sbin/policy-rc.d"
@@ -66,7 +68,7 @@ in_machine() {
     mount -t tmpfs tmpfs "$0/dev/shm"
     mount -t devpts -o newinstance,ptmxmode=666 devpts "$0/dev/pts"
     exec chroot "$@"' "$machine" --userspec="$1:$1" "$machine" \
-    env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME="/srv/$1" \
+    env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME="/srv/$1" ${NODE_EXTRA_CA_CERTS:+NODE_EXTRA_CA_CERTS=/etc/npm-proxy.crt} \
     ${http_proxy:+http_proxy="$http_proxy"} ${https_proxy:+https_proxy="$https_proxy"} sh -ec "cd /srv/nines; $2"
 }
 
