@@ -9,6 +9,7 @@
 
 #include "analysis/exact/window.hpp"
 #include "models/failure/rolling_update.hpp"
+#include "models/world/quiet.hpp"
 #include "models/world/recovery_times.hpp"
 #include "sim/base/check.hpp"
 
@@ -38,6 +39,16 @@ Instant follow_to_rest(world::World& world, Instant from) {
     world.follow(from);
   }
   return from + settled_in(world);
+}
+
+// A pause that is shorter starts no election in a healthy cluster.
+Duration harmless_pause(const world::Plan& plan) {
+  Duration shortest = Duration::max();
+  for (const world::GroupPlan& group : plan.groups) {
+    const world::Quiet quiet = world::quiet_at(world::pace_of(plan, group), plan.profile(group), group);
+    shortest = std::min(shortest, quiet.lasts ? quiet.slack : 0ns);
+  }
+  return shortest;
 }
 
 Duration share_of(Duration span, double u) { return Duration{static_cast<std::int64_t>(u * static_cast<double>(span.count()))}; }
@@ -103,20 +114,25 @@ struct GapSampler::Scene {
   world::World world;
   std::vector<Change> going;
   Change next;
+  Duration harmless{0};  // Shorter pauses are left out: they move no leader, and they are half of all faults.
 
   bool goes_on(const Change& change) const {
     return std::any_of(going.begin(), going.end(), [&](const Change& other) { return other.mode == change.mode && other.element == change.element; });
   }
   void apply() {
-    world.apply(next);
-    if (next.stage == Stage::begin) going.push_back(next);
-    if (next.stage == Stage::end) {
-      const auto begun =
-          std::find_if(going.begin(), going.end(), [&](const Change& other) { return other.mode == next.mode && other.element == next.element; });
+    const Change change = std::exchange(next, timeline.next(next.at));
+    const auto is_same = [&](const Change& other) { return other.mode == change.mode && other.element == change.element; };
+    if (going.empty() && change.effect == Effect::pause && next.stage == Stage::end && is_same(next) && next.at - change.at < harmless) {
+      next = timeline.next(next.at);
+      return;
+    }
+    world.apply(change);
+    if (change.stage == Stage::begin) going.push_back(change);
+    if (change.stage == Stage::end) {
+      const auto begun = std::find_if(going.begin(), going.end(), is_same);
       SIM_CHECK(begun != going.end(), "a fault ends that never began");
       going.erase(begun);
     }
-    next = timeline.next(next.at);
   }
   void run(Instant until) {
     while (next.at < until) apply();
@@ -126,8 +142,9 @@ struct GapSampler::Scene {
     return next.mode == mode && next.element == element && next.stage <= Stage::begin;
   }
   // Makes `copy` a world in which what goes on at `from` has ended, and nothing else has begun. Returns the instant at which it has settled.
-  Instant rest_in(std::optional<world::World>& copy, Instant from) const {
+  Instant rest_in(std::optional<world::World>& copy, Instant from) {
     if (going.empty()) {
+      world.follow(from);  // Otherwise every copy would repeat the elections that are due.
       copy = world;
     } else {
       Scene ending(*this);
@@ -335,7 +352,7 @@ void GapSampler::Life::strike_scratch(Instant since, const Trial& trial, const f
 GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>& plan, std::vector<Trial> trials, std::vector<Excess>& sums) {
   const world::Options& options = plan->options;
   failure::Timeline timeline(sampler_.before_, {}, plan->site, streams_);
-  Scene life{timeline, world::World(plan, streams_, timeline.active()), {}, {}};
+  Scene life{timeline, world::World(plan, streams_, timeline.active()), {}, {}, harmless_pause(*plan)};
   for (const Change& change : timeline.active())
     if (change.stage == Stage::begin) life.going.push_back(change);
   life.next = life.timeline.next(Instant{});

@@ -20,7 +20,7 @@ struct Triple {
 };
 
 // Nodes by three numbers, with open addressing. Boost has such a table only from 1.81 on, and std::unordered_map is five times slower here.
-class Table {
+class NodeTable {
  public:
   // `nothing` if the key is not there.
   std::uint32_t find(const Triple& key) const { return entries_[place_of(key)].node; }
@@ -119,7 +119,7 @@ class DiagramBuilder {
     return made;
   }
 
-  // With parts i.. still to come and j still to fail: if part i fails then (i + 1, j - 1) else (i + 1, j).
+  // With parts i.. still to come and j still to fail: if part i fails then (i + 1, j - 1) else (i + 1, j). At most i have failed by then.
   std::uint32_t build(const Structure& structure) {
     if (structure.parts.empty() && structure.k == 0) return node(level_.at(structure.index), failed_always, works);
     const std::size_t n = structure.parts.size();
@@ -129,7 +129,7 @@ class DiagramBuilder {
     std::vector<std::uint32_t> after{failed_always};  // At j.
     after.resize(structure.k + 1, works);
     for (std::size_t i = n; i-- > 0;)
-      for (std::size_t j = structure.k; j > 0; --j) after[j] = if_then_else(part[i], after[j - 1], after[j]);
+      for (std::size_t j = structure.k; j > 0 && j + i >= structure.k; --j) after[j] = if_then_else(part[i], after[j - 1], after[j]);
     return after[structure.k];
   }
 
@@ -137,7 +137,7 @@ class DiagramBuilder {
   std::size_t limit_;
   bool too_many_ = false;
   std::map<std::uint32_t, std::uint32_t> level_;
-  Table unique_, computed_;
+  NodeTable unique_, computed_;
 };
 
 std::optional<Diagram> Diagram::of(const Structure& structure, std::size_t limit) { return of(structure, {}, limit); }

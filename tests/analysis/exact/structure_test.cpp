@@ -104,6 +104,7 @@ TEST(Structure, OfKOfNIsThePoissonBinomialLaw) {
   EXPECT_LE(diagram->nodes(), 2u + 10 * 60);          // Elements times levels, with what was built on the way.
   const double expected = fewer_than_up(failed, 52);  // Nine or more have failed.
   EXPECT_NEAR(diagram->probability(failed) / expected, 1, 1e-12);
+  EXPECT_LE(Diagram::of(Structure::all_of(nodes)).value().nodes(), 2u + 2 * 60);
 }
 
 TEST(Structure, KeepsTheDigitsOfAProbabilityFarBelowRoundingErrorsOfOne) {
