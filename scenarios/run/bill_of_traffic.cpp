@@ -18,9 +18,13 @@ namespace {
 
 constexpr const char* replication_flow = "replication";
 
-cost::Site site_of(const Draft& draft, BrokerId broker) {
-  const NodeId node = draft.world.brokers[broker.index()].node;
-  return {draft.region_of(node), draft.world.topology.zones[draft.world.topology.nodes[node.index()].zone.index()].name};
+ZoneId zone_of(const Draft& draft, const world::Replica& replica) {
+  return draft.world.topology.nodes[draft.world.brokers[replica.broker.index()].node.index()].zone;
+}
+
+cost::Site site_of(const Draft& draft, ZoneId zone) {
+  const topology::Zone& found = draft.world.topology.zones[zone.index()];
+  return {draft.world.topology.regions[found.region.index()].name, found.name};
 }
 
 // Buys a service that is priced by the bytes that it carries.
@@ -67,20 +71,20 @@ double share_of(const Draft& draft, std::size_t cluster) {
 
 bool exports(const Draft& draft) { return draft.costs.traffic.exporter || has_secondary_storage(draft); }
 
-// Bytes per second of one partition.
+// Bytes per second of some partitions together.
 struct Rates {
   double log = 0, clients = 0, exporter = 0, snapshots = 0;
 };
 
-Rates rates_of(const Draft& draft, std::size_t cluster) {
-  const double partitions = draft.scenario.clusters[cluster].partitions, share = share_of(draft, cluster) / partitions;
-  Rates rates;
+Rates rates_of(const Draft& draft, std::size_t cluster, int partitions) {
   const Cluster& own = draft.scenario.clusters[cluster];
-  const double written = draft.costs.traffic.log ? *draft.costs.traffic.log * share : load_of(own) * draft.costs.traffic.mean_load / partitions;
+  const double part = static_cast<double>(partitions) / own.partitions, share = share_of(draft, cluster) * part;
+  Rates rates;
+  const double written = draft.costs.traffic.log ? *draft.costs.traffic.log * share : load_of(own) * draft.costs.traffic.mean_load * part;
   rates.log = draft.costs.traffic.log ? written : written / own.compression_ratio;
   rates.clients = draft.costs.traffic.clients ? *draft.costs.traffic.clients * share
                   : draft.costs.traffic.log   ? written
-                                              : client_bytes_per_s(own.load) * draft.costs.traffic.mean_load / partitions;
+                                              : client_bytes_per_s(own.load) * draft.costs.traffic.mean_load * part;
   rates.exporter = !exports(draft) ? 0 : draft.costs.traffic.exporter ? *draft.costs.traffic.exporter * share : written;
   rates.snapshots = draft.costs.traffic.snapshots * share;
   return rates;
@@ -88,8 +92,8 @@ Rates rates_of(const Draft& draft, std::size_t cluster) {
 
 // `sites` starts with the leader's site. Exported records go to the secondary storage of every region. Within a region, clients, exporters and
 // copies in secondary storage choose their targets regardless of zones.
-void add_partition(const Draft& draft, cost::Traffic& traffic, const Rates& rates, const std::vector<cost::Site>& sites,
-                   const std::map<std::string, std::set<std::string>>& zones) {
+void add_partitions(const Draft& draft, cost::Traffic& traffic, const Rates& rates, const std::vector<cost::Site>& sites,
+                    const std::map<std::string, std::set<std::string>>& zones) {
   const cost::Site& leader = sites.front();
   const std::vector<cost::Site> followers(sites.begin() + 1, sites.end());
   cost::replicate(traffic, replication_flow, leader, followers, rates.log);
@@ -137,18 +141,25 @@ void send_log_to_standby(Draft& draft) {
 void add_log_traffic(Draft& draft) {
   cost::Traffic traffic;
   for (std::size_t c = 0; c < draft.world.clusters.size(); ++c) {
-    std::map<std::string, std::set<std::string>> zones;  // The zones that hold replicas of this cluster, by region.
-    std::vector<std::vector<cost::Site>> placed;
+    std::map<std::vector<ZoneId>, int> alike;  // How many partitions have their replicas in these zones, the leader first.
     for (const auto& replicas : draft.world.clusters[c].partitions) {
-      auto& sites = placed.emplace_back();
+      std::vector<ZoneId> places;
+      places.reserve(replicas.size());
+      for (const world::Replica& replica : replicas) places.push_back(zone_of(draft, replica));
       const auto primary = std::max_element(replicas.begin(), replicas.end(), [](const auto& a, const auto& b) { return a.priority < b.priority; });
-      for (const auto& replica : replicas) {
-        sites.push_back(site_of(draft, replica.broker));
+      std::swap(places.front(), places[static_cast<std::size_t>(primary - replicas.begin())]);
+      ++alike[places];
+    }
+    std::map<std::string, std::set<std::string>> zones;  // The zones that hold replicas of this cluster, by region.
+    std::vector<std::pair<std::vector<cost::Site>, int>> placed;
+    for (const auto& [places, count] : alike) {
+      std::vector<cost::Site>& sites = placed.emplace_back(std::vector<cost::Site>{}, count).first;
+      for (const ZoneId zone : places) {
+        sites.push_back(site_of(draft, zone));
         zones[sites.back().region].insert(sites.back().zone);
       }
-      std::swap(sites.front(), sites[static_cast<std::size_t>(primary - replicas.begin())]);
     }
-    for (const auto& sites : placed) add_partition(draft, traffic, rates_of(draft, c), sites, zones);
+    for (const auto& [sites, count] : placed) add_partitions(draft, traffic, rates_of(draft, c, count), sites, zones);
   }
   if (draft.costs.traffic.internet > 0) traffic.send_out("users outside", draft.regions().front(), draft.costs.traffic.internet);
   std::vector<cost::Flow> flows = traffic.flows();
