@@ -11,10 +11,10 @@ namespace {
 
 constexpr std::size_t most_brokers = 64, most_partitions = 256;  // Beyond, looking at every broker takes too long.
 
-// The least that is carried when one of the brokers that run leads all of its partitions.
-double least_in(const Deployment& deployment, const State& state) {
+// The least that is carried when one of the brokers that run leads all of its partitions. The search ends with the first load below `too_little`.
+double least_in(const Deployment& deployment, const State& state, double too_little) {
   double least = capacity(deployment, state).per_s;
-  for (std::uint16_t broker = 0; broker < deployment.brokers(); ++broker) {
+  for (std::uint16_t broker = 0; broker < deployment.brokers() && least >= too_little; ++broker) {
     if (state.up[broker] == 0) continue;
     State moved = state;
     for (std::size_t p = 0; p < deployment.partitions.size(); ++p) {
@@ -33,17 +33,19 @@ bool all_lead(const State& state) {
 
 }  // namespace
 
-double least_while_all_run(const Deployment& deployment) { return least_in(deployment, healthy(deployment)); }
+double least_while_all_run(const Deployment& deployment) { return least_in(deployment, healthy(deployment), 0); }
 
 Carried carried(const Deployment& deployment, double demand_per_s, double* worst_per_s) {
   const State whole = healthy(deployment);
   if (capacity(deployment, whole).per_s < demand_per_s) return Carried::never;
   if (deployment.brokers() > most_brokers || deployment.partitions.size() > most_partitions) return Carried::sometimes;
-  double worst = least_in(deployment, whole);
+  const double too_little = worst_per_s == nullptr ? demand_per_s : 0;
+  double worst = least_in(deployment, whole, too_little);
   const auto lose = [&](const std::vector<std::uint16_t>& place_of, int which) {
-    if (which < 0) return;
+    if (which < 0 || worst < too_little) return;
     const State left = without(deployment, brokers_at(place_of, which));
-    if (all_lead(left)) worst = std::min(worst, least_in(deployment, left));  // Otherwise some partition is down: that is no matter of capacity.
+    if (!all_lead(left)) return;  // Some partition is down: that is no matter of capacity.
+    worst = std::min(worst, least_in(deployment, left, too_little));
   };
   lose(deployment.machine_of, node_lost(deployment).which);
   lose(deployment.zone_of, zone_lost(deployment).which);

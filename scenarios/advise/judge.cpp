@@ -4,6 +4,7 @@
 #include <cmath>
 #include <iterator>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "analysis/stats/known_metrics.hpp"
@@ -72,10 +73,13 @@ struct Judge::Memory {
   Evaluator evaluator;
   std::vector<std::size_t> neighbours;
   std::map<std::size_t, Evaluation> layouts;
-  std::map<std::size_t, double> upper_bounds;         // By layout.
-  std::map<std::size_t, double> rough_downtimes;      // By layout.
+  std::map<std::size_t, double> upper_bounds;     // By layout.
+  std::map<std::size_t, double> rough_downtimes;  // By layout.
+  // By regions, brokers, partitions and replicas. Zones, machines and disks hardly matter for elections.
+  std::map<std::tuple<std::size_t, int, int, int>, double> rough_gaps;
   std::map<std::size_t, std::vector<Missed>> missed;  // By layout.
   std::map<std::uint64_t, double> always_carried;
+  std::set<std::pair<std::uint64_t, double>> too_weak;                  // A design, and a load that it does not always carry.
   std::map<std::pair<std::uint64_t, std::string>, bool> met;            // By design and the text of a line; no text: it can work.
   std::map<std::pair<std::size_t, std::string>, bool> failed_recovery;  // By layout and the text of a line.
   int simulated_misses = 0;
@@ -178,6 +182,19 @@ double Judge::always_carried(std::uint64_t design) {
   return memory_->always_carried.at(design);
 }
 
+// Most designs fail in one of the first states, long before their worst one is found.
+bool Judge::always_carries(std::uint64_t design, double per_s) {
+  if (memory_->too_weak.contains({design, per_s})) return false;
+  if (per_s > 0 && !memory_->always_carried.contains(design)) {
+    const Evaluation evaluation = rank(scenario(design));
+    if (workload::carried(deployment_of(evaluation.scenario(), evaluation.world(), choices_.cluster), per_s) != workload::Carried::always) {
+      memory_->too_weak.emplace(design, per_s);
+      return false;
+    }
+  }
+  return always_carried(design) >= per_s;
+}
+
 double Judge::upper_bound(std::uint64_t design) {
   const std::size_t layout = choices_.layout_index(design);
   if (!memory_->upper_bounds.contains(layout)) memory_->upper_bounds.emplace(layout, 1 - of_layout(design).quorum_bound(choices_.cluster));
@@ -199,7 +216,7 @@ double Judge::spare(double available, const Aim& aim) {
 }
 
 bool Judge::may_carry(std::uint64_t design, const Aim& aim) {
-  if (always_carried(design) >= aim.per_s) return true;
+  if (always_carries(design, aim.per_s)) return true;
   if (aim.carries == Aim::Carries::always || choices_.layout_of(design).partitions > most_simulated_partitions) return false;
   // Even a simulation without any shortfall leaves room for three of the longest ones (rule of three).
   const world::Options& world = of_layout(design).world();
@@ -293,13 +310,18 @@ bool Judge::meets_over_time(std::uint64_t design, const Aim& aim) {
   return true;
 }
 
+double Judge::rough_downtime(std::uint64_t design) {
+  const auto [downtime, is_new] = memory_->rough_downtimes.try_emplace(choices_.layout_index(design));
+  if (!is_new) return downtime->second;
+  const Arrangement& layout = choices_.layout_of(design);
+  const std::tuple size{choices_.site_of(design).regions.size(), layout.brokers, layout.partitions, layout.copies};
+  if (!memory_->rough_gaps.contains(size)) memory_->rough_gaps.emplace(size, of_layout(design).rough_gaps(choices_.cluster));
+  return downtime->second = of_layout(design).downtime_without_gaps(choices_.cluster) + memory_->rough_gaps.at(size);
+}
+
 bool Judge::is_available(std::uint64_t design, const Aim& aim) {
   if (aim.uptime <= 0 && aim.promise <= 0) return true;
-  if (aim.is_loose) {
-    const auto [rough, is_new] = memory_->rough_downtimes.try_emplace(choices_.layout_index(design));
-    if (is_new) rough->second = of_layout(design).rough_downtime(choices_.cluster);
-    if (1 - margin * rough->second < aim.uptime) return false;
-  }
+  if (aim.is_loose && 1 - margin * rough_downtime(design) < aim.uptime) return false;
   return is_enough(availability(design), aim) && (aim.promise <= 0 || promise(design) >= aim.promise);
 }
 
@@ -327,7 +349,7 @@ std::optional<std::uint64_t> Judge::most_available(const Aim& aim, const Among& 
   std::map<Family, std::uint64_t> cheapest;
   const auto is_open = [&](std::uint64_t design) { return !cheapest.contains(family_of(design)) && among(design); };
   prices_->find(limits_of(aim), is_open, [&](std::uint64_t design) {
-    if (is_open(design) && meets_formulas(design, aim) && always_carried(design) >= aim.per_s && meets_over_time(design, aim))
+    if (is_open(design) && meets_formulas(design, aim) && always_carries(design, aim.per_s) && meets_over_time(design, aim))
       cheapest.emplace(family_of(design), design);
     return false;
   });

@@ -112,8 +112,10 @@ class Judge {
   double upper_bound(std::uint64_t design);
   // The share of time in which a design with this availability may miss its load.
   static double spare(double available, const Aim& aim);
+  bool always_carries(std::uint64_t design, double per_s);
   // Whether a simulation could show that the design carries its load often enough.
   bool may_carry(std::uint64_t design, const Aim& aim);
+  double rough_downtime(std::uint64_t design);
   bool is_available(std::uint64_t design, const Aim& aim);
   bool carries_often_enough(std::uint64_t design, const Aim& aim);
   // The lines of the aim, in the order of the work that they need: those that follow from a formula, from the layout, and from simulated leaders.

@@ -275,9 +275,12 @@ double Evaluation::quorum_bound(std::size_t cluster, std::string_view mode, doub
   return time_without_quorum(analysis::reduce(changed).solvable, cluster);
 }
 
-double Evaluation::rough_downtime(std::size_t cluster) const {
-  if (method() == Request::Method::simulate) return quorum_bound(cluster);
-  return quorum_bound(cluster) + analysis::full_disk_shares(world(), cluster).some.value + rough_gaps(state_->question, cluster);
+double Evaluation::downtime_without_gaps(std::size_t cluster) const {
+  return quorum_bound(cluster) + (method() == Request::Method::simulate ? 0 : analysis::full_disk_shares(world(), cluster).some.value);
+}
+
+double Evaluation::rough_gaps(std::size_t cluster) const {
+  return method() == Request::Method::simulate ? 0 : scenarios::rough_gaps(state_->question, cluster);
 }
 
 analysis::Estimate Evaluation::shortfall(std::size_t cluster, double per_s, std::uint64_t replications) const {

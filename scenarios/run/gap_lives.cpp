@@ -15,13 +15,19 @@ constexpr double usual_runs = 84, fewest_runs = 32;
 
 }  // namespace
 
-GapLives::GapLives(const Question& question, WallTime start)
+GapLives::GapLives(const Question& question, WallTime start) : GapLives(question, start, nullptr) {}
+
+GapLives::GapLives(const Question& question, WallTime start, const analysis::Lives* known)
     : question_(&question),
       work_(work_for(question, start)),
       sampler_(stoppable_plan(question.world, work_), question.provenance.seed),
       election_s_(seconds(analysis::RepairTimes(question.world).election())),
-      // A pilot with a few faults of each mode determines how often each mode is injected in the runs that count.
-      times_(sampler_.pilot_times()) {
+      times_(known != nullptr ? known->times : sampler_.pilot_times()) {
+  if (known != nullptr) {
+    sums_ = analysis::sum_of(*known, sampler_.rates(), sampler_.clusters());
+    return;
+  }
+  // A pilot with a few faults of each mode determines how often each mode is injected in the runs that count.
   begin();
   run(analysis::first_pilot, sampler_.pilot_count());
   if (stop_ != Stop::budget) return;

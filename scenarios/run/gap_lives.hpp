@@ -17,6 +17,8 @@ class GapLives {
   static constexpr std::uint64_t most = 4096;
 
   GapLives(const Question& question, WallTime start);
+  // Continues from `known`, the first least() runs of the same world and seed. Null: there are none.
+  GapLives(const Question& question, WallTime start, const analysis::Lives* known);
   GapLives(const GapLives&) = delete;
   GapLives& operator=(const GapLives&) = delete;
 

@@ -54,6 +54,16 @@ class Memo {
     }
   }
 
+  // Null if nobody has requested the key, or its value has been removed.
+  std::shared_ptr<const Value> find(const std::string& key) const {
+    std::unique_lock lock(mutex_);
+    const auto known = places_.find(key);
+    if (known == places_.end()) return nullptr;
+    const std::shared_future<std::shared_ptr<const Value>> value = known->second->value;
+    lock.unlock();
+    return value.get();
+  }
+
   std::size_t asked() const {
     const std::lock_guard lock(mutex_);
     return asked_;

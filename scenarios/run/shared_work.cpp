@@ -1,4 +1,3 @@
-#include "models/world/slowdown.hpp"
 #include "scenarios/run/shared_work.hpp"
 
 #include <algorithm>
@@ -16,6 +15,7 @@
 #include "models/world/plan.hpp"
 #include "models/world/simulate.hpp"
 #include "models/world/site.hpp"
+#include "models/world/slowdown.hpp"
 #include "scenarios/parallel/in_order.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/capacity_evidence.hpp"
@@ -121,6 +121,10 @@ struct KeptRecord {
   }
 };
 
+std::string kind_content(const world::Options& world, const std::vector<failure::Mode>& modes, std::uint64_t seed) {
+  return analysis::content_of(world, modes) + analysis::hexadecimal(seed);
+}
+
 // Everything that the simulation of a world depends on.
 std::string world_content(const world::Options& world, std::uint64_t seed) {
   return analysis::content_of(world, world.modes) + analysis::content_of(world.services) + analysis::hexadecimal(seed);
@@ -214,7 +218,7 @@ struct SharedWork::Memory {
 
   std::shared_ptr<const SolvedWorld> solve(const world::Options& world, std::uint64_t seed, int jobs) {
     const LivedUnder lived = lived_under(world, analysis::canonical(world.modes, base), base);
-    const std::string name = analysis::content_of(world, lived.modes) + analysis::hexadecimal(seed);
+    const std::string name = kind_content(world, lived.modes, seed);
     const auto kind = kinds.get(name, [&] {
       world::Options options = world;
       options.modes = lived.modes;
@@ -256,6 +260,11 @@ std::shared_ptr<const SolvedWorld> SharedWork::solved(const Question& question) 
   const std::uint64_t seed = memory_->common_seed.value_or(question.provenance.seed);
   const std::string name = world_content(question.world, seed) + analysis::bounds_of(question.world.modes);
   return memory_->worlds.get(name, [&] { return memory_->solve(question.world, seed, question.jobs); });
+}
+
+std::shared_ptr<const analysis::Lives> SharedWork::known_lives(const Question& question) const {
+  const auto kind = memory_->kinds.find(kind_content(question.world, question.world.modes, question.provenance.seed));
+  return kind ? std::shared_ptr<const analysis::Lives>(kind, &kind->lives) : nullptr;
 }
 
 std::shared_ptr<const LoadAnswer> SharedWork::load(const Question& question) {

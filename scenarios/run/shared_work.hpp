@@ -23,6 +23,8 @@ class SharedWork {
 
   // The world must be one that analysis::expressible() accepts. A broken invariant is thrown as an exception.
   std::shared_ptr<const SolvedWorld> solved(const Question& question);
+  // The runs that solved() has sampled with the question's own failure modes and seed, or null.
+  std::shared_ptr<const analysis::Lives> known_lives(const Question& question) const;
   // The figures on load that need no simulation.
   std::shared_ptr<const LoadAnswer> load(const Question& question);
   // Simulates the replications of `work`, or takes their records from an earlier design with the same world.

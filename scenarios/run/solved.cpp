@@ -38,14 +38,14 @@ std::vector<double> gaps_by_mode(const analysis::GapSum& gaps, const world::Opti
   return shares;
 }
 
-SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outcome) {
+SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outcome, const analysis::Lives* known) {
   const std::size_t clusters = question.world.clusters.size();
   const Structure structure(analysis::model_of(question.world).value());
   const std::vector<analysis::Dual> laws = analysis::laws_of(structure.model());
   std::vector<analysis::QuorumAnswer> solved;
   for (std::size_t c = 0; c < clusters; ++c) solved.push_back(structure.solver(c).solve(laws));
 
-  GapLives lives(question, start);
+  GapLives lives(question, start, known);
   const double aim = question.relative_error.value_or(gaps_relative_error);
   Gaps gaps{.of = lives.sums(), .election_s = lives.election_s()};
   const auto precision = [&] {

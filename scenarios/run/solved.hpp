@@ -25,8 +25,8 @@ struct SolvedWorld {
   std::size_t bytes() const;
 };
 
-// Both need a world that analysis::expressible() accepts.
-SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outcome);
+// Both need a world that analysis::expressible() accepts. `known`: see GapLives.
+SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outcome, const analysis::Lives* known);
 // Estimates quorum losses by rare-event simulation. The world must also pass suits_rare().
 SolvedWorld estimate_rare(const Question& question, WallTime start, Outcome& outcome);
 Result<void> suits_rare(const world::Options& world);

@@ -34,7 +34,7 @@ SolvedDesign::SolvedDesign(const Question& question, Request::Method method, Req
   if (method == Request::Method::rare)
     solved_ = std::make_shared<const SolvedWorld>(estimate_rare(question, start, outcome));
   else if (effort == Request::Effort::full)
-    solved_ = std::make_shared<const SolvedWorld>(solve_world(question, start, outcome));
+    solved_ = std::make_shared<const SolvedWorld>(solve_world(question, start, outcome, shared.known_lives(question).get()));
   else
     solved_ = shared.solved(question);
 }

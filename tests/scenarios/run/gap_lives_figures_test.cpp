@@ -81,8 +81,18 @@ TEST(GapLives, GiveIntervalsThatHold) {
 TEST(GapLives, OfThePilotGiveARoughDowntime) {
   const Evaluation evaluation = Evaluator().evaluate(in_a_cloud(9, 9), {.effort = Request::Effort::ranking});
   const double down = 1 - evaluation.metric(0, "uptime.all").value().value.value();
-  EXPECT_NEAR(evaluation.rough_downtime(0), down, 0.06 * down);
+  EXPECT_NEAR(evaluation.downtime_without_gaps(0) + evaluation.rough_gaps(0), down, 0.06 * down);
   EXPECT_LT(evaluation.quorum_bound(0), 0.6 * down);
+}
+
+TEST(GapLives, OfARankingGiveTheSameAnswerAsNewOnes) {
+  const Scenario scenario = in_a_cloud(6, 6);
+  const Evaluation alone = Evaluator().evaluate(scenario);
+  const Evaluator shared(alone.world(), scenario.simulation.seed);
+  ASSERT_FALSE(shared.evaluate(scenario, {.effort = Request::Effort::ranking}).availability().empty());
+  const analysis::Metric expected = alone.metric(0, "uptime.all").value(), found = shared.evaluate(scenario).metric(0, "uptime.all").value();
+  EXPECT_EQ(found.value, expected.value);
+  EXPECT_EQ(found.low, expected.low);
 }
 
 }  // namespace nines::scenarios::gap_lives_figures_test

@@ -26,6 +26,15 @@ int square(Memo<Square>& memo, int of, std::atomic<int>& made) {
       ->value;
 }
 
+TEST(Memo, FindsOnlyWhatWasMade) {
+  Memo<Square> memo(10'000);
+  std::atomic<int> made = 0;
+  EXPECT_EQ(memo.find("3"), nullptr);
+  square(memo, 3, made);
+  ASSERT_NE(memo.find("3"), nullptr);
+  EXPECT_EQ(memo.find("3")->value, 9);
+}
+
 TEST(Memo, ThreadsThatAskForOneThingTogetherHaveItMadeOnce) {
   Memo<Square> memo(10'000);
   std::atomic<int> made = 0, wrong = 0;
