@@ -196,7 +196,9 @@ void resolve_faults(const Document& document, const Catalogs& catalogs, Scenario
   add_platform_procedures(document, scenario, context);
   check_crews(scenario.faults, document.catalogs.faults.place, context);
   resolve_trace(document.faults.trace, scenario, context);
-  for (const auto& mode : scenario.faults) context.explain_default(path_of(mode), mode_text(mode), mode.source);
+  for (const auto& mode : scenario.faults)
+    if (const std::string path = path_of(mode); context.only == nullptr || context.explains(path))  // Most points of a sweep need no text.
+      context.explain_default(path, mode_text(mode), mode.source);
 }
 
 void resolve_script(const std::vector<ScriptDocument>& document, const Catalogs& catalogs, std::vector<failure::ScriptedFault>& script,
