@@ -114,7 +114,7 @@ struct GapSampler::Scene {
   world::World world;
   std::vector<Change> going;
   Change next;
-  Duration harmless{0};  // Shorter pauses are left out: they move no leader, and they are half of all faults.
+  Duration harmless{0};  // Shorter pauses are left out: they are frequent and move no leader.
 
   bool goes_on(const Change& change) const {
     return std::any_of(going.begin(), going.end(), [&](const Change& other) { return other.mode == change.mode && other.element == change.element; });

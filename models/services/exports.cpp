@@ -86,7 +86,7 @@ bool StorageFaults::holds_all_brokers(const failure::Element& element) const {
 std::vector<std::size_t> StorageFaults::taken_by(const failure::Element& element, failure::Effect effect) const {
   std::vector<std::size_t> taken;
   if (!takes_away(effect) || (exporter_.gives_up_regions && element.scope == failure::Scope::region)) return taken;
-  const bool is_node = element.scope == failure::Scope::node, has_nodes = !is_node && failure::encloses(element.scope, failure::Scope::node);
+  const bool has_nodes = element.scope != failure::Scope::node && failure::encloses(element.scope, failure::Scope::node);
   for (std::size_t p = 0; p < places_.size(); ++p) {
     const auto& [process, node, storage] = places_[p];
     const failure::Element host{failure::Scope::node, node.value, 0};

@@ -27,8 +27,10 @@ void* operator new[](std::size_t size, std::align_val_t alignment) {
   return nines::testing_allocations::counted(size, static_cast<std::size_t>(alignment));
 }
 // The sanitizer's own versions of these two do not call those above. The standard library's stable_sort uses them.
+// NOLINTBEGIN(misc-definitions-in-headers): replacements may not be inline.
 void* operator new(std::size_t size, const std::nothrow_t& /*tag*/) noexcept { return nines::testing_allocations::counted(size, 0); }
 void* operator new[](std::size_t size, const std::nothrow_t& /*tag*/) noexcept { return nines::testing_allocations::counted(size, 0); }
+// NOLINTEND(misc-definitions-in-headers)
 void operator delete(void* memory) noexcept { std::free(memory); }
 void operator delete[](void* memory) noexcept { std::free(memory); }
 void operator delete(void* memory, std::size_t) noexcept { std::free(memory); }
