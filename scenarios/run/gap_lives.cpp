@@ -38,15 +38,15 @@ GapLives::GapLives(const Question& question, WallTime start, const analysis::Liv
 // If a cluster has several partitions, the gaps depend on how many brokers lead them, and the extremes are rare. So more runs are needed. A cluster
 // with more brokers than replicas has several such states in each run.
 std::uint64_t GapLives::least(const world::Options& world) {
-  double most = fewest_runs;
+  double runs = fewest_runs;
   for (const world::Cluster& cluster : world.clusters) {
     std::set<BrokerId> brokers;
     for (const auto& partition : cluster.partitions)
       for (const world::Replica& replica : partition) brokers.insert(replica.broker);
     const double share = brokers.empty() ? 1 : static_cast<double>(cluster.partitions.front().size()) / static_cast<double>(brokers.size());
-    most = std::max(most, cluster.partitions.size() <= 1 ? usual_runs / 2 : usual_runs * std::sqrt(share));
+    runs = std::max(runs, cluster.partitions.size() <= 1 ? usual_runs / 2 : usual_runs * std::sqrt(share));
   }
-  return static_cast<std::uint64_t>(std::lround(most));
+  return static_cast<std::uint64_t>(std::lround(runs));
 }
 
 // A window has only a few brokers, and its runs are cheap.
