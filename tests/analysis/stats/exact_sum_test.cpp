@@ -40,7 +40,7 @@ TEST(ExactSum, DoesNotDependOnOrderOrParts) {
   for (int n = 0; n < 2000; ++n) values.push_back(std::exp(60 * (draws.uniform() - 0.5)) * (draws.uniform() < 0.3 ? -1 : 1));
   const double sum = sum_of(values);
   long double plain = 0;
-  for (const double value : values) plain += value;
+  for (const double value : values) plain += static_cast<long double>(value);
   EXPECT_NEAR(sum, static_cast<double>(plain), 1e-15 * std::abs(sum));
   for (int shuffle = 0; shuffle < 20; ++shuffle) {
     for (std::size_t n = values.size() - 1; n > 0; --n)
@@ -110,8 +110,8 @@ TEST(Spread, IsThatOfTheNumbers) {
         values.push_back(value);
       }
       long double about = 0, squares = 0;
-      for (const double value : values) about += value / 1000.0L;
-      for (const double value : values) squares += (value - about) * (value - about);
+      for (const double value : values) about += static_cast<long double>(value) / 1000;
+      for (const double value : values) squares += std::pow(static_cast<long double>(value) - about, 2.0L);
       EXPECT_NEAR(spread.mean(), static_cast<double>(about), 1e-15 * (mean + deviation));
       EXPECT_NEAR(spread.squares(), static_cast<double>(squares), 1e-13 * spread.squares() + 1e-31 * 1000 * mean * mean) << mean << ' ' << deviation;
       first.merge(second);

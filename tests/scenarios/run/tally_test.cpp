@@ -160,10 +160,10 @@ TEST(Tally, MayBeAskedByManyThreadsAtOnce) {
   const Tally tally = camunda.tally(0, 3);
   const Known known(camunda.scenario, camunda.world);
   std::vector<std::string> answers(4);
-  {
-    std::vector<std::jthread> threads;
-    for (std::string& answer : answers) threads.emplace_back([&] { answer = analysis::json(tally.report(known, from_seed_one())) + tally.bytes(); });
-  }
+  std::vector<std::thread> threads;
+  threads.reserve(answers.size());
+  for (std::string& answer : answers) threads.emplace_back([&] { answer = analysis::json(tally.report(known, from_seed_one())) + tally.bytes(); });
+  for (std::thread& thread : threads) thread.join();
   for (const std::string& answer : answers) EXPECT_EQ(answer, answers[0]);
 }
 

@@ -193,9 +193,9 @@ TEST_F(Journals, KnowsWhichBuildFinishedAUnit) {
     Journal old = opened("main", "sweep A, build 1");
     fill(old, 0, 2);
   }
-  for (const int build : {2, 3}) {
+  for (const unsigned build : {2U, 3U}) {
     Journal next = open("sweep A, build " + std::to_string(build));
-    fill(next, 2u * build - 2, 2u * build);
+    fill(next, std::uint64_t{2} * build - 2, std::uint64_t{2} * build);
   }
   Journal last = open("sweep A, build 2");
   expect_units(last, 6);
