@@ -57,7 +57,8 @@ Group::Group(const Plan& plan, const GroupPlan& group, const Streams& streams, A
   };
   const auto is_lost = [&](std::uint64_t round) { return start.uniform({2, round}) < group.drift; };
   const MemberSet everybody = all_of(group.members);
-  const bool has_first_choice = profile.priority_election || (profile.rebalance != raft::Rebalance::none && !is_lost(0));
+  const bool is_balanced = plan.options.starts_balanced && plan.options.clusters[group.cluster].partitions.size() > 1;
+  const bool has_first_choice = profile.priority_election || is_balanced || (profile.rebalance != raft::Rebalance::none && !is_lost(0));
   raft::Member leader = has_first_choice ? best_but(raft::nobody, everybody) : draw_member(0);
   if (profile.priority_election && group.members > 1)
     for (std::uint64_t round = 1; round <= 16 && is_lost(round); ++round)

@@ -33,6 +33,16 @@ TEST(Rebalancing, WithoutAnyFaultLeadersStandWhereAFreshClusterPutsThem) {
   for (std::uint64_t seed = 0; seed < 50; ++seed) EXPECT_EQ(balanced(Stage(three(raft::Rebalance::step_down, {}), seed)), 3);
 }
 
+TEST(Rebalancing, ABalancedStartAlsoHoldsForProductsThatNeverRebalance) {
+  Options options = three(raft::Rebalance::none, {});
+  options.clusters.front().profile.priority_election = false;
+  int by_chance = 0;
+  for (std::uint64_t seed = 0; seed < 10; ++seed) by_chance += balanced(Stage(options, seed));
+  EXPECT_LT(by_chance, 20);
+  options.starts_balanced = true;
+  for (std::uint64_t seed = 0; seed < 10; ++seed) EXPECT_EQ(balanced(Stage(options, seed)), 3);
+}
+
 // A broker is stopped for a minute: its partition is led by another one until people rebalance.
 TEST(Rebalancing, LeadershipGoesBackAfterPlannedWork) {
   for (const raft::Rebalance how : {raft::Rebalance::step_down, raft::Rebalance::transfer, raft::Rebalance::none}) {
