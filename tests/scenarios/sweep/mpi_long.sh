@@ -17,7 +17,7 @@ axes:
 YAML
 same_bytes simulated
 same_bytes adaptive
-grep -q 'rounds)' adaptive.txt || fail "the adaptive sweep has no rounds"
+"$plain" sweep adaptive.yaml -o adaptive.h5 --full -q | grep -q 'rounds)' || fail "the adaptive sweep has no rounds"
 "$plain" sweep solved.yaml -o solved.h5 --jobs 2 -q >/dev/null
 mkdir ranks
 ranks 2 "$mpi" sweep solved.yaml -o ranks/solved.h5 --jobs 2 -q >/dev/null || fail "solved, two ranks of two threads"
