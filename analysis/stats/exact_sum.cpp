@@ -14,12 +14,9 @@ constexpr double limit = 0x1p126;  // Sums of such have room for their sign.
 }  // namespace
 
 void ExactSum::add(std::array<std::uint64_t, 2> part, std::size_t at) {
-  std::uint64_t carry = 0;
-  for (std::size_t w = at; w < words_.size() && (w < at + 2 || carry > 0); ++w) {
-    const auto sum = static_cast<unsigned __int128>(words_[w]) + (w < at + 2 ? part[w - at] : 0) + carry;
-    words_[w] = static_cast<std::uint64_t>(sum);
-    carry = static_cast<std::uint64_t>(sum >> 64);
-  }
+  // The higher part has at most 53 bits, so there is room for the carry.
+  std::uint64_t carry = part[1] + (__builtin_add_overflow(words_[at], part[0], &words_[at]) ? 1 : 0);
+  for (std::size_t w = at + 1; w < words_.size(); ++w) carry = __builtin_add_overflow(words_[w], carry, &words_[w]) ? 1 : 0;
 }
 
 void ExactSum::subtract(std::array<std::uint64_t, 2> part, std::size_t at) {
@@ -32,6 +29,7 @@ void ExactSum::subtract(std::array<std::uint64_t, 2> part, std::size_t at) {
 }
 
 void ExactSum::add(double value) {
+  if (value == 0) return;
   if (!(std::abs(value) < limit)) {
     infinite_ = true;
     return;

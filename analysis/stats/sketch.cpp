@@ -36,16 +36,18 @@ void Sketch::add(Duration value) {
   ++count_;
   smallest_ = std::min(smallest_, value);
   largest_ = std::max(largest_, value);
-  if (!buckets_.empty()) {
-    ++buckets_[bucket_of(value.count())];
-    return;
-  }
+  if (!exact()) return add_to_bucket(bucket_of(value.count()), 1);
   values_.push_back(value.count());
   if (values_.size() > capacity_) spill();
 }
 
+void Sketch::add_to_bucket(std::size_t bucket, std::uint64_t number) {
+  if (bucket >= buckets_.size()) buckets_.resize(bucket + 1);
+  buckets_[bucket] += number;
+}
+
 void Sketch::spill() {
-  for (const std::int64_t value : values_) ++buckets_[bucket_of(value)];
+  for (const std::int64_t value : values_) add_to_bucket(bucket_of(value), 1);
   values_ = {};
 }
 
@@ -61,7 +63,8 @@ std::vector<Sketch::Values> Sketch::values() const {
     if (all.empty() || all.back().value.count() != value) all.push_back({Duration{value}, 0});
     ++all.back().number;
   }
-  for (const auto& [bucket, number] : buckets_) all.push_back({std::clamp(Duration{middle_of(bucket)}, smallest_, largest_), number});
+  for (std::uint32_t bucket = 0; bucket < buckets_.size(); ++bucket)
+    if (buckets_[bucket] > 0) all.push_back({std::clamp(Duration{middle_of(bucket)}, smallest_, largest_), buckets_[bucket]});
   return all;
 }
 
@@ -92,8 +95,8 @@ void Sketch::merge(const Sketch& later) {
     return;
   }
   if (exact()) spill();
-  for (const std::int64_t value : later.values_) ++buckets_[bucket_of(value)];
-  for (const auto& [bucket, number] : later.buckets_) buckets_[bucket] += number;
+  for (const std::int64_t value : later.values_) add_to_bucket(bucket_of(value), 1);
+  for (std::size_t bucket = later.buckets_.size(); bucket-- > 0;) add_to_bucket(bucket, later.buckets_[bucket]);
 }
 
 namespace {
@@ -135,11 +138,12 @@ void Sketch::write(ByteWriter& out, const Sketch* like) const {
     out.byte(static_cast<std::uint8_t>(Kind::buckets));
     out.number(static_cast<std::uint64_t>(smallest_.count()));
     out.number(static_cast<std::uint64_t>(largest_.count()));
-    out.number(buckets_.size());
-    std::uint32_t last = 0;
-    for (const auto& [bucket, number] : buckets_) {
+    out.number(buckets_.size() - static_cast<std::size_t>(std::count(buckets_.begin(), buckets_.end(), 0)));
+    std::size_t last = 0;
+    for (std::size_t bucket = 0; bucket < buckets_.size(); ++bucket) {
+      if (buckets_[bucket] == 0) continue;
       out.number(bucket - last);
-      out.number(number);
+      out.number(buckets_[bucket]);
       last = bucket;
     }
     return;
@@ -164,19 +168,18 @@ void Sketch::read(ByteReader& in, const Sketch* like) {
   if (kind == static_cast<std::uint8_t>(Kind::buckets)) {
     smallest_ = Duration{static_cast<std::int64_t>(in.number())};
     largest_ = Duration{static_cast<std::int64_t>(in.number())};
-    std::uint64_t last = 0;
+    std::uint64_t first = 0, last = 0;
     for (std::size_t left = in.count(2); left > 0 && in.good(); --left) {
       last += in.number();
       const std::uint64_t number = in.number();
       if (last > bucket_of(Duration::max().count()) || number > std::numeric_limits<std::uint64_t>::max() - count_) return in.fail();
-      if (number == 0 || (!buckets_.empty() && last <= buckets_.rbegin()->first)) return in.fail();
-      buckets_.emplace_hint(buckets_.end(), static_cast<std::uint32_t>(last), number);
+      if (number == 0 || last < buckets_.size()) return in.fail();
+      if (buckets_.empty()) first = last;
+      add_to_bucket(last, number);
       count_ += number;
     }
     const auto bucket = [](Duration value) { return bucket_of(value.count()); };
-    if (smallest_ < Duration{0} || count_ <= capacity_ || bucket(smallest_) != buckets_.begin()->first ||
-        bucket(largest_) != buckets_.rbegin()->first || smallest_ > largest_)
-      in.fail();
+    if (smallest_ < Duration{0} || count_ <= capacity_ || bucket(smallest_) != first || bucket(largest_) != last || smallest_ > largest_) in.fail();
     return;
   }
   std::vector<std::int64_t> values = read_values(in);

@@ -48,13 +48,14 @@ class Sketch {
  private:
   std::vector<std::int64_t> sorted() const;
   void spill();
+  void add_to_bucket(std::size_t bucket, std::uint64_t number);
 
   std::size_t capacity_;
   std::uint64_t count_ = 0;
   Duration smallest_ = Duration::max();
   Duration largest_{0};
   std::vector<std::int64_t> values_;
-  std::map<std::uint32_t, std::uint64_t> buckets_;
+  std::vector<std::uint64_t> buckets_;  // The number of values in each, up to the last one that has any.
 };
 
 }  // namespace nines::analysis

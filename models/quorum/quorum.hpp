@@ -90,11 +90,13 @@ inline constexpr std::uint64_t everything = std::numeric_limits<std::uint64_t>::
 // span holds nothing.
 constexpr std::uint64_t committed_index(std::span<const std::uint64_t> match, Members voters) {
   if (voters == 0) return everything;
+  if (voters == first_members(3) && match.size() >= 3)  // The usual case: the median of three.
+    return std::max(std::min(match[0], match[1]), std::min(std::max(match[0], match[1]), match[2]));
   const int needed = majority(count(voters));
   const auto held_by = [&](std::size_t i) { return contains(voters, static_cast<int>(i)) ? match[i] : 0; };
   const std::size_t known = std::min<std::size_t>(match.size(), max_members);
   std::uint64_t largest = 0;
-  for (std::size_t i = 0; i < known; ++i) {  // Nearly always 3 or 5, so that this is faster than sorting.
+  for (std::size_t i = 0; i < known; ++i) {  // For so few, this is faster than sorting.
     const std::uint64_t index = held_by(i);
     int holders = 0;
     for (std::size_t other = 0; other < known; ++other) holders += held_by(other) >= index ? 1 : 0;

@@ -73,7 +73,12 @@ struct Group::Traffic {
     std::uint32_t kind = 0;
     double loss = 0;
 
-    std::uint64_t below(int times) const { return bits_below(std::pow(loss, times)); }  // Draws by which a message is lost so often.
+    // Draws by which a message is lost so often.
+    std::uint64_t below(int times) const {
+      double chance = loss;
+      while (--times > 0) chance *= loss;
+      return bits_below(chance);
+    }
     Duration late(std::uint32_t bits) const {
       return loss > 0 ? std::min(reconnect_after, topology::resend_delay(loss, resend_timeout, unit_of(bits))) : 0ns;
     }
