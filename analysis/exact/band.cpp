@@ -40,7 +40,9 @@ std::optional<Band> catalogue_band(const world::Options& options, std::size_t cl
   if (std::none_of(options.modes.begin(), options.modes.end(), has_bounds)) return std::nullopt;
   const auto model = model_of(options);
   if (!model) return std::nullopt;
-  return catalogue_band(*model, QuorumSolver(*model, cluster), options.modes, gaps, Draws(options.modes, seed));
+  QuorumSolver solver(*model, cluster);
+  solver.prepare_for_many();
+  return catalogue_band(*model, solver, options.modes, gaps, Draws(options.modes, seed));
 }
 
 std::optional<Band> catalogue_band(const Model& model, const QuorumSolver& solver, const std::vector<failure::Mode>& modes,

@@ -139,13 +139,13 @@ class Builder {
 
   // Counts such as "two of three nodes" are small if the diagram decides zone after zone, and node after node in each. The partitions of a large
   // cluster lie on consecutive nodes of different zones, so they need all zones first and then the nodes in their own order.
-  std::optional<Diagram> diagram_of(const Structure& structure) const {
+  std::optional<Diagram> diagram_of(const std::vector<Structure>& structures) const {
     constexpr std::size_t most_by_zones = 50'000;
-    if (auto by_zones = Diagram::of(structure, ranks_of(spots_), most_by_zones)) return by_zones;
+    if (auto by_zones = Diagram::of_each(structures, ranks_of(spots_), most_by_zones)) return by_zones;
     std::vector<Spot> nodes;
     nodes.reserve(spots_.size());
     for (const Spot& spot : spots_) nodes.push_back(spot.node == 0 ? spot : Spot{.region = failure::Site::nowhere, .node = spot.node});
-    return Diagram::of(structure, ranks_of(nodes));
+    return Diagram::of_each(structures, ranks_of(nodes));
   }
 
   // Calls visit(weight, failed) for each world in which no repair waits.
@@ -466,22 +466,21 @@ std::vector<std::optional<CapabilityAnswer>> capabilities_of(const Model& model,
     const std::uint32_t cluster = capability.cluster.value_or(0);
     const auto partitions = static_cast<std::uint32_t>(services::asks_for_a_partition(capability.works) ? model.clusters[cluster].partitions.size() : 1);
     const std::vector<AlikePartitions> groups = by_voters(model, cluster, partitions);
-    std::vector<Diagram> diagrams;
-    for (const AlikePartitions& group : groups) {
-      auto diagram = builder.diagram_of(builder.without(capability.works, group.first));
-      if (!diagram) break;
-      diagrams.push_back(std::move(*diagram));
-    }
+    std::vector<Structure> structures;
+    structures.reserve(groups.size());
+    for (const AlikePartitions& group : groups) structures.push_back(builder.without(capability.works, group.first));
+    const std::optional<Diagram> diagram = builder.diagram_of(structures);
     const bool approximate = builder.take_approximate();
     const double off = builder.take_margin();
-    if (diagrams.size() < groups.size()) {
+    if (!diagram) {
       all.emplace_back();
       continue;
     }
     const auto mean = [&](const std::vector<double>& failed) {
       double sum = 0;
       builder.for_each_failed(failed, [&](double weight, const std::vector<double>& world) {
-        for (std::size_t g = 0; g < groups.size(); ++g) sum += weight * groups[g].count * diagrams[g].probability(world);
+        const std::vector<double> each = diagram->probabilities(world);
+        for (std::size_t g = 0; g < groups.size(); ++g) sum += weight * groups[g].count * each[g];
       });
       return std::max(0.0, sum) / partitions;
     };

@@ -3,6 +3,8 @@
 
 #include <array>
 #include <cstddef>
+#include <cstdint>
+#include <span>
 
 namespace nines::analysis {
 
@@ -68,6 +70,14 @@ constexpr Many constant<Many>(double value) {
 template <class Number>
 constexpr Number either(const Number& a, const Number& b) {
   return a + not_(a) * b;
+}
+
+// The same of the atoms with these numbers.
+template <class Number>
+constexpr Number any_down(std::span<const std::uint32_t> atoms, std::span<const Number> laws) {
+  Number down{};
+  for (const std::uint32_t atom : atoms) down = either(down, laws[atom]);
+  return down;
 }
 
 }  // namespace nines::analysis

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
+#include "analysis/exact/series.hpp"
 #include "models/quorum/member_set.hpp"
 #include "sim/base/check.hpp"
 
@@ -95,7 +97,7 @@ Number Frontier::solve(const Laws<Number>& laws, const Broken& broken, Question 
   for (std::size_t n = 0; n < steps_.size(); ++n) {
     const Step& step = steps_[n];
     // Every combination of this node's brokers, over every state of those remembered; the slots of the new ones are 0 so far.
-    const Number node = laws.node[n];
+    const Number& node = laws.node[n];
     const std::size_t k = step.brokers.size();
     weight.clear();
     bits.clear();
@@ -104,7 +106,7 @@ Number Frontier::solve(const Laws<Number>& laws, const Broken& broken, Question 
       std::uint32_t mine = 0;
       for (std::size_t i = 0; i < k; ++i) {
         const bool is_up = (up >> i & 1) != 0;
-        const Number off = laws.surely[step.brokers[i]] ? certain : laws.broker[step.brokers[i]];
+        const Number& off = laws.surely[step.brokers[i]] ? certain : laws.broker[step.brokers[i]];
         w = w * (is_up ? not_(off) : off);
         if (is_up) mine |= std::uint32_t{1} << step.slots[i];
       }
@@ -115,12 +117,11 @@ Number Frontier::solve(const Laws<Number>& laws, const Broken& broken, Question 
     }
     next.clear();
     for (const std::uint32_t state : live) {
-      const Number before = mass[state];
+      const Number before = std::exchange(mass[state], {});
       if (is_nothing(before)) continue;
-      mass[state] = {};
       for (std::size_t i = 0; i < weight.size(); ++i) {
         mass[state | bits[i]] = before * weight[i];
-        next.push_back(state | bits[i]);
+        if (!is_nothing(mass[state | bits[i]])) next.push_back(state | bits[i]);
       }
     }
     live.swap(next);
@@ -162,5 +163,6 @@ Number Frontier::solve(const Laws<Number>& laws, const Broken& broken, Question 
 
 template Dual Frontier::solve(const Laws<Dual>&, const Broken&, Question) const;
 template Many Frontier::solve(const Laws<Many>&, const Broken&, Question) const;
+template Series Frontier::solve(const Laws<Series>&, const Broken&, Question) const;
 
 }  // namespace nines::analysis

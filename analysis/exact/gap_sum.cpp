@@ -160,8 +160,11 @@ Lives pilot_of(const GapSampler& sampler, const ForEach& for_each) {
 }
 
 Lives live(const GapSampler& sampler, std::uint64_t count, const ForEach& for_each) {
-  const std::vector<GapSum> pilot = sum_of(pilot_of(sampler, for_each), sampler.rates(), sampler.clusters());
-  return lives_of(sampler, sampler.times_after(pilot), 0, count, for_each);
+  return live_after(pilot_of(sampler, for_each), sampler, count, for_each);
+}
+
+Lives live_after(const Lives& pilot, const GapSampler& sampler, std::uint64_t count, const ForEach& for_each) {
+  return lives_of(sampler, sampler.times_after(sum_of(pilot, sampler.rates(), sampler.clusters())), 0, count, for_each);
 }
 
 std::vector<GapSum> sum_of(const std::vector<std::vector<Excess>>& lives, const std::vector<std::uint32_t>& times, const std::vector<double>& per_s,

@@ -149,6 +149,8 @@ using ForEach = std::function<void(std::uint64_t count, const std::function<void
 Lives pilot_of(const GapSampler& sampler, const ForEach& for_each = {});
 // A pilot, and after it so many lives that count. Without `for_each`, they are simulated one after the other.
 Lives live(const GapSampler& sampler, std::uint64_t count, const ForEach& for_each = {});
+// The same after a pilot that is known.
+Lives live_after(const Lives& pilot, const GapSampler& sampler, std::uint64_t count, const ForEach& for_each = {});
 // What lives add up to, by cluster.
 std::vector<GapSum> sum_of(const std::vector<std::vector<Excess>>& lives, const std::vector<std::uint32_t>& times, const std::vector<double>& per_s,
                            std::size_t clusters);

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "analysis/exact/expansion.hpp"
 #include "analysis/exact/operations.hpp"
 #include "analysis/exact/worlds.hpp"
 #include "models/quorum/quorum.hpp"
@@ -242,18 +243,13 @@ void QuorumSolver::add_variants(Part& part) const {
 
 template <class Number>
 QuorumSolver::Taken<Number> QuorumSolver::walk(const Part& part, Frontier::Question question, std::span<const Number> laws) const {
-  const auto together = [&](const std::vector<std::uint32_t>& atoms) {
-    Number down{};
-    for (const std::uint32_t a : atoms) down = either(down, laws[a]);
-    return down;
-  };
   Frontier::Laws<Number> own{.node = {}, .broker = {}, .surely = std::vector<bool>(part.broker_of.size(), false)};
-  for (const auto& atoms : part.node_atoms) own.node.push_back(together(atoms));
-  for (const auto& atoms : part.broker_atoms) own.broker.push_back(together(atoms));
+  for (const auto& atoms : part.node_atoms) own.node.push_back(any_down(atoms, laws));
+  for (const auto& atoms : part.broker_atoms) own.broker.push_back(any_down(atoms, laws));
   Taken<Number> taken;
   std::vector<Number>& down = taken.switches;
-  for (const Switch& each : part.shared) down.push_back(together(each.atoms));
-  taken.total = together(part.total_atoms);
+  for (const Switch& each : part.shared) down.push_back(any_down(each.atoms, laws));
+  taken.total = any_down(part.total_atoms, laws);
 
   std::vector<std::uint8_t> stopped(part.broker_of.size(), 0);
   // Depth first over the switches: each is off, or on while fewer than most_down are.
@@ -358,12 +354,18 @@ Recurring QuorumSolver::some_lost(std::span<const Dual> laws) const {
   return worst;
 }
 
+void QuorumSolver::prepare_for_many() { expansion_ = std::make_shared<const Expansion>(*model_, all_); }
+
 Many QuorumSolver::some_lost(std::span<const Many> laws) const {
   const auto of = [&](const Part& part) {
     Many sum;
     for_each_world(*model_, laws, [&](const Many& weight, std::span<const Many> world) {
-      const Taken<Many> taken = walk(part, Frontier::Question::some_lost, world);
-      sum += weight * either(taken.total, taken.lost);
+      std::optional<Many> lost = expansion_ ? expansion_->some_lost(all_, world) : std::nullopt;
+      if (!lost) {
+        const Taken<Many> taken = walk(part, Frontier::Question::some_lost, world);
+        lost = either(taken.total, taken.lost);
+      }
+      sum += weight * *lost;
     });
     return sum;
   };

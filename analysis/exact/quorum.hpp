@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -52,6 +53,8 @@ class QuorumSolver {
   Recurring every_lost(std::span<const Dual> laws) const;
   // The fractions of some_lost() under so many laws side by side, one Many per atom: a fraction of the time for those who need no slope.
   Many some_lost(std::span<const Many> laws) const;
+  // Makes that function much faster for most clusters, and exact to nine digits only. It pays from a hundred sets of laws on.
+  void prepare_for_many();
 
   std::uint64_t states() const { return all_.states; }  // Of what is shared, that a solution walks through.
   std::uint64_t work() const;                           // About how many steps some_lost() takes.
@@ -83,6 +86,7 @@ class QuorumSolver {
     std::uint32_t most_down = 0;    // Shared switches that are looked at together.
     std::uint64_t states = 0;
   };
+  class Expansion;
   Part part_of(std::vector<std::vector<std::uint32_t>> partitions) const;
   void add_switches(Part& part, const std::map<std::uint32_t, std::uint32_t>& node_at) const;
   void add_variants(Part& part) const;
@@ -107,6 +111,7 @@ class QuorumSolver {
   std::vector<std::uint32_t> unlike_of_;              // Per partition of the cluster.
   Part all_;
   std::string limits_;
+  std::shared_ptr<const Expansion> expansion_;  // Of all_. Null before prepare_for_many().
 };
 
 }  // namespace nines::analysis

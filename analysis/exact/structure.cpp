@@ -75,15 +75,18 @@ Structure Structure::at_least(std::size_t k, std::vector<Structure> parts) {
 // Builds bottom-up with a unique table; nothing() as a node means that the limit was reached.
 class DiagramBuilder {
  public:
-  DiagramBuilder(Diagram& diagram, const Structure& structure, std::span<const std::uint32_t> rank, std::size_t limit)
-      : diagram_(diagram), limit_(limit) {
+  DiagramBuilder(Diagram& diagram, std::span<const Structure> structures, std::span<const std::uint32_t> rank, std::size_t limit)
+      : diagram_(diagram) {
     std::vector<std::uint32_t>& order = diagram_.order_;
-    collect_order(structure, order, level_);
+    for (const Structure& structure : structures) collect_order(structure, order, level_);
     if (!rank.empty()) std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return rank[a] < rank[b]; });
     const auto last = static_cast<std::uint32_t>(order.size());
     for (std::uint32_t level = 0; level < last; ++level) level_[order[level]] = level;
     diagram_.nodes_ = {{last, works, works}, {last, failed_always, failed_always}};
-    diagram_.root_ = build(structure);
+    for (const Structure& structure : structures) {
+      limit_ = std::min<std::size_t>(diagram_.nodes_.size() - 2 + limit, nothing);
+      if (!too_many_) diagram_.roots_.push_back(build(structure));
+    }
   }
   bool complete() const { return !too_many_; }
 
@@ -134,7 +137,7 @@ class DiagramBuilder {
   }
 
   Diagram& diagram_;
-  std::size_t limit_;
+  std::size_t limit_ = 0;
   bool too_many_ = false;
   std::map<std::uint32_t, std::uint32_t> level_;
   NodeTable unique_, computed_;
@@ -143,9 +146,14 @@ class DiagramBuilder {
 std::optional<Diagram> Diagram::of(const Structure& structure, std::size_t limit) { return of(structure, {}, limit); }
 
 std::optional<Diagram> Diagram::of(const Structure& structure, std::span<const std::uint32_t> rank, std::size_t limit) {
+  return of_each({&structure, 1}, rank, limit);
+}
+
+std::optional<Diagram> Diagram::of_each(std::span<const Structure> structures, std::span<const std::uint32_t> rank, std::size_t limit) {
   SIM_CHECK(limit < nothing, "nodes are numbered with 32 bits");
+  SIM_CHECK(!structures.empty(), "a diagram has a structure");
   Diagram diagram;
-  if (!DiagramBuilder(diagram, structure, rank, limit).complete()) return std::nullopt;
+  if (!DiagramBuilder(diagram, structures, rank, limit).complete()) return std::nullopt;
   return diagram;
 }
 
@@ -163,17 +171,24 @@ void Diagram::evaluate(std::span<const double> failed, std::vector<double>& belo
 double Diagram::probability(std::span<const double> failed) const {
   std::vector<double> below;
   evaluate(failed, below);
-  return below[root_];
+  return below[roots_.front()];
+}
+
+std::vector<double> Diagram::probabilities(std::span<const double> failed) const {
+  std::vector<double> below, each(roots_.size());
+  evaluate(failed, below);
+  std::transform(roots_.begin(), roots_.end(), each.begin(), [&](std::uint32_t root) { return below[root]; });
+  return each;
 }
 
 // Birnbaum's is summed where the element is decided: high - low there differ by more than the two totals do.
 std::vector<Importance> Diagram::importance(std::span<const double> failed) const {
   std::vector<double> below;
   evaluate(failed, below);
-  const double total = below[root_];
+  const double total = below[roots_.front()];
   std::vector<Importance> all(failed.size());
   std::vector<double> reached(nodes_.size(), 0.0);
-  reached[root_] = 1;
+  reached[roots_.front()] = 1;
   for (std::size_t i = nodes_.size(); i-- > 2;) {
     if (reached[i] == 0) continue;
     const std::uint32_t element = order_[nodes_[i].level];
@@ -211,7 +226,7 @@ std::vector<CutSet> Diagram::cut_sets(std::size_t order) const {
     return false;
   };
   std::vector<char> needed(nodes_.size(), 0);
-  needed[root_] = 1;
+  needed[roots_.front()] = 1;
   for (std::size_t i = nodes_.size(); i-- > 2;)
     if (needed[i] != 0) needed[nodes_[i].high] = needed[nodes_[i].low] = 1;
   std::vector<Sets> sets(nodes_.size());
@@ -228,7 +243,7 @@ std::vector<CutSet> Diagram::cut_sets(std::size_t order) const {
       sets[i].insert(std::move(with));
     }
   }
-  std::vector<CutSet> found(sets[root_].begin(), sets[root_].end());
+  std::vector<CutSet> found(sets[roots_.front()].begin(), sets[roots_.front()].end());
   std::stable_sort(found.begin(), found.end(), [](const CutSet& a, const CutSet& b) { return a.size() < b.size(); });
   return found;
 }

@@ -40,10 +40,14 @@ class Diagram {
   static std::optional<Diagram> of(const Structure& structure, std::size_t limit = most_nodes);
   // The same with the elements ordered by `rank[element]` first. A diagram stays small if elements that occur together are neighbours.
   static std::optional<Diagram> of(const Structure& structure, std::span<const std::uint32_t> rank, std::size_t limit = most_nodes);
+  // One diagram for several structures, whose common parts are built and evaluated once. Each structure may add `limit` nodes.
+  static std::optional<Diagram> of_each(std::span<const Structure> structures, std::span<const std::uint32_t> rank, std::size_t limit = most_nodes);
   static constexpr std::size_t most_nodes = 2'000'000;
 
   // P(failed); `failed[i]` belongs to element i. Sums of positive products only.
   double probability(std::span<const double> failed) const;
+  // The same of each structure. All other functions answer for the first one.
+  std::vector<double> probabilities(std::span<const double> failed) const;
   // Of every element of `failed`, also of those that do not occur.
   std::vector<Importance> importance(std::span<const double> failed) const;
   // The minimal sets of at most `order` elements whose failure is the system's: the smaller first, then ascending.
@@ -62,7 +66,7 @@ class Diagram {
 
   std::vector<Node> nodes_;           // The first two are the constants: works, failed.
   std::vector<std::uint32_t> order_;  // Per level its element.
-  std::uint32_t root_ = 0;
+  std::vector<std::uint32_t> roots_;  // Per structure.
 };
 
 }  // namespace nines::analysis

@@ -80,6 +80,8 @@ std::vector<double> UncertainDowntime::under(std::uint64_t cases, const OffsetsO
   const Model& model = *model_;
   const std::vector<failure::Mode>& modes = *modes_;
   const std::vector<OfMode> of(modes.begin(), modes.end());
+  std::vector<char> has_atoms(modes.size(), model.operations ? 1 : 0);  // Operations may depend on every mode.
+  for (const Atom& atom : model.atoms) has_atoms[atom.mode] = 1;
   std::vector<double> shares;
   std::vector<ModeMeans> means(modes.size());
   std::vector<Law> durations(modes.size());
@@ -89,6 +91,7 @@ std::vector<double> UncertainDowntime::under(std::uint64_t cases, const OffsetsO
     Many beside;
     for (std::size_t i = 0; i < Many::size; ++i) {
       for (std::size_t m = 0; m < modes.size(); ++m) {
+        if (has_atoms[m] == 0 && gaps_[m] == 0) continue;
         const auto [rate, duration, escalation] = offsets_of(std::min(first + i, cases - 1), m);
         const double times = of[m].rate.at(rate), longer = of[m].duration.at(duration);
         means[m] = {of[m].up.stretched_s(1 / times), of[m].down.stretched_s(longer), std::min(1.0, of[m].grows * of[m].escalation.at(escalation))};

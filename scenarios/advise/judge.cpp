@@ -191,6 +191,7 @@ bool Judge::always_carries(std::uint64_t design, double per_s) {
       memory_->too_weak.emplace(design, per_s);
       return false;
     }
+    memory_->always_carried.emplace(design, evaluation.always_carried(choices_.cluster));
   }
   return always_carried(design) >= per_s;
 }

@@ -280,7 +280,7 @@ double Evaluation::downtime_without_gaps(std::size_t cluster) const {
 }
 
 double Evaluation::rough_gaps(std::size_t cluster) const {
-  return method() == Request::Method::simulate ? 0 : scenarios::rough_gaps(state_->question, cluster);
+  return method() == Request::Method::simulate ? 0 : state_->shared->rough_gaps(state_->question, cluster);
 }
 
 analysis::Estimate Evaluation::shortfall(std::size_t cluster, double per_s, std::uint64_t replications) const {

@@ -212,7 +212,11 @@ std::vector<analysis::PartitionGaps> partition_gaps(const Gaps& gaps) {
 }
 
 Structure::Structure(analysis::Model model) : model_(std::move(model)) {
-  for (std::size_t c = 0; c < model_.clusters.size(); ++c) solvers_.push_back(std::make_unique<analysis::QuorumSolver>(model_, c));
+  for (std::size_t c = 0; c < model_.clusters.size(); ++c) {
+    auto solver = std::make_unique<analysis::QuorumSolver>(model_, c);
+    solver->prepare_for_many();
+    solvers_.push_back(std::move(solver));
+  }
 }
 
 std::size_t Structure::bytes() const {

@@ -47,6 +47,16 @@ analysis::ForEach on_threads(int jobs) {
   };
 }
 
+struct Pilot {
+  analysis::Lives lives;
+
+  std::size_t bytes() const {
+    std::size_t sum = 0;
+    for (const std::vector<analysis::Excess>& life : lives.excess) sum += bytes_of(life);
+    return sum;
+  }
+};
+
 // The data that all points of a kind share.
 struct Kind {
   Structure structure;
@@ -54,10 +64,10 @@ struct Kind {
   analysis::Lives lives;
   double election_s = 0;
 
-  Kind(const world::Options& world, std::uint64_t seed, int jobs)
+  Kind(const world::Options& world, analysis::GapSampler its_sampler, const Pilot& pilot, int jobs)
       : structure(*analysis::unchecked_model_of(world)),
-        sampler(std::make_shared<const world::Plan>(world), seed),
-        lives(analysis::live(sampler, GapLives::least(world, sampler), on_threads(jobs))),
+        sampler(std::move(its_sampler)),
+        lives(analysis::live_after(pilot.lives, sampler, GapLives::least(world, sampler), on_threads(jobs))),
         election_s(seconds(analysis::RepairTimes(world).election())) {}
 
   std::size_t bytes() const {
@@ -197,6 +207,7 @@ struct SharedWork::Memory {
   std::vector<failure::Mode> base;
   std::optional<std::uint64_t> common_seed;
   Memo<Kind> kinds;
+  Memo<Pilot> pilots;
   Memo<Struck> struck;
   Memo<analysis::Draws> draws;
   Memo<SolvedWorld> worlds;
@@ -207,6 +218,11 @@ struct SharedWork::Memory {
     std::string names = analysis::hexadecimal(seed);
     for (const failure::Mode& mode : modes) names += std::string(failure::stem_of(mode)) + '\n';
     return draws.get(names, [&] { return std::make_shared<const analysis::Draws>(modes, seed); });
+  }
+
+  // `name` is the kind_content() of the sampler's world.
+  std::shared_ptr<const Pilot> pilot_of(const std::string& name, const analysis::GapSampler& sampler, int jobs) {
+    return pilots.get(name, [&] { return std::make_shared<const Pilot>(Pilot{analysis::pilot_of(sampler, on_threads(jobs))}); });
   }
 
   static std::shared_ptr<const Struck> strike(const Kind& kind, std::size_t m, const failure::Mode& fault) {
@@ -222,20 +238,24 @@ struct SharedWork::Memory {
     const auto kind = kinds.get(name, [&] {
       world::Options options = world;
       options.modes = lived.modes;
-      return std::make_shared<const Kind>(options, seed, jobs);
+      analysis::GapSampler sampler(std::make_shared<const world::Plan>(options), seed);
+      const auto pilot = pilot_of(name, sampler, jobs);
+      return std::make_shared<const Kind>(options, std::move(sampler), *pilot, jobs);
     });
     const std::vector<analysis::Dual> laws = analysis::laws_of(kind->structure.model(), world.modes);
     std::vector<analysis::QuorumAnswer> solved;
     for (std::size_t c = 0; c < world.clusters.size(); ++c) solved.push_back(kind->structure.solver(c).solve(laws));
     const std::vector<double> rates = analysis::fault_rates(world::site_of(world), world.modes);
-    std::vector<std::vector<analysis::Excess>> excess = kind->lives.excess;
+    std::vector<std::vector<analysis::Excess>> changed;
+    if (!lived.strike.empty()) changed = kind->lives.excess;
     for (const std::size_t m : lived.strike) {
       std::vector<failure::Mode> modes = lived.modes;
       modes[m].duration = world.modes[m].duration;
       const auto own = struck.get(analysis::content_of(world, modes) + name, [&] { return strike(*kind, m, modes[m]); });
-      for (std::size_t life = 0; life < excess.size(); ++life)
-        std::copy(own->excess[life].begin(), own->excess[life].end(), excess[life].begin() + static_cast<std::ptrdiff_t>(m * world.clusters.size()));
+      for (std::size_t life = 0; life < changed.size(); ++life)
+        std::copy(own->excess[life].begin(), own->excess[life].end(), changed[life].begin() + static_cast<std::ptrdiff_t>(m * world.clusters.size()));
     }
+    const auto& excess = lived.strike.empty() ? kind->lives.excess : changed;
     const std::vector<analysis::GapSum> sums = analysis::sum_of(excess, kind->lives.times, rates, world.clusters.size());
     const Gaps gaps{.of = sums, .election_s = kind->election_s, .off = lived.differs ? ExactPoints::off : 0};
     auto result = std::make_shared<SolvedWorld>();
@@ -251,8 +271,9 @@ struct SharedWork::Memory {
 };
 
 SharedWork::SharedWork(std::vector<failure::Mode> base, std::optional<std::uint64_t> seed, std::size_t memory_bytes)
-    : memory_(new Memory{std::move(base), seed, Memo<Kind>(memory_bytes / 2), Memo<Struck>(memory_bytes / 32), Memo<analysis::Draws>(memory_bytes / 32),
-                         Memo<SolvedWorld>(memory_bytes / 8), Memo<Carried>(memory_bytes / 16), Memo<KeptRecord>(memory_bytes / 4)}) {}
+    : memory_(new Memory{std::move(base), seed, Memo<Kind>(memory_bytes / 2), Memo<Pilot>(memory_bytes / 64), Memo<Struck>(memory_bytes / 32),
+                         Memo<analysis::Draws>(memory_bytes / 64), Memo<SolvedWorld>(memory_bytes / 8), Memo<Carried>(memory_bytes / 16),
+                         Memo<KeptRecord>(memory_bytes / 4)}) {}
 
 SharedWork::~SharedWork() = default;
 
@@ -294,9 +315,13 @@ ExactPoints::Counts SharedWork::counts() const {
   return {.points = memory_->worlds.asked(), .kinds = memory_->kinds.made(), .worlds = memory_->worlds.made()};
 }
 
-double rough_gaps(const Question& question, std::size_t cluster) {
-  const analysis::GapSampler sampler(std::make_shared<const world::Plan>(question.world), question.provenance.seed);
-  return analysis::sum_of(analysis::pilot_of(sampler, on_threads(question.jobs)), sampler.rates(), sampler.clusters())[cluster].some().value;
+double SharedWork::rough_gaps(const Question& question, std::size_t cluster) {
+  const std::uint64_t seed = question.provenance.seed;
+  world::Options world = question.world;
+  world.modes = analysis::canonical(world.modes, {}).modes;  // As solved() has them, which can then use this pilot too.
+  const analysis::GapSampler sampler(std::make_shared<const world::Plan>(world), seed);
+  const auto pilot = memory_->pilot_of(kind_content(world, world.modes, seed), sampler, question.jobs);
+  return analysis::sum_of(pilot->lives, sampler.rates(), sampler.clusters())[cluster].some().value;
 }
 
 }  // namespace nines::scenarios

@@ -44,9 +44,16 @@ Unrest measure_unrest(world::Options faultless, std::uint64_t seed, std::string 
 }
 
 struct MeasuredUnrest {
-  Unrest unrest;
-  std::size_t bytes() const { return sizeof(*this) + unrest.why.size(); }
+  std::optional<Unrest> unrest;
+  std::size_t bytes() const { return sizeof(*this) + (unrest ? unrest->why.size() : 0); }
 };
+
+MeasuredUnrest unrest_without_faults(const world::Options& calm, std::uint64_t seed) {
+  const world::Plan plan(calm);
+  const world::GroupPlan* group = restless_group(plan);
+  if (group == nullptr) return {};
+  return {measure_unrest(calm, seed, reason(plan, *group))};
+}
 
 }  // namespace
 
@@ -64,12 +71,9 @@ std::optional<Unrest> unrest_of(const world::Options& world, std::uint64_t seed)
   calm.trace = nullptr;
   calm.services = {};
   calm.horizon = 10min;
-  const auto plan = std::make_shared<const world::Plan>(calm);
-  const world::GroupPlan* group = restless_group(*plan);
-  if (group == nullptr) return std::nullopt;
   // Loading a scenario, choosing its method and raising its alarms all ask for this.
   static Memo<MeasuredUnrest> measured(std::size_t{1} << 20);
-  const auto measure = [&] { return std::make_shared<const MeasuredUnrest>(MeasuredUnrest{measure_unrest(calm, seed, reason(*plan, *group))}); };
+  const auto measure = [&] { return std::make_shared<const MeasuredUnrest>(unrest_without_faults(calm, seed)); };
   return measured.get(analysis::content_of(calm, {}) + std::to_string(seed), measure)->unrest;
 }
 

@@ -202,6 +202,65 @@ TEST(QuorumSolver, PassesRoundARingOf999Brokers) {
   EXPECT_NEAR(solver.some_lost(laws_of(model)).fraction, 1 - alive, 1e-11);
 }
 
+// Brokers in three zones with partitions dealt round a ring. Zones fail and are cut from each other.
+Model ring_of(std::uint32_t brokers, std::uint32_t replicas) {
+  std::vector<std::uint32_t> zones(brokers);
+  for (std::uint32_t b = 0; b < brokers; ++b) zones[b] = b % 3;
+  Model model = placed(zones, {0, 0, 0});
+  model.clusters[0].partitions.assign(brokers, {});
+  for (std::uint32_t b = 0; b < brokers; ++b)
+    for (std::uint32_t r = 0; r < replicas; ++r) model.clusters[0].partitions[b].push_back((b + r) % brokers);
+  for (std::uint32_t z = 0; z < 2; ++z) model.atoms.push_back(atom(Scope::zone_pair, z, 3e-4, Atom::Effect::cuts, 2));
+  return model;
+}
+
+// Eight sets of laws at once, each with its own factor on those of the model, against one set after the other.
+void expect_alike_side_by_side(const Model& model, double factor) {
+  QuorumSolver solver(model, 0);
+  solver.prepare_for_many();
+  std::vector<Many> laws(model.atoms.size());
+  Many expected;
+  for (std::size_t i = 0; i < Many::size; ++i) {
+    std::vector<Dual> own = laws_of(model);
+    for (std::size_t a = 0; a < own.size(); ++a) laws[a].value.at(i) = own[a].value *= factor / static_cast<double>(1 + i);
+    expected.value.at(i) = solver.some_lost(own).fraction;
+  }
+  const Many found = solver.some_lost(laws);
+  for (std::size_t i = 0; i < Many::size; ++i) EXPECT_NEAR(found.value.at(i), expected.value.at(i), 1e-9 * expected.value.at(i)) << factor;
+}
+
+// Small factors take the shortcut of expansion.hpp, and large ones must not.
+TEST(QuorumSolver, GivesNineDigitsSideBySide) {
+  for (const auto& [brokers, replicas] : {std::pair{3U, 3U}, {9U, 5U}, {14U, 3U}, {60U, 3U}})
+    for (const double factor : {1e-3, 1.0, 15.0, 60.0, 1000.0}) expect_alike_side_by_side(ring_of(brokers, replicas), factor);
+  for (const std::uint32_t brokers : {9U, 30U}) {
+    Model unlike = ring_of(brokers, 3);
+    for (std::size_t node = 0; node < 7; ++node) {
+      unlike.atoms[node].unavailability *= node < 3 ? 3 : static_cast<double>(node + 1);
+      expect_alike_side_by_side(unlike, 2);
+    }
+  }
+  for (std::uint64_t seed = 0; seed < 300; ++seed) expect_alike_side_by_side(RandomModel(seed).model, 0.1);
+}
+
+TEST(QuorumSolver, NoticesThatLawsTellBrokersApartWhichTheModelDoesNot) {
+  const Model model = ring_of(9, 3);
+  QuorumSolver solver(model, 0);
+  solver.prepare_for_many();
+  std::vector<Dual> own = laws_of(model);
+  own[4].value *= 10;
+  std::vector<Many> laws(own.size());
+  for (std::size_t a = 0; a < own.size(); ++a) laws[a] = constant<Many>(own[a].value);
+  EXPECT_NEAR(solver.some_lost(laws).value.front() / solver.some_lost(own).fraction, 1, 1e-9);
+}
+
+// It takes eight failures, and the terms from the twelfth on matter in the sixth digit.
+TEST(QuorumSolver, GivesNineDigitsSideBySideWhereUnavailabilityIsTiny) {
+  Model model = test::model_of_places(std::vector<std::uint32_t>(15, 0), {0});
+  for (std::uint32_t n = 0; n < 15; ++n) model.atoms.push_back(atom(Scope::node, n, 0.02));
+  expect_alike_side_by_side(model, 1);
+}
+
 TEST(QuorumSolver, BoundsWhatItDoesNotLookAt) {
   // Forty racks of two brokers each: more subsets of racks than are looked at.
   Model model = test::model_of_places(std::vector<std::uint32_t>(80, 0), {0});

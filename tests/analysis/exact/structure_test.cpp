@@ -144,5 +144,18 @@ TEST(Structure, TellsTheProvidersWorkedExamples) {
   EXPECT_LT(up(Structure::at_least(2, elements(4)), {0.99, 0.99, 0.99, 0.99}), two_of_three) << "three of four are worse: one more to lose";
 }
 
+TEST(Diagram, OfSeveralStructuresAnswersForEachAndSharesTheirNodes) {
+  const std::vector<double> failed{0.1, 0.2, 0.3, 0.4, 0.5, 0.6};
+  std::vector<Structure> structures;
+  for (std::uint64_t number = 0; number < 20; ++number) structures.push_back(random_structure(number, 6));
+  const Diagram once = Diagram::of_each(structures, {}).value();
+  const std::vector<double> each = once.probabilities(failed);
+  ASSERT_EQ(each.size(), structures.size());
+  for (std::size_t s = 0; s < each.size(); ++s) EXPECT_NEAR(each[s], Diagram::of(structures[s]).value().probability(failed), 1e-14);
+  structures.push_back(structures.front());
+  EXPECT_EQ(Diagram::of_each(structures, {}).value().nodes(), once.nodes());
+  EXPECT_FALSE(Diagram::of_each(structures, {}, 3).has_value());
+}
+
 }  // namespace structure_test
 }  // namespace nines::analysis
