@@ -13,9 +13,20 @@ add_custom_command(
   DEPENDS ${embedded} ${CMAKE_CURRENT_SOURCE_DIR}/run/embed.cmake
   COMMENT "Embedding library and catalogues"
   VERBATIM)
+file(GLOB_RECURSE catalogs CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/catalog ${CMAKE_CURRENT_SOURCE_DIR}/catalog/*.yaml)
+set(packed_code ${CMAKE_CURRENT_BINARY_DIR}/packed_catalogs.cpp)
+add_executable(nines_pack_catalogs package/pack_catalogs.cpp)
+target_link_libraries(nines_pack_catalogs PRIVATE scenarios_text nines_options)
+add_custom_command(
+  OUTPUT ${packed_code}
+  COMMAND nines_pack_catalogs ${packed_code} ${catalogs}
+  DEPENDS nines_pack_catalogs ${embedded}
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/catalog
+  COMMENT "Parsing the catalogues"
+  VERBATIM)
 nines_library(scenarios/run scenarios_schema analysis_choose analysis_load analysis_report analysis_export analysis_why analysis_rare scenarios_parallel
               spdlog::spdlog)
-target_sources(scenarios_run PRIVATE ${embedded_code})
+target_sources(scenarios_run PRIVATE ${embedded_code} ${packed_code})
 
 # Random tests of the Raft core: `nines fuzz`.
 nines_library(scenarios/fuzz models_raft scenarios_parallel)
@@ -46,7 +57,7 @@ nines_sources(scenarios_cli ${cli_sources})
 target_link_libraries(scenarios_cli PUBLIC scenarios_report scenarios_advise scenarios_incident scenarios_import scenarios_fuzz Boost::program_options spdlog::spdlog PRIVATE nines_options)
 target_compile_definitions(scenarios_cli PRIVATE NINES_VERSION="${PROJECT_VERSION}")
 nines_quick(-O1 scenarios_text scenarios_catalog scenarios_schema scenarios_run scenarios_explain scenarios_incident scenarios_import scenarios_compare scenarios_sweep scenarios_advise scenarios_report)
-nines_quick(-O0 scenarios_api scenarios_cli)
+nines_quick(-O0 scenarios_api scenarios_cli nines_pack_catalogs)
 
 add_executable(nines ${CMAKE_CURRENT_SOURCE_DIR}/cli/main.cpp)
 target_link_libraries(nines PRIVATE scenarios_cli nines_options)

@@ -509,8 +509,7 @@ void add_prices(const Node& root, Catalogs& catalogs, Context& context) {
   if (Object<PricesDocument>::read(root, document, context) && to_book(document, *book, context)) catalogs.prices.push_back(std::move(book));
 }
 
-void add_file(const SourceFile& file, Catalogs& catalogs, Context& context) {
-  const auto root = parse_yaml(file.text, file.name);
+void add_file(const Result<Node>& root, Catalogs& catalogs, Context& context) {
   if (!root) {
     for (const auto& error : root.error()) context.error(error.place, error.what);
     return;
@@ -561,10 +560,14 @@ std::vector<std::string> Catalogs::price_names() const {
 }
 
 Result<Catalogs> read_catalogs(const std::vector<SourceFile>& files) {
+  return read_catalogs_with(files, [](const SourceFile& file) { return parse_yaml(file.text, file.name); });
+}
+
+Result<Catalogs> read_catalogs_with(const std::vector<SourceFile>& files, Result<Node> (*parse)(const SourceFile&)) {
   Catalogs catalogs;
   Context context;
   for (const auto& file : files)
-    if (!is_table(file)) add_file(file, catalogs, context);
+    if (!is_table(file)) add_file(parse(file), catalogs, context);
   add_tables(files, catalogs, context);
   using Names = std::vector<std::string>;
   check_unique(

@@ -160,5 +160,8 @@ struct Catalogs {
 
 // Reads the files of a catalogue folder. The key `kind` of a YAML file says what it holds. On failure, the result holds the errors of all files.
 Result<Catalogs> read_catalogs(const std::vector<SourceFile>& files);
+// The same with another function in place of parse_yaml().
+struct Node;
+Result<Catalogs> read_catalogs_with(const std::vector<SourceFile>& files, Result<Node> (*parse)(const SourceFile&));
 
 }  // namespace nines::scenarios

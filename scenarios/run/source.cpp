@@ -7,12 +7,14 @@
 #include <utility>
 
 #include "scenarios/run/catalog_files.hpp"
+#include "scenarios/run/packed_catalogs.hpp"
 #include "scenarios/run/resources.hpp"
 #include "scenarios/run/unrest.hpp"
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/text/csv.hpp"
 #include "scenarios/text/files.hpp"
 #include "scenarios/text/node.hpp"
+#include "scenarios/text/packed.hpp"
 #include "scenarios/text/suggest.hpp"
 
 namespace nines::scenarios {
@@ -26,10 +28,16 @@ tl::unexpected<LoadFailure> invalid(Errors errors, const Inputs& inputs) {
   return tl::unexpected(std::move(failure));
 }
 
+Result<Node> unpack_catalog(const SourceFile& file) {
+  for (const Resource& catalog : packed_catalogs())
+    if (catalog.path == file.name) return unpacked(catalog.text, file.name);
+  return fail(Place{file.name, 0, 0}, "the build has not packed this file");
+}
+
 }  // namespace
 
 const Catalogs& embedded_catalogs() {
-  static const Result<Catalogs> catalogs = read_catalogs(embedded_files("catalog"));
+  static const Result<Catalogs> catalogs = read_catalogs_with(embedded_files("catalog"), unpack_catalog);
   if (!catalogs) throw std::logic_error("the built-in catalogues are invalid: " + render(catalogs.error(), ""));
   return *catalogs;
 }

@@ -13,6 +13,7 @@
 #include "analysis/exact/quorum.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/run/resources.hpp"
+#include "scenarios/run/source.hpp"
 #include "scenarios/run/translate.hpp"
 #include "scenarios/schema/scenario.hpp"
 
@@ -20,9 +21,8 @@ namespace nines::analysis {
 namespace self_check_test {
 
 world::Options library(const std::string& name) {
-  const auto catalogs = scenarios::read_catalogs(scenarios::embedded_files("catalog"));
   const auto file = scenarios::library_file(name);
-  return scenarios::to_world(*scenarios::read_scenario(file->text, file->name, *catalogs));
+  return scenarios::to_world(*scenarios::read_scenario(file->text, file->name, scenarios::embedded_catalogs()));
 }
 
 Summary simulated(const world::Options& options, std::uint64_t seed, std::uint64_t replications) {

@@ -5,19 +5,19 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/run/resources.hpp"
+#include "scenarios/run/source.hpp"
 
 namespace nines::scenarios {
 namespace improve_figures_test {
 
 std::vector<Improvement> improvements(const std::string& name, const std::vector<Setting>& settings = {}) {
-  const auto catalogs = read_catalogs(embedded_files("catalog"));
   const auto file = library_file(name);
   const Reread reread = [&](const std::vector<Setting>& more) {
     std::vector<Setting> all = settings;
     all.insert(all.end(), more.begin(), more.end());
-    return read_scenario(file->text, file->name, *catalogs, all);
+    return read_scenario(file->text, file->name, embedded_catalogs(), all);
   };
-  return improvements_of(*reread({}), 0, *catalogs, reread);
+  return improvements_of(*reread({}), 0, embedded_catalogs(), reread);
 }
 
 bool has(const std::vector<Improvement>& all, const std::string& words) {

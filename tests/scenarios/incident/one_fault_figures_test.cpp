@@ -16,6 +16,7 @@
 #include "models/world/site.hpp"
 #include "scenarios/incident/incident.hpp"
 #include "scenarios/incident/incident_facts.hpp"
+#include "scenarios/run/source.hpp"
 #include "scenarios/run/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
@@ -34,8 +35,7 @@ Scenario three_nodes(const std::string& regions, const std::string& profile, con
       "\n  nodePools: {p: {zones: '*/*', nodes: 3}}\n"
       "cluster: {profile: " +
       profile + ", brokers: 3, partitions: 1, replication: 3, load: {appends: 50/s, size: 1KiB}}\n";
-  const auto catalogs = read_catalogs(embedded_files("catalog"));
-  const auto scenario = read_scenario(text, "one-fault.yaml", *catalogs);
+  const auto scenario = read_scenario(text, "one-fault.yaml", embedded_catalogs());
   EXPECT_TRUE(scenario.has_value()) << (scenario ? "" : scenario.error().front().what);
   return *scenario;
 }

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "scenarios/run/resources.hpp"
+#include "scenarios/run/source.hpp"
 #include "scenarios/run/translate.hpp"
 
 namespace nines::scenarios {
@@ -13,9 +14,8 @@ using Json = nlohmann::json;
 
 // The data of a page that shows one scenario of the library.
 Json data_of(const std::string& name, const std::vector<Setting>& settings = {}) {
-  const auto catalogs = read_catalogs(embedded_files("catalog"));
   const auto file = library_file(name);
-  const auto scenario = read_scenario(file->text, file->name, *catalogs, settings);
+  const auto scenario = read_scenario(file->text, file->name, embedded_catalogs(), settings);
   Question question;
   question.scenario = &*scenario;
   question.world = to_world(*scenario);

@@ -11,6 +11,7 @@
 #include "models/failure/timeline.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/run/resources.hpp"
+#include "scenarios/run/source.hpp"
 #include "scenarios/run/translate.hpp"
 
 namespace nines::scenarios::fault_rates_test {
@@ -28,7 +29,7 @@ world::Options world_with(const std::string& catalogue, const std::string& fault
                            "}\ntopology:\n  regions: [{name: one, zones: [a, b, c]}, {name: two, zones: [a, b, c]}]\n"
                            "  nodePools: {all: {zones: '*/*', nodes: 60}}\ncluster: {profile: etcd-3.5, brokers: 60, replication: 3}\n" +
                            faults;
-  const auto read = read_scenario(text, "x.yaml", *read_catalogs(embedded_files("catalog")));
+  const auto read = read_scenario(text, "x.yaml", embedded_catalogs());
   if (!read) throw std::runtime_error(read.error().front().what);
   return to_world(*read);
 }

@@ -5,13 +5,13 @@
 #include <vector>
 
 #include "scenarios/run/resources.hpp"
+#include "scenarios/run/source.hpp"
 
 namespace nines::scenarios {
 
 inline Scenario library(const std::string& name, const std::vector<Setting>& settings = {}) {
-  const auto catalogs = read_catalogs(embedded_files("catalog"));
   const auto file = library_file(name);
-  return *read_scenario(file->text, file->name, *catalogs, settings);
+  return *read_scenario(file->text, file->name, embedded_catalogs(), settings);
 }
 
 }  // namespace nines::scenarios

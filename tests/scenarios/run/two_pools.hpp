@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/run/resources.hpp"
+#include "scenarios/run/source.hpp"
 
 namespace nines::scenarios::two_pools {
 
@@ -31,8 +32,7 @@ simulation: {years: 1, replications: 60}
 )";
 
 inline Scenario scenario_of(const std::vector<Setting>& settings = {}) {
-  const auto catalogs = read_catalogs(embedded_files("catalog"));
-  const auto scenario = read_scenario(text, "test.yaml", *catalogs, settings);
+  const auto scenario = read_scenario(text, "test.yaml", embedded_catalogs(), settings);
   EXPECT_TRUE(scenario.has_value()) << (scenario ? "" : render(scenario.error(), text));
   return scenario ? *scenario : Scenario{};
 }

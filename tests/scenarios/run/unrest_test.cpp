@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/source.hpp"
 #include "scenarios/run/translate.hpp"
 
 namespace nines::scenarios::unrest_test {
@@ -19,7 +19,7 @@ topology:
                            median + R"(, sigma: 0.9}}}}}
 cluster: {profile: etcd-3.5, brokers: 3, replication: 3, load: {appends: 30/s, size: 1KiB}}
 )" + simulation;
-  return *read_scenario(text, "disks.yaml", *read_catalogs(embedded_files("catalog")));
+  return *read_scenario(text, "disks.yaml", embedded_catalogs());
 }
 
 TEST(Unrest, IsSeenWithoutAFault) {

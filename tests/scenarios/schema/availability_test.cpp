@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/source.hpp"
 #include "scenarios/schema/scenario.hpp"
 
 namespace nines::scenarios::availability_test {
@@ -14,7 +14,7 @@ Result<Scenario> with(const std::string& fault) {
       "apiVersion: nines/v1\nkind: Scenario\nmetadata: {name: x}\ntopology:\n  regions: [{name: r, zones: [a]}]\n"
       "  nodePools: {p: {zones: r/a, nodes: 1}}\ncluster: {profile: etcd-3.5, brokers: 1, replication: 1}\nfaults: {" +
       fault + "}\n";
-  return read_scenario(text, "x.yaml", *read_catalogs(embedded_files("catalog")));
+  return read_scenario(text, "x.yaml", embedded_catalogs());
 }
 
 const failure::Mode& mode(const Scenario& scenario, const std::string& name) {

@@ -1,11 +1,10 @@
 #include "tests/scenarios/schema/files.hpp"
-#include "tests/support/source_path.hpp"
 
-#include <algorithm>
-#include <cstdio>
-#include <cstdlib>
 #include <fstream>
 #include <sstream>
+
+#include "scenarios/run/source.hpp"
+#include "tests/support/source_path.hpp"
 
 namespace nines::scenarios {
 
@@ -20,23 +19,7 @@ std::string text_of(const fs::path& file) {
   return text.str();
 }
 
-const Catalogs& catalogs() {
-  static const Catalogs all = [] {
-    const fs::path root = source_tree() / "scenarios/catalog";
-    std::vector<SourceFile> files;
-    for (const auto& entry : fs::recursive_directory_iterator(root))
-      if (entry.path().extension() == ".yaml" || entry.path().extension() == ".csv")
-        files.push_back({fs::relative(entry.path(), root).string(), text_of(entry.path())});
-    std::sort(files.begin(), files.end(), [](const SourceFile& a, const SourceFile& b) { return a.name < b.name; });
-    auto read = read_catalogs(files);
-    if (!read) {
-      std::fputs(render(read.error(), "").c_str(), stderr);
-      std::abort();
-    }
-    return *read;
-  }();
-  return all;
-}
+const Catalogs& catalogs() { return embedded_catalogs(); }
 
 std::string three_zones(const std::string& more) {
   return "apiVersion: nines/v1\n"
