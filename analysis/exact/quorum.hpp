@@ -53,7 +53,7 @@ class QuorumSolver {
   Recurring every_lost(std::span<const Dual> laws) const;
   // The fractions of some_lost() under so many laws side by side, one Many per atom: a fraction of the time for those who need no slope.
   Many some_lost(std::span<const Many> laws) const;
-  // Makes that function much faster for most clusters, and exact to nine digits only. It pays from a hundred sets of laws on.
+  // Makes that function much faster for most clusters, and exact to nine digits only. It is meant for hundreds of sets of laws.
   void prepare_for_many();
 
   std::uint64_t states() const { return all_.states; }  // Of what is shared, that a solution walks through.

@@ -57,6 +57,7 @@ Group::Group(const Plan& plan, const GroupPlan& group, const Streams& streams, A
   };
   const auto is_lost = [&](std::uint64_t round) { return start.uniform({2, round}) < group.drift; };
   const MemberSet everybody = all_of(group.members);
+  // A single partition is balanced whoever leads it.
   const bool is_balanced = plan.options.starts_balanced && plan.options.clusters[group.cluster].partitions.size() > 1;
   const bool has_first_choice = profile.priority_election || is_balanced || (profile.rebalance != raft::Rebalance::none && !is_lost(0));
   raft::Member leader = has_first_choice ? best_but(raft::nobody, everybody) : draw_member(0);

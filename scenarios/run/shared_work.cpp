@@ -34,6 +34,12 @@ std::size_t bytes_of(const std::vector<analysis::Excess>& life) {
   return sum;
 }
 
+std::size_t bytes_of(const std::vector<std::vector<analysis::Excess>>& lives) {
+  std::size_t sum = 0;
+  for (const std::vector<analysis::Excess>& life : lives) sum += bytes_of(life);
+  return sum;
+}
+
 analysis::ForEach on_threads(int jobs) {
   if (jobs <= 1) return {};
   return [jobs](std::uint64_t count, const std::function<void(std::uint64_t)>& call) {
@@ -47,14 +53,11 @@ analysis::ForEach on_threads(int jobs) {
   };
 }
 
+// The first few sampled runs of a kind. They give a rough estimate, and decide how the later ones share out their faults.
 struct Pilot {
   analysis::Lives lives;
 
-  std::size_t bytes() const {
-    std::size_t sum = 0;
-    for (const std::vector<analysis::Excess>& life : lives.excess) sum += bytes_of(life);
-    return sum;
-  }
+  std::size_t bytes() const { return bytes_of(lives.excess); }
 };
 
 // The data that all points of a kind share.
@@ -82,11 +85,7 @@ struct Kind {
 struct Struck {
   std::vector<std::vector<analysis::Excess>> excess;
 
-  std::size_t bytes() const {
-    std::size_t sum = 0;
-    for (const std::vector<analysis::Excess>& life : excess) sum += bytes_of(life);
-    return sum;
-  }
+  std::size_t bytes() const { return bytes_of(excess); }
 };
 
 // The failure modes for measuring gaps once for a whole kind of points (see shared_work.hpp). All modes have the durations of the base scenario, and

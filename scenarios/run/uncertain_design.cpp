@@ -138,6 +138,7 @@ std::shared_ptr<const UncertainDesign> UncertainDesign::of(const world::Options&
 
 UncertainDesign::UncertainDesign(const world::Options& world, std::size_t cluster, const analysis::Metrics& metrics, std::vector<double> gaps)
     : world_(analysis::reduce(world).solvable), model_(analysis::model_of(world_).value()), solver_(model_, cluster), gaps_(std::move(gaps)) {
+  solver_.prepare_for_many();
   const std::string prefix = metric_prefix(world, cluster);
   const double minutes = analysis::find(metrics, prefix + analysis::named::downtime)->value.value_or(0);
   const double random = world.script.empty() && !world.trace ? minutes : minutes * random_share(world, prefix, metrics);
