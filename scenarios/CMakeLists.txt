@@ -15,7 +15,7 @@ add_custom_command(
   VERBATIM)
 file(GLOB_RECURSE catalogs CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/catalog ${CMAKE_CURRENT_SOURCE_DIR}/catalog/*.yaml)
 set(packed_code ${CMAKE_CURRENT_BINARY_DIR}/packed_catalogs.cpp)
-add_executable(nines_pack_catalogs package/pack_catalogs.cpp)
+add_executable(nines_pack_catalogs text/main.cpp)
 target_link_libraries(nines_pack_catalogs PRIVATE scenarios_text nines_options)
 add_custom_command(
   OUTPUT ${packed_code}

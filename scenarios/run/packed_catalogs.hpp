@@ -7,7 +7,7 @@
 
 namespace nines::scenarios {
 
-// Paths are relative to the folder of the catalogues, and texts are results of packed(). scenarios/package/pack_catalogs.cpp writes the code.
+// Paths are relative to the folder of the catalogues, and texts are results of packed(). scenarios/text/main.cpp writes the code.
 const std::vector<Resource>& packed_catalogs();
 
 }  // namespace nines::scenarios
