@@ -66,7 +66,7 @@ void Core::restart(Instant now, Duration phase, Output& out, Disk disk) {
   term_ = durable_term_;
   voted_for_ = durable_vote_;
   log_.truncate_after(std::max(durable_index_, log_.base()));
-  truncated_in_ = 0;  // No write is under way.
+  truncation_ = {};  // No write is under way.
   role_ = Role::follower;
   leader_ = nobody;
   // What a configuration was applied from, or a snapshot stands for, was committed; of the rest a leader will tell.
@@ -182,17 +182,22 @@ void Core::on(Instant now, const TimedOut&, Output& out) {
   waited_in_vain(now, out);
 }
 
+// Returns the index up to which a finished write has put `log` on disk. A write from before the truncation counts only for the entries that were kept.
+// Removed entries do not count even if they came back, because a later write will take them from the disk (etcd-io/raft: append ABA race).
+Index Core::Truncation::on_disk(const Log& log, const Durable& write) const {
+  if (write.term < term) return std::min(write.index, kept);
+  return log.matches(write.index, write.log_term) ? write.index : 0;
+}
+
 void Core::on(Instant now, const Durable& input, Output& out) {
   if (input.term >= durable_term_) {
     durable_term_ = input.term;
     durable_vote_ = input.vote;
   }
-  // The entries at that index may have been replaced since the write began; then it vouches for nothing. Nor does it where they came back after
-  // that: the write of those between is still to come and will take them from the disk (etcd-io/raft: append ABA race).
-  if (input.term >= truncated_in_ && log_.matches(input.index, input.log_term)) {
-    durable_index_ = std::max(durable_index_, input.index);
-    if (!replaced_.empty() && input.index >= log_.base()) replaced_.clear();
-  }
+  durable_index_ = std::max(durable_index_, truncation_.on_disk(log_, input));
+  if (durable_index_ >= log_.base()) replaced_.clear();
+  // A write that began before a snapshot arrived extends the old log. Its entries are acknowledged now, so a crash must not lose them.
+  for (Replaced& old : replaced_) old.durable = std::max(old.durable, old.truncation.on_disk(old.log, input));
   // A leader that flushes in series has asked for no more than a quorum holds.
   const Index asked = role_ == Role::leader && profile_->flush.leader_before_commit ? flushing_to_ : log_.last_index();
   writing_since_ = durable_index_ >= asked ? never : now;
@@ -262,7 +267,10 @@ void Core::add_to(Hash& hash) const {
   hash.add(durable_term_);
   hash.add(durable_vote_);
   hash.add(durable_index_);
-  if (durable_index_ < log_.last_index() && truncated_in_ != 0) hash.add(truncated_in_);
+  if (durable_index_ < log_.last_index() && truncation_.term != 0) {
+    hash.add(truncation_.term);
+    hash.add(truncation_.kept);
+  }
   hash.add(static_cast<std::uint64_t>(role_));
   hash.add(leader_);
   hash.add(commit_);

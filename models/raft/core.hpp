@@ -100,6 +100,9 @@ class Core {
   const Profile& profile() const { return *profile_; }
   Term durable_term() const { return durable_term_; }
   Member durable_vote() const { return durable_vote_; }
+  // While a snapshot is being written, the disk still has the old log. These are the index and the term of its last entry there, and 0 at other times.
+  Index old_durable() const { return replaced_.empty() ? 0 : replaced_.back().durable; }
+  Term old_durable_term() const { return replaced_.empty() ? 0 : replaced_.back().log.term_at(replaced_.back().durable); }
   std::uint64_t reads_waiting() const { return reads_waiting_; }
 
   void add_to(Hash& hash) const;  // Everything that can change what this replica does next.
@@ -297,7 +300,13 @@ class Core {
   bool quiescent_ = false;
   Member durable_vote_ = nobody;
   Term durable_term_ = 0;
-  Term truncated_in_ = 0;  // The term in which this process last took entries back: writes begun before it may yet take others from the disk.
+  // Writes that began before the log was truncated may still be unfinished. They contain entries that the log no longer has.
+  struct Truncation {
+    Term term = 0;   // The term in which this process last removed entries from the end of its log.
+    Index kept = 0;  // The entries up to here are the same in the log and in all unfinished writes.
+    Index on_disk(const Log& log, const Durable& write) const;
+  };
+  Truncation truncation_;
   Index durable_index_ = 0;
   Log log_;
 
@@ -337,6 +346,7 @@ class Core {
     Change snapshot;
     Term snapshot_term = 0;
     Index configured_at = 0;
+    Truncation truncation;
   };
   std::vector<Replaced> replaced_;  // One at most.
   Duration phase_;                  // Of this process's ticks or polls.

@@ -93,7 +93,9 @@ void Core::store(const Message& m) {
     if (log_.last_index() > from + same) {
       SIM_CHECK(from + same >= commit_, "a committed entry would be replaced");
       log_.truncate_after(from + same);
-      truncated_in_ = term_;
+      // If more is on disk than the previous truncation kept, all writes from before that one have finished.
+      const bool is_first = truncation_.term == 0 || durable_index_ > truncation_.kept;
+      truncation_ = {term_, is_first ? log_.last_index() : std::min(truncation_.kept, log_.last_index())};
       durable_index_ = std::min(durable_index_, log_.last_index());
     }
     log_.append(run.term, count - same, run.bytes);

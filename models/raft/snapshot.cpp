@@ -109,7 +109,8 @@ void Core::on_snapshot(Instant now, const Message& m, Output& out) {
     return;
   }
   receiving_ = 0;
-  replaced_.push_back({log_, durable_index_, snapshot_, snapshot_term_, configured_at_});
+  replaced_.push_back({log_, durable_index_, snapshot_, snapshot_term_, configured_at_, truncation_});
+  truncation_ = {term_, 0};
   log_.restart_at(m.index, m.log_term, m.change.configuration);
   durable_index_ = 0;
   snapshot_ = m.change;

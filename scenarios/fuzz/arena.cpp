@@ -210,7 +210,11 @@ void Arena::step(raft::Member member, const raft::Input& input) {
 }
 
 void Arena::carry_out(raft::Member member) {
-  for (const raft::Message& message : out_.now) send(message);
+  MemberSet unreachable;
+  for (const raft::Message& message : out_.now) {
+    send(message);
+    if (plan_.wire.reports && message.kind == raft::Kind::append && link(member, message.to).cut != 0) unreachable.insert(message.to);
+  }
   if (out_.persist) write(member);
   arm(member, out_.deadline);
   Process& p = processes_[member];
@@ -219,6 +223,8 @@ void Arena::carry_out(raft::Member member) {
     const double u = disk_.uniform({static_cast<std::uint64_t>(count_ns(now())), std::uint64_t{member} << 56 | 1, 1});
     push(now() + 1ns + Duration{share_of(plan_.disk.spread, u)}, sim::Class::durable, member, 1, Event::applied, (p.epoch & 0xfffff) << 4 | member);
   }
+  for (raft::Member to = 0; to < plan_.members; ++to)
+    if (has(unreachable, to)) step(member, raft::Unreachable{to});
 }
 
 void Arena::apply(raft::Member member, raft::Index index) { step(member, raft::Applied{index}); }
@@ -256,7 +262,9 @@ View Arena::view_of(raft::Member member) const {
           core.log().base(),
           core.log().base_term(),
           core.configuration().incoming,
-          core.configuration().outgoing};
+          core.configuration().outgoing,
+          core.old_durable(),
+          core.old_durable_term()};
 }
 
 void Arena::look(raft::Member member) {
@@ -405,6 +413,8 @@ void Arena::drop(std::uint32_t parcel) {
 }
 
 void Arena::send(const raft::Message& message) {
+  const bool acknowledges = (message.kind == raft::Kind::append_ack || message.kind == raft::Kind::heartbeat_ack) && !message.reject;
+  if (acknowledges) safety_.acknowledged(message.from, message.term, message.index);
   Link& l = link(message.from, message.to);
   if ((sent_++ & 3) == 0) {
     if (past_.size() < remembered)

@@ -70,6 +70,7 @@ class Arena {
     Grip grip;
     std::array<std::uint32_t, raft::max_members> epoch{};
     std::uint8_t stage = 0;
+    raft::Member stuck = raft::nobody;  // The member whose disk hangs while leaders fall.
     std::uint64_t word = 0;  // The random bits from which `grip` was selected.
     Instant due;             // When the fault ends or enters its next stage. An instant in the past means that this element is unused.
     std::uint32_t next = none;
@@ -174,6 +175,7 @@ class Arena {
   void mend(raft::Member from, raft::Member to);
   void turn(Held& held);
   void turn_at_election();
+  void stick_disk(Held& held);
   void fell_at_election(raft::Member leader);
   void fell(std::uint32_t place_and_member);
   void rise(Held& held, raft::Member member);

@@ -153,6 +153,7 @@ bool Arena::hold(Held& held) {
       return any;
     case Hold::fell_leaders:
       held.grip.members = 0;
+      stick_disk(held);
       keep(held, until);
       if (leader() != raft::nobody) fell_at_election(leader());
       return true;
@@ -243,6 +244,7 @@ void Arena::let_go(std::uint32_t place) {
     case Hold::fell_leaders:
       each_member([&](raft::Member m) { rise(held, m); });
       for (raft::Member m = 0; m < plan_.members; ++m) reach_again(held, m);
+      if (held.stuck != raft::nobody) hang(held.stuck, -1);
       break;
     case Hold::clog_in_turns:
       ++held.stage;

@@ -83,6 +83,16 @@ void Arena::swizzle(const Held& held) {
     }
 }
 
+// In a third of the larger groups, the disk of one member hangs for as long as leaders fall. Each leader may replace entries in this member's log, and
+// the writes of all of them finish afterwards, one by one.
+void Arena::stick_disk(Held& held) {
+  const Words w = misc_.words({13, plan_.actions[held.action].word});
+  if (plan_.members < 5 || w[0] % 3 != 0) return;
+  held.stuck = static_cast<raft::Member>(w[1] % plan_.members);
+  if (story_ != nullptr) tell("*   the disk of " + name_of(held.stuck) + " hangs meanwhile");
+  hang(held.stuck, 1);
+}
+
 // The schedule of figure 8 in the Raft paper and of Ongaro's alternating leaders (raft-dev 2015-07-10), as in the tests of MIT's course 6.5840. Each
 // new leader fails soon, usually while its first entries are in transit. If too few members remain, another failed member returns.
 void Arena::fell_at_election(raft::Member leader) {
@@ -131,7 +141,8 @@ void Arena::fell(std::uint32_t place_and_member) {
   std::uint64_t word = misc_.word({12, static_cast<std::uint64_t>(count_ns(now())), member});
   const auto others = [&] { return held.grip.members - quorum::member(member); };
   const MemberSet voters = cores_[member].configuration().voters();
-  const auto too_few = [&] { return 2 * quorum::count(voters - held.grip.members) <= quorum::count(voters); };
+  const MemberSet able = held.stuck == raft::nobody ? voters : voters - quorum::member(held.stuck);
+  const auto too_few = [&] { return 2 * quorum::count(able - held.grip.members) <= quorum::count(voters); };
   while (others() != 0 && too_few()) {
     word = word * 0x9e3779b97f4a7c15ull + 1;
     const auto back = static_cast<raft::Member>((word >> 40) % plan_.members);

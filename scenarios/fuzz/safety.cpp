@@ -10,7 +10,7 @@ constexpr std::size_t enough = 8;  // The number of violations that are stored. 
 
 constexpr std::string_view election_safety = "election safety", append_only = "leader append-only", log_matching = "log matching",
                            completeness = "leader completeness", state_machine = "state-machine safety", durable = "committed is durable",
-                           votes_on_disk = "votes on disks", memory = "memory", order = "order";
+                           votes_on_disk = "votes on disks", memory = "memory", order = "order", acknowledgements = "acknowledgements";
 
 std::string number(std::uint64_t n) { return std::to_string(n); }
 
@@ -23,7 +23,12 @@ std::string Violation::text() const {
 }
 
 Safety::Safety(std::size_t members, Promise promise)
-    : promise_(promise), everybody_(quorum::first_members(static_cast<int>(members))), views_(members), seen_(members), before_(members) {}
+    : promise_(promise),
+      everybody_(quorum::first_members(static_cast<int>(members))),
+      views_(members),
+      seen_(members),
+      before_(members),
+      acknowledgements_(members) {}
 
 void Safety::wrong(raft::Member member, std::string_view property, const std::string& what) {
   if (violations_.size() < enough) violations_.push_back({now_, member, property, what});
@@ -75,7 +80,7 @@ Safety::Seen Safety::seen(const View& view, const Seen& before) {
   s.durable_term = view.durable_term;
   s.durable_vote = view.durable_vote;
   if (view.durable < view.base) {  // The snapshot is not on disk yet, and the old log still is.
-    s.disk = before.disk;
+    s.disk = view.old_durable > before.disk.index ? Last{view.old_durable, view.old_durable_term} : before.disk;
     s.snapshot_pending = true;
     return s;
   }
@@ -99,11 +104,15 @@ void Safety::check_memory(const Seen& before, const Seen& after, raft::Member me
     if (!same_disk) wrong(member, memory, "its disk changed while it was stopped");
   }
   if (!after.alive) return;
+  Acknowledgement& given = acknowledgements_[member];
+  if (after.term != given.to) given = {};  // The leader of another term may replace these entries.
   if (!before.alive) {
     if (after.term != before.durable_term) wrong(member, memory, "restarted in another term than the one on its disk");
     if (after.vote != before.durable_vote) wrong(member, memory, "restarted with another vote than the one on its disk");
     if (after.last != before.disk) wrong(member, memory, "restarted with another log than the one on its disk");
     if (after.role != raft::Role::follower) wrong(member, memory, "restarted as something else than a follower");
+    if (promise_ == Promise::durable && after.last.index < given.up_to)
+      wrong(member, acknowledgements, "restarted without entry " + number(given.up_to) + ", which it had acknowledged");
     return;
   }
   if (after.term < before.term) wrong(member, order, "its term fell");
@@ -191,6 +200,17 @@ void Safety::wrote(raft::Member member, raft::Index index, raft::Term term) {
   Last& disk = written_[member];
   if (term_in(disk, index) == term) return;  // The disk already contains this entry, and possibly later ones.
   disk = {index, term};
+}
+
+void Safety::acknowledged(raft::Member member, raft::Term term, raft::Index index) {
+  const Seen& follower = seen_[member];
+  if (follower.term != term) return;  // The answer waited for the disk, and a later leader may have changed the log since.
+  Acknowledgement& given = acknowledgements_[member];
+  given = {std::max(given.up_to, index), term};
+  const raft::Member who = leader(term).member;
+  if (who == raft::nobody || seen_[who].term != term || seen_[who].role != raft::Role::leader) return;
+  if (index > follower.last.index || term_in(follower.last, index) != term_in(seen_[who].last, index))
+    wrong(member, acknowledgements, "acknowledged entry " + number(index) + ", in which its log differs from the leader's");
 }
 
 // Checks that all entries that a replica treats as durable are on its disk.

@@ -29,6 +29,9 @@ struct View {
   raft::Term base_term = 0;
   // The voters in the replica's configuration. `outgoing` is used only in a joint configuration. If both are empty, all replicas are voters.
   raft::Members incoming = 0, outgoing = 0;
+  // The last entry of the old log on disk, while a snapshot that replaces this log is being written.
+  raft::Index old_durable = 0;
+  raft::Term old_durable_term = 0;
 };
 
 // Whether the profile guarantees that committed entries are on a majority of disks.
@@ -53,6 +56,8 @@ class Safety {
   // Reports that the disk of `member` has finished writing the log up to this entry. The write may have replaced later entries. Callers that simulate
   // disks use it: the next look then checks that all entries that the replica treats as durable are on its disk.
   void wrote(raft::Member member, raft::Index index, raft::Term term);
+  // Reports that `member` tells the leader of `term` that their logs are equal up to `index`. That must be true, and stay true after a restart.
+  void acknowledged(raft::Member member, raft::Term term, raft::Index index);
   // Reports that a replica was leader of a term between two looks.
   void led(raft::Term term, raft::Member member);
   // Reports that a fault has destroyed or truncated the disk. The replica may then lose entries without a violation.
@@ -100,6 +105,10 @@ class Safety {
     raft::Member durable_vote = raft::nobody;
     bool operator==(const Seen&) const = default;
   };
+  struct Acknowledgement {
+    raft::Index up_to = 0;
+    raft::Term to = 0;  // The term of the leader that got it.
+  };
   struct Commitment {
     raft::Index up_to = 0;
     raft::Term by = 0;  // The term of the member that committed it first.
@@ -131,6 +140,7 @@ class Safety {
   std::vector<Origin> origins_;  // Indexed by term.
   std::vector<Leader> leaders_;  // Indexed by term.
   std::vector<Commitment> commitments_;
+  std::vector<Acknowledgement> acknowledgements_;  // The latest of each member.
   Last committed_;
   raft::Members committed_incoming_ = 0, committed_outgoing_ = 0;
   bool disks_to_check_ = false;

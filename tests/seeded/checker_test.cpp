@@ -323,6 +323,28 @@ TEST_F(Forged, ACommitBeyondTheLog) {
   expect("committed more than its log holds");
 }
 
+TEST_F(Forged, AnAcknowledgementOfAnEntryThatTheLeaderLacks) {
+  group[2].log = log_of({1, 1, 1});
+  look();
+  elect_the_second();
+  checker.acknowledged(2, 2, 2);
+  EXPECT_TRUE(checker.holds());
+  checker.acknowledged(2, 2, 3);
+  expect("its log differs from the leader's");
+}
+
+TEST_F(Forged, ARestartWithoutAnAcknowledgedEntry) {
+  group[0].log = group[2].log = log_of({1, 1, 1});
+  look();
+  checker.acknowledged(2, 1, 3);
+  group[2].alive = false;
+  look();
+  group[2].alive = true;
+  group[2].log = log_of({1, 1});
+  look();
+  expect("restarted without entry 3");
+}
+
 TEST_F(Forged, ALeaderWhoseVotesWereNeverOnDisk) {
   for (const std::size_t m : {1u, 2u}) {
     group[m].term = 2;

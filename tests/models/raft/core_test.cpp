@@ -104,6 +104,17 @@ TEST(RaftDisk, AWriteDoesNotVouchForEntriesThatWereReplacedAndCameBack) {
   EXPECT_EQ(replica->durable(), 3u);
 }
 
+// The follower acknowledges a write when it has finished, whatever happened to the log meanwhile.
+TEST(RaftDisk, AWriteFromBeforeATruncationVouchesForTheEntriesThatWereKept) {
+  Replica replica(plain());
+  replica.hears(append(1, 1, {}, 5, 1));
+  replica.hears(append(2, 2, {3, 1}, 1, 2));
+  EXPECT_EQ(replica.writes().at(0).index, 5u);
+  EXPECT_EQ(replica->durable(), 3u);
+  replica.restarts(at(1s));
+  EXPECT_EQ(replica->log().last_index(), 3u);
+}
+
 // Whoever restarts in an earlier term than the one in which its log was cut has no such write on its way any more.
 TEST(RaftDisk, ARestartForgetsThatItsLogWasCut) {
   Replica replica(plain());

@@ -201,6 +201,21 @@ TEST(RaftSnapshot, ThatIsNotOnDiskIsForgottenByACrash) {
   EXPECT_EQ(replica->commit(), 9u);
 }
 
+TEST(RaftSnapshot, ThatIsNotOnDiskLosesNoEntriesThatWereAcknowledgedAfterItCame) {
+  Replica replica(patient());
+  replica.hears(append(1, 1, {}, 3, 1));
+  Message m = message(Kind::snapshot, 1, 1);
+  m.index = 9;
+  m.log_term = 1;
+  m.entries = 1;
+  m.change = Change{9, voters({0, 1, 2})};
+  replica.hears(m);
+  EXPECT_EQ(replica.writes().at(0).index, 3u);
+  replica.restarts(replica.now());
+  EXPECT_EQ(replica->log().base(), 0u);
+  EXPECT_EQ(replica->log().last_index(), 3u);
+}
+
 // A newer one may come before an older one is on disk, which then replaces the log there: a crash must come back to what was acknowledged.
 TEST(RaftSnapshot, ASecondOneWaitsUntilTheFirstIsOnDisk) {
   Replica replica(patient());
