@@ -17,6 +17,6 @@ add_custom_command(
   DEPENDS ${page_parts} ${pages}/embed.cmake
   COMMENT "Embedding the pages"
   VERBATIM)
-target_sources(analysis_report PRIVATE ${pages_code})
+nines_generated(analysis_report ${pages_code})
 
-nines_quick(-O1 analysis_export analysis_report analysis_why)
+nines_quick(-Og analysis_export analysis_report analysis_why)

@@ -26,7 +26,7 @@ add_custom_command(
   VERBATIM)
 nines_library(scenarios/run scenarios_schema analysis_choose analysis_load analysis_report analysis_export analysis_why analysis_rare scenarios_parallel
               spdlog::spdlog)
-target_sources(scenarios_run PRIVATE ${embedded_code} ${packed_code})
+nines_generated(scenarios_run ${embedded_code} ${packed_code})
 
 # Random tests of the Raft core: `nines fuzz`.
 nines_library(scenarios/fuzz models_raft scenarios_parallel)
@@ -52,12 +52,14 @@ add_custom_command(
   DEPENDS ${all_sources} ${embedded} ${CMAKE_CURRENT_SOURCE_DIR}/cli/digest.cmake
   COMMENT "Digesting the sources"
   VERBATIM)
-add_library(scenarios_cli STATIC ${digest_code})
+add_library(scenarios_cli STATIC)
+nines_generated(scenarios_cli ${digest_code})
 nines_sources(scenarios_cli ${cli_sources})
 target_link_libraries(scenarios_cli PUBLIC scenarios_report scenarios_advise scenarios_incident scenarios_import scenarios_fuzz Boost::program_options spdlog::spdlog PRIVATE nines_options)
 target_compile_definitions(scenarios_cli PRIVATE NINES_VERSION="${PROJECT_VERSION}")
-nines_quick(-O1 scenarios_text scenarios_catalog scenarios_schema scenarios_run scenarios_explain scenarios_incident scenarios_import scenarios_compare scenarios_sweep scenarios_advise scenarios_report)
-nines_quick(-O0 scenarios_api scenarios_cli nines_pack_catalogs)
+nines_quick(-O1 scenarios_text scenarios_catalog scenarios_schema scenarios_run)
+nines_quick(-Og scenarios_explain scenarios_incident scenarios_import scenarios_compare scenarios_sweep scenarios_advise scenarios_report)
+nines_quick(${least_optimized} scenarios_api scenarios_cli nines_pack_catalogs)
 
 add_executable(nines ${CMAKE_CURRENT_SOURCE_DIR}/cli/main.cpp)
 target_link_libraries(nines PRIVATE scenarios_cli nines_options)
@@ -84,5 +86,6 @@ elseif(NINES_TESTS AND NOT NINES_SANITIZE AND NOT NINES_FUZZ)
     target_link_libraries(nines_mpi PRIVATE scenarios_cli nines_options)
     set_target_properties(nines_mpi PROPERTIES OUTPUT_NAME nines RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/mpi)
     nines_with_mpi(nines_mpi)
+    nines_quick(${least_optimized} nines_mpi)
   endif()
 endif()

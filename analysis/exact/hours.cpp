@@ -9,7 +9,7 @@
 namespace nines::analysis {
 namespace {
 
-constexpr std::size_t hours = 168, steps = 4 * hours;  // Of a week.
+constexpr std::size_t hours = 168;  // Of a week.
 constexpr double step_s = 900;
 
 // By hour of the week: the odds that one element is down, as a multiple of those of repairs that begin at once. Faults come in the middle of each step.
@@ -17,6 +17,7 @@ std::vector<double> odds_by_hour(const Repaired& kind, const failure::Shift& shi
   constexpr std::size_t weeks = 8;
   const Lengths lengths(kind.repair);
   const double mean_s = lengths.mean_s();
+  constexpr std::size_t steps = 4 * hours;
   std::vector<double> chance;  // That a repair takes longer than so many half steps.
   for (std::size_t half = 0; half <= 2 * steps * weeks; ++half) chance.push_back(lengths.chance_beyond(static_cast<double>(half) * step_s / 2));
   // For how long a fault of each step of the week is there at each full hour, over the steps of some weeks.

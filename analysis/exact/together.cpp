@@ -52,12 +52,12 @@ Together together_of(const Model& model, const world::Options& options) {
   Together together;
   if (model.clusters.size() < 2 || !model.operations) return together;
   const std::vector<std::set<std::uint32_t>> struck = clusters_struck(model);
-  using Cause = std::pair<Atom::Role, std::vector<std::uint32_t>>;
-  std::map<std::pair<Cause, std::uint32_t>, int> seen;  // A cluster can have several atoms for one cause. They are paired in order.
-  std::map<std::pair<Cause, int>, std::vector<std::uint32_t>> groups;
+  using CauseKey = std::pair<Atom::Role, std::vector<std::uint32_t>>;
+  std::map<std::pair<CauseKey, std::uint32_t>, int> seen;  // A cluster can have several atoms for one cause. They are paired in order.
+  std::map<std::pair<CauseKey, int>, std::vector<std::uint32_t>> groups;
   for (std::uint32_t a = 0; a < model.atoms.size(); ++a) {
     const Atom& atom = model.atoms[a];
-    Cause cause{atom.role, {}};
+    CauseKey cause{atom.role, {}};
     if (atom.role == Atom::Role::shortened) cause.second = {atom.source};
     for (std::uint32_t f = 0; f < struck.size() && atom.role == Atom::Role::added; ++f)
       if (model.atoms[f].mode == atom.mode && struck[f].contains(atom.cluster)) cause.second.push_back(f);

@@ -229,14 +229,14 @@ void add_the_charts(Release& release, const SourceFile& file, const Catalogs& ca
   }
 }
 
-struct Document {
+struct YamlDocument {
   SourceFile file;
   int lines_before = 0;
 };
 
 // The YAML documents of a file, without empty ones.
-std::vector<Document> documents_of(const SourceFile& file) {
-  std::vector<Document> documents;
+std::vector<YamlDocument> documents_of(const SourceFile& file) {
+  std::vector<YamlDocument> documents;
   std::string_view rest = file.text;
   std::string text;
   int line_number = 0, first_line = 0;
@@ -306,9 +306,9 @@ Result<ChartValues> find_chart_values(const SourceFile& source, const Catalogs& 
   std::vector<Release> releases, named;
   Errors errors;
   Node first;
-  const std::vector<Document> documents = documents_of(file);
+  const std::vector<YamlDocument> documents = documents_of(file);
   if (documents.size() > most_documents) return fail(Place{file.name, 0, 0}, "more than 10,000 YAML documents; a file of values has one");
-  for (const Document& document : documents) {
+  for (const YamlDocument& document : documents) {
     auto root = read_values(document.file);
     if (!root) {
       for (Error& error : root.error()) {

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "scenarios/import/chart_keys.hpp"
+#include "scenarios/import/programs.hpp"
 #include "scenarios/text/quantity.hpp"
 #include "scenarios/text/suggest.hpp"
 
@@ -30,13 +31,6 @@ Numbers first_numbers(std::string_view text) {
   text.remove_prefix(1);
   const std::string_view minor = text.substr(0, text.find_first_not_of(numerals));
   return {*major, minor.size() <= 4 ? std::string(minor) : std::string()};
-}
-
-// The release that an image's tag names: "8.8.9-alpha1" gives "8.8". Empty for other tags, such as "latest".
-std::string release_of_tag(std::string_view tag) {
-  if (tag.starts_with('v')) tag.remove_prefix(1);
-  const Numbers numbers = first_numbers(tag);
-  return tag.starts_with("8.") && !numbers.minor.empty() ? "8." + numbers.minor : std::string();
 }
 
 // Keys that bear on the answer and came within a release: values.yaml at the tags of camunda/camunda-platform-helm.
@@ -83,7 +77,8 @@ Tag find_tag(const Node& values) {
     const Node* image = of == nullptr ? nullptr : of->find("image");
     const Node* tag = image == nullptr ? nullptr : image->find("tag");
     if (tag == nullptr || tag->kind != Node::Kind::scalar) continue;
-    if (std::string release = release_of_tag(tag->text); !release.empty()) return {std::move(release), tag, std::string(section) + ".image.tag"};
+    if (std::string release = release_of_tag(tag->text); release.starts_with("8."))
+      return {std::move(release), tag, std::string(section) + ".image.tag"};
   }
   return {};
 }

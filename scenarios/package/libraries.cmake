@@ -1,6 +1,6 @@
 # Each folder is one static library, which may link only to libraries of lower layers.
 
-# nines_sources(target FILE...) adds source files to a target. With NINES_BATCHES, up to 24 of them are compiled as one file, which includes them by
+# nines_sources(target FILE...) adds source files to a target. With NINES_BATCHES, up to 64 of them are compiled as one file, which includes them by
 # paths relative to the source tree. CMake's own unity builds use absolute paths, with which two clones cannot share a compiler cache.
 function(nines_sources target)
   set(sources ${ARGN})
@@ -9,7 +9,7 @@ function(nines_sources target)
     return()
   endif()
   list(LENGTH sources count)
-  math(EXPR batches "(${count} + 23) / 24")
+  math(EXPR batches "(${count} + 63) / 64")
   foreach(number RANGE 1 ${batches})
     math(EXPR begin "${count} * (${number} - 1) / ${batches}")
     math(EXPR size "${count} * ${number} / ${batches} - ${begin}")
@@ -25,13 +25,26 @@ function(nines_sources target)
   endforeach()
 endfunction()
 
+# The level that compiles fastest. With g++, -Og is no slower than -O0, because it leaves less code; with clang it means -O1.
+set(least_optimized $<IF:$<CXX_COMPILER_ID:GNU>,-Og,-O0>)
+
 # nines_quick(-O1 TARGET...) sets a lower optimisation level for Release, and none for sanitizers. It is for readers, writers and commands, which take
 # longer to compile than to run. Without NINES_BATCHES or with NINES_OPTIMIZE_ALL, as for packages, it changes nothing in Release.
 function(nines_quick level)
   foreach(target ${ARGN})
     target_compile_options(${target} PRIVATE $<$<AND:$<CONFIG:Release>,$<BOOL:${NINES_BATCHES}>,$<NOT:$<BOOL:${NINES_OPTIMIZE_ALL}>>>:${level}>
-                           $<$<CONFIG:Sanitize>:-O0>)
+                           $<$<CONFIG:Sanitize>:${least_optimized}>)
   endforeach()
+endfunction()
+
+# nines_generated(target FILE...) adds source files that the build writes. They are compiled in a target of their own. Otherwise CMake would compile
+# no file of `target` until all libraries below it are complete, and processors would be idle meanwhile.
+function(nines_generated target)
+  add_library(${target}_generated OBJECT ${ARGN})
+  target_include_directories(${target}_generated PRIVATE $<TARGET_PROPERTY:${target},INCLUDE_DIRECTORIES>)
+  target_link_libraries(${target}_generated PRIVATE nines_options)
+  nines_quick(${least_optimized} ${target}_generated)
+  target_sources(${target} PRIVATE $<TARGET_OBJECTS:${target}_generated>)
 endfunction()
 
 # nines_fast_first(PROGRAM) links the simulation and the solvers before all other code. If several files contain the same inline function, the linker
