@@ -130,7 +130,17 @@ quietly() {
   fi
 }
 
-# build PRESET [cmake options]: configures build/PRESET and builds with all cores, either the preset's targets or those that $targets names.
+# compile_jobs: how many compilers run at a time. Each needs a core and up to 2 GiB of memory, of the machine and of the container.
+compile_jobs() {
+  cat /proc/meminfo /sys/fs/cgroup/memory.max 2>/dev/null | awk -v jobs="$(nproc)" '
+    function limit(gib) { if (gib / 2 < jobs) jobs = int(gib / 2 + 0.25) }
+    $1 == "MemTotal:" { limit($2 / 2^20) }
+    /^[0-9]+$/ { limit($1 / 2^30) }
+    END { print (jobs < 1 ? 1 : jobs) }'
+}
+export CMAKE_BUILD_PARALLEL_LEVEL="${CMAKE_BUILD_PARALLEL_LEVEL:-$(compile_jobs)}"
+
+# build PRESET [cmake options]: configures build/PRESET and builds either the preset's targets or those that $targets names.
 build() {
   preset=$1; shift
   say "Building ($preset)"

@@ -34,7 +34,7 @@ function(nines_test_program name files)
   target_link_libraries(${name} PRIVATE ${ARGN} tests_paths nines_options tl::expected GTest::gmock_main)
   set_target_properties(${name} PROPERTIES NINES_IS_TEST ON)
   if(CMAKE_BUILD_TYPE MATCHES "Release|Sanitize")
-    target_compile_options(${name} PRIVATE -O0)   # Compiling the tests takes longer than running them.
+    target_compile_options(${name} PRIVATE ${least_optimized})   # Compiling the tests takes longer than running them.
   endif()
   if(tests_support IN_LIST ARGN AND NOT NINES_SANITIZE STREQUAL "thread")
     nines_fast_first(${name})
@@ -69,8 +69,8 @@ if(NINES_SANITIZE STREQUAL "thread")
     return()
   endif()
   # Tests of the code that has locks and threads.
-  set(threads scenarios/fuzz/swarm_test.cpp scenarios/parallel/in_order_test.cpp scenarios/run/memo_test.cpp scenarios/run/replicate_test.cpp scenarios/sweep/crew_test.cpp
-      scenarios/sweep/journal_test.cpp)
+  set(threads scenarios/fuzz/campaign_test.cpp scenarios/parallel/in_order_test.cpp scenarios/run/memo_test.cpp scenarios/run/replicate_test.cpp
+      scenarios/sweep/crew_test.cpp scenarios/sweep/journal_test.cpp)
   list(TRANSFORM threads PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
   nines_test_program(tests_threads "${threads}" tests_support)
   set(threads parallel/in_order.cpp run/replicate.cpp sweep/crew.cpp sweep/journal.cpp sweep/queue.cpp)

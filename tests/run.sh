@@ -13,6 +13,7 @@ long=OFF fuzz_seconds=20 packages=test
 if [ "${1:-}" = --all ]; then
   long=ON fuzz_seconds=1800 packages=all
   export NINES_SEEDS="${NINES_SEEDS:-20000}"   # Random worlds of each seeded test.
+  export NINES_WHOLE_SAMPLES=1
   shift
 fi
 case " $* " in

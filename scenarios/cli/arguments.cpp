@@ -51,8 +51,9 @@ std::string without_value(const Option& option) {
 // Splits the command line into operands and options with their values.
 Result<std::vector<po::option>> parse(int argc, const char* const* argv) {
   po::options_description described;
+  std::set<std::string_view> names;
   for (const Option& option : options()) {
-    if (option_named(long_name(option)) != &option) continue;  // Another row has this name already.
+    if (!names.insert(long_name(option)).second) continue;  // Another row has this name already.
     if (option.placeholder[0] == '\0')
       described.add_options()(option.name, "");
     else

@@ -71,8 +71,8 @@ class Arena {
     std::array<std::uint32_t, raft::max_members> epoch{};
     std::uint8_t stage = 0;
     raft::Member stuck = raft::nobody;  // The member whose disk hangs while leaders fall.
-    std::uint64_t word = 0;  // The random bits from which `grip` was selected.
-    Instant due;             // When the fault ends or enters its next stage. An instant in the past means that this element is unused.
+    std::uint64_t word = 0;             // The random bits from which `grip` was selected.
+    Instant due;                        // When the fault ends or enters its next stage. An instant in the past means that this element is unused.
     std::uint32_t next = none;
   };
   struct Link {

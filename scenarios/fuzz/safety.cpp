@@ -23,12 +23,7 @@ std::string Violation::text() const {
 }
 
 Safety::Safety(std::size_t members, Promise promise)
-    : promise_(promise),
-      everybody_(quorum::first_members(static_cast<int>(members))),
-      views_(members),
-      seen_(members),
-      before_(members),
-      acknowledgements_(members) {}
+    : promise_(promise), everybody_(quorum::first_members(static_cast<int>(members))), views_(members), seen_(members), before_(members), acknowledgements_(members) {}
 
 void Safety::wrong(raft::Member member, std::string_view property, const std::string& what) {
   if (violations_.size() < enough) violations_.push_back({now_, member, property, what});

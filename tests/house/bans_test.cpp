@@ -46,6 +46,8 @@ TEST(Bans, CommandsNeitherSolveNorSimulate) {
 
 TEST(Bans, AViolationPlantedInOurTreeIsFoundWithItsLine) {
   Tree tree = ours();
+  std::erase_if(tree, [](const auto& file) { return !is_below(file.first, "models/world"); });
+  ASSERT_GT(tree.size(), 20u);
   tree["models/world/planted.cpp"] = "namespace nines {\n\nauto now() { return std::chrono::system_clock::now(); }\n}\n";
   const Findings found = ban_findings(tree);
   ASSERT_EQ(found.size(), 1u) << listed(found);

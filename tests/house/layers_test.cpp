@@ -13,15 +13,8 @@ const Tree& ours() {
   return tree;
 }
 
-// What the rules say about our tree when `path` holds `text` too; the findings that are there anyway left out.
-Findings planted(const std::string& path, const std::string& text) {
-  const Findings before = layer_findings(ours());
-  Tree tree = ours();
-  tree[path] = text;
-  Findings after = layer_findings(tree);
-  std::erase_if(after, [&](const Finding& f) { return std::find(before.begin(), before.end(), f) != before.end(); });
-  return after;
-}
+// What the rules say about a file with this text. They judge each file by itself.
+Findings planted(const std::string& path, const std::string& text) { return layer_findings({{path, text}}); }
 
 TEST(Layers, AnIncludePointsToTheSameFolderOrDownwards) {
   ASSERT_GT(ours().size(), 20u);

@@ -6,13 +6,21 @@
 
 namespace nines::testing_worlds {
 
-// Some in every run, a twentieth of them under sanitizers; NINES_SEEDS=20000 for a night.
+// The `usual` number, or that of NINES_SEEDS. Programs with sanitizers are slow, and try a twentieth of either.
 inline std::uint64_t seeds(std::uint64_t usual) {
+  const char* text = std::getenv("NINES_SEEDS");
+  const std::uint64_t wanted = text != nullptr ? std::strtoull(text, nullptr, 10) : usual;
 #ifdef NINES_SANITIZED
-  usual /= 20;
+  return (wanted + 19) / 20;
+#else
+  return wanted;
 #endif
-  const char* wanted = std::getenv("NINES_SEEDS");
-  return wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : usual;
 }
+
+// Whether long tests take their whole samples, as with `tests/run.sh --all`.
+inline bool takes_whole_samples() { return std::getenv("NINES_WHOLE_SAMPLES") != nullptr; }
+
+// The size of a sample that takes long: `all`, or a quarter of it.
+inline int sample_size(int all) { return takes_whole_samples() ? all : (all + 3) / 4; }
 
 }  // namespace nines::testing_worlds

@@ -15,6 +15,7 @@
 #include "sim/base/check.hpp"
 #include "tests/analysis/export/folder.hpp"
 #include "tests/analysis/export/sweeps.hpp"
+#include "tests/support/seeds.hpp"
 #include "tests/support/source_path.hpp"
 
 namespace nines::analysis {
@@ -137,7 +138,8 @@ TEST(SweepFile, ADiskThatIsFullAtAnySizeIsAnErrorAndLeavesNothing) {
   rlimit before{};
   ASSERT_EQ(getrlimit(RLIMIT_FSIZE, &before), 0);
   const auto old_handler = std::signal(SIGXFSZ, SIG_IGN);
-  for (std::uintmax_t room = 0; room < size; room += size / 50) {
+  const std::uintmax_t step = size / static_cast<std::uintmax_t>(testing_worlds::sample_size(50));
+  for (std::uintmax_t room = 0; room < size; room += step) {
     const rlimit small{room, before.rlim_max};
     ASSERT_EQ(setrlimit(RLIMIT_FSIZE, &small), 0);
     const Result<void> done = write(folder / "sweep.h5", shape);

@@ -8,18 +8,21 @@
 #include "analysis/rare/rare.hpp"
 #include "tests/analysis/exact/models.hpp"
 #include "tests/analysis/rare/systems.hpp"
+#include "tests/support/seeds.hpp"
 
 namespace nines::analysis {
 namespace rare_figures_test {
 
 struct Coverage {
   int covered = 0, refused = 0, seeds = 0;
+  int all_seeds = 0;           // How many the long run tries.
   double mean = 0, error = 0;  // Of value / exact.
   double likelihood = 0;       // Mean deviation of the likelihood ratio in its standard errors, times the square root of the seeds.
 };
 
-Coverage coverage(const test::Majority& majority, RareOptions options, int seeds) {
-  Coverage seen{.seeds = seeds};
+Coverage coverage(const test::Majority& majority, RareOptions options, int all_seeds) {
+  const int seeds = testing_worlds::sample_size(all_seeds);
+  Coverage seen{.seeds = seeds, .all_seeds = all_seeds};
   double sum = 0, squares = 0;
   for (int seed = 1; seed <= seeds; ++seed) {
     options.seed = static_cast<std::uint64_t>(seed);
@@ -44,9 +47,11 @@ Coverage coverage(const test::Majority& majority, RareOptions options, int seeds
 }
 
 // P(fewer than 180 of 200 | 0.95) = 9e-4 and P(fewer than 340 of 400) is less; a mean off by more than 3.5 standard errors: 5e-4.
+// `least_share` applies to all seeds. With fewer, the share may be as many standard errors below 95 %.
 void expect_honest(const Coverage& seen, double least_share) {
   EXPECT_EQ(seen.refused, 0);
-  EXPECT_GE(seen.covered, least_share * seen.seeds);
+  const double share = least_share - (0.95 - least_share) * (std::sqrt(static_cast<double>(seen.all_seeds) / seen.seeds) - 1);
+  EXPECT_GE(seen.covered, std::lround(share * seen.seeds));
   EXPECT_LE(std::abs(seen.mean - 1), 3.5 * seen.error);
   EXPECT_LE(std::abs(seen.likelihood), 3.5);
 }

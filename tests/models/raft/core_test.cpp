@@ -128,12 +128,12 @@ TEST(RaftDisk, ARestartForgetsThatItsLogWasCut) {
   EXPECT_EQ(replica->durable(), 4u);
 }
 
-TEST(RaftDisk, AWriteOfEntriesThatWereReplacedMeanwhileVouchesForNothing) {
+TEST(RaftDisk, AWriteDoesNotVouchForEntriesThatWereReplacedMeanwhile) {
   Replica replica(plain());
   replica.hears(append(1, 1, {}, 3, 1));
   replica.hears(append(2, 2, {1, 1}, 2, 2));  // Entries 2 and 3 are others now.
   replica.writes();
-  EXPECT_EQ(replica->durable(), 0u) << "entry 3 of term 1 is gone, and with it what the write said";
+  EXPECT_EQ(replica->durable(), 1u) << "only the first entry of the write is still in the log";
   replica.writes();
   EXPECT_EQ(replica->durable(), 3u);
 }

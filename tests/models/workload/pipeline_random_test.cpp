@@ -4,9 +4,12 @@
 #include <gtest/gtest.h>
 
 #include "tests/models/workload/loads.hpp"
+#include "tests/support/seeds.hpp"
 
 namespace nines::workload {
 namespace pipeline_random_test {
+
+std::uint64_t seeds(int all) { return static_cast<std::uint64_t>(testing_worlds::sample_size(all)); }
 
 PipelineOptions random_incident(Dice& dice, Deployment& d, std::uint64_t seed) {
   PipelineOptions o;
@@ -51,7 +54,7 @@ PipelineOptions random_incident(Dice& dice, Deployment& d, std::uint64_t seed) {
 }
 
 TEST(PipelineRandom, EveryCommandEndsOnce) {
-  for (std::uint64_t seed = 1; seed <= 400; ++seed) {
+  for (std::uint64_t seed = 1; seed <= seeds(400); ++seed) {
     Dice dice(seed);
     Deployment d = random_deployment(dice);
     PipelineOptions o = random_incident(dice, d, seed);
@@ -97,8 +100,8 @@ TEST(PipelineRandom, ACopyContinuesIdentically) {
 // Little (1961): the mean number present is the rate of arrivals times the mean stay. The number is integrated where it changes, stays are summed
 // where they are known; they may differ by what was there at the first edge and the last.
 TEST(PipelineRandom, LittlesLawHoldsAtEveryStation) {
-  int checked = 0;
-  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+  std::uint64_t checked = 0;
+  for (std::uint64_t seed = 1; seed <= seeds(40); ++seed) {
     Dice dice(2000 + seed);
     const Deployment d = random_deployment(dice);
     PipelineOptions o;
@@ -119,7 +122,7 @@ TEST(PipelineRandom, LittlesLawHoldsAtEveryStation) {
     const Interval& all = t.intervals[0];
     ASSERT_NEAR(all.per_s(all.counts.completed), all.per_s(all.counts.offered), 0.02 * all.per_s(all.counts.offered));
   }
-  EXPECT_GT(checked, 400);
+  EXPECT_GT(checked, 10 * seeds(40));
 }
 
 }  // namespace pipeline_random_test

@@ -11,10 +11,7 @@
 namespace nines::fuzz {
 namespace swarm_test {
 
-using swarm::campaign;
 using swarm::profiles;
-
-TEST(Swarm, WhatIsFoundAndCoveredDoesNotDependOnTheThreads) { EXPECT_EQ(run(campaign(200, 1)).coverage, run(campaign(200, 4)).coverage); }
 
 TEST(Swarm, ARunFollowsFromItsPlan) {
   const std::vector<raft::Profile> some = profiles();

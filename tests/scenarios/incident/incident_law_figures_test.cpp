@@ -1,6 +1,7 @@
 // Compares two ways to compute the highest throughput: a simulation of every command in a saturated closed loop, and the bottleneck law.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cmath>
 #include <cstdio>
 
@@ -48,7 +49,7 @@ Measured saturated(const workload::Deployment& d, const Condition& condition, co
       options.changes.push_back({Instant{}, Kind::leader_serves, static_cast<std::uint16_t>(state.leader[p]), 0, static_cast<std::uint16_t>(p)});
   const double expected = workload::capacity(d, state).per_s;
   // With at least 50,000 commands, the simulation noise is half a percent.
-  const Duration warm = 10s, span = std::max<Duration>(20s, from_seconds(std::min(200.0, 50'000 / expected)));
+  const Duration warm = d.service.exported > 0 ? 10s : 3s, span = from_seconds(std::clamp(50'000 / expected, 5.0, 200.0));
   options.edges = {Instant{warm}, Instant{warm + span}};
   Measured best;
   for (int outstanding = 200; outstanding <= 12'800; outstanding *= 2) {

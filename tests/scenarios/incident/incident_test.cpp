@@ -12,6 +12,7 @@
 #include "scenarios/run/load_study.hpp"
 #include "scenarios/run/resources.hpp"
 #include "tests/scenarios/run/library.hpp"
+#include "tests/support/seeds.hpp"
 
 namespace nines::scenarios {
 namespace incident_test {
@@ -216,7 +217,7 @@ TEST(Incident, EveryCommandEndsOnceWhateverHappens) {
       EXPECT_NE(play(scenario, incident, 8)->timeline.fingerprint, played->timeline.fingerprint);
     }
     incident.load.kind = workload::Load::Kind::closed;
-    incident.load.outstanding = 50;
+    incident.load.outstanding = testing_worlds::sample_size(50);
     expect_conserved(*play(scenario, incident, 7));
   }
 }

@@ -64,7 +64,8 @@ TEST(PageData, EveryClusterIsThere) {
 }
 
 TEST(PageData, WithoutPricesThereIsNoBill) {
-  EXPECT_TRUE(data_of("camunda-three-zones", {{.path = "catalogs.prices", .value = "none"}}).at("bill").is_null());
+  const std::vector<Setting> unpriced{{"catalogs.prices", "none"}, {"catalogs.faults", "none"}, {"cluster.load", "{processInstances: 1/s}"}};
+  EXPECT_TRUE(data_of("camunda-three-zones", unpriced).at("bill").is_null());
 }
 
 }  // namespace page_data_test

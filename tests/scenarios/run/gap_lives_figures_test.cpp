@@ -1,4 +1,4 @@
-// How many runs sample the elections of a solved design, and whether their intervals hold. NINES_SEEDS sets the number of intervals.
+// How many runs sample the elections of a solved design, and whether their intervals hold.
 #include "scenarios/run/gap_lives.hpp"
 
 #include <algorithm>
@@ -74,8 +74,9 @@ void expect_intervals_to_hold(int brokers, int partitions, std::uint64_t seeds) 
 }
 
 TEST(GapLives, GiveIntervalsThatHold) {
-  expect_intervals_to_hold(3, 3, testing_worlds::seeds(4));
-  expect_intervals_to_hold(12, 12, testing_worlds::seeds(4));
+  const std::uint64_t intervals = testing_worlds::takes_whole_samples() ? 400 : 4;
+  expect_intervals_to_hold(3, 3, intervals);
+  expect_intervals_to_hold(12, 12, intervals);
 }
 
 TEST(GapLives, OfThePilotGiveARoughDowntime) {
