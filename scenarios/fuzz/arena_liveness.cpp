@@ -63,7 +63,7 @@ bool Arena::counts(raft::Member member) const {
 //    and then answers the leader with the higher term.
 // 4. Like etcd without pre-votes, the profile does not answer candidates of an older term. A voter with an older configuration requests votes only
 //    from the members of that configuration, and its term rises as fast as that of the candidate that could win. This candidate needs its vote, but
-//    never receives an answer or a request from it.
+//    never receives an answer or a request from it. An answer does not help if candidates try again sooner than followers time out.
 bool Arena::held_up_by_rules() const {
   const auto older = [&](raft::Member a, raft::Member b) {
     const raft::Log &x = cores_[a].log(), &y = cores_[b].log();
@@ -83,11 +83,13 @@ bool Arena::held_up_by_rules() const {
   // Whether `m` requests votes only from members that could not win.
   const auto unheard = [&](raft::Member m) {
     for (raft::Member x = 0; x < plan_.members; ++x)
-      if (runs(x) && !older(x, newest) && has(cores_[x].configuration().voters(), x) && has(cores_[m].configuration().voters(), x)) return false;
+      if (runs(x) && !barred(x) && !older(x, newest) && has(cores_[x].configuration().voters(), x) && has(cores_[m].configuration().voters(), x))
+        return false;
     return true;
   };
-  const bool stale_unanswered = plan_.profile.pre_vote == raft::PreVote::off && !plan_.profile.answers_stale_votes;
-  for (raft::Member m = 0; m < plan_.members && newest != raft::nobody && stale_unanswered; ++m) {
+  const bool candidates_are_faster = plan_.profile.vote_timeout_max > 0ns && plan_.profile.vote_timeout_max <= plan_.profile.election_timeout;
+  const bool can_be_outrun = plan_.profile.pre_vote == raft::PreVote::off && (!plan_.profile.answers_stale_votes || candidates_are_faster);
+  for (raft::Member m = 0; m < plan_.members && newest != raft::nobody && can_be_outrun; ++m) {
     const raft::Configuration &old = cores_[m].configuration(), &now = cores_[newest].configuration();
     if (runs(m) && old != now && has(old.voters(), m) && has(now.voters(), m) && unheard(m)) return true;
   }
