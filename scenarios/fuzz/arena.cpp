@@ -213,7 +213,7 @@ void Arena::carry_out(raft::Member member) {
   MemberSet unreachable;
   for (const raft::Message& message : out_.now) {
     send(message);
-    if (plan_.wire.reports && message.kind == raft::Kind::append && link(member, message.to).cut != 0) unreachable.insert(message.to);
+    if (plan_.wire.reports_cuts && message.kind == raft::Kind::append && link(member, message.to).cut != 0) unreachable.insert(message.to);
   }
   if (out_.persist) write(member);
   arm(member, out_.deadline);

@@ -41,7 +41,8 @@ struct Wire {
   double duplicates = 0;
   bool connections = false;  // True: as with TCP, messages keep their order, and are lost if the receiving process stops. False: datagrams.
   Cut cut = Cut::loses;
-  bool reports = false;  // True: a leader is told at once if an append is lost on a cut link.
+  // Whether a leader that sends an append over a cut link learns at once that the follower is unreachable.
+  bool reports_cuts = false;
 };
 
 // The time of a disk write, with the same parameters as Wire. A slow write also delays the writes after it.

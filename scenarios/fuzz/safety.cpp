@@ -100,7 +100,7 @@ void Safety::check_memory(const Seen& before, const Seen& after, raft::Member me
   }
   if (!after.alive) return;
   Acknowledgement& given = acknowledgements_[member];
-  if (after.term != given.to) given = {};  // The leader of another term may replace these entries.
+  if (after.term != given.term) given = {};  // The leader of another term may replace these entries.
   if (!before.alive) {
     if (after.term != before.durable_term) wrong(member, memory, "restarted in another term than the one on its disk");
     if (after.vote != before.durable_vote) wrong(member, memory, "restarted with another vote than the one on its disk");

@@ -107,7 +107,7 @@ class Safety {
   };
   struct Acknowledgement {
     raft::Index up_to = 0;
-    raft::Term to = 0;  // The term of the leader that got it.
+    raft::Term term = 0;
   };
   struct Commitment {
     raft::Index up_to = 0;

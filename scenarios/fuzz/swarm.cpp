@@ -52,7 +52,7 @@ void draw_surroundings(Dice& dice, Plan& plan, Focus focus) {
   if (dice.chance(0.3)) wire.duplicates = dice.magnitude(0.001, 0.3);
   wire.connections = dice.chance(0.5);
   wire.cut = static_cast<Cut>(dice.between(0, 2));
-  wire.reports = Dice(plan.seed, 43).chance(0.25);
+  wire.reports_cuts = Dice(plan.seed, 43).chance(0.25);
   if (dice.chance(0.8)) plan.disk.least = dice.magnitude(timeout / 100'000, timeout / 50);
   if (dice.chance(0.6)) plan.disk.spread = dice.magnitude(timeout / 100'000, timeout / 25);
   if (dice.chance(focus == Focus::disks ? 0.7 : 0.2)) {

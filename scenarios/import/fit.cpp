@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "analysis/stats/interval.hpp"
+#include "analysis/stats/metric.hpp"
 #include "scenarios/catalog/mode_document.hpp"
 #include "scenarios/import/fit_faults.hpp"
 #include "sim/base/characters.hpp"
@@ -16,8 +17,6 @@
 namespace nines::scenarios {
 
 namespace {
-
-constexpr double confidence = 0.95;
 
 // Above this sigma, a simulation would rarely draw the long faults that make up most of the downtime.
 constexpr double widest_sigma = 2;
@@ -51,7 +50,7 @@ void fit_durations(const FaultLengths& lengths, FittedMode& mode) {
   // Cox estimates the logarithm of the mean as mean + variance / 2 of the logarithms. The limits reach around both that and the log's mean.
   const double n = lengths.count, variance = std::max(lengths.variance_of_logs, mode.sigma * mode.sigma);
   const double shift = lengths.mean_of_logs + lengths.variance_of_logs / 2 - std::log(lengths.mean_s);
-  const analysis::Interval of_log = analysis::student(0, std::sqrt(variance + n * variance * variance / (2 * (n - 1))), mode.faults, confidence);
+  const analysis::Interval of_log = analysis::student(0, std::sqrt(variance + n * variance * variance / (2 * (n - 1))), mode.faults, analysis::confidence);
   mode.mean_low = std::exp(of_log.low + std::min(shift, 0.0));
   mode.mean_high = std::exp(of_log.high + std::max(shift, 0.0));
 }
@@ -80,7 +79,7 @@ FittedMode fit_mode(std::string name, const FaultsOfMode& faults, double observe
   const FaultLengths lengths(faults);
   mode.open = static_cast<std::uint64_t>(std::count_if(faults.begin(), faults.end(), [](const IncidentRecord* fault) { return fault->is_open; }));
   const double up = std::max(1.0, observed_s - lengths.count * lengths.mean_s) / seconds(year);
-  const analysis::Interval limits = analysis::garwood(mode.faults, confidence);
+  const analysis::Interval limits = analysis::garwood(mode.faults, analysis::confidence);
   mode.rate = writable_rate(lengths.count / up);
   mode.rate_low = std::min(mode.rate, limits.low / up);
   mode.rate_high = writable_rate(limits.high / up);

@@ -16,6 +16,16 @@ Profile patient() {
   return p;
 }
 
+// A snapshot in one chunk from member 1, which leads `term`. It ends with an entry of that term.
+Message snapshot_at(Index index, Term term) {
+  Message m = message(Kind::snapshot, 1, term);
+  m.index = index;
+  m.log_term = term;
+  m.entries = 1;
+  m.change = Change{index, voters({0, 1, 2})};
+  return m;
+}
+
 // A group of three in which member 2 misses `missed` entries and the others then take snapshots.
 struct Behind {
   Behind(const Profile& profile, int missed, std::int64_t bytes = 0) : group(profile, 3, voters({0, 1, 2})) {
@@ -183,11 +193,7 @@ TEST(RaftSnapshot, BeginsAgainWhereTheFollowerWasRestarted) {
 TEST(RaftSnapshot, ThatIsNotOnDiskIsForgottenByACrash) {
   Replica replica(patient());
   give_log(replica, {1, 1, 1});
-  Message m = message(Kind::snapshot, 1, 2);
-  m.index = 9;
-  m.log_term = 2;
-  m.entries = 1;
-  m.change = Change{9, voters({0, 1, 2})};
+  const Message m = snapshot_at(9, 2);
   replica.hears(m);
   EXPECT_EQ(replica->log().base(), 9u);
   EXPECT_TRUE(replica.out().now.empty()) << "nothing is acknowledged before";
@@ -204,11 +210,7 @@ TEST(RaftSnapshot, ThatIsNotOnDiskIsForgottenByACrash) {
 TEST(RaftSnapshot, ThatIsNotOnDiskLosesNoEntriesThatWereAcknowledgedAfterItCame) {
   Replica replica(patient());
   replica.hears(append(1, 1, {}, 3, 1));
-  Message m = message(Kind::snapshot, 1, 1);
-  m.index = 9;
-  m.log_term = 1;
-  m.entries = 1;
-  m.change = Change{9, voters({0, 1, 2})};
+  const Message m = snapshot_at(9, 1);
   replica.hears(m);
   EXPECT_EQ(replica.writes().at(0).index, 3u);
   replica.restarts(replica.now());
@@ -220,19 +222,11 @@ TEST(RaftSnapshot, ThatIsNotOnDiskLosesNoEntriesThatWereAcknowledgedAfterItCame)
 TEST(RaftSnapshot, ASecondOneWaitsUntilTheFirstIsOnDisk) {
   Replica replica(patient());
   give_log(replica, {1, 1, 1});
-  const auto snapshot_at = [&](Index index) {
-    Message m = message(Kind::snapshot, 1, 2);
-    m.index = index;
-    m.log_term = 2;
-    m.entries = 1;
-    m.change = Change{index, voters({0, 1, 2})};
-    return m;
-  };
-  replica.hears(snapshot_at(5));
-  replica.hears(snapshot_at(9));
+  replica.hears(snapshot_at(5, 2));
+  replica.hears(snapshot_at(9, 2));
   EXPECT_EQ(replica->log().base(), 5u);
   EXPECT_EQ(replica.writes().at(0).index, 5u);
-  replica.hears(snapshot_at(9));
+  replica.hears(snapshot_at(9, 2));
   EXPECT_EQ(replica->log().base(), 9u);
   replica.restarts(replica.now());
   EXPECT_EQ(replica->log().base(), 5u) << "entry 5 was acknowledged";

@@ -9,7 +9,7 @@
 namespace nines::workload {
 namespace pipeline_random_test {
 
-std::uint64_t seeds(int all) { return static_cast<std::uint64_t>(testing_worlds::sample_size(all)); }
+std::uint64_t sampled_seeds(int all) { return static_cast<std::uint64_t>(testing_worlds::sample_size(all)); }
 
 PipelineOptions random_incident(Dice& dice, Deployment& d, std::uint64_t seed) {
   PipelineOptions o;
@@ -54,7 +54,7 @@ PipelineOptions random_incident(Dice& dice, Deployment& d, std::uint64_t seed) {
 }
 
 TEST(PipelineRandom, EveryCommandEndsOnce) {
-  for (std::uint64_t seed = 1; seed <= seeds(400); ++seed) {
+  for (std::uint64_t seed = 1; seed <= sampled_seeds(400); ++seed) {
     Dice dice(seed);
     Deployment d = random_deployment(dice);
     PipelineOptions o = random_incident(dice, d, seed);
@@ -101,7 +101,7 @@ TEST(PipelineRandom, ACopyContinuesIdentically) {
 // where they are known; they may differ by what was there at the first edge and the last.
 TEST(PipelineRandom, LittlesLawHoldsAtEveryStation) {
   std::uint64_t checked = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(40); ++seed) {
+  for (std::uint64_t seed = 1; seed <= sampled_seeds(40); ++seed) {
     Dice dice(2000 + seed);
     const Deployment d = random_deployment(dice);
     PipelineOptions o;
@@ -122,7 +122,7 @@ TEST(PipelineRandom, LittlesLawHoldsAtEveryStation) {
     const Interval& all = t.intervals[0];
     ASSERT_NEAR(all.per_s(all.counts.completed), all.per_s(all.counts.offered), 0.02 * all.per_s(all.counts.offered));
   }
-  EXPECT_GT(checked, 10 * seeds(40));
+  EXPECT_GT(checked, 10 * sampled_seeds(40));
 }
 
 }  // namespace pipeline_random_test

@@ -11,6 +11,7 @@
 #include "scenarios/run/deployment_of.hpp"
 #include "scenarios/run/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
+#include "tests/support/seeds.hpp"
 
 namespace nines::scenarios {
 namespace incident_law_figures_test {
@@ -49,7 +50,8 @@ Measured saturated(const workload::Deployment& d, const Condition& condition, co
       options.changes.push_back({Instant{}, Kind::leader_serves, static_cast<std::uint16_t>(state.leader[p]), 0, static_cast<std::uint16_t>(p)});
   const double expected = workload::capacity(d, state).per_s;
   // With at least 50,000 commands, the simulation noise is half a percent.
-  const Duration warm = d.service.exported > 0 ? 10s : 3s, span = from_seconds(std::clamp(50'000 / expected, 5.0, 200.0));
+  const Duration span = from_seconds(std::clamp<double>(50'000 / expected, testing_worlds::sample_size(20), 200));
+  const Duration warm = 1s * (d.service.exported > 0 ? 10 : testing_worlds::sample_size(10));
   options.edges = {Instant{warm}, Instant{warm + span}};
   Measured best;
   for (int outstanding = 200; outstanding <= 12'800; outstanding *= 2) {
