@@ -151,18 +151,14 @@ void Pipeline::Flow::handle(Pending event) {
   }
 }
 
-Instant Pipeline::Flow::travel(const topology::LinkLaw& law, Instant from, const Stream& stream, Slot slot) const {
-  if (law.maximum <= law.minimum && law.loss <= 0) [[likely]]
-    return from + law.minimum;
+Duration Pipeline::Flow::delay(const topology::LinkLaw& law, const Stream& stream, const Slot& slot) {
+  if (is_constant(law)) return law.minimum;
   const Words words = stream.words(slot);
-  Instant at = from + topology::sample_delay(law, to_unit(words[0]));
-  if (law.loss > 0) at += std::min(last_resend, topology::resend_delay(law.loss, topology::least_resend_timeout, to_unit(words[1])));
-  return at;
+  const Duration first = topology::sample_delay(law, to_unit(words[0]));
+  return law.loss > 0 ? first + std::min(last_resend, topology::resend_delay(law.loss, topology::least_resend_timeout, to_unit(words[1]))) : first;
 }
 
 topology::LinkLaw Pipeline::Flow::degraded(topology::LinkLaw law, std::uint16_t from, std::uint16_t to) const {
-  if (degradations_.empty()) [[likely]]
-    return law;
   const Degradation& by = degradations_[from * brokers_.size() + to];
   law.minimum += by.extra_delay;
   law.maximum += by.extra_delay;
@@ -170,16 +166,12 @@ topology::LinkLaw Pipeline::Flow::degraded(topology::LinkLaw law, std::uint16_t 
   return law;
 }
 
-Instant Pipeline::Flow::travel_to_or_from_client(const Command& command, Instant from, std::uint64_t draw) const {
-  return travel(degraded(deployment_.client_link, command.gateway, command.gateway), from, of_command(command), Slot{.term = draw});
-}
-
-Instant Pipeline::Flow::send(std::uint16_t from, std::uint16_t to, std::int64_t bytes, const Stream& stream, Slot slot, Instant* last) {
+Instant Pipeline::Flow::send(std::uint16_t from, std::uint16_t to, std::int64_t bytes, const Stream& stream, const Slot& slot, Instant* last) {
   if (from == to) return now();
   Instant at = now();
   if (brokers_[from].machine != brokers_[to].machine) at = node_of(from).out.serve(now(), static_cast<double>(bytes));
   if (!link_bytes_.empty()) at = link_bytes_[from * brokers_.size() + to].serve(at, static_cast<double>(bytes));
-  at = travel(degraded(deployment_.link(from, to), from, to), at, stream, slot);
+  at += delay_between(from, to, deployment_.link(from, to), stream, slot);
   if (last != nullptr) *last = at = std::max(*last, at);
   return at;
 }

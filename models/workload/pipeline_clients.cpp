@@ -74,7 +74,7 @@ void Pipeline::Flow::send_attempt(std::uint32_t index) {
   std::uint16_t gateway = to_leader_itself ? static_cast<std::uint16_t>(leader) : 0;
   Instant connected = now();
   if (!has_access_ || !connect(command, connected) || (!to_leader_itself && !choose_gateway(gateway))) {
-    const Instant at = travel(deployment_.client_link, now(), of_command(command), Slot{.term = to_client});
+    const Instant at = now() + delay(deployment_.client_link, of_command(command), Slot{.term = to_client});
     command.status = Status::failed;
     return push(at, Kind::client_in, rank_of(command, Kind::client_in), index);
   }

@@ -193,8 +193,11 @@ class Pipeline::Flow {
   std::uint64_t rank_of_replica(std::uint32_t replica, Kind kind, std::uint32_t order = 0) const;
   Node& node_of(std::uint16_t broker) { return nodes_[brokers_[broker].machine]; }
   // When what is sent now arrives. `draw` names the message; `last` is the last arrival of the same connection.
-  Instant send(std::uint16_t from, std::uint16_t to, std::int64_t bytes, const Stream& stream, Slot slot, Instant* last);
-  Instant travel(const topology::LinkLaw& law, Instant from, const Stream& stream, Slot slot) const;
+  Instant send(std::uint16_t from, std::uint16_t to, std::int64_t bytes, const Stream& stream, const Slot& slot, Instant* last);
+  static bool is_constant(const topology::LinkLaw& law) { return law.maximum <= law.minimum && law.loss <= 0; }
+  static Duration delay(const topology::LinkLaw& law, const Stream& stream, const Slot& slot);
+  // The same on a link between two brokers, which may have become slow or lossy.
+  Duration delay_between(std::uint16_t from, std::uint16_t to, const topology::LinkLaw& law, const Stream& stream, const Slot& slot) const;
   topology::LinkLaw degraded(topology::LinkLaw law, std::uint16_t from, std::uint16_t to) const;
   // When a message between the command's client and its gateway arrives.
   Instant travel_to_or_from_client(const Command& command, Instant from, std::uint64_t draw) const;
@@ -376,8 +379,18 @@ inline std::uint64_t Pipeline::Flow::rank_of_replica(std::uint32_t replica, Kind
   return sim::make_rank(sim::Class::durable, replica, static_cast<std::uint64_t>(kind), (order >> 4) & 15, order & 15);
 }
 
+inline Duration Pipeline::Flow::delay_between(std::uint16_t from, std::uint16_t to, const topology::LinkLaw& law, const Stream& stream, const Slot& slot) const {
+  if (!degradations_.empty()) [[unlikely]]
+    return delay(degraded(law, from, to), stream, slot);
+  return is_constant(law) ? law.minimum : delay(law, stream, slot);
+}
+
+inline Instant Pipeline::Flow::travel_to_or_from_client(const Command& command, Instant from, std::uint64_t draw) const {
+  return from + delay_between(command.gateway, command.gateway, deployment_.client_link, of_command(command), Slot{.term = draw});
+}
+
 template <class Message>
-bool Pipeline::Flow::receives_later(std::uint16_t broker, std::int64_t bytes, Message& message, Pending event) {
+inline bool Pipeline::Flow::receives_later(std::uint16_t broker, std::int64_t bytes, Message& message, Pending event) {
   if (message.received) return false;
   message.received = true;
   Server& in = node_of(broker).in;

@@ -34,7 +34,7 @@ class Ring {
   void clear() { head_ = tail_ = 0; }
 
  private:
-  void grow() {
+  [[gnu::noinline]] void grow() {
     std::vector<T> larger(std::max<std::size_t>(4, 2 * items_.size()));
     const std::size_t kept = size();
     for (std::size_t i = 0; i < kept; ++i) larger[i] = (*this)[i];
@@ -86,12 +86,29 @@ struct Meter {
   }
 };
 
+// When each core of a machine has done the jobs that it was given.
+class CoreTimes {
+ public:
+  explicit CoreTimes(std::size_t cores = 0) : free_(cores) {}
+  std::size_t size() const { return free_.size(); }
+  // Gives a job to the core that can begin it first, and returns when it is done. Idle cores are all alike, and the one whose turn it is mostly is idle.
+  Instant put(Instant now, Duration time) {
+    turn_ = turn_ + 1 == free_.size() ? 0 : turn_ + 1;
+    Instant& core = free_[turn_] <= now ? free_[turn_] : *std::min_element(free_.begin(), free_.end());
+    return core = std::max(core, now) + time;
+  }
+
+ private:
+  std::vector<Instant> free_;
+  std::size_t turn_ = 0;
+};
+
 // The cores of one machine: first come, first served, each job on one core; jobs of threads that hold one at a time go first.
 class Cores {
  public:
   Cores() = default;
   // `usable`: cores that all jobs together may use.
-  Cores(int cores, double usable) : free_(static_cast<std::size_t>(cores)), usable_(usable) {}
+  Cores(int cores, double usable) : free_(static_cast<std::size_t>(cores)), first_(free_), usable_(usable) {}
   // Seconds of work that a core does in a second.
   void set_rate(double rate) {
     SIM_CHECK(rate > 0, "a machine has no CPU time left for its brokers");
@@ -100,15 +117,14 @@ class Cores {
   // When a job of `work_s` seconds at speed 1 that comes now is done.
   Instant serve(Instant now, double work_s) {
     const Duration time = duration(work_s);
-    return booked(now, time, within_quota(all_, now, time, put(free_, now, time)));
+    return booked(now, time, within_quota(all_, now, time, free_.put(now, time)));
   }
   // The same of a job that goes before all that wait, and waits only for others like it: of a thread that holds one job at a time. What it takes is
   // taken from those that come later, so that the cores together do no more than they can.
   Instant serve_first(Instant now, double work_s) {
     const Duration time = duration(work_s);
-    if (first_.empty()) first_.resize(free_.size());
-    within_quota(all_, now, time, put(free_, now, time));
-    return booked(now, time, within_quota(all_first_, now, time, put(first_, now, time)));
+    within_quota(all_, now, time, free_.put(now, time));
+    return booked(now, time, within_quota(all_first_, now, time, first_.put(now, time)));
   }
   // A job that is done stays as long as another of `work_s` seconds takes.
   Duration wait_for(double work_s) {
@@ -125,10 +141,6 @@ class Cores {
 
  private:
   Duration duration(double work_s) const { return Duration{static_cast<std::int64_t>(time(work_s) + 0.5)}; }
-  static Instant put(std::vector<Instant>& cores, Instant now, Duration time) {
-    Instant& core = next(cores, now);
-    return core = std::max(core, now) + time;
-  }
   // Jobs that run at once use up a quota of fewer cores sooner than time passes. Then they wait.
   Instant within_quota(Instant& used_up, Instant now, Duration time, Instant done) const {
     if (usable_ >= static_cast<double>(free_.size())) return done;
@@ -141,18 +153,8 @@ class Cores {
     meter.stayed(done - now);
     return done;
   }
-  // The one that takes the next job. Those that are idle are all alike.
-  static Instant& next(std::vector<Instant>& cores, Instant now) {
-    Instant* first = cores.data();
-    for (Instant& core : cores) {
-      if (core <= now) return core;
-      first = core < *first ? &core : first;
-    }
-    return *first;
-  }
 
-  std::vector<Instant> free_;   // When each core has done what it was given.
-  std::vector<Instant> first_;  // The same of the jobs that go first.
+  CoreTimes free_, first_;  // With all jobs, and with only those that go first.
   double usable_ = 0;
   Instant all_{}, all_first_{};  // When the quota has room for the next job, and for the next of those that go first.
   double ns_per_s_ = 1e9;

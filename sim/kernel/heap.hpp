@@ -115,7 +115,7 @@ class Heap {
     root[i] = key;
   }
 
-  void grow() { move_to(capacity_ == 0 ? 4 * family - before_root : 2 * (capacity_ + before_root) - before_root); }
+  [[gnu::noinline]] void grow() { move_to(capacity_ == 0 ? 4 * family - before_root : 2 * (capacity_ + before_root) - before_root); }
 
   void move_to(std::size_t wanted) {
     const std::size_t capacity = (wanted + before_root + family - 1) / family * family - before_root;

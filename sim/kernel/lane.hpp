@@ -36,7 +36,7 @@ class Lane {
   void pop() { ++head_; }
 
  private:
-  void grow() {
+  [[gnu::noinline]] void grow() {
     std::vector<Key> larger(2 * ring_.size(), no_key);
     const std::size_t kept = size();
     for (std::size_t i = 0; i < kept; ++i) larger[i] = ring_[(head_ + i) & mask_];

@@ -19,11 +19,12 @@ class Queue {
  public:
   Queue() = default;
   Queue(const Queue&) = default;
-  Queue(Queue&& other) noexcept : heap_(std::move(other.heap_)), lanes_(std::move(other.lanes_)), hole_(std::exchange(other.hole_, false)) {}
+  Queue(Queue&& other) noexcept : Queue() { *this = std::move(other); }
   Queue& operator=(const Queue&) = default;
   Queue& operator=(Queue&& other) noexcept {
     heap_.swap(other.heap_);
     std::swap(lanes_, other.lanes_);
+    std::swap(fronts_, other.fronts_);
     std::swap(hole_, other.hole_);
     return *this;
   }
@@ -39,9 +40,10 @@ class Queue {
   }
 
   // Through a lane where the order allows it, through the heap otherwise: the order of leaving never depends on the way.
-  void push(std::size_t lane, Key key) {
+  [[gnu::always_inline]] void push(std::size_t lane, Key key) {
     if (lanes_[lane].accepts(key)) [[likely]] {
       lanes_[lane].push(key);
+      fronts_[lane] = std::min(fronts_[lane], key);
     } else {
       push(key);
     }
@@ -54,19 +56,14 @@ class Queue {
     if constexpr (lane_count == 0) {
       hole_ = least < limit;
     } else {
-      std::size_t source = lane_count;
-      for (std::size_t i = 0; i < lane_count; ++i) {
-        const Key head = lanes_[i].front();
-        const bool earlier = head < least;
-        least = earlier ? head : least;
-        source = earlier ? i : source;
-      }
-      if (least < limit) {
-        if (source == lane_count) {
-          hole_ = true;
-        } else {
-          lanes_[source].pop();
-        }
+      const std::size_t lane = earliest_lane<0, lane_count>();
+      if (fronts_[lane] < least) {
+        least = fronts_[lane];
+        if (least >= limit) return least;
+        lanes_[lane].pop();
+        fronts_[lane] = lanes_[lane].front();
+      } else {
+        hole_ = least < limit;
       }
     }
     return least;
@@ -101,6 +98,23 @@ class Queue {
   void reserve(std::size_t capacity) { heap_.reserve(capacity); }
 
  private:
+  // Compares in pairs, so that the comparisons do not wait for each other.
+  template <std::size_t first, std::size_t count>
+  std::size_t earliest_lane() const {
+    if constexpr (count == 1) {
+      return first;
+    } else {
+      const std::size_t left = earliest_lane<first, count / 2>(), right = earliest_lane<first + count / 2, count - count / 2>();
+      return fronts_[right] < fronts_[left] ? right : left;
+    }
+  }
+
+  static constexpr std::array<Key, lane_count> no_fronts() {
+    std::array<Key, lane_count> fronts{};
+    fronts.fill(no_key);
+    return fronts;
+  }
+
   void close_hole() {
     if (!hole_) return;
     hole_ = false;
@@ -109,6 +123,7 @@ class Queue {
 
   Heap heap_;
   std::array<Lane, lane_count> lanes_{};
+  std::array<Key, lane_count> fronts_ = no_fronts();  // Those of the lanes, side by side.
   bool hole_ = false;
 };
 
