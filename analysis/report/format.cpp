@@ -22,7 +22,8 @@ enum class Side { low, middle, high };
 // A tenth of a nine, rounded towards the pessimist except where the limit is the optimist's.
 std::string tenths(double nines, Side side) {
   const double scaled = nines * 10;
-  const double whole = side == Side::high ? std::ceil(scaled - 1e-9) : std::floor(scaled + 1e-9);
+  const double rounding_error = std::min(1e-9, std::abs(scaled) / 2);  // A tiny upper limit stays above zero.
+  const double whole = side == Side::high ? std::ceil(scaled - rounding_error) : std::floor(scaled + rounding_error);
   return fixed(whole / 10, 1);
 }
 

@@ -247,6 +247,8 @@ TEST(Format, AShareThatIsThereIsNotZero) {
   const Metric share{.name = "downtime.share.vm-freeze", .value = 0.0004, .low = 0.0003, .high = 0.0005, .unit = "1", .method = ""};
   EXPECT_EQ(cells(share).value, "< 0.1 %");
   EXPECT_EQ(cells(share).range, "0.0 to 0.1 %");
+  const Metric tiny{.name = share.name, .value = 1e-15, .low = 0.0, .high = 2e-15, .unit = "1", .method = ""};
+  EXPECT_EQ(cells(tiny).range, "0.0 to 0.1 %");
 }
 
 TEST(Format, BothLimitsShareAUnitWhereTheyCan) {
