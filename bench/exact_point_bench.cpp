@@ -38,20 +38,22 @@ double ask(const scenarios::ExactPoints& points, const scenarios::Scenario& scen
 
 enum class Vary : std::uint8_t { rates, nothing };
 
-// The kind is known; every point has rates of its own, or is the same world again.
+scenarios::Scenario with_up_times(scenarios::Scenario scenario, double times) {
+  for (failure::Mode& mode : scenario.faults) mode.up_time.a *= times;
+  return scenario;
+}
+
+// The kind is known; every point has rates of its own, or is the same world again. The rates stay near enough to be of that kind.
 void points(benchmark::State& state, const Shape& shape, std::uint64_t count, Vary vary) {
   const scenarios::Scenario base = three_zones(shape);
   const scenarios::ExactPoints known(scenarios::to_world(base), 1);
   double sum = ask(known, base);
   std::uint64_t point = 0;
   for (auto _ : state) {
-    for (std::uint64_t i = 0; i < count; ++i, ++point) {
-      scenarios::Scenario scenario = base;
-      for (failure::Mode& mode : scenario.faults)
-        if (vary == Vary::rates) mode.up_time.a *= 0.5 + static_cast<double>(point % 9973) / 9973;
-      sum += ask(known, scenario);
-    }
+    for (std::uint64_t i = 0; i < count; ++i, ++point)
+      sum += ask(known, with_up_times(base, vary == Vary::rates ? 0.75 + static_cast<double>(point % 9973) / 9973 / 2 : 1));
   }
+  SIM_CHECK(known.counts().kinds == 1, "the benchmark of points has measured a kind");
   report(state, count, 0);
   benchmark::DoNotOptimize(sum);
 }
@@ -65,7 +67,7 @@ void kinds(benchmark::State& state, const Shape& shape) {
   benchmark::DoNotOptimize(sum);
 }
 
-// A sweep: ten kinds from three to fifteen brokers, rates that differ from point to point.
+// A sweep: ten shapes from three to fifteen brokers under 997 rates, which are 30 kinds. The 9,970 worlds come again and again, as if prices changed.
 void sweep(benchmark::State& state, std::uint64_t count) {
   const std::vector<Shape> shapes{{3, 3, 3}, {5, 5, 3}, {5, 5, 5}, {6, 6, 3}, {6, 12, 3}, {9, 9, 3}, {9, 12, 3}, {9, 9, 5}, {12, 12, 3}, {15, 15, 3}};
   std::vector<scenarios::Scenario> bases;
@@ -73,11 +75,7 @@ void sweep(benchmark::State& state, std::uint64_t count) {
   double sum = 0;
   for (auto _ : state) {
     const scenarios::ExactPoints fresh(scenarios::to_world(bases[0]), 1);
-    for (std::uint64_t i = 0; i < count; ++i) {
-      scenarios::Scenario scenario = bases[i % shapes.size()];
-      for (failure::Mode& mode : scenario.faults) mode.up_time.a *= 0.5 + static_cast<double>(i % 997) / 997;
-      sum += ask(fresh, scenario);
-    }
+    for (std::uint64_t i = 0; i < count; ++i) sum += ask(fresh, with_up_times(bases[i % shapes.size()], 0.5 + static_cast<double>(i % 997) / 997));
   }
   report(state, count, 0);
   benchmark::DoNotOptimize(sum);
