@@ -184,22 +184,19 @@ void atom_laws(const Model& model, const std::vector<ModeMeans>& modes, std::vec
   model.operations->derive(durations, laws);
 }
 
+AtomLaw fault_law(const Atom& atom, const std::vector<ModeMeans>& modes) {
+  return atom.role == Atom::Role::fault ? law_of(atom, modes[atom.mode], atom.start_s) : AtomLaw{atom.unavailability, atom.per_s};
+}
+
+bool fail_alike(const Atom& a, const Atom& b) {
+  return a.role == Atom::Role::fault && b.role == Atom::Role::fault && a.mode == b.mode && a.grown == b.grown && (a.share < 1) == (b.share < 1) &&
+         a.start_s == b.start_s;
+}
+
 void fault_laws(const Model& model, const std::vector<ModeMeans>& modes, std::vector<AtomLaw>& laws) {
   laws.clear();
-  const Atom* last = nullptr;
-  for (const Atom& atom : model.atoms) {
-    if (atom.role != Atom::Role::fault) {
-      laws.push_back({atom.unavailability, atom.per_s});
-      continue;
-    }
-    // Elements of a mode mostly behave alike.
-    if (last != nullptr && last->mode == atom.mode && last->grown == atom.grown && (last->share < 1) == (atom.share < 1) && last->start_s == atom.start_s) {
-      laws.push_back(laws.back());
-      continue;
-    }
-    laws.push_back(law_of(atom, modes[atom.mode], atom.start_s));
-    last = &atom;
-  }
+  for (std::size_t a = 0; a < model.atoms.size(); ++a)
+    laws.push_back(a > 0 && fail_alike(model.atoms[a - 1], model.atoms[a]) ? laws.back() : fault_law(model.atoms[a], modes));
 }
 
 void fault_laws(const Model& model, const std::vector<failure::Mode>& modes, std::vector<AtomLaw>& laws) {

@@ -107,6 +107,9 @@ void atom_laws(const Model& model, const std::vector<ModeMeans>& modes, std::vec
 void fault_laws(const Model& model, const std::vector<ModeMeans>& modes, std::vector<AtomLaw>& laws);
 // The same for other modes. Here starts follow the durations too, because a longer stop makes a snapshot more likely.
 void fault_laws(const Model& model, const std::vector<failure::Mode>& modes, std::vector<AtomLaw>& laws);
+// What fault_laws() gives one atom, and whether that is the same for two atoms under all means.
+AtomLaw fault_law(const Atom& atom, const std::vector<ModeMeans>& modes);
+bool fail_alike(const Atom& a, const Atom& b);
 
 // Which partitions have no quorum while some atoms are down: the structure function of the model, atom by atom. A value; copies are independent.
 class Watch {

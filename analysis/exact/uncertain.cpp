@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
+
+#include <Eigen/Core>
 
 #include "analysis/exact/band.hpp"
 #include "analysis/exact/operations.hpp"
@@ -9,6 +12,8 @@
 
 namespace nines::analysis {
 namespace {
+
+using Lanes = Eigen::Array<double, Many::size, 1>;  // One value for each of the cases that are solved side by side.
 
 // A factor on a base that lies between its bounds.
 class Between {
@@ -18,8 +23,11 @@ class Between {
     below_ = std::log(range.low / base);
     above_ = std::log(range.high / base);
   }
-  bool fixed() const { return below_ == 0 && above_ == 0; }
-  double at(double off) const { return fixed() ? 1 : std::exp(off < 0 ? -off * below_ : off * above_); }
+  double at(double off) const { return std::exp(off < 0 ? -off * below_ : off * above_); }
+  Lanes at(const Lanes& off) const {
+    if (below_ == 0 && above_ == 0) return Lanes::Ones();
+    return (off.max(0) * above_ - off.min(0) * below_).exp();
+  }
 
  private:
   double below_ = 0, above_ = 0;
@@ -50,6 +58,58 @@ struct OfMode {
         down(mode.duration),
         grows(mode.escalation ? mode.escalation->probability : 0) {}
 };
+
+// The factors on one mode in the cases from `first` on. Where the cases end, the last one is repeated.
+struct ModeFactors {
+  Lanes rate, duration, escalation;
+
+  ModeFactors(const OfMode& mode, std::size_t m, std::uint64_t first, std::uint64_t cases, const UncertainDowntime::OffsetsOf& offsets_of) {
+    for (Eigen::Index i = 0; i < rate.size(); ++i) {
+      const Offsets offsets = offsets_of(std::min(first + static_cast<std::uint64_t>(i), cases - 1), m);
+      std::tie(rate[i], duration[i], escalation[i]) = std::tie(offsets[0], offsets[1], offsets[2]);
+    }
+    rate = mode.rate.at(rate);
+    duration = mode.duration.at(duration);
+    escalation = mode.escalation.at(escalation);
+  }
+};
+
+using MeansOfCases = std::vector<std::vector<ModeMeans>>;
+
+// Calculates the unavailability of atoms that fail alike only once.
+class UnlikeAtoms {
+ public:
+  explicit UnlikeAtoms(const Model& model) {
+    constexpr std::size_t nearby = 2;  // The elements of a mode follow each other, each with the larger one to which its faults may spread.
+    for (std::size_t a = 0; a < model.atoms.size(); ++a) {
+      std::size_t earlier = a - std::min(a, nearby);
+      while (earlier < a && !fail_alike(model.atoms[earlier], model.atoms[a])) ++earlier;
+      like_.push_back(earlier);
+    }
+  }
+
+  void put_laws(const Model& model, const MeansOfCases& means, std::vector<Many>& laws) const {
+    for (std::size_t a = 0; a < laws.size(); ++a) {
+      if (like_[a] < a)
+        laws[a] = laws[like_[a]];
+      else
+        for (std::size_t i = 0; i < Many::size; ++i) laws[a].value.at(i) = fault_law(model.atoms[a], means[i]).unavailability;
+    }
+  }
+
+ private:
+  std::vector<std::size_t> like_;  // For each atom: an earlier one that fails alike, or itself.
+};
+
+// The same for a model with operations, whose atoms depend on the others.
+void put_derived_laws(const Model& model, const MeansOfCases& means, const std::vector<std::vector<Law>>& durations, std::vector<Many>& laws) {
+  std::vector<AtomLaw> one;
+  for (std::size_t i = 0; i < Many::size; ++i) {
+    fault_laws(model, means[i], one);
+    model.operations->derive(durations[i], one, SolvedOperations::Effort::quick);
+    for (std::size_t a = 0; a < one.size(); ++a) laws[a].value.at(i) = one[a].unavailability;
+  }
+}
 
 }  // namespace
 
@@ -83,25 +143,27 @@ std::vector<double> UncertainDowntime::under(std::uint64_t cases, const OffsetsO
   std::vector<char> has_atoms(modes.size(), model.operations ? 1 : 0);  // Operations may depend on every mode.
   for (const Atom& atom : model.atoms) has_atoms[atom.mode] = 1;
   std::vector<double> shares;
-  std::vector<ModeMeans> means(modes.size());
-  std::vector<Law> durations(modes.size());
-  std::vector<AtomLaw> one;
+  MeansOfCases means(Many::size, std::vector<ModeMeans>(modes.size()));
+  std::vector<std::vector<Law>> durations(Many::size, std::vector<Law>(model.operations ? modes.size() : 0));
+  const UnlikeAtoms unlike(model);
   std::vector<Many> laws(model.atoms.size());
   for (std::uint64_t first = 0; first < cases; first += Many::size) {
     Many beside;
-    for (std::size_t i = 0; i < Many::size; ++i) {
-      for (std::size_t m = 0; m < modes.size(); ++m) {
-        if (has_atoms[m] == 0 && gaps_[m] == 0) continue;
-        const auto [rate, duration, escalation] = offsets_of(std::min(first + i, cases - 1), m);
-        const double times = of[m].rate.at(rate), longer = of[m].duration.at(duration);
-        means[m] = {of[m].up.stretched_s(1 / times), of[m].down.stretched_s(longer), std::min(1.0, of[m].grows * of[m].escalation.at(escalation))};
-        if (model.operations) durations[m] = modes[m].duration.stretched(longer);
+    for (std::size_t m = 0; m < modes.size(); ++m) {
+      if (has_atoms[m] == 0 && gaps_[m] == 0) continue;
+      const ModeFactors factors(of[m], m, first, cases, offsets_of);
+      for (std::size_t i = 0; i < Many::size; ++i) {
+        const auto lane = static_cast<Eigen::Index>(i);
+        const double times = factors.rate[lane], longer = factors.duration[lane];
+        means[i][m] = {of[m].up.stretched_s(1 / times), of[m].down.stretched_s(longer), std::min(1.0, of[m].grows * factors.escalation[lane])};
+        if (model.operations) durations[i][m] = modes[m].duration.stretched(longer);
         beside.value[i] += gaps_[m] * times * gap_factor(modes[m], longer);
       }
-      fault_laws(model, means, one);
-      if (model.operations) model.operations->derive(durations, one, SolvedOperations::Effort::quick);
-      for (std::size_t a = 0; a < one.size(); ++a) laws[a].value[i] = one[a].unavailability;
     }
+    if (model.operations)
+      put_derived_laws(model, means, durations, laws);
+    else
+      unlike.put_laws(model, means, laws);
     const Many lost = solver_->some_lost(laws);
     for (std::size_t i = 0; i < Many::size && first + i < cases; ++i) shares.push_back(std::min(1.0, lost.value[i] + beside.value[i]));
   }

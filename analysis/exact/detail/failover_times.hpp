@@ -35,7 +35,6 @@ class FailoverTimes {
 
  private:
   using Bin = std::array<float, batches>;
-  double position_of(double share) const;  // In bins.
 
   std::vector<Bin> bins_;
 };
