@@ -244,7 +244,7 @@ def main() -> int:
     arguments.add_argument("--below", action="append", default=[], metavar="FOLDER", help="only tests of this folder, such as models/raft")
     arguments.add_argument("-R", "--tests-regex", default="", help="only tests whose name matches")
     arguments.add_argument("-E", "--exclude-regex", help="no tests whose name matches")
-    arguments.add_argument("-j", "--parallel", type=int, default=os.cpu_count(), help="how many processes at a time")
+    arguments.add_argument("-j", "--parallel", type=int, default=len(os.sched_getaffinity(0)), help="how many processes at a time")
     arguments.add_argument("-N", "--show-only", action="store_true", help="list the tests without running them")
     arguments.add_argument("--must-run", metavar="REGEX", help="a skipped test whose name matches counts as failed")
     arguments.add_argument("--not-built", nargs=2, action="append", default=[], metavar=("NAME", "REASON"), help="a build that counts as skipped")
