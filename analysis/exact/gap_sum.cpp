@@ -16,7 +16,7 @@ GapSum::GapSum(const GapSampler& sampler, std::size_t cluster, std::vector<std::
     : GapSum(sampler.rates(), cluster, sampler.clusters(), std::move(times)) {}
 
 GapSum::GapSum(std::vector<double> per_s, std::size_t cluster, std::size_t clusters, std::vector<std::uint32_t> times)
-    : per_s_(std::move(per_s)), cluster_(cluster), clusters_(clusters), times_(std::move(times)), by_mode_(per_s_.size()), by_mode_squares_(per_s_.size()) {}
+    : per_s_(std::move(per_s)), cluster_(cluster), clusters_(clusters), times_(std::move(times)), by_mode_(per_s_.size()), some_squares_(per_s_.size()) {}
 
 namespace {
 
@@ -26,12 +26,11 @@ constexpr double rare = 0.02, very_rare = 1e-4;  // Of all faults.
 constexpr double Excess::*fields[] = {&Excess::some_s,    &Excess::every_s,    &Excess::mean_s,
                                       &Excess::failovers, &Excess::failover_s, &Excess::every_lost_s};
 
-void add_value(const Excess& value, std::uint64_t n, Excess& mean, Excess& squares) {
-  for (double Excess::*field : fields) {
-    const double difference = value.*field - mean.*field;
-    mean.*field += difference / static_cast<double>(n);
-    squares.*field += difference * (value.*field - mean.*field);
-  }
+// Adds the n-th value to a mean. Returns what it adds to the sum of squared deviations.
+double add_to_mean(double value, std::uint64_t n, double& mean) {
+  const double difference = value - mean;
+  mean += difference / static_cast<double>(n);
+  return difference * (value - mean);
 }
 
 bool is_rarer_than(double share, const std::vector<double>& per_s, std::size_t mode) {
@@ -84,13 +83,20 @@ void GapSum::add(const std::vector<Excess>& life) {
     one.add(life[m * clusters_ + cluster_], per_s_[m]);
     failover_times_.add(life[m * clusters_ + cluster_].failover_times, per_s_[m], lives_);
     total.add(one, 1);
-    add_value(one, lives_, by_mode_[m], by_mode_squares_[m]);
+    for (double Excess::*field : fields) {
+      const double squares = add_to_mean(one.*field, lives_, by_mode_[m].*field);
+      if (field == &Excess::some_s) some_squares_[m] += squares;
+    }
   }
-  add_value(total, lives_, total_, total_squares_);
   for (double Excess::*field : fields) {
+    total_squares_.*field += add_to_mean(total.*field, lives_, total_.*field);
     largest_.*field = std::max(largest_.*field, total.*field);
     smallest_.*field = lives_ == 1 ? total.*field : std::min(smallest_.*field, total.*field);
   }
+}
+
+std::size_t GapSum::bytes() const {
+  return sizeof(*this) + per_s_.size() * (sizeof(Excess) + 2 * sizeof(double) + sizeof(std::uint32_t)) + failover_times_.bytes();
 }
 
 std::uint64_t GapSum::faults() const {
@@ -119,7 +125,7 @@ bool GapSum::is_negligible(std::size_t mode) const {
 bool GapSum::is_very_rare(std::size_t mode) const { return is_rarer_than(very_rare, per_s_, mode); }
 
 GapSum::Mean GapSum::some_of(std::size_t mode) const {
-  return {.value = std::max(0.0, by_mode_[mode].some_s), .error = std::sqrt(variance_of_mean(by_mode_squares_[mode].some_s, lives_))};
+  return {.value = std::max(0.0, by_mode_[mode].some_s), .error = std::sqrt(variance_of_mean(some_squares_[mode], lives_))};
 }
 
 double GapSum::unseen_per_s() const {

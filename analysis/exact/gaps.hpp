@@ -110,6 +110,9 @@ class GapSum {
   // Where no fault left a gap: at most so many of them did (rule of three, each mode by itself). Infinity before the first life.
   double unseen_per_s() const;
 
+  void forget_failover_times() { failover_times_ = {}; }  // They take most of the memory.
+  std::size_t bytes() const;
+
  private:
   Mean mean(double Excess::*what) const;
 
@@ -119,7 +122,8 @@ class GapSum {
   std::uint64_t lives_ = 0;
   Excess total_, total_squares_;  // Running mean and sum of squared deviations (Welford), field by field.
   Excess largest_, smallest_;     // Of one life.
-  std::vector<Excess> by_mode_, by_mode_squares_;
+  std::vector<Excess> by_mode_;
+  std::vector<double> some_squares_;  // By mode.
   FailoverTimes failover_times_;
 };
 

@@ -24,6 +24,7 @@
 #include "scenarios/run/gap_lives.hpp"
 #include "scenarios/run/load_answer.hpp"
 #include "scenarios/run/memo.hpp"
+#include "scenarios/run/packed_world.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -209,7 +210,8 @@ struct SharedWork::Memory {
   Memo<Pilot> pilots;
   Memo<Struck> struck;
   Memo<analysis::Draws> draws;
-  Memo<SolvedWorld> worlds;
+  Memo<PackedWorld> worlds;
+  Memo<PackedWorld::Texts> texts;
   Memo<Carried> loads;
   Memo<KeptRecord> records;
 
@@ -231,7 +233,7 @@ struct SharedWork::Memory {
     return std::make_shared<const Struck>(std::move(struck));
   }
 
-  std::shared_ptr<const SolvedWorld> solve(const world::Options& world, std::uint64_t seed, int jobs) {
+  PackedWorld solve(const world::Options& world, std::uint64_t seed, int jobs) {
     const LivedUnder lived = lived_under(world, analysis::canonical(world.modes, base), base);
     const std::string name = kind_content(world, lived.modes, seed);
     const auto kind = kinds.get(name, [&] {
@@ -255,31 +257,30 @@ struct SharedWork::Memory {
         std::copy(own->excess[life].begin(), own->excess[life].end(), changed[life].begin() + static_cast<std::ptrdiff_t>(m * world.clusters.size()));
     }
     const auto& excess = lived.strike.empty() ? kind->lives.excess : changed;
-    const std::vector<analysis::GapSum> sums = analysis::sum_of(excess, kind->lives.times, rates, world.clusters.size());
-    const Gaps gaps{.of = sums, .election_s = kind->election_s, .off = lived.differs ? ExactPoints::off : 0};
-    auto result = std::make_shared<SolvedWorld>();
-    put_availability(world, kind->structure, solved, gaps, *draws_of(world.modes, seed), result->report);
-    result->report.warnings.push_back(assumed_of(world));
-    result->report.provenance.replications = gaps.lives();
-    result->report.provenance.stop_reason = "gaps of " + std::to_string(gaps.lives()) + " lives";
-    result->durability = durability_of(world);
-    result->gaps = result->first_gaps = sums;
-    result->election_s = kind->election_s;
-    return result;
+    SolvedWorld result;
+    result.gaps = analysis::sum_of(excess, kind->lives.times, rates, world.clusters.size());
+    const Gaps gaps{.of = result.gaps, .election_s = kind->election_s, .off = lived.differs ? ExactPoints::off : 0};
+    put_availability(world, kind->structure, solved, gaps, *draws_of(world.modes, seed), result.report);
+    result.report.warnings.push_back(assumed_of(world));
+    result.report.provenance.replications = gaps.lives();
+    result.report.provenance.stop_reason = "gaps of " + std::to_string(gaps.lives()) + " lives";
+    result.durability = durability_of(world);
+    result.election_s = kind->election_s;
+    return {std::move(result), texts};
   }
 };
 
 SharedWork::SharedWork(std::vector<failure::Mode> base, std::optional<std::uint64_t> seed, std::size_t memory_bytes)
     : memory_(new Memory{std::move(base), seed, Memo<Kind>(memory_bytes / 2), Memo<Pilot>(memory_bytes / 64), Memo<Struck>(memory_bytes / 32),
-                         Memo<analysis::Draws>(memory_bytes / 64), Memo<SolvedWorld>(memory_bytes / 8), Memo<Carried>(memory_bytes / 16),
-                         Memo<KeptRecord>(memory_bytes / 4)}) {}
+                         Memo<analysis::Draws>(memory_bytes / 128), Memo<PackedWorld>(5 * (memory_bytes / 32)),
+                         Memo<PackedWorld::Texts>(memory_bytes / 128), Memo<Carried>(memory_bytes / 16), Memo<KeptRecord>(7 * (memory_bytes / 32))}) {}
 
 SharedWork::~SharedWork() = default;
 
-std::shared_ptr<const SolvedWorld> SharedWork::solved(const Question& question) {
+SolvedWorld SharedWork::solved(const Question& question) {
   const std::uint64_t seed = memory_->common_seed.value_or(question.provenance.seed);
-  const std::string name = world_content(question.world, seed) + analysis::bounds_of(question.world.modes);
-  return memory_->worlds.get(name, [&] { return memory_->solve(question.world, seed, question.jobs); });
+  const std::string name = digest_of(world_content(question.world, seed) + analysis::bounds_of(question.world.modes));
+  return memory_->worlds.get(name, [&] { return std::make_shared<const PackedWorld>(memory_->solve(question.world, seed, question.jobs)); })->unpack();
 }
 
 std::shared_ptr<const analysis::Lives> SharedWork::known_lives(const Question& question) const {

@@ -22,7 +22,7 @@ class SharedWork {
   ~SharedWork();
 
   // The world must be one that analysis::expressible() accepts. A broken invariant is thrown as an exception.
-  std::shared_ptr<const SolvedWorld> solved(const Question& question);
+  SolvedWorld solved(const Question& question);
   // The runs that solved() has sampled with the question's own failure modes and seed, or null.
   std::shared_ptr<const analysis::Lives> known_lives(const Question& question) const;
   // The share of time in which some partition of the cluster is in a gap, from the pilot alone: a seventh of the work, and within about a tenth.

@@ -19,13 +19,6 @@ void SolvedWorld::keep_gaps(const GapLives& lives) {
   election_s = lives.election_s();
 }
 
-std::size_t SolvedWorld::bytes() const {
-  constexpr std::size_t of_texts = 128, of_gaps = 2048;  // Estimates of what a metric and a sum of gaps hold on the heap.
-  std::size_t sum = sizeof(*this) + (report.metrics.size() + durability.size()) * (sizeof(analysis::Metric) + of_texts);
-  for (const analysis::GapSum& one : gaps) sum += 2 * (of_gaps + one.failover_times().bytes());
-  return sum;
-}
-
 double time_without_quorum(const world::Options& world, std::size_t cluster) {
   const analysis::Model model = analysis::model_of(world).value();
   return analysis::QuorumSolver(model, cluster).some_lost(analysis::laws_of(model)).fraction;

@@ -22,7 +22,6 @@ struct SolvedWorld {
   double election_s = 0;  // The length that is assumed for a gap if none was observed.
 
   void keep_gaps(const GapLives& lives);
-  std::size_t bytes() const;
 };
 
 // Both need a world that analysis::expressible() accepts. `known`: see GapLives.

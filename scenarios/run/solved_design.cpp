@@ -32,9 +32,9 @@ SolvedDesign::SolvedDesign(const Question& question, Request::Method method, Req
     : question_(question), effort_(effort), start_(start), shared_(shared), outcome_(outcome) {
   const TimedStep step(question, "solving quorums and sampling elections");
   if (method == Request::Method::rare)
-    solved_ = std::make_shared<const SolvedWorld>(estimate_rare(question, start, outcome));
+    solved_ = estimate_rare(question, start, outcome);
   else if (effort == Request::Effort::full)
-    solved_ = std::make_shared<const SolvedWorld>(solve_world(question, start, outcome, shared.known_lives(question).get()));
+    solved_ = solve_world(question, start, outcome, shared.known_lives(question).get());
   else
     solved_ = shared.solved(question);
 }
@@ -42,7 +42,7 @@ SolvedDesign::SolvedDesign(const Question& question, Request::Method method, Req
 const std::vector<Causes>& SolvedDesign::causes() {
   if (!causes_) {
     const TimedStep step(question_, "finding the causes");
-    causes_ = causes_of(question_, *solved_);
+    causes_ = causes_of(question_, solved_);
   }
   return *causes_;
 }
@@ -70,10 +70,10 @@ analysis::Metrics SolvedDesign::reported() {
 }
 
 analysis::Metrics SolvedDesign::assemble(const std::vector<std::string>& names, const LoadAnswer& load) {
-  analysis::Metrics metrics = solved_->report.metrics;
+  analysis::Metrics metrics = solved_.report.metrics;
   if (needs_part(names, Part::causes))
     for (std::size_t c = 0; c < causes().size(); ++c) analysis::add_to_cluster(metrics, metric_prefix(question_.world, c), causes()[c].metrics);
-  for (const analysis::Metric& metric : solved_->durability) add_metric(metric, metrics);
+  for (const analysis::Metric& metric : solved_.durability) add_metric(metric, metrics);
   for (const analysis::Metric& metric : named_recoveries(question_.world, names)) add_metric(metric, metrics);
   set_origins(metrics, analysis::Origin::combined);
   load.put_into(metrics);
@@ -117,7 +117,7 @@ const LoadAnswer& SolvedDesign::load_for_alarms() {
   const LoadAnswer& calculated = load_over(0);
   if (!calculated.needs_records()) return calculated;
   const auto shortfall = [&](std::uint64_t replications) {
-    return shortfall_to_downtime(question_.world, solved_->report.metrics, load_over(replications));
+    return shortfall_to_downtime(question_.world, solved_.report.metrics, load_over(replications));
   };
   // A cluster that has enough capacity without any one place is only overloaded when its leaders gather. A few years show whether they do.
   constexpr double negligible = 0.02, obvious = 10;

@@ -18,7 +18,7 @@ class SolvedDesign {
   // Solves the availability. `question`, `shared` and `outcome` must outlive the object.
   SolvedDesign(const Question& question, Request::Method method, Request::Effort effort, WallTime start, SharedWork& shared, Outcome& outcome);
 
-  const SolvedWorld& solved() const { return *solved_; }
+  const SolvedWorld& solved() const { return solved_; }
   const std::vector<Causes>& causes();
 
   // The figures on availability, durability and capacity, and those that are named. Costs are not among them.
@@ -39,7 +39,7 @@ class SolvedDesign {
   WallTime start_;
   SharedWork& shared_;
   Outcome& outcome_;
-  std::shared_ptr<const SolvedWorld> solved_;
+  SolvedWorld solved_;
   std::optional<std::vector<Causes>> causes_;
   std::map<std::uint64_t, std::shared_ptr<const LoadAnswer>> loads_;  // By the number of simulated replications.
   std::optional<analysis::Metrics> history_;
