@@ -101,7 +101,7 @@ class UnlikeAtoms {
   std::vector<std::size_t> like_;  // For each atom: an earlier one that fails alike, or itself.
 };
 
-// The same for a model with operations, whose atoms depend on the others.
+// Calculates the unavailability of every atom of a model with operations. Their atoms depend on the others.
 void put_derived_laws(const Model& model, const MeansOfCases& means, const std::vector<std::vector<Law>>& durations, std::vector<Many>& laws) {
   std::vector<AtomLaw> one;
   for (std::size_t i = 0; i < Many::size; ++i) {

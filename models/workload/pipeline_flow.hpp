@@ -195,8 +195,9 @@ class Pipeline::Flow {
   // When what is sent now arrives. `draw` names the message; `last` is the last arrival of the same connection.
   Instant send(std::uint16_t from, std::uint16_t to, std::int64_t bytes, const Stream& stream, const Slot& slot, Instant* last);
   static bool is_constant(const topology::LinkLaw& law) { return law.maximum <= law.minimum && law.loss <= 0; }
+  // How long one message takes on a link with this law.
   static Duration delay(const topology::LinkLaw& law, const Stream& stream, const Slot& slot);
-  // The same on a link between two brokers, which may have become slow or lossy.
+  // The same after faults have made links slow or lossy. For the link between a broker and its clients, `from` is `to`.
   Duration delay_between(std::uint16_t from, std::uint16_t to, const topology::LinkLaw& law, const Stream& stream, const Slot& slot) const;
   topology::LinkLaw degraded(topology::LinkLaw law, std::uint16_t from, std::uint16_t to) const;
   // When a message between the command's client and its gateway arrives.

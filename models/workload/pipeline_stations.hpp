@@ -91,7 +91,7 @@ class CoreTimes {
  public:
   explicit CoreTimes(std::size_t cores = 0) : free_(cores) {}
   std::size_t size() const { return free_.size(); }
-  // Gives a job to the core that can begin it first, and returns when it is done. Idle cores are all alike, and the one whose turn it is mostly is idle.
+  // Gives a job to the core that can begin it first, and returns when it is done. Any idle core will do, so the next in turn is tried first.
   Instant put(Instant now, Duration time) {
     turn_ = turn_ + 1 == free_.size() ? 0 : turn_ + 1;
     Instant& core = free_[turn_] <= now ? free_[turn_] : *std::min_element(free_.begin(), free_.end());

@@ -123,7 +123,7 @@ class Queue {
 
   Heap heap_;
   std::array<Lane, lane_count> lanes_{};
-  std::array<Key, lane_count> fronts_ = no_fronts();  // Those of the lanes, side by side.
+  std::array<Key, lane_count> fronts_ = no_fronts();  // A copy of each lane's first key.
   bool hole_ = false;
 };
 
