@@ -131,8 +131,8 @@ UncertainDowntime::UncertainDowntime(const Model& model, const QuorumSolver& sol
     : model_(&model), solver_(&solver), modes_(&modes), gaps_(gaps) {}
 
 std::uint64_t UncertainDowntime::affordable_draws() const {
-  constexpr double most_work = 4e7;  // Steps of the solver, over all draws.
-  const double draws = most_work / static_cast<double>(solver_->work());
+  constexpr double affordable_steps = 4e7;  // Of the solver, over all draws.
+  const double draws = affordable_steps / static_cast<double>(solver_->work());
   return static_cast<std::uint64_t>(std::clamp(draws, static_cast<double>(Draws::least), static_cast<double>(Draws::most)));
 }
 
