@@ -71,7 +71,7 @@ void Core::restart(Instant now, Duration phase, Output& out, Disk disk) {
   leader_ = nobody;
   // What a configuration was applied from, or a snapshot stands for, was committed; of the rest a leader will tell.
   if (profile_->configuration_counts == ConfigurationCounts::appended) configured_at_ = log_.base();
-  commit_ = applied_ = std::max(log_.base(), std::min(configured_at_, log_.last_index()));
+  commit_ = applied_ = std::max(snapshot_.index, std::min(configured_at_, log_.last_index()));
   committed_in_term_ = false;
   quiescent_ = false;
   votes_tried_ = 0;
@@ -85,7 +85,7 @@ void Core::restart(Instant now, Duration phase, Output& out, Disk disk) {
 }
 
 void Core::lose_after(Index index) {
-  durable_index_ = std::min(durable_index_, std::max(index, log_.base()));
+  durable_index_ = std::min(durable_index_, std::max(index, snapshot_.index));
   applied_ = std::min(applied_, durable_index_);
   configured_at_ = std::min(configured_at_, durable_index_);
 }

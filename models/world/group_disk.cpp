@@ -146,8 +146,8 @@ void Group::read_what_is_left(const Context& c, raft::Member member) {
   disks_.failed = true;
   disks_.behind.insert(member);
   const raft::Snapshots& snapshots = c.profile.snapshots;
-  const raft::Index durable = cores_[member].durable(), base = cores_[member].log().base();
-  raft::Index tail = durable - std::min(base, durable);
+  const raft::Index durable = cores_[member].durable(), snapshot = cores_[member].snapshot().index;
+  raft::Index tail = durable - std::min(snapshot, durable);
   if (snapshots.entries > 0) tail = std::min(tail, snapshots.entries + snapshots.keep);
   if (snapshots.entries == 0 && snapshots.period > 0ns && c.group.arrival_interval > 0ns)
     tail = std::min<raft::Index>(tail, static_cast<std::uint64_t>(snapshots.period / c.group.arrival_interval) * c.group.arrival_entries + snapshots.keep);
@@ -175,6 +175,8 @@ void Group::begin_empty(const Context& c, raft::Member member) {
   cores_[member].restart(now(), tick_phase(c, member), c.out, raft::Disk::empty);
   arm(member, c.out.deadline);
   note_role(member);
+  // A newcomer has a new name, so late messages of the member that it replaces do not speak for it.
+  if (!c.profile.match_may_fall) mail_.lose_all_from(member);
   for (raft::Member leader = 0; leader < c.group.members; ++leader) {
     if (!has(around_.alive, leader) || cores_[leader].role() != raft::Role::leader) continue;
     if (!c.profile.match_may_fall) cores_[leader].readmit(now(), member);
@@ -312,6 +314,7 @@ void Group::look_at_disks(const Context& c, raft::Member stepped, Office before)
   });
   if (!before.committed && core.committed_in_term() && newest) look_for_loss(c, stepped);
   if (!before.led) {
+    if (disks_.removal.by == stepped) disks_.removal = Removal{};  // Its term may have the same number, if terms have begun anew.
     disks_.behind.erase(stepped);
     disks_.emptied.erase(stepped);
     if (disks_.emptied != 0) take_snapshot(c, stepped);

@@ -37,6 +37,12 @@ class Mail {
     free(letters_, free_letters_, id);
   }
 
+  // Nothing that `sender` has sent so far reaches a process: no life has this number.
+  void lose_all_from(raft::Member sender) {
+    for (Letter& letter : letters_)
+      if (letter.brief.from == sender) letter.epoch = none;
+  }
+
   // A write of `writer`, in its life `epoch`; the messages are to be sent when it has been done.
   struct Write {
     raft::Durable durable;

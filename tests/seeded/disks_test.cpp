@@ -1,4 +1,5 @@
 // Disks that fail in thousands of random worlds: what may be lost then, what may not, and that nothing stops a group for good.
+#include <vector>
 
 #include <gtest/gtest.h>
 
@@ -14,6 +15,16 @@ using testing_worlds::RandomWorld;
 using testing_worlds::seeds;
 using testing_worlds::Stage;
 
+// For each group. A world begins in the middle of its faults, and Group::majorities_lost() counts only what happens after that.
+std::vector<bool> begin_without_a_majority_of_disks(const Stage& stage) {
+  std::vector<bool> is_lost;
+  for (std::size_t g = 0; g < stage.world.groups(); ++g) {
+    const world::Group& group = stage.world.group(PartitionId{g});
+    is_lost.push_back(!quorum::has_quorum(group.voters_with_data(), group.configuration()));
+  }
+  return is_lost;
+}
+
 // A newcomer is let in once a majority of the others holds everything; so as long as no majority of disks is gone at a time, nothing is lost.
 // Voters that come back under their old name may lose more (Zeebe), and so may flushes that nobody waits for.
 TEST(FailingDisks, LoseNothingCommittedWhileAMajorityKeepsItsDataAndReplacementsAreNewcomers) {
@@ -24,12 +35,13 @@ TEST(FailingDisks, LoseNothingCommittedWhileAMajorityKeepsItsDataAndReplacements
     const raft::Profile& profile = random.options.clusters[0].profile;
     const bool promises = !profile.match_may_fall && profile.flush.delay == 0ns && profile.flush.follower_before_ack;
     Stage stage(random.options, seed);
+    const std::vector<bool> was_lost = begin_without_a_majority_of_disks(stage);
     const Instant horizon = Instant{} + random.options.horizon;
     stage.run_until(horizon);
     stage.world.finish(horizon, 0);
     for (std::size_t g = 0; g < stage.world.groups(); ++g) {
       const world::Group& group = stage.world.group(PartitionId{g});
-      if (group.majorities_lost() > 0) {
+      if (was_lost[g] || group.majorities_lost() > 0) {
         with_loss += group.data_losses().empty() ? 0u : 1u;
       } else if (promises) {
         ++safe;
@@ -46,36 +58,50 @@ TEST(FailingDisks, LoseNothingCommittedWhileAMajorityKeepsItsDataAndReplacements
 }
 
 // Two minutes after the last fault everybody who runs belongs to the group and holds what is committed.
-TEST(FailingDisks, LetEveryGroupWriteAgainOnceTheyAreOver) {
-  for (std::uint64_t seed = 0; seed < seeds(200); ++seed) {
-    RandomWorld random = seeded::random_world(seed);
-    testing_worlds::let_disks_fail(random, seed);
-    // A link that is always lossy, or too narrow for the load, may keep a group from electing anybody for long.
-    for (topology::LinkLaw* link : {&random.options.topology.same_zone, &random.options.topology.same_region})
-      link->loss = link->bandwidth_bytes_per_s = 0;
-    Stage stage(random.options, seed);
-    std::vector<failure::Change> going_on = stage.timeline.active();
-    const Instant last = Instant{} + 100s;
-    for (; stage.upcoming.at < last; stage.upcoming = stage.timeline.next(stage.upcoming.at)) {
-      stage.world.apply(stage.upcoming);
-      if (stage.upcoming.stage == failure::Stage::begin || stage.upcoming.stage == failure::Stage::widen) going_on.push_back(stage.upcoming);
-      if (stage.upcoming.stage == failure::Stage::end)
-        std::erase_if(going_on, [&](const failure::Change& c) { return c.mode == stage.upcoming.mode && c.element == stage.upcoming.element; });
-    }
-    for (failure::Change change : going_on) {
-      if (change.stage != failure::Stage::begin) continue;  // The end of a cut ends its widening too.
-      change.stage = failure::Stage::end;
-      change.at = last;
-      stage.world.apply(change);
-    }
-    stage.world.advance(last + 120s);
-    for (std::size_t g = 0; g < stage.world.groups(); ++g) {
-      const world::Group& group = stage.world.group(PartitionId{g});
-      EXPECT_TRUE(group.writable()) << random.text << "; group " << g;
-      EXPECT_EQ(group.around().running(), world::all_of(stage.plan->groups[g].members)) << random.text << "; group " << g;
-    }
-    if (HasFailure()) return;
+void expect_every_group_to_write_again(std::uint64_t seed) {
+  RandomWorld random = seeded::random_world(seed);
+  testing_worlds::let_disks_fail(random, seed);
+  // A link that is always lossy, or too narrow for the load, may keep a group from electing anybody for long.
+  for (topology::LinkLaw* link : {&random.options.topology.same_zone, &random.options.topology.same_region})
+    link->loss = link->bandwidth_bytes_per_s = 0;
+  Stage stage(random.options, seed);
+  std::vector<failure::Change> going_on = stage.timeline.active();
+  const Instant last = Instant{} + 100s;
+  for (; stage.upcoming.at < last; stage.upcoming = stage.timeline.next(stage.upcoming.at)) {
+    stage.world.apply(stage.upcoming);
+    if (stage.upcoming.stage == failure::Stage::begin || stage.upcoming.stage == failure::Stage::widen) going_on.push_back(stage.upcoming);
+    if (stage.upcoming.stage == failure::Stage::end)
+      std::erase_if(going_on, [&](const failure::Change& c) { return c.mode == stage.upcoming.mode && c.element == stage.upcoming.element; });
   }
+  for (failure::Change change : going_on) {
+    if (change.stage != failure::Stage::begin) continue;  // The end of a cut ends its widening too.
+    change.stage = failure::Stage::end;
+    change.at = last;
+    stage.world.apply(change);
+  }
+  stage.world.advance(last + 120s);
+  for (std::size_t g = 0; g < stage.world.groups(); ++g) {
+    const world::Group& group = stage.world.group(PartitionId{g});
+    EXPECT_TRUE(group.writable()) << random.text << "; group " << g;
+    EXPECT_EQ(group.around().running(), world::all_of(stage.plan->groups[g].members)) << random.text << "; group " << g;
+  }
+}
+
+TEST(FailingDisks, LetEveryGroupWriteAgainOnceTheyAreOver) {
+  for (std::uint64_t seed = 0; seed < seeds(200) && !HasFailure(); ++seed) expect_every_group_to_write_again(seed);
+}
+
+// A member lost entries that its snapshot held, and wrote others in their place. As leader it then sent that snapshot without end.
+TEST(FailingDisks, LeaveNoSnapshotThatContradictsItsLog) {
+  for (const std::uint64_t seed : {979U, 1049U, 3108U, 3559U, 4496U}) expect_every_group_to_write_again(seed);
+}
+
+// A late acknowledgement of a replaced member counted for its newcomer, which then refused the same append without end.
+TEST(FailingDisks, LetNoReplacedMemberSpeakForItsNewcomer) { expect_every_group_to_write_again(4796); }
+
+// After terms had begun anew, a leader waited for an entry of its earlier life before it let a newcomer in.
+TEST(FailingDisks, LetNewcomersInAfterTermsHaveBegunAnew) {
+  for (const std::uint64_t seed : {7494U, 7574U, 8529U, 12779U}) expect_every_group_to_write_again(seed);
 }
 
 }  // namespace disks_test

@@ -52,6 +52,22 @@ TEST(RaftSnapshot, DropsTheLogBeforeItAndKeepsWhatTheProfileKeeps) {
   }
 }
 
+// The log keeps entries from before the snapshot. Damage to them loses nothing, and they stay committed.
+TEST(RaftSnapshot, WhatItHoldsSurvivesADamagedLogAndARestart) {
+  Profile p = patient();
+  p.snapshots.keep = 10;
+  Behind behind(p, 20);
+  behind.group.step(0, Propose{});
+  Core core = behind.group[0];
+  ASSERT_EQ(core.log().base(), 11U);
+  ASSERT_EQ(core.log().last_index(), 22U);
+  core.lose_after(15);
+  Output out;
+  core.restart(at(10s), 0ns, out);
+  EXPECT_EQ(core.log().last_index(), 21U);
+  EXPECT_EQ(core.commit(), 21U);
+}
+
 // Section 7: a follower that lacks what was dropped is sent the snapshot, and then what comes after it.
 TEST(RaftSnapshot, AFollowerThatLacksWhatWasDroppedIsSentIt) {
   Behind behind(patient(), 20);

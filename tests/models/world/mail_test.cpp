@@ -40,6 +40,18 @@ TEST(Mail, ReusesThePlacesOfWhatHasArrived) {
   EXPECT_EQ(mail.message(second).change.index, 0u) << "a plain message in its place says nothing of a configuration";
 }
 
+TEST(Mail, LosesTheMessagesOfOneSenderOnly) {
+  Mail mail;
+  raft::Message message = append(5);
+  message.from = 1;
+  const std::uint32_t lost = mail.send(message, 3);
+  message.from = 2;
+  const std::uint32_t kept = mail.send(message, 3);
+  mail.lose_all_from(1);
+  EXPECT_EQ(mail.epoch(lost), Mail::none);
+  EXPECT_EQ(mail.epoch(kept), 3U);
+}
+
 TEST(Mail, LinksTheMessagesThatWaitForAWriteInTheirOrder) {
   Mail mail;
   const std::vector<raft::Message> waiting{append(1), append(2), append(3)};
