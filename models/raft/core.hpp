@@ -66,7 +66,7 @@ class Core {
   void restart(Instant now, Duration phase, Output& out, Disk disk = Disk::intact);
   // The process stood still for `length`, until now: tick-driven timers did not count meanwhile.
   void resume(Instant now, Duration length, Output& out);
-  // The end of the log beyond `index` cannot be read (its checksum is wrong): it is gone with the next restart().
+  // The end of the log beyond `index` cannot be read (its checksum is wrong): it is gone with the next restart(). What the last snapshot holds stays.
   void lose_after(Index index);
   // Another machine has taken that member's place, with an empty disk: a leader forgets what it knew of it (etcd confchange.go initProgress).
   void readmit(Instant now, Member member);
@@ -84,6 +84,7 @@ class Core {
   Term term() const { return term_; }
   Member leader() const { return leader_; }
   Member voted_for() const { return voted_for_; }
+  MemberSet granted() const { return role_ == Role::follower ? MemberSet{} : granted_; }  // The votes that it has won in its present campaign.
   Index commit() const { return commit_; }
   Index applied() const { return applied_; }
   Index durable() const { return durable_index_; }

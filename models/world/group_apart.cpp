@@ -29,16 +29,29 @@ bool Group::stands_apart(const Context& c, raft::Member member, raft::Member lea
   if (leader != raft::nobody && has(around_.reaches[member], leader) && core.leader() != raft::nobody) return false;
   if (c.profile.pre_vote == raft::PreVote::off) return leader != raft::nobody && campaigns_in_vain(c, member, leader);
   if (core.role() != raft::Role::follower && core.role() != raft::Role::pre_candidate) return false;
-  std::size_t may_grant = 1;  // The member's own vote.
+  MemberSet may_grant = votes_so_far(c, member, leader);
   for (raft::Member other = 0; other < c.group.members; ++other) {
     if (other == member || !has(around_.alive, other)) continue;
     const bool there = has(around_.reaches[member], other), back = has(around_.reaches[other], member);
     if (!there && !back) continue;
     if (has(around_.paused, other)) continue;                       // A paused member does not answer.
     if (back && cores_[other].term() != core.term()) return false;  // Its answer may carry this other term.
-    if (there && back && !refuses(c, other, member, leader)) ++may_grant;
+    if (there && back && !refuses(c, other, member, leader)) may_grant.insert(other);
   }
-  return may_grant < c.group.members / 2u + 1;
+  return count(may_grant) <= c.group.members / 2;
+}
+
+// Returns the votes that `member` has, or will get from messages that are already under way. They count even if the voter is cut off by now.
+MemberSet Group::votes_so_far(const Context& c, raft::Member member, raft::Member leader) const {
+  MemberSet votes = only(member) | cores_[member].granted();
+  for (const Pending event : loop_.pending()) {
+    if (event.kind() != Event::arrival) continue;
+    const raft::Brief& m = mail_.brief(event.index());
+    if (m.kind == raft::Kind::vote_reply && m.to == member && !m.reject) votes.insert(m.from);
+    const bool is_answered = m.kind == raft::Kind::vote && m.from == member && has(around_.running(), m.to) && has(around_.reaches[m.to], member);
+    if (is_answered && !refuses(c, m.to, member, leader)) votes.insert(m.to);
+  }
+  return votes;
 }
 
 // Returns whether `member` is a replaced leader that only sends heartbeats which nobody gets.
@@ -51,17 +64,17 @@ bool Group::leads_in_vain(raft::Member member) const {
 // Without pre-votes, `member` begins a new term with each campaign. Returns whether its campaigns have no effect: `leader` and all its followers
 // ignore them, and the other members are too few to elect it. These others may adopt the new terms, because they are apart too.
 bool Group::campaigns_in_vain(const Context& c, raft::Member member, raft::Member leader) const {
-  std::size_t may_grant = 1;  // The member's own vote.
+  MemberSet may_grant = votes_so_far(c, member, leader);
   for (raft::Member other = 0; other < c.group.members; ++other) {
     if (other == member || !has(around_.alive, other) || !has(around_.reaches[member], other)) continue;
     if (other != leader && !has(around_.reaches[leader], other)) {
-      ++may_grant;
+      may_grant.insert(other);
       continue;
     }
     if (has(around_.paused, other) || c.profile.vote_lease != raft::VoteLease::ignore) return false;
     if (cores_[other].leader() != leader || cores_[other].term() > cores_[member].term()) return false;
   }
-  return may_grant < c.group.members / 2u + 1;
+  return count(may_grant) <= c.group.members / 2;
 }
 
 // Returns whether `voter` refuses every vote for `member`: because `member` lacks log entries, or because `voter` still follows its leader.

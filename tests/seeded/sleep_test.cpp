@@ -263,6 +263,14 @@ TEST(Sleep, AMemberThatHasNotGivenItsLeaderUpDoesNotStandApart) {
   expect_equal_digests(random, 855, sums);
 }
 
+// A member had the pre-vote of a voter that was then cut off. With one more vote it won a poll that had been skipped as hopeless.
+TEST(Sleep, AVoteCountsAfterItsVoterIsCutOff) {
+  Sums sums;
+  RandomWorld random = silent_world(10618);
+  testing_worlds::cut_one_way(random, 10618);
+  expect_equal_digests(random, 10618, sums);
+}
+
 void expect_window_to_forget(std::uint64_t first, std::uint64_t end) {
   for (std::uint64_t seed = first; seed < end; ++seed) {
     const RandomWorld random = random_world(seed);
