@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <string_view>
+#include <utility>
 
 #include "scenarios/fuzz/mixed_rules.hpp"
 #include "scenarios/run/resources.hpp"
@@ -78,7 +79,11 @@ testing_worlds::RandomWorld detecting_world(std::uint64_t seed) {
     profile.heartbeat = std::min<Duration>(profile.heartbeat, 200ms);
     world.text += " with a fifth of its timeouts";
   }
-  // A member could never catch up over a link on which one batch takes longer than it waits for its leader.
+  return with_room_to_catch_up(std::move(world));
+}
+
+testing_worlds::RandomWorld with_room_to_catch_up(testing_worlds::RandomWorld world) {
+  const raft::Profile& profile = world.options.clusters[0].profile;
   for (topology::LinkLaw* link : {&world.options.topology.same_zone, &world.options.topology.same_region})
     if (link->bandwidth_bytes_per_s * seconds(profile.election_timeout) / 2 < static_cast<double>(profile.append_batch_bytes))
       link->bandwidth_bytes_per_s = 0;

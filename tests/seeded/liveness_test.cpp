@@ -51,6 +51,17 @@ bool loses_packets(const world::Options& options) {
   return options.topology.same_zone.loss > 0 || std::any_of(options.modes.begin(), options.modes.end(), lossy);
 }
 
+// In etcd, each answer to a heartbeat lets the leader repeat its probe (raft.go, MsgHeartbeatResp). If the answers of `held_up` arrive together, as
+// many copies of one batch queue on the link. Returns how long a narrow link needs to send them.
+Duration repeated_probes(const world::Options& options, Duration held_up) {
+  const world::Cluster& cluster = options.clusters[0];
+  const double bytes_per_s = options.topology.same_zone.bandwidth_bytes_per_s;
+  if (cluster.profile.heartbeat_checks_log || bytes_per_s <= 0) return 0s;
+  const double missed_bytes = seconds(held_up) * cluster.load.appends_per_second * static_cast<double>(cluster.load.bytes);
+  const double batch_bytes = std::min(missed_bytes, static_cast<double>(cluster.profile.append_batch_bytes));
+  return held_up / cluster.profile.heartbeat * from_seconds(batch_bytes / bytes_per_s);
+}
+
 struct Longest {
   double election_timeouts = 0;
   std::string where;
@@ -87,10 +98,10 @@ void expect_recovery(RandomWorld random, std::uint64_t seed, Longest& longest) {
   const std::size_t groups = stage.world.groups();
   const auto group = [&](std::size_t g) -> const world::Group& { return stage.world.group(PartitionId{g}); };
   const auto has_quorum = [&](std::size_t g) { return world::quorum_among(group(g).around(), group(g).around().alive, stage.plan->groups[g].members); };
-  // Runs on until every group with a quorum is done, or patience ends.
-  const auto wait_until = [&](auto done, const std::string& otherwise) {
+  // Runs on until every group with a quorum is done, or the time is up.
+  const auto wait_until = [&](auto done, Duration at_most, const std::string& otherwise) {
     std::vector<bool> is_done(groups);
-    for (const Instant limit = now + patience; now < limit; now += timeout / 4) {
+    for (const Instant limit = now + at_most; now < limit; now += timeout / 4) {
       guard.run_until(now);
       for (std::size_t g = 0; g < groups; ++g) is_done[g] = is_done[g] || !has_quorum(g) || done(g);
       if (std::find(is_done.begin(), is_done.end(), false) == is_done.end()) return;
@@ -98,7 +109,7 @@ void expect_recovery(RandomWorld random, std::uint64_t seed, Longest& longest) {
     for (std::size_t g = 0; g < groups; ++g) EXPECT_TRUE(is_done[g]) << random.text << "; group " << g << otherwise;
   };
 
-  wait_until([&](std::size_t g) { return group(g).writable(); }, " has a quorum and nobody to write");
+  wait_until([&](std::size_t g) { return group(g).writable(); }, patience, " has a quorum and nobody to write");
   const double took = seconds(now - broken_until) / seconds(timeout);
   if (took > longest.election_timeouts) longest = {took, random.text};
   std::vector<raft::Index> committed;
@@ -108,7 +119,7 @@ void expect_recovery(RandomWorld random, std::uint64_t seed, Longest& longest) {
       if (world::has(group(g).around().alive, m) && group(g).core(m).commit() < committed[g]) return false;
     return true;
   };
-  wait_until(has_log, " has a member that runs and never gets the log");
+  wait_until(has_log, patience + repeated_probes(random.options, broken_until - Instant{}), " has a member that runs and never gets the log");
   ASSERT_TRUE(guard.violations().empty()) << random.text << "\n" << guard.violations().front();
 }
 
@@ -120,7 +131,8 @@ TEST(Liveness, AGroupWithAQuorumCanWriteSoonAfterTheLastFaultAndItsLogsConverge)
 
 TEST(Liveness, ASilentGroupThatLostItsLeaderHearsOfItAndItsLogsConverge) {
   Longest longest;
-  for (std::uint64_t seed = 0; seed < seeds(700) && !HasFailure(); ++seed) expect_recovery(silent_world(seed), seed, longest);
+  for (std::uint64_t seed = 0; seed < seeds(700) && !HasFailure(); ++seed)
+    expect_recovery(seeded::with_room_to_catch_up(silent_world(seed)), seed, longest);
   RecordProperty("longest_in_election_timeouts", std::to_string(longest.election_timeouts) + ": " + longest.where);
 }
 
