@@ -83,7 +83,7 @@ Group::Group(const Plan& plan, const GroupPlan& group, const Streams& streams, A
       cores_[m].begin_as_leader(since, 1);
     } else {
       cores_[m].begin_as_follower(Instant{}, 1, leader);
-      if (leader == raft::nobody && has(around_.alive, m)) {
+      if (leader == raft::nobody) {  // Nothing is committed yet, so a member that is down must not claim it either.
         scratch.clear();
         cores_[m].restart(Instant{}, tick_phase(c, m), scratch);
       }

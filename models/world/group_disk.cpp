@@ -148,9 +148,9 @@ void Group::read_what_is_left(const Context& c, raft::Member member) {
   const raft::Snapshots& snapshots = c.profile.snapshots;
   const raft::Index durable = cores_[member].durable(), snapshot = cores_[member].snapshot().index;
   raft::Index tail = durable - std::min(snapshot, durable);
-  if (snapshots.entries > 0) tail = std::min(tail, snapshots.entries + snapshots.keep);
+  if (snapshots.entries > 0) tail = std::min(tail, snapshots.entries);
   if (snapshots.entries == 0 && snapshots.period > 0ns && c.group.arrival_interval > 0ns)
-    tail = std::min<raft::Index>(tail, static_cast<std::uint64_t>(snapshots.period / c.group.arrival_interval) * c.group.arrival_entries + snapshots.keep);
+    tail = std::min<raft::Index>(tail, static_cast<std::uint64_t>(snapshots.period / c.group.arrival_interval) * c.group.arrival_entries);
   const double kept = streams_.of(key_ + member, Purpose::bit_rot).uniform({0, seats_[member].epoch});
   cores_[member].lose_after(durable - tail + static_cast<raft::Index>(kept * static_cast<double>(tail)));
 }
@@ -169,13 +169,14 @@ void Group::begin_empty(const Context& c, raft::Member member) {
   disks_.failed = true;
   disks_.waiting.erase(member);
   disks_.contradict.erase(member);
+  disks_.removal.who.erase(member);  // If it loses its disk again, it must be removed again.
   disks_.behind.insert(member);
   disks_.emptied.insert(member);
   around_.alive = around_.alive | only(member);
   cores_[member].restart(now(), tick_phase(c, member), c.out, raft::Disk::empty);
   arm(member, c.out.deadline);
   note_role(member);
-  // A newcomer has a new name, so late messages of the member that it replaces do not speak for it.
+  // A newcomer has a new member ID, so late messages from the old member must not count for it.
   if (!c.profile.match_may_fall) mail_.lose_all_from(member);
   for (raft::Member leader = 0; leader < c.group.members; ++leader) {
     if (!has(around_.alive, leader) || cores_[leader].role() != raft::Role::leader) continue;
@@ -314,7 +315,8 @@ void Group::look_at_disks(const Context& c, raft::Member stepped, Office before)
   });
   if (!before.committed && core.committed_in_term() && newest) look_for_loss(c, stepped);
   if (!before.led) {
-    if (disks_.removal.by == stepped) disks_.removal = Removal{};  // Its term may have the same number, if terms have begun anew.
+    // A new leader proposes the removal again, because term numbers repeat after all disks were lost.
+    if (disks_.removal.by == stepped) disks_.removal = Removal{};
     disks_.behind.erase(stepped);
     disks_.emptied.erase(stepped);
     if (disks_.emptied != 0) take_snapshot(c, stepped);

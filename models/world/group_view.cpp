@@ -71,6 +71,8 @@ void Group::note_role(raft::Member member) {
   Seat& seat = seats_[member];
   if (core.role() == seat.role && core.term() == seat.term) return;
   ledger_.note_role({now(), partition_, member, core.role(), core.term()}, seat.role, seat.term);
+  // If it leads again, its services start again. The term cannot tell, because term numbers repeat after all disks were lost.
+  if (member == serving_ && core.role() != raft::Role::leader) serving_term_ = 0;
   seat.role = core.role();
   seat.term = core.term();
 }

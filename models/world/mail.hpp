@@ -37,7 +37,7 @@ class Mail {
     free(letters_, free_letters_, id);
   }
 
-  // Nothing that `sender` has sent so far reaches a process: no life has this number.
+  // Drops all messages from `sender` that are under way: no receiver has the epoch `none`.
   void lose_all_from(raft::Member sender) {
     for (Letter& letter : letters_)
       if (letter.brief.from == sender) letter.epoch = none;

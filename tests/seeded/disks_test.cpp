@@ -15,16 +15,6 @@ using testing_worlds::RandomWorld;
 using testing_worlds::seeds;
 using testing_worlds::Stage;
 
-// For each group. A world begins in the middle of its faults, and Group::majorities_lost() counts only what happens after that.
-std::vector<bool> begin_without_a_majority_of_disks(const Stage& stage) {
-  std::vector<bool> is_lost;
-  for (std::size_t g = 0; g < stage.world.groups(); ++g) {
-    const world::Group& group = stage.world.group(PartitionId{g});
-    is_lost.push_back(!quorum::has_quorum(group.voters_with_data(), group.configuration()));
-  }
-  return is_lost;
-}
-
 // A newcomer is let in once a majority of the others holds everything; so as long as no majority of disks is gone at a time, nothing is lost.
 // Voters that come back under their old name may lose more (Zeebe), and so may flushes that nobody waits for.
 TEST(FailingDisks, LoseNothingCommittedWhileAMajorityKeepsItsDataAndReplacementsAreNewcomers) {
@@ -35,13 +25,12 @@ TEST(FailingDisks, LoseNothingCommittedWhileAMajorityKeepsItsDataAndReplacements
     const raft::Profile& profile = random.options.clusters[0].profile;
     const bool promises = !profile.match_may_fall && profile.flush.delay == 0ns && profile.flush.follower_before_ack;
     Stage stage(random.options, seed);
-    const std::vector<bool> was_lost = begin_without_a_majority_of_disks(stage);
     const Instant horizon = Instant{} + random.options.horizon;
     stage.run_until(horizon);
     stage.world.finish(horizon, 0);
     for (std::size_t g = 0; g < stage.world.groups(); ++g) {
       const world::Group& group = stage.world.group(PartitionId{g});
-      if (was_lost[g] || group.majorities_lost() > 0) {
+      if (group.majorities_lost() > 0) {
         with_loss += group.data_losses().empty() ? 0u : 1u;
       } else if (promises) {
         ++safe;
@@ -55,6 +44,18 @@ TEST(FailingDisks, LoseNothingCommittedWhileAMajorityKeepsItsDataAndReplacements
   EXPECT_GT(safe, seeds(1000) / 2);
   EXPECT_GT(with_loss, seeds(1000) / 2);
   EXPECT_GT(voters_lost, seeds(1000) / 100);
+}
+
+// This group begins with all its disks lost, so it has acknowledged nothing before its first leader.
+TEST(FailingDisks, LoseNothingInAGroupThatNeverHadALeader) {
+  RandomWorld random = seeded::random_world(7880);
+  testing_worlds::let_disks_fail(random, 7880);
+  Stage stage(random.options, 7880);
+  const world::Group& group = stage.world.group(PartitionId{7U});
+  ASSERT_EQ(group.voters_with_data(), 0);
+  stage.run_until(Instant{} + 55s);
+  ASSERT_FALSE(group.outages().empty());  // Its first outage is over.
+  EXPECT_TRUE(group.data_losses().empty());
 }
 
 // Two minutes after the last fault everybody who runs belongs to the group and holds what is committed.

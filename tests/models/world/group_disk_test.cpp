@@ -124,6 +124,17 @@ TEST(LostDisk, OfEverybodyLosesEverything) {
   }
 }
 
+// Terms begin anew, so the member with the highest priority leads in term 1 a second time.
+TEST(LostDisk, OfEverybodyMakesTheSameLeaderStartItsServicesAgain) {
+  const auto writes_again_at = [](Duration services_start) {
+    Options o = three(zeebe());
+    o.clusters[0].profile.services_start = services_start;
+    o.script = {scripted(20s, "replace", {"r"}, 10s)};
+    return run(o).outages.at(0).end;
+  };
+  EXPECT_EQ(writes_again_at(2s), writes_again_at(0s) + 2s);
+}
+
 // etcd, op-guide/recovery: the group is restored from the disk that is left.
 TEST(LostDisk, OfAMajorityIsRestoredFromTheSurvivor) {
   Options o = three(etcd(raft::PreVote::freshness));
@@ -133,6 +144,37 @@ TEST(LostDisk, OfAMajorityIsRestoredFromTheSurvivor) {
   EXPECT_TRUE(record.data_losses.empty());
   ASSERT_EQ(record.outages.size(), 1u);
   EXPECT_LE(record.outages[0].end, at(40s));
+}
+
+// The leader has proposed to remove b1 and b2 when b3 loses its disk too, so both are restored. That entry must not let b1 in after its next loss.
+TEST(LostDisk, AfterARestoreNeedsARemovalOfItsOwn) {
+  Options o = cluster(5, 5, 1, 5, etcd(raft::PreVote::freshness));
+  without_delays(o);
+  o.script = {scripted(10s, "replace", {"b1"}, 5s), scripted(10s, "replace", {"b2"}, 5s), scripted(14900ms, "stop", {"b3"}, 1s),
+              scripted(15250ms, "replace", {"b3"}, 60s), scripted(30s, "replace", {"b1"}, 5s)};
+  Stage stage(o, seed_led_by(o, 0));
+  const Group& group = stage.world.group(first);
+  stage.run_until(at(34s));
+  const raft::Index before = group.core(0).commit();
+  stage.run_until(at(40s));
+  EXPECT_EQ(group.core(0).term(), 1u);
+  EXPECT_TRUE(has(group.around().alive, 1));
+  EXPECT_EQ(group.core(0).commit(), before + 1);
+}
+
+// Ten entries a second and a snapshot every two: the hundred entries that stay in the log before it are in the snapshot too.
+TEST(RottenLog, LosesNothingThatItsSnapshotHolds) {
+  Options o = three(zeebe());
+  o.clusters[0].profile.snapshots = {.period = 2s, .keep = 100};
+  o.script = {scripted(60s, "corrupt", {"n1"}, 2s)};
+  for (std::uint64_t seed = 0; seed < 10; ++seed) {
+    Stage stage(o, seed);
+    const raft::Core& damaged = stage.world.group(first).core(1);
+    stage.run_until(at(60s));
+    const raft::Index before = damaged.durable();
+    stage.run_until(at(62s + 1ns));
+    EXPECT_GE(damaged.log().last_index(), before - 20) << seed;
+  }
 }
 
 TEST(RottenLog, LosesNothingThatAMajorityHolds) {
