@@ -23,8 +23,8 @@ testing_worlds::RandomWorld silent_world(std::uint64_t seed);
 // systems with a mixture of these rules.
 testing_worlds::RandomWorld detecting_world(std::uint64_t seed);
 
-// The same world without a limit on links that are too narrow for its profile. If one batch takes longer than a member waits for its leader, the
-// member campaigns before the batch arrives and never catches up.
+// The same world without a limit on links where one batch takes more than half an election timeout. There a member may campaign before the batch
+// arrives, and never catch up.
 testing_worlds::RandomWorld with_room_to_catch_up(testing_worlds::RandomWorld world);
 
 }  // namespace nines::seeded

@@ -51,8 +51,8 @@ bool loses_packets(const world::Options& options) {
   return options.topology.same_zone.loss > 0 || std::any_of(options.modes.begin(), options.modes.end(), lossy);
 }
 
-// In etcd, each answer to a heartbeat lets the leader repeat its probe (raft.go, MsgHeartbeatResp). If the answers of `held_up` arrive together, as
-// many copies of one batch queue on the link. Returns how long a narrow link needs to send them.
+// In etcd, each answer to a heartbeat lets the leader repeat its probe (raft.go, MsgHeartbeatResp). If answers are delayed for `held_up` and arrive
+// together, each queues one copy of the batch. Returns how long a narrow link needs to send these copies.
 Duration repeated_probes(const world::Options& options, Duration held_up) {
   const world::Cluster& cluster = options.clusters[0];
   const double bytes_per_s = options.topology.same_zone.bandwidth_bytes_per_s;
