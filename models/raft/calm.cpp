@@ -21,8 +21,9 @@ bool Core::leads_calmly(Instant now, std::uint16_t live, bool loaded) const {
       if (p.paused && (!loaded || p.in_flight == 0)) return false;
       if (!loaded && (p.match != last || p.in_flight != 0)) return false;
       if (now - p.last_ack > profile_->election_timeout / 2) return false;
-    } else if (p.pending_snapshot != 0 || (pulls() ? p.fetching : p.probing && !p.probe_sent && p.next <= last)) {
-      // Something can still be sent to a member that is not there. What it was sent before only waits until it is taken for gone: see gone_by().
+    } else if (p.pending_snapshot != 0 || (pulls() ? p.fetching : p.probing && !p.probe_sent && (loaded || p.next <= last))) {
+      // Something can still be sent to a member that is not there, now or with the next proposal. What it was sent before only waits until it is
+      // taken for gone: see gone_by().
       return false;
     }
   }

@@ -85,6 +85,7 @@ class Core {
   Member leader() const { return leader_; }
   Member voted_for() const { return voted_for_; }
   MemberSet granted() const { return role_ == Role::follower ? MemberSet{} : granted_; }  // The votes that it has won in its present campaign.
+  MemberSet refused() const { return role_ == Role::follower ? MemberSet{} : refused_; }  // The votes that it was refused in that campaign.
   Index commit() const { return commit_; }
   Index applied() const { return applied_; }
   Index durable() const { return durable_index_; }

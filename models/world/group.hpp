@@ -177,7 +177,10 @@ class Group {
   // group_apart.cpp
   static bool is_poll(const raft::Brief& m) { return m.pre && (m.kind == raft::Kind::vote || m.kind == raft::Kind::vote_reply); }
   bool stands_apart(const Context& c, raft::Member member, raft::Member leader) const;
-  MemberSet votes_so_far(const Context& c, raft::Member member, raft::Member leader) const;
+  struct Votes {
+    MemberSet granted, refused;
+  };
+  Votes votes_so_far(const Context& c, raft::Member member, raft::Member leader) const;
   bool leads_in_vain(raft::Member member) const;
   bool campaigns_in_vain(const Context& c, raft::Member member, raft::Member leader) const;
   bool refuses(const Context& c, raft::Member voter, raft::Member member, raft::Member leader) const;

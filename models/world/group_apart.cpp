@@ -29,7 +29,7 @@ bool Group::stands_apart(const Context& c, raft::Member member, raft::Member lea
   if (leader != raft::nobody && has(around_.reaches[member], leader) && core.leader() != raft::nobody) return false;
   if (c.profile.pre_vote == raft::PreVote::off) return leader != raft::nobody && campaigns_in_vain(c, member, leader);
   if (core.role() != raft::Role::follower && core.role() != raft::Role::pre_candidate) return false;
-  MemberSet may_grant = votes_so_far(c, member, leader);
+  MemberSet may_grant = votes_so_far(c, member, leader).granted;
   for (raft::Member other = 0; other < c.group.members; ++other) {
     if (other == member || !has(around_.alive, other)) continue;
     const bool there = has(around_.reaches[member], other), back = has(around_.reaches[other], member);
@@ -41,15 +41,15 @@ bool Group::stands_apart(const Context& c, raft::Member member, raft::Member lea
   return count(may_grant) <= c.group.members / 2;
 }
 
-// Returns the votes that `member` has, or will get from messages that are already under way. They count even if the voter is cut off by now.
-MemberSet Group::votes_so_far(const Context& c, raft::Member member, raft::Member leader) const {
-  MemberSet votes = only(member) | cores_[member].granted();
+// Returns the answers that `member` has, or will get from messages that are already under way. They count even if the voter is gone by now.
+Group::Votes Group::votes_so_far(const Context& c, raft::Member member, raft::Member leader) const {
+  Votes votes{only(member) | cores_[member].granted(), cores_[member].refused()};
   for (const Pending event : loop_.pending()) {
     if (event.kind() != Event::arrival) continue;
     const raft::Brief& m = mail_.brief(event.index());
-    if (m.kind == raft::Kind::vote_reply && m.to == member && !m.reject) votes.insert(m.from);
+    if (m.kind == raft::Kind::vote_reply && m.to == member) (m.reject ? votes.refused : votes.granted).insert(m.from);
     const bool is_answered = m.kind == raft::Kind::vote && m.from == member && has(around_.running(), m.to) && has(around_.reaches[m.to], member);
-    if (is_answered && !refuses(c, m.to, member, leader)) votes.insert(m.to);
+    if (is_answered) (refuses(c, m.to, member, leader) ? votes.refused : votes.granted).insert(m.to);
   }
   return votes;
 }
@@ -64,7 +64,7 @@ bool Group::leads_in_vain(raft::Member member) const {
 // Without pre-votes, `member` begins a new term with each campaign. Returns whether its campaigns have no effect: `leader` and all its followers
 // ignore them, and the other members are too few to elect it. These others may adopt the new terms, because they are apart too.
 bool Group::campaigns_in_vain(const Context& c, raft::Member member, raft::Member leader) const {
-  MemberSet may_grant = votes_so_far(c, member, leader);
+  MemberSet may_grant = votes_so_far(c, member, leader).granted;
   for (raft::Member other = 0; other < c.group.members; ++other) {
     if (other == member || !has(around_.alive, other) || !has(around_.reaches[member], other)) continue;
     if (other != leader && !has(around_.reaches[leader], other)) {
@@ -88,11 +88,12 @@ bool Group::refuses(const Context& c, raft::Member voter, raft::Member member, r
 // After this time a member that is apart is in the same state again, except for its instants and its number of attempts. 0: its state does not repeat
 // itself.
 Duration Group::round_of(const Context& c, raft::Member member, raft::Member leader) const {
-  std::size_t refusing = 0;
+  MemberSet refusing = votes_so_far(c, member, leader).refused;
   for (raft::Member other = 0; other < c.group.members; ++other)
-    if (other != member && has(around_.running(), other) && around_.both_ways(member, other) && refuses(c, other, member, leader)) ++refusing;
+    if (other != member && has(around_.running(), other) && around_.both_ways(member, other) && refuses(c, other, member, leader))
+      refusing.insert(other);
   // A poll ends early once enough members have refused. That depends on the delay of their answers, so such polls do not repeat in a fixed rhythm.
-  return refusing > c.group.members - (c.group.members / 2u + 1) ? 0ns : cores_[member].polls_every();
+  return count(refusing) > c.group.members - (c.group.members / 2 + 1) ? 0ns : cores_[member].polls_every();
 }
 
 // Moves members that are apart forward by whole rounds. Each arrives at a different instant, early enough to poll once more before `to` and to get

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <initializer_list>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include <gtest/gtest.h>
@@ -269,6 +270,42 @@ TEST(Sleep, AVoteCountsAfterItsVoterIsCutOff) {
   RandomWorld random = silent_world(10618);
   testing_worlds::cut_one_way(random, 10618);
   expect_equal_digests(random, 10618, sums);
+}
+
+// One group whose members are as far from each other as regions are. Half of its links are cut at any time, and members stop or pause often.
+RandomWorld distant_world(std::uint64_t seed) {
+  using testing_worlds::exponential_mode;
+  Dice dice(seed, 13);
+  const std::size_t members = dice.chance(0.5) ? 5 : 4;
+  const raft::Profile profile = dice.chance(0.5) ? testing_worlds::etcd(raft::PreVote::freshness) : testing_worlds::zeebe();
+  RandomWorld random;
+  random.text = "seed " + std::to_string(seed) + ": " + std::to_string(members) + " distant members, " + profile.name;
+  random.options = testing_worlds::cluster(members, members, 1, members, profile);
+  random.options.topology.same_region = testing_worlds::jittered_delay(dice.chance(0.5) ? 5ms : 15ms);
+  random.options.clusters[0].load = {2, 512};
+  const failure::Effect effect = dice.chance(0.5) ? failure::Effect::stop : failure::Effect::pause;
+  random.options.modes = {exponential_mode("cut", failure::Scope::zone_pair, failure::Effect::cut, 60s, 60s),
+                          exponential_mode("p", failure::Scope::broker, effect, 20s, 5s)};
+  random.options.horizon = 300s;
+  return random;
+}
+
+TEST(Sleep, DistantMembersWithManyCutsLeaveTheSameDigest) {
+  Sums sums;
+  for (std::uint64_t seed = 0; seed < seeds(30) && !HasFailure(); ++seed) expect_equal_digests(distant_world(seed), seed, sums);
+  EXPECT_GT(seconds(sums.calm), 0.1 * seconds(sums.all));
+}
+
+// A member paused or was cut off while its leader probed it and had nothing to send. The jump skipped the probe that the next proposal brought.
+TEST(Sleep, AnAbsentMemberIsStillSentItsProbe) {
+  Sums sums;
+  for (const std::uint64_t seed : {662U, 1974U, 7017U}) expect_equal_digests(distant_world(seed), seed, sums);
+}
+
+// A voter refused and then paused. Its refusal ended a poll early that had been skipped as if it ran until its timeout.
+TEST(Sleep, ARefusalCountsAfterItsVoterPauses) {
+  Sums sums;
+  expect_equal_digests(distant_world(42780), 42780, sums);
 }
 
 void expect_window_to_forget(std::uint64_t first, std::uint64_t end) {
