@@ -108,17 +108,21 @@ analysis::Sheet Overview::front(std::vector<const Figures*> all) const {
     row.push_back({method_of(figures.replications), {}});
     sheet.rows.push_back(std::move(row));
   };
-  // Only points with the same conditions compete.
+  // Only points with the same conditions compete. Each set of conditions has at least one row, so not all of a large sweep's sets are listed.
   const auto conditions = [&](const Figures* figures) { return parts_of(*space_, figures->point).conditions; };
   std::stable_sort(all.begin(), all.end(), [&](const Figures* a, const Figures* b) { return conditions(a) < conditions(b); });
   std::vector<analysis::Choice> choices;
-  for (std::size_t first = 0; first < all.size(); first += choices.size()) {
+  std::size_t first = 0;
+  for (; first < all.size() && sheet.rows.size() < most_missed; first += choices.size()) {
     choices.clear();
     for (std::size_t i = first; i < all.size() && conditions(all[i]) == conditions(all[first]); ++i)
       choices.push_back({.cost = all[i]->cost, .downtime = all[i]->downtime});
     const auto avoided = [&](std::size_t from, std::size_t to) { return fewer_minutes(*all[first + from], *all[first + to]); };
     worth(choices, avoided, [&](const Worth& one) { add_row(*all[first + one.index], one); });
   }
+  if (first < all.size())
+    sheet.notes.push_back("Only the first conditions are listed, with " + analysis::grouped(first) + " of " +
+                          analysis::counted(all.size(), "points") + "; all are in a file of -o that ends in .h5, .csv or .jsonl.");
   if (close > 0)
     sheet.notes.push_back(analysis::counted(close, "further points") + (close == 1 ? " is" : " are") +
                           " beaten, but not beyond doubt: the 95 % interval overlaps that of a better one.");

@@ -11,12 +11,14 @@
 namespace nines::scenarios {
 namespace overview_test {
 
+Space space_of(const std::string& axes) {
+  const std::string text = three_zones("sweep: {axes: {" + axes + "}}\n");
+  const Scenario scenario = *read_scenario(text, "file.yaml", catalogs(), {});
+  return std::move(*Space::of({.text = text, .file = "file.yaml", .sweep = *scenario.sweep}, catalogs()));
+}
+
 const Space& four_points() {
-  static const Space space = [] {
-    const std::string text = three_zones("sweep: {axes: {cluster.partitions: [1, 2, 3, 4]}}\n");
-    const Scenario scenario = *read_scenario(text, "file.yaml", catalogs(), {});
-    return std::move(*Space::of({.text = text, .file = "file.yaml", .sweep = *scenario.sweep}, catalogs()));
-  }();
+  static const Space space = space_of("cluster.partitions: [1, 2, 3, 4]");
   return space;
 }
 
@@ -63,6 +65,21 @@ TEST(Overview, TakesOneHistoryForEqual) {
   const analysis::Sheet front = overview.book("x").sheets.front();
   EXPECT_EQ(front.rows.size(), 1u);
   EXPECT_TRUE(front.notes.empty());
+}
+
+// A row for each of a million conditions took 700 MB.
+TEST(Overview, ListsThePricesUnderTheFirstConditionsOfALargeSweep) {
+  const Space space = space_of("simulation.seed: {from: 1, to: 400, values: 400}, cluster.partitions: [1, 2, 3]");
+  Overview overview(space);
+  for (std::uint64_t point = 0; point < space.points(); ++point) {
+    const auto size = static_cast<double>(1 + point % 3);
+    overview.add(row(point, 400 * size, 600 / size, 1, "a"));
+  }
+  const analysis::Sheet front = overview.book("x").sheets.front();
+  EXPECT_EQ(front.rows.size(), 1002U);  // No set of conditions is cut in the middle.
+  ASSERT_EQ(front.notes.size(), 1U);
+  EXPECT_EQ(front.notes[0],
+            "Only the first conditions are listed, with 1,002 of 1,200 points; all are in a file of -o that ends in .h5, .csv or .jsonl.");
 }
 
 }  // namespace overview_test
