@@ -52,7 +52,6 @@
     cluster.raft.heartbeatChecksLog: false
     cluster.raft.matchMayFall: false
     cluster.raft.snapshotPeriod: 1s
-    cluster.raft.snapshotKeep: 100000
     cluster.raft.snapshotPrefer: 1
     cluster.raft.snapshotOnDemand: true
     cluster.raft.snapshotChunk: 100MiB
@@ -67,6 +66,17 @@
       - {at: 70s, fault: pause, on: broker-2, for: 5min}
       - {at: 70.3s, fault: stop, on: broker-1, for: 100ms}
   changes: {cluster.raft.snapshotTimeout: 1min}
+- base: plain
+  figures: run
+  with:
+    simulation.years: 0.001
+    cluster.state: 1GiB
+    cluster.start.addToFaults: false
+    cluster.raft.snapshotPrefer: 0
+    script:   # The quorum needs a broker that lost its disk. It is sent the log if that is still there, else a snapshot.
+      - {at: 60s, fault: replace, on: broker-1, for: 10s}
+      - {at: 71s, fault: pause, on: broker-2, for: 5min}
+  changes: {cluster.raft.snapshotKeep: 100000}
 - base: plain
   figures: run
   with:
