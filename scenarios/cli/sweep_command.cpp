@@ -2,9 +2,11 @@
 #include <chrono>
 #include <cstdlib>
 #include <string>
+#include <thread>
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include "analysis/report/format.hpp"
@@ -93,6 +95,17 @@ void say_broken(const SweepSetup& setup, const Arguments& arguments, const Worke
   }
 }
 
+// mpirun kills all ranks when one fails, so no rank may exit without printing the error. The other ranks wait first: usually they are killed in that
+// time, and the error appears once.
+Exit refuse_mpirun(const Environment& environment) {
+  constexpr std::chrono::seconds wait_for_first_rank{15};
+  if (rank_in(environment) != 0) std::this_thread::sleep_for(wait_for_first_rank);
+  log_error(fmt::format(
+      "this nines is built without MPI, so each of the {} processes would run the whole sweep: build it with -DNINES_MPI=ON, or do not use mpirun",
+      ranks_in(environment)));
+  return Exit::usage;
+}
+
 }  // namespace
 
 Exit sweep(const Arguments& arguments) {
@@ -112,12 +125,7 @@ Exit sweep(const Arguments& arguments) {
     return Exit::usage;
   }
   const Environment environment = environment_of_this_process();
-  if (ranks == nullptr && ranks_in(environment) > 1) {
-    if (rank_in(environment) == 0)
-      log_error("this nines is built without MPI, so each of the " + std::to_string(ranks_in(environment)) +
-                " processes would run the whole sweep: build it with -DNINES_MPI=ON, or do not use mpirun");
-    return Exit::usage;
-  }
+  if (ranks == nullptr && ranks_in(environment) > 1) return refuse_mpirun(environment);
   const int jobs = arguments.threads();
   Deadline deadline;
   if (!arguments.sweep.dry_run) {

@@ -40,6 +40,14 @@ status=0
 ranks 3 "$mpi" sweep simulated.yaml --years 20 --max-time 1s -o short.h5 -q >out.txt 2>err.txt || status=$?
 [ $status = 6 ] || [ $status = 0 ] || fail "a sweep whose time is up ends with $status: $(cat err.txt)"
 
+# Without MPI, another rank prints the error if the first one does not get that far.
+if [ "$mpi" != "$plain" ]; then
+  status=0
+  ranks 1 sleep 100 : -n 1 "$plain" sweep simulated.yaml -o twice.h5 -q >out.txt 2>err.txt || status=$?
+  [ $status = 2 ] || fail "without MPI, the second rank ends with $status: $(cat err.txt)"
+  grep -q 'built without MPI' err.txt || fail "without MPI, the second rank ends without an error message: $(cat err.txt)"
+fi
+
 # A rank dies, and mpirun ends the others. What the first had received is in its journal.
 "$plain" sweep simulated.yaml --years 0.3 -o long.h5 --jobs 2 -q >/dev/null
 mkdir killed

@@ -2,10 +2,13 @@
 # A sweep under mpirun: the bytes of one process, and one voice. mpi_long.sh has the other kinds of sweeps, and ranks that are killed.
 . "$(dirname "$0")/ranks.sh"
 
+# mpirun kills all ranks when one fails. The first rank starts late here, and its error must still appear.
+first_is_late='[ "$OMPI_COMM_WORLD_RANK" != 0 ] || sleep 3; exec "$0" "$@"'
+
 # A program without MPI would do everything as often as there are ranks.
 if [ "$mpi" != "$plain" ]; then
   status=0
-  ranks 2 "$plain" sweep simulated.yaml -o twice.h5 -q >out.txt 2>err.txt || status=$?
+  ranks 2 sh -c "$first_is_late" "$plain" sweep simulated.yaml -o twice.h5 -q >out.txt 2>err.txt || status=$?
   [ $status = 2 ] || fail "without MPI, two ranks end with $status: $(cat err.txt)"
   [ "$(grep -c 'built without MPI' err.txt)" = 1 ] || fail "not one rank says that it is without MPI: $(cat err.txt)"
   [ ! -e twice.h5 ] && [ ! -e twice.h5.journal ] || fail "without MPI, ranks leave something behind"
