@@ -1,5 +1,5 @@
 // The interface of nines for other programs. It gives the same figures as the command line. Link to the CMake target nines::api.
-// Mistakes in a scenario are returned as errors with file, line and column. An exception means that nines has a bug or ran out of memory.
+// Mistakes in a scenario are returned as errors with file, line and column. An exception means that nines has a bug or ran out of memory or threads.
 #pragma once
 
 #include <atomic>

@@ -3,6 +3,8 @@
 #include <cstdlib>
 #include <exception>
 #include <new>
+#include <string>
+#include <system_error>
 
 #include "scenarios/cli/arguments.hpp"
 #include "scenarios/cli/command_table.hpp"
@@ -10,6 +12,7 @@
 #include "scenarios/cli/file_guard.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
+#include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/stored_design.hpp"
 #include "scenarios/cli/sweep_setup.hpp"
 #include "scenarios/cli/view.hpp"
@@ -52,6 +55,13 @@ Exit dispatch(int argc, char** argv, Ranks* ranks) {
   return start_guarded(*arguments, start_command);
 }
 
+std::string message_of(const std::exception& error) {
+  const auto* const of_system = dynamic_cast<const std::system_error*>(&error);
+  if (of_system != nullptr && of_system->code() == std::errc::resource_unavailable_try_again)
+    return "the system refuses to start another thread: use fewer --jobs, or raise its limits of processes and memory (ulimit -u, ulimit -v)";
+  return std::string("this is a bug of nines, please report it: ") + error.what();
+}
+
 }  // namespace
 
 int command_line(int argc, char** argv, Ranks* ranks) {
@@ -60,6 +70,7 @@ int command_line(int argc, char** argv, Ranks* ranks) {
   Exit exit = Exit::internal_error;
   try {
     if (ranks != nullptr && ranks->rank() != 0) {
+      listen_to_signals();  // If Ctrl-C ended this rank, mpirun would kill the first one before it says how to resume.
       ranks->serve(open_sweep);
       return static_cast<int>(Exit::fine);
     }
@@ -71,7 +82,7 @@ int command_line(int argc, char** argv, Ranks* ranks) {
   } catch (const std::bad_alloc&) {
     log_error("out of memory");
   } catch (const std::exception& error) {
-    log_error(std::string("this is a bug of nines, please report it: ") + error.what());
+    log_error(message_of(error));
   }
   return static_cast<int>(exit);
 }

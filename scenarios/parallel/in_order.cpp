@@ -11,6 +11,8 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
 
+#include "scenarios/parallel/thread_group.hpp"
+
 namespace nines::scenarios {
 
 // The threads keep this alive, because they can outlive the OrderedWork.
@@ -45,9 +47,15 @@ struct OrderedWork::Shared {
   }
 };
 
+// The pool starts no threads itself: if the system refuses one, Asio's constructor waits forever for the others.
 struct OrderedWork::Threads {
-  explicit Threads(int jobs) : pool(static_cast<std::size_t>(std::max(1, jobs))) {}
-  boost::asio::thread_pool pool;
+  explicit Threads(int jobs) : group(std::max(1, jobs), [this] { pool.attach(); }) {}
+  Threads(const Threads&) = delete;
+  Threads& operator=(const Threads&) = delete;
+  ~Threads() { pool.stop(); }  // Then `group` waits for the calls that have begun.
+
+  boost::asio::thread_pool pool{0};
+  ThreadGroup group;
 };
 
 OrderedWork::OrderedWork(Range range, int jobs, std::function<Result(std::uint64_t)> make)
@@ -56,12 +64,8 @@ OrderedWork::OrderedWork(Range range, int jobs, std::function<Result(std::uint64
 }
 
 OrderedWork::~OrderedWork() {
-  if (!threads_) return;
-  {
-    const std::lock_guard lock(shared_->mutex);
-    shared_->stopped = true;
-  }
-  threads_->pool.join();
+  const std::lock_guard lock(shared_->mutex);
+  shared_->stopped = true;
 }
 
 OrderedWork::Result OrderedWork::next(std::chrono::milliseconds patience) {
@@ -82,12 +86,8 @@ std::shared_ptr<void> OrderedWork::stop(std::chrono::milliseconds patience) {
   const bool all_ended = shared_->changed.wait_for(lock, patience, [&] { return shared_->running == 0; });
   lock.unlock();
   const std::shared_ptr<Threads> threads = std::move(threads_);
-  if (!all_ended) {
-    threads->pool.stop();
-    return threads;
-  }
-  threads->pool.join();
-  return nullptr;
+  threads->pool.stop();
+  return all_ended ? nullptr : threads;
 }
 
 }  // namespace nines::scenarios

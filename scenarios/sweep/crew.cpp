@@ -5,8 +5,9 @@
 #include <exception>
 #include <mutex>
 #include <optional>
-#include <thread>
 #include <utility>
+
+#include "scenarios/parallel/thread_group.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -43,17 +44,6 @@ class Stopwatch {
 
  private:
   Clock::time_point since_ = Clock::now();
-};
-
-// Joins its threads in the destructor.
-struct Threads {
-  std::vector<std::thread> all;
-  Threads() = default;
-  Threads(const Threads&) = delete;
-  Threads& operator=(const Threads&) = delete;
-  ~Threads() {
-    for (std::thread& thread : all) thread.join();
-  }
 };
 
 void work_as_one(const std::shared_ptr<Shared>& shared) {
@@ -114,8 +104,7 @@ Worked work(Queue& queue, const Execute& execute, Journal& journal, const Watch&
   shared->execute = execute;
   const int jobs = std::max(1, watch.jobs);
   shared->working = jobs;
-  auto threads = std::make_shared<Threads>();
-  for (int i = 0; i < jobs; ++i) threads->all.emplace_back([shared] { work_as_one(shared); });
+  auto threads = std::make_shared<ThreadGroup>(jobs, [shared] { work_as_one(shared); });
 
   Stop stop = Stop::budget;
   auto synced = Clock::now();

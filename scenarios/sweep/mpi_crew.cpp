@@ -18,6 +18,8 @@
 #include <boost/mpi/communicator.hpp>
 #include <boost/mpi/environment.hpp>
 
+#include "scenarios/parallel/thread_group.hpp"
+
 namespace nines::scenarios {
 namespace {
 
@@ -78,6 +80,71 @@ std::optional<Received> look(const mpi::communicator& world) {
   return received;
 }
 
+// The threads of a rank other than the first. They process tasks and queue the replies; they do not call MPI.
+class Workers {
+ public:
+  using Replies = std::deque<std::pair<Tag, std::string>>;
+
+  Workers(Perform perform, int jobs) : perform_(std::move(perform)), idle_(jobs), threads_(jobs, [this] { work(); }) {}
+  Workers(const Workers&) = delete;
+  Workers& operator=(const Workers&) = delete;
+  ~Workers() {
+    const std::lock_guard lock(mutex_);
+    stopped_ = true;
+    changed_.notify_all();
+  }
+
+  void add(const Task& task) {
+    const std::lock_guard lock(mutex_);
+    tasks_.push_back(task);
+    changed_.notify_one();
+  }
+
+  // Takes the replies. If there are none, waits for one until it is time to poll for messages again.
+  Replies take_replies() {
+    std::unique_lock lock(mutex_);
+    if (replies_.empty()) finished_.wait_for(lock, idle_ == 0 ? Clock::duration(between_looks_of_the_busy) : Clock::duration(between_looks));
+    return std::exchange(replies_, {});
+  }
+
+ private:
+  void work() {
+    std::unique_lock lock(mutex_);
+    for (;;) {
+      changed_.wait(lock, [&] { return stopped_ || !tasks_.empty(); });
+      if (stopped_) return;
+      const Task task = tasks_.front();
+      tasks_.pop_front();
+      --idle_;
+      lock.unlock();
+      const auto begun = Clock::now();
+      std::string payload;
+      Tag tag = done_tag;
+      try {
+        payload = perform_(task.unit);
+      } catch (const std::exception&) {
+        tag = failed_tag;
+      }
+      const Answer answer{.slot = task.slot, .seconds = std::chrono::duration<double>(Clock::now() - begun).count()};
+      std::string bytes = message(answer, payload);
+      lock.lock();
+      ++idle_;
+      replies_.emplace_back(tag, std::move(bytes));
+      finished_.notify_one();
+    }
+  }
+
+  Perform perform_;
+  std::mutex mutex_;
+  std::condition_variable changed_;   // Signals a new task, or the end.
+  std::condition_variable finished_;  // Signals a new reply.
+  std::deque<Task> tasks_;
+  Replies replies_;
+  int idle_;
+  bool stopped_ = false;
+  ThreadGroup threads_;  // The last member, because its threads use all others.
+};
+
 class MpiRanks final : public Ranks {
  public:
   MpiRanks(int& argc, char**& argv)
@@ -87,6 +154,8 @@ class MpiRanks final : public Ranks {
   }
   ~MpiRanks() override {
     if (rank() == 0) end();
+    // An exception ended serve(), and the first rank would wait forever for its units. The exit code is that of an internal error.
+    if (!ended_) mpi::environment::abort(1);
   }
 
   int rank() const override { return rank_; }
@@ -165,70 +234,23 @@ class MpiRanks final : public Ranks {
   }
 
   void serve(const std::function<Perform(const std::string& identity)>& open) override {
-    Perform perform;
-    std::deque<Task> inbox;
-    std::deque<std::pair<Tag, std::string>> outbox;
-    std::mutex mutex;
-    std::condition_variable changed;
-    std::condition_variable finished;
-    std::size_t at_work = 0;
-    bool stopped = false;
-    std::vector<std::thread> threads;
-    const auto work = [&] {
-      std::unique_lock lock(mutex);
-      for (;;) {
-        changed.wait(lock, [&] { return stopped || !inbox.empty(); });
-        if (stopped) return;
-        const Task task = inbox.front();
-        inbox.pop_front();
-        ++at_work;
-        lock.unlock();
-        const auto begun = Clock::now();
-        std::string payload;
-        Tag tag = done_tag;
-        try {
-          payload = perform(task.unit);
-        } catch (const std::exception&) {
-          tag = failed_tag;
-        }
-        const Answer answer{.slot = task.slot, .seconds = std::chrono::duration<double>(Clock::now() - begun).count()};
-        std::string bytes = message(answer, payload);
-        lock.lock();
-        --at_work;
-        outbox.emplace_back(tag, std::move(bytes));
-        finished.notify_one();
-      }
-    };
-    for (;;) {
-      std::deque<std::pair<Tag, std::string>> going;
-      {
-        const std::lock_guard lock(mutex);
-        going.swap(outbox);
-      }
-      for (const auto& [tag, bytes] : going) send(world_, 0, tag, bytes);
+    std::optional<Workers> workers;
+    while (!ended_) {
       const auto received = look(world_);
-      if (!received) {
-        std::unique_lock lock(mutex);
-        const auto wait = at_work > 0 && at_work == threads.size() ? Clock::duration(between_looks_of_the_busy) : Clock::duration(between_looks);
-        if (outbox.empty()) finished.wait_for(lock, wait);
+      if (!received && !workers) {
+        std::this_thread::sleep_for(between_looks);
+      } else if (!received) {
+        for (const auto& [tag, bytes] : workers->take_replies()) send(world_, 0, tag, bytes);
       } else if (received->tag == end_tag) {
-        break;
+        ended_ = true;
       } else if (received->tag == sweep_tag) {
-        perform = open(received->bytes.substr(sizeof(int)));
+        Perform perform = open(received->bytes.substr(sizeof(int)));
         if (!perform) mpi::environment::abort(8);  // `open` has already printed the reason, for example a different build of nines.
-        for (int job = 0; job < head_of<int>(received->bytes); ++job) threads.emplace_back(work);
+        workers.emplace(std::move(perform), head_of<int>(received->bytes));
       } else {
-        const std::lock_guard lock(mutex);
-        inbox.push_back(head_of<Task>(received->bytes));
-        changed.notify_one();
+        workers.value().add(head_of<Task>(received->bytes));
       }
     }
-    {
-      const std::lock_guard lock(mutex);
-      stopped = true;
-    }
-    changed.notify_all();
-    for (std::thread& thread : threads) thread.join();
   }
 
  private:

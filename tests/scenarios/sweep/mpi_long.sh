@@ -48,6 +48,23 @@ if [ "$mpi" != "$plain" ]; then
   grep -q 'built without MPI' err.txt || fail "without MPI, the second rank ends without an error message: $(cat err.txt)"
 fi
 
+# A rank that cannot start its threads says so and ends the job. Its address space has room for the stacks of fewer than 16.
+status=0
+ranks 1 "$mpi" sweep simulated.yaml --jobs 20 -q : -n 1 sh -c 'ulimit -s 250000; ulimit -v 4000000; exec "$0"' "$mpi" >out.txt 2>err.txt || status=$?
+[ $status = 1 ] || fail "a rank without threads ends the job with $status: $(cat err.txt)"
+grep -q 'use fewer --jobs' err.txt || fail "a rank without threads does not say what to do: $(cat err.txt)"
+
+# After Ctrl-C or scancel, every rank gets SIGTERM. The first one must live long enough to say how to resume.
+ranks 2 sh -c 'echo $$ >>pids; exec "$@"' sh "$mpi" sweep simulated.yaml --replications 20000 -o stopped.h5 -q >out.txt 2>err.txt &
+job=$!
+while [ ! -s stopped.h5.journal/main.journal ] && kill -0 $job 2>/dev/null; do sleep 0.1; done
+sleep 1
+xargs kill -TERM <pids
+status=0
+wait $job || status=$?
+[ $status = 6 ] || fail "interrupted ranks end with $status: $(cat err.txt)"
+grep -q 'interrupted.*--resume' err.txt || fail "interrupted ranks do not say how to resume: $(cat err.txt)"
+
 # A rank dies, and mpirun ends the others. What the first had received is in its journal.
 "$plain" sweep simulated.yaml --years 0.3 -o long.h5 --jobs 2 -q >/dev/null
 mkdir killed
