@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -94,6 +95,7 @@ std::string slurm_script(const Arguments& arguments) {
   out += "# If your cluster needs --partition, --account or --time, set SBATCH_PARTITION, SBATCH_ACCOUNT or SBATCH_TIMELIMIT.\n";
   out += "# After the loss of a node, Slurm starts the task again, and it continues from its journal. Failed tasks are not started again:\n";
   out += "# exit code 3 means that the scenario is invalid, 6 that the time was up. To continue them, run this script again.\n";
+  out += "# Slurm writes the messages of each task to slurm-JOB_TASK.out in this folder, and the answer to slurm-JOB.out.\n";
   out += "set -eu\n";
   out += "tasks=$(sbatch --parsable --job-name=" + name + " --array=0-" + std::to_string(tasks - 1) +
          " --requeue --open-mode=append --ntasks=1 --cpus-per-task=" + jobs + " <<'TASK'\n";
@@ -177,8 +179,8 @@ std::string kubernetes_manifest(const Arguments& arguments) {
       "#   until state=$(kubectl get job/" + name + " -o jsonpath='{.status.conditions[*].type}' | grep -owE 'Complete|Failed'); do sleep 10; done\n";
   out += "#   [ $state = Complete ] && kubectl patch job/" + name + "-merge --type=merge --patch '{\"spec\": {\"suspend\": false}}'\n";
   out += "#\n";
-  out += "# If the state is Failed, 'kubectl logs job/" + name +
-         "' says why. Correct the cause, delete the job and apply this file again: finished work is kept.\n";
+  out += "# If the state is Failed, 'kubectl logs -l nines/sweep=" + name + " --prefix --tail=-1' says why.\n";
+  out += "# Correct the cause, delete the job and apply this file again: finished work is kept.\n";
   out += "#\n";
   out += "# Needs Kubernetes 1.33, in which backoffLimitPerIndex and the action FailIndex are stable. All pods mount the volume as /work.\n";
   out += "# It must contain all files of the sweep, and the scenario unless it is built into nines.\n";
@@ -216,6 +218,19 @@ bool lies_in_the_volume(const std::string& path) {
   return !path.starts_with('/') && path != ".." && !path.starts_with("../") && path.find("/../") == std::string::npos;
 }
 
+// A large sweep is checked by a sample at equal distances. Its size is prime, so that the distance is not a multiple of the length of an axis.
+std::optional<Exit> refuse_invalid_points(const Points& points) {
+  constexpr std::uint64_t most_checked = 10'007;
+  const std::uint64_t all = points.space().points(), checked = std::min(all, most_checked);
+  try {
+    for (std::uint64_t i = 0; i < checked; ++i) static_cast<void>(points.at(i * all / checked));
+  } catch (const InvalidPoint& invalid) {
+    log_errors(invalid.errors);
+    return Exit::scenario_invalid;
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 Exit submit(const Arguments& arguments) {
@@ -225,6 +240,8 @@ Exit submit(const Arguments& arguments) {
     log_error("an adaptive sweep cannot be split into shards: use --method simulate or exact, or run it with threads or mpirun");
     return Exit::usage;
   }
+  if (const auto refused = refuse_axis_names(arguments, *setup)) return *refused;
+  if (const auto refused = refuse_invalid_points(*setup->points)) return *refused;
   if (arguments.submit.engine == Engine::slurm) return print(slurm_script(arguments));
   std::vector<std::string> paths = arguments.answer_paths;
   paths.insert(paths.begin(), arguments.operands.front());

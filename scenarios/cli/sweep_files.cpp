@@ -38,11 +38,7 @@ std::vector<std::string> merge_words(const Arguments& arguments, const std::stri
   return words;
 }
 
-std::optional<Exit> refuse_targets(const Arguments& arguments, const SweepSetup& setup) {
-  if (const auto probed = AnswerWriter::probe(arguments); !probed) {
-    log_errors(probed.error());
-    return Exit::input_or_output;
-  }
+std::optional<Exit> refuse_axis_names(const Arguments& arguments, const SweepSetup& setup) {
   for (const AnswerFile& file : answer_files(arguments)) {
     const auto taken = file.is_data ? taken_name(setup.points->space(), result_kind_of(file)) : std::nullopt;
     if (!taken) continue;
@@ -53,6 +49,15 @@ std::optional<Exit> refuse_targets(const Arguments& arguments, const SweepSetup&
                      setup.loaded.texts));
     return Exit::scenario_invalid;
   }
+  return std::nullopt;
+}
+
+std::optional<Exit> refuse_targets(const Arguments& arguments, const SweepSetup& setup) {
+  if (const auto probed = AnswerWriter::probe(arguments); !probed) {
+    log_errors(probed.error());
+    return Exit::input_or_output;
+  }
+  if (const auto refused = refuse_axis_names(arguments, setup)) return refused;
   if (const auto path = arguments.command == Command::sweep ? later_file_with_journal(arguments) : std::nullopt) {
     log_error(
         fmt::format("{0}.journal is the journal of an earlier run, and a journal belongs to the first file: name -o {0} first and add --resume, "

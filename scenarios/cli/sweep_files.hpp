@@ -23,6 +23,9 @@ std::string journal_of(const Arguments& arguments);
 // The words of the `nines merge` that writes all files of -o. `operand` names the journal.
 std::vector<std::string> merge_words(const Arguments& arguments, const std::string& operand);
 
+// If an axis has the name of a column in a file of -o, logs an error and returns the exit code.
+std::optional<Exit> refuse_axis_names(const Arguments& arguments, const SweepSetup& setup);
+
 // Checks before the simulation that every file of -o can be written, that no axis has the name of a column, and that a sweep does not overlook the
 // journal of an earlier run. If a check fails, logs an error and returns the exit code.
 std::optional<Exit> refuse_targets(const Arguments& arguments, const SweepSetup& setup);

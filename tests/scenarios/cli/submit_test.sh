@@ -154,6 +154,18 @@ expect 8 "a task that was not" env SLURM_ARRAY_TASK_ID=1 NINES_SHARDS=3 "$NINES"
 
 expect 3 "a scenario that is none" "$NINES" submit "$@" --engine slurm --set cluster.replication=9
 silent out
+sed '$d' "it's big.yaml" >pair.yaml
+printf '  cluster.replication: [1, 3]\n  cluster.brokers: [3, 1]\n' >>pair.yaml
+for method in simulate exact; do
+  expect 3 "values that are invalid only together" "$NINES" submit pair.yaml -o x.h5 --shards 2 --engine slurm --method $method
+  says err "cluster.replication=3, cluster.brokers=1"
+  silent out
+done
+echo '  faults.node-loss.rate: {from: 1/year, to: 9/year, values: 3000}' >>pair.yaml
+expect 3 "the same in a large sweep" "$NINES" submit pair.yaml -o x.h5 --shards 2 --engine slurm
+says err "cluster.replication=3, cluster.brokers=1"
+echo 'where: cluster.replication <= cluster.brokers' >>pair.yaml
+expect 0 "invalid points that are excluded" "$NINES" submit pair.yaml -o x.h5 --shards 2 --engine slurm
 expect 2 "nobody to submit to" "$NINES" submit "$@"
 one_error
 expect 2 "no number of shards" "$NINES" submit "it's big.yaml" -o x.h5 --engine slurm

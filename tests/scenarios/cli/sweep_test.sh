@@ -95,6 +95,7 @@ if can_be_nobody; then
 fi
 for name in replications uptime.all.low; do
   sed "s/^  cluster.brokers: .*/  $name: {zip: {cluster.brokers: [1, 3]}}/" two.yaml >named.yaml
+  expect 3 "jobs with an axis called $name" "$NINES" submit named.yaml -o named.h5 --engine slurm --shards 2
   expect 3 "an axis called $name" "$NINES" sweep named.yaml -o named.h5 -q
   says err "named.yaml:8:3: error: an axis cannot be called '$name'"
   [ ! -e named.h5.journal ] || fail "work was begun for an axis that cannot be written"

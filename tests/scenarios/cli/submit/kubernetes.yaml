@@ -4,7 +4,8 @@
 #   until state=$(kubectl get job/nines-results-1 -o jsonpath='{.status.conditions[*].type}' | grep -owE 'Complete|Failed'); do sleep 10; done
 #   [ $state = Complete ] && kubectl patch job/nines-results-1-merge --type=merge --patch '{"spec": {"suspend": false}}'
 #
-# If the state is Failed, 'kubectl logs job/nines-results-1' says why. Correct the cause, delete the job and apply this file again: finished work is kept.
+# If the state is Failed, 'kubectl logs -l nines/sweep=nines-results-1 --prefix --tail=-1' says why.
+# Correct the cause, delete the job and apply this file again: finished work is kept.
 #
 # Needs Kubernetes 1.33, in which backoffLimitPerIndex and the action FailIndex are stable. All pods mount the volume as /work.
 # It must contain all files of the sweep, and the scenario unless it is built into nines.
