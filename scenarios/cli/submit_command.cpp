@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <filesystem>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -218,17 +217,21 @@ bool lies_in_the_volume(const std::string& path) {
   return !path.starts_with('/') && path != ".." && !path.starts_with("../") && path.find("/../") == std::string::npos;
 }
 
-// A large sweep is checked by a sample at equal distances. Its size is prime, so that the distance is not a multiple of the length of an axis.
-std::optional<Exit> refuse_invalid_points(const Points& points) {
-  constexpr std::uint64_t most_checked = 10'007;
-  const std::uint64_t all = points.space().points(), checked = std::min(all, most_checked);
+// The errors of one invalid point, or none. Of a large sweep, a sample of the selected points is checked.
+Errors find_invalid_point(const Points& points) {
+  constexpr std::uint64_t most_checked = 10'000, most_visited = 1'000'000;
+  // The multiples of a prime that exceeds the number of points visit each point once, in a scattered order.
+  constexpr std::uint64_t step = 2'654'435'761;
+  static_assert(step > Space::most_points);
+  const std::uint64_t all = points.space().points();
+  std::uint64_t checked = 0;
   try {
-    for (std::uint64_t i = 0; i < checked; ++i) static_cast<void>(points.at(i * all / checked));
+    for (std::uint64_t i = 0; i < std::min(all, most_visited) && checked < most_checked; ++i)
+      if (points.at(i * step % all) != nullptr) ++checked;
   } catch (const InvalidPoint& invalid) {
-    log_errors(invalid.errors);
-    return Exit::scenario_invalid;
+    return invalid.errors;
   }
-  return std::nullopt;
+  return {};
 }
 
 }  // namespace
@@ -241,7 +244,7 @@ Exit submit(const Arguments& arguments) {
     return Exit::usage;
   }
   if (const auto refused = refuse_axis_names(arguments, *setup)) return *refused;
-  if (const auto refused = refuse_invalid_points(*setup->points)) return *refused;
+  if (const Errors errors = find_invalid_point(*setup->points); !errors.empty()) return refuse_points(arguments, *setup, errors);
   if (arguments.submit.engine == Engine::slurm) return print(slurm_script(arguments));
   std::vector<std::string> paths = arguments.answer_paths;
   paths.insert(paths.begin(), arguments.operands.front());

@@ -60,13 +60,13 @@ Exit list_points(const SweepSetup& setup) {
   return exit == Exit::fine ? print(waiting) : exit;
 }
 
-Exit dry_run(const SweepSetup& setup, const Survey& survey, int jobs) {
+Exit dry_run(const Arguments& arguments, const SweepSetup& setup, const Survey& survey) {
+  const int jobs = arguments.threads();
   Estimate estimate;
   try {
     estimate = estimate_work(*setup.points, survey, setup.method);
   } catch (const InvalidPoint& invalid) {
-    log_errors(invalid.errors);
-    return Exit::scenario_invalid;
+    return refuse_points(arguments, setup, invalid.errors);
   }
   std::string out = analysis::counted(setup.points->space().points(), "points");
   if (setup.method != Sweep::Method::exact) out += ", " + analysis::grouped(survey.included) + " of them count";
@@ -78,9 +78,11 @@ Exit dry_run(const SweepSetup& setup, const Survey& survey, int jobs) {
   return print(out);
 }
 
-void say_invalid(const Errors& errors, std::uint64_t points) {
-  log_errors(errors);
-  if (points > errors.size()) log_error("... and " + std::to_string(points - errors.size()) + " more invalid points; 'where' can exclude them");
+Exit refuse_surveyed(const Arguments& arguments, const SweepSetup& setup, const Survey& survey) {
+  Errors errors = survey.invalid;
+  if (const std::uint64_t more = survey.invalid_points - errors.size(); more > 0)
+    errors.push_back({{}, fmt::format("... and {} more invalid points; 'where' can exclude them", more)});
+  return refuse_points(arguments, setup, std::move(errors));
 }
 
 void say_broken(const SweepSetup& setup, const Arguments& arguments, const Worked& worked) {
@@ -137,17 +139,14 @@ Exit sweep(const Arguments& arguments) {
                       [&] {
                         if (ranks != nullptr) ranks->end();
                       });
-  if (surveyed.invalid_points > 0) {
-    say_invalid(surveyed.invalid, surveyed.invalid_points);
-    return Exit::scenario_invalid;
-  }
+  if (surveyed.invalid_points > 0) return refuse_surveyed(arguments, *setup, surveyed);
   if (const double units = units_in(*setup->points, surveyed, setup->method); units > most_units) {
     log_error(analysis::significant(units, 3) + " units of work (" + analysis::counted(block, "replications") + " of a point, or " +
               analysis::counted(solved_block, "solved points") + ") are too many: the limit is " + analysis::significant(most_units, 3) +
               ". Use fewer --replications, or fewer points with 'where' or --only");
     return Exit::usage;
   }
-  if (arguments.sweep.dry_run) return dry_run(*setup, surveyed, jobs);
+  if (arguments.sweep.dry_run) return dry_run(arguments, *setup, surveyed);
 
   const Result<std::optional<FoundShard>> found = arguments.sweep.shard ? std::optional<FoundShard>() : shard_in(environment);
   if (!found) {
@@ -210,10 +209,7 @@ Exit sweep(const Arguments& arguments) {
       folder.empty() ? std::string() : "; " + analysis::counted(course.finished, "finished units") + " are in " + folder + ": --resume goes on";
 
   const auto exit = [&]() -> Exit {
-    if (!course.invalid.empty()) {
-      log_errors(course.invalid);
-      return Exit::scenario_invalid;
-    }
+    if (!course.invalid.empty()) return refuse_points(arguments, *setup, course.invalid);
     if (!worked.broken.empty()) {
       say_broken(*setup, arguments, worked);
       return Exit::internal_error;

@@ -145,6 +145,13 @@ tl::expected<SweepSetup, Exit> set_up_sweep(const Arguments& arguments) {
   return finished(std::move(setup), arguments);
 }
 
+Exit refuse_points(const Arguments& arguments, const SweepSetup& setup, Errors errors) {
+  for (Error& error : errors)
+    if (error.place.file.empty()) error.place.file = "nines";
+  log_plain(arguments.as_typed(render(errors, setup.loaded.texts)));
+  return Exit::scenario_invalid;
+}
+
 bool is_same_sweep(std::string_view a, std::string_view b) {
   const Json question = question_of(a);
   return question.is_object() && question == question_of(b);

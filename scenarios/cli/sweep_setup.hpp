@@ -32,6 +32,9 @@ std::string to_repeat(Arguments arguments, const Unit& unit);
 // Errors are logged, and the exit code is returned.
 tl::expected<SweepSetup, Exit> set_up_sweep(const Arguments& arguments);
 
+// Logs the errors of invalid points with their places in the files, and returns the exit code.
+Exit refuse_points(const Arguments& arguments, const SweepSetup& setup, Errors errors);
+
 // Prepares the sweep of the journal in `folder`, if `setup` differs from it only because another build of nines contains another version of a built-in
 // scenario. Otherwise returns `setup`.
 tl::expected<SweepSetup, Exit> as_begun(SweepSetup setup, const std::string& folder);

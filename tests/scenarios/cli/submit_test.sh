@@ -159,11 +159,15 @@ printf '  cluster.replication: [1, 3]\n  cluster.brokers: [3, 1]\n' >>pair.yaml
 for method in simulate exact; do
   expect 3 "values that are invalid only together" "$NINES" submit pair.yaml -o x.h5 --shards 2 --engine slurm --method $method
   says err "cluster.replication=3, cluster.brokers=1"
+  says err "pair.yaml:6:28: error:"
   silent out
+  expect 3 "the same without shards" "$NINES" sweep pair.yaml --method $method
+  says err "pair.yaml:6:28: error:"
 done
 echo '  faults.node-loss.rate: {from: 1/year, to: 9/year, values: 3000}' >>pair.yaml
 expect 3 "the same in a large sweep" "$NINES" submit pair.yaml -o x.h5 --shards 2 --engine slurm
 says err "cluster.replication=3, cluster.brokers=1"
+expect 3 "one selected point of it" "$NINES" submit pair.yaml -o x.h5 --shards 2 --engine slurm --only 11999
 echo 'where: cluster.replication <= cluster.brokers' >>pair.yaml
 expect 0 "invalid points that are excluded" "$NINES" submit pair.yaml -o x.h5 --shards 2 --engine slurm
 expect 2 "nobody to submit to" "$NINES" submit "$@"
