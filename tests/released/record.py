@@ -17,13 +17,14 @@ import time
 from pathlib import Path
 
 sys.dont_write_bytecode = True  # The source tree stays as it is.
+import shards  # noqa: E402
 import surface  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
 SOURCES = HERE.parent.parent
 # The calls write them.
 RESULTS = ["run.h5", "run.json", "regions.h5", "backups.h5", "sweep.h5", "incident.h5", "standby.h5", "tickets.h5", "compared.json", "designs.h5",
-           "advised.yaml", "space.yaml", "best.yaml"]
+           "advised.yaml", "space.yaml", "best.yaml", "production.h5", "team.h5", "team-sweep.h5", "team-sweep.h5.journal", "imported.yaml", "ours.yaml"]
 # Sweeps that leave journals: one that is killed, and two halves of one that is solved.
 KILLED = "sweep sweep.yaml --replications 300 -o killed.h5"
 HALVES = "sweep sweep.yaml --method exact -o halves.h5"
@@ -47,6 +48,11 @@ OPENS = [
     "report sweep.h5",
     "report designs.h5",
     "report compared.json",
+    "run production.h5 --format json",
+    "run team.h5 --format json",
+    "report team-sweep.h5",
+    "sweep team.yaml -o team-sweep.h5 --resume",
+    "validate imported.yaml ours.yaml",
 ]
 
 
@@ -91,13 +97,15 @@ def record(build: Path, release: Path) -> set[str]:
     with tempfile.TemporaryDirectory() as scratch:
         folder = Path(scratch, "calls")
         shutil.copytree(release / "scenarios", folder)
-        lines = surface.offered(program, release, folder) | installed_lines(build) | {f"opens {call}" for call in OPENS}
+        lines = surface.offered(program, release, folder) | installed_lines(build) | surface.python_lines(build.resolve().parents[1])
+        lines |= {f"opens {call}" for call in OPENS}
         leave_journals(program, folder)
         with tarfile.open(release / "results.tar.xz", "w:xz") as archive:
             for name in [*RESULTS, "killed.h5.journal", "halves.h5.journal"]:
                 archive.add(folder / name, name)
         for call in OPENS:
             surface.asked(program, *shlex.split(call), folder=folder)
+    shards.record(program, release)
     (release / "surface.txt").write_text("".join(f"{line}\n" for line in sorted(lines)))
     return lines
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 import json
 import math
 import os
-import re
 import shlex
 import shutil
 import struct
@@ -31,6 +30,7 @@ MEANINGS = {
     "word": "the value '{1}' of the key {0}",
     "fault": "the fault {1} of the catalogue {0}",
     "machine": "the machine {1} of the prices {0}",
+    "python": "{} of the Python package",
     "exit": "exit code {0} of 'nines {rest}'",
     # These may only follow from a call that fails.
     "metric": "the metric {}",
@@ -48,12 +48,6 @@ def meaning(line: str) -> str:
     kind, _, rest = line.partition(" ")
     words = rest.split(" ")
     return MEANINGS.get(kind, f"'{rest}' of 'nines list {kind}'").format(*words, rest=" ".join(words[1:]))
-
-
-def still(line: str, lines: set[str]) -> bool:
-    """Which faults took part in the loss of a capability depends on chance: any of them will do."""
-    share = re.fullmatch(r"(metric capability\..*\.share\.).*", line)
-    return NOW_READ.get(line, line) in lines or share is not None and any(other.startswith(share[1]) for other in lines)
 
 
 def instead(program: Path, folder: Path, line: str) -> str:
@@ -83,7 +77,7 @@ def offers(program: Path, releases: list[Path], folder: Path) -> Iterator[tuple[
         else:
             shutil.rmtree(folder, ignore_errors=True)
             shutil.copytree(release / "scenarios", folder)
-            lines = surface.offered(program, release, folder)
+            lines = surface.offered(program, release, folder) | surface.python_lines(HERE.parents[1])
         yield release, lines
 
 
@@ -97,7 +91,8 @@ def lost_attributes(release: Path, stored: Path, today: Path) -> list[str]:
 def missing(program: Path, release: Path, folder: Path, lines: set[str]) -> list[str]:
     promised = [line for line in (release / "surface.txt").read_text().splitlines() if not line.startswith((*ELSEWHERE, "opens "))]
     order = list(MEANINGS)
-    gone = sorted((line for line in promised if not still(line, lines)), key=lambda line: order.index(kind) if (kind := line.split()[0]) in order else -1)
+    gone = sorted((line for line in promised if NOW_READ.get(line, line) not in lines),
+                  key=lambda line: order.index(kind) if (kind := line.split()[0]) in order else -1)
     return [f"missing: {meaning(line)}, promised since release {release.name}{instead(program, folder, line)}" for line in gone]
 
 
@@ -113,9 +108,6 @@ def records(journal: Path) -> set[bytes]:
 
 def unopened(program: Path, release: Path, folder: Path) -> list[str]:
     """Calls on files of the release that fail, and values that no correction can change but that differ."""
-    shutil.copytree(release / "scenarios", folder)
-    with tarfile.open(release / "results.tar.xz") as archive:
-        archive.extractall(folder)
     journal = folder / "killed.h5.journal/main.journal"
     finished = records(journal)
     failures = []
@@ -151,7 +143,10 @@ def main() -> int:
         calls = Path(scratch, "calls")
         for release, lines in offers(program, releases, calls):
             stored = Path(scratch, release.name)
-            failures += missing(program, release, calls, lines) + unopened(program, release, stored) + lost_attributes(release, stored, calls)
+            shutil.copytree(release / "scenarios", stored)
+            with tarfile.open(release / "results.tar.xz") as archive:
+                archive.extractall(stored)
+            failures += missing(program, release, calls, lines) + lost_attributes(release, stored, calls) + unopened(program, release, stored)
     for failure in failures:
         print(f"FAILED: {failure}")
     print(f"{len(releases)} releases, {len(failures)} failures")

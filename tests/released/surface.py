@@ -1,6 +1,7 @@
 """What a nines program offers, as lines such as "option run --seed" or "metric uptime.all". Each line is found by calling the program."""
 from __future__ import annotations
 
+import ast
 import csv
 import fnmatch
 import json
@@ -214,6 +215,27 @@ def call_lines(program: Path, folder: Path, calls: list[str]) -> set[str]:
         if "-o" in arguments and (out := folder / arguments[arguments.index("-o") + 1]).suffix == ".h5" and out.exists():
             lines |= {f"hdf5 {command} {name}" for name in hdf5_names(out)}
     return lines | {f"metric {name}" for name in units.keys() | metric_patterns(program, folder, units)}
+
+
+def python_lines(sources: Path) -> set[str]:
+    """What the Python package exports, with members and parameters: "python Run.tables", "python run(seed)"."""
+    nodes = [node for path in sources.glob("analysis/python/nines/*.py") for node in ast.parse(path.read_text()).body]
+    exported = next(ast.literal_eval(node.value) for node in nodes if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == "__all__")
+
+    def members(node: ast.ClassDef) -> list[ast.stmt]:
+        bases = [base for base in nodes if isinstance(base, ast.ClassDef) and base.name in map(ast.unparse, node.bases)]
+        return node.body + [member for base in bases for member in members(base)]
+
+    def names(node: ast.stmt) -> Iterator[str]:
+        if isinstance(node, ast.AnnAssign):
+            yield ast.unparse(node.target)
+        if isinstance(node, ast.FunctionDef):
+            yield node.name
+            yield from (f"{node.name}({one.arg})" for one in ast.walk(node.args) if isinstance(one, ast.arg) and one.arg != "self")
+        if isinstance(node, ast.ClassDef):
+            yield from (f"{node.name}.{name}" for member in members(node) for name in names(member) if not name.startswith("_"))
+
+    return {f"python {name}" for name in [*exported, *(name for node in nodes if getattr(node, "name", "") in exported for name in names(node))]}
 
 
 def calls_of(release: Path) -> list[str]:

@@ -314,7 +314,7 @@ class Files(Case):
                 if file.suffix in (".h5", ".json"):
                     with self.subTest(file), warnings.catch_warnings(action="ignore", category=nines.AlarmWarning):
                         result = nines.open(file)
-                        self.assertIs(type(result), kinds.get(file.stem, nines.Run))
+                        self.assertIs(type(result), kinds.get(file.stem.removeprefix("team-"), nines.Run))
                         self.assertGreater(len(result.to_dataframe()), 1)
                         self.assertIn(result.title, repr(result))
                         self.assertIn("<pre", result._repr_html_())
