@@ -137,9 +137,12 @@ std::string pod(const Arguments& arguments, const Words& command, const std::str
     out += "            - {labelSelector: {matchLabels: " + label + "}, topologyKey: kubernetes.io/hostname}\n";
   }
   out += "      restartPolicy: Never\n";
+  // These two contexts meet the level `restricted` of kubernetes.io/docs/concepts/security/pod-security-standards.
+  out += "      securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, seccompProfile: {type: RuntimeDefault}}\n";
   out += "      containers:\n";
   out += "        - name: nines\n";
   out += "          image: " + yaml(arguments.submit.image) + "\n";
+  out += "          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}\n";
   out += "          workingDir: /work\n";
   out += "          command: " + yaml(words) + "\n";
   out += variables;
@@ -179,10 +182,12 @@ std::string kubernetes_manifest(const Arguments& arguments) {
   out += "#   [ $state = Complete ] && kubectl patch job/" + name + "-merge --type=merge --patch '{\"spec\": {\"suspend\": false}}'\n";
   out += "#\n";
   out += "# If the state is Failed, 'kubectl logs -l nines/sweep=" + name + " --prefix --tail=-1' says why.\n";
-  out += "# Correct the cause, delete the job and apply this file again: finished work is kept.\n";
+  out += "# Correct the cause and replace both jobs, because the template of a job cannot change. Finished work is kept in the volume.\n";
+  out += "#\n";
+  out += "#   kubectl delete job/" + name + " job/" + name + "-merge && kubectl apply -f THIS\n";
   out += "#\n";
   out += "# Needs Kubernetes 1.33, in which backoffLimitPerIndex and the action FailIndex are stable. All pods mount the volume as /work.\n";
-  out += "# It must contain all files of the sweep, and the scenario unless it is built into nines.\n";
+  out += "# It must contain all files of the sweep, and the scenario unless it is built into nines. The user 65532 must be able to write to it.\n";
   out += volume_claim(arguments);
   out += "---\n";
   out += "apiVersion: batch/v1\n";

@@ -170,6 +170,11 @@ says err "cluster.replication=3, cluster.brokers=1"
 expect 3 "one selected point of it" "$NINES" submit pair.yaml -o x.h5 --shards 2 --engine slurm --only 11999
 echo 'where: cluster.replication <= cluster.brokers' >>pair.yaml
 expect 0 "invalid points that are excluded" "$NINES" submit pair.yaml -o x.h5 --shards 2 --engine slurm
+expect 0 "a manifest" "$NINES" submit pair.yaml -o x.h5 --shards 2 --engine kubernetes --image i --only 0
+says out "kubectl delete job/nines-x job/nines-x-merge && kubectl apply"
+for rule in "runAsNonRoot: true" "seccompProfile: {type: RuntimeDefault}" "allowPrivilegeEscalation: false" "capabilities: {drop: [ALL]}"; do
+  [ "$(grep -cF "$rule" out)" = 2 ] || fail "Pod Security's level 'restricted' needs '$rule' in both jobs"
+done
 expect 2 "nobody to submit to" "$NINES" submit "$@"
 one_error
 expect 2 "no number of shards" "$NINES" submit "it's big.yaml" -o x.h5 --engine slurm
