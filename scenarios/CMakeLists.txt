@@ -78,7 +78,7 @@ if(NINES_MPI)
   find_package(Boost 1.74 REQUIRED COMPONENTS mpi)
   nines_with_mpi(nines)
 elseif(NINES_TESTS AND NOT NINES_SANITIZE AND NOT NINES_FUZZ)
-  # Without NINES_MPI, the program `nines` is not linked with MPI. The tests of MPI use a second program, build/test/mpi/nines.
+  # Without NINES_MPI, the program `nines` is not linked with MPI. The tests of MPI use a second program, build/release/mpi/nines.
   find_package(MPI QUIET COMPONENTS CXX)
   find_package(Boost 1.74 QUIET OPTIONAL_COMPONENTS mpi)
   if(TARGET MPI::MPI_CXX AND TARGET Boost::mpi)

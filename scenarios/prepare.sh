@@ -3,9 +3,9 @@
 
 say() { printf '%s\n' "$*" >&2; }
 
-# packages_for demo|test|ci|all: names of the list, one a line.
+# packages_for demo|test|extra|all: names of the list, one a line.
 packages_for() {
-  awk -v want="$1" 'BEGIN { rank["demo"] = 1; rank["test"] = 2; rank["ci"] = 3; rank["all"] = 4 }
+  awk -v want="$1" 'BEGIN { rank["demo"] = 1; rank["test"] = 2; rank["extra"] = 3; rank["all"] = 4 }
                     /^[^#]/ && NF >= 2 && rank[$2] <= rank[want] { print $1 }' scenarios/packages.txt
 }
 
@@ -82,7 +82,7 @@ explain_missing() {
   say "Without root, use a conda environment: see scenarios/guide/install.md"
 }
 
-# install_packages demo|test|ci|all: installs what is missing, as root or through sudo, and leaves the packages that are still missing in $missing.
+# install_packages demo|test|extra|all: installs what is missing, as root or through sudo, and leaves the packages that are still missing in $missing.
 # The demo installs nothing if CMake finds the libraries. The tests go on without packages that cannot be installed, if they can be built.
 install_packages() {
   missing=$(missing_packages "$1")

@@ -6,7 +6,6 @@ include(GoogleTest)
 
 set(NINES_FUZZ_SECONDS 60 CACHE STRING "How long each libFuzzer target runs as a test")
 option(NINES_LONG_TESTS "Tests that are too long for every run: clang-tidy, benchmarks" OFF)
-option(NINES_UNITS "Build the unit tests in a tree without sanitizers too" ON)
 
 # In a build with sanitizers, the name of every test begins with theirs, so that one test run can cover several builds:
 # "thread.Run.MergesInIndexOrder".
@@ -17,6 +16,14 @@ endif()
 
 find_package(GTest REQUIRED)
 add_custom_target(tests)
+
+# What `sh tests/run.sh` builds without options: all but the programs that extra.txt names.
+add_custom_target(tests_usual)
+add_dependencies(tests_usual nines)
+if(TARGET nines_mpi)
+  add_dependencies(tests_usual nines_mpi)
+endif()
+file(STRINGS extra.txt extra_programs REGEX "^tests_")
 
 # The time limit of a test, in seconds.
 set(properties TIMEOUT 1200)
@@ -41,6 +48,9 @@ function(nines_test_program name files)
   endif()
   gtest_discover_tests(${name} TEST_PREFIX "${prefix}" DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60 PROPERTIES ${properties})
   add_dependencies(tests ${name})
+  if(NOT name IN_LIST extra_programs)
+    add_dependencies(tests_usual ${name})
+  endif()
 endfunction()
 
 # nines_tests(models tests_support) builds all *.cpp below tests/models into `tests_models`.
@@ -78,12 +88,10 @@ if(NINES_SANITIZE STREQUAL "thread")
   target_sources(tests_threads PRIVATE ${threads})
   return()
 endif()
-if(NINES_SANITIZE OR NINES_UNITS)
-  nines_tests(sim sim_kernel)
-  nines_tests(models tests_support models_cost)
-  nines_tests(analysis analysis_choose analysis_load analysis_rare analysis_why analysis_report analysis_export tests_support)
-  nines_tests(scenarios tests_support scenarios_cli scenarios_api)
-endif()
+nines_tests(sim sim_kernel)
+nines_tests(models tests_support models_cost)
+nines_tests(analysis analysis_choose analysis_load analysis_rare analysis_why analysis_report analysis_export tests_support)
+nines_tests(scenarios tests_support scenarios_cli scenarios_api)
 if(NINES_FUZZ)
   add_subdirectory(fuzz)
 endif()

@@ -7,6 +7,7 @@ should not read the catalogues anew. It ends with the slowest tests, the tests t
 import argparse
 import collections.abc
 import dataclasses
+import fnmatch
 import json
 import os
 import pathlib
@@ -92,6 +93,13 @@ def files_of_cases(programs: set[str], scratch: pathlib.Path) -> dict[tuple[str,
             for case in suite["testsuite"]:
                 found[program, f"{suite['name']}.{case['name']}"] = case["file"]
     return found
+
+
+def part_of(tests: list[Test], part: str) -> list[Test]:
+    """The tests that extra.txt names, the usual ones, or all."""
+    lines = pathlib.Path(__file__).with_name("extra.txt").read_text().splitlines()
+    extra = re.compile("|".join(fnmatch.translate(line) for line in lines if line and not line.startswith("#")))
+    return [test for test in tests if part in ("all", "extra" if extra.match(test.name) or extra.match(os.path.basename(test.command[0])) else "usual")]
 
 
 def make_jobs(tests: list[Test]) -> list[Job]:
@@ -242,6 +250,7 @@ def main() -> int:
     arguments = argparse.ArgumentParser(prog="tests/run.sh", description="Runs tests that are built.")
     arguments.add_argument("trees", nargs="+", help="build folders")
     arguments.add_argument("--below", action="append", default=[], metavar="FOLDER", help="only tests of this folder, such as models/raft")
+    arguments.add_argument("--part", choices=("usual", "extra", "all"), default="all", help="see tests/extra.txt; a folder or -R chooses among all")
     arguments.add_argument("-R", "--tests-regex", default="", help="only tests whose name matches")
     arguments.add_argument("-E", "--exclude-regex", help="no tests whose name matches")
     arguments.add_argument("-j", "--parallel", type=int, default=len(os.sched_getaffinity(0)), help="how many processes at a time")
@@ -256,11 +265,13 @@ def main() -> int:
     shutil.rmtree(results, ignore_errors=True)
     results.mkdir(parents=True)
     wanted, unwanted = re.compile(options.tests_regex), options.exclude_regex and re.compile(options.exclude_regex)
-    tests = [test for tree in options.trees for test in read_tests(tree, bool(options.below))]
+    tests = [test for tree in options.trees for test in read_tests(tree, bool(options.below) or options.part == "usual")]
     tests = [test for test in tests if wanted.search(test.name) and not (unwanted and unwanted.search(test.name))]
     if options.below:
         cases = files_of_cases({test.command[0] for test in tests if test.case}, results)
         tests = [test for test in tests if lies_below(test, options.below, cases)]
+    elif not options.tests_regex:
+        tests = part_of(tests, options.part)
     if options.show_only:
         print(*(test.name for test in tests), f"{len(tests)} tests", sep="\n")
         return 0

@@ -1,36 +1,42 @@
 #!/bin/sh
-# The second command of the README: installs what is missing, builds with warnings as errors and runs the tests. The last line counts them.
-#   sh tests/run.sh                  what every change must pass
-#   sh tests/run.sh --all            also what takes long; tests/README.md lists it
-#   sh tests/run.sh models/raft      after a change: only the tests of these folders, units under the address sanitizer
-# It installs packages as root or through sudo, and no daemon without --all. With NINES_NO_INSTALL=1 it installs nothing.
+# The second command of the README: installs what is missing, adds the tests to the build of scenarios/demo.sh and runs them. The last line counts them.
+#   sh tests/run.sh                  the unit, reference, recorded and command-line tests
+#   sh tests/run.sh --extra          the rest of what every change must pass: tests/extra.txt lists it
+#   sh tests/run.sh --all            both, and what takes hours; tests/README.md lists it
+#   sh tests/run.sh models/raft      after a change: only the tests of these folders; after --extra, also under the address sanitizer
+# It installs packages as root or through sudo, and daemons only with --extra or --all. With NINES_NO_INSTALL=1 it installs nothing.
 # Options choose tests, for example -R Election; the whole list: sh tests/run.sh --help
 set -eu
 cd "$(dirname "$0")/.."
 . scenarios/prepare.sh
 
-long=OFF fuzz_seconds=20 packages=test
-if [ "${1:-}" = --all ]; then
-  long=ON fuzz_seconds=1800 packages=all
-  export NINES_SEEDS="${NINES_SEEDS:-20000}"   # Random worlds of each seeded test.
-  export NINES_WHOLE_SAMPLES=1
-  shift
-fi
-case " $* " in
-  *" --help "* | *" -h "*) exec python3 tests/run.py --help ;;
+level=test long=OFF fuzz_seconds=20
+case ${1:-} in
+  --extra) level=extra; shift ;;
+  --all)
+    level=all long=ON fuzz_seconds=1800
+    export NINES_SEEDS="${NINES_SEEDS:-20000}"   # Random worlds of each seeded test.
+    export NINES_WHOLE_SAMPLES=1
+    shift ;;
 esac
+case " $* " in
+  *" --help "* | *" -h "*) sed -n '3,6s/^# *//p' tests/run.sh; exec python3 tests/run.py --help ;;
+esac
+# Making warnings errors compiles the product again, so the plain command leaves that setting of the build as it is.
+[ $level = test ] || NINES_WERROR=${NINES_WERROR:-ON}
 
-install_packages $packages
+install_packages $level
 has python3 || { say "The tests need python3, which is not installed."; exit 1; }
 
 trees=
-# add PRESET [cmake options]: builds a tree, whose tests are run.
+# add TREE PRESET [cmake options]: builds a tree, whose tests are run.
 add() {
+  trees="$trees build/$1"
+  shift
   if ! build "$@"; then
     say "0 passed, 1 failed: the build of $1"
     exit 1
   fi
-  trees="$trees build/$1"
 }
 
 folders=
@@ -48,35 +54,33 @@ for folder in $folders; do
     *) others="$others tests" ;;
   esac
   [ -z "$(find "tests/$folder" -name '*_test.sh' -o -name '*_test.py')" ] || others="$others nines"
+  [ -z "$(find "tests/$folder" -name '*_figures_test.cpp')" ] || others="$others tests_figures"
   set -- --below "$folder" "$@"
 done
+
+targets=$units$others
+case "$level $*" in
+  *" -R"* | *" --tests-regex"* | *" --below "*) ;;
+  test*) targets=tests_usual ;;
+esac
+add release test -DNINES_LONG_TESTS=$long ${NINES_WERROR:+-DNINES_WERROR=$NINES_WERROR}
+[ $level != test ] || exec python3 tests/run.py $trees --part usual "$@"
 
 # links COMPILER SANITIZERS: whether the compiler has these sanitizers. It is asked only if packages are missing.
 links() {
   [ -z "$missing" ] || echo 'int main() {}' | $1 -fsanitize="$2" -x c++ - -o build/sanitized >/dev/null 2>&1
 }
 
-plain_units=$long with_asan=yes with_tsan=yes
+targets=$units
 if ! links clang++ address,undefined; then
-  set -- --not-built build.asan "clang or its sanitizers are missing, so the unit tests ran without them" "$@"
-  plain_units=ON with_asan= others="$others$units"
+  set -- --not-built build.asan "clang or its sanitizers are missing" "$@"
+elif [ -z "$folders" ] || [ -n "$units" ]; then
+  add asan asan -DNINES_LONG_TESTS=$long -DNINES_FUZZ_SECONDS=$fuzz_seconds
 fi
-if [ -z "$folders" ] && ! links "${CXX:-c++}" thread; then
+if ! links "${CXX:-c++}" thread; then
   set -- --not-built build.tsan "the compiler has no thread sanitizer" "$@"
-  with_tsan=
+elif [ -z "$folders" ]; then
+  add tsan tsan -DNINES_LONG_TESTS=$long
 fi
 
-if [ -z "$folders" ] || [ -n "$others" ]; then
-  targets=$others
-  add test -DNINES_LONG_TESTS=$long -DNINES_UNITS=$plain_units
-fi
-if [ -n "$with_asan" ] && { [ -z "$folders" ] || [ -n "$units" ]; }; then
-  targets=$units
-  add asan -DNINES_LONG_TESTS=$long -DNINES_FUZZ_SECONDS=$fuzz_seconds
-fi
-if [ -n "$with_tsan" ] && [ -z "$folders" ]; then
-  targets=
-  add tsan -DNINES_LONG_TESTS=$long
-fi
-
-exec python3 tests/run.py $trees "$@"
+exec python3 tests/run.py $trees --part $level "$@"

@@ -93,6 +93,13 @@ class Runner(unittest.TestCase):
         self.assertIn("must not be skipped here: another version", said)
         self.assertEqual(said.splitlines()[-1], "0 passed, 1 failed, 1 skipped")
 
+    def test_each_test_is_in_one_part_and_a_name_finds_it_in_both(self) -> None:
+        self.case("Suite.Good")
+        self.script("browser.film", "true")
+        self.assertEqual(self.run_all("--part", "usual", "-N", status=0), "Suite.Good\n1 tests\n")
+        self.assertEqual(self.run_all("--part", "extra", "-N", status=0), "browser.film\n1 tests\n")
+        self.assertEqual(self.run_all("--part", "usual", "-R", "film", "-N", status=0), "browser.film\n1 tests\n")
+
     def test_tests_are_chosen_by_name_and_by_folder(self) -> None:
         self.case("Suite.Good")
         self.case("Suite.Other")

@@ -1,4 +1,4 @@
-# Writes the manual pages to OUT/man and the shell completions to OUT/completions: cmake -D NINES=build/test/nines -D OUT=folder -P documents.cmake
+# Writes the manual pages to OUT/man and the shell completions to OUT/completions: cmake -D NINES=build/release/nines -D OUT=folder -P documents.cmake
 function(print file)
   execute_process(COMMAND ${NINES} ${ARGN} OUTPUT_FILE ${file} RESULT_VARIABLE code)
   if(code)

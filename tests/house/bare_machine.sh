@@ -73,10 +73,10 @@ in_machine() {
 }
 
 status=0
-# check USER COMMAND
+# check USER COMMAND: also prints the user and system time of the command with all its processes.
 check() {
   say "$1: $2"
-  in_machine "$1" "$2" || { status=1; say "FAILED"; }
+  in_machine "$1" "trap 'echo CPU time of the shell, then of the command:; times' EXIT; $2" || { status=1; say "FAILED"; }
 }
 
 # install LEVEL: installs the packages of a command, without the command.
@@ -95,7 +95,7 @@ if [ $what != test ]; then
   if [ $what = configure ]; then configure release package; else check $user "sh scenarios/demo.sh"; fi
 fi
 if [ $what != demo ]; then
-  if [ $user != root ] || [ $what = configure ]; then install test; fi
+  if [ $what = configure ]; then install extra; elif [ $user != root ]; then install test; fi
   hand_over
   if [ $what = configure ]; then configure mpi test dev asan tsan tidy; else check $user "sh tests/run.sh"; fi
 fi

@@ -8,7 +8,7 @@ import tempfile
 import unittest
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
-TOOLS = "sh bash awk sed tr grep head tail cat cp mkdir rm dirname date nproc env find cmp timeout flock true".split()
+TOOLS = "sh bash awk sed tr grep head tail cat cp mkdir rm dirname date nproc env find cmp timeout flock true tee".split()
 SCRIPTS = ("scenarios/prepare.sh", "scenarios/demo.sh", "scenarios/packages.txt", "tests/run.sh", ".ci/run", "tests/house/linter.sh",
            "tests/browser/prepare.sh", "tests/browser/package.json", "tests/browser/package-lock.json")
 LINES = [line.split() for line in (SOURCE / "scenarios/packages.txt").read_text().splitlines() if not line.startswith("#")]
@@ -107,21 +107,34 @@ class Installing(Machine):
         (self.home / "bin/apt-get").unlink()
         self.assertRegex(self.call("sh scenarios/demo.sh", status=1), r"no apt-get.*\n.* libboost-dev ")
 
-    def test_only_ci_and_all_install_slurm(self) -> None:
+    def test_the_plain_command_adds_the_tests_to_the_build_of_the_demo(self) -> None:
         self.mock("id", "echo 0")
-        for command, expected in (("sh tests/run.sh", False), ("sh tests/run.sh --all", True), ("bash .ci/run", True)):
+        self.call("sh tests/run.sh")
+        self.assertIn("libgtest-dev", self.installed)
+        self.assertNotRegex(" ".join(self.installed), "slurm|munge|clang|chromium|mypy|ccache")
+        self.assertEqual(re.findall("cmake --preset (.*)", self.calls), ["test -DNINES_LONG_TESTS=OFF"])
+        self.assertIn("tests/run.py build/release --part usual", self.calls)
+
+    def test_the_options_and_ci_add_sanitizers_linters_and_slurm(self) -> None:
+        self.mock("id", "echo 0")
+        for command, part in (("sh tests/run.sh --extra", "extra"), ("sh tests/run.sh --all", "all"), ("bash .ci/run", "extra")):
             self.install()
             self.call(command)
-            self.assertLessEqual({"libgtest-dev", "dbus-x11"}, self.installed)
-            self.assertEqual(any(re.search("slurm|munge", name) for name in self.installed), expected, command)
-            self.assertIn("tests/run.py build/test build/asan build/tsan", self.calls)
+            self.assertLessEqual({"libgtest-dev", "dbus-x11", "slurm-wlm", "clang-tidy"}, self.installed)
+            self.assertIn(f"tests/run.py build/release build/asan build/tsan --part {part}", self.calls)
+            self.assertNotRegex(self.calls, "cmake --preset test (?!.*-DNINES_WERROR=ON)")
         self.assertRegex("house.lint", re.search("--must-run (.*)", self.calls)[1])
 
-    def test_without_clang_the_unit_tests_run_in_the_plain_build(self) -> None:
+    def test_ci_counts_both_commands_and_fails_with_either(self) -> None:
+        self.mock("id", "echo 0")
+        for part in ("usual", "extra"):
+            self.mock("python3", f'case "$*" in *{part}*) echo 3 passed, 1 failed; exit 1 ;; esac; echo 4 passed, 0 failed, 2 skipped')
+            self.assertEqual(self.call("bash .ci/run", status=1).splitlines()[-1], "7 passed, 1 failed, 2 skipped")
+
+    def test_without_clang_the_address_sanitizer_is_skipped(self) -> None:
         self.has_libraries()
-        self.assertIn("Tests are skipped if", self.call("sh tests/run.sh"))
-        self.assertRegex(self.calls, "cmake --preset test .*-DNINES_UNITS=ON")
-        self.assertIn("tests/run.py build/test build/tsan --not-built build.asan ", self.calls)
+        self.assertIn("Tests are skipped if", self.call("sh tests/run.sh --extra"))
+        self.assertIn("tests/run.py build/release build/tsan --part extra --not-built build.asan ", self.calls)
 
 
 class Skipping(Machine):

@@ -21,7 +21,7 @@ import sys
 from typing import Iterable, NamedTuple, NoReturn
 
 SOURCE = pathlib.Path(os.environ.get("NINES_SOURCE_DIR") or pathlib.Path(__file__).parents[2]).resolve()
-BINARY = pathlib.Path(os.environ.get("NINES_BINARY_DIR") or SOURCE / "build/test").resolve()
+BINARY = pathlib.Path(os.environ.get("NINES_BINARY_DIR") or SOURCE / "build/release").resolve()
 WORK = BINARY / "lint"
 JOBS = len(os.sched_getaffinity(0))
 BATCH = 12  # Most of the time goes into headers, so files share them; more files need more memory.

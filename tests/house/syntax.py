@@ -1,6 +1,6 @@
 """Checks the syntax of all files of a configured build tree, with its compiler and its options. It builds nothing.
 
-  python3 tests/house/syntax.py build/test [-j 1] [PATTERN]
+  python3 tests/house/syntax.py build/release [-j 1] [PATTERN]
 
 With a pattern it checks only the files and batches whose path matches. Generated files are left out until the tree is built.
 """

@@ -21,7 +21,7 @@ def main() -> None:
     sys.path.insert(0, str(ROOT))
     from tests.real.harness.compare import compare
 
-    comparison = compare(os.environ.get("NINES", str(ROOT / "build/test/nines")), RECORDED)
+    comparison = compare(os.environ.get("NINES", str(ROOT / "build/release/nines")), RECORDED)
     print(comparison.tables)
     page = (RECORDED / "README.md").read_text()
     page = page[:page.index(MARKS[0]) + len(MARKS[0])] + comparison.tables + page[page.index(MARKS[1]):]

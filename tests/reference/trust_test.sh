@@ -5,4 +5,4 @@ set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 command -v python3 >/dev/null || { echo "skipped: no python3"; exit 77; }
 [ "${NINES_REGENERATE:-}" != 1 ] || set -- --write
-exec python3 "$here/trust.py" "$here/../.." "${NINES_BINARY_DIR:-$here/../../build/test}" "$@"
+exec python3 "$here/trust.py" "$here/../.." "${NINES_BINARY_DIR:-$here/../../build/release}" "$@"

@@ -24,10 +24,10 @@ done
 [ -c /dev/net/tun ] || { echo "skipped: no /dev/net/tun"; exit 77; }
 
 cd "$root"
-[ -f build/test/build.ninja ] || cmake --preset test
-cmake --build build/test --target real_links etcd_writer etcd_simulated
-programs=$root/build/test/tests/real
-out=$root/build/test/real-etcd
+cmake --preset test
+cmake --build build/release --target real_links etcd_writer etcd_simulated
+programs=$root/build/release/tests/real
+out=$root/build/release/real-etcd
 rm -rf "$out"
 mkdir -p "$out/real" "$out/simulated"
 etcd --version | head -n 1

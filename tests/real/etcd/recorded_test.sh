@@ -3,7 +3,7 @@
 # To write them anew: recorded_test.sh --write
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
-binaries=${NINES_BINARY_DIR:-$here/../../../build/test}
+binaries=${NINES_BINARY_DIR:-$here/../../../build/release}
 command -v python3 >/dev/null || { echo "skipped: no python3"; exit 77; }
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT

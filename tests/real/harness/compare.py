@@ -140,7 +140,7 @@ def compare(nines: str, folder: pathlib.Path, replications: int = REPLICATIONS) 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python3 -m tests.real.harness.compare", description=__doc__)
     parser.add_argument("folder", type=pathlib.Path)
-    parser.add_argument("--nines", default="build/test/nines")
+    parser.add_argument("--nines", default="build/release/nines")
     parser.add_argument("--replications", type=int, default=REPLICATIONS)
     parser.add_argument("--picture", type=pathlib.Path, help="write the histories to this SVG file")
     arguments = parser.parse_args()

@@ -107,8 +107,8 @@ def main() -> None:
     parser.add_argument("--minutes", type=float, default=45, help="the length of the schedule (default: 45)")
     parser.add_argument("--out", default=".", help="the folder for the recording")
     parser.add_argument("--logs", help="a folder for the servers' logs")
-    parser.add_argument("--nines", default="build/test/nines")
-    parser.add_argument("--links", default="build/test/tests/real/harness/real_links")
+    parser.add_argument("--nines", default="build/release/nines")
+    parser.add_argument("--links", default="build/release/tests/real/harness/real_links")
     arguments = parser.parse_args()
     product = PRODUCTS[arguments.product]
     if not 1 <= arguments.minutes <= 120 or (arguments.trials is not None and arguments.trials < 1):
