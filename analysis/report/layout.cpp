@@ -89,8 +89,8 @@ void add_headline(Chapter& chapter, const Metric* nines, const Metric* all, cons
 
 void add_share(Chapter& chapter, const Metric& metric, std::string_view name, std::vector<std::string>& unseen) {
   const std::string mode(name.substr(std::string_view(named::downtime_share).size()));
-  if (!metric.value) {
-    unseen.push_back(mode);
+  if (metric.value.value_or(0) <= 0) {
+    if (has_figure(metric)) unseen.push_back(mode);
     return;
   }
   const Cells shown = cells(metric);

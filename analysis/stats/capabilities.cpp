@@ -1,9 +1,11 @@
 #include "analysis/stats/capabilities.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <span>
 
 #include "analysis/stats/interval.hpp"
+#include "analysis/stats/legend.hpp"
 #include "analysis/stats/replication.hpp"
 #include "analysis/stats/text.hpp"
 
@@ -96,6 +98,22 @@ void CapabilitySums::read(ByteReader& in) {
   }
 }
 
+void CapabilitySums::describe(Legend& legend) const {
+  legend.causes = causes_;
+  for (const One& one : all_) legend.capabilities.push_back({one.name, one.cluster});
+}
+
+void CapabilitySums::read(ByteReader& in, const Legend& legend) {
+  causes_ = legend.causes;
+  all_.resize(legend.capabilities.size(), all_.empty() ? One{} : all_.front());
+  for (std::size_t c = 0; c < all_.size(); ++c) {
+    all_[c].name = legend.capabilities[c].name;
+    all_[c].cluster = legend.capabilities[c].cluster;
+    all_[c].by_cause.resize(causes_.size());
+  }
+  read(in);
+}
+
 void CapabilitySums::put_into(Metrics& out, std::optional<std::uint32_t> cluster, double exposure_s) const {
   const auto up = [](std::optional<double> share) { return share ? std::optional(uptime_of(*share)) : std::nullopt; };
   for (const One& one : all_) {
@@ -103,18 +121,18 @@ void CapabilitySums::put_into(Metrics& out, std::optional<std::uint32_t> cluster
     Estimate down = one.down.durations(exposure_s, longest_s_, "outages", longest_words_);
     if (down.high) down.high = std::min(*down.high, 1.0);
     const WeightedSum all = one.down.seen();
-    std::vector<std::size_t> seen;
-    for (std::size_t m = 0; m < causes_.size(); ++m)
-      if (one.by_cause[m].events() > 0) seen.push_back(m);
+    std::vector<std::size_t> order(causes_.size());
+    std::iota(order.begin(), order.end(), 0);
     const auto sum = [&](std::size_t m) { return one.by_cause[m].total().sum; };
-    std::stable_sort(seen.begin(), seen.end(), [&](std::size_t a, std::size_t b) { return sum(a) > sum(b); });
+    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return sum(a) > sum(b); });
     std::vector<Cause> causes;
-    for (const std::size_t m : seen) causes.push_back({causes_[m], all.sum > 0 ? sum(m) / all.sum : 0});
+    for (const std::size_t m : order)
+      if (one.by_cause[m].events() > 0) causes.push_back({causes_[m], all.sum > 0 ? sum(m) / all.sum : 0});
     out.push_back({.name = one.name + ".uptime", .value = up(down.value), .low = up(down.high), .high = up(down.low), .unit = "1", .method = down.method});
     out.back().detail = three_of(causes);
-    for (const std::size_t m : seen)
+    for (const std::size_t m : order)
       out.push_back({.name = one.name + ".share." + causes_[m],
-                     .value = all.sum > 0 ? sum(m) / all.sum : 0,
+                     .value = one.by_cause[m].events() > 0 ? std::optional(all.sum > 0 ? sum(m) / all.sum : 0) : std::nullopt,
                      .low = {},
                      .high = {},
                      .unit = "1",

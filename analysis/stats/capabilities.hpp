@@ -28,6 +28,8 @@ std::string three_of(const std::vector<Cause>& causes);  // "zone-outage 46 %, n
 // Precedes them in the methods of results that have no Metric::detail.
 inline constexpr std::string_view most_by = "; most by ";
 
+struct Legend;
+
 class CapabilitySums {
  public:
   explicit CapabilitySums(const world::Options& options);
@@ -37,10 +39,12 @@ class CapabilitySums {
   void merge(const CapabilitySums& later);
   void write(ByteWriter& out) const;
   void read(ByteReader& in);
+  void describe(Legend& legend) const;
+  void read(ByteReader& in, const Legend& legend);  // Takes the capabilities and causes of the legend: see Summary::read().
   bool empty() const { return all_.empty(); }
 
-  // "capability.NAME.uptime", and "capability.NAME.share.CAUSE" of what was seen to begin its outages, the largest first; names begin with the cluster's
-  // where there are several.
+  // Adds "capability.NAME.uptime", and "capability.NAME.share.CAUSE" for every cause, the largest first. With several clusters, names begin with
+  // the cluster's.
   // Those of one cluster, or of none: of the management cluster.
   void put_into(Metrics& out, std::optional<std::uint32_t> cluster, double exposure_s) const;
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace nines::workload {
@@ -79,6 +80,12 @@ struct Metric {
   }
   bool operator==(const Metric&) const = default;
 };
+
+// Which metrics a result has follows from its scenario and method. A metric of which a run saw nothing stays, with the reason as its method.
+inline Metric without_figure(std::string name, std::string unit, std::string why) {
+  return {.name = std::move(name), .value = {}, .low = {}, .high = {}, .unit = std::move(unit), .method = std::move(why)};
+}
+inline bool has_figure(const Metric& metric) { return metric.value || metric.low || metric.high; }
 
 using Metrics = std::vector<Metric>;
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "analysis/stats/legend.hpp"
 #include "analysis/stats/quantile.hpp"
 #include "analysis/stats/text.hpp"
 #include "models/world/impact.hpp"
@@ -14,12 +15,10 @@ ProcedureSums::ProcedureSums(const world::Options& options, const Layout& layout
     cluster.may_lose = layout.may_lose_data || removal_may_lose(options, failover.cluster);
     cluster.is_loaded = options.clusters[failover.cluster].load.appends_per_second > 0;
     cluster.by_mode.resize(modes_.size());
-    cluster.is_expected.resize(modes_.size());
-    cluster.is_incidental.resize(modes_.size());
     const world::Impacts impacts(options, failover.cluster);
-    for (std::size_t m = 0; m < options.modes.size(); ++m) {
-      cluster.is_expected[layout.mode_of_index[m]] = options.modes[m].scope == failure::Scope::region;
-      cluster.is_incidental[layout.mode_of_index[m]] = !impacts.causes_failovers(options.modes[m]);
+    for (const failure::Mode& mode : options.modes) {
+      if (mode.scope == failure::Scope::region) cluster.regional.insert(mode.name);
+      if (!impacts.causes_failovers(mode)) cluster.incidental.insert(mode.name);
     }
   }
   for (const world::BackupRestore& restore : options.restores) {
@@ -93,6 +92,18 @@ void ProcedureSums::read(ByteReader& in) {
   }
 }
 
+void ProcedureSums::describe(Legend& legend) const {
+  for (std::uint32_t c = 0; c < clusters_.size(); ++c)
+    if (!clusters_[c].by_mode.empty()) legend.failing_over.push_back(c);
+}
+
+void ProcedureSums::read(ByteReader& in, const Legend& legend) {
+  modes_ = legend.modes;
+  for (std::uint32_t c = 0; c < clusters_.size(); ++c)
+    clusters_[c].by_mode.resize(std::count(legend.failing_over.begin(), legend.failing_over.end(), c) > 0 ? modes_.size() : 0);
+  read(in);
+}
+
 // What is lost follows from when backups are taken: the loss of data comes at any moment between two of them.
 void ProcedureSums::put_restorations_into(Metrics& out, std::size_t cluster, const std::string& at) const {
   const Cluster& from = clusters_[cluster];
@@ -122,9 +133,13 @@ void ProcedureSums::put_into(Metrics& out, std::size_t cluster, const std::strin
   };
   for (std::size_t m = 0; m < from.by_mode.size(); ++m) {
     const One& one = from.by_mode[m];
-    if (one.recovery.events() == 0 && !from.is_expected[m]) continue;
     const std::size_t first = out.size();
     const std::string rto = at + "rto." + modes_[m];
+    if (one.recovery.events() == 0 && !from.regional.contains(modes_[m])) {
+      for (const std::string& name : {rto, rto + ".p95", rto + ".failback", at + "rpo." + modes_[m]})
+        out.push_back(without_figure(name, "s", "no failover after such a fault was seen"));
+      continue;
+    }
     mean(rto, one.recovery, "lost regions");
     const Sketch::Ranked ranked = one.recoveries.ranked();
     out.push_back(quantile(
@@ -152,7 +167,7 @@ void ProcedureSums::put_into(Metrics& out, std::size_t cluster, const std::strin
       rpo.method = estimate.method + "; " + grouped(one.with_loss) + " lost something, " + human_time(seconds(one.most_lost), 2) + " at most";
     }
     out.push_back(rpo);
-    for (std::size_t i = first; i < out.size() && from.is_incidental[m]; ++i) out[i].method += "; only faults that grew or met others";
+    for (std::size_t i = first; i < out.size() && from.incidental.contains(modes_[m]); ++i) out[i].method += "; only faults that grew or met others";
   }
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,8 @@
 
 namespace nines::analysis {
 
+struct Legend;
+
 class ProcedureSums {
  public:
   // `layout`: of the same options; it must outlive this one's construction only.
@@ -25,6 +28,8 @@ class ProcedureSums {
   void merge(const ProcedureSums& later);
   void write(ByteWriter& out) const;
   void read(ByteReader& in);
+  void describe(Legend& legend) const;
+  void read(ByteReader& in, const Legend& legend);  // Takes the failure modes of the legend: see Summary::read().
 
   // Of the cluster, by the fault that took the region: "rto.FAULT" and "rto.FAULT.p95", from the loss of the quorums until every partition could be
   // written again, whoever brought that about; "rto.FAULT.failback", from the region's return until every replica was back; "rpo.FAULT", how much of
@@ -43,9 +48,9 @@ class ProcedureSums {
   };
   struct Cluster {
     bool may_lose = false, is_loaded = false;
-    std::vector<One> by_mode;         // By the layout's modes; empty where nobody operates the cluster.
-    std::vector<bool> is_expected;    // Such a fault takes regions: it is told of although it was never seen.
-    std::vector<bool> is_incidental;  // Such a fault causes a failover only if it grows or coincides with another one.
+    std::vector<One> by_mode;          // By the layout's modes; empty where nobody operates the cluster.
+    std::set<std::string> regional;    // The failure modes that hit whole regions.
+    std::set<std::string> incidental;  // Those that cause a failover only if they grow or coincide with another fault.
     bool is_backed_up = false;
     Duration every{0}, takes{0};  // Backups.
     Sketch restorations;

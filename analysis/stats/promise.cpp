@@ -36,4 +36,9 @@ void put_promise(const std::string& cluster, const CompoundPoisson& months, cons
       {.name = cluster + named::uptime_promise_missed, .value = missed.value, .low = missed.low, .high = missed.high, .unit = "1", .method = missed.method});
 }
 
+Metrics no_promise(const std::string& cluster) {
+  const char* why = "no outage was seen, or no usual level is kept";
+  return {without_figure(cluster + named::uptime_promise, "1", why), without_figure(cluster + named::uptime_promise_missed, "1", why)};
+}
+
 }  // namespace nines::analysis

@@ -17,5 +17,6 @@ inline constexpr double usual_levels[] = {0.9, 0.95, 0.99, 0.995, 0.999, 0.9995,
 // uptime.promise and uptime.promise_missed: the highest usual level that is not above the average availability and that 95 of 100 months keep, and how
 // many months miss it. `months`: the downtime of a month. Nothing where not even the lowest level is kept, or no outage was seen.
 void put_promise(const std::string& cluster, const CompoundPoisson& months, const std::optional<double>& uptime, Metrics& out);
+Metrics no_promise(const std::string& cluster);  // Both metrics without figures, for those cases.
 
 }  // namespace nines::analysis

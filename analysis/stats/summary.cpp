@@ -64,6 +64,7 @@ Summary::Summary(const world::Options& options, const std::vector<double>& level
       clusters_(options.clusters.size()),
       capabilities_(options),
       procedures_(options, reducer_.layout()),
+      modes_(reducer_.layout().modes),
       scripted_(!options.script.empty()) {
   const Layout& layout = reducer_.layout();
   const RepairTimes& repairs = reducer_.repairs();
@@ -83,7 +84,7 @@ Summary::Summary(const world::Options& options, const std::vector<double>& level
     for (const Duration period : {month, year}) cluster.budgets.emplace_back(period, c < levels.size() ? levels[c] : usual_level);
     if (!scripted_) continue;
     for (ErrorBudget& budget : cluster.budgets) budget.set_scheduled();
-    for (EventSum Cluster::*sum : event_sums) (cluster.*sum).set_scheduled();
+    for (const auto& [name, sum] : event_sums) (cluster.*sum).set_scheduled();
     for (Client& client : cluster.clients) client.down.set_scheduled();
   }
 }
@@ -231,7 +232,10 @@ Summary::Seen seen_of(const EventSum& sum) {
 
 std::vector<double> Summary::excess_by_mode(std::size_t cluster) const {
   std::vector<double> shares;
-  for (const std::uint32_t mode : reducer_.layout().mode_of_index) shares.push_back(clusters_[cluster].excess_by_mode[mode].value() / exposure_s());
+  for (const std::uint32_t mode : reducer_.layout().mode_of_index) {
+    const auto index = static_cast<std::size_t>(std::find(modes_.begin(), modes_.end(), reducer_.layout().modes[mode]) - modes_.begin());
+    shares.push_back(index < modes_.size() ? clusters_[cluster].excess_by_mode[index].value() / exposure_s() : 0);
+  }
   return shares;
 }
 
@@ -282,6 +286,7 @@ void Summary::put_promises(Metrics& metrics) const {
     if (uptime == nullptr) continue;
     Metrics promise;
     put_promise(prefix(c), {outages_seen(clusters_[c]), exposure_s(), seconds(month)}, uptime->value, promise);
+    if (promise.empty()) promise = no_promise(prefix(c));
     add_to_cluster(metrics, prefix(c), std::move(promise));
   }
 }
@@ -292,27 +297,15 @@ std::vector<CompoundPoisson::Outages> Summary::outages_seen(const Cluster& clust
   return seen;
 }
 
-void Summary::add_cluster_metrics(std::size_t index, Metrics& out) const {
-  const Cluster& cluster = clusters_[index];
-  const Layout& layout = reducer_.layout();
-  const std::string at = prefix(index);
-  const double exposure_years = exposure_s() / year_s;
-
+void Summary::add_shares(const Cluster& cluster, const std::string& at, Metrics& out) const {
   const Estimate down = of_time(cluster.down, "outages");
-  out.push_back(uptime(at + named::uptime_all, cluster.down, "outages"));
-  out.push_back(uptime(at + named::uptime_mean, cluster.mean, "outages"));
-  out.push_back(uptime(at + named::uptime_any, cluster.blackout, "total outages"));
-  out.push_back({.name = at + "nines", .value = nines(down.value), .low = nines(down.high), .high = nines(down.low), .unit = "nines", .method = down.method});
-  out.push_back(metric(at + named::downtime, down, year_s / 60, "min/year"));
-
-  add_spread_of_downtime(cluster, at, out);
-
   const WeightedSum all = cluster.down.seen();
-  for (std::size_t m = 0; m < layout.modes.size(); ++m) {
+  for (std::size_t m = 0; m < modes_.size(); ++m) {
     const WeightedSum mine = cluster.by_mode[m].total();
-    if (all.events == 0 || (mine.events == 0 && m + 1 == layout.modes.size())) continue;
-    Metric share{.name = at + named::downtime_share + layout.modes[m], .value = {}, .low = {}, .high = {}, .unit = "1", .method = {}};
-    if (mine.events == 0) {
+    Metric share{.name = at + named::downtime_share + modes_[m], .value = {}, .low = {}, .high = {}, .unit = "1", .method = {}};
+    if (all.events == 0 || (mine.events == 0 && m + 1 == modes_.size())) {  // Outages without a fault have no repair time that bounds them.
+      share.method = "no outage seen";
+    } else if (mine.events == 0) {
       const double most = fay_feuer(0, 0, mode_mean_s_[m], confidence, Sides::upper_only).high;
       share.high = most / (most + all.sum);
       share.method = "no outage seen: rule of three x mean repair";
@@ -334,6 +327,23 @@ void Summary::add_cluster_metrics(std::size_t index, Metrics& out) const {
     }
     out.push_back(share);
   }
+}
+
+void Summary::add_cluster_metrics(std::size_t index, Metrics& out) const {
+  const Cluster& cluster = clusters_[index];
+  const Layout& layout = reducer_.layout();
+  const std::string at = prefix(index);
+  const double exposure_years = exposure_s() / year_s;
+
+  const Estimate down = of_time(cluster.down, "outages");
+  out.push_back(uptime(at + named::uptime_all, cluster.down, "outages"));
+  out.push_back(uptime(at + named::uptime_mean, cluster.mean, "outages"));
+  out.push_back(uptime(at + named::uptime_any, cluster.blackout, "total outages"));
+  out.push_back({.name = at + "nines", .value = nines(down.value), .low = nines(down.high), .high = nines(down.low), .unit = "nines", .method = down.method});
+  out.push_back(metric(at + named::downtime, down, year_s / 60, "min/year"));
+
+  add_spread_of_downtime(cluster, at, out);
+  add_shares(cluster, at, out);
 
   const auto quorum = [&](const std::string& name, const EventSum& count, const EventSum& time, const EventRatio& mean, const std::string& events) {
     out.push_back(metric(name + "per_year", count.counts(exposure_years, 1, events), 1, "1/year"));

@@ -3,6 +3,8 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "analysis/stats/capabilities.hpp"
@@ -38,6 +40,10 @@ class Summary {
   // other parts, the summary is of no more use.
   void write(ByteWriter& out) const;
   void read(ByteReader& in);
+  // The names that write() leaves out. With them, read() accepts the summary of a world with other failure modes and capabilities. Such a summary
+  // reports the stored names and merges with others of its legend, but must get no further records.
+  Legend legend() const;
+  void read(ByteReader& in, const Legend& legend);
 
   // Every metric that simulation alone can give, cluster by cluster. May be asked at any time.
   Metrics metrics() const;
@@ -114,24 +120,26 @@ class Summary {
 
     void merge(const Cluster& later);
     void write(ByteWriter& out) const;
-    void read(ByteReader& in);
+    void read(ByteReader& in, const Legend& legend);
   };
-  static constexpr EventSum Cluster::*event_sums[] = {&Cluster::down,
-                                                      &Cluster::mean,
-                                                      &Cluster::blackout,
-                                                      &Cluster::excess_down,
-                                                      &Cluster::excess_mean,
-                                                      &Cluster::excess_blackout,
-                                                      &Cluster::quorum_count,
-                                                      &Cluster::quorum_time,
-                                                      &Cluster::quorum_any_count,
-                                                      &Cluster::quorum_any_time,
-                                                      &Cluster::failover_count,
-                                                      &Cluster::data_loss};
+  // Journals store these names, so they must not change.
+  static constexpr std::pair<std::string_view, EventSum Cluster::*> event_sums[] = {{"uptime.all", &Cluster::down},
+                                                                                    {"uptime.mean", &Cluster::mean},
+                                                                                    {"uptime.any", &Cluster::blackout},
+                                                                                    {"excess.all", &Cluster::excess_down},
+                                                                                    {"excess.mean", &Cluster::excess_mean},
+                                                                                    {"excess.any", &Cluster::excess_blackout},
+                                                                                    {"quorum_loss.per_year", &Cluster::quorum_count},
+                                                                                    {"quorum_loss.fraction", &Cluster::quorum_time},
+                                                                                    {"quorum_loss.cluster.per_year", &Cluster::quorum_any_count},
+                                                                                    {"quorum_loss.cluster.fraction", &Cluster::quorum_any_time},
+                                                                                    {"failover.per_year", &Cluster::failover_count},
+                                                                                    {"data_loss.per_year", &Cluster::data_loss}};
   static constexpr EventRatio Cluster::*event_ratios[] = {&Cluster::quorum_mean, &Cluster::quorum_any_mean, &Cluster::failover_mean};
 
   void add(Cluster& cluster, const ClusterEpisodes& episodes, double partitions);
   void add_cluster_metrics(std::size_t index, Metrics& out) const;
+  void add_shares(const Cluster& cluster, const std::string& at, Metrics& out) const;
   static std::vector<CompoundPoisson::Outages> outages_seen(const Cluster& cluster);
   void add_spread_of_downtime(const Cluster& cluster, const std::string& at, Metrics& out) const;
   Metric uptime(std::string name, const EventSum& down, const std::string& events) const;
@@ -144,7 +152,8 @@ class Summary {
   std::vector<Cluster> clusters_;
   CapabilitySums capabilities_;
   ProcedureSums procedures_;
-  std::vector<double> mode_mean_s_;  // By layout mode: the longest mean repair among the faults of that name.
+  std::vector<std::string> modes_;   // Those of the layout, or of the legend that was read.
+  std::vector<double> mode_mean_s_;  // For each of them, the longest mean repair among the faults of that name.
   std::string longest_words_;
   double longest_s_ = 0;
   double longest_excess_s_ = 0;

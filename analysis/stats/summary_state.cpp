@@ -1,7 +1,9 @@
 // What a Summary holds, as bytes, and two of them made one.
+#include <algorithm>
 #include <string>
 #include <string_view>
 
+#include "analysis/stats/legend.hpp"
 #include "analysis/stats/summary.hpp"
 #include "sim/base/check.hpp"
 
@@ -24,7 +26,7 @@ void Summary::Client::read(ByteReader& in) {
 }
 
 void Summary::Cluster::merge(const Cluster& later) {
-  for (EventSum Cluster::*sum : event_sums) (this->*sum).merge(later.*sum);
+  for (const auto& [name, sum] : event_sums) (this->*sum).merge(later.*sum);
   for (EventRatio Cluster::*ratio : event_ratios) (this->*ratio).merge(later.*ratio);
   failovers.merge(later.failovers);
   failover_episodes += later.failover_episodes;
@@ -38,7 +40,7 @@ void Summary::Cluster::merge(const Cluster& later) {
 
 // Clients of different zones mostly see the same: each zone says what is new beside the one before.
 void Summary::Cluster::write(ByteWriter& out) const {
-  for (EventSum Cluster::*sum : event_sums) (this->*sum).write(out);
+  for (const auto& [name, sum] : event_sums) (this->*sum).write(out);
   for (EventRatio Cluster::*ratio : event_ratios) (this->*ratio).write(out);
   failovers.write(out);
   out.number(failover_episodes);
@@ -60,8 +62,16 @@ void Summary::Cluster::write(ByteWriter& out) const {
 }
 
 // `by_replication` is as long as it is to be.
-void Summary::Cluster::read(ByteReader& in) {
-  for (EventSum Cluster::*sum : event_sums) (this->*sum).read(in);
+void Summary::Cluster::read(ByteReader& in, const Legend& legend) {
+  for (const auto& [name, sum] : event_sums)
+    if (std::count(legend.metrics.begin(), legend.metrics.end(), name) != 1) in.fail();
+  for (const std::string& metric : legend.metrics) {
+    const auto* known = std::find_if(std::begin(event_sums), std::end(event_sums), [&](const auto& one) { return one.first == metric; });
+    EventSum unknown;
+    (known == std::end(event_sums) ? unknown : this->*known->second).read(in);
+  }
+  by_mode.resize(legend.modes.size());
+  excess_by_mode.resize(legend.modes.size());
   for (EventRatio Cluster::*ratio : event_ratios) (this->*ratio).read(in);
   failovers.read(in);
   failover_episodes = in.number();
@@ -84,7 +94,7 @@ void Summary::Cluster::read(ByteReader& in) {
 }
 
 void Summary::merge(const Summary& later) {
-  SIM_CHECK(clusters_.size() == later.clusters_.size() && mode_mean_s_.size() == later.mode_mean_s_.size() &&
+  SIM_CHECK(clusters_.size() == later.clusters_.size() && legend() == later.legend() &&
                 reducer_.layout().zones.size() == later.reducer_.layout().zones.size(),
             "summaries that are merged are of one world");
   for (std::size_t c = 0; c < clusters_.size(); ++c) clusters_[c].merge(later.clusters_[c]);
@@ -104,7 +114,7 @@ void Summary::merge(const Summary& later) {
 
 void Summary::write(ByteWriter& out) const {
   out.number(clusters_.size());
-  out.number(reducer_.layout().modes.size());
+  out.number(modes_.size());
   out.number(reducer_.layout().zones.size());
   out.number(totals_.replications);
   for (std::size_t r = 0; r < histories_.size(); ++r) {
@@ -118,8 +128,27 @@ void Summary::write(ByteWriter& out) const {
   procedures_.write(out);
 }
 
-void Summary::read(ByteReader& in) {
-  const bool same = in.number() == clusters_.size() && in.number() == reducer_.layout().modes.size() && in.number() == reducer_.layout().zones.size();
+Legend Summary::legend() const {
+  Legend legend;
+  for (const auto& [name, sum] : event_sums) legend.metrics.emplace_back(name);
+  legend.modes = modes_;
+  capabilities_.describe(legend);
+  procedures_.describe(legend);
+  return legend;
+}
+
+void Summary::read(ByteReader& in) { read(in, legend()); }
+
+void Summary::read(ByteReader& in, const Legend& legend) {
+  std::vector<double> means_s;
+  for (const std::string& mode : legend.modes) {
+    const auto index = static_cast<std::size_t>(std::find(modes_.begin(), modes_.end(), mode) - modes_.begin());
+    means_s.push_back(index < modes_.size() ? mode_mean_s_[index] : longest_s_);
+  }
+  mode_mean_s_ = std::move(means_s);
+  modes_ = legend.modes;
+
+  const bool same = in.number() == clusters_.size() && in.number() == modes_.size() && in.number() == reducer_.layout().zones.size();
   if (!same) in.fail();
   const std::size_t replications = in.count(2 * sizeof(std::uint64_t));
   totals_.replications = replications;
@@ -133,10 +162,10 @@ void Summary::read(ByteReader& in) {
   for (ExactSum* sum : {&exposure_s_, &years_, &group_years_, &calm_years_}) sum->read(in);
   for (Cluster& cluster : clusters_) {
     cluster.by_replication.assign(replications, 0);
-    cluster.read(in);
+    cluster.read(in, legend);
   }
-  capabilities_.read(in);
-  procedures_.read(in);
+  capabilities_.read(in, legend);
+  procedures_.read(in, legend);
 }
 
 }  // namespace nines::analysis

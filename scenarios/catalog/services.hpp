@@ -62,6 +62,7 @@ struct ServiceCatalog {
   std::vector<ComponentSpec> components;
   std::vector<CapabilitySpec> capabilities;
   Resources broker_request{};
+  bool is_own = false;  // It comes from a file of the user.
 };
 
 }  // namespace nines::scenarios

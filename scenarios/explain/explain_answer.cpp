@@ -94,7 +94,7 @@ analysis::Metrics shares_of(const analysis::Metrics& metrics, const std::string&
   const std::string family = prefix + analysis::named::downtime_share;
   analysis::Metrics shares;
   for (const analysis::Metric& metric : metrics)
-    if (metric.value && metric.name.starts_with(family)) shares.emplace_back(metric).name.erase(0, family.size());
+    if (metric.value > 0 && metric.name.starts_with(family)) shares.emplace_back(metric).name.erase(0, family.size());
   std::stable_sort(shares.begin(), shares.end(), [](const auto& a, const auto& b) { return *a.value > *b.value; });
   return shares;
 }

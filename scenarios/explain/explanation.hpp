@@ -19,7 +19,7 @@ Explained against_reference(const Evaluation& evaluation, const Request& request
 analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<std::vector<Improvement>>& improvements,
                                 const std::vector<std::optional<Protection>>& protections);
 
-// The metrics downtime.share.MODE of a cluster that have a value, the largest first. Each is named by its mode.
+// The metrics downtime.share.MODE of a cluster that are above 0, the largest first. Each is named by its mode.
 analysis::Metrics shares_of(const analysis::Metrics& metrics, const std::string& prefix);
 
 }  // namespace nines::scenarios

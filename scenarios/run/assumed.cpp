@@ -29,18 +29,24 @@ std::optional<analysis::Metric> assumed_share(const world::Options& world, const
   analysis::Metric sum{.name = prefix + analysis::named::downtime_assumed, .value = {}, .low = {}, .high = {}, .unit = "1", .method = {}};
   SummedShares assumed, others;
   double largest = 0;
+  if (std::none_of(metrics.begin(), metrics.end(), [&](const analysis::Metric& share) { return share.name.starts_with(family); }))
+    return std::nullopt;
   for (const analysis::Metric& share : metrics) {
     if (!share.name.starts_with(family)) continue;
+    sum.origin = std::max(sum.origin, share.origin);
+    if (!has_figure(share)) continue;
     const std::string name = share.name.substr(family.size());
     const auto is_guessed = [&](const failure::Mode& mode) { return mode.name == name && mode.evidence == failure::Evidence::assumed; };
     const bool is_assumed = std::any_of(world.modes.begin(), world.modes.end(), is_guessed);
     (is_assumed ? assumed : others).add(share);
-    if (share.value) sum.origin = std::max(sum.origin, share.origin);
     if (!is_assumed || share.value.value_or(0) <= largest) continue;
     largest = *share.value;
     sum.detail = analysis::faults_called(name);
   }
-  if (assumed.value + others.value <= 0) return std::nullopt;
+  if (assumed.value + others.value <= 0) {
+    sum.method = "no outage seen";
+    return sum;
+  }
   sum.value = std::min(assumed.value, analysis::largest_below_one);
   const double low = std::max(assumed.low, 1 - others.high), high = std::min(assumed.high, 1 - others.low);
   sum.method = "the sum of the shares of faults with an assumed rate";

@@ -74,6 +74,7 @@ void add_own_catalog(const SourceFile& file, Catalogs& all) {
   replace_entries(all.machines, own->machines, [](const MachineType& machine) { return machine.name; });
   replace_entries(all.disks, own->disks, [](const DiskType& disk) { return disk.name; });
   replace_entries(all.profiles, own->profiles, [](const ProfileEntry& entry) { return entry.profile.name; });
+  for (ServiceCatalog& services : own->services) services.is_own = true;
   replace_entries(all.services, own->services, [](const ServiceCatalog& services) { return services.profiles; });
 }
 

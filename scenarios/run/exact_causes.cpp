@@ -25,15 +25,26 @@ namespace named = analysis::named;
 
 constexpr const char* solved_months = "closed form: solved outages in a Poisson stream, as long as the faults of their causes";
 
-void add_shares(const std::string& at, const analysis::Attribution& why, const std::vector<std::string>& modes, Metrics& out) {
+// The upper limit for the share of a mode that began no sampled outage: the rule of three, for the instants of loss and for the gaps.
+double unseen_share_of(const analysis::Attribution& why, const analysis::Blame& blame, double unseen_gaps) {
+  const double losses = blame.losses_per_s > 0 && why.drawn > 0 ? why.lost.fraction * 3 / static_cast<double>(why.drawn) : 0;
+  const double most = losses + unseen_gaps;
+  return most > 0 ? 1 / (1 + why.fraction() / most) : 0;
+}
+
+// `unseen_gaps` is the share of time that gaps can take although none was sampled.
+void add_shares(const std::string& at, const analysis::Attribution& why, const std::vector<std::string>& modes, double unseen_gaps, Metrics& out) {
   for (std::size_t m = 0; m < modes.size(); ++m) {
     const analysis::Blame& blame = why.modes[m];
-    if (blame.trigger <= 0) continue;
     const double part = std::min(blame.trigger, analysis::largest_below_one);  // Never exactly 1: a cause that was not sampled may still occur.
     Metric share{.name = at + named::downtime_share + modes[m], .value = part, .low = {}, .high = {}, .unit = "1", .method = {}};
     share.low = std::max(0.0, blame.trigger - 1.96 * blame.trigger_error);
     share.high = std::min(1.0, blame.trigger + 1.96 * blame.trigger_error);
     share.method = "the fault that came last, " + analysis::counted(why.drawn, "instants of loss") + " drawn";
+    if (blame.trigger <= 0) {
+      share.high = unseen_share_of(why, blame, unseen_gaps);
+      share.method = "began no sampled outage: rule of three";
+    }
     share.origin = analysis::Origin::combined;
     out.push_back(std::move(share));
   }
@@ -53,7 +64,6 @@ Outages outages_of(const analysis::Attribution& why, const std::vector<failure::
 // Adds the metrics that depend on how downtime is distributed over months and years. Their limits only reflect the uncertainty of the gaps, because
 // the number of other outages is calculated, not sampled.
 void add_periods(const std::string& at, const analysis::Attribution& why, const Outages& outages, double level, Metrics& out) {
-  if (outages.value.empty()) return;
   const auto sums = [](const std::vector<analysis::CompoundPoisson::Outages>& of, Duration period) {
     return analysis::CompoundPoisson(of, seconds(year), seconds(period));
   };
@@ -62,8 +72,10 @@ void add_periods(const std::string& at, const analysis::Attribution& why, const 
     analysis::put_promise(at, sums(of, analysis::month), 1 - why.fraction(), found);
     return found;
   };
-  Metrics promise = promised(outages.value);
-  if (!promise.empty()) {
+  Metrics promise = outages.value.empty() ? Metrics() : promised(outages.value);
+  if (promise.empty()) {
+    promise = analysis::no_promise(at);
+  } else {
     const Metrics fewer = promised(outages.low), more = promised(outages.high);
     Metric &highest = promise[0], &missed = promise[1];
     highest.low = more.empty() ? std::nullopt : more[0].value;
@@ -72,9 +84,13 @@ void add_periods(const std::string& at, const analysis::Attribution& why, const 
     missed.low = sums(outages.low, analysis::month).exceeds(budget_s).value;
     missed.high = sums(outages.high, analysis::month).exceeds(budget_s).value;
     missed.method = solved_months;
-    out.insert(out.end(), promise.begin(), promise.end());
   }
+  out.insert(out.end(), promise.begin(), promise.end());
   for (const auto& [name, length] : {std::pair{named::missed_month, analysis::month}, std::pair{named::missed_year, year}}) {
+    if (outages.value.empty()) {
+      out.push_back(analysis::without_figure(at + name, "1", "no outage seen"));
+      continue;
+    }
     const double budget_s = (1 - level) * seconds(length);
     const auto chance = [&, period = length](const std::vector<analysis::CompoundPoisson::Outages>& of) {
       return sums(of, period).exceeds(budget_s).value;
@@ -100,10 +116,10 @@ void replace_shares(const Question& question, const GapLives& lives, Metrics& me
   for (std::size_t c = 0; c < model->clusters.size(); ++c) {
     const std::string at = metric_prefix(question.world, c);
     Metrics solved;
-    add_shares(at, causes_of(question, *model, analysis::cut_sets_of(*model, c), c, lives), model->modes, solved);
+    add_shares(at, causes_of(question, *model, analysis::cut_sets_of(*model, c), c, lives), model->modes, 0, solved);
     for (Metric& share : solved)
       for (Metric& counted : metrics)
-        if (counted.name == share.name) counted = share;
+        if (counted.name == share.name && share.value > 0) counted = share;
   }
   put_assumed_shares(question.world, metrics);
 }
@@ -118,7 +134,7 @@ std::vector<Causes> causes_of(const Question& question, const SolvedWorld& solve
     auto& [cuts, why, metrics] = all[c];
     cuts = analysis::cut_sets_of(model, c);
     why = analysis::attribute(model, c, world, cuts, gaps_by_mode(solved.first_gaps[c], world), question.provenance.seed);
-    add_shares(metric_prefix(world, c), why, model.modes, metrics);
+    add_shares(metric_prefix(world, c), why, model.modes, solved.first_gaps[c].unseen_per_s() * solved.election_s, metrics);
     put_assumed_shares(world, metrics);
     add_periods(metric_prefix(world, c), why, outages_of(why, world.modes, solved.gaps[c], solved.election_s), levels[c], metrics);
   }

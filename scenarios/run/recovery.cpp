@@ -168,7 +168,8 @@ void put_usual_recoveries(const world::Options& world, analysis::Metrics& simula
     const world::Impacts impacts(world, failover.cluster);
     const analysis::Recoveries recoveries(world, failover.cluster);
     for (const failure::Mode& mode : world.modes)
-      if (analysis::find(simulated, prefix + "rto." + mode.name) != nullptr && !impacts.causes_failovers(mode))
+      if (const analysis::Metric* seen = analysis::find(simulated, prefix + "rto." + mode.name);
+          seen != nullptr && (has_figure(*seen) || mode.scope == failure::Scope::region) && !impacts.causes_failovers(mode))
         add_fault_recovery(world, mode, recoveries, prefix, RecoveryRows::all, usual);
   }
   for (analysis::Metric& metric : simulated)

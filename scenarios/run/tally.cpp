@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/legend.hpp"
 #include "analysis/stats/replication.hpp"
 #include "scenarios/run/assumed.hpp"
 #include "scenarios/run/conclusion.hpp"
@@ -20,7 +21,8 @@
 namespace nines::scenarios {
 namespace {
 
-constexpr std::uint64_t version = 1;  // The format version of the bytes. Increase it whenever their content changes.
+constexpr std::uint64_t version = 1;  // Increase it if the sums change their meaning, so that they are not merged with older ones.
+constexpr std::string_view legend_mark = "named sums 1";  // Begins the bytes. Those of version 0.1.0 begin with a hash instead.
 
 void add(Hash& hash, std::string_view text) {
   hash.add(std::uint64_t{text.size()});
@@ -111,6 +113,8 @@ void Tally::merge(const Tally& later) {
 
 std::string Tally::bytes() const {
   ByteWriter out;
+  out.text(legend_mark);
+  summary_.legend().write(out);
   out.word(of_);
   summary_.write(out);
   load_.write(out);
@@ -120,19 +124,29 @@ std::string Tally::bytes() const {
 
 bool Tally::read(std::string_view bytes) {
   const std::uint64_t expected = of_;
-  const bool is_good = read_of_another_build(bytes) && of_ == expected;
+  const analysis::Legend legend = summary_.legend();
+  const bool is_good = read_of_another_build(bytes, legend) && of_ == expected && summary_.legend() == legend;
   of_ = expected;  // A tally of another scenario cannot be merged with this one even after a failed read.
   return is_good;
 }
 
-bool Tally::read_of_another_build(std::string_view bytes) {
+bool Tally::has_legend(std::string_view bytes) { return ByteReader(bytes).text() == legend_mark; }
+
+bool Tally::is_like(const Tally& other) const { return of_ == other.of_ && summary_.legend() == other.summary_.legend(); }
+
+bool Tally::read_of_another_build(std::string_view bytes) { return read_of_another_build(bytes, summary_.legend()); }
+
+bool Tally::read_of_another_build(std::string_view bytes, const analysis::Legend& assumed) {
   constexpr std::size_t word = sizeof(std::uint64_t);
   if (bytes.size() < 2 * word) return false;
   const std::string_view content = bytes.substr(0, bytes.size() - word);
   ByteReader in(content);
   if (ByteReader(bytes.substr(content.size())).word() != checksum(content)) return false;
+  const bool is_named = has_legend(content);
+  if (is_named) in.text();
+  const analysis::Legend legend = is_named ? analysis::Legend::read(in) : assumed;
   of_ = in.word();
-  summary_.read(in);
+  summary_.read(in, legend);
   load_.read(in);
   return in.finished();
 }

@@ -54,10 +54,12 @@ class Tally {
   // zones or failure modes, other repair times, another load or other service levels. The tally must not be used after that. Fault rates are not
   // compared, so the caller must know which scenario the bytes belong to.
   bool read(std::string_view bytes);
-  // Reads bytes of another build of nines, whose catalogues may contain other repair times and loads. Compares only the format and the number of
-  // clusters, zones and failure modes.
+  // Reads bytes of another build of nines, whose catalogues may have other failure modes, capabilities, repair times and loads. The bytes name
+  // their own. Those of version 0.1.0 do not: they get the names of `assumed`, or else of this tally.
   bool read_of_another_build(std::string_view bytes);
-  bool is_like(const Tally& other) const { return of_ == other.of_; }  // Whether they can be merged.
+  bool read_of_another_build(std::string_view bytes, const analysis::Legend& assumed);
+  static bool has_legend(std::string_view bytes);
+  bool is_like(const Tally& other) const;  // Whether they can be merged.
 
   // The downtime of the cluster in each replication, in seconds. Two designs that were tested against the same random failures are compared
   // replication by replication.

@@ -75,6 +75,8 @@ void add_evictions(const Document& document, Scenario& scenario, Context& contex
           fmt::format("the spot machines of '{}' are never evicted: catalogs.faults is none; 'faults: {{eviction: {{}}}}' adds evictions", *pool.name));
 }
 
+bool is_default_eviction(const failure::Mode& mode) { return mode.name == eviction_mode && mode.source == default_evictions().source; }
+
 void confine_evictions(const Document& document, Scenario& scenario, Context& context) {
   const ModeDocument* written = written_evictions(document.faults.modes);
   const auto mode = std::find_if(scenario.faults.begin(), scenario.faults.end(), [](const failure::Mode& one) { return one.name == eviction_mode; });

@@ -13,7 +13,7 @@ Adoption adopt_units(Journal& journal, const Points& points, Sweep::Method metho
   adoption.repeated = journal.forget([&](const Journal::Entry& entry) {
     if (entry.build == 0) return false;
     const auto payload = journal.payload(entry);
-    const Use use = payload ? points.use_of(entry.unit, *payload) : Use::none;
+    const Use use = payload ? points.use_of(entry.unit, *payload, journal.identities()[entry.build]) : Use::none;
     if (use != Use::none && entry.unit.count > 0) simulated[entry.unit.point][entry.build].emplace(entry.unit, use);
     if (use != Use::none) ++adoption.kept;
     return use == Use::none;

@@ -1,7 +1,6 @@
 #include "scenarios/sweep/points.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cctype>
 #include <cmath>
 #include <list>
@@ -15,13 +14,13 @@
 #include "scenarios/run/expect.hpp"
 #include "scenarios/run/translate.hpp"
 #include "scenarios/run/unrest.hpp"
+#include "scenarios/sweep/released_legends.hpp"
+#include "scenarios/sweep/stored_report.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
 namespace {
 
-// The failure modes of the built-in catalogues that release 695673d did not have. Without them, its results can be read.
-constexpr std::array<std::string_view, 3> modes_since_695673d{"neighbours-loss", "site-loss", "zone-loss"};
 constexpr std::size_t kept = 64;
 constexpr std::size_t solver_bytes = std::size_t{64} << 20;
 
@@ -156,7 +155,7 @@ Row row_without_figures(std::uint64_t index, const Point& point, analysis::Alarm
 Tally Points::tally(const Point& point, const Journal& journal, std::span<const Journal::Entry> blocks) const {
   std::optional<Tally> sum;
   for (const Journal::Entry& entry : blocks) {
-    std::optional<Tally> tally = stored(point, payload_of(journal, entry));
+    std::optional<Tally> tally = stored(entry.unit.point, point, payload_of(journal, entry), journal.identities()[entry.build]);
     SIM_CHECK(tally, "a tally whose checksum is right is one of this point");
     if (sum)
       sum->merge(*tally);
@@ -167,36 +166,27 @@ Tally Points::tally(const Point& point, const Journal& journal, std::span<const 
   return std::move(*sum);
 }
 
-std::optional<Tally> Points::stored(const Point& point, std::string_view payload) {
+std::optional<Tally> Points::stored(std::uint64_t index, const Point& point, std::string_view payload, std::string_view identity) const {
   Tally tally(point.scenario, point.world, point.levels);
-  if (tally.read_of_another_build(payload)) return tally;
-  world::Options older = point.world;
-  const auto without = [&](const auto& is_newer) -> std::optional<Tally> {
-    if (std::erase_if(older.modes, is_newer) == 0) return std::nullopt;
-    Tally of_release(point.scenario, older, point.levels);
-    return of_release.read_of_another_build(payload) ? std::optional(std::move(of_release)) : std::nullopt;
-  };
-  if (auto of_e527e878 = without([](const failure::Mode& mode) { return mode.effect == failure::Effect::full_disk; })) return of_e527e878;
-  return without([](const failure::Mode& mode) {
-    return std::find(modes_since_695673d.begin(), modes_since_695673d.end(), mode.name) != modes_since_695673d.end();
-  });
+  if (Tally::has_legend(payload)) return tally.read_of_another_build(payload) ? std::optional(std::move(tally)) : std::nullopt;
+  for (const analysis::Legend& legend : released_legends(space_, index, identity))
+    if (Tally released = tally; released.read_of_another_build(payload, legend)) return released;
+  return std::nullopt;
 }
 
-Points::Use Points::use_of(const Unit& unit, std::string_view payload) const {
+Points::Use Points::use_of(const Unit& unit, std::string_view payload, std::string_view identity) const {
   if (unit.count == 0) return read_rows(payload, [](Row&&) {}) ? Use::any_point : Use::none;
   const auto point = at(unit.point);
-  const std::optional<Tally> tally = point ? stored(*point, payload) : std::nullopt;
+  const std::optional<Tally> tally = point ? stored(unit.point, *point, payload, identity) : std::nullopt;
   if (!tally) return Use::none;
   return tally->is_like(Tally(point->scenario, point->world, point->levels)) ? Use::any_point : Use::whole_point;
 }
 
 Row Points::row(std::uint64_t index, const Point& point, const Tally& tally) const {
-  // If another build simulated other failure modes, the solutions of this build do not apply.
-  const bool can_solve = tally.is_like(Tally(point.scenario, point.world, point.levels));
-  const Known known(point.scenario, point.world, can_solve ? Known::Solve::what_can_be : Known::Solve::nothing);
   analysis::Provenance from;
   from.seed = point.scenario.simulation.seed;
-  analysis::Report report = tally.report(known, from);
+  const bool is_own = tally.is_like(Tally(point.scenario, point.world, point.levels));
+  analysis::Report report = is_own ? tally.report(Known(point.scenario, point.world), from) : report_of_stored(point, tally, from);
   if (method_ == Sweep::Method::adaptive) {
     for (analysis::Metric& metric : report.metrics) metric = analysis::stretched(std::move(metric));
     report.expectations = judge(point.scenario.expect, report.metrics);

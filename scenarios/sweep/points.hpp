@@ -67,7 +67,7 @@ class Points {
     // The other build simulated the point with other failure modes, repair times or loads. The result can only be merged with results of that build.
     whole_point,
   };
-  Use use_of(const Unit& unit, std::string_view payload) const;
+  Use use_of(const Unit& unit, std::string_view payload, std::string_view identity = {}) const;  // `identity`: see Journal::identities().
 
   // The largest relative error of a downtime among the points that this process simulated, for their first cluster. Used in progress messages.
   std::optional<double> widest() const;
@@ -82,7 +82,7 @@ class Points {
   struct Kept;
   struct Seen;
   Row solved(std::uint64_t index, const Point& point) const;
-  static std::optional<Tally> stored(const Point& point, std::string_view payload);
+  std::optional<Tally> stored(std::uint64_t index, const Point& point, std::string_view payload, std::string_view identity) const;
 
   Space space_;
   Selection selection_;

@@ -42,7 +42,8 @@ analysis::SweepRow row_of(Row&& row, std::size_t made_by = 0) {
 // "0.1.0-e0fde44b42822576+0.2.0-21aa0312ff7e4c10": one word, as CF requires for a flag.
 std::string joined(const std::vector<std::uint32_t>& which, const std::vector<std::string>& builds) {
   std::string all;
-  for (const std::uint32_t build : which) all += (all.empty() ? "" : "+") + builds[build];
+  for (const std::uint32_t build : which)
+    if (all.find(builds[build]) == std::string::npos) all += (all.empty() ? "" : "+") + builds[build];
   return all;
 }
 

@@ -227,6 +227,14 @@ std::vector<Setting> Space::settings(std::uint64_t point) const {
   return out;
 }
 
+const Catalogs& Space::catalogs() const { return *parts_->catalogs; }
+
+Space Space::with(const Catalogs& catalogs) const {
+  auto parts = std::make_shared<Parts>(*parts_);
+  parts->catalogs = &catalogs;
+  return Space(std::move(parts));
+}
+
 std::string Space::label(std::uint64_t point) const {
   const auto at = coordinates(point);
   std::string out;

@@ -65,6 +65,9 @@ class Space {
   Result<std::optional<Scenario>> scenario(std::uint64_t point) const;
   Result<std::optional<Scenario>> without_trace(std::uint64_t point) const;  // Omits the trace, which can take long to read.
 
+  const Catalogs& catalogs() const;
+  Space with(const Catalogs& catalogs) const;  // The same points, read with other catalogues. These must outlive the result.
+
  private:
   struct Parts;
   explicit Space(std::shared_ptr<const Parts> parts) : parts_(std::move(parts)) {}

@@ -334,7 +334,7 @@ TEST(Summary, ModesWithoutAnOutageHaveABoundOnTheirShare) {
   const Metric& zone = get(metrics, "downtime.share.zone-outage");
   EXPECT_FALSE(zone.value);
   EXPECT_NEAR(*zone.high, 2.995732 * 3610 / (2.995732 * 3610 + 600), 1e-6);
-  EXPECT_EQ(find(metrics, "downtime.share.unattributed"), nullptr);
+  EXPECT_FALSE(has_figure(*find(metrics, "downtime.share.unattributed")));
 }
 
 }  // namespace summary_test

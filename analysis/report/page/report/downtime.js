@@ -2,7 +2,7 @@
 // Where the downtime comes from, and what would help at what price.
 function downtime_section() {
   const counted_shares = Object.entries(found.run.metrics)
-    .filter(([name]) => name.startsWith(cluster.prefix + 'downtime.share.'))
+    .filter(([name, share]) => name.startsWith(cluster.prefix + 'downtime.share.') && (share.value ?? share.high) > 0)
     .map(([name, share]) => ({mode: name.slice((cluster.prefix + 'downtime.share.').length), ...share}));
   // The result of a sweep has no causes. They are calculated for the page.
   const solved_shares = rows_of('attribution').map(row => ({mode: row.mode, value: row.trigger}));

@@ -1,0 +1,13 @@
+// The figures of a point that another version of nines simulated with other failure modes or repair times.
+#pragma once
+
+#include "analysis/report/report.hpp"
+#include "scenarios/sweep/points.hpp"
+
+namespace nines::scenarios {
+
+// A short simulation misses the rare long outages, so quorum losses are solved as usual: for the failure modes that the tally names, at today's
+// rates. If this version lacks one of them, or the simulation contradicts the solution, all figures are the simulated ones.
+analysis::Report report_of_stored(const Point& point, const Tally& tally, const analysis::Provenance& from);
+
+}  // namespace nines::scenarios
