@@ -15,6 +15,7 @@
 #include "scenarios/advise/helm_values.hpp"
 #include "scenarios/cli/advise_inputs.hpp"
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/file_guard.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
@@ -110,7 +111,7 @@ bool write_with_trace(const std::string& file, const std::string& text, const Re
   auto written = relocated.copy ? analysis::write_file(relocated.copy->name, relocated.copy->text) : Result<void>();
   for (const SourceFile& copy : relocated.catalog_copies)
     if (written) written = analysis::write_file(copy.name, copy.text);
-  if (written) written = analysis::write_file(file, text);
+  if (written) written = write_editable(file, text);
   if (!written) log_errors(written.error());
   return written.has_value();
 }

@@ -222,7 +222,8 @@ bool has_same_start(const analysis::Provenance& from, const std::string& operand
   const auto start = attached(from.attachments, start_attachment);
   if (!read || !start) return read && is_requirements(read->scenario.text);
   const auto now = with_basis(*read, {});
-  if (!now || (now->basis && stored_text(*now->basis) != attached(from.attachments, basis_attachment).value_or(SourceFile{}).text)) return false;
+  const SharedBasis stored = attached_basis(from.attachments).value_or(nullptr);
+  if (!now || (now->basis && (!stored || stored->text != now->basis->text))) return false;
   const auto files = read_catalog_files(catalog_paths(now->scenario, {}), *now);
   const auto is_stored = [&](const SourceFile& file) { return attached(from.attachments, file.name).value_or(SourceFile{}).text == file.text; };
   return now->scenario.text == start->text && files && std::all_of(files->begin(), files->end(), is_stored);

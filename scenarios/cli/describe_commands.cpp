@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "analysis/export/pending_file.hpp"
+#include "analysis/report/layout.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/command_table.hpp"
 #include "scenarios/cli/commands.hpp"
@@ -70,7 +71,8 @@ std::string rows_as(Format format, const std::vector<std::string>& names, std::v
     const bool csv = format == Format::csv;
     const auto line = [&](const std::vector<std::string>& cells) {
       if (!csv) out += '|';
-      for (std::size_t i = 0; i < cells.size(); ++i) out += csv ? (i > 0 ? "," : "") + analysis::csv_field(cells[i]) : ' ' + cells[i] + " |";
+      for (std::size_t i = 0; i < cells.size(); ++i)
+        out += csv ? (i > 0 ? "," : "") + analysis::csv_field(cells[i]) : ' ' + analysis::escaped(cells[i]) + " |";
       out += '\n';
     };
     line(names);

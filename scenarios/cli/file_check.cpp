@@ -179,7 +179,7 @@ CheckedFile checked_text(const std::string& operand, const SourceFile& source, c
   if (const std::size_t first = text.find_first_not_of(" \t\r\n"); first != std::string::npos && text[first] == '<')
     return with_outcome(file_of_kind("a BPMN process", "advise --bpmn", operand, " --region NAME"), count_process({{source.name, source.text}}), {});
   const Form form = form_of(source, catalogs);
-  if (is_deployment_file(source, catalogs)) return checked_deployment(form, operand, source, settings);
+  if (describes_deployment(form) && is_deployment_file(source, catalogs)) return checked_deployment(form, operand, source, settings);
   if (is_requirements(source.text))
     return with_outcome(file_of_kind("a file of requirements", "advise", operand), with_requirements({}, source.text, source.name), source.text);
   if (auto catalog = checked_catalog_file(source)) return std::move(*catalog);

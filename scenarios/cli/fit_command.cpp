@@ -6,11 +6,14 @@
 
 #include "scenarios/catalog/mode_document.hpp"
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/words.hpp"
 #include "scenarios/import/fit_log.hpp"
+#include "scenarios/import/values.hpp"
 #include "scenarios/run/catalog_files.hpp"
+#include "scenarios/schema/log_json.hpp"
 #include "scenarios/text/files.hpp"
 
 namespace nines::scenarios {
@@ -54,7 +57,7 @@ tl::expected<std::vector<failure::Mode>, Exit> catalog_modes(const std::string& 
       return tl::unexpected(Exit::input_or_output);
     }
     if (!read) {
-      log_plain(render(read.error().errors, read.error().texts.back().text));
+      log_plain(render(read.error().errors, read.error().texts));
       return tl::unexpected(Exit::scenario_invalid);
     }
     files = *std::move(read);
@@ -95,6 +98,15 @@ Result<IncidentLog> read_log_to_fit(const std::string& text, const std::string& 
   return log;
 }
 
+// A file that is not recognised as a log may be one of a deployment, with secrets. The reader of tables would quote them as names of columns.
+std::string errors_of_log(const Errors& errors, const std::string& path, const std::string& saved, const IncidentColumns& columns) {
+  const std::string text = log_text(saved);
+  const bool has_settings = text.find(": ") != std::string::npos || text.find('=') != std::string::npos;
+  if (is_log(saved) || columns.start != IncidentColumns().start || lowered(path).ends_with(".csv")) return render(errors, text);
+  if (begins_like_json(text) || !has_settings) return render(errors, std::string_view());
+  return render({{errors.front().place, "this is no known kind of log; if it is a table, name its column of times: --column start=NAME"}}, std::string_view());
+}
+
 }  // namespace
 
 Exit fit(const Arguments& arguments) {
@@ -114,7 +126,7 @@ Exit fit(const Arguments& arguments) {
     return Exit::input_or_output;
   }
   const auto refuse = [&](const Errors& errors) {
-    log_plain(render(errors, log_text(*text)));
+    log_plain(errors_of_log(errors, path, *text, options.columns));
     return Exit::scenario_invalid;
   };
   const auto log = read_log_to_fit(*text, path, options, request.coverage);

@@ -4,13 +4,14 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/export/pending_file.hpp"
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/words.hpp"
 #include "scenarios/import/chart_version.hpp"
+#include "scenarios/import/documents.hpp"
 #include "scenarios/import/forms.hpp"
 #include "scenarios/import/kubectl.hpp"
 #include "scenarios/text/encoding.hpp"
@@ -20,18 +21,18 @@
 namespace nines::scenarios {
 namespace {
 
-// Prints errors with the line of the file that they concern. Errors that concern no file go to `without_place`.
-void tell(const Errors& errors, const std::vector<SourceFile>& texts, std::string_view severity, void (*without_place)(const std::string&)) {
+// Prints errors without the lines of their files, which may hold secrets. Errors that concern no file go to `without_place`.
+void tell(const Errors& errors, std::string_view severity, void (*without_place)(const std::string&)) {
   for (const Error& error : errors) {
     if (error.place.file.empty())
       without_place(error.what);
     else
-      log_plain(render({error}, texts, severity));
+      log_plain(render({error}, std::string_view(), severity));
   }
 }
 
-Exit refuse(const Errors& errors, const std::vector<SourceFile>& texts) {
-  tell(errors, texts, "error", log_error);
+Exit refuse(const Errors& errors) {
+  tell(errors, "error", log_error);
   return Exit::scenario_invalid;
 }
 
@@ -41,18 +42,13 @@ bool is_unknown_word(const std::string& word) {
   return word != "helm" && word != "kubectl" && word.find_first_of("./-") == std::string::npos && !std::filesystem::exists(word, ignored);
 }
 
-// `files` also receives the files that they name, so that messages can show their lines.
-Result<Deployment> read_files(const std::string& first_word, std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs) {
-  if (first_word == "kubectl") return read_kubectl(files, settings, catalogs);
-  if (first_word == "helm") {
+Result<Deployment> read_files(const std::string& form, const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs) {
+  if (form == "kubectl") return read_kubectl(files, settings, catalogs);
+  if (form == "helm") {
     if (Errors errors = other_forms_than_values(files, catalogs); !errors.empty()) return fail(std::move(errors));
     return read_helm(files, settings, catalogs);
   }
-  return read_deployment(std::vector(files), settings, catalogs, [&](const std::string& file, const std::string& path) {
-    auto neighbour = neighbour_on_disk(file, path);
-    if (neighbour) files.push_back(*neighbour);
-    return neighbour;
-  });
+  return read_deployment(files, settings, catalogs, neighbour_on_disk);
 }
 
 // The import gives a load of its own only to products whose load is counted in appends.
@@ -85,6 +81,7 @@ Exit import_deployment(const Arguments& arguments) {
   std::vector<std::string> paths(arguments.operands.begin() + (first == "helm" || first == "kubectl" ? 1 : 0), arguments.operands.end());
   paths.insert(paths.end(), arguments.import_options.values.begin(), arguments.import_options.values.end());
   std::vector<SourceFile> files;
+  ImportSize size;
   for (const std::string& path : paths) {
     auto text = read_text(path, most_import_bytes);
     if (!text) {
@@ -92,20 +89,21 @@ Exit import_deployment(const Arguments& arguments) {
       return Exit::input_or_output;
     }
     files.push_back({path == "-" ? "<stdin>" : path, as_utf8(std::move(*text))});
+    if (const auto added = size.add(files.back()); !added) return refuse(added.error());
   }
   auto deployment = read_files(first, files, settings, catalogs);
-  if (!deployment) return refuse(deployment.error(), files);
+  if (!deployment) return refuse(deployment.error());
   if (const auto& load = arguments.import_options.load) set_load(*deployment, *load);
   const auto text = scenario_text(*deployment);
-  if (!text) return refuse(text.error(), files);
+  if (!text) return refuse(text.error());
   if (const auto scenario = read_scenario(*text, "imported.yaml", catalogs); !scenario) {
     log_error("this is a bug of nines, please report it: the imported scenario is invalid");
     log_plain(render(scenario.error(), *text));
     return Exit::internal_error;
   }
-  if (!arguments.quiet) tell(deployment->warnings, files, "warning", log_warning);
+  if (!arguments.quiet) tell(deployment->warnings, "warning", log_warning);
   if (arguments.out.empty()) return print(*text);
-  if (const auto written = analysis::write_file(arguments.out, *text); !written) {
+  if (const auto written = write_editable(arguments.out, *text); !written) {
     log_errors(written.error());
     return Exit::input_or_output;
   }

@@ -9,6 +9,7 @@
 
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/words.hpp"
+#include "scenarios/import/forms.hpp"
 #include "scenarios/import/from.hpp"
 #include "scenarios/run/resources.hpp"
 #include "scenarios/text/files.hpp"
@@ -27,6 +28,13 @@ tl::unexpected<Refusal> refuse(const LoadFailure& failure, std::vector<SourceFil
   if (is_unreadable && failure.texts.empty()) return refuse(Exit::input_or_output, "nines: error: " + failure.errors.front().what + '\n');
   texts.insert(texts.end(), failure.texts.begin(), failure.texts.end());
   return refuse(is_unreadable ? Exit::input_or_output : Exit::scenario_invalid, render(failure.errors, texts));
+}
+
+// A scenario may also be one of several documents, or lie inside a resource of Kubernetes.
+bool may_be_quoted(const SourceFile& file) {
+  const std::size_t version = file.text.find("apiVersion"), separator = file.text.rfind("\n---");
+  const bool is_alone = version == file.text.rfind("apiVersion") && (separator == std::string::npos || separator < file.text.find(':'));
+  return (is_alone && is_file_of_nines(file.text)) || lowered(file.name).ends_with(".csv");
 }
 
 bool is_file(const std::string& operand) {
@@ -99,7 +107,8 @@ std::string render(const Errors& errors, const std::vector<SourceFile>& texts, s
   std::string out;
   for (const Error& error : errors) {
     const auto found = std::find_if(texts.begin(), texts.end(), [&](const SourceFile& file) { return file.name == error.place.file; });
-    out += render({error}, found == texts.end() ? std::string_view{} : std::string_view(found->text), severity);
+    const bool is_quoted = found != texts.end() && may_be_quoted(*found);
+    out += render({error}, is_quoted ? std::string_view(found->text) : std::string_view{}, severity);
   }
   return out;
 }

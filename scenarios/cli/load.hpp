@@ -42,7 +42,7 @@ struct Refusal {
   std::string text;
 };
 
-// Prints errors in several files, each with the line that it concerns.
+// Prints errors in several files, each with its line if that is in a file of nines or in a table. Other files may hold secrets.
 std::string render(const Errors& errors, const std::vector<SourceFile>& texts, std::string_view severity = "error");
 
 // Logs the warnings of a scenario. Those about the files of a deployment take one line each, and only the first ones are shown.

@@ -87,7 +87,7 @@ MaybeReported of_json_file(const Arguments& arguments) {
   const std::string& file = arguments.operands.front();
   const auto text = read_text(file, most_json_bytes);
   if (!text) return page_refused(text.error());
-  auto designs = compared_designs(*text);
+  auto designs = text->find("\"tool\"") == std::string::npos ? std::nullopt : compared_designs(*text);
   auto result = designs ? std::optional<ResultFile>() : read_result(file, embedded_catalogs());
   if (!result) return page_refused(result.error());
   if (!designs && !*result) {

@@ -104,6 +104,7 @@ Result<std::optional<ResultFile>> read_result(const std::string& operand, const 
   if (format_of_extension(operand) != Format::json) return std::nullopt;
   const auto text = read_text(operand, most_bytes);
   if (!text) return fail(text.error());
+  if (text->find("\"tool\"") == std::string::npos && Json::accept(*text)) return std::nullopt;  // A large file needs no tree.
   try {
     const Json answer = Json::parse(*text);
     // A scenario may also be written in JSON, which is valid YAML. It is not a result.
@@ -111,7 +112,10 @@ Result<std::optional<ResultFile>> read_result(const std::string& operand, const 
     return of_json(operand, answer);
   } catch (const std::exception& error) {
     if (is_deployment_file({operand, *text}, catalogs)) return std::nullopt;  // For example several lists of kubectl, or a file in UTF-16.
-    return fail(Place{}, "cannot read " + operand + ": it is no answer of nines run --format json (" + error.what() + ")");
+    // The library's messages quote the file, which may hold secrets.
+    const auto* broken = dynamic_cast<const Json::parse_error*>(&error);
+    const std::string why = broken != nullptr ? "not valid JSON at byte " + std::to_string(broken->byte) : "a value is missing or wrong";
+    return fail(Place{}, "cannot read " + operand + ": it is no answer of nines run --format json (" + why + ")");
   }
 }
 

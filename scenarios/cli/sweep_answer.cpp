@@ -13,6 +13,7 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/summary.hpp"
@@ -170,19 +171,12 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
                                                                       : "the best design that meets every expectation; no prices are known") +
                               ".\n# " + analysis::plain(values) + '\n';
   const auto text = rewritten(setup.loaded.source.text, setup.loaded.source.file, settings, comment, setup.loaded.source.basis.get());
-  auto file = text ? analysis::PendingFile::open(arguments.write) : Result<analysis::PendingFile>(fail(text.error()));
-  if (file) {
-    auto written = file->write(std::as_bytes(std::span(*text)));
-    if (written) written = file->commit();
-    if (written) {
-      if (!arguments.quiet) log_plain("Wrote " + arguments.write + ". Next: " + command_line("run", arguments.write) + '\n');
-      return Exit::fine;
-    }
+  if (const auto written = text.and_then([&](const std::string& scenario) { return write_editable(arguments.write, scenario); }); !written) {
     log_errors(written.error());
-  } else {
-    log_errors(file.error());
+    return Exit::input_or_output;
   }
-  return Exit::input_or_output;
+  if (!arguments.quiet) log_plain("Wrote " + arguments.write + ". Next: " + command_line("run", arguments.write) + '\n');
+  return Exit::fine;
 }
 
 }  // namespace

@@ -2,10 +2,13 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include "analysis/stats/text.hpp"
@@ -71,8 +74,10 @@ bool is_of_this_build(const std::string& identity) {
          json.value("catalogs", "") == hash_of_catalogs();
 }
 
-std::string of_this_build(const std::string& identity) {
+// The basis is stored anew, because that of version 0.1.0 may hold secrets.
+std::string of_this_build(const std::string& identity, const Basis* basis) {
   Json json = Json::parse(identity);
+  if (basis != nullptr) json["imported"] = stored_text(*basis);
   json["nines"] = program_version();
   json["sources"] = program_sources();
   json["catalogs"] = hash_of_catalogs();
@@ -82,8 +87,12 @@ std::string of_this_build(const std::string& identity) {
 // The part of an identity that does not depend on the build of nines. The command line is left out, because its other parts contain its meaning.
 Json question_of(std::string_view identity) {
   Json json = Json::parse(identity, nullptr, false);
-  if (json.is_object())
-    for (const char* build : {"nines", "sources", "catalogs", "command"}) json.erase(build);
+  if (!json.is_object()) return json;
+  for (const char* build : {"nines", "sources", "catalogs", "command"}) json.erase(build);
+  // Of an import, only the values count: comments, warnings and unread settings change no result.
+  if (const auto imported = json.find("imported"); imported != json.end() && imported->is_string())
+    if (const auto basis = read_stored_basis(imported->get<std::string>()))
+      if (const auto tree = basis_tree(**basis)) *imported = tree->written();
   return json;
 }
 
@@ -183,13 +192,17 @@ std::vector<std::string> builds_of(const Journal& journal) {
 
 void adopt(Journal& journal, const SweepSetup& setup) {
   const Adoption adoption = adopt_units(journal, *setup.points, setup.method);
-  if (adoption.kept + adoption.repeated == 0) return;
-  log_warning("another version of nines worked on this sweep: " + analysis::counted(adoption.kept, "finished units") + " kept" +
+  const std::vector<std::string> builds = builds_of(journal);
+  std::set<std::string> others(builds.begin(), builds.end());
+  others.erase(builds.front());
+  if (adoption.kept + adoption.repeated == 0 || others.empty()) return;
+  log_warning(fmt::format("another version of nines worked on this sweep ({}): ", fmt::join(others, ", ")) +
+              analysis::counted(adoption.kept, "finished units") + " kept" +
               (adoption.repeated > 0 ? ", " + analysis::grouped(adoption.repeated) + " repeated, because this version simulates other failures" : "") +
-              "; for results of one version, remove the journal and start again");
+              "; solved figures, capacities and prices are those of this version. For results of one version, remove the journal and start again");
 }
 
-tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const std::string& folder) {
+tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const std::string& folder, const Catalogs& catalogs) {
   const auto damaged = [&](const std::string& what) {
     log_error(folder + ": " + what);
     return tl::unexpected<Exit>(Exit::input_or_output);
@@ -221,14 +234,14 @@ tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const s
     return damaged("this is not a journal of nines");
   }
   SweepSetup setup;
-  auto read = read_sweep(std::move(loaded.texts), std::move(trace), embedded_catalogs(), arguments.settings, stored);
+  auto read = read_sweep(std::move(loaded.texts), std::move(trace), catalogs, arguments.settings, stored);
   if (!read) return refuse(read.error());
   setup.loaded = std::move(*read);
   auto done = finished(std::move(setup), arguments);
   if (!done) return done;
   // The original command line, not the one that is rebuilt here.
   done->provenance.command = json.at("command").get<std::string>();
-  done->identity = is_of_this_build(identity) ? identity : of_this_build(identity);
+  done->identity = is_of_this_build(identity) ? identity : of_this_build(identity, done->loaded.source.basis.get());
   return done;
 }
 

@@ -49,7 +49,7 @@ std::vector<std::string> builds_of(const Journal& journal);
 void adopt(Journal& journal, const SweepSetup& setup);
 
 // Rebuilds a sweep from the identity in its journal. `folder` is the journal, for error messages.
-tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const std::string& folder);
+tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const std::string& folder, const Catalogs& catalogs = embedded_catalogs());
 
 // Rebuilds a sweep on another process of mpirun, and returns the function that works on its units. Empty after an error, which is logged.
 Perform open_sweep(const std::string& identity);

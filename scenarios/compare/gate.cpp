@@ -36,6 +36,12 @@ Side with_cluster_named_as_in(const Side& other, Side side) {
   return side;
 }
 
+// A simulation lists the recovery after every fault, also if it saw none.
+Side without_unseen_recoveries(Side side) {
+  std::erase_if(side.metrics, [](const analysis::Metric& metric) { return group_of(metric.name) == Affected::data && !has_figure(metric); });
+  return side;
+}
+
 // An answer has the recoveries only of the faults that are grave for its design, and rpo.backup only with a backup. This adds those that `other` has.
 Side with_recoveries_of(const Side& other, Side side) {
   analysis::Metrics all;
@@ -144,10 +150,14 @@ class ChangeSet {
   }
 
   analysis::Gate not_judged(const ChangedSetting& setting, const char* why) const {
-    return {.text = "the change of " + setting.path + " is harmless",
+    return not_judged({setting.path, line_of(setting) + ": " + why, setting.place});
+  }
+
+  analysis::Gate not_judged(const UnreadChange& change) const {
+    return {.text = "the change of " + change.name + " is harmless",
             .verdict = Verdict::undecided,
-            .because = line_of(setting) + ": " + why,
-            .place = setting.place.file.empty() ? Place{head_.scenario->file, 0, 0} : setting.place,
+            .because = change.text,
+            .place = change.place.file.empty() ? Place{head_.scenario->file, 0, 0} : change.place,
             .counts = false};
   }
 
@@ -179,7 +189,7 @@ void add_changes(const Side& base, const Side& head, const ChangeSet& changes, c
   if (base.source != nullptr && head.source != nullptr) {
     for (const ChangedSetting& one : overridden_changes(*base.source, *head.source))
       all.push_back(changes.not_judged(one, "the scenario overrides it"));
-    for (const ChangedSetting& one : unread_changes(*base.source, *head.source)) all.push_back(changes.not_judged(one, "nines does not read it"));
+    for (const UnreadChange& one : unread_changes(*base.source, *head.source)) all.push_back(changes.not_judged(one));
   }
   // A failure already draws attention to the change.
   const bool has_failed = std::any_of(checks.begin(), checks.end(), [](const Check& check) { return check.finding == Check::Finding::worse; });
@@ -209,8 +219,9 @@ Affected group_of(std::string_view metric) {
 }
 
 Gated gate(const Side& base, const Side& head, const GateRules& rules) {
-  Checks checks =
-      all_checks(with_cluster_named_as_in(head, with_recoveries_of(head, base)), with_cluster_named_as_in(base, with_recoveries_of(base, head)), rules);
+  const Side before = without_unseen_recoveries(base), after = without_unseen_recoveries(head);
+  Checks checks = all_checks(with_cluster_named_as_in(head, with_recoveries_of(after, before)),
+                             with_cluster_named_as_in(base, with_recoveries_of(before, after)), rules);
   require_something_judged(rules, checks);
   explain_growth(base, head, checks);
   const ChangeSet changes(base, head);

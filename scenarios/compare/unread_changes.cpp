@@ -4,23 +4,30 @@
 #include <map>
 #include <string>
 
+#include <fmt/format.h>
+
 #include "scenarios/compare/head_places.hpp"
 #include "scenarios/schema/basis.hpp"
 
 namespace nines::scenarios {
 namespace {
 
-using SettingsByName = std::map<std::string, FileSetting>;
+struct ImportedValue {
+  std::string value;
+  Place place;
+  bool is_read = false;
+};
+using ImportedValues = std::map<std::string, ImportedValue>;
 
-void add_leaves(const Node& node, const std::string& path, SettingsByName& all) {
-  if (node.kind != Node::Kind::map) all[path] = {path, node.flow(), node.place};
+void add_leaves(const Node& node, const std::string& path, ImportedValues& all) {
+  if (node.kind != Node::Kind::map) all[path] = {node.flow(), node.place};
   for (const Node::Entry& entry : node.entries) add_leaves(entry.value, path.empty() ? entry.key : path + '.' + entry.key, all);
 }
 
 // The values of the imported scenario. One counts as read unless the scenario or a setting overrides it.
-SettingsByName imported_values(const Source& source) {
+ImportedValues imported_values(const Source& source) {
   const Basis& basis = *source.inputs().basis;
-  SettingsByName all, used;
+  ImportedValues all, used;
   Context ignored;
   add_leaves(basis_tree(basis).value_or(Node{}), "", all);
   add_leaves(scenario_tree(source.inputs().scenario, &basis, source.settings(), ignored).value_or(Node{}), "", used);
@@ -32,32 +39,71 @@ SettingsByName imported_values(const Source& source) {
   return all;
 }
 
-SettingsByName settings_in_files(const Source& source) {
-  SettingsByName all;
-  for (const FileSetting& setting : source.inputs().basis->settings) all[setting.name] = setting;
+std::map<std::string, FileSetting> settings_in_files(const Basis& basis) {
+  std::map<std::string, FileSetting> all;
+  std::map<std::string, int> shortened;  // Different keys may be shortened to one name.
+  for (const FileSetting& setting : basis.settings) {
+    const int number = setting.name.ends_with("...") ? ++shortened[setting.name] : 1;
+    all[number == 1 ? setting.name : fmt::format("{} ({})", setting.name, number)] = setting;
+  }
   return all;
 }
 
-std::vector<ChangedSetting> changes_not_read(const Source& base, const Source& head, SettingsByName (*settings_of)(const Source&)) {
-  if (!base.inputs().basis || !head.inputs().basis) return {};
-  const SettingsByName before = settings_of(base), after = settings_of(head);
-  HeadPlaces places(base, head);
-  std::vector<ChangedSetting> changed;
+// Calls `add` with the name, the old and the new setting, and the place in HEAD. A setting that a side lacks is null.
+template <class Value, class Add>
+void each_change_not_read(const std::map<std::string, Value>& before, const std::map<std::string, Value>& after, HeadPlaces places, const Add& add) {
   for (const auto& [name, now] : after) {
-    const auto old = before.find(name);
-    const std::string was = old == before.end() ? "" : old->second.value;
-    if (!now.is_read && was != now.value) changed.push_back({name, was, now.value, now.place});
+    const Value* old = before.contains(name) ? &before.at(name) : nullptr;
+    if (!now.is_read && (old == nullptr || old->value != now.value)) add(name, old, &now, now.place);
   }
   for (const auto& [name, old] : before)
-    if (!old.is_read && !after.contains(name)) changed.push_back({name, old.value, "", places.of(old.place)});
+    if (!old.is_read && !after.contains(name)) add(name, &old, nullptr, places.of(old.place));
+}
+
+// Files are matched by their content, because a stored result often comes from another folder.
+std::vector<UnreadChange> changed_files(const Basis& before, const Basis& after) {
+  std::vector<UnreadChange> changed;
+  const auto add = [&](const std::string& file, const char* what, const std::string& where) {
+    changed.push_back({file, fmt::format("{} {}: a stored result lacks the settings that nines does not read", file, what), {where, 0, 0}});
+  };
+  const auto lacks = [](const Basis& basis, const std::string& digest) { return std::count(basis.digests.begin(), basis.digests.end(), digest) == 0; };
+  const bool is_known = !before.digests.empty() && !after.digests.empty();
+  for (std::size_t i = 0; i < after.files.size(); ++i)
+    if (const std::string& file = after.files[i].name; !is_known || lacks(before, after.digests[i]))
+      add(file, is_known ? "changed" : "may have changed", file);
+  for (std::size_t i = 0; is_known && before.files.size() > after.files.size() && i < before.files.size(); ++i) {
+    const auto has_its_name = [&](const SourceFile& file) { return file.name == before.files[i].name; };
+    if (lacks(after, before.digests[i]) && std::none_of(after.files.begin(), after.files.end(), has_its_name))
+      add(before.files[i].name, "was removed", {});
+  }
   return changed;
 }
 
 }  // namespace
 
-std::vector<ChangedSetting> unread_changes(const Source& base, const Source& head) { return changes_not_read(base, head, settings_in_files); }
+std::vector<UnreadChange> unread_changes(const Source& base, const Source& head) {
+  const Basis *before = base.inputs().basis.get(), *after = head.inputs().basis.get();
+  if (before == nullptr || after == nullptr) return {};
+  if (!before->has_values || !after->has_values) return changed_files(*before, *after);
+  std::vector<UnreadChange> changed;
+  const auto add = [&](const std::string& name, const FileSetting* old, const FileSetting* now, const Place& place) {
+    const char* what = old == nullptr ? "added" : now == nullptr ? "removed" : "changed";
+    const std::string where = place.line > 0 ? fmt::format(" ({}:{})", place.file, place.line) : "";
+    changed.push_back({name, fmt::format("{}: {}{}: nines does not read it", name, what, where), place});
+  };
+  each_change_not_read(settings_in_files(*before), settings_in_files(*after), HeadPlaces(base, head), add);
+  return changed;
+}
 
-std::vector<ChangedSetting> overridden_changes(const Source& base, const Source& head) { return changes_not_read(base, head, imported_values); }
+std::vector<ChangedSetting> overridden_changes(const Source& base, const Source& head) {
+  if (!base.inputs().basis || !head.inputs().basis) return {};
+  std::vector<ChangedSetting> changed;
+  const auto add = [&](const std::string& path, const ImportedValue* old, const ImportedValue* now, const Place& place) {
+    changed.push_back({path, old == nullptr ? "" : old->value, now == nullptr ? "" : now->value, place});
+  };
+  each_change_not_read(imported_values(base), imported_values(head), HeadPlaces(base, head), add);
+  return changed;
+}
 
 Errors new_warnings(const Source& base, const Source& head) {
   const Basis *before = base.inputs().basis.get(), *after = head.inputs().basis.get();

@@ -8,8 +8,15 @@
 
 namespace nines::scenarios {
 
+// A change that the import does not read. It has no values, because they may be secrets.
+struct UnreadChange {
+  std::string name;  // The user's key. If a side is a stored result, the name of a file.
+  std::string text;  // What changed, where, and why it is not judged.
+  Place place;
+};
+
 // Both lists are empty unless both sides have `from:`.
-std::vector<ChangedSetting> unread_changes(const Source& base, const Source& head);      // The import does not read them. They have the user's keys.
+std::vector<UnreadChange> unread_changes(const Source& base, const Source& head);
 std::vector<ChangedSetting> overridden_changes(const Source& base, const Source& head);  // They have the paths of the scenario.
 
 // The warnings of the import that only HEAD has, except those that name a setting as not read.

@@ -146,7 +146,7 @@ std::optional<Said<int>> pods_in_budget(Asked& asked, const std::string& path, i
   const bool is_share = text.value.back() == '%';
   const auto number = read_kubernetes_quantity(std::string_view(text.value).substr(0, text.value.size() - (is_share ? 1 : 0)));
   if (!number || *number < 0 || *number > 2000 || (!is_share && *number != std::floor(*number))) {
-    asked.error(text.place, path + ": expected a whole number or a share such as 50%, not '" + harmless(text.value) + '\'');
+    asked.error(text.place, path + ": expected a whole number or a share such as 50%, not '" + first_word(text.value) + '\'');
     return std::nullopt;
   }
   // Kubernetes rounds a percentage up (disruption controller, GetScaledValueFromIntOrPercent).

@@ -59,7 +59,7 @@ void name_missing_files(const std::vector<BrokerProperty>& known, const std::set
     for (std::string path; std::getline(locations >> std::ws, path, ',');) {
       const std::string name = path.substr(path.find_last_of("/:") + 1);
       if (path.starts_with("optional:") || path.starts_with("classpath:") || stem_of_file({name}).empty() || names.contains(name)) continue;
-      properties.add({.name = {}, .value = {}, .place = property.place, .label = "the file " + harmless(name), .how = property.how, .obstacle = "the broker loads it; give it as a further file"});
+      properties.add({.name = {}, .value = {}, .place = property.place, .label = "the file " + shown_name(name), .how = property.how, .obstacle = "the broker loads it; give it as a further file"});
     }
   }
 }
@@ -75,7 +75,7 @@ BrokerProperties properties_of(const SeenProgram& broker, const ImportInputs& in
   std::set<std::string> names;
   const auto add = [&](const Configuration::File& file) {
     names.insert({name_of_file(file), basename_of(file.text->place.file)});
-    properties.add_file(*file.text, file.text->place.line == 0 ? "" : harmless(name_of_file(file)));
+    properties.add_file(*file.text, file.text->place.line == 0 ? "" : shown_name(name_of_file(file)));
   };
   for (const auto& file : configuration.files)
     if (stem_of_file(file) == "application") add(file);

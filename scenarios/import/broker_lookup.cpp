@@ -137,7 +137,8 @@ const BrokerProperty* BrokerLookup::find(const SettingNames& names) {
 
 void BrokerLookup::leave_unread(const BrokerProperty& property, std::string advice, Bearing bearing) {
   const bool has_own_name = !property.name.empty() && property.source != BrokerProperty::Source::chart;
-  deployment_.unread.push_back({has_own_name ? property.name : property.label, property.value, property.place, std::move(advice), bearing});
+  deployment_.unread.push_back(
+      {has_own_name ? first_word(property.name, property.name.size()) : property.label, property.value, property.place, std::move(advice), bearing});
 }
 
 void BrokerLookup::name_the_rest() {

@@ -107,7 +107,7 @@ std::string flat_name(std::string_view name) {
 }
 
 void BrokerProperties::add_value(PropertySource source, const std::string& name, const Node& value, const std::string& from) {
-  const std::string label = (from.empty() ? "" : from + ' ') + harmless(name, 100);
+  const std::string label = (from.empty() ? "" : from + ' ') + shown_name(name, 100);
   all_.push_back({.source = source,
                   .name = name.substr(0, longest_property_name),
                   .value = std::string(without_blanks(value.text).substr(0, longest_property_value)),
@@ -185,7 +185,7 @@ void BrokerProperties::add_text(PropertySource source, const Node& text, const s
     const std::string profiles = condition->value.substr(0, longest_property_name);
     std::for_each(all_.begin() + first, all_.end(), [&](BrokerProperty& one) {
       one.profiles = profiles;
-      one.obstacle = "it applies only with the Spring profile '" + harmless(profiles) + '\'';
+      one.obstacle = "it applies only with the Spring profile '" + shown_name(profiles) + '\'';
     });
   }
 }
@@ -218,7 +218,7 @@ void BrokerProperties::add_arguments(const Node& command, const std::string& fro
 }
 
 void BrokerProperties::add_variable(const std::string& name, const Node& value, const std::string& from) {
-  const std::string inside = (from.empty() ? "" : from + ' ') + harmless(name);
+  const std::string inside = (from.empty() ? "" : from + ' ') + shown_name(name);
   if (name == "JAVA_TOOL_OPTIONS" || name == "JAVA_OPTS" || name == "JDK_JAVA_OPTIONS") return add_java_options(value, inside);
   if (name == "SPRING_APPLICATION_JSON") return add_text(PropertySource::json, value, inside);
   add_value(PropertySource::variable, name, value, from);
@@ -234,7 +234,7 @@ void BrokerProperties::add_variables(const Node& variables, const std::string& f
       add_variable(name, *value, from);
     } else if (variable.find("valueFrom") != nullptr) {
       add_value(PropertySource::variable, name, variable, from);
-      all_.back().obstacle = "the value of " + harmless(name, 100) + " is in another resource";
+      all_.back().obstacle = "the value of " + first_word(name, 100) + " is in another resource";
     }
   }
 }

@@ -147,7 +147,7 @@ class TableReader {
       if (const auto value = checked(*setting, *property))
         *out = {static_cast<int>(*value), property->how, property->place, !property->place.file.empty()};
       else
-        errors.push_back({property->place, property->label + ": " + expected_of(*setting) + ", not '" + harmless(property->value) + '\'' +
+        errors.push_back({property->place, property->label + ": " + expected_of(*setting) + ", not '" + first_word(property->value) + '\'' +
                                                (property->value.starts_with('$') ? "; none of the files gives this variable a value" : "")});
     }
     return errors;

@@ -25,7 +25,7 @@ Said<std::string> named_release(const SeenProgram& broker, const ImportInputs& i
   const std::string of_image = broker.image().release;
   const bool is_official = broker.image().repository.find("camunda/") != std::string::npos;
   if (image != nullptr && (of_image.starts_with("8.") || (is_official && !of_image.empty())))
-    return {of_image, origin_of(*image, "image " + harmless(image->text)), image->place, true};
+    return {of_image, origin_of(*image, "image " + shown_name(image->text)), image->place, true};
   const std::string chart = broker.label("helm.sh/chart"), version = broker.label("app.kubernetes.io/version");
   const std::string of_label = chart.starts_with("camunda-platform-") ? camunda_release(chart.substr(17)) : release_of_tag(version);
   if (of_label.starts_with("8.")) return {of_label, origin_of(*broker.spec, "the labels of the pods"), broker.spec->place, true};
@@ -112,7 +112,7 @@ void warn_of_differences(const Brokers& brokers, const Deployment& before, const
     deployment.unread.push_back({"the configuration of " + brokers[b]->name,
                                  {},
                                  brokers[b]->replicas.place,
-                                 "it differs from that of " + harmless(brokers.front()->name) + ", which the scenario uses for all brokers"});
+                                 "it differs from that of " + shown_name(brokers.front()->name) + ", which the scenario uses for all brokers"});
     return;
   }
 }
@@ -150,7 +150,7 @@ Result<Brokers> choose_brokers(const std::vector<SeenProgram>& programs, Errors&
       return fail(program->replicas.place,
                   "the files describe " + std::string(title_of(product)) + " and " + title + "; give only those of one cluster");
     if (program->label("tier") != "control-plane")
-      warnings.push_back({program->replicas.place, title + " (" + harmless(program->name) + ") is left out: the scenario describes Camunda"});
+      warnings.push_back({program->replicas.place, title + " (" + shown_name(program->name) + ") is left out: the scenario describes Camunda"});
   }
   std::erase_if(members, [&](const SeenProgram* program) { return program->role != product; });
   std::erase_if(others, [&](const SeenProgram* program) {

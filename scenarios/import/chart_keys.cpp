@@ -142,7 +142,10 @@ void warn_of_unknown_keys(const Node& values, const ChartDefaults& chart, const 
     last = entry.place;
     if (++count > most_warnings) return;
     const std::string near = meant(entry.key, section, known, chart);
-    warnings.push_back({entry.place, "the chart of " + release + " has no key '" + (section.empty() ? "" : section + '.') + harmless(entry.key) +
+    // Between braces, the part of a value after a comma becomes such a key.
+    if (near.empty() && entry.value.kind == Node::Kind::missing)
+      return warnings.push_back({entry.place, "the chart of " + release + " ignores this key, which has no value"});
+    warnings.push_back({entry.place, "the chart of " + release + " has no key '" + (section.empty() ? "" : section + '.') + first_word(entry.key) +
                                          "' and ignores it" + (near.empty() ? "" : "; did you mean '" + near + "'?")});
   });
   if (count > most_warnings)

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "scenarios/import/documents.hpp"
 #include "scenarios/import/lists.hpp"
 #include "scenarios/import/resources.hpp"
 #include "scenarios/import/selector.hpp"
@@ -85,7 +86,7 @@ struct Found {
 // Finds the values below the keys of an umbrella chart, or of a format that is not known here.
 class Search {
  public:
-  Search(const SourceFile& file, const Catalogs& catalogs) : file_(file), catalogs_(catalogs) {}
+  Search(const SourceFile& file, const Catalogs& catalogs, AliasBudget* aliases) : file_(file), catalogs_(catalogs), aliases_(aliases) {}
 
   void below(const Node& node, const std::string& path, std::vector<const Node*> globals, int level) {
     if (level > most_levels) return;
@@ -113,7 +114,7 @@ class Search {
                      [&](const char* key) { return node.text.find(std::string(key) + ':') != std::string::npos; }))
       return;
     ++texts_;
-    if (const auto inner = read_inner(node, file_)) inspect(*inner, path, {}, level);
+    if (const auto inner = read_inner(node, file_, aliases_)) inspect(*inner, path, {}, level);
   }
   // Helm merges the parent's `global` into that of the chart below it, and the parent's values win. Other charts read the keys that this one does not
   // have.
@@ -130,13 +131,17 @@ class Search {
 
   const SourceFile& file_;
   const Catalogs& catalogs_;
+  AliasBudget* aliases_;
   std::vector<Found> found_;
   int texts_ = 0;
 };
 
 std::string shortened_keys(const Node& values) {
   std::string out;
-  for (std::size_t i = 0; i < values.entries.size() && i < 5; ++i) out += (out.empty() ? "'" : ", '") + harmless(values.entries[i].key) + '\'';
+  for (std::size_t i = 0; i < values.entries.size() && i < 5; ++i) {
+    const Node::Entry& entry = values.entries[i];  // Between braces, the part of a value after a comma becomes a key without a value.
+    out += (out.empty() ? "" : ", ") + (entry.value.kind == Node::Kind::missing ? "a key without a value" : '\'' + first_word(entry.key) + '\'');
+  }
   return out + (values.entries.size() > 5 ? ", ..." : "");
 }
 
@@ -157,11 +162,11 @@ tl::unexpected<Errors> nothing_found(const Node& values) {
                   "'orchestration.configuration'");
     const std::size_t dot = entry.key.find('.');
     if (dot != std::string::npos && is_own_section(std::string_view(entry.key).substr(0, dot)))
-      return fail(entry.place, "the key '" + harmless(entry.key) + "' has no effect: in a file of values, each part is a level of its own, as in '" +
-                                   entry.key.substr(0, dot) + ": {" + harmless(entry.key.substr(dot + 1)) + ": ...}'");
+      return fail(entry.place, "the key '" + first_word(entry.key) + "' has no effect: in a file of values, each part is a level of its own, as in '" +
+                                   entry.key.substr(0, dot) + ": {" + first_word(entry.key.substr(dot + 1)) + ": ...}'");
     if (const std::string near = nearest(entry.key, known); !near.empty() && near != entry.key && entry.value.kind == Node::Kind::map)
       return fail(entry.place,
-                  "nothing here belongs to Camunda's chart: it has no section '" + harmless(entry.key) + "'; did you mean '" + near + "'?");
+                  "nothing here belongs to Camunda's chart: it has no section '" + first_word(entry.key) + "'; did you mean '" + near + "'?");
   }
   return fail(values.entries.empty() ? values.place : values.entries.front().place,
               "nothing here belongs to Camunda's chart: there is only " + shortened_keys(values) +
@@ -171,7 +176,7 @@ tl::unexpected<Errors> nothing_found(const Node& values) {
 Release release_of(Found found) {
   Release release;
   release.place = found.values.place;
-  release.name = found.path.empty() ? "the values" : '\'' + harmless(found.path) + '\'';
+  release.name = found.path.empty() ? "the values" : '\'' + shown_name(found.path) + '\'';
   release.values = std::move(found.values);
   return release;
 }
@@ -184,7 +189,7 @@ void name_by_alias(Found& found) {
 }
 
 // The values of one document that is not a known resource.
-void read_plain(const Node& document, const SourceFile& file, const Catalogs& catalogs, std::vector<Release>& releases) {
+void read_plain(const Node& document, const SourceFile& file, const Catalogs& catalogs, AliasBudget* aliases, std::vector<Release>& releases) {
   const Node* kind = document.find("kind");
   const bool is_resource = document.find("apiVersion") != nullptr && kind != nullptr;
   const bool has_known_sections = std::all_of(document.entries.begin(), document.entries.end(), [&](const Node::Entry& entry) {
@@ -195,7 +200,7 @@ void read_plain(const Node& document, const SourceFile& file, const Catalogs& ca
   const bool names_chart = std::any_of(document.entries.begin(), document.entries.end(),
                                        [](const Node::Entry& entry) { return is_camundas_chart(entry.key) && entry.value.kind == Node::Kind::map; });
   // An umbrella chart may have sections such as 'zeebe' for its own templates. Camunda's chart does not see them.
-  Search search(file, catalogs);
+  Search search(file, catalogs, aliases);
   if (!is_direct || names_chart || (!has_own_keys && !has_known_sections)) search.below(document, {}, {}, 0);
   std::vector<Found> found = search.take();
   const bool has_both = has_own_keys && !found.empty();
@@ -212,18 +217,18 @@ void read_plain(const Node& document, const SourceFile& file, const Catalogs& ca
 }
 
 // Appends the part of a release that the chart receives, if there is one.
-void add_the_charts(Release& release, const SourceFile& file, const Catalogs& catalogs, std::vector<Release>& out) {
+void add_the_charts(Release& release, const SourceFile& file, const Catalogs& catalogs, AliasBudget* aliases, std::vector<Release>& out) {
   if (is_camundas_chart(release.chart) || has_own_section(release.values)) {
     if (!is_camundas_chart(release.chart)) release.version = {};  // The version of another chart, which has this one inside.
     out.push_back(std::move(release));
     return;
   }
-  Search search(file, catalogs);
+  Search search(file, catalogs, aliases);
   search.below(release.values, {}, {}, 0);
   for (Found& found : search.take()) {
     Release part = release;
     part.values = std::move(found.values);
-    part.name += ", '" + harmless(found.path) + '\'';
+    part.name += ", '" + shown_name(found.path) + '\'';
     part.version = {};
     out.push_back(std::move(part));
   }
@@ -269,6 +274,7 @@ SourceFile without_titles(const SourceFile& file) {
   SourceFile out{file.name, {}};
   std::string_view rest = file.text;
   bool is_kept = true;
+  std::size_t no_values = std::string::npos;  // Where `out` has the "{}" that stands for them.
   while (!rest.empty()) {
     const std::size_t end = std::min(rest.find('\n'), rest.size() - 1) + 1;
     std::string_view line = rest.substr(0, end);
@@ -276,14 +282,14 @@ SourceFile without_titles(const SourceFile& file) {
     const std::string_view word = line.substr(0, line.find_last_not_of(" \r\n") + 1);
     if (word == "USER-SUPPLIED VALUES:" || word == "COMPUTED VALUES:") {
       out.text.assign(static_cast<std::size_t>(std::count(out.text.begin(), out.text.end(), '\n')), '\n');
+      no_values = out.text.size();
       out.text += "{}\n";  // Replaced by the values below, if there are any.
       is_kept = true;
       continue;
     }
     if (word == "HOOKS:" || word == "MANIFEST:") is_kept = false;
     if (is_kept && !word.empty() && word != "null" && word != "{}") {
-      if (const std::size_t none = out.text.find("{}\n"); none != std::string::npos && out.text.find_first_not_of('\n') == none)
-        out.text.erase(none, 2);
+      if (no_values != std::string::npos) out.text.erase(std::exchange(no_values, std::string::npos), 2);
       out.text += line;
     } else {
       out.text += '\n';
@@ -301,33 +307,39 @@ bool is_camundas_chart(std::string_view name) {
 
 bool is_specific_to_chart(const Node& values) { return has_own_section(values) || below(values, {"global", "multiregion"}) != nullptr; }
 
-Result<ChartValues> find_chart_values(const SourceFile& source, const Catalogs& catalogs) {
+Result<ChartValues> find_chart_values(const SourceFile& source, const Catalogs& catalogs, AliasBudget* aliases) {
+  AliasBudget own;
+  if (aliases == nullptr) aliases = &own;
   const SourceFile file = without_titles({source.name, as_utf8(source.text)});
   std::vector<Release> releases, named;
   Errors errors;
   Node first;
   const std::vector<YamlDocument> documents = documents_of(file);
   if (documents.size() > most_documents) return fail(Place{file.name, 0, 0}, "more than 10,000 YAML documents; a file of values has one");
+  if (documents.size() > 1)
+    if (auto counted = check_value_count(file.name, file.text); !counted) return fail(std::move(counted.error()));
   for (const YamlDocument& document : documents) {
-    auto root = read_values(document.file);
+    auto root = read_values(document.file, aliases);
     if (!root) {
       for (Error& error : root.error()) {
         if (error.place.line > 0) error.place.line += document.lines_before;
         errors.push_back(error);
       }
+      if (aliases->is_exceeded()) break;
       continue;
     }
     move_places(*root, document.lines_before, 0);
     if (first.kind == Node::Kind::missing) first = *root;
-    const auto is_known = read_releases(*root, file, named);
+    const auto is_known = read_releases(*root, file, named, aliases);
     if (!is_known) {
       errors.insert(errors.end(), is_known.error().begin(), is_known.error().end());
+      if (aliases->is_exceeded()) break;
       continue;
     }
-    if (!*is_known) read_plain(*root, file, catalogs, releases);
+    if (!*is_known) read_plain(*root, file, catalogs, aliases, releases);
   }
   if (!errors.empty()) return fail(std::move(errors));
-  for (Release& release : named) add_the_charts(release, file, catalogs, releases);
+  for (Release& release : named) add_the_charts(release, file, catalogs, aliases, releases);
   if (std::none_of(releases.begin(), releases.end(),
                    [](const Release& release) { return release.layer == Layer::whole || !release.values.entries.empty(); }))
     releases.clear();

@@ -16,7 +16,7 @@ struct ChartValues {
 };
 
 // Fails if the file has no values of this chart, or values of several releases.
-Result<ChartValues> find_chart_values(const SourceFile& file, const Catalogs& catalogs);
+Result<ChartValues> find_chart_values(const SourceFile& file, const Catalogs& catalogs, AliasBudget* aliases = nullptr);
 
 // False for values that many charts could have, such as only `global` or `elasticsearch`.
 bool is_specific_to_chart(const Node& values);

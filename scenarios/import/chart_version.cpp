@@ -144,7 +144,7 @@ std::string no_chart(const Catalogs& catalogs, const std::string& release) {
 Result<std::string> known_release(const std::string& version, const Catalogs& catalogs) {
   std::string release = camunda_release(version);  // "8.7.3" and the chart's "12.8.1" are both of 8.7.
   if (find_chart(catalogs, release) != nullptr) return release;
-  const std::string typed = '\'' + harmless(version, 80) + '\'';
+  const std::string typed = '\'' + shown_name(version, 80) + '\'';
   const bool is_unknown = release.empty() || (release == version && !is_too_old(catalogs, version));
   return fail(Place{}, is_unknown ? "no chart is known of version " + typed + suggest(version, chart_versions(catalogs))
                                   : typed + ": " + no_chart(catalogs, release));
@@ -157,9 +157,9 @@ Result<Said<std::string>> choose_release(const ImportSettings& settings, const S
     release = {camunda_release(settings.chart_version), "--chart-version", {}, true};
     if (release.value.empty()) release.value = settings.chart_version;
   } else if (const std::string named = camunda_release(version.value); !named.empty()) {
-    release = {named, version.how + ' ' + harmless(version.value), version.place, true};
+    release = {named, version.how + ' ' + shown_name(version.value), version.place, true};
   } else if (tag.node != nullptr) {
-    release = {tag.release, origin_of(*tag.node, tag.path + ' ' + harmless(tag.node->text)), tag.node->place, true};
+    release = {tag.release, origin_of(*tag.node, tag.path + ' ' + first_word(tag.node->text)), tag.node->place, true};
   } else {
     release = {release_by_keys(values, catalogs), assumed("by the values' keys (--chart-version)")};
   }
@@ -191,7 +191,7 @@ void remove_later_keys(Node& values, const ChartRelease& release, Errors& warnin
       const Node* value = section.key == later.section && comes_later(later, release) ? section.value.find(later.key) : nullptr;
       if (value == nullptr) continue;
       if (!value->items.empty() || !value->entries.empty())
-        warnings.push_back({value->place, "chart " + harmless(release.version) + " ignores " + later.path() + ", which came with chart " +
+        warnings.push_back({value->place, "chart " + shown_name(release.version) + " ignores " + later.path() + ", which came with chart " +
                                               std::string(later.since) + "; " + later.instead});
       std::erase_if(section.value.entries, [&](const Node::Entry& entry) { return entry.key == later.key; });
     }

@@ -17,7 +17,7 @@ void choose_catalogs(const Catalogs& catalogs, Deployment& deployment, const std
     return;
   }
   if (const std::string disk = disk_of_storage(storage_class); !disk.empty()) {
-    deployment.disk_type = {disk, storage_how + ": " + harmless(storage_class)};
+    deployment.disk_type = {disk, storage_how + ": " + first_word(storage_class)};
     const Cloud* cloud = cloud_of_storage(storage_class);
     if (cloud != nullptr && deployment.prices.value != "none" && cloud->name != deployment.prices.value)
       deployment.prices = {"none", assumed("the disk is one of ") + std::string(cloud->title) + ", and " + machine + " in " + region + " is not"};
@@ -26,7 +26,7 @@ void choose_catalogs(const Catalogs& catalogs, Deployment& deployment, const std
   const std::string usual = deployment.prices.value == "azure" ? "premium-ssd" : deployment.prices.value == "gcp" ? "pd-ssd" : "gp3";
   deployment.disk_type = {usual, storage_class.empty()
                                      ? assumed("the provider's usual disk; no storage class is named")
-                                     : assumed("what the storage class '") + harmless(storage_class) + "' is, its name does not tell"};
+                                     : assumed("what the storage class '") + first_word(storage_class) + "' is, its name does not tell"};
 }
 
 }  // namespace nines::scenarios

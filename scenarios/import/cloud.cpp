@@ -106,7 +106,7 @@ ChosenCloud choose_cloud(const CloudSigns& signs, const ImportSettings& settings
     for (const Sign& label : node_labels)
       if (required.first.starts_with(label.part)) choose(cloud_named(label.cloud), signs.nodes.how);
   if (!signs.region.empty()) choose(cloud_of_region(catalogs, signs.region), "the zones of the nodes");
-  choose(cloud_of_storage(signs.storage_class.value), signs.storage_class.how + ' ' + harmless(signs.storage_class.value));
+  choose(cloud_of_storage(signs.storage_class.value), signs.storage_class.how + ' ' + first_word(signs.storage_class.value));
   if (signs.account_annotations != nullptr)
     for (const auto& entry : signs.account_annotations->entries)
       for (const Sign& identity : identities)

@@ -60,16 +60,16 @@ void add_extra_files(Asked& asked, const std::string& path, BrokerProperties& pr
   if (files == nullptr) return;
   for (const Node& file : files->items)  // Since the chart of 8.9.
     if (const Node* content = file.find("content"); content != nullptr && text_below(file, {"springImport"}) != "false")
-      properties.add_file(*content, path + ' ' + harmless(text_below(file, {"file"})));
+      properties.add_file(*content, path + ' ' + shown_name(text_below(file, {"file"})));
   for (const auto& file : files->entries) {
-    properties.add_file(file.value, path + ' ' + harmless(file.key));
+    properties.add_file(file.value, path + ' ' + shown_name(file.key));
     if (file.key.starts_with("application")) continue;  // Spring reads application.yaml and application-PROFILE.yaml by itself.
     BrokerProperties own;
     own.add_file(file.value, {});
     const std::vector<BrokerProperty> found = own.ranked();
     const auto is_of_broker = [](const BrokerProperty& one) { return one.name.starts_with("camunda.") || one.name.starts_with("zeebe.broker."); };
     if (std::any_of(found.begin(), found.end(), is_of_broker))
-      warnings.push_back({file.place, path + ": the settings in " + harmless(file.key) +
+      warnings.push_back({file.place, path + ": the settings in " + shown_name(file.key) +
                                           " are taken as read; the broker reads them only if spring.config.import or the like names the file"});
   }
 }

@@ -134,10 +134,10 @@ class ComposeReader {
   std::optional<Node> other_compose_file(const Node& reference, const std::string& path, int depth) {
     const SourceFile* file = depth < deepest_reference && ++references_ <= most_neighbours ? neighbour(reference.place, path) : nullptr;
     if (file == nullptr) {
-      errors_.push_back({reference.place, "cannot read the Compose file '" + harmless(path) + "'; import the output of 'docker compose config' instead"});
+      errors_.push_back({reference.place, "cannot read the Compose file '" + shown_name(path) + "'; import the output of 'docker compose config' instead"});
       return std::nullopt;
     }
-    auto documents = read_documents(*file);
+    auto documents = read_documents(*file, &aliases_);
     if (documents) return prepared(std::move(documents->front()));
     errors_.insert(errors_.end(), documents.error().begin(), documents.error().end());
     return std::nullopt;
@@ -159,7 +159,7 @@ class ComposeReader {
     if (!path.empty() && !other) return service;
     const Node* base = below(other ? *other : document, {"services", name.c_str()});
     if (base == nullptr || depth == deepest_reference) {
-      errors_.push_back({extends->place, base == nullptr ? "there is no service '" + harmless(name) + "' to extend" : "'extends' is nested more than 8 levels deep"});
+      errors_.push_back({extends->place, base == nullptr ? "there is no service '" + shown_name(name) + "' to extend" : "'extends' is nested more than 8 levels deep"});
       return service;
     }
     Node merged = extended(*base, other ? *other : document, depth + 1);
@@ -281,7 +281,7 @@ class ComposeReader {
                                     "set the variable in .env, or import the output of 'docker compose config'"});
     if (role == Role::other) return;
     const Node* count = below(service, {"deploy", "replicas"});
-    const std::string name = "service " + harmless(entry.key);
+    const std::string name = "service " + shown_name(entry.key);
     auto replicas = read_replicas(count == nullptr ? service.find("scale") : count, service, "replicas of the " + name, 1);
     if (!replicas) return void(errors_.insert(errors_.end(), replicas.error().begin(), replicas.error().end()));
     if (count == nullptr && service.find("scale") == nullptr) *replicas = {1, origin_of(scalar_node({}, entry.place), name), entry.place, true};
@@ -325,6 +325,7 @@ class ComposeReader {
   std::map<std::pair<std::string, std::string>, std::optional<SourceFile>> neighbours_;
   std::map<const void*, const Node*> texts_;  // Only for look-ups: the text of a file or of a config is copied once.
   std::size_t references_ = 0;
+  AliasBudget aliases_;
   Errors errors_;
 };
 

@@ -68,7 +68,7 @@ enum class Bearing : std::uint8_t { small, large };
 // A setting in the user's files that bears on the answer, and that the scenario does not contain.
 struct UnreadSetting {
   std::string name;   // As the user wrote it: "ZEEBE_BROKER_DATA_BACKUP_STORE".
-  std::string value;  // Never a secret.
+  std::string value;  // Only for comparing two imports. It may be a secret: never print or store it.
   Place place;
   std::string advice{};  // What the user can do: "give 'operations.backup.every'". May be empty.
   Bearing bearing = Bearing::large;

@@ -4,7 +4,10 @@
 #include <string_view>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "scenarios/text/encoding.hpp"
+#include "scenarios/text/yaml_size.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -99,11 +102,10 @@ std::string without_report(std::string text) {
   return only_part(text, begin, text.find("\nNOTES:", begin));
 }
 
-std::size_t count_values(const Node& node) {
-  std::size_t count = 1;
-  for (const Node& item : node.items) count += count_values(item);
-  for (const Node::Entry& entry : node.entries) count += count_values(entry.value);
-  return count;
+// Keys do not count here.
+std::size_t count_values(std::string_view text) {
+  const YamlSize size = measure_yaml(text, 2 * most_file_values + 2, text.size());
+  return size.values - std::min(size.keys, size.values / 2);
 }
 
 void move_down(Node& node, int lines) {
@@ -117,20 +119,22 @@ void move_down(Node& node, int lines) {
 
 }  // namespace
 
-Result<std::vector<Node>> read_documents(const SourceFile& file) {
+Result<std::vector<Node>> read_documents(const SourceFile& file, AliasBudget* aliases) {
+  AliasBudget own;
+  if (aliases == nullptr) aliases = &own;
   const Place whole{file.name, 0, 0};
   if (file.text.size() > most_import_bytes) return fail(whole, "the file has more than 16 MiB; give only the resources of one cluster");
   const std::string text = without_report(as_utf8(file.text));
   const std::vector<Piece> pieces = pieces_of(text);
   if (pieces.size() > most_pieces) return fail(whole, "the file has more than 10,000 documents; give only the resources of one cluster");
-  std::size_t values = 0;
+  if (pieces.size() > 1)
+    if (auto counted = check_value_count(file.name, text); !counted) return fail(std::move(counted.error()));
   std::vector<Node> roots;
   Errors errors;
   const auto read = [&](const Piece& piece) {
-    auto root = read_list({file.name, piece.text});
+    auto root = read_list({file.name, piece.text}, aliases);
     if (root) {
       move_down(*root, piece.lines_before);
-      values += count_values(*root);
       roots.push_back(std::move(*root));
       return;
     }
@@ -141,11 +145,25 @@ Result<std::vector<Node>> read_documents(const SourceFile& file) {
   };
   for (const Piece& piece : pieces) {
     read(piece);
-    if (values > most_file_values) return fail(whole, "the file has more than 2,000,000 values; give only the resources of one cluster");
+    if (aliases->is_exceeded()) break;
   }
   if (pieces.empty()) read({text, 0});  // Reports that the file is empty.
   if (!errors.empty()) return fail(std::move(errors));
   return roots;
+}
+
+Result<void> check_value_count(const std::string& file, std::string_view text) {
+  if (count_values(text) <= most_file_values) return {};
+  return fail(Place{file, 0, 0}, "the file has more than 2,000,000 values; give only the resources of one cluster");
+}
+
+Result<void> ImportSize::add(const SourceFile& file) {
+  const bool is_first = bytes_ == 0;  // The limits of a single file have messages of their own.
+  bytes_ += file.text.size();
+  values_ += count_values(file.text);
+  if (is_first || (bytes_ <= 2 * most_import_bytes && values_ <= most_file_values)) return {};
+  return fail(Place{file.name, 0, 0}, fmt::format("the files up to this one have more than {} together; give only the resources of one cluster",
+                                                  values_ > most_file_values ? "2,000,000 values" : "32 MiB"));
 }
 
 }  // namespace nines::scenarios

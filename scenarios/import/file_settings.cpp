@@ -6,17 +6,16 @@
 #include <utility>
 
 #include <boost/algorithm/string/case_conv.hpp>
-#include <fmt/format.h>
 
 #include "scenarios/import/chart_values.hpp"
 #include "scenarios/import/chart_version.hpp"
 #include "scenarios/import/forms.hpp"
-#include "scenarios/text/files.hpp"
 
 namespace nines::scenarios {
 namespace {
 
 // Whether nothing below this key changes availability, throughput or cost. The import reads the release from `image`.
+// The list only spares noise: no value is shown, whatever its key.
 bool is_beside_the_point(const std::string& key) {
   static const std::set<std::string> whole{"image",   "service", "metrics",   "logging", "log4j2",      "debug", "auth",    "tls",
                                            "users",   "clients", "firstuser", "realm",   "mail",        "host",  "port",    "scheme",
@@ -38,15 +37,7 @@ Node with_sorted_keys(Node node) {
   return node;
 }
 
-// Free text and lists may contain secrets. A short hash shows that they changed.
-std::string shown_value(const std::string& key, const Node& value) {
-  const std::string text = with_sorted_keys(value).written();
-  const bool is_number = read_kubernetes_quantity(value.text).has_value() && value.text.size() <= 12;
-  const bool is_word = value.kind == Node::Kind::scalar && text.size() <= 40 && text.find_first_of(" =:@\"") == std::string::npos;
-  const bool is_free = key == "value" || boost::algorithm::to_lower_copy(key).ends_with("key");
-  if (is_number || value.text == "true" || value.text == "false" || (is_word && !is_free)) return harmless(value.text);
-  return fmt::format("({} {:06x})", value.kind == Node::Kind::list ? "list" : "text", hash_of(text) & 0xffffffU);
-}
+Undisclosed undisclosed(const Node& value) { return Undisclosed(with_sorted_keys(value).written()); }
 
 class HelmKeys {
  public:
@@ -70,7 +61,7 @@ class HelmKeys {
       else if (key == "env")
         add_variables(value, path + '.');
       else if (!value.text.empty() || !value.items.empty())
-        out_.push_back({harmless(path, 200), shown_value(key, value), value.place, is_used(value) || has_default(path)});
+        out_.push_back({first_word(path, 200), undisclosed(value), value.place, is_used(value) || has_default(path)});
     }
   }
 
@@ -82,7 +73,7 @@ class HelmKeys {
       std::string joined = name->text;
       std::erase(joined, '_');
       if (!is_beside_the_point(joined) && !name->text.starts_with("LOGGING_"))
-        out_.push_back({harmless(above + name->text, 200), shown_value("value", *value), value->place, is_used(variable)});
+        out_.push_back({first_word(above + name->text, 200), undisclosed(*value), value->place, is_used(variable)});
     }
   }
 
@@ -116,7 +107,8 @@ class HelmKeys {
 std::vector<FileSetting> file_settings(const std::vector<SourceFile>& files, const Deployment& deployment, const std::vector<Place>& sources,
                                        const Catalogs& catalogs) {
   std::vector<FileSetting> all;
-  for (const UnreadSetting& unread : deployment.unread) all.push_back({unread.name, unread.value.empty() ? "(set)" : unread.value, unread.place});
+  for (const UnreadSetting& unread : deployment.unread)
+    all.push_back({shown_name(unread.name, 300), Undisclosed(unread.value.empty() ? "(set)" : unread.value), unread.place});
   Node values{.kind = Node::Kind::map, .place = {}, .entries = {}};
   for (const SourceFile& file : files)
     if (form_of(file, catalogs) == Form::helm_values)

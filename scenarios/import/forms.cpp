@@ -24,19 +24,6 @@ namespace {
 
 constexpr std::size_t most_neighbour_bytes = std::size_t{1} << 20;
 
-bool is_file_of_nines(std::string_view text) {
-  const std::size_t at = text.find("nines/v");
-  for (std::size_t next = at; next != std::string_view::npos; next = text.find("nines/v", next + 1)) {
-    const std::string_view near = text.substr(next - std::min<std::size_t>(next, 80), std::min<std::size_t>(next, 80));
-    const std::string_view before = near.substr(near.find_last_of("\r\n") + 1);
-    // A ConfigMap may hold a scenario, which is then indented.
-    const bool is_at_top =
-        before.starts_with("apiVersion") || before.find("\"apiVersion\"") != std::string_view::npos || before.find('{') != std::string_view::npos;
-    if (is_at_top && before.find("apiVersion") != std::string_view::npos && before.find('#') == std::string_view::npos) return true;
-  }
-  return false;
-}
-
 // Calls `is_it` with each resource and its kind, also inside of lists.
 template <class Test>
 bool has_resource(const Node& document, const Test& is_it, const std::string& usual_kind = {}) {
@@ -126,14 +113,15 @@ struct FileOfForm {
   Result<std::vector<Node>> documents{};
 };
 
-FileOfForm with_form(const SourceFile& file, const Catalogs& catalogs) {
+FileOfForm with_form(const SourceFile& file, const Catalogs& catalogs, AliasBudget& aliases) {
   const std::string text = as_utf8(file.text);
   if (is_file_of_nines(text)) return {&file, Form::nines};
   if (is_status_text(text)) return {&file, Form::topology};
   // `helm get all` prints the manifests after the values.
   if (text.find("USER-SUPPLIED VALUES:") != std::string::npos || text.find("COMPUTED VALUES:") != std::string::npos)
     return {&file, Form::helm_values};
-  FileOfForm read{&file, Form::unknown, read_documents(file)};
+  FileOfForm read{&file, Form::unknown, read_documents(file, &aliases)};
+  if (aliases.is_exceeded()) return read;
   const auto is_resource = [](const Node& resource, const std::string& kind) {
     return !kind.empty() && (resource.find("metadata") != nullptr || resource.find("apiVersion") != nullptr);
   };
@@ -289,7 +277,23 @@ std::string names_of_files(const std::vector<SourceFile>& files) {
 
 }  // namespace
 
-Form form_of(const SourceFile& file, const Catalogs& catalogs) { return with_form(file, catalogs).form; }
+bool is_file_of_nines(std::string_view text) {
+  const std::size_t at = text.find("nines/v");
+  for (std::size_t next = at; next != std::string_view::npos; next = text.find("nines/v", next + 1)) {
+    const std::string_view near = text.substr(next - std::min<std::size_t>(next, 80), std::min<std::size_t>(next, 80));
+    const std::string_view before = near.substr(near.find_last_of("\r\n") + 1);
+    // A ConfigMap may hold a scenario, which is then indented.
+    const bool is_at_top =
+        before.starts_with("apiVersion") || before.find("\"apiVersion\"") != std::string_view::npos || before.find('{') != std::string_view::npos;
+    if (is_at_top && before.find("apiVersion") != std::string_view::npos && before.find('#') == std::string_view::npos) return true;
+  }
+  return false;
+}
+
+Form form_of(const SourceFile& file, const Catalogs& catalogs) {
+  AliasBudget aliases;
+  return with_form(file, catalogs, aliases).form;
+}
 
 std::string_view name_of(Form form) {
   switch (form) {
@@ -307,8 +311,9 @@ std::string_view name_of(Form form) {
 
 Errors other_forms_than_values(const std::vector<SourceFile>& files, const Catalogs& catalogs) {
   Errors errors;
+  AliasBudget aliases;
   for (const SourceFile& file : files) {
-    const Form form = form_of(file, catalogs);
+    const Form form = with_form(file, catalogs, aliases).form;
     if (form == Form::unknown || form == Form::helm_values) continue;
     const std::string command = (form == Form::nines ? "nines validate " : "nines import ") + (file.name == "<stdin>" ? "-" : harmless(file.name, 200));
     errors.push_back({{file.name, 1, 1}, "this is " + std::string(name_of(form)) + ", not a file of Helm values; use '" + command + '\''});
@@ -334,7 +339,11 @@ std::optional<SourceFile> neighbour_on_disk(const std::string& file, const std::
 Result<Deployment> read_deployment(const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs, const ReadNeighbour& read_neighbour) {
   std::vector<FileOfForm> all;
   all.reserve(files.size());
-  for (const SourceFile& file : files) all.push_back(with_form(file, catalogs));
+  AliasBudget aliases;
+  for (const SourceFile& file : files) {
+    all.push_back(with_form(file, catalogs, aliases));
+    if (aliases.is_exceeded()) return fail(all.back().documents.error());
+  }
   const bool has_values = std::any_of(all.begin(), all.end(), [](const FileOfForm& read) { return read.form == Form::helm_values; });
   SortedFiles sorted;
   Errors errors;
@@ -351,8 +360,9 @@ Result<Deployment> read_deployment(const std::vector<SourceFile>& files, const I
 Result<Deployment> read_kubectl(const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs) {
   SortedFiles sorted;
   Errors errors;
+  AliasBudget aliases;
   for (const SourceFile& file : files) {
-    auto documents = read_documents(file);
+    auto documents = read_documents(file, &aliases);
     if (documents)
       std::move(documents->begin(), documents->end(), std::back_inserter(sorted.resources));
     else

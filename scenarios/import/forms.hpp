@@ -26,6 +26,7 @@ enum class Form : std::uint8_t {
 
 // Finds the form by the content, not by the name. A file of nines is recognised without parsing it.
 Form form_of(const SourceFile& file, const Catalogs& catalogs);
+bool is_file_of_nines(std::string_view text);
 constexpr bool describes_deployment(Form form) { return form != Form::unknown && form != Form::nines; }
 std::string_view name_of(Form form);  // Completes "this file is ...": "a Compose file".
 

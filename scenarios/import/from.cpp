@@ -8,11 +8,13 @@
 #include <fmt/format.h>
 
 #include "scenarios/import/chart_version.hpp"
+#include "scenarios/import/documents.hpp"
 #include "scenarios/import/file_settings.hpp"
 #include "scenarios/import/forms.hpp"
 #include "scenarios/run/catalog_files.hpp"
 #include "scenarios/schema/from_document.hpp"
 #include "scenarios/text/encoding.hpp"
+#include "scenarios/text/file_digest.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -80,14 +82,18 @@ bool has_no_values(const SourceFile& file) {
 FromFiles read_from_files(const FromDocument& from, const Inputs& inputs) {
   std::vector<SourceFile> files;
   Errors errors;
+  ImportSize size;
   for (const Written<std::string>& named : from.files) {
     std::string path = catalog_location({"from", *named, named.place}, inputs);
     if (path == "-") path = "./-";
     auto text = inputs.read_file(path, most_import_bytes);
-    if (text)
-      files.push_back({std::filesystem::path(path).lexically_normal().string(), as_utf8(std::move(*text))});
-    else
+    if (!text) {
       errors.push_back({named.place, text.error().front().what});
+      continue;
+    }
+    files.push_back({std::filesystem::path(path).lexically_normal().string(), as_utf8(std::move(*text))});
+    if (const auto added = size.add(files.back()); !added)
+      return tl::unexpected(LoadFailure{LoadFailure::Kind::invalid, {{named.place, added.error().front().what}}, {inputs.scenario}});
   }
   if (!errors.empty()) return tl::unexpected(LoadFailure{LoadFailure::Kind::unreadable, std::move(errors), {inputs.scenario}});
   if (!std::all_of(files.begin(), files.end(), has_no_values)) std::erase_if(files, has_no_values);
@@ -110,7 +116,7 @@ std::optional<SourceFile> neighbour_in(const Inputs& inputs, const std::string& 
   return text && text->size() <= Limits{}.bytes ? std::optional(SourceFile{*name, as_utf8(std::move(*text))}) : std::nullopt;
 }
 
-// `files` also receives the files that they name, so that messages can show their lines.
+// `files` also receives the files that they name.
 Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& from, const Inputs& inputs, const Catalogs& catalogs) {
   const auto settings = import_settings_of(from, catalogs);
   if (!settings) return fail(settings.error());
@@ -128,6 +134,7 @@ Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& f
   basis.text = std::move(imported->text);
   basis.warnings = for_a_scenario(std::move(deployment->warnings), files.front().name);
   basis.files = files;
+  for (const SourceFile& file : files) basis.digests.push_back(file_digest(file.text));
   return basis;
 }
 
@@ -172,6 +179,7 @@ tl::expected<Inputs, LoadFailure> with_basis(Inputs inputs, const std::vector<Se
     inputs.scenario = scenario_naming(inputs.scenario.name);
   }
   const auto invalid = [&](Errors errors) {
+    for (SourceFile& file : files) file.text.clear();  // See with_files_of().
     files.push_back(inputs.scenario);
     return tl::unexpected(LoadFailure{LoadFailure::Kind::invalid, std::move(errors), std::move(files)});
   };

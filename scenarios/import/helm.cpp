@@ -106,7 +106,7 @@ Said<int> read_regions(Asked& asked, const ChartDefaults& chart, Deployment& dep
                      brokers / count)});
   if (const Node* type = asked.find("global.multiregion.installationType"); type != nullptr && type->text != "normal")
     deployment.warnings.push_back(
-        {type->place, "global.multiregion.installationType '" + harmless(type->text) + "' is an emergency's state; imported is the normal one"});
+        {type->place, "global.multiregion.installationType '" + first_word(type->text) + "' is an emergency's state; imported is the normal one"});
   return regions;
 }
 
@@ -156,7 +156,7 @@ void read_resources(Asked& asked, const std::string& base, Deployment& deploymen
   asked.word(base + ".persistenceType", persistence);
   if (persistence.value == "disk" || persistence.value.empty()) return;
   deployment.loses_disk = {true, persistence.how, persistence.place, true};
-  deployment.warnings.push_back({persistence.place, base + ".persistenceType '" + harmless(persistence.value) +
+  deployment.warnings.push_back({persistence.place, base + ".persistenceType '" + first_word(persistence.value) +
                                                         "': a broker that is moved loses its data and has all of it sent anew"});
 }
 
@@ -198,13 +198,15 @@ bool has_only_comments(const SourceFile& file) {
 
 Result<ChartValues> merged_values(const std::vector<SourceFile>& files, const Catalogs& catalogs) {
   ChartValues all;
+  AliasBudget aliases;
   Errors errors;
   const bool are_all_empty = std::all_of(files.begin(), files.end(), has_only_comments);
   for (const auto& file : files) {
     if (!are_all_empty && has_only_comments(file)) continue;
-    auto found = find_chart_values(file, catalogs);
+    auto found = find_chart_values(file, catalogs, &aliases);
     if (!found) {
       errors.insert(errors.end(), found.error().begin(), found.error().end());
+      if (aliases.is_exceeded()) break;
       continue;
     }
     lay_over(all.values, found->values);

@@ -10,7 +10,7 @@ namespace {
 
 void name_values_below(const Node& node, const std::string& path, Deployment& deployment) {
   if (node.is_default) return;
-  for (const auto& entry : node.entries) name_values_below(entry.value, path + '.' + entry.key, deployment);
+  for (const auto& entry : node.entries) name_values_below(entry.value, path + '.' + first_word(entry.key), deployment);
   if (!node.text.empty() || !node.items.empty()) deployment.unread.push_back({path, node.flow(), node.place, {}, Bearing::small});
 }
 

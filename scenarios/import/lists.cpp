@@ -58,7 +58,7 @@ void add_node(const Node& item, Lists& lists, Errors& errors) {
   if (labels != nullptr)
     for (const auto& label : labels->entries)
       if (is_spot_label(label.key, label.value.text))
-        node.is_spot = {true, origin_of(label.value, harmless(label.key) + ": " + harmless(label.value.text)), label.value.place, true};
+        node.is_spot = {true, origin_of(label.value, shown_name(label.key) + ": " + shown_name(label.value.text)), label.value.place, true};
   const auto has = [&](const char* label) { return labels != nullptr && labels->find(label) != nullptr; };
   node.is_for_all =
       !has("node-role.kubernetes.io/control-plane") && !has("node-role.kubernetes.io/master") && text_below(item, {"spec", "unschedulable"}) != "true";
@@ -66,7 +66,7 @@ void add_node(const Node& item, Lists& lists, Errors& errors) {
   node.is_untainted = text_below(item, {"spec", "unschedulable"}) != "true" && (taints == nullptr || taints->items.empty());
   if (node.name.empty()) errors.push_back({item.place, "a node without metadata.name"});
   for (const std::string& name : {node.region, node.zone})
-    if (!name.empty() && !is_place_name(name)) errors.push_back({item.place, "'" + harmless(name) + "' cannot be the label of a region or a zone"});
+    if (!name.empty() && !is_place_name(name)) errors.push_back({item.place, "'" + shown_name(name) + "' cannot be the label of a region or a zone"});
   if (node.zone.empty()) node.zone = zone_of_provider(text_below(item, {"spec", "providerID"}));
   if (!is_place_name(node.zone)) node.zone.clear();
   if (node.region.empty()) node.region = region_of_zone(node.zone);
@@ -170,7 +170,7 @@ Result<Lists> sorted_resources(const std::vector<Node>& roots) {
       errors.push_back(
           {counted->place, "this is a patch of an earlier workload, and patches are not applied; import the output of 'kustomize build'"});
     else if (resource.kind == "Node" || (is_live_pod(resource) && role_of(map_node({}), labels_of(below(*counted, {"metadata", "labels"}))) == Role::zeebe))
-      errors.push_back({counted->place, (resource.kind == "Node" ? "the node '" : "the pod '") + harmless(std::get<2>(identity(resource))) + "' is there twice"});
+      errors.push_back({counted->place, (resource.kind == "Node" ? "the node '" : "the pod '") + shown_name(std::get<2>(identity(resource))) + "' is there twice"});
   }
   // The servers of k3s and of a local cluster are control planes that also run pods.
   if (std::none_of(lists.nodes.begin(), lists.nodes.end(), [](const ListedNode& node) { return node.is_for_all; }))
@@ -184,7 +184,7 @@ Result<BrokerPod> broker_pod(const Node& pod, const Node* container, std::option
   const std::size_t dash = name.find_last_of('-');
   const auto number = dash == std::string::npos ? std::nullopt : read_whole(std::string_view(name).substr(dash + 1));
   if (!ordinal && number && *number >= 0 && *number < 2000) ordinal = static_cast<int>(*number);
-  if (!ordinal) return fail(pod.place, "the broker's pod '" + harmless(name) + "' is not called as a statefulset's are: NAME-0, NAME-1, ...");
+  if (!ordinal) return fail(pod.place, "the broker's pod '" + shown_name(name) + "' is not called as a statefulset's are: NAME-0, NAME-1, ...");
   const Node* spec = pod.find("spec");
   return BrokerPod{.name = name,
                    .in = text_below(pod, {"metadata", "namespace"}),

@@ -15,7 +15,7 @@ namespace {
 
 std::string names_of_brokers(const Brokers& brokers) {
   std::string names;
-  for (std::size_t i = 0; i < brokers.size() && i < 6; ++i) names += (names.empty() ? "" : ", ") + harmless(brokers[i]->name);
+  for (std::size_t i = 0; i < brokers.size() && i < 6; ++i) names += (names.empty() ? "" : ", ") + shown_name(brokers[i]->name);
   return names;
 }
 
@@ -91,7 +91,7 @@ const Node* account_annotations(const SeenProgram& broker, const Lists& lists) {
 Result<BrokerRules> rules_of(const Brokers& brokers, const Lists& lists, const DataVolume& volume, const ImportInputs& inputs, Deployment& deployment) {
   const SeenProgram& first = *brokers.front();
   Asked spec(*first.spec, {});
-  BrokerRules rules{.subject = harmless(first.name), .scheduling = read_pod_scheduling(spec, first.labels, deployment.warnings), .cloud = {}};
+  BrokerRules rules{.subject = shown_name(first.name), .scheduling = read_pod_scheduling(spec, first.labels, deployment.warnings), .cloud = {}};
   if (!spec.errors().empty()) return fail(std::move(spec.errors()));
   rules.regions = regions_in_script(first);
   if (brokers.size() > 1 && rules.regions.value == 1) {
@@ -155,7 +155,7 @@ Result<void> read_budgets(const SeenProgram& broker, const Lists& lists, Deploym
     const std::string name = text_below(*budget, {"metadata", "name"});
     if (!selects(below(*budget, {"spec", "selector"}), broker.labels)) {
       if (name == broker.name || name == broker.name + "-pdb")
-        deployment.warnings.push_back({budget->place, "the PodDisruptionBudget '" + harmless(name) + "' does not select the brokers' pods, so it has no effect"});
+        deployment.warnings.push_back({budget->place, "the PodDisruptionBudget '" + shown_name(name) + "' does not select the brokers' pods, so it has no effect"});
     } else if (found == nullptr) {
       found = budget;
     } else {

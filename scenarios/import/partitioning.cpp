@@ -28,7 +28,7 @@ std::optional<int> whole_of(const BrokerProperty* property, int low, int high) {
 }
 
 Result<ImportedZone> read_named_zone(BrokerLookup& lookup, const std::string& path, const BrokerProperty& name) {
-  if (!is_place_name(name.value)) return fail(name.place, name.label + ": expected the name of a zone, not '" + harmless(name.value) + '\'');
+  if (!is_place_name(name.value)) return fail(name.place, name.label + ": expected the name of a zone, not '" + first_word(name.value) + '\'');
   const auto brokers = whole_of(of_partitioning(lookup, path + "number-of-brokers"), 1, 2000);
   const auto replicas = whole_of(of_partitioning(lookup, path + "number-of-replicas"), 1, 15);
   const auto priority = whole_of(of_partitioning(lookup, path + "priority"), 1, most_priority);

@@ -267,7 +267,7 @@ void read_settings(const SeenProgram& member, std::span<const SourceFile> files,
     auto found = setting.role == member.role ? find_value(member, setting.name) : std::nullopt;
     if (!found) continue;
     found->place = place_in_file(*found, files);
-    const std::string value = scenario_value(setting.unit, found->text), how = origin_of(scalar_node({}, found->place), harmless(found->name));
+    const std::string value = scenario_value(setting.unit, found->text), how = origin_of(scalar_node({}, found->place), shown_name(found->name));
     if (value.empty()) {
       const bool is_named = !deployment.unread.empty() && deployment.unread.back().name == found->name;
       if (!is_named && (found->text != "false" || setting.name.starts_with("hibernate") || setting.name == "sync_log"))
@@ -304,7 +304,7 @@ void choose_profile(const SeenProgram& member, const KnownProduct& product, Depl
       deployment.warnings.push_back({image->place, title + ' ' + major + " has no profile; the scenario uses " + deployment.profile.value});
     return;
   }
-  deployment.profile = {std::string(product.profile), origin_of(*image, harmless(image->text)), image->place, true};
+  deployment.profile = {std::string(product.profile), origin_of(*image, shown_name(image->text)), image->place, true};
   const std::size_t dot = std::min(release.find('.'), release.size());
   const ReleaseNumber number{read_whole(release.substr(0, dot)).value_or(0), read_whole(release.substr(std::min(dot + 1, release.size()))).value_or(0)};
   std::string_view described = product.releases;
@@ -396,15 +396,15 @@ void count_members(const SeenProgram& member, std::span<const SourceFile> files,
                                                    : names_in(list->text);
   const int started = deployment.brokers.value;
   if (started > 1 && knows_no_peer(member))
-    deployment.warnings.push_back({member.replicas.place, harmless(member.name) + " names no other member, so it may be a cluster of its own; the scenario has one cluster of all " +
+    deployment.warnings.push_back({member.replicas.place, shown_name(member.name) + " names no other member, so it may be a cluster of its own; the scenario has one cluster of all " +
                                                               std::to_string(started)});
   // Members may have joined a running cluster later, and Consul's number is only the least one.
   if (listed <= 0 || listed == started || (listed < started && (member.role == Role::consul || !member.pods.empty()))) return;
   const Place place = place_in_file(*list, files);
   if (listed > started && member.pods.empty())
-    deployment.brokers = {listed, origin_of(scalar_node({}, place), harmless(list->name)), place, true};
+    deployment.brokers = {listed, origin_of(scalar_node({}, place), shown_name(list->name)), place, true};
   else
-    deployment.warnings.push_back({place, harmless(list->name) + " names " + std::to_string(listed) + " and the files start " +
+    deployment.warnings.push_back({place, shown_name(list->name) + " names " + std::to_string(listed) + " and the files start " +
                                               std::to_string(started) + " members; the scenario has one cluster of the latter"});
 }
 

@@ -60,7 +60,7 @@ Result<void> add_rabbitmq_clusters(const std::vector<const Node*>& resources, Ma
     const std::string name = text_below(*cluster, {"metadata", "name"}), in = text_below(*cluster, {"metadata", "namespace"});
     const auto is_its_set = [&](const SeenProgram& one) { return one.name == name + "-server" && is_same_namespace(one.in, in); };
     if (std::any_of(programs.begin(), programs.end(), is_its_set)) continue;
-    const auto replicas = read_replicas(below(*cluster, {"spec", "replicas"}), *cluster, "replicas of the RabbitmqCluster " + harmless(name), 1);
+    const auto replicas = read_replicas(below(*cluster, {"spec", "replicas"}), *cluster, "replicas of the RabbitmqCluster " + shown_name(name), 1);
     if (!replicas) return fail(replicas.error());
     SeenProgram program{.role = Role::rabbitmq,
                         .name = name,

@@ -34,15 +34,21 @@ std::string_view line_of(std::string_view text, int number) {
 
 std::size_t indentation(std::string_view line) { return std::min(line.find_first_not_of(' '), line.size()); }
 
+// The file whose resources may hold further YAML as text.
+struct OuterFile {
+  const SourceFile& source;
+  AliasBudget* aliases;
+};
+
 // Adds values that a resource holds as a map or as a text.
-Result<void> add_values(const Node* values, const SourceFile& file, Release& release) {
+Result<void> add_values(const Node* values, const OuterFile& file, Release& release) {
   if (values == nullptr || (values->kind == Node::Kind::scalar && values->text.find_first_not_of(" \n\r\t") == std::string::npos)) return {};
   if (values->kind == Node::Kind::map) {
     lay_over(release.values, *values);
     return {};
   }
   if (values->kind != Node::Kind::scalar) return fail(values->place, release.name + ": expected the values of a chart, as a map or as a text");
-  const auto inner = read_inner(*values, file);
+  const auto inner = read_inner(*values, file.source, file.aliases);
   if (!inner) return fail(inner.error());
   lay_over(release.values, *inner);
   return {};
@@ -61,8 +67,8 @@ void warn_of_others(const Node* others, const char* key, const Release& release,
   if (others == nullptr) return;
   std::string names;
   const auto add = [&](const Node& node) {
-    const std::string name = node.kind == Node::Kind::scalar ? node.text : text_at(node, {"name"});
-    if (!name.empty()) names += (names.empty() ? "" : ", ") + harmless(name);
+    const std::string name = node.kind == Node::Kind::scalar ? node.text : std::string_view(key) == "values" ? "" : text_at(node, {"name"});
+    if (!name.empty()) names += (names.empty() ? "" : ", ") + first_word(name);  // A URL may hold credentials.
   };
   add(*others);
   for (const Node& item : others->items) add(item);
@@ -72,7 +78,7 @@ void warn_of_others(const Node* others, const char* key, const Release& release,
 
 Release begin(const Node& node, const std::string& kind, const std::string& name) {
   Release release;
-  release.name = kind + (name.empty() ? "" : " '" + harmless(name) + '\'');
+  release.name = kind + (name.empty() ? "" : " '" + shown_name(name) + '\'');
   release.place = node.place;
   return release;
 }
@@ -83,7 +89,7 @@ void set_version(const Node* version, Release& release) {
 }
 
 // https://argo-cd.readthedocs.io/en/stable/user-guide/helm/: parameters override valuesObject, which replaces values, which override valueFiles.
-Result<void> read_application(const Node& spec, const std::string& name, const SourceFile& file, std::vector<Release>& releases) {
+Result<void> read_application(const Node& spec, const std::string& name, const OuterFile& file, std::vector<Release>& releases) {
   std::vector<const Node*> sources;
   if (const Node* one = node_at(spec, {"source"})) sources.push_back(one);
   if (const Node* several = node_at(spec, {"sources"}))
@@ -103,7 +109,7 @@ Result<void> read_application(const Node& spec, const std::string& name, const S
 }
 
 // https://fluxcd.io/flux/components/helm/helmreleases/: values override valuesFrom.
-Result<void> read_flux(const Node& spec, const std::string& name, const SourceFile& file, std::vector<Release>& releases) {
+Result<void> read_flux(const Node& spec, const std::string& name, const OuterFile& file, std::vector<Release>& releases) {
   Release release = begin(spec, "HelmRelease", name);
   release.chart = text_at(spec, {"chart", "spec", "chart"});
   set_version(node_at(spec, {"chart", "spec", "version"}), release);
@@ -118,7 +124,7 @@ Result<void> read_flux(const Node& spec, const std::string& name, const SourceFi
 }
 
 // https://docs.k3s.io/helm: `set` overrides valuesContent, and a HelmChartConfig overrides the HelmChart with the same name.
-Result<void> read_k3s(const Node& spec, const std::string& kind, const std::string& name, const SourceFile& file, std::vector<Release>& releases) {
+Result<void> read_k3s(const Node& spec, const std::string& kind, const std::string& name, const OuterFile& file, std::vector<Release>& releases) {
   Release release = begin(spec, kind, name);
   release.chart = text_at(spec, {"chart"});
   if (kind == "HelmChartConfig") release.layer = Layer::over;
@@ -131,7 +137,7 @@ Result<void> read_k3s(const Node& spec, const std::string& kind, const std::stri
 }
 
 // https://github.com/crossplane-contrib/provider-helm
-Result<void> read_crossplane(const Node& parameters, const std::string& name, const SourceFile& file, std::vector<Release>& releases) {
+Result<void> read_crossplane(const Node& parameters, const std::string& name, const OuterFile& file, std::vector<Release>& releases) {
   Release release = begin(parameters, "Release", name);
   release.chart = text_at(parameters, {"chart", "name"});
   set_version(node_at(parameters, {"chart", "version"}), release);
@@ -143,7 +149,7 @@ Result<void> read_crossplane(const Node& parameters, const std::string& name, co
 }
 
 // An entry of Kustomize's `helmCharts` or of Helmfile's `releases`.
-Result<void> read_entry(const Node& entry, const SourceFile& file, std::vector<Release>& releases) {
+Result<void> read_entry(const Node& entry, const OuterFile& file, std::vector<Release>& releases) {
   std::string chart = text_at(entry, {"chart"});  // In Helmfile, `name` is the name of the release.
   if (chart.empty()) chart = text_at(entry, {"name"});
   if (chart.empty()) chart = text_at(entry, {"chartName"});
@@ -198,8 +204,8 @@ void move_places(Node& node, int lines, int columns) {
   }
 }
 
-Result<Node> read_inner(const Node& text, const SourceFile& file) {
-  auto inner = read_values(SourceFile{file.name, text.text});
+Result<Node> read_inner(const Node& text, const SourceFile& file, AliasBudget* aliases) {
+  auto inner = read_values(SourceFile{file.name, text.text}, aliases);
   // A block begins in the line below its '|'. Any other text has one place: that of its first character.
   const std::size_t first = std::min(text.text.find_first_not_of('\n'), text.text.size());
   const std::string_view wanted = line_of(std::string_view(text.text).substr(first), 1);
@@ -263,13 +269,14 @@ void set_by_path(Node& values, std::string_view path, const Node& value) {
   *at = value;
 }
 
-Result<bool> read_releases(const Node& document, const SourceFile& file, std::vector<Release>& releases) {
+Result<bool> read_releases(const Node& document, const SourceFile& source, std::vector<Release>& releases, AliasBudget* aliases) {
+  const OuterFile file{source, aliases};
   const std::string kind = text_at(document, {"kind"}), name = text_at(document, {"metadata", "name"});
   const Node* spec = node_at(document, {"spec"});
   const Node* items = node_at(document, {"items"});
   if (kind.ends_with("List") && items != nullptr) {
     for (const Node& item : items->items)
-      if (auto read = read_releases(item, file, releases); !read) return read;
+      if (auto read = read_releases(item, source, releases, aliases); !read) return read;
     return true;
   }
   if (kind == "Application" && spec != nullptr) return done(read_application(*spec, name, file, releases));

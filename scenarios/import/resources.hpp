@@ -26,10 +26,10 @@ struct Release {
 
 // Appends the releases of one YAML document. Returns false if the document is none of these resources. `file` has the text of the document, because
 // some resources hold their values as a text inside the YAML.
-Result<bool> read_releases(const Node& document, const SourceFile& file, std::vector<Release>& releases);
+Result<bool> read_releases(const Node& document, const SourceFile& source, std::vector<Release>& releases, AliasBudget* aliases = nullptr);
 
 // Parses a text that a YAML value holds. The places of the result are those in the file.
-Result<Node> read_inner(const Node& text, const SourceFile& file);
+Result<Node> read_inner(const Node& text, const SourceFile& file, AliasBudget* aliases = nullptr);
 
 void move_places(Node& node, int lines, int columns);
 void set_place(Node& node, const Place& place);  // Also the places of everything below it.

@@ -40,13 +40,13 @@ Result<std::vector<Group>> groups_of(const Brokers& brokers) {
   for (const Group& group : groups)
     for (std::size_t i = 0; i < group.pods.size(); ++i)
       if (group.pods[i].ordinal != static_cast<int>(i))
-        return fail(group.pods[i].place, "the pod " + harmless(group.name) + '-' + std::to_string(i) + " is missing");
+        return fail(group.pods[i].place, "the pod " + shown_name(group.name) + '-' + std::to_string(i) + " is missing");
   return groups;
 }
 
 std::string names_of(const std::vector<Group>& groups) {
   std::string names;
-  for (std::size_t i = 0; i < groups.size() && i < 6; ++i) names += (names.empty() ? "" : ", ") + harmless(groups[i].name);
+  for (std::size_t i = 0; i < groups.size() && i < 6; ++i) names += (names.empty() ? "" : ", ") + shown_name(groups[i].name);
   return names;
 }
 
@@ -80,7 +80,7 @@ Result<std::vector<const BrokerPod*>> by_node_id(const std::vector<Group>& group
     for (const BrokerPod& pod : groups[g].pods) {
       const std::size_t id = static_cast<std::size_t>(pod.ordinal) * groups.size() + g;
       if (id >= pods)
-        return fail(pod.place, "the pod '" + harmless(pod.name) + "' is one too many for its region: the regions' statefulsets differ in size");
+        return fail(pod.place, "the pod '" + shown_name(pod.name) + "' is one too many for its region: the regions' statefulsets differ in size");
       order[id] = &pod;
     }
   return order;
@@ -101,7 +101,7 @@ Result<std::vector<ListedNode>> nodes_of(const std::vector<const BrokerPod*>& br
     if (pod.node.empty()) continue;
     const auto found = by_name.find(pod.node);
     if (found == by_name.end()) {
-      errors.push_back({pod.place, "the pod '" + harmless(pod.name) + "' runs on the node '" + harmless(pod.node) + "', which is in no list of nodes"});
+      errors.push_back({pod.place, "the pod '" + shown_name(pod.name) + "' runs on the node '" + shown_name(pod.node) + "', which is in no list of nodes"});
       continue;
     }
     stand[b] = *found->second;
@@ -119,7 +119,7 @@ Result<std::vector<ListedNode>> nodes_of(const std::vector<const BrokerPod*>& br
     for (const auto& node : lists.nodes)
       if (node.region == stand[b].region && node.zone == stand[b].zone) stand[b].type = node.type;
     if (!brokers[b]->type.empty()) stand[b].type = brokers[b]->type;
-    deployment.warnings.push_back({brokers[b]->place, "the pod '" + harmless(brokers[b]->name) + "' is not scheduled; here it stands on a further node of the zone " +
+    deployment.warnings.push_back({brokers[b]->place, "the pod '" + shown_name(brokers[b]->name) + "' is not scheduled; here it stands on a further node of the zone " +
                                                           (stand[b].zone.empty() ? "without a name" : stand[b].zone)});
   }
   return stand;

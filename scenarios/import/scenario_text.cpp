@@ -180,7 +180,7 @@ void write_spot(const Deployment& deployment, Page& page) {
 void write_unread(Deployment& deployment, Page& page) {
   if (!deployment.unread.empty()) page.line("", "These settings were not read, so the answers do not reflect them:");
   for (const UnreadSetting& setting : deployment.unread) {
-    const std::string what = harmless(setting.name, 120) + (setting.value.empty() ? "" : " = " + harmless(setting.value));
+    const std::string what = shown_name(setting.name, 120);
     const std::string where = setting.place.file.empty() ? "" : basename_of(setting.place.file) + ':' + std::to_string(setting.place.line) + ' ';
     page.line("", fmt::format("  {}{}", where, what), setting.place);
     if (setting.bearing == Bearing::large)
@@ -254,7 +254,7 @@ void take_compression(const Node& value, const std::string& how, Deployment& dep
   if (word == "gzip" || word == "snappy")
     deployment.compression = {word, how, value.place, true};
   else if (word != "none" && !word.empty())
-    deployment.warnings.push_back({value.place, "the compression '" + harmless(value.text) + "' is none of NONE, GZIP and SNAPPY; it is left out"});
+    deployment.warnings.push_back({value.place, "the compression '" + first_word(value.text) + "' is none of NONE, GZIP and SNAPPY; it is left out"});
 }
 
 void warn_of_replication(Deployment& deployment, const std::string& key) {

@@ -23,7 +23,7 @@ const Node* list_at(Asked& asked, const std::string& path) {
   const Node* node = asked.find(path);
   if (node == nullptr || (node->kind == Node::Kind::scalar && node->text.empty())) return nullptr;
   if (node->kind == Node::Kind::list) return node;
-  asked.error(*node, path, "a list");
+  asked.error(node->place, path + ": expected a list, not " + (node->kind == Node::Kind::map ? "a map" : "a single value"));
   return nullptr;
 }
 
@@ -36,8 +36,8 @@ std::string path_below(const std::string& base, const std::string& key) { return
 // The label by which a rule can select these pods, for advice.
 std::string telling_label(const Labels& labels) {
   for (const char* key : {"app.kubernetes.io/component", "app.kubernetes.io/name", "app"})
-    if (const auto found = labels.find(key); found != labels.end()) return "; they have the label " + found->first + ": " + harmless(found->second);
-  return labels.empty() ? "" : "; they have the label " + harmless(labels.begin()->first) + ": " + harmless(labels.begin()->second);
+    if (const auto found = labels.find(key); found != labels.end()) return "; they have the label " + found->first + ": " + shown_name(found->second);
+  return labels.empty() ? "" : "; they have a label " + first_word(labels.begin()->first);
 }
 
 // The catalogue leaves out the selectors of the chart's own rules.
@@ -62,7 +62,7 @@ void read_anti_affinity(Asked& asked, const std::string& base, const Labels& lab
     for (const Node& term : terms->items) {
       if (misses(term)) continue;
       const std::string key = text_of(term.find("topologyKey"));
-      const std::string how = asked.how(term, path) + ", required for " + harmless(key);
+      const std::string how = asked.how(term, path) + ", required for " + shown_name(key);
       if (is_host(key)) keep_stronger(scheduling.host, Wish::hard, how, term);
       if (!is_zone(key)) continue;
       keep_stronger(scheduling.zone, Wish::hard, how, term);
@@ -75,7 +75,7 @@ void read_anti_affinity(Asked& asked, const std::string& base, const Labels& lab
       const Node* inner = term.find("podAffinityTerm");
       if (inner != nullptr && misses(*inner)) continue;
       const std::string key = inner == nullptr ? std::string() : text_of(inner->find("topologyKey"));
-      const std::string how = asked.how(term, path) + ", preferred for " + harmless(key);
+      const std::string how = asked.how(term, path) + ", preferred for " + shown_name(key);
       if (is_host(key)) keep_stronger(scheduling.host, Wish::soft, how, term);
       if (is_zone(key)) keep_stronger(scheduling.zone, Wish::soft, how, term);
     }
@@ -91,7 +91,7 @@ void read_constraints(Asked& asked, const std::string& path, const Labels& label
     if (misses_brokers(constraint, path, labels, warnings)) continue;
     const std::string key = text_of(constraint.find("topologyKey")), unsatisfiable = text_of(constraint.find("whenUnsatisfiable"));
     const Wish wish = unsatisfiable == "ScheduleAnyway" ? Wish::soft : Wish::hard;  // Kubernetes' default is DoNotSchedule.
-    const std::string how = asked.how(constraint, path) + (wish == Wish::soft ? ", ScheduleAnyway for " : ", DoNotSchedule for ") + harmless(key);
+    const std::string how = asked.how(constraint, path) + (wish == Wish::soft ? ", ScheduleAnyway for " : ", DoNotSchedule for ") + shown_name(key);
     const Node* skew = constraint.find("maxSkew");
     const auto most = skew == nullptr ? std::optional<std::int64_t>(1) : read_whole(text_of(skew));
     if (!most || *most < 1 || *most > 1000) {
@@ -157,7 +157,7 @@ void require_label(const std::string& key, const Node& value, const std::string&
   choice.labels[key] = value.text;
   if (choice.how.empty()) choice.how = how;
   if (is_machine_type(key) && is_place_name(value.text)) choice.machine = {value.text, how, value.place, true};
-  if (is_spot_label(key, value.text)) choice.spot = {true, how + ' ' + harmless(key) + ": " + harmless(value.text), value.place, true};
+  if (is_spot_label(key, value.text)) choice.spot = {true, how + ' ' + shown_name(key) + ": " + shown_name(value.text), value.place, true};
 }
 
 // A term that allows spot machines among others counts as spot: Karpenter then takes those first.
@@ -169,7 +169,7 @@ void find_spot_term(Asked& asked, const Node* term, const std::string& path, Nod
     const Node* values = rule.find("values");
     const auto is_spot = [&](const Node& value) { return is_spot_label(key, value.text); };
     if (how == "Exists" ? is_spot_label(key, "") : how == "In" && values != nullptr && std::any_of(values->items.begin(), values->items.end(), is_spot))
-      choice.spot = {true, asked.how(rule, path) + ' ' + harmless(key), rule.place, true};
+      choice.spot = {true, asked.how(rule, path) + ' ' + shown_name(key), rule.place, true};
   }
 }
 
@@ -249,7 +249,7 @@ NodeChoice read_node_choice(Asked& asked, const std::string& base, const Node* s
     for (const auto& entry : selector->entries) {
       require_label(entry.key, entry.value, asked.how(entry.value, path_below(base, "nodeSelector")), choice);
       if (!entry.key.starts_with("topology.kubernetes.io/") && !is_machine_type(entry.key) && !is_spot_label(entry.key, entry.value.text))
-        choice.unread.push_back({path_below(base, "nodeSelector." + entry.key), entry.value.text, entry.value.place, {}, Bearing::small});
+        choice.unread.push_back({path_below(base, "nodeSelector." + first_word(entry.key, 200)), entry.value.text, entry.value.place, {}, Bearing::small});
     }
   name_spot_tolerations(path_below(base, "tolerations"), choice);
   return choice;

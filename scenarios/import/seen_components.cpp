@@ -199,7 +199,7 @@ class ComponentFinder {
 
 UnreadSetting single_data_node(const Place& place) {
   return {"the number of data nodes of the secondary storage", "1", place,
-          "its loss stops all queries, but the scenario assumes that every node holds data"};
+          "the loss of the only one stops all queries, but the scenario assumes that every node holds data"};
 }
 
 Result<void> read_seen_components(const std::vector<SeenProgram>& programs, const UsedByBrokers& used, const Catalogs& catalogs, Deployment& deployment) {

@@ -56,7 +56,7 @@ Labels labels_of_pool(const Node& pool, const Node* pod) {
 
 Result<SeenProgram> program_of_pool(const Node& pool, const Node* kafka, MadeNodes& made) {
   const std::string name = text_below(pool, {"metadata", "name"});
-  const auto replicas = read_replicas(below(pool, {"spec", "replicas"}), pool, "replicas of the node pool " + harmless(name), 1);
+  const auto replicas = read_replicas(below(pool, {"spec", "replicas"}), pool, "replicas of the node pool " + shown_name(name), 1);
   if (!replicas) return fail(replicas.error());
   const Node* pod = own_or_inherited(pool, kafka, {"template", "pod"});
   Node& container = made.emplace_back(map_node(pool.place));
@@ -110,7 +110,7 @@ Result<void> add_strimzi(const std::vector<const Node*>& resources, MadeNodes& m
       return fail(zookeeper->place, "this Kafka uses ZooKeeper, which has no profile; only KRaft controllers are simulated");
     if (std::none_of(pools.begin(), pools.end(), [&](const Node* pool) { return belongs(pool, kafka); }))
       return fail(kafka->place, "this Kafka has no node pools; add the KafkaNodePool resources with the label strimzi.io/cluster: " +
-                                    harmless(text_below(*kafka, {"metadata", "name"})));
+                                    shown_name(text_below(*kafka, {"metadata", "name"})));
   }
   return {};
 }

@@ -158,7 +158,7 @@ void read_hosts(const Node& root, RunningTopology& topology) {
     if (const Node* host = broker->find("host"); host != nullptr && (host->text.ends_with(".svc") || host->text.find(".svc.") != std::string::npos))
       topology.is_on_kubernetes = {true, origin_of(*host, "the host is a service of Kubernetes"), host->place, true};
   }
-  if (version != nullptr) topology.version = {version->text, origin_of(*version, "version " + harmless(version->text)), version->place, true};
+  if (version != nullptr) topology.version = {version->text, origin_of(*version, "version " + shown_name(version->text)), version->place, true};
 }
 
 // The host of a pod is POD.SERVICE.NAMESPACE.svc. Camunda's chart gives a broker the id "ordinal * regions + regionId".

@@ -16,7 +16,9 @@ namespace {
 void find_duplicates(const Node& node, Errors& errors) {
   std::set<std::string_view> seen;
   for (const auto& entry : node.entries) {
-    if (!seen.insert(entry.key).second) errors.push_back({entry.place, "the key '" + harmless(entry.key) + "' is there twice"});
+    if (!seen.insert(entry.key).second)
+      errors.push_back(
+          {entry.place, (entry.value.kind == Node::Kind::missing ? "this key" : "the key '" + first_word(entry.key) + '\'') + " is there twice"});
     find_duplicates(entry.value, errors);
   }
   for (const Node& item : node.items) find_duplicates(item, errors);
@@ -73,16 +75,16 @@ constexpr Suffix suffixes[] = {{"n", 1e-9},
                                {"Pi", 1125899906842624.0}};
 
 // Files of other programs may have long lines and anchors.
-Result<Node> parse(const SourceFile& file, std::size_t nodes, const char* noun, const char* when_empty) {
+Result<Node> parse(const SourceFile& file, std::size_t nodes, const char* noun, const char* when_empty, AliasBudget* aliases) {
   const Limits limits{
-      .bytes = most_import_bytes, .line_bytes = most_import_bytes, .depth = 64, .nodes = nodes, .anchors = Anchors::followed, .noun = noun, .when_empty = when_empty};
+      .bytes = most_import_bytes, .line_bytes = most_import_bytes, .depth = 64, .nodes = nodes, .anchors = Anchors::followed, .noun = noun, .when_empty = when_empty, .aliases = aliases};
   return parse_yaml(file.text, file.name, limits);
 }
 
 }  // namespace
 
-Result<Node> read_values(const SourceFile& file) {
-  auto root = parse(file, 500'000, "file of values", "leave it out where the chart's defaults are meant");
+Result<Node> read_values(const SourceFile& file, AliasBudget* aliases) {
+  auto root = parse(file, 500'000, "file of values", "leave it out where the chart's defaults are meant", aliases);
   if (!root) return root;
   if (root->kind != Node::Kind::map) return fail(root->place, "a file of values is a map of keys, such as 'orchestration: {clusterSize: 3}'");
   Errors errors;
@@ -91,7 +93,9 @@ Result<Node> read_values(const SourceFile& file) {
   return root;
 }
 
-Result<Node> read_list(const SourceFile& file) { return parse(file, 1'000'000, "list of kubectl", "write it by 'kubectl get nodes -o json'"); }
+Result<Node> read_list(const SourceFile& file, AliasBudget* aliases) {
+  return parse(file, 1'000'000, "list of kubectl", "write it by 'kubectl get nodes -o json'", aliases);
+}
 
 void lay_over(Node& under, const Node& over) { merge(under, over, false); }
 void lay_over_defaults(Node& defaults, const Node& over) { merge(defaults, over, true); }
@@ -135,6 +139,17 @@ std::string harmless(std::string_view text, std::size_t longest) {
   return text.size() > longest ? out + "..." : out;
 }
 
+std::string first_word(std::string_view text, std::size_t longest) {
+  const std::size_t end = text.find_first_of(" \t\r\n=:;?@\"'", text.starts_with("-XX:") ? 4 : 0);
+  const bool has_unit = end < text.size() && text[end] == ' ' && text.size() - end <= 4 && read_number(text.substr(0, end));  // "32 GB"
+  return harmless(text, has_unit ? longest : std::min(longest, end));
+}
+
+std::string shown_name(std::string_view text, std::size_t longest) {
+  const std::size_t assignment = text.find('=', text.find_first_not_of("<>= ")), key = text.find(':', text.find_first_of(" \t\r\n"));
+  return harmless(text, std::min({longest, assignment, key, text.find("://")}));
+}
+
 std::string lowered(std::string_view text) {
   std::string out(text);
   for (char& c : out) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
@@ -159,7 +174,7 @@ const Node* Asked::find(const std::string& path) {
     if (at->kind != Node::Kind::map) {
       const std::string above = path.substr(0, path.size() - rest.size() - 1);
       if (std::none_of(errors_.begin(), errors_.end(), [&](const Error& known) { return known.place.line == at->place.line; }))
-        error(*at, above, "a map of keys");
+        error(at->place, above + ": expected a map of keys, not " + (at->kind == Node::Kind::list ? "a list" : "a single value"));
       return nullptr;
     }
     const std::size_t dot = std::min(rest.find('.'), rest.size());
@@ -176,7 +191,7 @@ std::string Asked::how(const Node& node, const std::string& path) const {
 
 void Asked::error(const Node& node, const std::string& path, const std::string& expected) {
   const char* article = node.kind == Node::Kind::map ? "a map" : node.kind == Node::Kind::list ? "a list" : nullptr;
-  error(node.place, path + ": expected " + expected + ", not " + (article != nullptr ? article : '\'' + harmless(node.text) + '\''));
+  error(node.place, path + ": expected " + expected + ", not " + (article != nullptr ? article : '\'' + first_word(node.text) + '\''));
 }
 
 const Node* Asked::scalar(const std::string& path, const std::string& expected) {

@@ -33,8 +33,8 @@ using Labels = std::map<std::string, std::string>;  // Of an object of Kubernete
 inline constexpr std::size_t most_import_bytes = std::size_t{16} << 20;
 
 // Both functions parse a user's file: YAML, with anchors, or JSON.
-Result<Node> read_values(const SourceFile& file);  // The top level must be a map, and no key may occur twice.
-Result<Node> read_list(const SourceFile& file);    // Reads the output of kubectl.
+Result<Node> read_values(const SourceFile& file, AliasBudget* aliases = nullptr);  // The top level must be a map, and no key may occur twice.
+Result<Node> read_list(const SourceFile& file, AliasBudget* aliases = nullptr);    // Reads the output of kubectl.
 
 // Merges two values files as Helm does: maps are merged, everything else is replaced. A null in `over` is kept as a null.
 void lay_over(Node& under, const Node& over);
@@ -50,6 +50,11 @@ std::string mebibytes(double bytes);  // "3000Mi"
 
 // Makes foreign text safe for a comment or a message: one line of printable ASCII, with at most `longest` characters.
 std::string harmless(std::string_view text, std::size_t longest = 60);
+// The same for a key, or for a value that is wrong. A typing mistake can join it with the next setting, as in "password:x", so only its first word
+// is shown.
+std::string first_word(std::string_view text, std::size_t longest = 60);
+// The same for the name of an image, a file or a resource. It ends where the value of a joined setting or the credentials of a URL would begin.
+std::string shown_name(std::string_view text, std::size_t longest = 60);
 std::string lowered(std::string_view text);  // Only ASCII letters change.
 std::string basename_of(std::string_view path);
 std::string origin_of(const Node& node, const std::string& name);  // "values.yaml:12 NAME"

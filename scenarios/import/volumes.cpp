@@ -91,7 +91,7 @@ void take_volume(const DataVolume& volume, const Lists& lists, const Catalogs& c
     for (const char* key : {"type", "skuName", "skuname", "storageaccounttype"})
       if (const Node* parameter = below(*one, {"parameters", key});
           parameter != nullptr && text_below(*one, {"metadata", "name"}) == volume.storage_class.value && !disk_of_storage(parameter->text).empty())
-        type = {parameter->text, origin_of(*parameter, "StorageClass " + harmless(volume.storage_class.value)), parameter->place, true};
+        type = {parameter->text, origin_of(*parameter, "StorageClass " + shown_name(volume.storage_class.value)), parameter->place, true};
   choose_catalogs(catalogs, deployment, type.value, type.how);
   deployment.disk_type.place = volume.is_lost.value ? volume.is_lost.place : type.place;
   if (volume.is_in_memory) deployment.disk_type = {"memory", volume.is_lost.how + ": memory of the node", volume.is_lost.place, true};

@@ -52,7 +52,7 @@ void name_unread_keys(const SeenProgram& broker, Deployment& deployment) {
   const Node* restart = service.find("restart");
   if ((restart == nullptr || restart->text == "no") && below(service, {"deploy", "restart_policy"}) == nullptr)
     deployment.unread.push_back({"restart", "no", restart == nullptr ? broker.replicas.place : restart->place,
-                                 "Docker does not restart a broker that crashes, but the scenario assumes that something does"});
+                                 "without a policy, Docker does not restart a broker that crashes, but the scenario assumes that something does"});
   for (const Node& mount : items_below(service, {"tmpfs"}))
     if (mount.text.find("/data") != std::string::npos)
       deployment.unread.push_back({"tmpfs", mount.text, mount.place, "the scenario assumes that the data outlives a restart"});
@@ -78,7 +78,7 @@ Result<Deployment> read_compose(const std::vector<Node>& documents, const ReadNe
                    "no service of this Compose file runs a broker: an image such as camunda/camunda or camunda/zeebe, or one of etcd, Kafka, "
                    "Redpanda, NATS JetStream, RabbitMQ, Consul, CockroachDB or TiKV"}};
     for (const UnreadSetting& unread : deployment.unread)
-      errors.push_back({unread.place, harmless(unread.name, 100) + " is not read; " + unread.advice});
+      errors.push_back({unread.place, shown_name(unread.name, 100) + " is not read; " + unread.advice});
     return fail(std::move(errors));
   }
   if (auto read = read_brokers(*brokers, *programs, inputs, deployment); !read) return fail(std::move(read.error()));

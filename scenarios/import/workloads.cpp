@@ -133,7 +133,7 @@ void add_running(const Lists& lists, std::vector<SeenProgram>& programs) {
     program->name = is_static ? program->label("component") : stem_of(program->name);
     const auto [found, is_new] = known.emplace(std::tuple(program->role, program->in, program->name), programs.size());
     if (is_new) {
-      program->replicas = {0, origin_of(*pod, "pods " + harmless(program->name) + "-*"), pod->place, true};
+      program->replicas = {0, origin_of(*pod, "pods " + shown_name(program->name) + "-*"), pod->place, true};
       programs.push_back(std::move(*program));
     }
     programs[found->second].pods.push_back(pod);
@@ -175,7 +175,7 @@ Result<void> add_operated(const Node& resource, const Operated& kind, std::vecto
     for (const Node& group : items_below(*spec, {kind.list})) groups.push_back(&group);
   const std::string name = text_below(resource, {"metadata", "name"});
   for (const Node* group : groups) {
-    const auto replicas = read_replicas(group->find(kind.count), *group, std::string(kind.kind) + ' ' + harmless(name) + ' ' + kind.count, 1);
+    const auto replicas = read_replicas(group->find(kind.count), *group, std::string(kind.kind) + ' ' + shown_name(name) + ' ' + kind.count, 1);
     if (!replicas) return fail(replicas.error());
     const Node* pod = below(*group, {"podTemplate", "spec"});
     const auto& containers = items_below(*group, {"podTemplate", "spec", "containers"});
@@ -197,7 +197,7 @@ Result<std::vector<SeenProgram>> declared_programs(const Lists& lists, MadeNodes
     const Node* pod = below(*workload, {"spec", "template"});
     auto program = program_in(pod == nullptr ? *workload : *pod, *workload);
     if (!program) continue;
-    const auto replicas = read_replicas(below(*workload, {"spec", "replicas"}), *workload, "replicas of " + harmless(program->name), 1);
+    const auto replicas = read_replicas(below(*workload, {"spec", "replicas"}), *workload, "replicas of " + shown_name(program->name), 1);
     if (!replicas) return fail(replicas.error());
     program->replicas = *replicas;
     program->set = workload;
@@ -217,7 +217,7 @@ Result<Said<int>> read_replicas(const Node* count, const Node& owner, const std:
   if (count == nullptr || count->kind == Node::Kind::missing) return Said<int>{otherwise, origin_of(owner, name + ": not given"), owner.place, true};
   const auto value = count->kind == Node::Kind::scalar ? read_whole(count->text) : std::nullopt;
   if (!value || *value < 0 || *value > 2000)
-    return fail(count->place, name + ": expected a whole number from 0 to 2000, not '" + harmless(count->text) + '\'');
+    return fail(count->place, name + ": expected a whole number from 0 to 2000, not '" + first_word(count->text) + '\'');
   return Said<int>{static_cast<int>(*value), origin_of(*count, name), count->place, true};
 }
 

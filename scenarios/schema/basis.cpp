@@ -182,7 +182,9 @@ std::string assumptions_said(const Node& root, const Basis& basis) {
 }
 
 std::vector<SourceFile> with_files_of(const Basis* basis, const std::vector<SourceFile>& texts) {
-  std::vector<SourceFile> all = basis == nullptr ? std::vector<SourceFile>() : basis->files;
+  std::vector<SourceFile> all;
+  if (basis != nullptr)
+    for (const SourceFile& file : basis->files) all.push_back({file.name, {}});
   all.insert(all.end(), texts.begin(), texts.end());
   return all;
 }

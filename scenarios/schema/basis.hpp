@@ -6,8 +6,10 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "scenarios/schema/scenario.hpp"
@@ -22,10 +24,20 @@ struct BasisLine {
   bool is_assumed = false;  // Neither the files nor the defaults of the product say it.
 };
 
+// A value of the user's files that may be a secret. It can be compared, but neither printed nor stored.
+class Undisclosed {
+ public:
+  explicit Undisclosed(std::string text) : text_(std::move(text)) {}
+  bool operator==(const Undisclosed& other) const;
+
+ private:
+  std::string text_;
+};
+
 // A setting in the user's files that may bear on the answer.
 struct FileSetting {
-  std::string name;   // The user's own key: "orchestration.javaOpts".
-  std::string value;  // Never a secret.
+  std::string name;                  // The user's own key: "orchestration.javaOpts".
+  std::optional<Undisclosed> value;  // Absent if the basis comes from a result.
   Place place;
   bool is_read = false;
 };
@@ -35,8 +47,10 @@ struct Basis {
   std::vector<BasisLine> lines;  // One for each line of `text`.
   std::vector<FileSetting> settings;
   Errors warnings;
-  std::vector<Setting> options;   // The keys and settings that the import has already applied, such as `nodes`.
-  std::vector<SourceFile> files;  // Messages quote them. Their texts are empty if the basis comes from a result.
+  std::vector<Setting> options;      // The keys and settings that the import has already applied, such as `nodes`.
+  std::vector<SourceFile> files;     // Their texts are empty if the basis comes from a result.
+  std::vector<std::string> digests;  // The file_digest() of each. Empty if version 0.1.0 imported them.
+  bool has_values = true;            // Whether the settings have their values.
 };
 using SharedBasis = std::shared_ptr<const Basis>;
 
@@ -62,7 +76,7 @@ Result<Scenario> read_scenario(const SourceFile& scenario, const Basis* basis, c
 // The sentence that names the assumed values that are left in such a tree. Empty if there are none.
 std::string assumptions_said(const Node& root, const Basis& basis);
 
-// The user's files and then `texts`, for render().
+// The names of the user's files and then `texts`, for render(). Messages never quote a line of these files, because it may also hold a secret.
 std::vector<SourceFile> with_files_of(const Basis* basis, const std::vector<SourceFile>& texts);
 
 }  // namespace nines::scenarios

@@ -127,7 +127,7 @@ bool is_log(std::string_view saved) {
     const auto is_yaml = [](const std::string& name) { return name.find(": ") != std::string::npos || name.starts_with("# "); };
     return has_usual_times(names) && std::none_of(names.begin(), names.end(), is_yaml);
   }
-  const auto roots = read_json_values(text, "");
+  const auto roots = read_json_values(text, "", JsonExtent::sample);
   return roots && (is_prometheus_answer(*roots) || has_incident_list(*roots));
 }
 

@@ -44,7 +44,7 @@ class JsonInput : public std::streambuf {
 // Builds the tree from the events of nlohmann's parser.
 class JsonBuilder {
  public:
-  JsonBuilder(JsonInput& input, const std::string& file) : input_(input), file_(file) {}
+  JsonBuilder(JsonInput& input, const std::string& file, JsonExtent extent) : input_(input), file_(file), extent_(extent) {}
 
   bool null() { return add(JsonValue::Kind::null, ""); }
   bool boolean(bool value) { return add(JsonValue::Kind::scalar, value ? "true" : "false"); }
@@ -77,6 +77,9 @@ class JsonBuilder {
   bool add(JsonValue::Kind kind, std::string text) {
     if (++values_ > json_most_values)
       return refuse(fmt::format("the file has more than {}; export a shorter time, or fewer fields", analysis::counted(json_most_values, "values")));
+    constexpr std::size_t sampled_values = 200'000, top_members = 32;
+    if (extent_ == JsonExtent::sample && values_ > sampled_values && parent().members.size() >= (open_.size() <= 2 ? top_members : 1))
+      parent().members.pop_back();
     parent().members.push_back({.kind = kind, .line = input_.line(), .key = std::exchange(key_, {}), .text = std::move(text)});
     return true;
   }
@@ -98,6 +101,7 @@ class JsonBuilder {
 
   JsonInput& input_;
   const std::string& file_;
+  JsonExtent extent_;
   JsonValue root_;
   std::vector<JsonValue*> open_;  // Only the last one grows, so the pointers stay valid.
   std::string key_;
@@ -122,9 +126,9 @@ bool begins_like_json(std::string_view text) {
   return rest.empty() || std::string_view("\"{}[]").find(rest.front()) != std::string_view::npos;
 }
 
-Result<std::vector<JsonValue>> read_json_values(std::string_view text, const std::string& file) {
+Result<std::vector<JsonValue>> read_json_values(std::string_view text, const std::string& file, JsonExtent extent) {
   JsonInput input(text);
-  JsonBuilder builder(input, file);
+  JsonBuilder builder(input, file, extent);
   std::istream stream(&input);
   while (input.has_more())
     if (!nlohmann::json::sax_parse(stream, &builder, nlohmann::json::input_format_t::json, false)) return fail(builder.take_errors());

@@ -28,7 +28,10 @@ inline constexpr std::size_t json_most_levels = 32;
 // Whether the text begins like a JSON object, or like a list of objects.
 bool begins_like_json(std::string_view text);
 
+// A sample has the beginning of a large file and its top levels, which show what kind of file it is.
+enum class JsonExtent : std::uint8_t { all, sample };
+
 // Reads all values that follow each other in a text in UTF-8, as in JSON Lines or in the appended pages of an API.
-Result<std::vector<JsonValue>> read_json_values(std::string_view text, const std::string& file);
+Result<std::vector<JsonValue>> read_json_values(std::string_view text, const std::string& file, JsonExtent extent = JsonExtent::all);
 
 }  // namespace nines::scenarios

@@ -95,6 +95,12 @@ Scenario read_tree(const Node& root, const std::string& file, const Catalogs& ca
                   "'from' cannot be used here: only a scenario's own file may add it, a sweep cannot vary it, and a program needs api::open()");
     return {};
   }
+  // The file may be one of a deployment, with secrets. Errors about its single keys would quote them.
+  if (root.kind == Node::Kind::map && root.find("apiVersion") == nullptr && root.find("kind") == nullptr && root.find("topology") == nullptr) {
+    context.error(root.place,
+                  "'apiVersion' is missing: a scenario begins with 'apiVersion: nines/v1'. For another file, 'nines import' says what is wrong");
+    return {};
+  }
   Document document;
   read_document(root, document, context);
   Scenario scenario;

@@ -37,6 +37,13 @@ struct Node::Entry {
 // ignores tags.
 enum class Anchors : std::uint8_t { refused, followed };
 
+// The bytes that the copies for anchors and aliases may take. All documents and files of an import share one budget.
+struct AliasBudget {
+  static constexpr std::size_t bytes = std::size_t{64} << 20;
+  std::size_t used = 0;
+  bool is_exceeded() const { return used > bytes; }
+};
+
 struct Limits {
   std::size_t bytes = std::size_t{1} << 20;
   std::size_t line_bytes = 10'000;
@@ -45,6 +52,7 @@ struct Limits {
   Anchors anchors = Anchors::refused;
   const char* noun = "scenario";  // What messages call the file.
   const char* when_empty = "a scenario begins with 'apiVersion: nines/v1'";
+  AliasBudget* aliases = nullptr;  // Null: the text has a budget of its own.
 };
 
 // Parses one YAML document. It reports syntax errors only; the decoder checks what the values mean.

@@ -1,5 +1,6 @@
 // Parses YAML. No other file uses yaml-cpp. The tree is built from the events of yaml-cpp's parser, because yaml-cpp's own nodes drop duplicate keys
 // and follow aliases.
+#include <fmt/format.h>
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/exceptions.h>
 #include <yaml-cpp/parser.h>
@@ -16,6 +17,7 @@
 
 #include "scenarios/text/node.hpp"
 #include "scenarios/text/white_space.hpp"
+#include "scenarios/text/yaml_size.hpp"
 
 namespace nines::scenarios {
 
@@ -46,6 +48,19 @@ std::size_t utf8_length(std::string_view text, std::size_t at) {
     return follows(at + 1) && follows(at + 2) && follows(at + 3) && shortest && in_range ? 4 : 0;
   }
   return 0;
+}
+
+std::string too_many_values(const Limits& limits) { return fmt::format("more than {} values; no {} needs that", limits.nodes, limits.noun); }
+std::string too_many_levels(const Limits& limits) {
+  return fmt::format("nested more than {} levels deep; no {} needs that", limits.depth, limits.noun);
+}
+
+Errors check_size(std::string_view text, const std::string& file, const Limits& limits) {
+  constexpr std::size_t harmless_bytes = 100'000;  // The parser needs little memory for so few tokens, and finds the exact place.
+  if (text.size() <= harmless_bytes) return {};
+  const YamlSize size = measure_yaml(text, limits.nodes, limits.depth);
+  if (size.values <= limits.nodes && size.brackets <= limits.depth) return {};
+  return {{Place{file, size.line, size.column}, size.values > limits.nodes ? too_many_values(limits) : too_many_levels(limits)}};
 }
 
 // Checks a text before the parser reads it. The check stops at the first invalid character, because the text after it cannot be interpreted.
@@ -137,19 +152,21 @@ class TreeBuilder final : public YAML::EventHandler {
 
   Place place(const YAML::Mark& mark) const { return Place{file_, mark.line + 1, mark.column + 1}; }
 
-  void error(const YAML::Mark& mark, std::string what) { errors_.push_back({place(mark), std::move(what)}); }
+  void error(const YAML::Mark& mark, std::string what) {
+    constexpr std::size_t most_errors = 100;
+    if (errors_.size() < most_errors) errors_.push_back({place(mark), std::move(what)});
+  }
 
   void refuse_anchor(const YAML::Mark& mark, YAML::anchor_t anchor) {
     if (anchor != 0 && limits_.anchors == Anchors::refused) error(mark, "anchors (&name) are not read; write the values out");
   }
   void refuse_tag(const YAML::Mark& mark, const std::string& tag) {
     if (limits_.anchors == Anchors::followed) return;
-    if (!tag.empty() && tag != "?" && tag != "!") error(mark, "tags (" + tag.substr(0, 60) + ") are not read; leave it out");
+    if (!tag.empty() && tag != "?" && tag != "!") error(mark, "tags (!name) are not read; leave it out");
   }
 
   void open(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, Node::Kind kind) {
-    if (stack_.size() >= limits_.depth)
-      throw Stop{{place(mark), "nested more than " + std::to_string(limits_.depth) + " levels deep; no " + limits_.noun + " needs that"}};
+    if (stack_.size() >= limits_.depth) throw Stop{{place(mark), too_many_levels(limits_)}};
     refuse_anchor(mark, anchor);
     refuse_tag(mark, tag);
     stack_.push_back(Open{.node = Node{.kind = kind, .place = place(mark), .entries = {}}, .key = {}, .anchor = anchor});
@@ -169,6 +186,15 @@ class TreeBuilder final : public YAML::EventHandler {
     for (const auto& entry : node.entries) all += count(entry.value);
     return all;
   }
+  // Each value counts with its text and a fixed size for its node. The sum must not depend on the platform.
+  static std::size_t bytes_of(const Node& node) {
+    constexpr std::size_t of_a_node = 64;
+    std::size_t all = of_a_node + node.text.size();
+    for (const Node& item : node.items) all += bytes_of(item);
+    for (const auto& entry : node.entries) all += entry.key.size() + bytes_of(entry.value);
+    return all;
+  }
+
   static std::size_t depth_of(const Node& node) {
     std::size_t deepest = 0;
     for (const Node& item : node.items) deepest = std::max(deepest, depth_of(item));
@@ -180,6 +206,10 @@ class TreeBuilder final : public YAML::EventHandler {
     nodes_ += count(node);
     if (nodes_ > limits_.nodes)
       throw Stop{{where, "with aliases written out more than " + std::to_string(limits_.nodes) + " values; no " + limits_.noun + " needs that"}};
+    AliasBudget& budget = limits_.aliases != nullptr ? *limits_.aliases : own_budget_;
+    budget.used += bytes_of(node);
+    if (budget.is_exceeded())
+      throw Stop{{where, fmt::format("with aliases written out more than {} MiB; repeat fewer or smaller values", AliasBudget::bytes >> 20)}};
   }
   void remember(YAML::anchor_t anchor, const Node& node) {
     if (anchor == 0 || limits_.anchors == Anchors::refused) return;
@@ -210,8 +240,7 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   void add(Node node) {
-    if (++nodes_ > limits_.nodes)
-      throw Stop{{node.place, "more than " + std::to_string(limits_.nodes) + " values; no " + limits_.noun + " needs that"}};
+    if (++nodes_ > limits_.nodes) throw Stop{{node.place, too_many_values(limits_)}};
     if (stack_.empty()) {
       root_ = std::move(node);
       return;
@@ -243,6 +272,7 @@ class TreeBuilder final : public YAML::EventHandler {
   Place start_;
   Place last_quoted_;
   std::size_t nodes_ = 0;
+  AliasBudget own_budget_;
   std::map<YAML::anchor_t, Node> anchors_;  // Complete values that have an anchor.
 };
 
@@ -281,13 +311,14 @@ std::string explain(const std::string& message) {
                                    {"unknown token", "a character that can begin no value; put the text in quotes"}};
   for (const auto& slip : slips)
     if (message == slip.theirs) return std::string("not valid YAML: ") + slip.ours;
-  return "not valid YAML: " + message;
+  return "not valid YAML: " + message.substr(0, message.find(':'));  // After a colon, yaml-cpp quotes the file.
 }
 
 }  // namespace
 
 Result<Node> parse_yaml(std::string_view text, const std::string& file, const Limits& limits) {
   Errors unfit = check_text(text, file, limits);
+  if (unfit.empty()) unfit = check_size(text, file, limits);
   if (!unfit.empty()) return fail(std::move(unfit));
   TreeBuilder first(file, limits);
   try {

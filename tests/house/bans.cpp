@@ -67,7 +67,7 @@ const std::vector<Ban>& bans() {
        Look::code,
        pattern(R"(\b(method|what|because|how|why|provenance)\.(starts_with|ends_with|r?find)\()"),
        "parses a sentence: store the fact as a value",
-       {"analysis/export/stored_values.cpp"}},
+       {"analysis/export/stored_values.cpp", "scenarios/schema/basis_text.cpp"}},
       // The import recognises products by the names of their images and charts, so it may look for those.
       {users_of_profiles,
        Look::text,

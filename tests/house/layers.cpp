@@ -59,6 +59,7 @@ const std::vector<Library> libraries = {
     {"boost/algorithm/string/", {"scenarios"}},
     {"boost/asio", {"scenarios"}},
     {"boost/crc.hpp", {"scenarios"}},  // Checksums of journals.
+    {"boost/uuid/", {"scenarios"}},    // SHA-1 of whole files.
     {"boost/program_options", {"scenarios"}},
     {"boost/mpi", {"scenarios"}},
     {"spdlog/", {"scenarios"}},

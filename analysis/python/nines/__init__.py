@@ -17,7 +17,7 @@ from .process import find_program
 from .results import Incident, Result, Run
 from .values import Alarm, Expectation, Metric
 
-__version__ = "0.1.0"
+__version__ = "0.2.0"
 
 __all__ = [
     "run", "sweep", "compare", "advise", "incident", "open", "find_program",

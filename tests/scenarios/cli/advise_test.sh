@@ -27,7 +27,7 @@ says out "1 design"
 
 # Other requirements are answered from the file, with the same choice as a new search.
 expect 0 "a smaller budget" "$NINES" advise --from designs.h5 --budget 2000 --write again.yaml
-tail -n +12 advice.yaml | grep -v cost.month >first && tail -n +12 again.yaml | grep -v cost.month >second
+tail -n +12 advice.yaml | grep -v -e cost.month -e checksum >first && tail -n +12 again.yaml | grep -v -e cost.month -e checksum >second
 cmp -s first second || fail "another choice from the file"
 expect 4 "nothing for this budget" "$NINES" advise --from designs.h5 --budget 500 --write poor.yaml
 says out "No design meets all of your requirements"

@@ -160,12 +160,12 @@ TEST(BrokerTable, ReadsOldVariablesOfValuesAndNamesTheirBackupStore) {
   EXPECT_FALSE(imported.scenario.clusters.at(0).profile.priority_election);
   EXPECT_EQ(imported.scenario.clusters.at(0).profile.flush.delay, 30s);
   EXPECT_THAT(imported.warnings, HasSubstr("a crash of machines can lose them"));
-  EXPECT_THAT(imported.warnings, HasSubstr("a.yaml:5:53: ZEEBE_BROKER_DATA_BACKUP_STORE = AZURE is not read"));
+  EXPECT_THAT(imported.warnings, HasSubstr("a.yaml:5:53: ZEEBE_BROKER_DATA_BACKUP_STORE is not read"));
 }
 
 TEST(BrokerTable, WarnsOfFewerThreadsThanTheThroughputAssumes) {
   const std::string large = "orchestration: {partitionCount: 18, resources: {limits: {cpu: 8}}";
-  EXPECT_THAT(import_helm({large + "}\n"}).warnings, HasSubstr("orchestration.cpuThreadCount = 3 is not read; the throughput assumes 6 threads"));
+  EXPECT_THAT(import_helm({large + "}\n"}).warnings, HasSubstr("orchestration.cpuThreadCount is not read; the throughput assumes 6 threads"));
   EXPECT_THAT(import_helm({large + ", cpuThreadCount: 6}\n"}).warnings, Not(HasSubstr("cpuThreadCount")));
 }
 

@@ -216,7 +216,7 @@ TEST(ImportCompose, ReadsArgumentsAndFoldersOfSettings) {
   const Imported imported = import_files({compose}, {}, {{"settings/application-slow.yml", "camunda.cluster.raft.election-timeout: 8s\n"}});
   EXPECT_EQ(size_of(imported), std::tuple(1, 5, 1));
   EXPECT_THAT(imported.text, HasSubstr("electionTimeout: 8s"));
-  EXPECT_THAT(imported.warnings, HasSubstr("the image of the service other = ${OTHER} is not read"));
+  EXPECT_THAT(imported.warnings, HasSubstr("the image of the service other is not read"));
 }
 
 TEST(ImportCompose, CountsTheMembersThatOtherProductsList) {

@@ -55,7 +55,7 @@ std::string line_of(const Source& source, const std::string& path) {
 std::vector<std::string> unread_after(const std::string& before, const std::string& after, const std::string& keys = {}) {
   std::vector<std::string> lines;
   const Source was = on_values(keys, before), is = on_values(keys, after);
-  for (const ChangedSetting& one : unread_changes(was, is)) lines.push_back(scenarios::line_of(one));
+  for (const UnreadChange& one : unread_changes(was, is)) lines.push_back(one.text.substr(0, one.text.rfind(": nines does not read")));
   for (const ChangedSetting& one : overridden_changes(was, is)) lines.push_back("overridden " + scenarios::line_of(one));
   return lines;
 }
@@ -199,10 +199,14 @@ TEST(HeadPlaces, PointAtFromIfAFileIsNoLongerRead) {
   EXPECT_EQ(place.line, 3);
 }
 
+TEST(UnreadChanges, KeysThatAreShortenedToOneNameStayApart) {
+  EXPECT_THAT(unread_after("connectors: {a b: 1, a c: 1}\n", "connectors: {a b: 2, a c: 1}\n"),
+              ElementsAre("connectors.a...: changed (ci/values.yaml:1)"));
+}
+
 TEST(UnreadChanges, NameIgnoredKeysThatMayMatter) {
   EXPECT_THAT(unread_after(values + std::string("  priorityClassName: high\n"), values + std::string("  hostNetwork: true\n")),
-              ElementsAre("orchestration.hostNetwork: (nothing) -> true (ci/values.yaml:6)",
-                          "orchestration.priorityClassName: high -> (nothing) (ci/values.yaml:1)"));
+              ElementsAre("orchestration.hostNetwork: added (ci/values.yaml:6)", "orchestration.priorityClassName: removed (ci/values.yaml:1)"));
 }
 
 TEST(UnreadChanges, LeaveOutWhatIsJudgedOrCannotMatter) {

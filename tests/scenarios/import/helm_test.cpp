@@ -242,12 +242,12 @@ TEST(ImportHelm, IsRefusedWithEveryErrorAtItsPlace) {
   EXPECT_EQ(errors("a: &x [*x]\n"), "a.yaml:1:8: an alias inside of what it names: a circle without end\n");
   EXPECT_EQ(errors("- a\n"), "a.yaml:1:1: a file of values is a map of keys, such as 'orchestration: {clusterSize: 3}'\n");
   EXPECT_EQ(errors("a: 1\na: 2\n"), "a.yaml:2:1: the key 'a' is there twice\n");
-  EXPECT_EQ(errors("orchestration: 3\n"), "a.yaml:1:16: orchestration: expected a map of keys, not '3'\n");
+  EXPECT_EQ(errors("orchestration: 3\n"), "a.yaml:1:16: orchestration: expected a map of keys, not a single value\n");
   EXPECT_EQ(errors("orchestration: {clusterSize: {}, partitionCount: 3.5}\n"),
             "a.yaml:1:30: orchestration.clusterSize: expected a whole number from 1 to 2000, not a map\n"
             "a.yaml:1:50: orchestration.partitionCount: expected a whole number from 1 to 20000, not '3.5'\n");
   EXPECT_EQ(errors("orchestration: {clusterSize: '{{ .Values.n }}'}\n"),
-            "a.yaml:1:30: orchestration.clusterSize: expected a whole number from 1 to 2000, not '{{ .Values.n }}'\n");
+            "a.yaml:1:30: orchestration.clusterSize: expected a whole number from 1 to 2000, not '{{...'\n");
   EXPECT_THAT(errors("orchestration: {clusterSize: 1}\n"), HasSubstr("replicationFactor 3 needs as many brokers; clusterSize is 1"));
   EXPECT_THAT(errors("orchestration: {enabled: false}\n"), HasSubstr("there are no brokers to import"));
   EXPECT_THAT(errors("global: {multiregion: {regions: 2, regionId: 2}}\n"), HasSubstr("regionId counts from 0 to 1"));

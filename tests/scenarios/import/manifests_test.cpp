@@ -209,7 +209,7 @@ TEST(ImportProducts, ReadsEtcdWithItsTimers) {
   EXPECT_EQ(cluster.profile.name, "etcd-3.4");
   EXPECT_EQ(std::tuple(cluster.brokers, cluster.partitions, cluster.replication), std::tuple(5, 1, 5));
   EXPECT_THAT(imported.text, AllOf(HasSubstr("electionTimeout: 2500ms"), HasSubstr("heartbeat: 250ms"), HasSubstr("size: 15Gi"), HasSubstr("spread: node")));
-  EXPECT_THAT(imported.warnings, HasSubstr("ETCD_UNSAFE_NO_FSYNC = true is not read"));
+  EXPECT_THAT(imported.warnings, HasSubstr("ETCD_UNSAFE_NO_FSYNC is not read"));
 }
 
 TEST(ImportProducts, ChecksTimersAgainstEachOther) {
@@ -310,7 +310,7 @@ TEST(ImportManifests, CountOnlyMastersAndDataNodesOfElasticsearch) {
   for (const Imported& imported : {import_text(engine + nodes("a", 3, "master") + nodes("b", 1, "data") + nodes("c", 2, "")), import_text(engine + of_operator),
                                    import_helm({"elasticsearch: {enabled: true, master: {masterOnly: true}, data: {replicaCount: 1}}"})}) {
     EXPECT_THAT(imported.text, HasSubstr("{kind: elasticsearch, replicas: 4}"));
-    EXPECT_THAT(imported.warnings, HasSubstr("the number of data nodes of the secondary storage = 1 is not read"));
+    EXPECT_THAT(imported.warnings, HasSubstr("the number of data nodes of the secondary storage is not read"));
   }
 }
 

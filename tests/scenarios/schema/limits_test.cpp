@@ -66,7 +66,7 @@ TEST(Limits, AHundredErrorsAreShownAndTheRestCounted) {
 TEST(Limits, MoreValuesThanAnyScenarioNeedsAreRefused) {
   std::string text = "list:\n";
   for (int line = 0; line < 100; ++line) text += "  - [" + repeated("1,", 2500) + "1]\n";
-  EXPECT_EQ(refusal(text), "81:4688: more than 200000 values; no scenario needs that\n");
+  EXPECT_EQ(refusal(text), "81:4684: more than 200000 values; no scenario needs that\n");
 }
 
 TEST(Limits, MoreElementsThanAnyScenarioNeedsAreRefused) {

@@ -15,6 +15,16 @@ if command -v h5dump >/dev/null; then
   says out "0.1.0-e0fde44b42822576"
 fi
 
+for shards in "$NINES_SOURCE_DIR"/tests/released/*/shards.tar.xz; do
+  tar xf "$shards"
+  build=$(grep -ao -m 1 '"sources":"[0-9a-f]*' zones.csv.journal/1-of-2.journal | cut -d '"' -f 4)
+  expect 0 "merge $shards" "$NINES" merge zones.csv --full
+  says err "-$build): 4 finished units kept"
+  says out "2 points, 80 replications"
+  says out "-$build"
+  grep -q '^0,1,uptime.all,.*quorum exact' zones.csv || fail "the merged uptime lacks the rare outages, which only the solver has"
+done
+
 # The version of a result is only named if versions differ.
 expect 0 "a sweep of one version" "$NINES" sweep sweep.yaml --replications 30 -o one.h5 --full
 ! grep -q "made by nines" out || fail "a sweep of one version names it"
