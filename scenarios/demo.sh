@@ -9,7 +9,7 @@ cd "$(dirname "$0")/.."
 install_packages demo
 if [ ! -x build/release/nines ]; then
   cores=$(nproc)
-  say "The first answer takes about $((6 / cores + 1)) minutes on $cores cores, with ccache the next clone's takes less than one. Later answers take seconds."
+  say "The first answer takes about $((14 / cores + 1)) minutes on $cores cores, with ccache the next clone's takes less than one. Later answers take seconds."
 fi
 build release
 exec build/release/nines run camunda-three-zones "$@"

@@ -1,6 +1,6 @@
 """Linters on new code: clang-tidy reads the C++ lines changed since the commit in tests/house/linted, flake8 and mypy read Python.
 
-  python3 tests/house/lint_test.py                          what each test run checks
+  python3 tests/house/lint_test.py                          what tests/run.sh --extra checks
   python3 tests/house/lint_test.py models/raft/core.cpp     the same for some files
   python3 tests/house/lint_test.py --deep                   changed files in depth
   python3 tests/house/lint_test.py --all                    the same, then lists what is found in older lines
