@@ -6,8 +6,8 @@
 
 namespace nines::scenarios {
 
-// A short simulation misses the rare long outages, so quorum losses are solved as usual: for the failure modes that the tally names, at today's
-// rates. If this version lacks one of them, or the simulation contradicts the solution, all figures are the simulated ones.
+// A short simulation misses the rare long outages, so quorum losses are solved as usual, with today's catalogue. If that lacks a stored failure mode,
+// or the simulation contradicts the solution, all figures are the simulated ones. A warning names the modes that were not simulated.
 analysis::Report report_of_stored(const Point& point, const Tally& tally, const analysis::Provenance& from);
 
 }  // namespace nines::scenarios

@@ -24,6 +24,9 @@ for shards in "$NINES_SOURCE_DIR"/tests/released/*/shards.tar.xz; do
   says out "-$build"
   grep -q '^0,1,uptime.all,.*quorum exact' zones.csv || fail "the merged uptime lacks the rare outages, which only the solver has"
 done
+tar xf "$released/shards.tar.xz"
+expect 0 "modes that the first release lacked" "$NINES" merge zones.csv --format json
+says out "did not have: zone-loss, site-loss"
 
 # The version of a result is only named if versions differ.
 expect 0 "a sweep of one version" "$NINES" sweep sweep.yaml --replications 30 -o one.h5 --full
