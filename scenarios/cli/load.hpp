@@ -19,7 +19,7 @@ namespace nines::scenarios {
 struct Loaded {
   Scenario scenario;
   std::string text;                // The text of the file that the operand names.
-  std::vector<SourceFile> texts;   // All files that were read. Error messages quote them.
+  std::vector<SourceFile> texts;   // For render(). Files of a deployment have only their names.
   std::optional<Source> source{};  // What an evaluation reads. load() always sets it.
   Attachments attachments{};       // The files that `text` refers to, directly or not.
 };
@@ -30,7 +30,7 @@ struct LoadedSweep {
   std::string text;                         // The text of this file.
   Scenario scenario;                        // The scenario before the sweep changes anything.
   SpaceSource source;                       // The input of Space::of().
-  std::vector<SourceFile> texts;            // All files that were read. Error messages quote them.
+  std::vector<SourceFile> texts;            // For render(). Files of a deployment have only their names.
   std::vector<SourceFile> own_texts{};      // The sweep's file, and then the scenario that it names, if any.
   std::vector<SourceFile> catalog_files{};  // Those that the scenario and the axes name.
   SharedCatalogs catalogs{};                // With these files. It must outlive the space.

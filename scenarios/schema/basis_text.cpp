@@ -43,13 +43,12 @@ Basis basis_in(const BasisJson& stored) {
   for (const BasisJson& one : stored.at("options")) basis.options.push_back({text(one, "name"), text(one, "value")});
   for (const BasisJson& one : stored.at("lines")) basis.lines.push_back({place_in(one), text(one, "source"), one.at("assumed").get<bool>()});
   basis.digests = stored.value("digests", std::vector<std::string>());
-  const bool is_released = !stored.contains("digests");
-  basis.has_values = is_released;
+  basis.has_values = !stored.contains("digests");  // Only version 0.1.0 stored them.
   for (const BasisJson& one : stored.at("settings"))
-    basis.settings.push_back(
-        {text(one, "name"), is_released ? std::optional(Undisclosed(text(one, "value"))) : std::nullopt, place_in(one), one.at("read").get<bool>()});
+    basis.settings.push_back({text(one, "name"), basis.has_values ? std::optional(Undisclosed(text(one, "value"))) : std::nullopt, place_in(one),
+                              one.at("read").get<bool>()});
   for (const BasisJson& one : stored.at("warnings")) basis.warnings.push_back({place_in(one), text(one, "text")});
-  if (is_released) remove_unread_values(basis);
+  if (basis.has_values) remove_unread_values(basis);
   return basis;
 }
 

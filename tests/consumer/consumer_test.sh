@@ -126,6 +126,6 @@ for folder in "$scratch"/released-*; do
 done
 
 # A project that asks for a newer version than the installed one is refused.
-sed 's/find_package(nines 0.1/find_package(nines 0.99/' "$NINES_SOURCE_DIR/tests/consumer/CMakeLists.txt" >"$scratch/today/CMakeLists.txt"
+sed 's/find_package(nines 0.1/find_package(nines 0.3/' "$NINES_SOURCE_DIR/tests/consumer/CMakeLists.txt" >"$scratch/today/CMakeLists.txt"
 ! cmake -S "$scratch/today" -B "$scratch/other" -G Ninja -DCMAKE_PREFIX_PATH="$scratch/moved" >"$scratch/log" 2>&1 || fail "a version that is not there is found"
-grep -qF 'requested version "0.99"' "$scratch/log" || fail "a wrong version is refused for another reason"
+grep -qF 'requested version "0.3"' "$scratch/log" || fail "a wrong version is refused for another reason"
