@@ -7,8 +7,8 @@
 
 #include "bench/bounds.hpp"
 #include "scenarios/run/exact_point.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/scenario.hpp"
 #include "sim/base/check.hpp"
 

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "bench/bounds.hpp"
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/source/resources.hpp"
 #include "scenarios/schema/standalone.hpp"
 #include "scenarios/sweep/space.hpp"
 #include "sim/base/check.hpp"

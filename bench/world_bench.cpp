@@ -7,8 +7,8 @@
 
 #include "bench/bounds.hpp"
 #include "models/world/simulate.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/scenario.hpp"
 
 namespace nines::bench {

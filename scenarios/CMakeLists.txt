@@ -41,7 +41,7 @@ nines_library(scenarios/report scenarios_advise scenarios_incident)
 nines_library(scenarios/api scenarios_advise scenarios_import)
 
 # The command line is a library, so that tests can call it. Only main() is in a file of its own.
-file(GLOB cli_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.cpp)
+file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.cpp)
 list(FILTER cli_sources EXCLUDE REGEX "/cli/main\\.cpp$")
 file(GLOB_RECURSE all_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/*.[ch]pp ${PROJECT_SOURCE_DIR}/models/*.[ch]pp ${PROJECT_SOURCE_DIR}/analysis/*.[ch]pp
      ${PROJECT_SOURCE_DIR}/scenarios/*.[ch]pp)

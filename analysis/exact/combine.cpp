@@ -1,4 +1,4 @@
-#include "analysis/exact/operations.hpp"
+#include "analysis/exact/procedures/operations.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/exact/combine.hpp"
 

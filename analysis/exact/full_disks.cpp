@@ -4,7 +4,7 @@
 #include <cmath>
 #include <utility>
 
-#include "analysis/exact/reduce.hpp"
+#include "analysis/exact/procedures/reduce.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "models/quorum/quorum.hpp"
 #include "models/services/exports.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "analysis/exact/capability.hpp"
-#include "analysis/exact/steps.hpp"
+#include "analysis/exact/procedures/steps.hpp"
 #include "analysis/stats/metric.hpp"
 #include "models/world/options.hpp"
 

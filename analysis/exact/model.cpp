@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "analysis/exact/operations.hpp"
+#include "analysis/exact/procedures/operations.hpp"
 #include "analysis/exact/repairs.hpp"
 #include "models/failure/standstill.hpp"
 #include "models/quorum/quorum.hpp"

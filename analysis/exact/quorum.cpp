@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "analysis/exact/expansion.hpp"
-#include "analysis/exact/operations.hpp"
+#include "analysis/exact/procedures/operations.hpp"
 #include "analysis/exact/worlds.hpp"
 #include "models/quorum/quorum.hpp"
 #include "sim/base/check.hpp"

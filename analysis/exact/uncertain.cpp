@@ -7,7 +7,7 @@
 #include <Eigen/Core>
 
 #include "analysis/exact/band.hpp"
-#include "analysis/exact/operations.hpp"
+#include "analysis/exact/procedures/operations.hpp"
 #include "models/world/recovery_times.hpp"
 
 namespace nines::analysis {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "analysis/exact/independent.hpp"
-#include "analysis/exact/operations.hpp"
+#include "analysis/exact/procedures/operations.hpp"
 #include "analysis/why/losses.hpp"
 
 namespace nines::analysis {

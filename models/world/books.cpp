@@ -1,7 +1,7 @@
 // Closing the books: one Record from all groups, with the client's view of every outage.
 #include <algorithm>
 
-#include "models/world/controls.hpp"
+#include "models/world/procedures/controls.hpp"
 #include "models/world/world.hpp"
 
 namespace nines::world {

@@ -61,7 +61,7 @@ struct Cluster {
   StartOptions start{};
 };
 
-// How people bring a cluster back that has lost its quorums with a region, and the region afterwards (models/world/operators.hpp). Steps come one
+// How people bring a cluster back that has lost its quorums with a region, and the region afterwards (models/world/procedures/operators.hpp). Steps come one
 // after the other, each as long as its law says.
 struct RegionFailover {
   std::uint16_t cluster = 0;
@@ -76,7 +76,7 @@ struct RegionFailover {
   Law restore;   // Its secondary storage holds what the other's does, and is exported to again.
 };
 
-// How people bring a cluster back from its last backup when its data are lost (models/world/restorers.hpp).
+// How people bring a cluster back from its last backup when its data are lost (models/world/procedures/restorers.hpp).
 struct BackupRestore {
   std::uint16_t cluster = 0;
   failure::Shift shift;                    // When somebody is there who may decide.
@@ -97,7 +97,7 @@ struct BackupRestore {
   std::optional<Standby> standby;  // Machines elsewhere that hold the data.
 };
 
-// How people force the surviving replicas back into service when a majority has lost its disks (models/world/procedure_last_replica.cpp).
+// How people force the surviving replicas back into service when a majority has lost its disks (models/world/procedures/procedure_last_replica.cpp).
 struct LastReplica {
   std::uint16_t cluster = 0;
   failure::Shift shift;  // When somebody is there who may decide.

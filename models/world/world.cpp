@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "models/world/controls.hpp"
+#include "models/world/procedures/controls.hpp"
 #include "models/world/slowdown.hpp"
 #include "sim/base/check.hpp"
 

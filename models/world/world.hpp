@@ -10,10 +10,10 @@
 #include "models/world/detail/entrances.hpp"
 #include "models/world/detail/procedures.hpp"
 #include "models/world/group.hpp"
-#include "models/world/operators.hpp"
+#include "models/world/procedures/operators.hpp"
 #include "models/world/plan.hpp"
 #include "models/world/record.hpp"
-#include "models/world/restorers.hpp"
+#include "models/world/procedures/restorers.hpp"
 
 namespace nines::world {
 

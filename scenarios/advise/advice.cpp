@@ -17,9 +17,9 @@
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/advise/reasons.hpp"
-#include "scenarios/catalog/region_trip.hpp"
-#include "scenarios/run/expect.hpp"
-#include "scenarios/run/load_study.hpp"
+#include "scenarios/catalog/reader/region_trip.hpp"
+#include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/figures/load_study.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {

@@ -18,7 +18,7 @@
 #include "scenarios/advise/judge.hpp"
 #include "scenarios/advise/needs.hpp"
 #include "scenarios/advise/offer.hpp"
-#include "scenarios/run/detail/ranking.hpp"
+#include "scenarios/run/figures/detail/ranking.hpp"
 #include "scenarios/sweep/rows.hpp"
 #include "sim/base/result.hpp"
 

@@ -17,11 +17,11 @@
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/requirement_words.hpp"
-#include "scenarios/catalog/product.hpp"
-#include "scenarios/run/bill_sheets.hpp"
-#include "scenarios/run/cost_answer.hpp"
+#include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/run/bill/bill_sheets.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/evaluation.hpp"
-#include "scenarios/run/ranking_words.hpp"
+#include "scenarios/run/figures/ranking_words.hpp"
 
 namespace nines::scenarios {
 namespace {

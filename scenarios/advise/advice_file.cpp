@@ -8,7 +8,7 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/requirement_words.hpp"
-#include "scenarios/catalog/product.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -7,7 +7,7 @@
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/price_list.hpp"
-#include "scenarios/run/parts.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "scenarios/sweep/rows.hpp"
 
 // The designs as rows of a sweep's result, and back.

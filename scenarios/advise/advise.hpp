@@ -7,7 +7,7 @@
 
 #include "analysis/report/sheets.hpp"
 #include "scenarios/advise/needs.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "sim/base/result.hpp"
 
 namespace nines::scenarios {

@@ -7,7 +7,7 @@
 
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
-#include "scenarios/catalog/product.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 
 namespace nines::scenarios {
 namespace {

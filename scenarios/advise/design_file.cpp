@@ -12,7 +12,7 @@
 #include "scenarios/advise/file_keys.hpp"
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/lines.hpp"
-#include "scenarios/catalog/product.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/schema/rewrite.hpp"
 #include "sim/base/check.hpp"
 

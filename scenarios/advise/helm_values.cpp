@@ -9,7 +9,7 @@
 
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/helm_file.hpp"
-#include "scenarios/catalog/product.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/evaluation.hpp"
 
 namespace nines::scenarios {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "scenarios/advise/advice.hpp"
-#include "scenarios/catalog/catalogs.hpp"
+#include "scenarios/catalog/reader/catalogs.hpp"
 #include "sim/base/result.hpp"
 
 namespace nines::scenarios {

@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 
 #include "analysis/report/words.hpp"
-#include "scenarios/catalog/hardware.hpp"
-#include "scenarios/run/storage_of.hpp"
+#include "scenarios/catalog/reader/hardware.hpp"
+#include "scenarios/run/translate/storage_of.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "scenarios/advise/design.hpp"
-#include "scenarios/run/pods.hpp"
+#include "scenarios/run/translate/pods.hpp"
 
 namespace nines::scenarios {
 

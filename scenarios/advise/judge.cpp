@@ -12,10 +12,10 @@
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/reading.hpp"
-#include "scenarios/run/cannot_work.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/expect.hpp"
-#include "scenarios/run/parts.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {

@@ -9,7 +9,7 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/advise/design.hpp"
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/figures/expect.hpp"
 
 namespace nines::scenarios {
 

@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 
 #include "scenarios/advise/installation.hpp"
-#include "scenarios/catalog/clouds.hpp"
-#include "scenarios/catalog/places.hpp"
-#include "scenarios/catalog/product.hpp"
-#include "scenarios/run/support.hpp"
+#include "scenarios/catalog/reader/clouds.hpp"
+#include "scenarios/catalog/reader/places.hpp"
+#include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/run/translate/support.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
-#include "scenarios/catalog/product.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios {
 

@@ -12,7 +12,7 @@
 #include "scenarios/advise/detail/business.hpp"
 #include "scenarios/advise/detail/premises.hpp"
 #include "scenarios/advise/start.hpp"
-#include "scenarios/catalog/catalogs.hpp"
+#include "scenarios/catalog/reader/catalogs.hpp"
 #include "scenarios/text/decode.hpp"
 #include "sim/base/time.hpp"
 

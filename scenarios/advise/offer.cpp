@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 
 #include "scenarios/advise/needs.hpp"
-#include "scenarios/catalog/clouds.hpp"
-#include "scenarios/catalog/places.hpp"
-#include "scenarios/run/support.hpp"
+#include "scenarios/catalog/reader/clouds.hpp"
+#include "scenarios/catalog/reader/places.hpp"
+#include "scenarios/run/translate/support.hpp"
 #include "scenarios/text/decode.hpp"
 
 namespace nines::scenarios {

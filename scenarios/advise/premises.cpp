@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/catalog/hardware.hpp"
+#include "scenarios/catalog/reader/hardware.hpp"
 #include "scenarios/text/decode.hpp"
 #include "scenarios/text/money.hpp"
 

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "scenarios/advise/reading.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 
 namespace nines::scenarios {
 namespace {

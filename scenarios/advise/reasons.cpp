@@ -15,9 +15,9 @@
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/requirement_words.hpp"
-#include "scenarios/catalog/product.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/evaluation.hpp"
-#include "scenarios/run/ranking_words.hpp"
+#include "scenarios/run/figures/ranking_words.hpp"
 #include "scenarios/run/uncertain_design.hpp"
 
 namespace nines::scenarios {

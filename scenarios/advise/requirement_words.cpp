@@ -11,8 +11,8 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
-#include "scenarios/catalog/product.hpp"
-#include "scenarios/run/cost_answer.hpp"
+#include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/evaluation.hpp"
 
 namespace nines::scenarios {

@@ -11,8 +11,8 @@
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/needs.hpp"
 #include "scenarios/advise/offer.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/schema/machines.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/schema/resolve/machines.hpp"
 #include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {

@@ -9,8 +9,8 @@
 #include "scenarios/compare/contest.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/import/from.hpp"
-#include "scenarios/run/expect.hpp"
-#include "scenarios/schema/from_document.hpp"
+#include "scenarios/run/figures/expect.hpp"
+#include "scenarios/schema/documents/from_document.hpp"
 
 namespace nines::api {
 

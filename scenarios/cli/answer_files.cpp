@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/cli/words.hpp"
+#include "scenarios/cli/options/words.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "analysis/export/pending_file.hpp"
-#include "scenarios/cli/arguments.hpp"
+#include "scenarios/cli/options/arguments.hpp"
 #include "sim/base/result.hpp"
 
 namespace nines::scenarios {

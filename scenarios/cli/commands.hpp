@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/cli/arguments.hpp"
+#include "scenarios/cli/options/arguments.hpp"
 #include "scenarios/cli/exit.hpp"
 
 namespace nines::scenarios {

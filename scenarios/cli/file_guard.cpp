@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/cli/log.hpp"
-#include "scenarios/cli/words.hpp"
+#include "scenarios/cli/options/words.hpp"
 #include "scenarios/text/files.hpp"
 
 namespace nines::scenarios {

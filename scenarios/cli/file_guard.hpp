@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/cli/arguments.hpp"
+#include "scenarios/cli/options/arguments.hpp"
 #include "scenarios/cli/exit.hpp"
 
 namespace nines::scenarios {

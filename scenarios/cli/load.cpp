@@ -8,10 +8,10 @@
 #include <fmt/format.h>
 
 #include "scenarios/cli/log.hpp"
-#include "scenarios/cli/words.hpp"
+#include "scenarios/cli/options/words.hpp"
 #include "scenarios/import/forms.hpp"
 #include "scenarios/import/from.hpp"
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/source/resources.hpp"
 #include "scenarios/text/files.hpp"
 #include "scenarios/text/node.hpp"
 #include "scenarios/text/suggest.hpp"

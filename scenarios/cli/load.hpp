@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/cli/arguments.hpp"
+#include "scenarios/cli/options/arguments.hpp"
 #include "scenarios/cli/exit.hpp"
-#include "scenarios/run/catalog_files.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/catalog_files.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/schema/scenario.hpp"
 #include "scenarios/schema/standalone.hpp"

@@ -1,7 +1,7 @@
 #include "scenarios/cli/cli.hpp"
 
 #ifdef NINES_MPI
-#include "scenarios/cli/environment.hpp"
+#include "scenarios/cli/options/environment.hpp"
 #include "scenarios/sweep/mpi_crew.hpp"
 
 int main(int argc, char** argv) {

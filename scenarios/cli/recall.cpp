@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "scenarios/cli/commands.hpp"
-#include "scenarios/cli/option_table.hpp"
-#include "scenarios/run/resources.hpp"
+#include "scenarios/cli/options/option_table.hpp"
+#include "scenarios/run/source/resources.hpp"
 #include "scenarios/schema/standalone.hpp"
 
 namespace nines::scenarios {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "analysis/export/run_reading.hpp"
-#include "scenarios/cli/arguments.hpp"
+#include "scenarios/cli/options/arguments.hpp"
 #include "scenarios/cli/load.hpp"
 
 namespace nines::scenarios {

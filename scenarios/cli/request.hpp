@@ -1,7 +1,7 @@
 // What the commands that evaluate a design have in common.
 #pragma once
 
-#include "scenarios/cli/arguments.hpp"
+#include "scenarios/cli/options/arguments.hpp"
 #include "scenarios/cli/exit.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/progress.hpp"

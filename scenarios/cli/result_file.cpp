@@ -10,7 +10,7 @@
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/recall.hpp"
 #include "scenarios/import/from.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/text/files.hpp"
 
 namespace nines::scenarios {

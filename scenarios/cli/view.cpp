@@ -9,7 +9,7 @@
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/signals.hpp"
-#include "scenarios/cli/words.hpp"
+#include "scenarios/cli/options/words.hpp"
 #include "scenarios/text/suggest.hpp"
 
 namespace nines::scenarios {

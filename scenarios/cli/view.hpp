@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/cli/arguments.hpp"
+#include "scenarios/cli/options/arguments.hpp"
 #include "scenarios/cli/exit.hpp"
 #include "analysis/report/sheets.hpp"
 

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "models/cost/money.hpp"
-#include "scenarios/run/bill_metrics.hpp"
-#include "scenarios/run/bill_of.hpp"
+#include "scenarios/run/bill/bill_metrics.hpp"
+#include "scenarios/run/bill/bill_of.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -14,9 +14,9 @@
 #include "scenarios/compare/changes.hpp"
 #include "scenarios/compare/comparison_table.hpp"
 #include "scenarios/compare/difference.hpp"
-#include "scenarios/run/ranking_words.hpp"
-#include "scenarios/run/subject.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/figures/ranking_words.hpp"
+#include "scenarios/run/figures/subject.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/run/uncertain_design.hpp"
 #include "scenarios/compare/worth.hpp"
 

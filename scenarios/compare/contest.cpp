@@ -8,7 +8,7 @@
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/compare/differences_sheet.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -7,7 +7,7 @@
 #include "analysis/stats/paired.hpp"
 #include "models/failure/timeline.hpp"
 #include "models/world/site.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 
 namespace nines::scenarios {
 namespace {

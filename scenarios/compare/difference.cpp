@@ -8,7 +8,7 @@
 #include "analysis/report/format.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/figures/expect.hpp"
 #include "sim/base/time.hpp"
 
 namespace nines::scenarios {

@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 
 #include "scenarios/compare/detail/design_signature.hpp"
-#include "scenarios/run/brokers_capacity.hpp"
-#include "scenarios/run/cannot_work.hpp"
+#include "scenarios/run/translate/brokers_capacity.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/load_answer.hpp"
-#include "scenarios/run/support.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/figures/load_answer.hpp"
+#include "scenarios/run/translate/support.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace {

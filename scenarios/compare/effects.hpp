@@ -7,7 +7,7 @@
 
 #include "scenarios/compare/changes.hpp"
 #include "scenarios/compare/check.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios {
 

@@ -4,8 +4,8 @@
 #include "scenarios/compare/check.hpp"
 #include "scenarios/compare/gate_rules.hpp"
 #include "scenarios/compare/worsening.hpp"
-#include "scenarios/run/expect.hpp"
-#include "scenarios/run/parts.hpp"
+#include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/figures/parts.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -15,8 +15,8 @@
 #include "scenarios/compare/metric_checks.hpp"
 #include "scenarios/compare/unread_changes.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/recovery.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/figures/recovery.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace {

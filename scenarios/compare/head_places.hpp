@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "scenarios/text/node.hpp"
 
 namespace nines::scenarios {

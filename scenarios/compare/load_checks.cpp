@@ -11,10 +11,10 @@
 #include "scenarios/compare/check.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/compare/gate_rules.hpp"
-#include "scenarios/run/brokers_capacity.hpp"
+#include "scenarios/run/translate/brokers_capacity.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace {

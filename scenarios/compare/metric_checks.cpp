@@ -14,7 +14,7 @@
 #include "scenarios/compare/gate_rules.hpp"
 #include "scenarios/compare/worsening.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "analysis/report/layout.hpp"
 #include "scenarios/compare/check.hpp"
-#include "scenarios/run/translate.hpp"
-#include "scenarios/schema/evictions.hpp"
+#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/schema/resolve/evictions.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/run/evaluation.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "analysis/exact/reduce.hpp"
+#include "analysis/exact/procedures/reduce.hpp"
 #include "scenarios/compare/difference.hpp"
 
 namespace nines::scenarios {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "scenarios/compare/changes.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios {
 

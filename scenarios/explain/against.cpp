@@ -9,7 +9,7 @@
 #include "analysis/stats/text.hpp"
 #include "models/quorum/quorum.hpp"
 #include "scenarios/explain/variants.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/layout.hpp"
 
 namespace nines::scenarios {

@@ -18,8 +18,8 @@
 #include "scenarios/explain/explanation.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/people.hpp"
-#include "scenarios/run/ranking_words.hpp"
+#include "scenarios/run/figures/people.hpp"
+#include "scenarios/run/figures/ranking_words.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -19,7 +19,7 @@
 #include "scenarios/explain/explanation.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/ranking_words.hpp"
+#include "scenarios/run/figures/ranking_words.hpp"
 
 namespace nines::scenarios {
 namespace {

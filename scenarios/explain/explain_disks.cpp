@@ -8,7 +8,7 @@
 #include "models/workload/backlog.hpp"
 #include "models/workload/storage.hpp"
 #include "models/world/full_disks.hpp"
-#include "scenarios/run/disks.hpp"
+#include "scenarios/run/translate/disks.hpp"
 #include "scenarios/schema/writes.hpp"
 
 namespace nines::scenarios {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "analysis/report/sheets.hpp"
-#include "scenarios/run/load_study.hpp"
+#include "scenarios/run/figures/load_study.hpp"
 
 namespace nines::scenarios {
 

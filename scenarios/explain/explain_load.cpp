@@ -7,9 +7,9 @@
 #include "analysis/load/calibrate.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/explain/explain_disks.hpp"
-#include "scenarios/run/capacity_evidence.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/load_study.hpp"
+#include "scenarios/run/figures/capacity_evidence.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/figures/load_study.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -7,7 +7,7 @@
 #include "analysis/report/format.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
-#include "scenarios/run/people.hpp"
+#include "scenarios/run/figures/people.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -1,4 +1,4 @@
-#include "scenarios/catalog/region_trip.hpp"
+#include "scenarios/catalog/reader/region_trip.hpp"
 #include "scenarios/explain/improve.hpp"
 
 #include <algorithm>
@@ -14,9 +14,9 @@
 #include "analysis/stats/replication.hpp"
 #include "models/world/recovery_times.hpp"
 #include "scenarios/explain/variants.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/disks.hpp"
-#include "scenarios/run/parts.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/translate/disks.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/run/detail/ranking.hpp"
+#include "scenarios/run/figures/detail/ranking.hpp"
 #include "scenarios/schema/scenario.hpp"
 #include "sim/base/result.hpp"
 

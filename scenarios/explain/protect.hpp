@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "scenarios/explain/improve.hpp"
-#include "scenarios/run/site_loss.hpp"
+#include "scenarios/run/figures/site_loss.hpp"
 
 namespace nines::scenarios {
 

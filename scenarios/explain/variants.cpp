@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "analysis/exact/kind.hpp"
-#include "scenarios/run/cannot_work.hpp"
-#include "scenarios/run/support.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
+#include "scenarios/run/translate/support.hpp"
 #include "scenarios/run/uncertain_design.hpp"
 
 namespace nines::scenarios {

@@ -10,7 +10,7 @@
 
 #include "scenarios/explain/against.hpp"
 #include "scenarios/explain/protect.hpp"
-#include "scenarios/run/detail/ranking.hpp"
+#include "scenarios/run/figures/detail/ranking.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/steps.hpp"
 

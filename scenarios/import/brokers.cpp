@@ -4,10 +4,10 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/import/broker_files.hpp"
-#include "scenarios/import/broker_table.hpp"
-#include "scenarios/import/chart_version.hpp"
-#include "scenarios/import/probe.hpp"
+#include "scenarios/import/settings/broker_files.hpp"
+#include "scenarios/import/settings/broker_table.hpp"
+#include "scenarios/import/helm/chart_version.hpp"
+#include "scenarios/import/kubernetes/probe.hpp"
 #include "scenarios/import/products.hpp"
 #include "scenarios/import/seen_components.hpp"
 #include "scenarios/text/quantity.hpp"

@@ -4,8 +4,8 @@
 #include <span>
 #include <vector>
 
-#include "scenarios/import/helm.hpp"
-#include "scenarios/import/programs.hpp"
+#include "scenarios/import/helm/helm.hpp"
+#include "scenarios/import/kubernetes/programs.hpp"
 #include "scenarios/import/topology.hpp"
 
 namespace nines::scenarios {

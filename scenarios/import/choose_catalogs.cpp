@@ -1,5 +1,5 @@
-#include "scenarios/import/cloud.hpp"
-#include "scenarios/import/helm.hpp"
+#include "scenarios/import/kubernetes/cloud.hpp"
+#include "scenarios/import/helm/helm.hpp"
 
 namespace nines::scenarios {
 

@@ -8,8 +8,8 @@
 
 #include "scenarios/import/compose_variables.hpp"
 #include "scenarios/import/documents.hpp"
-#include "scenarios/import/resources.hpp"
-#include "scenarios/import/workloads.hpp"
+#include "scenarios/import/helm/resources.hpp"
+#include "scenarios/import/kubernetes/workloads.hpp"
 #include "scenarios/text/encoding.hpp"
 #include "scenarios/text/quantity.hpp"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "scenarios/import/forms.hpp"
-#include "scenarios/import/programs.hpp"
+#include "scenarios/import/kubernetes/programs.hpp"
 
 namespace nines::scenarios {
 

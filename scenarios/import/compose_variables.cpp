@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "scenarios/import/programs.hpp"
+#include "scenarios/import/kubernetes/programs.hpp"
 #include "scenarios/text/encoding.hpp"
 
 namespace nines::scenarios {

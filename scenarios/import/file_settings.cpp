@@ -7,8 +7,8 @@
 
 #include <boost/algorithm/string/case_conv.hpp>
 
-#include "scenarios/import/chart_values.hpp"
-#include "scenarios/import/chart_version.hpp"
+#include "scenarios/import/helm/chart_values.hpp"
+#include "scenarios/import/helm/chart_version.hpp"
 #include "scenarios/import/forms.hpp"
 
 namespace nines::scenarios {

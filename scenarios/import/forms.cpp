@@ -5,17 +5,17 @@
 #include <iterator>
 #include <utility>
 
-#include "scenarios/import/broker_properties.hpp"
-#include "scenarios/import/chart_values.hpp"
+#include "scenarios/import/settings/broker_properties.hpp"
+#include "scenarios/import/helm/chart_values.hpp"
 #include "scenarios/import/compose_services.hpp"
 #include "scenarios/import/documents.hpp"
-#include "scenarios/import/eksctl.hpp"
-#include "scenarios/import/kubectl.hpp"
-#include "scenarios/import/manifests.hpp"
+#include "scenarios/import/kubernetes/eksctl.hpp"
+#include "scenarios/import/kubernetes/kubectl.hpp"
+#include "scenarios/import/kubernetes/manifests.hpp"
 #include "scenarios/import/seen_components.hpp"
 #include "scenarios/import/without_kubernetes.hpp"
-#include "scenarios/import/workloads.hpp"
-#include "scenarios/schema/incident_log.hpp"
+#include "scenarios/import/kubernetes/workloads.hpp"
+#include "scenarios/schema/logs/incident_log.hpp"
 #include "scenarios/text/encoding.hpp"
 #include "scenarios/text/files.hpp"
 

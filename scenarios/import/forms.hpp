@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "scenarios/import/deployment.hpp"
-#include "scenarios/import/helm.hpp"
+#include "scenarios/import/helm/helm.hpp"
 
 namespace nines::scenarios {
 

@@ -7,12 +7,12 @@
 #include <boost/algorithm/string/replace.hpp>
 #include <fmt/format.h>
 
-#include "scenarios/import/chart_version.hpp"
+#include "scenarios/import/helm/chart_version.hpp"
 #include "scenarios/import/documents.hpp"
 #include "scenarios/import/file_settings.hpp"
 #include "scenarios/import/forms.hpp"
-#include "scenarios/run/catalog_files.hpp"
-#include "scenarios/schema/from_document.hpp"
+#include "scenarios/run/source/catalog_files.hpp"
+#include "scenarios/schema/documents/from_document.hpp"
 #include "scenarios/text/encoding.hpp"
 #include "scenarios/text/file_digest.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "scenarios/schema/basis.hpp"
 
 namespace nines::scenarios {

@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/catalog/clouds.hpp"
-#include "scenarios/catalog/places.hpp"
-#include "scenarios/import/cloud.hpp"
+#include "scenarios/catalog/reader/clouds.hpp"
+#include "scenarios/catalog/reader/places.hpp"
+#include "scenarios/import/kubernetes/cloud.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {

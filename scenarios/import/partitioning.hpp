@@ -3,8 +3,8 @@
 
 #include <string_view>
 
-#include "scenarios/import/broker_lookup.hpp"
-#include "scenarios/import/helm.hpp"
+#include "scenarios/import/settings/broker_lookup.hpp"
+#include "scenarios/import/helm/helm.hpp"
 
 namespace nines::scenarios {
 

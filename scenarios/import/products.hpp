@@ -4,7 +4,7 @@
 #include <span>
 #include <string_view>
 
-#include "scenarios/import/programs.hpp"
+#include "scenarios/import/kubernetes/programs.hpp"
 
 namespace nines::scenarios {
 

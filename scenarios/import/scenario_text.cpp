@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/import/components.hpp"
+#include "scenarios/import/helm/components.hpp"
 #include "scenarios/import/layout.hpp"
 #include "scenarios/import/page.hpp"
 #include "scenarios/schema/scenario.hpp"

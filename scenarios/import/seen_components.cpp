@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/import/pod_fitting.hpp"
+#include "scenarios/import/kubernetes/pod_fitting.hpp"
 
 namespace nines::scenarios {
 namespace {

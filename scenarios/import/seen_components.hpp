@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/import/programs.hpp"
+#include "scenarios/import/kubernetes/programs.hpp"
 
 namespace nines::scenarios {
 

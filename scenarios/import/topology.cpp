@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "scenarios/import/documents.hpp"
-#include "scenarios/import/programs.hpp"
+#include "scenarios/import/kubernetes/programs.hpp"
 #include "scenarios/text/encoding.hpp"
 #include "scenarios/text/quantity.hpp"
 

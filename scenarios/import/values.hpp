@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "scenarios/import/detail/how.hpp"
-#include "scenarios/catalog/chart.hpp"
+#include "scenarios/catalog/reader/chart.hpp"
 #include "scenarios/text/node.hpp"
 #include "scenarios/schema/scenario.hpp"
 #include "sim/base/result.hpp"

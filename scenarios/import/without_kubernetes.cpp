@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/import/assumed_nodes.hpp"
+#include "scenarios/import/kubernetes/assumed_nodes.hpp"
 #include "scenarios/import/compose_services.hpp"
-#include "scenarios/import/known_nodes.hpp"
+#include "scenarios/import/kubernetes/known_nodes.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -12,7 +12,7 @@
 #include "scenarios/incident/film_cut.hpp"
 #include "scenarios/incident/incident_people.hpp"
 #include "scenarios/incident/incident_starts.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "sim/base/check.hpp"
 

@@ -5,13 +5,13 @@
 
 #include "analysis/stats/text.hpp"
 #include "models/world/simulate.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/incident/incident_changes.hpp"
 #include "scenarios/incident/incident_picture.hpp"
 #include "scenarios/incident/incident_programs.hpp"
 #include "scenarios/incident/incident_script.hpp"
-#include "scenarios/run/disks.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/disks.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {

@@ -5,7 +5,7 @@
 
 #include "scenarios/incident/incident_programs.hpp"
 #include "scenarios/incident/incident_slowdowns.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 
 namespace nines::scenarios {
 namespace {

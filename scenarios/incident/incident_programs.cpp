@@ -10,7 +10,7 @@
 #include "models/services/watch.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/incident/incident_changes.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 
 namespace nines::scenarios {
 namespace {

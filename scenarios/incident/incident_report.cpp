@@ -9,7 +9,7 @@
 #include "analysis/stats/provenance.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/incident/incident_answer.hpp"
 #include "scenarios/incident/incident_events.hpp"
 #include "scenarios/incident/incident_facts.hpp"

@@ -7,7 +7,7 @@
 #include "models/world/site.hpp"
 #include "models/world/slowdown.hpp"
 #include "scenarios/incident/incident_changes.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 
 namespace nines::scenarios {
 namespace {

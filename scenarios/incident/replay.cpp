@@ -6,7 +6,7 @@
 
 #include "analysis/stats/text.hpp"
 #include "scenarios/incident/film_cut.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {

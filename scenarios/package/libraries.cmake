@@ -72,10 +72,10 @@ function(nines_export name folder)
   endif()
 endfunction()
 
-# nines_library(models/raft models_quorum) builds the library models_raft from the files in models/raft and links it to models_quorum.
+# nines_library(models/raft models_quorum) builds the library models_raft from the files below models/raft and links it to models_quorum.
 function(nines_library folder)
   string(REPLACE "/" "_" name ${folder})
-  file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.cpp)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.cpp)
   list(FILTER sources EXCLUDE REGEX "/(main|mpi_crew)\\.cpp$")   # These files belong to programs, not to the library.
   if(sources)
     add_library(${name} STATIC)

@@ -12,7 +12,7 @@
 #include "scenarios/report/paper.hpp"
 #include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/compare/compare.hpp"
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/figures/expect.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "sim/base/check.hpp"
 

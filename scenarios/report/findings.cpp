@@ -6,10 +6,10 @@
 
 #include "scenarios/explain/explanation.hpp"
 #include "scenarios/report/evaluated.hpp"
-#include "scenarios/run/bill_of.hpp"
-#include "scenarios/run/bill_sheets.hpp"
-#include "scenarios/run/cost_answer.hpp"
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/bill/bill_of.hpp"
+#include "scenarios/run/bill/bill_sheets.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
+#include "scenarios/run/figures/expect.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -22,10 +22,10 @@
 #include "scenarios/report/answer_parts.hpp"
 #include "scenarios/report/designs_json.hpp"
 #include "scenarios/report/paper_json.hpp"
-#include "scenarios/run/bill_metrics.hpp"
+#include "scenarios/run/bill/bill_metrics.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/load_study.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/figures/load_study.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -15,9 +15,9 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/report/paper_losses.hpp"
-#include "scenarios/run/cost_answer.hpp"
-#include "scenarios/run/subject.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
+#include "scenarios/run/figures/subject.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -9,9 +9,9 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/report/paper.hpp"
-#include "scenarios/run/cost_answer.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/figures/expect.hpp"
 
 namespace nines::scenarios {
 namespace {

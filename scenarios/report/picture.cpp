@@ -7,7 +7,7 @@
 #include "analysis/report/short_answer.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "analysis/stats/known_metrics.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/figures/expect.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"

@@ -14,7 +14,7 @@
 #include "models/world/simulate.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/exact_causes.hpp"
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/gap_lives.hpp"
 #include "scenarios/run/tally.hpp"
 

@@ -9,15 +9,15 @@
 #include "analysis/report/alarms.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "models/world/full_disks.hpp"
-#include "scenarios/run/cannot_work.hpp"
-#include "scenarios/run/expect.hpp"
-#include "scenarios/run/parts.hpp"
-#include "scenarios/run/recovery.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
+#include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/figures/parts.hpp"
+#include "scenarios/run/figures/recovery.hpp"
 #include "scenarios/run/solutions.hpp"
-#include "scenarios/run/storage_of.hpp"
-#include "scenarios/run/subject.hpp"
-#include "scenarios/run/support.hpp"
-#include "scenarios/run/unrest.hpp"
+#include "scenarios/run/translate/storage_of.hpp"
+#include "scenarios/run/figures/subject.hpp"
+#include "scenarios/run/translate/support.hpp"
+#include "scenarios/run/translate/unrest.hpp"
 
 namespace nines::scenarios {
 namespace {

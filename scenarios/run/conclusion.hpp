@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "analysis/report/report.hpp"
-#include "scenarios/run/cost_answer.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/steps.hpp"
 
 namespace nines::scenarios {

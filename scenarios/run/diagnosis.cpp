@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "analysis/exact/independent.hpp"
-#include "analysis/exact/reduce.hpp"
+#include "analysis/exact/procedures/reduce.hpp"
 
 namespace nines::scenarios {
 

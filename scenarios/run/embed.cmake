@@ -8,7 +8,7 @@ foreach(file ${files})
   string(APPEND entries "    {\"${file}\", R\"yaml--(${text})yaml--\"},\n")
 endforeach()
 set(code "// Written by scenarios/run/embed.cmake.
-#include \"scenarios/run/resources.hpp\"
+#include \"scenarios/run/source/resources.hpp\"
 
 namespace nines::scenarios {
 

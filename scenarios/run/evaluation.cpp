@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "analysis/exact/full_disks.hpp"
-#include "analysis/exact/reduce.hpp"
+#include "analysis/exact/procedures/reduce.hpp"
 #include "analysis/load/long_run.hpp"
 #include "analysis/load/slowed.hpp"
 #include "analysis/report/alarms.hpp"
@@ -13,16 +13,16 @@
 #include "models/cost/bill.hpp"
 #include "models/workload/capacity.hpp"
 #include "models/world/slowdown.hpp"
-#include "scenarios/run/catalog_files.hpp"
+#include "scenarios/run/source/catalog_files.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/diagnosis.hpp"
-#include "scenarios/run/expect.hpp"
-#include "scenarios/run/parts.hpp"
+#include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/solved_design.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/run/uncertain_design.hpp"
-#include "scenarios/run/unrest.hpp"
+#include "scenarios/run/translate/unrest.hpp"
 #include "scenarios/schema/basis.hpp"
 
 namespace nines::scenarios {

@@ -14,7 +14,7 @@
 #include "analysis/report/report.hpp"
 #include "analysis/stats/event_sum.hpp"
 #include "scenarios/run/answer.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios {
 

@@ -11,7 +11,7 @@
 #include "analysis/stats/text.hpp"
 #include "analysis/why/attribution.hpp"
 #include "analysis/why/outages.hpp"
-#include "scenarios/run/assumed.hpp"
+#include "scenarios/run/figures/assumed.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/solved.hpp"
 #include "scenarios/run/tally.hpp"

@@ -1,4 +1,4 @@
-#include "analysis/exact/reduce.hpp"
+#include "analysis/exact/procedures/reduce.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/run/exact_metrics.hpp"
 
@@ -16,8 +16,8 @@
 #include "analysis/stats/text.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/cost_answer.hpp"
-#include "scenarios/run/faultless.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
+#include "scenarios/run/figures/faultless.hpp"
 #include "scenarios/run/gap_lives.hpp"
 #include "scenarios/run/solutions.hpp"
 #include "scenarios/run/solved.hpp"

@@ -16,7 +16,7 @@
 #include "analysis/report/report.hpp"
 #include "analysis/stats/metric.hpp"
 #include "models/world/options.hpp"
-#include "scenarios/run/load_answer.hpp"
+#include "scenarios/run/figures/load_answer.hpp"
 #include "scenarios/schema/scenario.hpp"
 
 namespace nines::scenarios {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/run/memo.hpp"
+#include "scenarios/run/translate/memo.hpp"
 #include "scenarios/run/solved.hpp"
 
 namespace nines::scenarios {

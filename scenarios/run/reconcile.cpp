@@ -9,7 +9,7 @@
 
 #include "analysis/exact/capability.hpp"
 #include "analysis/exact/full_disks.hpp"
-#include "analysis/exact/reduce.hpp"
+#include "analysis/exact/procedures/reduce.hpp"
 #include "analysis/report/alarms.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/stats/known_metrics.hpp"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "scenarios/run/exact_point.hpp"
-#include "scenarios/run/load_answer.hpp"
+#include "scenarios/run/figures/load_answer.hpp"
 #include "scenarios/run/solved.hpp"
 
 namespace nines::scenarios {

@@ -5,8 +5,8 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/expect.hpp"
-#include "scenarios/run/parts.hpp"
+#include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/tally.hpp"
 
 namespace nines::scenarios {

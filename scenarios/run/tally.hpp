@@ -12,8 +12,8 @@
 #include "analysis/stats/summary.hpp"
 #include "models/world/options.hpp"
 #include "models/world/record.hpp"
-#include "scenarios/run/cost_answer.hpp"
-#include "scenarios/run/load_answer.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
+#include "scenarios/run/figures/load_answer.hpp"
 #include "scenarios/run/solutions.hpp"
 #include "scenarios/schema/scenario.hpp"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "analysis/exact/reduce.hpp"
+#include "analysis/exact/procedures/reduce.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/why/attribution.hpp"
 #include "scenarios/run/conclusion.hpp"

@@ -12,7 +12,7 @@
 #include "analysis/exact/uncertain.hpp"
 #include "analysis/stats/metric.hpp"
 #include "analysis/stats/paired.hpp"
-#include "scenarios/run/detail/ranking.hpp"
+#include "scenarios/run/figures/detail/ranking.hpp"
 
 namespace nines::scenarios {
 

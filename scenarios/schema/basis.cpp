@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/schema/from_document.hpp"
-#include "scenarios/schema/resolve.hpp"
+#include "scenarios/schema/documents/from_document.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
 
 namespace nines::scenarios {
 namespace {

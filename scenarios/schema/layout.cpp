@@ -10,7 +10,7 @@
 #include "models/broker/spread.hpp"
 #include "models/broker/zone_use.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/schema/resolve.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {

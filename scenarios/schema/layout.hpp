@@ -13,7 +13,7 @@
 
 namespace nines::scenarios {
 
-enum class PlacementRule : std::uint8_t;  // See catalog/product.hpp.
+enum class PlacementRule : std::uint8_t;  // See catalog/reader/product.hpp.
 
 // The simulated topology: regions, zones and racks with their distances, and the nodes of all pools.
 topology::Topology places_of(const Topology& topology);

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/catalog/product.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/schema/scenario.hpp"
 #include "scenarios/text/context.hpp"
 

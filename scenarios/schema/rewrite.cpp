@@ -5,7 +5,7 @@
 
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/text/node.hpp"
-#include "scenarios/schema/resolve.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "scenarios/schema/layout.hpp"
-#include "scenarios/schema/no_effect.hpp"
+#include "scenarios/schema/resolve/no_effect.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/schema/resolve.hpp"
-#include "scenarios/schema/sites.hpp"
-#include "scenarios/schema/storage_size.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/schema/resolve/sites.hpp"
+#include "scenarios/schema/resolve/storage_size.hpp"
 
 namespace nines::scenarios {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "scenarios/schema/basis.hpp"
-#include "scenarios/schema/resolve.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
 
 namespace nines::scenarios {
 

@@ -8,7 +8,7 @@
 #include "analysis/report/format.hpp"
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/text.hpp"
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/figures/expect.hpp"
 #include "scenarios/parallel/in_order.hpp"
 #include "sim/base/check.hpp"
 

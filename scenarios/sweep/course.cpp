@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "analysis/stats/text.hpp"
-#include "scenarios/run/unrest.hpp"
+#include "scenarios/run/translate/unrest.hpp"
 #include "scenarios/sweep/adaptive.hpp"
 #include "scenarios/parallel/in_order.hpp"
 #include "sim/base/check.hpp"

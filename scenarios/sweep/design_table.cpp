@@ -13,7 +13,7 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/figures/expect.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"

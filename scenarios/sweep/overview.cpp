@@ -9,7 +9,7 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/figures/expect.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "scenarios/sweep/conditions.hpp"
 #include "sim/base/hash.hpp"

@@ -8,8 +8,8 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/summary.hpp"
-#include "scenarios/run/translate.hpp"
-#include "scenarios/schema/evictions.hpp"
+#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/schema/resolve/evictions.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -10,7 +10,7 @@
 #include "analysis/export/sweep_table.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/stats/text.hpp"
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/figures/expect.hpp"
 #include "scenarios/compare/gate.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"

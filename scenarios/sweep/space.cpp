@@ -6,7 +6,7 @@
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/text/node.hpp"
-#include "scenarios/schema/resolve.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
 #include "scenarios/text/measure.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"

@@ -34,7 +34,7 @@ bool write_code(const std::string& path, std::span<const std::string> files) {
     entries += fmt::format("    {{{}, {}}},\n", literal_of(file), literal_of(packed(*root)));
   }
   std::ofstream out(path);
-  out << "// Written by scenarios/text/main.cpp.\n#include \"scenarios/run/packed_catalogs.hpp\"\n\n"
+  out << "// Written by scenarios/text/main.cpp.\n#include \"scenarios/run/source/packed_catalogs.hpp\"\n\n"
       << "const std::vector<nines::scenarios::Resource>& nines::scenarios::packed_catalogs() {\n"
       << "  using namespace std::string_view_literals;\n  static const std::vector<Resource> all = {\n"
       << entries << "  };\n  return all;\n}\n";

@@ -10,8 +10,8 @@
 #include "analysis/stats/metric.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/run/answer.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 using namespace std::chrono_literals;
 

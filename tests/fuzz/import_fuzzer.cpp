@@ -9,9 +9,9 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/import/bpmn.hpp"
+#include "scenarios/import/bpmn/bpmn.hpp"
 #include "scenarios/import/forms.hpp"
-#include "scenarios/import/kubectl.hpp"
+#include "scenarios/import/kubernetes/kubectl.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/catalogs.hpp"
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/import/fit_log.hpp"
+#include "scenarios/import/fit/fit_log.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/catalogs.hpp"
 #include "tests/scenarios/incidents.hpp"

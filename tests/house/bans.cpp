@@ -74,7 +74,7 @@ const std::vector<Ban>& bans() {
        pattern(R"re(\bprofile(\.name|_name|->text)?(\.(starts_with|ends_with|r?find|compare)\(|\s*[=!]=\s*"))re"
                R"re(|((starts_with|r?find)\(|[=!]= )"(zeebe|camunda|etcd|kafka|redpanda|nats|rabbitmq|consul|tikv|cockroach))re"),
        "reads a rule from a profile's name: add a key to the section 'product' of the profiles",
-       {"scenarios/catalog/older_profiles.cpp"}},
+       {"scenarios/catalog/reader/older_profiles.cpp"}},
       {all_layers, Look::code, pattern(R"(\busing\s+namespace\s+(?!std::chrono_literals|std::string_view_literals|std::literals|released_names;))"),
        "using namespace"},
       {all_layers, Look::code, pattern(R"(\bstd::views\b|\bstd::ranges::views\b|\bsource_location\b)"), "clang-tidy 14 cannot read this"},

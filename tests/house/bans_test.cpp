@@ -30,7 +30,7 @@ TEST(Bans, NoCodeReadsARuleFromTheNameOfAProfile) {
   for (const char* test : {R"(cluster.profile.name.starts_with(family))", R"(needs.profile == "x")", R"(name.starts_with("zeebe-"))"}) {
     const std::string code = std::string("bool f() { return ") + test + "; }\n";
     EXPECT_EQ(found("scenarios/advise/a.cpp", code), 1u) << test;
-    EXPECT_EQ(found("scenarios/catalog/older_profiles.cpp", code), 0u) << test;
+    EXPECT_EQ(found("scenarios/catalog/reader/older_profiles.cpp", code), 0u) << test;
   }
   EXPECT_EQ(found("scenarios/run/a.cpp", "bool f() { return entry.profile.name == name; }"), 0u);
 }

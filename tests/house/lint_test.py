@@ -109,7 +109,7 @@ def changed_lines(commit: str) -> Lines:
     """Lines of C++ whose code is new since the commit. A line that was removed elsewhere has moved and does not count."""
     added: list[tuple[str, int, str]] = []
     removed: collections.Counter[str] = collections.Counter()
-    diff = git("diff", "--unified=0", "--no-renames", "--no-color", "--no-ext-diff", "--src-prefix=a/", "--dst-prefix=b/", commit, "--", *CPP)
+    diff = git("diff", "--unified=0", "--find-renames", "-l0", "--no-color", "--no-ext-diff", "--src-prefix=a/", "--dst-prefix=b/", commit, "--", *CPP)
     diff.check_returncode()
     path, number, in_hunk = "", 0, False
     for line in diff.stdout.split("\n"):

@@ -12,9 +12,9 @@
 #include "analysis/exact/gaps.hpp"
 #include "analysis/exact/quorum.hpp"
 #include "models/world/simulate.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/scenario.hpp"
 
 namespace nines::analysis {

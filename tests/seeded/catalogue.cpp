@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "scenarios/fuzz/mixed_rules.hpp"
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/source/resources.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::seeded {

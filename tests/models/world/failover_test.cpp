@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "models/world/operators.hpp"
+#include "models/world/procedures/operators.hpp"
 #include "tests/support/worlds.hpp"
 
 namespace nines::world {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "models/world/restorers.hpp"
+#include "models/world/procedures/restorers.hpp"
 #include "tests/support/worlds.hpp"
 
 namespace nines::world {

@@ -15,8 +15,8 @@
 #include "scenarios/advise/judge.hpp"
 #include "scenarios/run/answer.hpp"
 #include "scenarios/run/exact_answer.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios::advice_test {
 

@@ -8,8 +8,8 @@
 
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/reading.hpp"
-#include "scenarios/run/bill_of.hpp"
-#include "scenarios/run/site_loss.hpp"
+#include "scenarios/run/bill/bill_of.hpp"
+#include "scenarios/run/figures/site_loss.hpp"
 
 namespace nines::scenarios::advise_test {
 

@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/source/resources.hpp"
 
 namespace nines::scenarios::choices_test {
 

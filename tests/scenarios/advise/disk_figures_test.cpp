@@ -7,9 +7,9 @@
 
 #include "scenarios/advise/advise.hpp"
 #include "scenarios/explain/explain_load.hpp"
-#include "scenarios/run/bill_of.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/bill/bill_of.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios::disk_figures_test {
 

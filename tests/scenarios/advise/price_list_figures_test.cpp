@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/advise/price_list.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios::price_list_test {
 

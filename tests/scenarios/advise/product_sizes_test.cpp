@@ -7,7 +7,7 @@
 
 #include "scenarios/advise/advise.hpp"
 #include "scenarios/advise/layouts.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios::product_sizes_test {
 

@@ -1,12 +1,12 @@
 // Regions are found by their city or country, and each lies in its country.
-#include "scenarios/catalog/places.hpp"
+#include "scenarios/catalog/reader/places.hpp"
 
 #include <algorithm>
 
 #include <gmock/gmock.h>
 
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios {
 namespace places_test {

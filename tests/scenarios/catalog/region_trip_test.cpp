@@ -1,5 +1,5 @@
 // Tests the rule that estimates round trips between regions from their coordinates, and computes its error.
-#include "scenarios/catalog/region_trip.hpp"
+#include "scenarios/catalog/reader/region_trip.hpp"
 
 #include <algorithm>
 #include <cmath>

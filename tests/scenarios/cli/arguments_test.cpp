@@ -1,4 +1,4 @@
-#include "scenarios/cli/arguments.hpp"
+#include "scenarios/cli/options/arguments.hpp"
 
 #include <string>
 #include <vector>

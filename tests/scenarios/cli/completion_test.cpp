@@ -1,5 +1,5 @@
 // Tests that help, manual pages and completions list exactly the options that the table has for a command.
-#include "scenarios/cli/completion.hpp"
+#include "scenarios/cli/options/completion.hpp"
 
 #include <algorithm>
 #include <regex>
@@ -9,10 +9,10 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/cli/answer_files.hpp"
-#include "scenarios/cli/command_table.hpp"
-#include "scenarios/cli/manual.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/catalog/mode_document.hpp"
+#include "scenarios/cli/options/command_table.hpp"
+#include "scenarios/cli/options/manual.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/catalog/reader/mode_document.hpp"
 
 namespace nines::scenarios {
 namespace completion_test {

@@ -1,4 +1,4 @@
-#include "scenarios/cli/environment.hpp"
+#include "scenarios/cli/options/environment.hpp"
 
 #include <map>
 #include <string>

@@ -1,4 +1,4 @@
-#include "scenarios/cli/lines.hpp"
+#include "scenarios/cli/options/lines.hpp"
 
 #include <string>
 

@@ -1,4 +1,4 @@
-#include "scenarios/cli/sweep_setup.hpp"
+#include "scenarios/cli/commands/sweep_setup.hpp"
 
 #include <gtest/gtest.h>
 

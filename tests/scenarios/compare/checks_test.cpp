@@ -8,9 +8,9 @@
 #include "scenarios/compare/gate_answer.hpp"
 #include "scenarios/compare/gate_rules.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/load_answer.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/figures/load_answer.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/text/files.hpp"
 #include "tests/support/source_path.hpp"
 

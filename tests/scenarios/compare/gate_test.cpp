@@ -10,7 +10,7 @@
 #include <sstream>
 
 #include "scenarios/compare/changes.hpp"
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/source/resources.hpp"
 #include "tests/support/source_path.hpp"
 
 namespace nines::scenarios {

@@ -6,7 +6,7 @@
 
 #include <gmock/gmock.h>
 
-#include "scenarios/import/bpmn.hpp"
+#include "scenarios/import/bpmn/bpmn.hpp"
 
 namespace nines::scenarios::diagrams {
 

@@ -2,7 +2,7 @@
 // as bpmn-miwg/ below NINES_PEER_DATA. The expected counts were derived from the elements and flows of each file, without the reader.
 #include <gtest/gtest.h>
 
-#include "scenarios/import/bpmn.hpp"
+#include "scenarios/import/bpmn/bpmn.hpp"
 #include "tests/real/peer_data.hpp"
 #include "tests/scenarios/schema/files.hpp"
 

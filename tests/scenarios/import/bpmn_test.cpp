@@ -1,5 +1,5 @@
 // The counts of BPMN processes, element by element.
-#include "scenarios/import/bpmn.hpp"
+#include "scenarios/import/bpmn/bpmn.hpp"
 
 #include "scenarios/schema/writes.hpp"
 #include "tests/scenarios/import/bpmn_diagrams.hpp"

@@ -1,12 +1,12 @@
 // The settings of a broker reach the scenario under all their names, or are named as not read.
-#include "scenarios/import/broker_table.hpp"
+#include "scenarios/import/settings/broker_table.hpp"
 
 #include <map>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenarios/import/spring_values.hpp"
+#include "scenarios/import/settings/spring_values.hpp"
 #include "tests/scenarios/import/imports.hpp"
 
 namespace nines::scenarios {

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenarios/import/chart_version.hpp"
+#include "scenarios/import/helm/chart_version.hpp"
 #include "tests/scenarios/import/imports.hpp"
 
 namespace nines::scenarios {

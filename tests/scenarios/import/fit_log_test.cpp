@@ -1,5 +1,5 @@
 // Tests that fitted failure modes give the downtime of their log back, and the warnings if they do not.
-#include "scenarios/import/fit_log.hpp"
+#include "scenarios/import/fit/fit_log.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

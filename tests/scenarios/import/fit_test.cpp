@@ -1,5 +1,5 @@
 // Tests the rates and durations that are derived from a log of incidents, their limits, and the resulting scenario.
-#include "scenarios/import/fit.hpp"
+#include "scenarios/import/fit/fit.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Tests the Bayesian update of rates against known answers.
-#include "scenarios/import/fit_update.hpp"
+#include "scenarios/import/fit/fit_update.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "scenarios/import/helm.hpp"
+#include "scenarios/import/helm/helm.hpp"
 
 #include <cstdlib>
 #include <fstream>

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "scenarios/import/forms.hpp"
-#include "scenarios/import/kubectl.hpp"
+#include "scenarios/import/kubernetes/kubectl.hpp"
 #include "tests/scenarios/schema/files.hpp"
 
 namespace nines::scenarios {

@@ -1,4 +1,4 @@
-#include "scenarios/import/kubectl.hpp"
+#include "scenarios/import/kubernetes/kubectl.hpp"
 
 #include <cstdlib>
 #include <fstream>
@@ -10,7 +10,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/import/imports.hpp"
 
 namespace nines::scenarios {

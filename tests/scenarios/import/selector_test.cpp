@@ -1,5 +1,5 @@
 // Label selectors, and what the rules with them mean for the brokers of Camunda's chart.
-#include "scenarios/import/selector.hpp"
+#include "scenarios/import/kubernetes/selector.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -10,7 +10,7 @@
 
 #include "models/world/simulate.hpp"
 #include "scenarios/incident/replay.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

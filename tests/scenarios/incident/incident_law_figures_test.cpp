@@ -8,8 +8,8 @@
 #include "analysis/load/closed_network.hpp"
 #include "models/workload/capacity.hpp"
 #include "models/workload/pipeline.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 #include "tests/support/seeds.hpp"
 

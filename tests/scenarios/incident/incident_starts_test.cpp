@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "scenarios/incident/incident_facts.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios::incident_starts_test {
 

@@ -9,8 +9,8 @@
 #include "scenarios/incident/incident_facts.hpp"
 #include "scenarios/incident/incident_picture.hpp"
 #include "scenarios/incident/incident_report.hpp"
-#include "scenarios/run/load_study.hpp"
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/figures/load_study.hpp"
+#include "scenarios/run/source/resources.hpp"
 #include "tests/scenarios/run/library.hpp"
 #include "tests/support/seeds.hpp"
 

@@ -16,8 +16,8 @@
 #include "models/world/site.hpp"
 #include "scenarios/incident/incident.hpp"
 #include "scenarios/incident/incident_facts.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

@@ -3,9 +3,9 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace page_data_test {

@@ -8,7 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "analysis/stats/known_metrics.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "scenarios/report/paper_json.hpp"
 #include "scenarios/report/stored_advice.hpp"
 

@@ -5,8 +5,8 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/run/exact_answer.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios::all_clusters_test {
 

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/figures/expect.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/random.hpp"
 

@@ -1,12 +1,12 @@
 // Tests how a bill follows from a scenario's places, load and platform, and which scenarios cannot be priced.
-#include "scenarios/run/bill_of.hpp"
+#include "scenarios/run/bill/bill_of.hpp"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "scenarios/run/bill_metrics.hpp"
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/bill/bill_metrics.hpp"
+#include "scenarios/run/source/resources.hpp"
 
 namespace nines::scenarios {
 namespace bill_of_test {

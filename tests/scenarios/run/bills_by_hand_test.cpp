@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/run/bill_metrics.hpp"
-#include "scenarios/run/bill_of.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/catalog/clouds.hpp"
+#include "scenarios/run/bill/bill_metrics.hpp"
+#include "scenarios/run/bill/bill_of.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/catalog/reader/clouds.hpp"
 
 namespace nines::scenarios {
 namespace bills_by_hand_test {

@@ -1,4 +1,4 @@
-#include "scenarios/run/catalog_files.hpp"
+#include "scenarios/run/source/catalog_files.hpp"
 
 #include <gtest/gtest.h>
 

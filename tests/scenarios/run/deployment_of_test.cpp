@@ -1,11 +1,11 @@
 // Tests which machines, links and costs per command follow from a scenario.
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 
 #include <gtest/gtest.h>
 
 #include "analysis/load/latency.hpp"
 #include "analysis/load/operating_point.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

@@ -8,7 +8,7 @@
 #include <gmock/gmock.h>
 
 #include "scenarios/run/evaluation.hpp"
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/source/resources.hpp"
 #include "scenarios/run/uncertain_design.hpp"
 #include "tests/scenarios/run/library.hpp"
 

@@ -10,7 +10,7 @@
 
 #include "scenarios/run/exact_answer.hpp"
 #include "scenarios/run/exact_point.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

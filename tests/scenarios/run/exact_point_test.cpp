@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

@@ -1,4 +1,4 @@
-#include "scenarios/run/expect.hpp"
+#include "scenarios/run/figures/expect.hpp"
 
 #include <gtest/gtest.h>
 

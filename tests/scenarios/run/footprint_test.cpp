@@ -1,11 +1,11 @@
 // Designs whose disks, memory or quota are too small get an alarm, and stay valid.
 #include <gmock/gmock.h>
 
-#include "scenarios/run/cannot_work.hpp"
-#include "scenarios/run/disks.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
+#include "scenarios/run/translate/disks.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace footprint_test {

@@ -11,9 +11,9 @@
 #include "analysis/stats/replication.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/run/evaluation.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace full_disks_figures_test {

@@ -12,7 +12,7 @@
 
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/exact_metrics.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "tests/scenarios/run/operated.hpp"
 #include "tests/support/seeds.hpp"
 

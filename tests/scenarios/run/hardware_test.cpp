@@ -1,5 +1,5 @@
 // Machines and disks as they are sold: what the catalogue says about them, and how that reaches the capacity.
-#include "scenarios/catalog/hardware.hpp"
+#include "scenarios/catalog/reader/hardware.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,13 +9,13 @@
 
 #include "analysis/report/cluster_lines.hpp"
 #include "models/workload/capacity.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/evaluation.hpp"
-#include "scenarios/run/load_answer.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/support.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/figures/load_answer.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/support.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios::hardware_test {
 

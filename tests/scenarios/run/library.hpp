@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios {
 

@@ -5,7 +5,7 @@
 
 #include "analysis/stats/summary.hpp"
 #include "models/world/simulate.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

@@ -6,8 +6,8 @@
 
 #include "analysis/stats/summary.hpp"
 #include "models/world/simulate.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace library_test {

@@ -1,5 +1,5 @@
 // Tests what a run reports about load and costs.
-#include "scenarios/run/load_answer.hpp"
+#include "scenarios/run/figures/load_answer.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,9 +7,9 @@
 #include "models/workload/pipeline.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/run/answer.hpp"
-#include "scenarios/run/cost_answer.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

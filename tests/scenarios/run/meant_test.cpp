@@ -1,4 +1,4 @@
-#include "scenarios/run/meant.hpp"
+#include "scenarios/run/bill/meant.hpp"
 
 #include <gtest/gtest.h>
 

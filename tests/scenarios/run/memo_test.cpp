@@ -1,4 +1,4 @@
-#include "scenarios/run/memo.hpp"
+#include "scenarios/run/translate/memo.hpp"
 
 #include <atomic>
 #include <stdexcept>

@@ -9,8 +9,8 @@
 
 #include "analysis/load/latency.hpp"
 #include "models/workload/capacity.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "sim/base/random.hpp"
 #include "tests/scenarios/run/library.hpp"
 

@@ -4,8 +4,8 @@
 #include <stdexcept>
 #include <string>
 
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios::operated {
 

@@ -1,8 +1,8 @@
 // Machines that a scenario defines, and prices that it gives for machines and disks.
 #include <gmock/gmock.h>
 
-#include "scenarios/run/bill_of.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/bill/bill_of.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

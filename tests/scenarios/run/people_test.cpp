@@ -1,9 +1,9 @@
 // Tests the list of work that a deployment causes for people.
-#include "scenarios/run/people.hpp"
+#include "scenarios/run/figures/people.hpp"
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

@@ -1,12 +1,12 @@
 // Pods that find no node raise an alarm, and pods that fit raise none.
-#include "scenarios/run/pods.hpp"
+#include "scenarios/run/translate/pods.hpp"
 
 #include <gmock/gmock.h>
 
-#include "scenarios/run/cannot_work.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/standalone.hpp"
 
 namespace nines::scenarios {

@@ -4,7 +4,7 @@
 #include "analysis/exact/combine.hpp"
 #include "analysis/exact/quorum.hpp"
 #include "models/world/simulate.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/two_pools.hpp"
 
 namespace nines::scenarios {

@@ -1,7 +1,7 @@
 // Tests how the brokers of one cluster are distributed over two node pools, one with steady and one with spot nodes.
 #include <gtest/gtest.h>
 
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/two_pools.hpp"
 
 namespace nines::scenarios {

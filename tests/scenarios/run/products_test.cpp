@@ -5,12 +5,12 @@
 #include <nlohmann/json.hpp>
 
 #include "analysis/report/product_lines.hpp"
-#include "scenarios/catalog/profile_names.hpp"
-#include "scenarios/run/cannot_work.hpp"
-#include "scenarios/run/catalog_files.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/subject.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/catalog/reader/profile_names.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
+#include "scenarios/run/source/catalog_files.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/figures/subject.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/backup.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/run/answer.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

@@ -3,7 +3,7 @@
 
 #include "models/world/simulate.hpp"
 #include "scenarios/run/tally.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

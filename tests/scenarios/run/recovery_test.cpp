@@ -1,16 +1,16 @@
 // Compares calculated recovery times and losses of data with simulated ones. Seeds are fixed. Simulated intervals are stretched to four standard
 // errors, so each comparison raises a false alarm with a probability of about 0.0001.
-#include "scenarios/run/recovery.hpp"
+#include "scenarios/run/figures/recovery.hpp"
 
 #include <gtest/gtest.h>
 
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/summary.hpp"
 #include "models/world/simulate.hpp"
-#include "scenarios/run/site_loss.hpp"
+#include "scenarios/run/figures/site_loss.hpp"
 #include "scenarios/run/solutions.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace recovery_test {

@@ -5,10 +5,10 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "models/workload/changing_capacity.hpp"
-#include "scenarios/run/bill_metrics.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/bill/bill_metrics.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios::plain_cluster {
 namespace {

@@ -6,8 +6,8 @@
 #include "models/world/simulate.hpp"
 #include "analysis/report/short_answer.hpp"
 #include "scenarios/run/answer.hpp"
-#include "scenarios/run/subject.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/figures/subject.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
 namespace nines::scenarios {

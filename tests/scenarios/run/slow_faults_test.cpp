@@ -5,11 +5,11 @@
 #include "models/workload/capacity.hpp"
 #include "models/workload/pipeline.hpp"
 #include "models/world/simulate.hpp"
-#include "scenarios/run/deployment_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/evaluation.hpp"
-#include "scenarios/run/load_answer.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/figures/load_answer.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace slow_faults_test {

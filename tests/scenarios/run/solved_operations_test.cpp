@@ -7,7 +7,7 @@
 
 #include "analysis/exact/band.hpp"
 #include "analysis/exact/capability.hpp"
-#include "analysis/exact/reduce.hpp"
+#include "analysis/exact/procedures/reduce.hpp"
 #include "analysis/why/outages.hpp"
 #include "analysis/why/sensitivity.hpp"
 #include "tests/scenarios/run/library.hpp"

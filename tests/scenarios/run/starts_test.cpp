@@ -9,10 +9,10 @@
 #include "analysis/exact/quorum.hpp"
 #include "analysis/rare/system.hpp"
 #include "models/world/simulate.hpp"
-#include "scenarios/run/cannot_work.hpp"
-#include "scenarios/run/recovery.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
+#include "scenarios/run/figures/recovery.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios::starts_test {
 

@@ -1,5 +1,5 @@
 // The secondary storage as a resource: where its size comes from, what a loss leaves of it, and published tests in which it was the limit.
-#include "scenarios/run/storage_of.hpp"
+#include "scenarios/run/translate/storage_of.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,11 +8,11 @@
 #include "models/workload/losses.hpp"
 #include "models/workload/storage.hpp"
 #include "scenarios/incident/incident.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/subject.hpp"
-#include "scenarios/run/support.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/figures/subject.hpp"
+#include "scenarios/run/translate/support.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/load_test.hpp"
 
 namespace nines::scenarios {

@@ -1,15 +1,15 @@
 // What the vendor of a release supports.
-#include "scenarios/run/support.hpp"
+#include "scenarios/run/translate/support.hpp"
 
 #include <gtest/gtest.h>
 
 #include <string>
 #include <vector>
 
-#include "scenarios/run/cannot_work.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios::support_test {
 

@@ -13,7 +13,7 @@
 #include "models/world/plan.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/run/answer.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/random.hpp"
 #include "tests/scenarios/run/library.hpp"

@@ -1,4 +1,4 @@
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 #include <map>
 #include <set>
@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "analysis/exact/model.hpp"
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/source/resources.hpp"
 
 namespace nines::scenarios {
 namespace translate_test {

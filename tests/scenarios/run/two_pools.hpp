@@ -5,8 +5,8 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios::two_pools {
 

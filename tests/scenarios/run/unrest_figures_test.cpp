@@ -4,8 +4,8 @@
 
 #include "scenarios/run/answer.hpp"
 #include "scenarios/run/exact_answer.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios::unrest_figures_test {
 

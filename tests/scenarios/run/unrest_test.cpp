@@ -1,9 +1,9 @@
-#include "scenarios/run/unrest.hpp"
+#include "scenarios/run/translate/unrest.hpp"
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios::unrest_test {
 

@@ -5,12 +5,12 @@
 #include <gtest/gtest.h>
 
 #include "models/workload/capacity.hpp"
-#include "scenarios/run/bill_of.hpp"
-#include "scenarios/run/deployment_of.hpp"
-#include "scenarios/run/load_study.hpp"
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/source.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/bill/bill_of.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/figures/load_study.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace writes_test {

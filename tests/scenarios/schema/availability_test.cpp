@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "scenarios/schema/scenario.hpp"
 
 namespace nines::scenarios::availability_test {

@@ -3,7 +3,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "scenarios/run/source.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "tests/support/source_path.hpp"
 
 namespace nines::scenarios {

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/import/fit_text.hpp"
+#include "scenarios/import/fit/fit_text.hpp"
 #include "sim/base/law.hpp"
 #include "tests/scenarios/incidents.hpp"
 #include "tests/scenarios/schema/files.hpp"

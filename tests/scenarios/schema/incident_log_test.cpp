@@ -1,5 +1,5 @@
 // Tests the forms of logs: tables with other names, lists of incidents in JSON, and range queries of Prometheus.
-#include "scenarios/schema/incident_log.hpp"
+#include "scenarios/schema/logs/incident_log.hpp"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -7,7 +7,7 @@
 
 #include <map>
 
-#include "scenarios/schema/log_json.hpp"
+#include "scenarios/schema/logs/log_json.hpp"
 #include "tests/scenarios/schema/files.hpp"
 
 namespace nines::scenarios {

@@ -1,5 +1,5 @@
 // Tests the times of logs: one log, written in every way that spreadsheets and people use, has the same outages, or is refused with the reason.
-#include "scenarios/schema/log_times.hpp"
+#include "scenarios/schema/logs/log_times.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include <cstdio>
 #include <functional>
 
-#include "scenarios/schema/incidents.hpp"
+#include "scenarios/schema/logs/incidents.hpp"
 #include "tests/scenarios/schema/files.hpp"
 
 namespace nines::scenarios {

@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/source/resources.hpp"
 
 namespace nines::scenarios {
 namespace rewrite_test {

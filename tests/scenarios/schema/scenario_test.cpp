@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/schema/resolve.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
 #include "tests/scenarios/schema/files.hpp"
 
 namespace nines::scenarios {

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/resources.hpp"
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/scenario.hpp"
 
 namespace nines::scenarios {

@@ -1,7 +1,7 @@
 // Tests `faults: {trace: ...}`, which turns a log of outages into the faults of a scenario.
 #include <gtest/gtest.h>
 
-#include "scenarios/schema/incidents.hpp"
+#include "scenarios/schema/logs/incidents.hpp"
 #include "tests/scenarios/schema/files.hpp"
 
 namespace nines::scenarios {

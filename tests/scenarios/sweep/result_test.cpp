@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/run/translate.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/sweep/adaptive.hpp"
 #include "tests/scenarios/schema/files.hpp"
 

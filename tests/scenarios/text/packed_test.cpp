@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/packed_catalogs.hpp"
+#include "scenarios/run/source/packed_catalogs.hpp"
 
 namespace nines::scenarios {
 namespace packed_test {

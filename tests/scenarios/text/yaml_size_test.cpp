@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "scenarios/run/resources.hpp"
+#include "scenarios/run/source/resources.hpp"
 #include "scenarios/text/node.hpp"
 
 namespace nines::scenarios::yaml_size_test {

@@ -1,0 +1,122 @@
+#include "analysis/exact/procedures/reduce.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "analysis/exact/procedures/operations.hpp"
+#include "analysis/exact/repairs.hpp"
+#include "analysis/stats/text.hpp"
+#include "models/world/site.hpp"
+
+namespace nines::analysis {
+namespace {
+
+void remove_mechanism(Mechanism what, world::Options& world) {
+  switch (what) {
+    case Mechanism::script: return world.script.clear();
+    case Mechanism::failover: return world.failovers.clear();
+    case Mechanism::restore: return world.restores.clear();
+    case Mechanism::last_replica: return world.last_replicas.clear();
+    case Mechanism::trace:  // Its modes become random faults, with the laws that sum up the trace.
+      world.trace = nullptr;
+      for (failure::Mode& mode : world.modes) mode.recorded = false;
+      return;
+    case Mechanism::waiting_repairs:
+      for (failure::Mode& mode : world.modes) mode.repair = {};
+      return;
+    case Mechanism::upgrade:
+      for (failure::Mode& mode : world.modes) mode.rollout.reset();
+      return;
+    case Mechanism::replacement:
+      for (failure::Mode& mode : world.modes) mode.replacement.reset();
+      return;
+    case Mechanism::disruption_budget:
+      for (failure::Mode& mode : world.modes) mode.most_unavailable = 0;
+      return;
+  }
+}
+
+// Why the margin of an approximation is too wide.
+const char* why_too_rough(Mechanism what) {
+  switch (what) {
+    case Mechanism::failover: return "failovers (operations.failover) overlap with other faults";
+    case Mechanism::restore: return "other faults delay the restore of a backup (operations.backup)";
+    case Mechanism::last_replica: return "other faults hit the last replica (operations.lastReplica)";
+    case Mechanism::upgrade: return "rolling updates (operations.upgrades) meet other faults or each other";
+    case Mechanism::replacement: return "replacements of nodes (operations.nodeReplacement) wait for a zone or for machines";
+    default: return "planned work meets the disruption budget (operations.maxUnavailable)";
+  }
+}
+
+}  // namespace
+
+const char* name_of(Mechanism what) {
+  switch (what) {
+    case Mechanism::script: return "scripts";
+    case Mechanism::trace: return "traces";
+    case Mechanism::waiting_repairs: return "repairs that wait";
+    case Mechanism::failover: return "failovers";
+    case Mechanism::restore: return "restores";
+    case Mechanism::last_replica: return "forcing the last replica";
+    case Mechanism::upgrade: return "rolling updates";
+    case Mechanism::replacement: return "replacements of nodes";
+    case Mechanism::disruption_budget: break;
+  }
+  return "the disruption budget";
+}
+
+std::optional<Omitted> first_obstacle(const world::Options& world) {
+  if (auto obstacle = obstacle_in_faults(world)) return obstacle;
+  return has_operations(world) ? obstacle_in_operations(*unchecked_model_of(world)) : std::nullopt;
+}
+
+std::optional<Omitted> obstacle_in_faults(const world::Options& world) {
+  const auto because = [](Mechanism what, std::string why) { return Omitted{what, Omitted::How::needs_simulation, std::move(why)}; };
+  if (!world.script.empty())
+    return because(Mechanism::script, "scripted faults come at their own times, and the exact method knows only what comes at random");
+  if (world.trace) return because(Mechanism::trace, "a recorded trace happens as it happened, and the exact method knows only what comes at random");
+  if (auto why = unsolved_repair(world.modes, world::site_of(world))) return because(Mechanism::waiting_repairs, std::move(*why));
+  return std::nullopt;
+}
+
+std::optional<Omitted> obstacle_in_operations(const Model& model) {
+  const std::optional<Mechanism> what = model.operations ? model.operations->too_rough(model) : std::nullopt;
+  if (!what) return std::nullopt;
+  const std::string why = why_too_rough(*what);
+  return Omitted{*what, Omitted::How::needs_simulation,
+                 why + " so often that the exact method could be off by more than " + significant(100 * SolvedOperations::widest_margin, 2) + " %"};
+}
+
+std::vector<Omitted> approximations_of(const world::Options& world) {
+  std::vector<Omitted> all;
+  const auto add = [&](Mechanism what, const char* why) { all.push_back({what, Omitted::How::approximated, why}); };
+  if (std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return mode.most_unavailable > 0; }))
+    add(Mechanism::disruption_budget, "the disruption budget is approximated: planned work waits for brokers that are down, and keeps its rate");
+  if (!world.failovers.empty())
+    add(Mechanism::failover, "failovers are approximated: only a single fault starts one, and the remaining replicas serve until the failback");
+  if (!world.restores.empty()) add(Mechanism::restore, "restores are approximated: each loss of data adds the mean time to decide and to restore");
+  if (!world.last_replicas.empty())
+    add(Mechanism::last_replica, "forcing the last replica is approximated: each loss of a majority costs the mean time to decide and to force");
+  if (std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return mode.rollout.has_value(); }))
+    add(Mechanism::upgrade, "rolling updates are approximated: each costs what an undisturbed one does, plus the faults during its steps");
+  if (std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return mode.replacement.has_value(); }))
+    add(Mechanism::replacement, "replacements of nodes are approximated: each takes as long as if it were the only fault");
+  return all;
+}
+
+Reduced reduce(const world::Options& world) {
+  Reduced reduced{.solvable = world, .omitted = {}};
+  while (auto obstacle = first_obstacle(reduced.solvable)) {
+    remove_mechanism(obstacle->what, reduced.solvable);
+    reduced.omitted.push_back(std::move(*obstacle));
+  }
+  const std::vector<Crew> crews = crews_of(reduced.solvable.modes, world::site_of(world));
+  if (std::any_of(crews.begin(), crews.end(), [](const Crew& crew) { return crew.off > 0; }) ||
+      std::any_of(reduced.solvable.modes.begin(), reduced.solvable.modes.end(), waits_alone))
+    reduced.omitted.push_back(
+        {Mechanism::waiting_repairs, Omitted::How::approximated, "repairs that wait for a crew or for working hours are approximated"});
+  for (Omitted& approximation : approximations_of(reduced.solvable)) reduced.omitted.push_back(std::move(approximation));
+  return reduced;
+}
+
+}  // namespace nines::analysis

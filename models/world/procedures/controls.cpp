@@ -1,0 +1,74 @@
+#include "models/world/procedures/controls.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace nines::world {
+
+std::span<const GroupPlan> Controls::groups_of(std::uint16_t cluster) const {
+  const std::vector<GroupPlan>& all = plan().groups;
+  const auto first = std::partition_point(all.begin(), all.end(), [&](const GroupPlan& group) { return group.cluster < cluster; });
+  return {first, options().clusters[cluster].partitions.size()};
+}
+
+Stream Controls::stream(std::string_view kind, std::uint16_t cluster) const {
+  return world_.streams_.of(stream_key(kind, options().clusters[cluster].name), Purpose::procedure);
+}
+
+Instant Controls::staffed(const failure::Shift& shift, Instant t) const {
+  if (shift.always() || t == never) return t;
+  return after(t, failure::wait_for(shift, (failure::hour_of_start(world_.streams_) + (t - Instant{}) % failure::week) % failure::week));
+}
+
+void Controls::fence(std::uint32_t broker, Instant at, failure::Stage stage, std::uint16_t mode) {
+  const failure::Change change{.at = at, .element = {failure::Scope::broker, broker, 0}, .effect = failure::Effect::replace, .stage = stage, .mode = mode};
+  world_.fences_.push_back(change);
+  world_.take_effect(change);
+}
+
+std::uint64_t Controls::quorums_emptied(std::uint16_t cluster) const {
+  std::uint64_t sum = 0;
+  for (const GroupPlan& group : groups_of(cluster)) sum += state_of(group).quorums_emptied();
+  return sum;
+}
+
+void Controls::advance(const GroupPlan& group, Instant at) { world_.group(group.partition).advance(plan(), at, world_.scratch()); }
+
+void Controls::force(const GroupPlan& group, Instant at, MemberSet kept, std::uint16_t mode) {
+  world_.group(group.partition).force(plan(), at, kept, mode, world_.scratch());
+}
+
+void Controls::restore_backup(const GroupPlan& group, Instant at, Duration since_backup, std::uint16_t mode) {
+  world_.group(group.partition).restore_backup(plan(), at, since_backup, mode, world_.scratch());
+}
+
+void Controls::rebalance(const GroupPlan& group, Instant at) {
+  for (const BrokerId from : group.brokers) {
+    if (const World::BrokerState& broker = world_.brokers_[from.index()]; broker.stopped > 0 || broker.paused > 0) return;
+    if (world_.cuts_ > 0 && !std::all_of(group.brokers.begin(), group.brokers.end(), [&](BrokerId to) { return world_.passes(from, to); })) return;
+  }
+  if (world_.waiting_.empty()) return world_.group(group.partition).rebalance(plan(), at, world_.scratch());
+  std::vector<World::Waiting>& waiting = world_.waiting_[group.partition.index()];
+  waiting.push_back({at, no_mode, world_.around(group), true});
+  if (waiting.size() >= World::together) world_.catch_up(group.partition.value);
+}
+
+Instant end_of_outages(const Plan& plan, const Record& record, std::uint16_t cluster, Instant from, Instant to) {
+  Instant last = from;
+  for (const Outage& outage : record.outages)
+    if (plan.groups[outage.partition.index()].cluster == cluster && outage.start <= to && outage.end > from) last = std::max(last, outage.end);
+  return last;
+}
+
+LostWrites lost_writes(const Plan& plan, const Record& record, std::uint16_t cluster, Instant from, Instant to) {
+  LostWrites lost;
+  for (const DataLoss& loss : record.data_losses) {
+    const GroupPlan& group = plan.groups[loss.partition.index()];
+    if (group.cluster != cluster || loss.at < from || loss.at > to) continue;
+    lost.entries += loss.entries;
+    lost.time = std::max(lost.time, static_cast<std::int64_t>(loss.entries / group.arrival_entries) * group.arrival_interval);
+  }
+  return lost;
+}
+
+}  // namespace nines::world

@@ -1,0 +1,118 @@
+// This is etcd's --force-new-cluster, the peers.json of Consul and Nomad, and Zeebe's forced removal of brokers. People begin when the disks of a
+// majority of some partition are empty and every partition still has a replica with data. They keep the empty brokers down, because an empty majority
+// could elect a leader. When they have decided, the survivors become the only voters. The other brokers join again as soon as their machines run.
+//
+// A survivor may lack the last acknowledged writes: the lost majority did not need it to commit them. The group counts what is missing.
+#include "models/world/procedures/procedure_last_replica.hpp"
+
+#include <algorithm>
+#include <optional>
+
+namespace nines::world {
+namespace {
+
+// The voters that hold the data, if `emptied` lose their disks too.
+MemberSet survivors_of(const Controls& world, const GroupPlan& group, const std::vector<std::uint32_t>& emptied) {
+  MemberSet survivors = world.state_of(group).voters_with_data();
+  for (raft::Member m = 0; m < group.members; ++m)
+    if (std::find(emptied.begin(), emptied.end(), group.brokers[m].value) != emptied.end()) survivors.erase(m);
+  return survivors;
+}
+
+bool has_lost_majority(const Controls& world, const GroupPlan& group, MemberSet survivors) {
+  const MemberSet voters = world.state_of(group).configuration().voters();
+  return quorum::has_quorum(voters - survivors, voters);
+}
+
+// Extends `brokers` by all that have to be removed. A removed broker loses its other replicas too, which can cost further majorities. Absent if some
+// partition would be left without data.
+std::optional<std::vector<std::uint32_t>> brokers_to_remove(const Controls& world, std::uint16_t cluster, std::vector<std::uint32_t> brokers) {
+  for (bool has_grown = true; has_grown;) {
+    has_grown = false;
+    for (const GroupPlan& group : world.groups_of(cluster)) {
+      const MemberSet survivors = survivors_of(world, group, brokers);
+      if (survivors == 0) return std::nullopt;
+      if (!has_lost_majority(world, group, survivors)) continue;
+      for (raft::Member m = 0; m < group.members; ++m) {
+        if (has(survivors, m) || std::find(brokers.begin(), brokers.end(), group.brokers[m].value) != brokers.end()) continue;
+        brokers.push_back(group.brokers[m].value);
+        has_grown = true;
+      }
+    }
+  }
+  return brokers;
+}
+
+}  // namespace
+
+void LastReplicaProcedure::observe(Controls& world, const failure::Change& change) {
+  if (!is_reacting_ && (world.quorums_emptied(cluster_) == losses_seen_ || world.is_recovering(cluster_))) return;
+  losses_seen_ = world.quorums_emptied(cluster_);
+  for (const GroupPlan& group : world.groups_of(cluster_)) world.advance(group, change.at);
+  const auto removed = brokers_to_remove(world, cluster_, held_);
+  if (!removed && is_reacting_) {
+    // The brokers stay down until act(), so that a restore can take them over first.
+    is_reacting_ = false;
+    rescues_.back().abandoned = due_ = change.at;
+  }
+  if (!removed || removed->empty()) return;
+  if (!is_reacting_) begin(world, change);
+  for (std::size_t i = held_.size(); i < removed->size(); ++i) world.hold((*removed)[i], change.at, rescues_.back().mode);
+  held_ = *removed;
+}
+
+void LastReplicaProcedure::begin(const Controls& world, const failure::Change& change) {
+  const LastReplica& steps = world.options().last_replicas[index_];
+  const Words draws = world.stream("last replica", cluster_).words({rescues_.size(), 0});
+  Rescue rescue{.cluster = cluster_, .mode = change.mode, .lost = change.at};
+  rescue.detected = after(change.at, steps.detection.sample(to_unit(draws[0])));
+  rescue.decided = after(world.staffed(steps.shift, rescue.detected), steps.decision.sample(to_unit(draws[1])));
+  due_ = after(rescue.decided, steps.force.sample(to_unit(draws[2])));
+  is_reacting_ = true;
+  rescues_.push_back(rescue);
+}
+
+void LastReplicaProcedure::act(Controls& world, Instant at) {
+  Rescue& rescue = rescues_.back();
+  if (is_reacting_) {
+    for (const GroupPlan& group : world.groups_of(cluster_)) {
+      world.advance(group, at);
+      const MemberSet survivors = survivors_of(world, group, held_);
+      if (!has_lost_majority(world, group, survivors)) continue;
+      world.force(group, at, survivors, rescue.mode);
+      ++rescue.partitions;
+    }
+    rescue.forced = at;
+    is_reacting_ = false;
+    losses_seen_ = world.quorums_emptied(cluster_);
+    world.tell(cluster_, Notice::members_removed, at);
+  }
+  release_brokers(world, at);
+  world.review(at, rescue.mode);
+}
+
+void LastReplicaProcedure::release_brokers(Controls& world, Instant at) {
+  for (const std::uint32_t b : held_) world.release(b, at, rescues_.back().mode);
+  held_.clear();
+  due_ = never;
+}
+
+void LastReplicaProcedure::hear(Controls& world, Notice notice, Instant at) {
+  if (notice == Notice::restore_begins) release_brokers(world, at);
+}
+
+void LastReplicaProcedure::report(const Controls& world, Record& record) const {
+  const Instant horizon = Instant{} + record.horizon;
+  for (Rescue rescue : rescues_) {
+    for (Instant* step : {&rescue.detected, &rescue.decided})
+      if (*step >= std::min(horizon, rescue.abandoned)) *step = never;
+    const Instant last = std::max(rescue.forced, end_of_outages(world.plan(), record, cluster_, rescue.lost, rescue.forced));
+    if (last < horizon) rescue.writable = last;
+    const LostWrites lost = lost_writes(world.plan(), record, cluster_, rescue.forced, last);
+    rescue.lost_entries = lost.entries;
+    rescue.lost_time = lost.time;
+    record.rescues.push_back(rescue);
+  }
+}
+
+}  // namespace nines::world

@@ -1,0 +1,29 @@
+#include "scenarios/catalog/reader/clouds.hpp"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace nines::scenarios {
+
+const cost::PriceBook* find_cloud(const Catalogs& catalogs, std::string_view name) {
+  const auto found = std::find_if(catalogs.prices.begin(), catalogs.prices.end(), [&](const auto& book) { return book->name == name; });
+  return found == catalogs.prices.end() ? nullptr : found->get();
+}
+
+std::vector<MachineOffer> machine_offers(const Catalogs& catalogs, const cost::PriceBook& cloud, std::string_view region) {
+  std::vector<MachineOffer> offers;
+  for (const MachineType& machine : catalogs.machines) {
+    const auto* row = cost::find_machine(cloud, machine.name, region, cost::Purchase::on_demand, cost::Reach::nearest);
+    if (row == nullptr) continue;
+    const auto month = cost::month_of(*row, cloud.currency);
+    if (!month) continue;
+    offers.push_back({machine, *month, row->region.empty() || row->region == region ? std::string() : row->region});
+  }
+  std::sort(offers.begin(), offers.end(), [](const MachineOffer& a, const MachineOffer& b) {
+    return std::tie(a.month.micros, a.machine.name) < std::tie(b.month.micros, b.machine.name);
+  });
+  return offers;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,50 @@
+#include "scenarios/catalog/reader/detail/footprint_document.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace nines::scenarios {
+namespace {
+
+template <template <class> class Wrap>
+constexpr auto footprint_fields() {
+  using D = FootprintDocument;
+  return std::array{
+      optional_field<Wrap<Bytes>, &D::free_for_commands>("freeForCommands", "A broker rejects commands while less than this is free on its disk."),
+      optional_field<Wrap<Bytes>, &D::free_for_replication>("freeForReplication", "A follower accepts no entries while less than this is free."),
+      optional_field<Wrap<AnyTime>, &D::retention>("retention",
+                                                   "How long the disks keep the log, whatever snapshots there are. 0: until the next snapshot."),
+      optional_field<Wrap<Bytes>, &D::quota>("quota", "The largest state of one partition with which the product accepts writes. 0: no limit."),
+      optional_field<Wrap<Bytes>, &D::memory_per_replica>("memoryPerReplica", "The memory that a broker reserves for each replica that it holds."),
+  };
+}
+
+Fields<FootprintDocument> sourced_footprint_fields() {
+  static constexpr auto all = footprint_fields<Sourced>();
+  return all;
+}
+
+}  // namespace
+
+Fields<FootprintDocument> Table<FootprintDocument>::fields() {
+  static constexpr auto all = footprint_fields<Bare>();
+  return all;
+}
+
+bool SourcedFootprint::read(const Node& node, FootprintDocument& out, Context& context) {
+  return read_fields(node, sourced_footprint_fields(), out, context);
+}
+
+std::string SourcedFootprint::schema(Definitions& definitions) { return schema_of(sourced_footprint_fields(), definitions); }
+
+void apply(const FootprintDocument& document, Footprint& footprint) {
+  lay(document.free_for_commands, footprint.free_for_commands);
+  lay(document.free_for_replication, footprint.free_for_replication);
+  lay(document.retention, footprint.retention);
+  lay(document.quota, footprint.quota);
+  lay(document.memory_per_replica, footprint.memory_per_replica);
+  // Without replication nothing is committed, so that limit stops commands too.
+  footprint.free_for_commands = std::max(footprint.free_for_commands, footprint.free_for_replication);
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,35 @@
+#include "scenarios/catalog/reader/older_profiles.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+#include "scenarios/text/quantity.hpp"
+
+namespace nines::scenarios {
+
+Product product_implied_by_name(const ProfileEntry& entry) {
+  const std::string& name = entry.profile.name;
+  std::vector<std::string> names = entry.aliases;
+  names.push_back(name);
+  Product product;
+  product.words.name = name.substr(0, name.find('-'));
+  if (!entry.has_partitions) product.words.broker = "member";
+  if (std::any_of(names.begin(), names.end(), [](const std::string& one) { return one.starts_with("zeebe") || one.starts_with("camunda"); })) {
+    product.words.name = "Camunda";
+    product.load = LoadUnit::process_instances;
+    product.has_region_failover = true;
+    product.three_zones_by = "Camunda's reference architecture";
+  }
+  for (const std::string release : {"8.8", "8.9", "8.10"})
+    if (std::find(names.begin(), names.end(), "camunda-" + release) != names.end()) product.chart = release;
+  if (name.starts_with("zeebe")) product.equal_zones = EqualZones::first_leads;
+  product.compresses = name.starts_with("zeebe-");
+  if (constexpr std::string_view family = "zeebe-8."; name.starts_with(family)) {
+    const auto minor = read_whole(std::string_view(name).substr(family.size())).value_or(10);
+    product.has_continuous_backups = minor >= 9;
+    if (minor < 10) product.zone_aware_since = "Camunda 8.10";
+  }
+  return product;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,154 @@
+#include "scenarios/catalog/reader/product_document.hpp"
+
+#include "analysis/report/layout.hpp"
+#include "scenarios/catalog/reader/older_profiles.hpp"
+
+namespace nines::scenarios {
+
+template <>
+struct Words<analysis::Grounds> {
+  using enum analysis::Grounds;
+  static constexpr std::pair<const char*, analysis::Grounds> words[] = {{"assumed", assumed}, {"published", published}, {"measured", measured}};
+};
+template <>
+struct Words<LoadUnit> {
+  static constexpr std::pair<const char*, LoadUnit> words[] = {{"appends", LoadUnit::appends}, {"process-instances", LoadUnit::process_instances}};
+};
+template <>
+struct Words<EqualZones> {
+  static constexpr std::pair<const char*, EqualZones> words[] = {{"take-turns", EqualZones::take_turns}, {"first-leads", EqualZones::first_leads}};
+};
+template <>
+struct Words<BackupContent> {
+  static constexpr std::pair<const char*, BackupContent> words[] = {{"snapshot", BackupContent::snapshot}, {"retained-log", BackupContent::retained_log}};
+};
+
+template <>
+struct Table<ProductWordsDocument> {
+  static const char* name() { return "productWords"; }
+  static Fields<ProductWordsDocument> fields() {
+    using D = ProductWordsDocument;
+    static constexpr Field<D> all[]{
+        optional_field<Name, &D::broker>("broker", "The word for one broker, such as 'member'. Its plural adds an s."),
+        optional_field<Name, &D::partition>("partition", "The word for one partition, such as 'stream'. Its plural adds an s."),
+        optional_field<Name, &D::appends>("appends", "The word for many appends, such as 'messages'."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<RecommendedSizeDocument> {
+  static const char* name() { return "recommendedSize"; }
+  static Fields<RecommendedSizeDocument> fields() {
+    using D = RecommendedSizeDocument;
+    static constexpr Field<D> all[]{
+        optional_field<Rate, &D::up_to>("upTo", "The highest load for this size. Default: any."),
+        optional_field<Integer<1, 1024>, &D::cores>("cores", "The fewest vCPUs of a broker's machine."),
+        optional_field<Bytes, &D::memory>("memory", "The least memory of a broker's machine."),
+    };
+    return all;
+  }
+};
+
+Fields<ProductDocument> Table<ProductDocument>::fields() {
+  using D = ProductDocument;
+  using Evidence = Sourced<Enum<analysis::Grounds>>;
+  static constexpr Field<D> all[]{
+      required<Text, &D::name>("name", "What people call the product."),
+      optional_field<Object<ProductWordsDocument>, &D::words>("words", "The nouns of its answers."),
+      optional_field<Text, &D::scope>("scope", "What the first line of an answer says if the profile covers only a part of the product."),
+      optional_field<Evidence, &D::elections>("elections", "Whether the rules under 'raft' were compared with the running product."),
+      optional_field<Evidence, &D::capacity>("capacity", "The same for the costs under 'service'."),
+      optional_field<Sourced<Enum<LoadUnit>>, &D::load>("load", "What --load counts. Default: appends."),
+      optional_field<Sourced<Enum<PlacementRule>>, &D::placement>("placement", "The default of cluster.placement. Default: round-robin."),
+      optional_field<Sourced<Text>, &D::zone_setting>("zoneSetting", "What users do to get the placement across-zones. Default: it cannot."),
+      optional_field<Sourced<Enum<EqualZones>>, &D::equal_zones>("equalZones", "Who leads if zones have one priority. Default: take-turns."),
+      optional_field<Sourced<Text>, &D::zone_aware_since>("zoneAwareSince", "The later release that brought the placement zoneAware."),
+      optional_field<Sourced<Time<1'000'000'000, 86'400'000'000'000>>, &D::balances_every>(
+          "balancesEvery", "The interval of its own leader balancer. Default: it has none."),
+      optional_field<Sourced<Text>, &D::sync_setting>("syncSetting", "What users do to get 'raft.flushDelay: 0'."),
+      optional_field<Sourced<Enum<BackupContent>>, &D::backup>("backup", "What a backup holds. Default: snapshot."),
+      optional_field<Sourced<Flag>, &D::has_continuous_backups>("continuousBackups", "Whether it has them. Default: false."),
+      optional_field<Sourced<Flag>, &D::compresses>("compresses", "Whether it can compress replication. Default: false."),
+      optional_field<Sourced<Integer<1, 15>>, &D::most_replicas>("maxReplicas", "The most replicas of a partition. Default: no limit."),
+      optional_field<Sourced<Flag>, &D::needs_odd_replicas>("oddReplicas", "Whether it rejects even numbers of replicas. Default: false."),
+      optional_field<Sourced<Integer<1, 1000>>, &D::least_heartbeats>("minHeartbeats", "The shortest election timeout, in heartbeats."),
+      optional_field<Sourced<PositiveTime>, &D::longest_election_timeout>("maxElectionTimeout", "The longest election timeout that it accepts."),
+      optional_field<Sourced<Flag>, &D::has_fixed_timers>("fixedTimers", "Whether heartbeat and election timeout are constants. Default: false."),
+      optional_field<Name, &D::services_of>("servicesOf", "A profile whose service catalogue applies if none lists this profile."),
+      optional_field<Text, &D::chart>("chart", "The release of Camunda's Helm chart for which 'advise --helm' writes values."),
+      optional_field<Sourced<Flag>, &D::has_region_failover>("regionFailover", "Whether 'advise' may propose two regions. Default: false."),
+      optional_field<Sourced<Text>, &D::three_zones_by>("threeZonesBy", "Who asks for three zones."),
+      optional_field<Sourced<List<Object<RecommendedSizeDocument>, 1>>, &D::sizes>("sizes", "The smallest machines that 'advise' proposes, by load."),
+  };
+  return all;
+}
+
+namespace {
+
+// These texts become parts of answers, so they lose their control characters.
+void lay_text(const Written<std::string>& written, std::string& text) {
+  if (written.given) text = analysis::plain(*written);
+}
+void lay_text(const Cited<std::string>& cited, std::string& text) {
+  if (cited.given) text = analysis::plain(*cited);
+}
+
+void lay_words(const ProductDocument& document, Product& product) {
+  lay_text(document.name, product.words.name);
+  lay_text(document.scope, product.words.scope);
+  lay_text(document.words.broker, product.words.broker);
+  lay_text(document.words.partition, product.words.partition);
+  lay_text(document.words.appends, product.words.appends);
+  lay_text(document.zone_setting, product.zone_setting);
+  lay_text(document.zone_aware_since, product.zone_aware_since);
+  lay_text(document.sync_setting, product.sync_setting);
+  lay_text(document.three_zones_by, product.three_zones_by);
+  lay_text(document.services_of, product.services_of);
+  lay_text(document.chart, product.chart);
+}
+
+void lay_sizes(const Cited<std::vector<RecommendedSizeDocument>>& sizes, Product& product, Context& context) {
+  for (const RecommendedSizeDocument& size : *sizes) {
+    const std::optional<double> up_to = size.up_to.given ? std::optional(*size.up_to) : std::nullopt;
+    if (!product.sizes.empty() && (!product.sizes.back().up_to_per_s || (up_to && up_to <= product.sizes.back().up_to_per_s)))
+      context.error(size.up_to.given ? size.up_to.place : sizes.place, "sizes must be in ascending order, and only the last one may lack 'upTo'");
+    product.sizes.push_back({up_to, *size.cores, *size.memory});
+  }
+}
+
+}  // namespace
+
+const Product& product_or_default(const std::shared_ptr<const Product>& product) {
+  static const Product plain;
+  return product != nullptr ? *product : plain;
+}
+
+Product to_product(const std::optional<ProductDocument>& document, const ProfileEntry& entry, Context& context) {
+  Product product = document ? Product{} : product_implied_by_name(entry);
+  product.is_one_group = !entry.has_partitions;
+  if (!document) return product;
+  lay_words(*document, product);
+  lay(document->elections, product.evidence.elections);
+  lay(document->capacity, product.evidence.capacity);
+  lay(document->load, product.load);
+  lay(document->placement, product.placement);
+  lay(document->equal_zones, product.equal_zones);
+  lay(document->balances_every, product.balances_every);
+  lay(document->backup, product.backup);
+  lay(document->has_continuous_backups, product.has_continuous_backups);
+  lay(document->compresses, product.compresses);
+  lay(document->most_replicas, product.most_replicas);
+  lay(document->needs_odd_replicas, product.needs_odd_replicas);
+  lay(document->least_heartbeats, product.least_heartbeats);
+  lay(document->longest_election_timeout, product.longest_election_timeout);
+  lay(document->has_region_failover, product.has_region_failover);
+  if (*document->has_fixed_timers) product.fixed_timers = {entry.profile.heartbeat, entry.profile.election_timeout};
+  if (document->balances_every.given && entry.profile.rebalance == raft::Rebalance::none)
+    context.error(document->balances_every.place, "a leader balancer needs a way to move leaders: set raft.rebalance to transfer or step-down");
+  lay_sizes(document->sizes, product, context);
+  return product;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,54 @@
+// The section `product:` of a profile, as a file writes it.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/catalog/reader/catalogs.hpp"
+#include "scenarios/catalog/reader/cited.hpp"
+#include "scenarios/catalog/reader/product.hpp"
+
+namespace nines::scenarios {
+
+struct ProductWordsDocument {
+  Written<std::string> broker, partition, appends;
+};
+
+struct RecommendedSizeDocument {
+  Written<double> up_to;
+  Written<int> cores;
+  Written<std::int64_t> memory;
+};
+
+struct ProductDocument {
+  Written<std::string> name, scope, services_of, chart;
+  ProductWordsDocument words;
+  Cited<analysis::Grounds> elections, capacity;
+  Cited<LoadUnit> load;
+  Cited<PlacementRule> placement;
+  Cited<EqualZones> equal_zones;
+  Cited<BackupContent> backup;
+  Cited<std::string> zone_setting, zone_aware_since, sync_setting, three_zones_by;
+  Cited<Duration> balances_every, longest_election_timeout;
+  Cited<bool> has_continuous_backups, compresses, needs_odd_replicas, has_fixed_timers, has_region_failover;
+  Cited<int> most_replicas, least_heartbeats;
+  Cited<std::vector<RecommendedSizeDocument>> sizes;
+};
+
+template <>
+struct Table<ProductDocument> {
+  static const char* name() { return "product"; }
+  static Fields<ProductDocument> fields();
+};
+
+template <>
+struct Words<PlacementRule> {
+  using enum PlacementRule;
+  static constexpr std::pair<const char*, PlacementRule> words[] = {{"round-robin", round_robin}, {"across-zones", across_zones}, {"random", random}};
+};
+
+// The product of a profile whose other sections are in `entry` already. A profile without the section gets the rules that its name once implied.
+Product to_product(const std::optional<ProductDocument>& document, const ProfileEntry& entry, Context& context);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,437 @@
+#include "scenarios/catalog/reader/profile_document.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace nines::scenarios {
+
+template <>
+struct Words<raft::TimeoutLaw> {
+  using enum raft::TimeoutLaw;
+  static constexpr std::pair<const char*, raft::TimeoutLaw> words[] = {{"fixed", fixed}, {"uniform", uniform}, {"ticks", ticks}};
+};
+template <>
+struct Words<raft::Redraw> {
+  using enum raft::Redraw;
+  static constexpr std::pair<const char*, raft::Redraw> words[] = {{"each-reset", each_reset}, {"each-term", each_term}, {"each-end", each_end}};
+};
+template <>
+struct Words<raft::PreVote> {
+  using enum raft::PreVote;
+  static constexpr std::pair<const char*, raft::PreVote> words[] = {{"off", off}, {"log-only", log_only}, {"freshness", freshness}};
+};
+template <>
+struct Words<raft::VoteLease> {
+  using enum raft::VoteLease;
+  static constexpr std::pair<const char*, raft::VoteLease> words[] = {{"off", off}, {"ignore", ignore}};
+};
+template <>
+struct Words<raft::Trust> {
+  using enum raft::Trust;
+  static constexpr std::pair<const char*, raft::Trust> words[] = {{"election-timeout", election_timeout}, {"own-wait", own_wait}};
+};
+template <>
+struct Words<raft::Replication> {
+  using enum raft::Replication;
+  static constexpr std::pair<const char*, raft::Replication> words[] = {{"push", push}, {"pull", pull}};
+};
+template <>
+struct Words<raft::Rebalance> {
+  using enum raft::Rebalance;
+  static constexpr std::pair<const char*, raft::Rebalance> words[] = {{"none", none}, {"step-down", step_down}, {"transfer", transfer}};
+};
+template <>
+struct Words<raft::Membership> {
+  using enum raft::Membership;
+  static constexpr std::pair<const char*, raft::Membership> words[] = {{"fixed", fixed}, {"single", single}, {"joint", joint}};
+};
+template <>
+struct Words<raft::ConfigurationCounts> {
+  using enum raft::ConfigurationCounts;
+  static constexpr std::pair<const char*, raft::ConfigurationCounts> words[] = {{"appended", appended}, {"applied", applied}};
+};
+template <>
+struct Words<raft::Reads> {
+  using enum raft::Reads;
+  static constexpr std::pair<const char*, raft::Reads> words[] = {{"log", log}, {"heartbeat", heartbeat}, {"lease", lease}};
+};
+template <>
+struct Words<raft::AfterPause> {
+  using enum raft::AfterPause;
+  static constexpr std::pair<const char*, raft::AfterPause> words[] = {{"timers-first", timers_first}, {"messages-first", messages_first}};
+};
+template <>
+struct Words<raft::AfterRefusal> {
+  using enum raft::AfterRefusal;
+  static constexpr std::pair<const char*, raft::AfterRefusal> words[] = {{"keeps-waiting", keeps_waiting}, {"waits-anew", waits_anew}, {"hurries", hurries}};
+};
+template <>
+struct Words<raft::Gateway> {
+  using enum raft::Gateway;
+  static constexpr std::pair<const char*, raft::Gateway> words[] = {{"embedded", embedded}, {"standalone", standalone}};
+};
+
+namespace {
+
+using Timer = Time<1'000'000, 86'400'000'000'000>;  // 1 ms to a day. With shorter timers, simulating a year takes too long.
+using Span = Time<0, 86'400'000'000'000>;
+using Entries = Integer<0, 1'000'000'000>;
+
+template <template <class> class Wrap>
+constexpr auto raft_fields(const char* fallback) {
+  using D = RaftDocument;
+  return std::array{
+      field<Wrap<Timer>, &D::heartbeat>("heartbeat", fallback, "", "The interval at which a leader sends heartbeats."),
+      field<Wrap<Flag>, &D::heartbeat_only_when_idle>("heartbeatOnlyWhenIdle", fallback, "",
+                                                      "The leader sends no heartbeat while an append is in flight."),
+      field<Wrap<Flag>, &D::heartbeat_checks_log>("heartbeatChecksLog", fallback, "",
+                                                  "A heartbeat is an empty append: it names the entry before it, and a follower can reject it. If "
+                                                  "false, a heartbeat carries no log position."),
+      field<Wrap<Timer>, &D::election_timeout>("electionTimeout", fallback, "",
+                                               "The shortest time that a follower waits for its leader before it starts an election."),
+      field<Wrap<Timer>, &D::election_timeout_max>("electionTimeoutMax", fallback, "", "The longest election timeout, if it is random."),
+      field<Wrap<Enum<raft::TimeoutLaw>>, &D::timeout_law>(
+          "timeoutLaw", fallback, "", "How the election timeout is drawn: always the same, uniformly from its range, or in whole ticks."),
+      field<Wrap<Enum<raft::Redraw>>, &D::redraw>(
+          "redraw", fallback, "",
+          "When a new election timeout is drawn: after each contact with the leader, in each term, or at the end of the last one."),
+      field<Wrap<Span>, &D::tick>("tick", fallback, "", "The length of the ticks in which a member counts time; 0: time is continuous."),
+      field<Wrap<Flag>, &D::priority_election>("priorityElection", fallback, "",
+                                               "Members of low priority wait for another election timeout before they become candidates."),
+      field<Wrap<Enum<raft::PreVote>>, &D::pre_vote>("preVote", fallback, "",
+                                                     "Whether a member asks the others before it starts a new term. log-only: they agree if its log "
+                                                     "is up to date. freshness: they also refuse while they hear a leader."),
+      field<Wrap<Span>, &D::pre_vote_timeout>("preVoteTimeout", fallback, "", "How long a pre-vote may take; 0: until the next election timeout."),
+      field<Wrap<Flag>, &D::leader_grants_pre_votes>("leaderGrantsPreVotes", fallback, "",
+                                                     "A leader, too, agrees to the pre-vote of a member whose log is up to date."),
+      field<Wrap<Enum<raft::VoteLease>>, &D::vote_lease>("voteLease", fallback, "",
+                                                         "Whether a voter ignores requests for its vote while it hears a leader."),
+      field<Wrap<Enum<raft::Trust>>, &D::trust>(
+          "trust", fallback, "",
+          "How long a voter considers its leader alive after the last contact: for electionTimeout, or until its own, randomly longer timeout."),
+      field<Wrap<Flag>, &D::answers_stale_votes>("answersStaleVotes", fallback, "",
+                                                 "A member refuses the candidate of an older term. If false, it ignores the request."),
+      field<Wrap<Flag>, &D::answers_stale_leaders>(
+          "answersStaleLeaders", fallback, "",
+          "A member answers the leader of an older term with the current term. If false, it ignores the message."),
+      field<Wrap<Span>, &D::check_quorum_window>("checkQuorumWindow", fallback, "",
+                                                 "A leader steps down if it has not heard from a quorum for this long; 0: never."),
+      field<Wrap<Span>, &D::check_quorum_interval>("checkQuorumInterval", fallback, "", "How often the leader checks this; 0: at each heartbeat."),
+      field<Wrap<Span>, &D::vote_timeout_min>("voteTimeoutMin", fallback, "",
+                                              "The shortest time that a candidate waits for votes; 0: an election timeout."),
+      field<Wrap<Span>, &D::vote_timeout_max>("voteTimeoutMax", fallback, "", "The longest time that a candidate waits for votes."),
+      field<Wrap<Integer<0, 1000>>, &D::vote_attempts>(
+          "voteAttempts", fallback, "", "How often in a row a member may be a candidate before it becomes a follower again; 0: no limit."),
+      field<Wrap<Flag>, &D::candidate_yields>("candidateYields", fallback, "",
+                                              "A candidate that a majority refused becomes a follower at once. If false, it waits for its timeout."),
+      field<Wrap<Integer<1, 100'000>>, &D::append_window>("appendWindow", fallback, "",
+                                                          "The number of appends that may be in flight to each follower."),
+      field<Wrap<Bytes>, &D::append_batch>("appendBatch", fallback, "", "The largest size of one append."),
+      field<Wrap<Flag>, &D::probe_after_election>("probeAfterElection", fallback, "",
+                                                  "A new leader sends one append at a time until it knows the log of the follower."),
+      field<Wrap<Flag>, &D::match_may_fall>("matchMayFall", fallback, "",
+                                            "A follower may reject entries that it has acknowledged before, because it has lost its disk."),
+      field<Wrap<Flag>, &D::announce_commit>(
+          "announceCommit", fallback, "",
+          "The leader sends a new commit index at once. If false, it sends the index with the next append or heartbeat."),
+      field<Wrap<Enum<raft::Replication>>, &D::replication>("replication", fallback, "",
+                                                            "push: the leader sends entries. pull: followers fetch them."),
+      field<Wrap<Flag>, &D::transfer_on_stop>("transferOnStop", fallback, "",
+                                              "A leader that is stopped in an orderly way first transfers its leadership."),
+      field<Wrap<Span>, &D::transfer_timeout>("transferTimeout", fallback, "",
+                                              "When a transfer of leadership is abandoned; 0: after an election timeout."),
+      field<Wrap<Enum<raft::Rebalance>>, &D::rebalance>(
+          "rebalance", fallback, "",
+          "How leadership returns to the preferred leaders: not at all, by an election after the leader steps down, or by a transfer."),
+      field<Wrap<Enum<raft::Membership>>, &D::membership>(
+          "membership", fallback, "", "How a group changes its members: not at all, one at a time, or through a joint configuration."),
+      field<Wrap<Enum<raft::ConfigurationCounts>>, &D::configuration_counts>(
+          "configurationCounts", fallback, "", "Whether a new configuration takes effect when it is appended to the log or when it is applied."),
+      field<Wrap<Span>, &D::snapshot_period>("snapshotPeriod", fallback, "", "The interval between snapshots; 0: see snapshotEntries."),
+      field<Wrap<Entries>, &D::snapshot_entries>("snapshotEntries", fallback, "", "The number of entries between snapshots; 0: see snapshotPeriod."),
+      field<Wrap<Entries>, &D::snapshot_keep>("snapshotKeep", fallback, "", "The number of entries before a snapshot that stay in the log."),
+      field<Wrap<Entries>, &D::snapshot_prefer>(
+          "snapshotPrefer", fallback, "",
+          "A follower that is this many entries behind the snapshot receives the snapshot instead of the entries; 0: never."),
+      field<Wrap<Flag>, &D::snapshot_on_demand>("snapshotOnDemand", fallback, "",
+                                                "The leader takes a new snapshot for a follower. If false, it sends the last one on its disk."),
+      field<Wrap<Bytes>, &D::snapshot_chunk>("snapshotChunk", fallback, "",
+                                             "The size of the chunks in which a snapshot is sent, one at a time; 0: all at once."),
+      field<Wrap<Span>, &D::snapshot_timeout>("snapshotTimeout", fallback, "", "When a chunk without an answer is sent again; 0: never."),
+      field<Wrap<Enum<raft::Reads>>, &D::reads>(
+          "reads", fallback, "",
+          "How a leader makes sure that a read is up to date: by an entry in the log, by a round of heartbeats, or by a lease."),
+      field<Wrap<Span>, &D::lease>("lease", fallback, "",
+                                   "How long a leader may answer reads after a quorum has answered its heartbeat; 0: there is no lease."),
+      field<Wrap<Span>, &D::quiesce_after>("quiesceAfter", fallback, "", "A group without work for this long stops its heartbeats; 0: never."),
+      field<Wrap<Flag>, &D::hung_disk_stops_heartbeats>(
+          "hungDiskStopsHeartbeats", fallback, "",
+          "Heartbeats come from the thread that waits for the disk. A leader with a hung disk is therefore replaced."),
+      field<Wrap<Span>, &D::leader_gone_after>("leaderGoneAfter", fallback, "",
+                                               "How long after the crash of a leader the others learn of it by gossip and start an election; 0: "
+                                               "there is no gossip. In groups that stop their heartbeats, only inactive members react."),
+      field<Wrap<Flag>, &D::follower_flush_before_ack>("followerFlushBeforeAck", fallback, "",
+                                                       "A follower writes entries to disk before it acknowledges them."),
+      field<Wrap<Flag>, &D::leader_flush_before_commit>(
+          "leaderFlushBeforeCommit", fallback, "",
+          "The leader writes entries to disk after the quorum has acknowledged them and before it commits them."),
+      field<Wrap<Span>, &D::flush_delay>("flushDelay", fallback, "",
+                                         "Entries are acknowledged at once and written to disk this much later. A crash loses them."),
+      field<Wrap<Enum<raft::AfterPause>>, &D::after_pause>("afterPause", fallback, "",
+                                                           "What a process does first after a pause: run its expired timers, or read its messages."),
+      field<Wrap<Enum<raft::Gateway>>, &D::gateway>("gateway", fallback, "",
+                                                    "embedded: every broker accepts requests. standalone: separate gateways do."),
+      field<Wrap<AnyTime>, &D::client_timeout>("clientTimeout", fallback, "",
+                                               "How long a client waits for the answer to a request that was lost with its leader."),
+      field<Wrap<AnyTime>, &D::services_start>("servicesStart", fallback, "",
+                                               "The time from the first commit of a new leader until it answers requests."),
+      field<Wrap<Span>, &D::link_heartbeat>("linkHeartbeat", fallback, "",
+                                            "Entries have a connection of their own, and each connection carries a heartbeat at this interval; 0: "
+                                            "there is one connection without its own heartbeat."),
+      // A profile may leave out the following keys.
+      field<Wrap<Span>, &D::detector_interval>("detectorInterval", "", "",
+                                               "How often a node's failure detector is polled. The election timeout begins at the first poll that "
+                                               "finds the leader silent; 0: at the last contact."),
+      field<Wrap<Span>, &D::detector_silence>("detectorSilence", "", "", "How long a node must be silent before the failure detector suspects it."),
+      field<Wrap<Span>, &D::short_wait_min>("shortWaitMin", "", "", "The shortest wait of a member that hurries to start an election."),
+      field<Wrap<Span>, &D::short_wait_max>("shortWaitMax", "", "", "The longest wait of a member that hurries."),
+      field<Wrap<Flag>, &D::hurries_after_close>(
+          "hurriesAfterClose", "", "",
+          "Followers hurry when the leader's process dies and its connections close. A node or zone that fails closes no connection."),
+      field<Wrap<Flag>, &D::hurries_after_start>("hurriesAfterStart", "", "", "A member hurries after its own start."),
+      field<Wrap<Enum<raft::AfterRefusal>>, &D::after_refusal>(
+          "afterRefusal", "", "",
+          "What a member does when it refuses a vote: nothing, restart its election timeout, or hurry if its own log is better."),
+      field<Wrap<Flag>, &D::stale_leader_resets_timer>("staleLeaderResetsTimer", "", "",
+                                                       "A message from the leader of an older term restarts the election timeout too."),
+      field<Wrap<Timer>, &D::reconnect_after>("reconnectAfter", "", "",
+                                              "A connection that has been silent for this long is replaced; 15s if the profile does not say. After a "
+                                              "shorter cut, messages wait for TCP's next retransmission."),
+  };
+}
+
+// The place that an error refers to: that of the value if the file gives it, otherwise `place`.
+struct Blame {
+  const Place& place;
+  template <class T>
+  const Place& operator()(const Cited<T>& cited) const {
+    return cited.given ? cited.place : place;
+  }
+  template <class T, class... More>
+  const Place& operator()(const Cited<T>& cited, const More&... more) const {
+    return cited.given ? cited.place : (*this)(more...);
+  }
+};
+
+// Reports timeouts that contradict each other.
+void check_waits(const RaftDocument& document, const raft::Profile& profile, const Blame& at, Context& context) {
+  if (profile.heartbeat >= profile.election_timeout)
+    context.error(at(document.heartbeat), "the heartbeat must be shorter than the election timeout, or no leader lives");
+  if (profile.timeout_law != raft::TimeoutLaw::fixed && profile.election_timeout_max < profile.election_timeout)
+    context.error(at(document.election_timeout_max), "electionTimeoutMax is below electionTimeout");
+  if (profile.timeout_law == raft::TimeoutLaw::ticks) {
+    if (profile.tick <= Duration{0})
+      context.error(at(document.tick), "the law 'ticks' needs a tick");
+    else if (profile.election_timeout % profile.tick != Duration{0})
+      context.error(at(document.election_timeout), "the law 'ticks' needs an election timeout of whole ticks");
+  }
+  if (profile.timeout_law == raft::TimeoutLaw::fixed && !profile.priority_election && (document.timeout_law.given || document.priority_election.given))
+    context.warning(at(document.priority_election, document.timeout_law),
+                    "a fixed wait without priorities: all time out at once; Zeebe without them waits for a random time, 'timeoutLaw: uniform'");
+  if (profile.vote_timeout_max < profile.vote_timeout_min) context.error(at(document.vote_timeout_max), "voteTimeoutMax is below voteTimeoutMin");
+  if (profile.append_batch_bytes < 1) context.error(at(document.append_batch), "an append carries at least one byte");
+}
+
+// Reports rules of models/raft/detection.cpp that lack a value or contradict others.
+void check_detection(const RaftDocument& document, const raft::Profile& profile, const Blame& at, Context& context) {
+  const raft::ShortWait& wait = profile.short_wait;
+  if (wait.max < wait.min) context.error(at(document.short_wait_max, document.short_wait_min), "shortWaitMax is below shortWaitMin");
+  const bool hurries = wait.after_close || wait.after_start || profile.after_refusal == raft::AfterRefusal::hurries;
+  if (hurries && wait.max == wait.min)
+    context.error(
+        at(document.short_wait_max, document.hurries_after_close, document.hurries_after_start, document.after_refusal),
+        "members that hurry need a random wait, or they split the vote: give shortWaitMin and a larger shortWaitMax, such as 100ms and 600ms");
+  const bool has_plain_timer = profile.tick == Duration{0} && profile.replication == raft::Replication::push && profile.quiesce_after == Duration{0};
+  if (profile.detector.interval > Duration{0} && !has_plain_timer)
+    context.error(at(document.detector_interval, document.tick, document.replication, document.quiesce_after),
+                  "detectorInterval needs 'tick: 0', 'replication: push' and 'quiesceAfter: 0'");
+  const bool is_random = profile.timeout_law == raft::TimeoutLaw::uniform && profile.election_timeout_max > profile.election_timeout;
+  if (profile.after_refusal == raft::AfterRefusal::waits_anew && !is_random)
+    context.error(at(document.after_refusal, document.timeout_law, document.election_timeout_max),
+                  "'afterRefusal: waits-anew' needs 'timeoutLaw: uniform' with a range, or a member with an old log can block every election");
+}
+
+// How long a voter certainly follows its leader after the last contact. A voter that counts ticks may count one tick too many. Synchronised clocks
+// differ in speed by at most a thousandth, because Linux adjusts each by up to 500 ppm (adjtimex(2)).
+Duration longest_lease(const raft::Profile& profile) {
+  return profile.tick > Duration{0} ? profile.election_timeout - profile.tick : profile.election_timeout - profile.election_timeout / 1000;
+}
+
+// Reports rules that contradict each other.
+void check_rules(const RaftDocument& document, const raft::Profile& profile, const Blame& at, Context& context) {
+  // This is an error only if the file gives `rebalance`: in Zeebe, leaders do not step down either when priorities are off (RaftPartition.java,
+  // shouldStepDown).
+  if (profile.rebalance == raft::Rebalance::step_down && document.rebalance.given && !profile.priority_election)
+    context.error(document.rebalance.place, "'rebalance: step-down' needs priorityElection, or the next leader is anybody");
+  if (profile.replication == raft::Replication::pull) {
+    if (profile.reads != raft::Reads::log)
+      context.error(at(document.reads, document.replication),
+                    "a follower that fetches confirms no heartbeat: 'replication: pull' needs 'reads: log'");
+    if (profile.quiesce_after > Duration{0})
+      context.error(at(document.quiesce_after, document.replication),
+                    "a follower that fetches is never silent: 'replication: pull' needs 'quiesceAfter: 0'");
+  }
+  const raft::Snapshots& snapshots = profile.snapshots;
+  const bool taken = snapshots.period > Duration{0} || snapshots.entries > 0;
+  if (snapshots.period > Duration{0} && snapshots.entries > 0)
+    context.error(at(document.snapshot_entries, document.snapshot_period),
+                  "snapshots are taken by time or by entries: one of snapshotPeriod and snapshotEntries is 0");
+  if (snapshots.period > Duration{0} && snapshots.period < std::chrono::seconds{1})
+    context.error(at(document.snapshot_period), "a snapshot is taken once a second at most; 0 for none by time");
+  if (!taken && snapshots.prefer > 0)
+    context.error(at(document.snapshot_prefer, document.snapshot_period, document.snapshot_entries),
+                  "snapshotPrefer needs snapshots: give snapshotPeriod or snapshotEntries, or set it to 0");
+  if (profile.reads == raft::Reads::lease) {
+    if (profile.lease <= Duration{0})
+      context.error(at(document.lease, document.reads), "'reads: lease' needs a lease, such as " + number_text(seconds(longest_lease(profile)) / 2) + 's');
+    else if (profile.lease > longest_lease(profile))
+      context.error(at(document.lease, document.election_timeout, document.tick, document.reads),
+                    "a lease ends before any voter may forget the leader: after " + number_text(seconds(longest_lease(profile))) +
+                        "s here, the election timeout less " + (profile.tick > Duration{0} ? "a tick" : "what clocks drift"));
+    if (profile.vote_lease != raft::VoteLease::ignore)
+      context.error(at(document.reads, document.vote_lease, document.lease), "'reads: lease' needs 'voteLease: ignore', or voters do not keep to it");
+  } else if (profile.lease > Duration{0}) {
+    context.error(at(document.lease, document.reads), "a lease needs 'reads: lease'; nothing else reads it");
+  }
+  if (profile.quiesce_after > Duration{0} && profile.leader_gone_after <= Duration{0})
+    context.error(at(document.quiesce_after, document.leader_gone_after),
+                  "a silent group does not miss its leader: quiesceAfter needs leaderGoneAfter");
+}
+
+}  // namespace
+
+Fields<RaftDocument> Table<RaftDocument>::fields() {
+  static constexpr auto all = raft_fields<Bare>("");
+  return all;
+}
+
+namespace {
+Fields<RaftDocument> sourced_fields() {
+  static constexpr auto all = raft_fields<Sourced>(nullptr);
+  return all;
+}
+}  // namespace
+
+bool SourcedRaft::read(const Node& node, RaftDocument& out, Context& context) { return read_fields(node, sourced_fields(), out, context); }
+
+std::string SourcedRaft::schema(Definitions& definitions) { return schema_of(sourced_fields(), definitions); }
+
+std::vector<std::pair<std::string, Duration>> derived_waits(const raft::Profile& profile) {
+  return {{"electionTimeoutMax", profile.election_timeout_max},   {"tick", profile.tick},
+          {"preVoteTimeout", profile.pre_vote_timeout},           {"checkQuorumWindow", profile.check_quorum.window},
+          {"checkQuorumInterval", profile.check_quorum.interval}, {"voteTimeoutMin", profile.vote_timeout_min},
+          {"voteTimeoutMax", profile.vote_timeout_max},           {"lease", profile.lease}};
+}
+
+void warn_of_rules_without_effect(const RaftDocument& document, Context& context) {
+  const auto look = [&](const auto& cited, const char* key) {
+    if (cited.given) context.warning(cited.place, std::string("'") + key + "' has no effect yet");
+  };
+  look(document.reads, "reads");
+  look(document.lease, "lease");
+  look(document.gateway, "gateway");
+}
+
+bool apply(const RaftDocument& document, raft::Profile& profile, const Place& place, Context& context) {
+  const std::size_t before = context.error_count();
+  const raft::Profile old = profile;
+  lay(document.heartbeat, profile.heartbeat);
+  lay(document.heartbeat_only_when_idle, profile.heartbeat_only_when_idle);
+  lay(document.heartbeat_checks_log, profile.heartbeat_checks_log);
+  lay(document.election_timeout, profile.election_timeout);
+  lay(document.election_timeout_max, profile.election_timeout_max);
+  lay(document.timeout_law, profile.timeout_law);
+  lay(document.redraw, profile.redraw);
+  lay(document.tick, profile.tick);
+  lay(document.priority_election, profile.priority_election);
+  lay(document.pre_vote, profile.pre_vote);
+  lay(document.pre_vote_timeout, profile.pre_vote_timeout);
+  lay(document.leader_grants_pre_votes, profile.leader_grants_pre_votes);
+  lay(document.vote_lease, profile.vote_lease);
+  lay(document.trust, profile.trust);
+  lay(document.answers_stale_votes, profile.answers_stale_votes);
+  lay(document.answers_stale_leaders, profile.answers_stale_leaders);
+  lay(document.check_quorum_window, profile.check_quorum.window);
+  lay(document.check_quorum_interval, profile.check_quorum.interval);
+  lay(document.vote_timeout_min, profile.vote_timeout_min);
+  lay(document.vote_timeout_max, profile.vote_timeout_max);
+  lay(document.vote_attempts, profile.vote_attempts);
+  lay(document.candidate_yields, profile.candidate_yields);
+  lay(document.append_window, profile.append_window);
+  lay(document.append_batch, profile.append_batch_bytes);
+  lay(document.probe_after_election, profile.probe_after_election);
+  lay(document.match_may_fall, profile.match_may_fall);
+  lay(document.announce_commit, profile.announce_commit);
+  lay(document.replication, profile.replication);
+  lay(document.transfer_on_stop, profile.transfer_on_stop);
+  lay(document.transfer_timeout, profile.transfer_timeout);
+  lay(document.rebalance, profile.rebalance);
+  lay(document.membership, profile.membership);
+  lay(document.configuration_counts, profile.configuration_counts);
+  lay(document.snapshot_period, profile.snapshots.period);
+  lay(document.snapshot_entries, profile.snapshots.entries);
+  lay(document.snapshot_keep, profile.snapshots.keep);
+  lay(document.snapshot_prefer, profile.snapshots.prefer);
+  lay(document.snapshot_on_demand, profile.snapshots.on_demand);
+  lay(document.snapshot_chunk, profile.snapshots.chunk_bytes);
+  lay(document.snapshot_timeout, profile.snapshots.timeout);
+  lay(document.reads, profile.reads);
+  lay(document.lease, profile.lease);
+  lay(document.quiesce_after, profile.quiesce_after);
+  lay(document.hung_disk_stops_heartbeats, profile.hung_disk_stops_heartbeats);
+  lay(document.leader_gone_after, profile.leader_gone_after);
+  lay(document.follower_flush_before_ack, profile.flush.follower_before_ack);
+  lay(document.leader_flush_before_commit, profile.flush.leader_before_commit);
+  lay(document.flush_delay, profile.flush.delay);
+  lay(document.after_pause, profile.after_pause);
+  lay(document.gateway, profile.gateway);
+  lay(document.client_timeout, profile.client_timeout);
+  lay(document.services_start, profile.services_start);
+  lay(document.link_heartbeat, profile.link_heartbeat);
+  lay(document.detector_interval, profile.detector.interval);
+  lay(document.detector_silence, profile.detector.silence);
+  lay(document.short_wait_min, profile.short_wait.min);
+  lay(document.short_wait_max, profile.short_wait.max);
+  lay(document.hurries_after_close, profile.short_wait.after_close);
+  lay(document.hurries_after_start, profile.short_wait.after_start);
+  lay(document.after_refusal, profile.after_refusal);
+  lay(document.stale_leader_resets_timer, profile.stale_leader_resets_timer);
+  lay(document.reconnect_after, profile.reconnect_after);
+
+  const Blame at{place};
+  if (document.heartbeat.given && !document.tick.given && profile.tick == old.heartbeat)
+    profile.tick = profile.heartbeat;  // etcd's tick is as long as its heartbeat interval.
+  if (document.election_timeout.given) {
+    const double ratio = seconds(profile.election_timeout) / seconds(old.election_timeout);
+    const auto follow = [&](const Cited<Duration>& cited, Duration& wait) {
+      if (!cited.given) wait = from_seconds(seconds(wait) * ratio);
+    };
+    follow(document.election_timeout_max, profile.election_timeout_max);
+    follow(document.pre_vote_timeout, profile.pre_vote_timeout);
+    follow(document.check_quorum_window, profile.check_quorum.window);
+    follow(document.check_quorum_interval, profile.check_quorum.interval);
+    follow(document.vote_timeout_min, profile.vote_timeout_min);
+    follow(document.vote_timeout_max, profile.vote_timeout_max);
+    follow(document.lease, profile.lease);
+    if (!document.lease.given) profile.lease = std::min(profile.lease, longest_lease(profile));
+  }
+  if (profile.timeout_law == raft::TimeoutLaw::ticks && !document.election_timeout_max.given)
+    profile.election_timeout_max = profile.election_timeout * 2 - profile.tick;
+
+  check_waits(document, profile, at, context);
+  check_rules(document, profile, at, context);
+  check_detection(document, profile, at, context);
+  return context.error_count() == before;
+}
+
+}  // namespace nines::scenarios

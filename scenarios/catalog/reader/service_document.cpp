@@ -1,0 +1,85 @@
+#include "scenarios/catalog/reader/service_document.hpp"
+
+#include <array>
+
+namespace nines::scenarios {
+
+template <>
+struct Words<workload::Service::Variability> {
+  using enum workload::Service::Variability;
+  static constexpr std::pair<const char*, workload::Service::Variability> words[] = {{"fixed", fixed}, {"exponential", exponential}};
+};
+
+namespace {
+
+using Cost = Time<0, 60'000'000'000>;
+
+template <template <class> class Wrap>
+constexpr auto service_fields(const char* fallback) {
+  using D = ServiceDocument;
+  return std::array{
+      field<Wrap<Cost>, &D::processing>("processing", fallback, "",
+                                        "The CPU time of one entry in the processing thread of its partition, on a core of speed 1."),
+      field<Wrap<Cost>, &D::leader>("leader", fallback, "", "The CPU time of the leader outside the processing thread."),
+      field<Wrap<Cost>, &D::leader_batch>("leaderBatch", fallback, "", "The CPU time of the leader for each batch that it writes, whatever its size."),
+      field<Wrap<Cost>, &D::follower>("follower", fallback, "", "The CPU time of each follower."),
+      field<Wrap<Cost>, &D::follower_batch>("followerBatch", fallback, "", "The CPU time of each follower for each batch that it receives."),
+      field<Wrap<Cost>, &D::gateway>("gateway", fallback, "", "The CPU time of the broker or gateway that accepts the request."),
+      field<Wrap<Cost>, &D::exporter>("exporter", fallback, "", "The CPU time of the leader for exporting. It does not count if nothing is exported."),
+      field<Wrap<Real<0, 1'000'000>>, &D::exported>(
+          "exported", fallback, "",
+          "The records of an entry that wait for the exporter; 0: nothing is exported. With processInstances, the default follows from the load."),
+      field<Wrap<Cost>, &D::storage>("storage", "", "",
+                                     "The CPU time of Elasticsearch or OpenSearch for one exported record and one replica of it; 0: no limit."),
+      field<Wrap<Cost>, &D::optimize>("optimize", "", "", "The CPU time that Optimize adds in the secondary storage for one exported record."),
+      field<Wrap<Real<0, 100'000>>, &D::idle_cores>("idleCores", fallback, "", "The number of cores of speed 1 that a broker uses without load."),
+      field<Wrap<Real<10, 1000>>, &D::cpu_share>("cpuShare", fallback, "", "The share of the CPU that a plan may use."),
+      field<Wrap<Real<10, 1000>>, &D::least_carried>("leastCarried", "", "",
+                                                     "The lowest throughput of measured clusters, as a share of what these costs predict."),
+      field<Wrap<Real<1000, 10'000>>, &D::most_carried>("mostCarried", "", "",
+                                                        "The highest throughput of measured clusters, as a share of what these costs predict."),
+      field<Wrap<Enum<workload::Service::Variability>>, &D::variability>("variability", fallback, "",
+                                                                         "Whether the processing time is constant or exponential."),
+  };
+}
+
+Fields<ServiceDocument> sourced_service_fields() {
+  static constexpr auto all = service_fields<Sourced>(nullptr);
+  return all;
+}
+
+}  // namespace
+
+Fields<ServiceDocument> Table<ServiceDocument>::fields() {
+  static constexpr auto all = service_fields<Bare>("");
+  return all;
+}
+
+bool SourcedService::read(const Node& node, ServiceDocument& out, Context& context) {
+  return read_fields(node, sourced_service_fields(), out, context);
+}
+
+std::string SourcedService::schema(Definitions& definitions) { return schema_of(sourced_service_fields(), definitions); }
+
+void apply(const ServiceDocument& document, AppendCosts& costs) {
+  const auto lay_seconds = [](const Cited<Duration>& cited, double& target) {
+    if (cited.given) target = seconds(*cited);
+  };
+  lay_seconds(document.processing, costs.service.processing_s);
+  lay_seconds(document.leader, costs.service.leader_s);
+  lay_seconds(document.leader_batch, costs.service.leader_batch_s);
+  lay_seconds(document.follower, costs.service.follower_s);
+  lay_seconds(document.follower_batch, costs.service.follower_batch_s);
+  lay_seconds(document.gateway, costs.service.gateway_s);
+  lay_seconds(document.exporter, costs.service.exporter_s);
+  lay_seconds(document.storage, costs.storage_s);
+  lay_seconds(document.optimize, costs.optimize_s);
+  lay(document.exported, costs.service.exported);
+  lay(document.idle_cores, costs.service.idle_cores);
+  lay(document.cpu_share, costs.cpu_share);
+  lay(document.least_carried, costs.least_carried);
+  lay(document.most_carried, costs.most_carried);
+  lay(document.variability, costs.service.variability);
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,69 @@
+#include "scenarios/catalog/reader/detail/start_document.hpp"
+
+#include <array>
+
+namespace nines::scenarios {
+namespace {
+
+using StartTime = Time<0, 86'400'000'000'000>;
+using ReplayTime = Time<0, 60'000'000'000>;
+
+template <template <class> class Wrap>
+constexpr auto start_fields() {
+  using D = StartDocument;
+  return std::array{
+      optional_field<Wrap<StartTime>, &D::probe>(
+          "probe",
+          "How long a startup or liveness probe lets a broker start before it kills the broker. A longer start causes an alarm. Default, and with 0: "
+          "no probe, as in Camunda's Helm chart."),
+      optional_field<Wrap<Flag>, &D::is_added>(
+          "addToFaults",
+          "Whether the start is added to each stop. Set it to false if your durations already end when the broker has caught up. Default: true if "
+          "the cluster has a load or a given state, and the profile or the scenario says what a start costs."),
+      optional_field<Wrap<StartTime>, &D::process>("process",
+                                                   "Until the process runs. It is part of each fault's duration, so only the probe counts it."),
+      optional_field<Wrap<Bandwidth>, &D::open>("open", "How fast a broker opens the states of its replicas, one after the other."),
+      optional_field<Wrap<ReplayTime>, &D::replay>("replay", "The time to replay one entry of the log since the last snapshot."),
+      optional_field<Wrap<Bandwidth>, &D::transfer>(
+          "transfer", "How fast one snapshot is sent between neighbours. Distance, disks and the network can lower the rate."),
+      optional_field<Wrap<Bytes>, &D::window>("transferWindow", "The sender of a snapshot waits for one round trip after so many bytes."),
+      optional_field<Wrap<Bandwidth>, &D::restore>("restore", "How fast a follower loads a received snapshot before it accepts entries again."),
+      optional_field<Wrap<Flag>, &D::keeps_log>("keepsLog", "A leader deletes no log while it sends a snapshot, so a follower always catches up."),
+      optional_field<Wrap<StartTime>, &D::least_interval>("minSnapshotInterval", "The least time between snapshots that are taken by entries."),
+  };
+}
+
+Fields<StartDocument> sourced_start_fields() {
+  static constexpr auto all = start_fields<Sourced>();
+  return all;
+}
+
+}  // namespace
+
+Fields<StartDocument> Table<StartDocument>::fields() {
+  static constexpr auto all = start_fields<Bare>();
+  return all;
+}
+
+bool SourcedStart::read(const Node& node, StartDocument& out, Context& context) {
+  if (!read_fields(node, sourced_start_fields(), out, context)) return false;
+  return !out.probe.given ||
+         context.error(out.probe.place, "a probe belongs to a deployment, not to a product; set cluster.start.probe in the scenario");
+}
+
+std::string SourcedStart::schema(Definitions& definitions) { return schema_of(sourced_start_fields(), definitions); }
+
+void apply(const StartDocument& document, failure::StartCosts& costs) {
+  costs.is_added = costs.is_added || document.open.given || document.replay.given || document.transfer.given || document.restore.given;
+  lay(document.is_added, costs.is_added);
+  lay(document.process, costs.process);
+  lay(document.open, costs.open_bytes_per_s);
+  lay(document.replay, costs.replay);
+  lay(document.transfer, costs.transfer_bytes_per_s);
+  lay(document.window, costs.window_bytes);
+  lay(document.restore, costs.restore_bytes_per_s);
+  lay(document.keeps_log, costs.keeps_log);
+  lay(document.least_interval, costs.least_interval);
+}
+
+}  // namespace nines::scenarios

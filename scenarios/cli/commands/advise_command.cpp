@@ -1,0 +1,193 @@
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "analysis/export/pending_file.hpp"
+#include "scenarios/advise/advice.hpp"
+#include "scenarios/advise/advice_answer.hpp"
+#include "scenarios/advise/advise.hpp"
+#include "scenarios/advise/helm_values.hpp"
+#include "scenarios/cli/commands/advise_inputs.hpp"
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/editable_file.hpp"
+#include "scenarios/cli/file_guard.hpp"
+#include "scenarios/cli/load.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/options/option_table.hpp"
+#include "scenarios/cli/output.hpp"
+#include "scenarios/cli/commands/report_page.hpp"
+#include "scenarios/cli/commands/sweep_files.hpp"
+#include "scenarios/cli/view.hpp"
+#include "scenarios/cli/options/words.hpp"
+#include "scenarios/schema/basis.hpp"
+#include "scenarios/sweep/result.hpp"
+#include "scenarios/text/render.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// The file for the recommended scenario if the user names none: advice.yaml, or a name that is still free.
+std::string free_name(const Arguments& arguments) {
+  std::error_code ignored;
+  std::string name = "advice.yaml";
+  for (int next = 2; std::filesystem::exists(name, ignored) || is_same_file(name, arguments.space) || is_same_file(name, arguments.helm); ++next)
+    name = "advice-" + std::to_string(next) + ".yaml";
+  return name;
+}
+
+std::string advice_text(const analysis::Book& book, Format format) {
+  switch (format) {
+    case Format::json: return json(book);
+    case Format::markdown: return markdown(book);
+    default: return text(book);
+  }
+}
+
+// Writes the files of -o.
+Result<void> write_advice_files(const AdviceInputs& inputs, const Relocation& relocated, Adviser& adviser, const Advice& advice, const analysis::Book& book) {
+  const Arguments& arguments = inputs.arguments;
+  analysis::Provenance from;
+  from.version = program_version();
+  from.build = program_sources();
+  from.scenario = "advice";
+  from.question = "Which cluster meets the requirements?";
+  from.command = arguments.canonical();
+  from.scenario_text = adviser.text();
+  from.stop_reason = "all designs were priced";
+  std::optional<SweepResult> result;  // Collecting the designs takes seconds, so it is done once, and only if a file needs them.
+  const auto designs = [&]() -> const SweepResult& {
+    if (result) return *result;
+    from.attachments = attachments_of(inputs, relocated, advice);
+    result.emplace(adviser.space(), EachRow([&](const std::function<void(Row &&)>& to) { adviser.each_row(to); }));
+    from.fingerprint = result->fingerprint();
+    return *result;
+  };
+  return AnswerWriter(arguments).write([&](Format format) { return advice_text(book, format); },
+                                       [&](const AnswerFile& file) { return designs().write(file.path, result_kind_of(file), from, adviser.text()); },
+                                       [&] { return page_of_sweep(arguments, designs().stream(from, adviser.text())); });
+}
+
+// Options that cannot be used together. Returns a sentence, or nothing.
+std::string contradiction_in(const Arguments& typed) {
+  if (!typed.from.empty()) {
+    if (!typed.operands.empty()) return "--from continues an earlier search: leave out " + shown(typed.operands.front());
+    for (const std::string& name : typed.typed) {
+      const Option* option = option_named(name, bit(Command::advise));
+      if (option != nullptr && (option->traits & Option::shapes_designs) != 0)
+        return "--" + name + " changes the designs themselves: search again, without --from";
+    }
+    std::error_code ignored;
+    if (!std::filesystem::exists(typed.from, ignored)) return "there is no file " + shown(typed.from);
+  }
+  return {};
+}
+
+// The typed requirements together with those of the scenario to improve.
+tl::expected<Needs, Exit> needs_of(const AdviceInputs& inputs, const Relocation& relocated) {
+  Needs needs = inputs.arguments.needs;
+  if (inputs.start) {
+    if (const auto started = start_from(*inputs.start, needs); !started) {
+      log_plain(render(started.error(), with_files_of(inputs.start->inputs().basis.get(), {inputs.start->inputs().scenario})));
+      return tl::unexpected(Exit::scenario_invalid);
+    }
+    needs.start->paths = relocated.settings;
+    return needs;
+  }
+  const bool names_place = !needs.region.empty() || needs.has_own_sites() || !needs.premises.machines.empty();
+  if (names_place && needs.cluster.empty()) return needs;
+  log_error(needs.cluster.empty() ? "--region is missing. For example: nines advise --region eu-central-1 --load 200/s --uptime 99.95%"
+                                  : "--cluster needs a scenario. For example: nines advise mine.yaml --cluster orders");
+  return tl::unexpected(Exit::usage);
+}
+
+// Writes a scenario, and the copies that it needs of its trace and catalogues. Errors are logged.
+bool write_with_trace(const std::string& file, const std::string& text, const Relocation& relocated) {
+  auto written = relocated.copy ? analysis::write_file(relocated.copy->name, relocated.copy->text) : Result<void>();
+  for (const SourceFile& copy : relocated.catalog_copies)
+    if (written) written = analysis::write_file(copy.name, copy.text);
+  if (written) written = write_editable(file, text);
+  if (!written) log_errors(written.error());
+  return written.has_value();
+}
+
+// Writes the answer, the recommended scenario and all designs.
+Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& scenario_file, const Relocation& relocated) {
+  const Arguments& arguments = inputs.arguments;
+  const Advice advice = adviser.advise();
+  analysis::Book book = book_of(advice);
+  if (advice.choice) {
+    if (!write_with_trace(scenario_file, advice.scenario, relocated)) return Exit::input_or_output;
+    book.answer.next.push_back(fmt::format("Written to {}{}. Next: {}", scenario_file, relocated.copy ? " and " + relocated.copy->name : "",
+                                           command_line("explain", scenario_file)));
+  }
+  const bool writes_values = advice.choice && !arguments.helm.empty();
+  const auto values = writes_values ? helm_values(advice, embedded_catalogs()) : Result<std::string>();
+  if (writes_values && values) {
+    if (!write_with_trace(arguments.helm, *values, {})) return Exit::input_or_output;
+    book.answer.next.push_back("Helm values written to " + arguments.helm + ". Their first lines say what you must fill in.");
+  }
+  const Format format = arguments.format.value_or(Format::table);
+  if (const Exit printed = format == Format::table ? print(book, arguments) : print(advice_text(book, format)); printed != Exit::fine) return printed;
+  if (!arguments.space.empty()) {
+    const Relocation for_space = relocation(inputs, arguments.space);
+    if (!write_with_trace(arguments.space, adviser.text_with(for_space.settings), for_space)) return Exit::input_or_output;
+  }
+  if (const auto written = write_advice_files(inputs, relocated, adviser, advice, book); !written) {
+    log_errors(written.error());
+    return Exit::input_or_output;
+  }
+  const auto is_broken = [](const analysis::Alarm& alarm) { return alarm.kind == analysis::Alarm::Kind::broken; };
+  if (std::any_of(advice.report.raised.begin(), advice.report.raised.end(), is_broken)) return Exit::internal_error;
+  if (!values) {
+    log_errors(values.error());
+    return Exit::usage;
+  }
+  return advice.fits ? Exit::fine : Exit::expectation_failed;
+}
+
+}  // namespace
+
+Exit advise(const Arguments& typed) {
+  if (const std::string wrong = contradiction_in(typed); !wrong.empty()) {
+    log_error(wrong);
+    return Exit::usage;
+  }
+  auto inputs = advice_inputs(typed);
+  if (!inputs) return inputs.error();
+  const Arguments& arguments = inputs->arguments;
+  const std::string scenario_file = arguments.write.empty() ? free_name(arguments) : arguments.write;
+  const Relocation relocated = relocation(*inputs, scenario_file);
+  const auto needs = needs_of(*inputs, relocated);
+  if (!needs) return needs.error();
+  if (const auto checked = arguments.helm.empty() ? Result<void>() : check_helm_needs(*needs, embedded_catalogs()); !checked) {
+    log_errors(checked.error());
+    return Exit::usage;
+  }
+  if (const auto probed = AnswerWriter::probe(arguments); !probed) {
+    log_errors(probed.error());
+    return Exit::input_or_output;
+  }
+  for (const std::string& file : {arguments.space, arguments.helm, scenario_file}) {
+    if (file.empty()) continue;
+    if (const auto probed = analysis::PendingFile::probe(file); !probed) {
+      log_errors(probed.error());
+      return Exit::input_or_output;
+    }
+  }
+  inputs->options.jobs = arguments.threads();
+  const SharedCatalogs catalogs = catalogs_with(embedded_catalogs(), relocated.catalogs);
+  auto adviser = Adviser::of(*needs, *catalogs, inputs->options);
+  if (!adviser) {
+    log_errors(adviser.error());
+    return Exit::usage;
+  }
+  return conclude(*inputs, **adviser, scenario_file, relocated);
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,136 @@
+#include "scenarios/cli/commands/base_side.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <memory>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "scenarios/cli/commands/git_revision.hpp"
+#include "scenarios/import/from.hpp"
+#include "scenarios/schema/documents/from_document.hpp"
+#include "scenarios/text/files.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+enum class IfMissing : std::uint8_t { refuse, take_todays };
+
+// Reads the files of the first side, and remembers what the answer must say about them.
+class EarlierFiles {
+ public:
+  EarlierFiles(GitRevision git, std::string revision) : git_(std::move(git)), revision_(std::move(revision)) {}
+
+  // The file under its name at the revision, or nothing if it is new. Git never has an ignored file, so that one must not pass as new.
+  Result<std::optional<SourceFile>> find(const std::string& path) {
+    std::string name = path;
+    auto text = git_.read(name, most_import_bytes);
+    if (text && !*text) {
+      if (git_.is_ignored(path)) return fail(Place{}, lacks(path));
+      const auto earlier = git_.earlier_path(path);
+      if (!earlier) return std::nullopt;
+      note(fmt::format("{} was called {} in {}.", path, *earlier, revision_));
+      text = git_.read(name = *earlier, most_import_bytes);
+    }
+    if (!text) return fail(std::move(text.error()));
+    return *text ? std::optional(SourceFile{name, std::move(**text)}) : std::nullopt;
+  }
+
+  Result<std::string> read(const std::string& path, std::size_t limit, IfMissing if_missing) {
+    if (!git_.is_inside(path)) {
+      note(path + " is outside the repository, so both sides use it as it is now.");
+      return read_text(path, limit);
+    }
+    if (std::filesystem::path(path).filename() == ".env" && git_.is_ignored(path)) {  // Compose reads it without being told.
+      auto local = read_text(path, limit);
+      if (local) note(path + " is ignored by git, so both sides use it as it is now.");
+      return local;
+    }
+    auto text = git_.read(path, limit);
+    if (!text) return fail(std::move(text.error()));
+    if (*text) return std::move(**text);
+    return if_missing == IfMissing::take_todays ? read_text(path, limit) : fail(Place{}, lacks(path));
+  }
+
+  bool is_inside(const std::string& path) const { return git_.is_inside(path); }
+  void note(std::string sentence) {
+    if (std::find(notes_.begin(), notes_.end(), sentence) == notes_.end()) notes_.push_back(std::move(sentence));
+  }
+  const std::vector<std::string>& notes() const { return notes_; }
+
+ private:
+  std::string lacks(const std::string& path) const {
+    return fmt::format("git has no {} in {}. If that file is generated, generate it for both revisions and give two scenarios instead of --base", path, revision_);
+  }
+
+  GitRevision git_;
+  std::string revision_;
+  std::vector<std::string> notes_;
+};
+
+tl::unexpected<Refusal> refused_by_git(const Errors& errors) {
+  return tl::unexpected(Refusal{Exit::input_or_output, render({{Place{"nines", 0, 0}, errors.front().what}}, std::string_view())});
+}
+
+// For a scenario that is new: the setting that limits its `from` to the files that the revision has. Nothing if it has none of them.
+Result<std::optional<Setting>> earlier_from(const Source& head, EarlierFiles& files) {
+  const Inputs& inputs = head.inputs();
+  const auto from = read_from_document(inputs.scenario, head.settings());
+  if (!from || !*from) return std::nullopt;
+  Node names{.kind = Node::Kind::list, .place = {}, .entries = {}};
+  for (const Written<std::string>& named : (*from)->files) {
+    const std::string path = catalog_location({"from", *named, named.place}, inputs);
+    const auto found = files.is_inside(path) ? files.find(path) : std::optional(SourceFile{path, {}});
+    if (!found) return fail(found.error());
+    if (*found) names.items.push_back({.kind = Node::Kind::scalar, .quoted = true, .place = {}, .text = (*found)->name, .entries = {}});
+  }
+  if (names.items.empty()) return std::nullopt;
+  return Setting{"from", names.written(), Place{"--base", 1, 1}};  // A place without a folder makes the paths relative to the current one.
+}
+
+tl::expected<Source, Refusal> source_at(const std::string& revision, Inputs inputs, const std::vector<Setting>& settings) {
+  auto source = with_basis(std::move(inputs), settings).and_then([&](Inputs whole) { return Source::of(std::move(whole), settings); });
+  if (source) return std::move(*source);
+  const LoadFailure& failure = source.error();
+  Errors errors = failure.errors;
+  for (Error& error : errors)
+    if (error.place.file.empty()) error.place.file = "nines";
+  errors.push_back({Place{"nines", 0, 0},
+                    fmt::format("these errors are in the files of {}, not in the working tree. To judge a change that corrects them, give --base "
+                                "the last revision without them, or use 'nines run'",
+                                revision)});
+  return tl::unexpected(Refusal{failure.kind == LoadFailure::Kind::unreadable ? Exit::input_or_output : Exit::scenario_invalid, render(errors, failure.texts)});
+}
+
+}  // namespace
+
+tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const Source& head) {
+  const std::string &operand = arguments.operands.front(), &revision = arguments.base;
+  auto git = GitRevision::open(revision, operand);
+  if (!git) return refused_by_git(git.error());
+  const auto files = std::make_shared<EarlierFiles>(std::move(*git), revision);
+  auto earlier = files->find(operand);
+  if (!earlier) return refused_by_git(earlier.error());
+  const std::string name = revision + ':' + operand;
+  std::vector<Setting> settings = arguments.settings;
+  if (!*earlier) {
+    auto from = earlier_from(head, *files);
+    if (!from) return refused_by_git(from.error());
+    if (!*from) return BaseSide{head, name, {fmt::format("{} is new: {} has nothing to compare it with.", operand, revision)}};
+    files->note(fmt::format("{} is new, so the first side is this scenario with the files of {}.", operand, revision));
+    settings.push_back(std::move(**from));
+  }
+  Inputs inputs{.scenario = earlier->value_or(head.inputs().scenario)};
+  inputs.folder = std::filesystem::path(inputs.scenario.name).parent_path().string();
+  for (const SourceFile& catalog : head.inputs().catalogs)  // A catalogue of the command line applies to both sides.
+    if (is_named_anew(catalog.name, settings)) inputs.catalogs.push_back(catalog);
+  inputs.reader = [files, if_missing = *earlier ? IfMissing::refuse : IfMissing::take_todays](const std::string& path, std::size_t limit) {
+    return files->read(path, limit, if_missing);
+  };
+  auto source = source_at(revision, std::move(inputs), settings);
+  if (!source) return tl::unexpected(std::move(source.error()));
+  return BaseSide{std::move(*source), name, files->notes()};
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,215 @@
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "analysis/report/csv.hpp"
+#include "analysis/report/gate.hpp"
+#include "analysis/report/layout.hpp"
+#include "analysis/report/rewording.hpp"
+#include "analysis/stats/decision.hpp"
+#include "scenarios/cli/answer_files.hpp"
+#include "scenarios/cli/commands/base_side.hpp"
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/load.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/recall.hpp"
+#include "scenarios/cli/commands/report_page.hpp"
+#include "scenarios/cli/request.hpp"
+#include "scenarios/cli/result_file.hpp"
+#include "scenarios/cli/signals.hpp"
+#include "scenarios/cli/summary.hpp"
+#include "scenarios/cli/view.hpp"
+#include "scenarios/compare/compare.hpp"
+#include "scenarios/compare/contest.hpp"
+#include "scenarios/compare/gate_answer.hpp"
+#include "scenarios/schema/product_rules.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// Puts the first side of --base in front of the only contender. `notes` gets what the answer must say about it.
+Exit add_base(const Arguments& arguments, std::vector<Contender>& all, std::vector<std::string>& notes) {
+  std::error_code ignored;
+  if (all.front().is_stored || !std::filesystem::is_regular_file(arguments.operands.front(), ignored)) {
+    log_error("--base needs a scenario or a file of a deployment in a git repository, not a result, a built-in scenario or standard input");
+    return Exit::usage;
+  }
+  auto base = load_base_side(arguments, *all.front().source);
+  if (!base) {
+    log_plain(arguments.as_typed(base.error().text));
+    return base.error().exit;
+  }
+  notes = std::move(base->notes);
+  all.front().side.name = arguments.operands.front();
+  all.insert(all.begin(), Contender{.source = std::move(base->source), .side = {.name = base->name, .operand = base->name, .metrics = {}}});
+  return Exit::fine;
+}
+
+tl::expected<std::vector<Contender>, Exit> contenders(const Arguments& arguments, std::vector<std::string>& notes) {
+  std::vector<Contender> all;
+  for (const std::string& operand : arguments.operands) {
+    Contender one;
+    auto result = read_result(operand, embedded_catalogs());
+    if (!result) {
+      log_errors(result.error());
+      return tl::unexpected(Exit::input_or_output);
+    }
+    if (*result) {
+      if ((*result)->loaded) one.source = (*result)->loaded->source;
+      one.is_stored = true;
+      one.side = (*result)->side;
+      one.provenance = (*result)->provenance;
+    } else {
+      Arguments alone = arguments;
+      alone.operands = {operand};
+      auto read = load(alone);
+      if (!read) return tl::unexpected(read.error());
+      one.side.name = read->scenario.metadata.name;
+      one.source = read->source;
+    }
+    one.side.operand = operand;
+    all.push_back(std::move(one));
+  }
+  if (const Exit added = arguments.base.empty() ? Exit::fine : add_base(arguments, all, notes); added != Exit::fine) return tl::unexpected(added);
+  // If scenarios have the same name, they are called by their operands.
+  std::vector<std::string> names;
+  for (const Contender& one : all) names.push_back(one.side.name);
+  for (Contender& one : all)
+    if (std::count(names.begin(), names.end(), one.side.name) > 1) one.side.name = one.side.operand;
+  return all;
+}
+
+// What is said about results that another version of nines wrote.
+struct OtherVersions {
+  std::vector<std::string> answered_again, mixed;
+};
+
+// Differences between versions must not look like differences between designs. So stored scenarios of another version are answered again.
+OtherVersions align_versions(std::vector<Contender>& all, const Arguments& arguments) {
+  const auto is_foreign = [](const Contender& one) { return one.is_stored && !is_of_this_version(one.provenance); };
+  // If only figures are known of one result, the others of its version must keep theirs too.
+  const std::string build = all.front().provenance.build;
+  const bool keeps_figures = std::all_of(all.begin(), all.end(), [&](const Contender& one) { return is_foreign(one) && one.provenance.build == build; }) &&
+                             std::any_of(all.begin(), all.end(), [](const Contender& one) { return !one.source; });
+  std::vector<Setting> effort = arguments.settings;
+  std::erase_if(effort, [](const Setting& setting) { return !setting.path.starts_with("simulation."); });
+  OtherVersions said;
+  for (Contender& one : all) {
+    if (!is_foreign(one) || (keeps_figures && !build.empty())) continue;
+    const std::string written = one.side.operand + " was written by " + version_said(one.provenance);
+    if (keeps_figures || !one.source) {
+      said.mixed.push_back(written + (one.source ? "." : " and has no complete scenario to answer again.") +
+                           " Differences may come from the versions: write it again with this one, as an .h5 file.");
+      continue;
+    }
+    if (auto changed = one.source->with(effort)) one.source = std::move(*changed);
+    one.is_stored = false;
+    said.answered_again.push_back(written + ", so its scenario was answered again by this version.");
+  }
+  return said;
+}
+
+void name_versions(const OtherVersions& others, const std::vector<Contender>& all, analysis::Book& book) {
+  book.answer.alarms.insert(book.answer.alarms.begin(), others.mixed.begin(), others.mixed.end());
+  book.answer.sentences.insert(book.answer.sentences.end(), others.answered_again.begin(), others.answered_again.end());
+  const bool is_stored = std::all_of(all.begin(), all.end(), [](const Contender& one) { return one.is_stored; });
+  book.version = is_stored ? all.back().provenance.version : program_version();
+  book.build = is_stored ? all.back().provenance.build : program_sources();
+}
+
+analysis::Book book_of(const std::vector<Contender>& all, const Gated& gated, const Arguments& arguments) {
+  std::vector<Side> answers;
+  for (const Contender& one : all) answers.push_back(one.side);
+  std::vector<analysis::ProductWords> products;
+  products.reserve(answers.size());
+  for (const Side& side : answers) products.push_back(side.scenario != nullptr ? table_words_of(*side.scenario) : analysis::ProductWords{});
+  analysis::Book book = reworded(comparison(answers), analysis::table_words(products));
+  if (all.size() != 2) return book;
+  book.sheets.insert(book.sheets.begin(), gated.sheets.begin(), gated.sheets.end());
+  book.notes.insert(book.notes.end(), gated.notes.begin(), gated.notes.end());
+  if (arguments.gate) put_verdict(gated, answers.front(), answers.back(), book);
+  return book;
+}
+
+// A gate has one table, unless the user asks for more.
+std::string markdown_of(analysis::Book book, const Arguments& arguments) {
+  if (!arguments.gate || arguments.full) return markdown(book);
+  book.headline.clear();
+  std::erase_if(book.sheets,
+                [&](const analysis::Sheet& sheet) { return std::count(arguments.sections.begin(), arguments.sections.end(), sheet.key) == 0; });
+  return markdown(book);
+}
+
+std::string text_of(Format format, const analysis::Book& book, const Gated& gated, const analysis::Provenance& from, const Arguments& arguments) {
+  std::vector<analysis::Gate> gates = gated.gates;
+  gates.insert(gates.end(), gated.unjudged.begin(), gated.unjudged.end());
+  switch (format) {
+    case Format::json: return json(book);
+    case Format::csv: return csv(book.designs);
+    case Format::markdown: return markdown_of(book, arguments);
+    case Format::junit: return analysis::junit(with_workspace_paths(gates), from);
+    case Format::github: return verdict_count(gated) + '\n' + analysis::github(with_workspace_paths(gates), from, verdict_count(gated));
+    default: return text(book);
+  }
+}
+
+}  // namespace
+
+Exit compare(const Arguments& arguments) {
+  std::vector<std::string> notes;
+  auto all = contenders(arguments, notes);
+  if (!all) return all.error();
+  auto out = AnswerWriter::open(arguments);
+  if (!out) {
+    log_errors(out.error());
+    return Exit::input_or_output;
+  }
+  const OtherVersions others = align_versions(*all, arguments);
+  if (arguments.format == Format::junit || arguments.format == Format::github || arguments.format == Format::csv)  // These formats have no alarms.
+    for (const std::string& sentence : others.mixed) log_warning(sentence);
+  listen_to_signals();
+  Request request = request_of(arguments, Request::Method::simulate);
+  ProgressLine line(progress_kind(arguments), stderr);
+  request.progress = [&](const Progress& progress) { line.show(progress); };
+  const auto contest = hold_contest(*all, request, arguments.gates, arguments.gate ? Rounds::until_decided : Rounds::one);
+  line.clear();
+  if (!contest) {
+    log_errors(contest.error());
+    return Exit::scenario_invalid;
+  }
+  if (const Exit ended = exit_after(contest->outcome); ended != Exit::fine) return ended;
+  const Gated& gated = contest->gated;
+  analysis::Book book = book_of(*all, gated, arguments);
+  name_versions(others, *all, book);
+  book.answer.sentences.insert(book.answer.sentences.end(), notes.begin(), notes.end());
+  analysis::Provenance from = all->back().provenance;
+  from.version = program_version();
+  from.build = program_sources();
+  from.scenario = all->back().side.name;
+  from.command = arguments.canonical();
+  from.answer = book.answer.title;
+  const Format format = arguments.format.value_or(Format::table);
+  Exit exit = Exit::fine;
+  const auto page = [&] { return page_of_comparison(arguments, *all, book); };
+  if (const auto written = out->write([&](Format of_file) { return text_of(of_file, book, gated, from, arguments); }, {}, page); !written) {
+    log_errors(written.error());
+    exit = Exit::input_or_output;
+  }
+  std::string shown = format == Format::table ? text(book, view_of(arguments)) : text_of(format, book, gated, from, arguments);
+  if (format == Format::markdown) shown = analysis::shortened(std::move(shown), analysis::most_of_a_comment);
+  if (const Exit printed = print(shown); printed != Exit::fine) exit = printed;
+  if (format == Format::github && !write_summary(markdown_of(book, arguments))) exit = Exit::input_or_output;
+  if (exit != Exit::fine || !arguments.gate) return exit;
+  switch (analysis::worst(gated.gates)) {
+    case analysis::Verdict::failed: return Exit::comparison_regression;
+    case analysis::Verdict::undecided: return Exit::expectation_undecided;
+    case analysis::Verdict::passed: break;
+  }
+  return Exit::fine;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,220 @@
+#include <algorithm>
+#include <filesystem>
+#include <string>
+#include <system_error>
+#include <vector>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "analysis/export/pending_file.hpp"
+#include "analysis/report/layout.hpp"
+#include "analysis/stats/text.hpp"
+#include "scenarios/cli/options/command_table.hpp"
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/commands/file_check.hpp"
+#include "scenarios/cli/load.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/output.hpp"
+#include "scenarios/cli/options/terms.hpp"
+#include "scenarios/cli/view.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
+#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/schema/documents/format_page.hpp"
+#include "scenarios/text/suggest.hpp"
+#include "sim/base/characters.hpp"
+#include "scenarios/cli/options/words.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+// Aligns the columns of a table, with two blanks between them.
+std::string columns(const std::vector<std::vector<std::string>>& rows) {
+  std::vector<std::size_t> widths;
+  for (const auto& row : rows)
+    for (std::size_t i = 0; i + 1 < row.size(); ++i) {
+      if (widths.size() <= i) widths.resize(i + 1, 0);
+      widths[i] = std::max(widths[i], row[i].size());
+    }
+  std::string out;
+  for (const auto& row : rows) {
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      out += row[i];
+      if (i + 1 < row.size()) out.append(widths[i] - row[i].size() + 2, ' ');
+    }
+    while (!out.empty() && out.back() == ' ') out.pop_back();
+    out += '\n';
+  }
+  return out;
+}
+
+// A table with column names, printed in this format.
+std::string rows_as(Format format, const std::vector<std::string>& names, std::vector<std::vector<std::string>> rows) {
+  std::string out;
+  if (format != Format::json && format != Format::jsonl)
+    for (auto& row : rows)
+      for (std::string& cell : row) cell = safe_line(cell, ' ');
+  if (format == Format::json || format == Format::jsonl) {
+    Json all = Json::array();
+    for (const auto& row : rows) {
+      Json object = Json::object();
+      for (std::size_t i = 0; i < names.size(); ++i) object[names[i]] = row[i];
+      if (format == Format::jsonl) out += object.dump(-1, ' ', false, Json::error_handler_t::replace) + '\n';
+      all.push_back(std::move(object));
+    }
+    return format == Format::jsonl ? out : all.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
+  }
+  if (format == Format::csv || format == Format::markdown) {
+    const bool csv = format == Format::csv;
+    const auto line = [&](const std::vector<std::string>& cells) {
+      if (!csv) out += '|';
+      for (std::size_t i = 0; i < cells.size(); ++i)
+        out += csv ? (i > 0 ? "," : "") + analysis::csv_field(cells[i]) : ' ' + analysis::escaped(cells[i]) + " |";
+      out += '\n';
+    };
+    line(names);
+    if (!csv) line(std::vector<std::string>(names.size(), "---"));
+    for (const auto& row : rows) line(row);
+    return out;
+  }
+  return columns(rows);
+}
+
+std::string joined(const std::vector<std::string>& words) {
+  std::string out;
+  for (const std::string& word : words) out += (out.empty() ? "" : ", ") + word;
+  return out;
+}
+
+// Only JSON still contains control characters and commands of CI systems here: its library escapes just the first 32 characters. "\u007f" is the same
+// text to every reader.
+std::string with_json_escapes(const std::string& text) {
+  std::string out;
+  std::size_t done = 0;
+  for (std::size_t at = text.find_first_of("\x7f\xc2#"); at != std::string::npos; at = text.find_first_of("\x7f\xc2#", at + 1)) {
+    const std::string_view rest = std::string_view(text).substr(at);
+    const Character next = first_character(rest);
+    const bool is_command = rest.starts_with("##[") || rest.starts_with("##vso[");
+    if (!is_command && !is_control(next.code)) continue;
+    out += text.substr(done, at - done) + fmt::format("\\u{:04x}", static_cast<unsigned>(next.code));
+    done = at + next.length;
+  }
+  return done == 0 ? text : out + text.substr(done);
+}
+
+}  // namespace
+
+const char* program_version() { return NINES_VERSION; }
+
+Exit print(const std::string& text) {
+  const auto written = write_standard_output(with_json_escapes(text));
+  if (written) return Exit::fine;
+  log_errors(written.error());
+  return Exit::input_or_output;
+}
+
+std::optional<Command> command_called(const std::string& name) {
+  const Result<Command> command = command_named(name);
+  if (command) return *command;
+  log_errors(command.error());
+  return std::nullopt;
+}
+
+Exit validate(const Arguments& arguments) {
+  Exit exit = Exit::fine;
+  std::vector<std::vector<std::string>> verdicts, values;
+  for (const std::string& operand : arguments.operands) {
+    const CheckedFile file = check_file(operand, arguments.settings);
+    verdicts.push_back({operand, file.refusal ? "invalid" : file.size.empty() ? "valid" : "valid, " + file.size, file.kind, file.command});
+    if (file.refusal) {
+      log_plain(file.refusal->text);
+      exit = file.refusal->exit;
+      continue;
+    }
+    if (!arguments.quiet) log_plain(file.warnings);
+    if (!file.scenario) {
+      if (!arguments.quiet && (arguments.explain || !arguments.settings.empty()))
+        log_warning("--explain and --set apply to scenarios, and " + operand + " is " + file.kind);
+      continue;
+    }
+    const world::Options world = to_world(*file.scenario);  // A valid scenario can always be simulated. If this throws, it is a bug of nines.
+    const Errors& warnings = file.scenario->warnings;
+    for (const analysis::Alarm& alarm : obstacles_of(*file.scenario, world)) {
+      const bool is_said = std::any_of(warnings.begin(), warnings.end(), [&](const Error& warning) { return warning.what + '.' == alarm.text; });
+      if (!arguments.quiet && !is_said) log_warning(operand + ": " + alarm.text);
+    }
+    for (const Explanation& one : file.scenario->explanations) values.push_back({one.path, one.value, one.source});
+  }
+  const Format format = arguments.format.value_or(Format::table);
+  const Exit printed = print(arguments.explain ? rows_as(format, {"path", "value", "source"}, values)
+                                               : rows_as(format, {"scenario", "verdict", "kind", "command"}, verdicts));
+  return exit == Exit::fine ? printed : exit;
+}
+
+Exit list(const Arguments& arguments) {
+  const Catalogs& catalogs = embedded_catalogs();
+  std::vector<std::vector<std::string>> rows;
+  for (const std::string& name : library_names()) {
+    const auto loaded = load(name + ".yaml", catalogs, {});
+    rows.push_back({"scenarios", name, loaded ? loaded->scenario.metadata.question : "(cannot be read)"});
+  }
+  for (const std::string& name : sweep_names()) {
+    const auto sweep = read_sweep_file(library_file(name)->text, name);
+    rows.push_back({"sweeps", name, sweep ? sweep->beside.metadata.question : "(cannot be read)"});
+  }
+  for (const ProfileEntry& entry : catalogs.profiles)
+    rows.push_back({"profiles", entry.profile.name, entry.aliases.empty() ? "" : "also " + joined(entry.aliases)});
+  for (const FaultCatalog& catalog : catalogs.faults) {
+    std::vector<std::string> names;
+    for (const failure::Mode& mode : catalog.modes) names.push_back(mode.name);
+    rows.push_back({"faults", catalog.name, joined(names)});
+  }
+  for (const Distances& distances : catalogs.distances)
+    rows.push_back({"distances", distances.name, std::to_string(distances.pairs.size()) + " pairs of regions"});
+  for (const DiskType& disk : catalogs.disks) rows.push_back({"disks", disk.name, "fsync " + disk.fsync.text()});
+  for (const auto& book : catalogs.prices)
+    rows.push_back({"prices", book->name, book->currency + "; machines " + joined(cost::machine_types(*book))});
+
+  if (!arguments.operands.empty()) {
+    const std::vector<std::string> kinds{"scenarios", "sweeps", "profiles", "faults", "distances", "disks", "prices"};
+    const std::string& wanted = arguments.operands.front();
+    if (std::find(kinds.begin(), kinds.end(), wanted) == kinds.end()) {
+      log_error("nothing to list is called " + shown(wanted) + suggest(wanted, kinds));
+      return Exit::usage;
+    }
+    std::erase_if(rows, [&](const auto& row) { return row.front() != wanted; });
+  }
+  return print(rows_as(arguments.format.value_or(Format::table), {"kind", "name", "what"}, rows));
+}
+
+Exit schema(const Arguments& arguments) {
+  const std::string text = arguments.format == Format::markdown ? format_page() : json_schema();
+  if (arguments.out.empty()) return print(text);
+  if (const auto written = analysis::write_file(arguments.out, text); !written) {
+    log_errors(written.error());
+    return Exit::input_or_output;
+  }
+  return Exit::fine;
+}
+
+Exit version(const Arguments& arguments) {
+  const Format format = arguments.format.value_or(Format::table);
+  if (format == Format::table) return print(std::string("nines ") + program_version() + " (sources " + program_sources() + ")\n");
+  if (format == Format::json) return print(Json{{"tool", "nines"}, {"version", program_version()}, {"sources", program_sources()}}.dump(2) + '\n');
+  return print(rows_as(format, {"tool", "version", "sources"}, {{"nines", program_version(), program_sources()}}));
+}
+
+Exit help(const Arguments& arguments) {
+  if (arguments.operands.empty()) return print(help_text(view_of(arguments).columns));
+  const std::string& name = arguments.operands.front();
+  if (name == "terms") return print(terms_text());
+  const bool is_command = std::any_of(commands().begin(), commands().end(), [&](const CommandText& text) { return name == text.name; });
+  if (const auto term = term_text(name); term && !is_command) return print(*term);
+  const auto command = command_called(name);
+  return command ? print(help_text(*command, view_of(arguments).columns)) : Exit::usage;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,218 @@
+#include "scenarios/cli/commands/file_check.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "analysis/export/run_reading.hpp"
+#include "analysis/export/sweep_reading.hpp"
+#include "analysis/stats/text.hpp"
+#include "scenarios/cli/commands/requirements.hpp"
+#include "scenarios/cli/result_file.hpp"
+#include "scenarios/cli/commands/sweep_setup.hpp"
+#include "scenarios/cli/options/words.hpp"
+#include "scenarios/import/bpmn/bpmn.hpp"
+#include "scenarios/import/forms.hpp"
+#include "scenarios/import/from.hpp"
+#include "scenarios/schema/logs/incident_log.hpp"
+#include "scenarios/sweep/journal.hpp"
+#include "scenarios/text/csv.hpp"
+#include "scenarios/text/encoding.hpp"
+#include "scenarios/text/files.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+CheckedFile file_of_kind(std::string kind, std::string_view command, const std::string& operand, std::string_view rest = {}) {
+  return {.kind = std::move(kind), .command = fmt::format("nines {} {}{}", command, quoted(operand), rest)};
+}
+
+// Errors without a place get the program's name instead.
+std::string rendered_for_validate(Errors errors, std::string_view text, std::string_view severity = "error") {
+  for (Error& error : errors)
+    if (error.place.file.empty()) error.place.file = "nines";
+  return render(errors, text, severity);
+}
+
+template <class T>
+CheckedFile with_outcome(CheckedFile file, const Result<T>& read, std::string_view text, Exit exit = Exit::scenario_invalid) {
+  if (!read) file.refusal = Refusal{exit, rendered_for_validate(read.error(), text)};
+  return file;
+}
+
+// "27 points" or "27 points, of which 'where' leaves 18". In a sweep of up to 1,000 points, every point is checked; the error lists invalid ones.
+tl::expected<std::string, std::string> valid_points(const Space& space, const std::vector<SourceFile>& texts) {
+  constexpr std::uint64_t most_tried = 1000, most_said = 3;
+  std::string points = std::to_string(space.points()) + (space.points() == 1 ? " point" : " points");
+  if (space.points() > most_tried) return points;
+  std::uint64_t left = 0, wrong = 0;
+  std::string what;
+  for (std::uint64_t point = 0; point < space.points(); ++point) {
+    const auto scenario = space.scenario(point);
+    if (!scenario && ++wrong <= most_said) what += render(scenario.error(), texts);
+    if (scenario && *scenario) ++left;
+  }
+  if (wrong > most_said) what += "nines: error: and " + std::to_string(wrong - most_said) + " more points cannot be\n";
+  if (wrong > 0) return tl::unexpected<std::string>(what);
+  return left == space.points() ? points : points + ", of which 'where' leaves " + std::to_string(left);
+}
+
+CheckedFile checked_sweep(const std::string& operand, const std::vector<Setting>& settings) {
+  CheckedFile file = file_of_kind("a sweep", "sweep", operand);
+  auto sweep = load_sweep(operand, embedded_catalogs(), settings);
+  if (!sweep) {
+    file.refusal = std::move(sweep.error());
+    return file;
+  }
+  const auto space = Space::of(std::move(sweep->source), *sweep->catalogs);
+  auto points = space ? valid_points(*space, sweep->texts) : tl::unexpected(render(space.error(), sweep->texts));
+  if (!points) file.refusal = Refusal{Exit::scenario_invalid, std::move(points.error())};
+  file.size = points.value_or("");
+  file.warnings = render(sweep->scenario.warnings, sweep->texts, "warning");
+  file.scenario = std::move(sweep->scenario);
+  return file;
+}
+
+// A scenario, an incident, or a file of a deployment.
+CheckedFile checked_scenario(CheckedFile file, const std::string& operand, const std::string& text, const std::vector<Setting>& settings) {
+  const bool can_be_repeated = can_be_read_again(operand);
+  auto loaded = load(operand, embedded_catalogs(), settings, Wanted::scenario_or_incident, can_be_repeated ? "" : text);
+  if (!loaded) {
+    file.refusal = std::move(loaded.error());
+    return file;
+  }
+  if (loaded->scenario.sweep && can_be_repeated && kind_of(text) == FileKind::scenario) {
+    file = checked_sweep(operand, settings);
+    file.kind = "a scenario with a sweep";
+    return file;
+  }
+  file.warnings = render(loaded->scenario.warnings, loaded->texts, "warning");
+  file.scenario = std::move(loaded->scenario);
+  return file;
+}
+
+// A file that describes only nodes is no scenario. It is checked together with the defaults of the chart.
+bool describes_only_nodes(const SourceFile& source) {
+  const auto deployment = read_deployment({{"", "orchestration: {enabled: true}"}, source}, {}, embedded_catalogs());
+  return deployment && !deployment->brokers.is_given && deployment->regions_place.file == source.name;
+}
+
+CheckedFile checked_deployment(Form form, const std::string& operand, const SourceFile& source, const std::vector<Setting>& settings) {
+  CheckedFile file = checked_scenario(file_of_kind(std::string(name_of(form)), "run", operand), operand, source.text, settings);
+  if (!file.refusal || form == Form::helm_values || !describes_only_nodes({source.name, as_utf8(source.text)})) return file;
+  return file_of_kind(file.kind + " with nodes only", "import VALUES", operand);
+}
+
+CheckedFile checked_hdf5(const std::string& operand) {
+  using Kind = analysis::StoredInputs::Kind;
+  const auto stored = analysis::read_stored_inputs(operand);
+  if (!stored) return with_outcome({.kind = "an HDF5 file"}, stored, {}, Exit::input_or_output);
+  if (stored->kind == Kind::incident) return file_of_kind("the result of an incident", "report", operand);
+  if (stored->kind == Kind::run)
+    return with_outcome(file_of_kind("the result of a run", "report", operand), analysis::read_run(operand), {}, Exit::input_or_output);
+  return with_outcome(file_of_kind("the result of a sweep or an advice", "report", operand), analysis::stream_sweep(operand), {}, Exit::input_or_output);
+}
+
+// The operand is the folder of a journal, or one of its files.
+CheckedFile checked_journal(const std::filesystem::path& path) {
+  std::error_code ignored;
+  const std::string folder = (std::filesystem::is_directory(path, ignored) ? path : path.parent_path()).string();
+  CheckedFile file = file_of_kind("the journal of a sweep", "merge", folder);
+  auto journal = Journal::identity_of(folder).and_then([&](const std::string& identity) { return Journal::read({folder}, identity, is_same_sweep); });
+  if (!journal) return with_outcome(std::move(file), journal, {}, Exit::input_or_output);
+  file.size = analysis::counted(journal->entries().size(), "finished units");
+  for (const std::string& damage : journal->damage()) file.warnings += rendered_for_validate({{Place{}, damage}}, {}, "warning");
+  return file;
+}
+
+// Nothing if the text is not an answer that nines wrote as JSON.
+std::optional<CheckedFile> checked_answer(const std::string& operand, const std::string& text) {
+  if (!text.starts_with('{') || text.find("\"tool\"") == std::string::npos) return std::nullopt;
+  const auto json = nlohmann::json::parse(text, nullptr, false);
+  if (json.is_discarded() && text.find(R"("tool": "nines")") != std::string::npos)
+    return CheckedFile{.kind = "an answer in JSON",
+                       .refusal = Refusal{Exit::input_or_output, rendered_for_validate({{Place{operand, 0, 0}, "the answer is cut off or damaged"}}, {})}};
+  if (!json.is_object() || !json.contains("tool") || json["tool"] != "nines") return std::nullopt;
+  if (json.contains("availability") && json.contains("price")) return file_of_kind("the answer of a comparison", "report", operand);
+  if (!json.contains("fingerprint") || !json.contains("metrics")) return CheckedFile{.kind = "an answer for other programs; no command reads it"};
+  const CheckedFile file = file_of_kind("the answer of a run", "report", operand);
+  return can_be_read_again(operand) ? with_outcome(file, read_result(operand, embedded_catalogs()), {}, Exit::input_or_output) : file;
+}
+
+// Nothing if the file is not a catalogue that a scenario can name.
+std::optional<CheckedFile> checked_catalog_file(const SourceFile& source) {
+  const auto root = parse_yaml(source.text, source.name);
+  const Node* kind = root ? root->find("kind") : nullptr;
+  if (kind == nullptr) return std::nullopt;
+  const std::string_view key = catalog_key_for(kind->text);
+  if (key.empty()) return std::nullopt;
+  const CheckedFile file{.kind = "a catalogue of kind " + kind->text,
+                         .command = "nines run SCENARIO --set " + quoted(fmt::format("catalogs.{}={}", key, source.name))};
+  return with_outcome(file, read_catalogs({source}), source.text);
+}
+
+CheckedFile checked_log(const std::string& operand, const SourceFile& source) {
+  const auto log = read_log(source.text, source.name, {}, SettingStyle::option);
+  const std::string text = log_text(source.text);
+  if (!log) return with_outcome(file_of_kind("a log of incidents", "fit", operand, " --elements N --window TIME"), log, text);
+  CheckedFile file = file_of_kind(name_of(log->form), "fit", operand, log->coverage.window ? "" : " --elements N --window TIME");
+  file.size = analysis::counted(log->records.size(), "records");
+  file.warnings = rendered_for_validate(log->warnings, text, "warning");
+  return file;
+}
+
+CheckedFile checked_arrivals(const SourceFile& source) {
+  Incident incident;
+  const CheckedFile file{.kind = "the arrival times of an incident",
+                         .command = "nines incident SCENARIO --set " + quoted("incidents.NAME.load.trace=" + source.name)};
+  return with_outcome(file, read_arrivals(source.text, source.name, incident), log_text(source.text));
+}
+
+CheckedFile checked_text(const std::string& operand, const SourceFile& source, const std::vector<Setting>& settings) {
+  const Catalogs& catalogs = embedded_catalogs();
+  const std::string text = as_utf8(source.text);
+  if (auto answer = checked_answer(operand, text)) return std::move(*answer);
+  if (const std::size_t first = text.find_first_not_of(" \t\r\n"); first != std::string::npos && text[first] == '<')
+    return with_outcome(file_of_kind("a BPMN process", "advise --bpmn", operand, " --region NAME"), count_process({{source.name, source.text}}), {});
+  const Form form = form_of(source, catalogs);
+  if (describes_deployment(form) && is_deployment_file(source, catalogs)) return checked_deployment(form, operand, source, settings);
+  if (is_requirements(source.text))
+    return with_outcome(file_of_kind("a file of requirements", "advise", operand), with_requirements({}, source.text, source.name), source.text);
+  if (auto catalog = checked_catalog_file(source)) return std::move(*catalog);
+  if (form != Form::nines) {
+    if (is_log(source.text)) return checked_log(operand, source);
+    const std::vector<std::string> columns = sheet_columns(source.text, {"at"});
+    if (std::find(columns.begin(), columns.end(), "at") != columns.end()) return checked_arrivals(source);
+    if (std::filesystem::path(operand).extension() == ".csv") return checked_log(operand, source);  // Its reader says which columns it lacks.
+  }
+  const FileKind kind = kind_of(source.text);
+  if (kind == FileKind::sweep && can_be_read_again(operand)) return checked_sweep(operand, settings);
+  const CheckedFile file = kind == FileKind::incident ? file_of_kind("an incident", "incident", operand) : file_of_kind("a scenario", "run", operand);
+  CheckedFile checked = checked_scenario(file, operand, source.text, settings);
+  if (checked.refusal && form != Form::nines)
+    return {.kind = "no kind of file that nines knows; it was read as a scenario", .refusal = checked.refusal};
+  return checked;
+}
+
+}  // namespace
+
+CheckedFile check_file(const std::string& operand, const std::vector<Setting>& settings) {
+  std::error_code ignored;
+  const bool exists = std::filesystem::exists(operand, ignored);
+  const std::filesystem::path path = operand.substr(0, operand.find_last_not_of('/') + 1);
+  if (exists && path.extension() == ".journal") return checked_journal(path);
+  if (exists && can_be_read_again(operand) && analysis::is_hdf5(operand)) return checked_hdf5(operand);
+  if (exists || operand == "-") {
+    auto text = read_text(operand, csv_most_bytes);
+    if (!text) return with_outcome({}, text, {}, Exit::input_or_output);
+    return checked_text(operand, {operand == "-" ? "<stdin>" : operand, std::move(*text)}, settings);
+  }
+  const auto built_in = read_inputs(operand);
+  return built_in ? checked_text(operand, built_in->scenario, settings) : with_outcome({}, built_in, {}, Exit::input_or_output);
+}
+
+}  // namespace nines::scenarios

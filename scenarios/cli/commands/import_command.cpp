@@ -1,0 +1,114 @@
+#include <algorithm>
+#include <filesystem>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/editable_file.hpp"
+#include "scenarios/cli/load.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/output.hpp"
+#include "scenarios/cli/options/words.hpp"
+#include "scenarios/import/helm/chart_version.hpp"
+#include "scenarios/import/documents.hpp"
+#include "scenarios/import/forms.hpp"
+#include "scenarios/import/kubernetes/kubectl.hpp"
+#include "scenarios/text/encoding.hpp"
+#include "scenarios/text/files.hpp"
+#include "scenarios/text/table.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// Prints errors without the lines of their files, which may hold secrets. Errors that concern no file go to `without_place`.
+void tell(const Errors& errors, std::string_view severity, void (*without_place)(const std::string&)) {
+  for (const Error& error : errors) {
+    if (error.place.file.empty())
+      without_place(error.what);
+    else
+      log_plain(render({error}, std::string_view(), severity));
+  }
+}
+
+Exit refuse(const Errors& errors) {
+  tell(errors, "error", log_error);
+  return Exit::scenario_invalid;
+}
+
+// A first word that names no file is taken for a misspelt 'helm' or 'kubectl'.
+bool is_unknown_word(const std::string& word) {
+  std::error_code ignored;
+  return word != "helm" && word != "kubectl" && word.find_first_of("./-") == std::string::npos && !std::filesystem::exists(word, ignored);
+}
+
+Result<Deployment> read_files(const std::string& form, const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs) {
+  if (form == "kubectl") return read_kubectl(files, settings, catalogs);
+  if (form == "helm") {
+    if (Errors errors = other_forms_than_values(files, catalogs); !errors.empty()) return fail(std::move(errors));
+    return read_helm(files, settings, catalogs);
+  }
+  return read_deployment(files, settings, catalogs, neighbour_on_disk);
+}
+
+// The import gives a load of its own only to products whose load is counted in appends.
+void set_load(Deployment& deployment, double per_s) {
+  const auto is_load = [](const ImportedSetting& setting) { return setting.key == "cluster.load"; };
+  const bool counts_appends = std::any_of(deployment.settings.begin(), deployment.settings.end(), is_load);
+  const std::string rate = number_text(per_s) + "/s";
+  set_key(deployment, "cluster.load",
+          {counts_appends ? "{appends: " + rate + ", size: 1KiB}" : "{processInstances: " + rate + ", payload: 0.5KiB}", "--load"});
+}
+
+}  // namespace
+
+Exit import_deployment(const Arguments& arguments) {
+  const Catalogs& catalogs = embedded_catalogs();
+  ImportSettings settings = arguments.import_options.settings;
+  if (!settings.chart_version.empty()) {
+    const auto release = known_release(settings.chart_version, catalogs);
+    if (!release) {
+      log_errors(release.error());
+      return Exit::usage;
+    }
+    settings.exact_chart = std::exchange(settings.chart_version, *release);
+  }
+  const std::string& first = arguments.operands.front();
+  if (is_unknown_word(first)) {
+    log_error("there is no file " + shown(first) + ", and it is neither 'helm' nor 'kubectl'");
+    return Exit::usage;
+  }
+  std::vector<std::string> paths(arguments.operands.begin() + (first == "helm" || first == "kubectl" ? 1 : 0), arguments.operands.end());
+  paths.insert(paths.end(), arguments.import_options.values.begin(), arguments.import_options.values.end());
+  std::vector<SourceFile> files;
+  ImportSize size;
+  for (const std::string& path : paths) {
+    auto text = read_text(path, most_import_bytes);
+    if (!text) {
+      log_errors(text.error());
+      return Exit::input_or_output;
+    }
+    files.push_back({path == "-" ? "<stdin>" : path, as_utf8(std::move(*text))});
+    if (const auto added = size.add(files.back()); !added) return refuse(added.error());
+  }
+  auto deployment = read_files(first, files, settings, catalogs);
+  if (!deployment) return refuse(deployment.error());
+  if (const auto& load = arguments.import_options.load) set_load(*deployment, *load);
+  const auto text = scenario_text(*deployment);
+  if (!text) return refuse(text.error());
+  if (const auto scenario = read_scenario(*text, "imported.yaml", catalogs); !scenario) {
+    log_error("this is a bug of nines, please report it: the imported scenario is invalid");
+    log_plain(render(scenario.error(), *text));
+    return Exit::internal_error;
+  }
+  if (!arguments.quiet) tell(deployment->warnings, "warning", log_warning);
+  if (arguments.out.empty()) return print(*text);
+  if (const auto written = write_editable(arguments.out, *text); !written) {
+    log_errors(written.error());
+    return Exit::input_or_output;
+  }
+  if (!arguments.quiet) log_plain("Wrote " + arguments.out + ". Next: nines run " + arguments.out + '\n');
+  return Exit::fine;
+}
+
+}  // namespace nines::scenarios

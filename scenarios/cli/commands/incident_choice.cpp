@@ -1,0 +1,50 @@
+#include "scenarios/cli/commands/incident_choice.hpp"
+
+#include <string>
+
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/options/words.hpp"
+#include "scenarios/incident/incident.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+std::optional<Incident> chosen(const Scenario& scenario, const IncidentOptions& options) {
+  if (options.name.empty() && scenario.incidents.empty()) return default_incident(scenario, scenario.simulation.seed, options.length.value_or(10min));
+  for (const Incident& incident : scenario.incidents)
+    if (options.name.empty() || incident.name == options.name) return incident;
+  std::string known;
+  for (const Incident& incident : scenario.incidents) known += (known.empty() ? "" : ", ") + incident.name;
+  log_error("the scenario has no incident " + shown(options.name) + "; " + (known.empty() ? "without --incident, a zone is lost" : "there are " + known));
+  return std::nullopt;
+}
+
+void lay_over(const IncidentOptions& options, Scenario& scenario, Incident& incident) {
+  workload::Load& load = incident.load;
+  if (options.length) incident.length = *options.length;
+  if (options.rate || options.clients) {
+    load.rates.clear();
+    load.instants.clear();
+    incident.arrivals.clear();
+  }
+  if (options.rate) {
+    if (load.kind != workload::Load::Kind::spaced) load.kind = workload::Load::Kind::poisson;
+    load.rates = {{Instant{}, *options.rate}};
+  }
+  if (options.clients) {
+    if (load.kind != workload::Load::Kind::closed) load.think = 0s;
+    load.kind = workload::Load::Kind::closed;
+    load.outstanding = *options.clients;
+  }
+  if (options.without_flow_control) scenario.clusters[incident.cluster].flow = {};
+}
+
+}  // namespace
+
+std::optional<Incident> chosen_incident(Scenario& scenario, const IncidentOptions& options) {
+  std::optional<Incident> incident = chosen(scenario, options);
+  if (incident) lay_over(options, scenario, *incident);
+  return incident;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,114 @@
+#include <algorithm>
+#include <filesystem>
+#include <string>
+#include <system_error>
+
+#include "analysis/export/pending_file.hpp"
+#include "scenarios/advise/advice.hpp"
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/file_guard.hpp"
+#include "scenarios/cli/load.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/commands/starter.hpp"
+#include "scenarios/cli/options/words.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/text/suggest.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+bool describes_cluster(const Arguments& arguments) {
+  return std::any_of(arguments.typed.begin(), arguments.typed.end(),
+                     [](const std::string& option) { return option != "out" && option != "quiet" && option != "verbose"; });
+}
+
+// The built-in catalogue for `nines init KIND/NAME -o FILE`.
+tl::expected<std::string, Exit> built_in_catalog(const Arguments& arguments) {
+  const std::string& name = arguments.operands.front();
+  const std::vector<SourceFile> files = embedded_files("catalog");
+  const auto find = [&](const std::string& path) {
+    return std::find_if(files.begin(), files.end(), [&](const SourceFile& one) { return one.name == path; });
+  };
+  std::vector<std::string> known;
+  for (const SourceFile& file : files) {
+    const std::string stem = file.name.substr(0, file.name.rfind('.'));
+    if (is_catalog_path(file.name) && !stem.starts_with("charts/") && find(stem + ".csv") == files.end()) known.push_back(stem);
+  }
+  if (name.starts_with("prices/") && find(name + ".csv") != files.end())
+    log_error("the prices of a cloud are large tables and cannot be copied. Start from prices/hetzner, or give a node pool its own 'price'");
+  else if (std::find(known.begin(), known.end(), name) == known.end())
+    log_error("no built-in catalogue is called " + shown(name) + suggest(name, known));
+  else if (describes_cluster(arguments) || !is_catalog_path(arguments.out))
+    log_error("a catalogue is copied as it is, to a file that ends in .yaml: nines init " + name + " -o ours.yaml");
+  else
+    return find(name + ".yaml")->text;
+  return tl::unexpected(Exit::usage);
+}
+
+// The built-in scenario for `nines init NAME -o FILE`.
+tl::expected<std::string, Exit> built_in_text(const Arguments& arguments) {
+  const std::string& name = arguments.operands.front();
+  const auto known = library_file(name);
+  if (known && !describes_cluster(arguments)) return known->text;
+  log_error(known ? "a built-in scenario is copied as it is: leave out " + shown(name) + " or the options that describe a cluster"
+                  : "with -o, the argument names a built-in scenario to copy, and there is none called " + shown(name) + suggest(name, library_names()));
+  return tl::unexpected(Exit::usage);
+}
+
+// Returns the text of the new scenario. If options describe a cluster, nines sizes one for them; requirements that it misses are logged and written
+// into the file. Without such options, returns an example.
+tl::expected<std::string, Exit> text_for(const Arguments& arguments) {
+  if (!describes_cluster(arguments)) return starter_scenario();
+  if (arguments.needs.region.empty()) {
+    log_error("--region is missing. For example: nines init --region eu-central-1 --load 200/s");
+    return tl::unexpected(Exit::usage);
+  }
+  const Catalogs& catalogs = embedded_catalogs();
+  Needs needs = arguments.needs;
+  if (needs.zones) needs.only = {"zones=" + std::to_string(*needs.zones)};
+  const auto adviser = Adviser::of(needs, catalogs, arguments.threads(), Adviser::Detail::choice);
+  if (!adviser) {
+    log_errors(adviser.error());
+    return tl::unexpected(Exit::usage);
+  }
+  const Advice advice = (*adviser)->advise(Adviser::Detail::choice);
+  if (!advice.choice) {
+    log_error("no cluster carries this load: divide it among several clusters");
+    return tl::unexpected(Exit::usage);
+  }
+  if (!arguments.quiet)
+    for (const auto* sentences : {&advice.missed, &advice.warnings})
+      for (const std::string& sentence : *sentences) log_warning(sentence);
+  return advice.scenario;
+}
+
+}  // namespace
+
+Exit init(const Arguments& arguments) {
+  const bool is_copy = !arguments.operands.empty() && !arguments.out.empty() && !is_same_file(arguments.operands.front(), arguments.out);
+  const std::string path = arguments.operands.empty() || is_copy ? arguments.out : arguments.operands.front();
+  std::error_code ignored;
+  if (!path.empty() && std::filesystem::exists(path, ignored)) {
+    log_error("'" + path + "' already exists and is not overwritten");
+    return Exit::input_or_output;
+  }
+  const std::string name = is_copy ? arguments.operands.front() : "", kind = name.substr(0, name.find('/'));
+  const bool is_catalog = kind != name && !library_file(name);
+  const auto text = is_catalog ? built_in_catalog(arguments) : is_copy ? built_in_text(arguments) : text_for(arguments);
+  if (!text) return text.error();
+  if (path.empty()) return print(*text);
+  if (const auto written = analysis::write_file(path, *text); !written) {
+    log_errors(written.error());
+    return Exit::input_or_output;
+  }
+  if (library_file(path))
+    log_warning("the file " + shown(path) + " now hides the built-in scenario of this name. To copy that scenario: nines init " + path +
+                " -o mine.yaml");
+  const std::string key = kind == "prices" || kind == "faults" || kind == "distances" ? kind : "files";
+  const std::string next =
+      is_catalog ? "edit it, and name it in a scenario or with --set " + quoted("catalogs." + key + '=' + path) : "nines run " + quoted(path);
+  if (!arguments.quiet) log_plain("Wrote " + path + ". Next: " + next + '\n');
+  return Exit::fine;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,74 @@
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "analysis/stats/text.hpp"
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/signals.hpp"
+#include "scenarios/cli/stoppable.hpp"
+#include "scenarios/cli/commands/sweep_answer.hpp"
+#include "scenarios/cli/commands/sweep_files.hpp"
+#include "scenarios/cli/commands/sweep_setup.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// Accepts both "sweep.h5" and its journal "sweep.h5.journal".
+std::string folder_of(const std::string& operand) {
+  const std::string_view extension = ".journal";
+  return operand.ends_with(extension) ? operand : operand + std::string(extension);
+}
+
+Exit merged(const Arguments& arguments, const std::vector<std::string>& folders, const std::string& identity) {
+  auto setup = recall_sweep(identity, folders.front());
+  if (!setup) return setup.error();
+  if (const auto refused = refuse_table(arguments, *setup)) return *refused;
+  if (const auto refused = refuse_targets(arguments, *setup)) return *refused;
+  auto journal = Journal::read(folders, setup->identity, is_same_sweep);
+  if (!journal) {
+    log_errors(journal.error());
+    return Exit::input_or_output;
+  }
+  for (const std::string& damage : journal->damage()) log_warning(damage);
+  adopt(*journal, *setup);
+  const Survey surveyed = survey(*setup->points, setup->method, arguments.threads());
+  Working nobody{.jobs = arguments.threads()};
+  nobody.work = [](Queue& queue, const Execute&, Journal&, const Watch&) {
+    Worked worked;
+    worked.stop = queue.size() > 0 ? Stop::interrupted : Stop::budget;
+    return worked;
+  };
+  const Course course = work_through(*setup->points, surveyed, setup->method, *journal, nobody);
+  if (!course.complete()) {
+    log_error(analysis::grouped(course.finished) + " of " + analysis::counted(course.units, "units") +
+              " are finished: run the missing shards, repeat interrupted ones with --resume, and merge again");
+    return Exit::interrupted;
+  }
+  return conclude_sweep(arguments, *setup, *journal, course.stop_reason(), "");
+}
+
+}  // namespace
+
+Exit merge(const Arguments& typed) {
+  Arguments arguments = typed;
+  std::vector<std::string> folders;
+  for (const std::string& operand : typed.operands) folders.push_back(folder_of(operand));
+  const std::string& first = folders.front();
+  if (arguments.answer_paths.empty()) arguments.answer_paths = {first.substr(0, first.size() - std::string_view(".journal").size())};
+  if (!wrong_answer_files(arguments).empty()) {
+    log_error("the extension of '" + arguments.answer_paths.front() + "' does not say what to write; name a file such as -o result.h5");
+    return Exit::usage;
+  }
+  const auto identity = Journal::identity_of(first);
+  if (!identity) {
+    log_errors(identity.error());
+    return Exit::input_or_output;
+  }
+  listen_to_signals();
+  Exit exit = Exit::internal_error;
+  work_unless_stopped([&] { exit = merged(arguments, folders, *identity); }, {}, "before it was done; the journals are as they were");
+  return exit;
+}
+
+}  // namespace nines::scenarios

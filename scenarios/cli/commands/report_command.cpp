@@ -1,0 +1,95 @@
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <filesystem>
+#include <fstream>
+#include <string>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "analysis/export/pending_file.hpp"
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/recall.hpp"
+#include "scenarios/cli/commands/report_inputs.hpp"
+#include "scenarios/cli/commands/report_page.hpp"
+#include "scenarios/cli/signals.hpp"
+#include "scenarios/cli/options/words.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+constexpr const char* default_file = "report.html";
+
+// Whether there is no such file yet, or a page that this command wrote. Other files are not overwritten.
+bool may_be_written(const std::string& path) {
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(path, ignored)) return true;
+  std::string begin(2000, ' ');
+  std::ifstream(path, std::ios::binary).read(begin.data(), static_cast<std::streamsize>(begin.size()));
+  return begin.find(R"(<meta name="generator" content="nines report">)") != std::string::npos;
+}
+
+// Whether the name promises a file that is not HTML.
+bool is_other_format(const std::string& path) {
+  constexpr std::array others{".pdf", ".ps",  ".png",  ".jpg", ".jpeg", ".gif",  ".webp", ".svg", ".doc", ".docx", ".odt", ".rtf",
+                              ".tex", ".ppt", ".pptx", ".odp", ".xls",  ".xlsx", ".ods",  ".zip", ".gz",  ".yaml", ".yml"};
+  std::string extension = std::filesystem::path(path).extension().string();
+  for (char& letter : extension) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  return format_of_extension("page" + extension).value_or(Format::html) != Format::html ||
+         std::find(others.begin(), others.end(), extension) != others.end();
+}
+
+Designs compared_answers(const std::vector<Reported>& subjects) {
+  std::vector<Findings> findings;
+  for (const Reported& subject : subjects)
+    if (subject.findings) findings.push_back(*subject.findings);
+  Designs designs = designs_of(findings);
+  const auto has_first_build = [&](const Findings& one) { return one.report.provenance.build == findings.front().report.provenance.build; };
+  if (std::all_of(findings.begin(), findings.end(), has_first_build)) return designs;
+  for (const Findings& one : findings)
+    if (const analysis::Provenance& from = one.report.provenance; !is_of_this_version(from))
+      designs.answer.alarms.push_back("The figures of " + from.scenario + " are those of " + version_said(from) +
+                                      ", and their result has no scenario to answer again. Differences may come from the versions.");
+  return designs;
+}
+
+}  // namespace
+
+Exit report(const Arguments& arguments) {
+  const std::string path = arguments.out.empty() ? default_file : arguments.out;
+  if (!may_be_written(path)) {
+    log_error(shown(path) + " already exists and is no page of nines report: it is not overwritten. Name another file with -o");
+    return Exit::input_or_output;
+  }
+  if (is_other_format(path)) {
+    log_error("nines report writes HTML, so " + shown(path) + " must end in .html. For a PDF, open the page in a browser and print it to a file");
+    return Exit::usage;
+  }
+  if (const auto probed = analysis::PendingFile::probe(path); !probed) {
+    log_errors(probed.error());
+    return Exit::input_or_output;
+  }
+  listen_to_signals();
+  std::vector<Reported> subjects;
+  std::string said;
+  for (const std::string& operand : arguments.operands) {
+    auto found = reported(operand, arguments);
+    if (!found) return found.error();
+    if (found->findings && !found->findings->version_note.empty()) said += found->findings->version_note + '\n';
+    subjects.push_back(std::move(*found));
+  }
+  std::optional<Designs> designs = subjects.size() > 1 ? compared_answers(subjects) : std::move(subjects.front().designs);
+  if (stop_asked()) {
+    log_error("interrupted: nothing is written");
+    return Exit::interrupted;
+  }
+  if (const auto written = analysis::write_file(path, report_page(std::move(subjects), std::move(designs))); !written) {
+    log_errors(written.error());
+    return Exit::input_or_output;
+  }
+  return print(said + "Written: " + path + "\n");
+}
+
+}  // namespace nines::scenarios

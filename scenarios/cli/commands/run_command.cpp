@@ -1,0 +1,196 @@
+#include <algorithm>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "analysis/export/run_file.hpp"
+#include "analysis/export/run_reading.hpp"
+#include "analysis/report/gate.hpp"
+#include "analysis/report/report.hpp"
+#include "analysis/report/short_answer.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "scenarios/cli/answer_files.hpp"
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/options/lines.hpp"
+#include "scenarios/cli/load.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/output.hpp"
+#include "scenarios/cli/recall.hpp"
+#include "scenarios/cli/commands/report_page.hpp"
+#include "scenarios/cli/request.hpp"
+#include "scenarios/cli/signals.hpp"
+#include "scenarios/cli/summary.hpp"
+#include "scenarios/cli/view.hpp"
+#include "scenarios/cli/options/words.hpp"
+#include "scenarios/import/from.hpp"
+#include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/translate/translate.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+constexpr std::uint64_t most_replications = 10'000'000;  // The same limit as in the schema of scenarios.
+
+std::string explaining_command(const analysis::Report& report, const Arguments& arguments) {
+  std::vector<Setting> settings = arguments.settings;
+  // Only a design without a solution is simulated again.
+  if (!report.self_checks.empty()) std::erase_if(settings, [](const Setting& setting) { return setting.path == "simulation.replications"; });
+  return command_line("explain", arguments.operands.front(), settings);
+}
+
+// The short answer, and the tables that --full or --section ask for.
+std::string shown(const analysis::Report& report, const Arguments& arguments) {
+  const analysis::View view = view_of(arguments);
+  analysis::ShortAnswer answer = analysis::short_answer(report);
+  answer.next = {"Why, and what would help: " + explaining_command(report, arguments)};
+  if (!view.full) answer.next.emplace_back("All figures: --full");
+  std::string text = analysis::text(answer, view.columns, view.color);
+  if (view.full) return text + analysis::figures(report, view.color);
+  return view.sections.empty() ? text : text + analysis::figures(report, view.color, view.sections);
+}
+
+std::string text_of(const analysis::Report& report, Format format) {
+  switch (format) {
+    case Format::json: return analysis::json(report);
+    case Format::jsonl: return json_lines(report);
+    case Format::csv: return analysis::csv(report);
+    case Format::markdown: return analysis::markdown(report);
+    case Format::junit: return analysis::junit(with_workspace_paths(analysis::gates_of(report)), report.provenance);
+    case Format::github:
+      return analysis::github(with_workspace_paths(analysis::gates_of(report)), report.provenance, report.provenance.answer + ' ' + analysis::headline(report));
+    case Format::table:
+    case Format::mermaid:
+    case Format::dot:
+    case Format::html:
+    case Format::hdf5: break;
+  }
+  return analysis::text(analysis::short_answer(report), analysis::View{}.columns, analysis::Color::off) + analysis::figures(report, analysis::Color::off);
+}
+
+// The HDF5 files of -o, by their paths. They receive each replication as it ends.
+Result<std::map<std::string, analysis::RunFile>> create_run_files(const Arguments& arguments, const world::Options& world) {
+  std::map<std::string, analysis::RunFile> files;
+  for (const AnswerFile& file : answer_files(arguments)) {
+    if (!file.is_data) continue;
+    auto created = analysis::RunFile::create(file.path, world);
+    if (!created) return fail(std::move(created.error()));
+    files.emplace(file.path, std::move(*created));
+  }
+  return files;
+}
+
+std::vector<std::string> all_sections() {
+  std::vector<std::string> keys;
+  for (const analysis::MetricSection& section : analysis::metric_sections()) keys.emplace_back(section.key);
+  keys.insert(keys.end(), {"causes", "checks"});
+  return keys;
+}
+
+// The alarms and the availability, for results and reports in GitHub.
+std::string first_words(const analysis::Report& report) {
+  analysis::ShortAnswer answer = analysis::short_answer(report);
+  answer.lines.resize(std::min<std::size_t>(answer.lines.size(), 1));
+  std::string words;
+  for (const std::string& sentence : analysis::sentences(answer))
+    words += (words.empty() ? "" : " ") + sentence + (sentence.ends_with('.') ? "" : ".");
+  return words;
+}
+
+Exit exit_of(const Evaluation& evaluation) {
+  using analysis::Verdict;
+  if (!evaluation.broken().empty()) return Exit::internal_error;
+  if (evaluation.stop() == Stop::interrupted) return Exit::interrupted;
+  switch (worst(evaluation.report().expectations)) {
+    case Verdict::failed: return Exit::expectation_failed;
+    case Verdict::undecided: return Exit::expectation_undecided;
+    case Verdict::passed: break;
+  }
+  return Exit::fine;
+}
+
+void report_broken(const Evaluation& evaluation, Arguments arguments) {
+  constexpr std::size_t most = 5;
+  for (std::size_t i = 0; i < std::min(most, evaluation.broken().size()); ++i) {
+    const Broken& broken = evaluation.broken()[i];
+    arguments.only_replication = broken.replication;
+    arguments.relative_error.reset();
+    log_error("replication " + std::to_string(broken.replication) + " broke an invariant of nines itself: " + broken.what);
+    log_error("  to repeat it: " + arguments.canonical());
+  }
+  if (evaluation.broken().size() > most) log_error("... and " + std::to_string(evaluation.broken().size() - most) + " more replications");
+}
+
+}  // namespace
+
+Exit run_scenario(const Arguments& typed) {
+  Arguments arguments = typed;
+  if (analysis::is_hdf5(typed.operands.front())) {
+    const auto run = analysis::read_run(typed.operands.front());
+    auto again = run ? recalled(typed, *run) : Result<Arguments>(fail(run.error()));
+    if (!again) {
+      log_errors(again.error());
+      return Exit::input_or_output;
+    }
+    if (!is_of_this_version(run->provenance))
+      log_warning(typed.operands.front() + " was written by " + version_said(run->provenance) + ": this version may give other figures");
+    arguments = std::move(*again);
+  }
+  if (const Exit checked = check_sections(arguments.sections, all_sections()); checked != Exit::fine) return checked;
+  const auto loaded = load(arguments);
+  if (!loaded) return loaded.error();
+  const Scenario& scenario = loaded->scenario;
+
+  listen_to_signals();
+  auto out = AnswerWriter::open(arguments);
+  auto run_files = out ? create_run_files(arguments, to_world(scenario)) : fail(out.error());
+  if (!run_files) {
+    log_errors(run_files.error());
+    return Exit::input_or_output;
+  }
+  Request request = request_of(arguments, Request::Method::simulate);
+  request.also = [&](std::uint64_t, const world::Record& record) {
+    for (auto& [path, file] : *run_files) file.add(record);
+  };
+  if (arguments.only_replication) {
+    request.first = *arguments.only_replication;
+    request.replications = 1;
+  } else if (arguments.relative_error) {
+    request.relative_error = arguments.relative_error;
+    if (!arguments.limits_replications()) request.replications = most_replications;
+  }
+  ProgressLine line(progress_kind(arguments), stderr);
+  request.progress = [&](const Progress& progress) { line.show(progress); };
+  const Evaluation evaluation = Evaluator().evaluate(*loaded->source, request);
+  if (!evaluation.refusal().empty()) {
+    log_errors(evaluation.refusal());
+    log_error(std::string("the ") + word(request.method) + " method cannot express this scenario");
+    return Exit::scenario_invalid;
+  }
+  analysis::Report report = evaluation.report();
+  line.clear();
+  if (std::string assumed = assumptions_said(*loaded->source); !assumed.empty()) report.warnings.push_back("Some inputs are " + assumed + '.');
+  report.provenance.version = program_version();
+  report.provenance.build = program_sources();
+  report.provenance.command = arguments.canonical();
+  report.provenance.answer = first_words(report);
+
+  const auto written = out->write(
+      [&](Format format) { return text_of(report, format); },
+      [&](const AnswerFile& file) { return run_files->at(file.path).finish(report.provenance, report.metrics, report.self_checks, report.raised); },
+      [&] { return page_of_run(arguments, *loaded->source, report); });
+  if (!written) log_errors(written.error());
+  const Format format = arguments.format.value_or(Format::table);
+  std::string text = format == Format::table ? shown(report, arguments) : text_of(report, format);
+  if (format == Format::markdown) text = analysis::shortened(std::move(text), analysis::most_of_a_comment);
+  if ((format == Format::junit || format == Format::github || writes(arguments, Format::junit)) && scenario.expect.empty() && !arguments.quiet)
+    log_warning("nothing is expected of this scenario, so nothing is checked: add 'expect:'");
+  Exit printed = print(text);
+  if (format == Format::github && !write_summary(analysis::markdown(report))) printed = Exit::input_or_output;
+  report_broken(evaluation, arguments);
+  Exit exit = exit_of(evaluation);
+  if (exit != Exit::internal_error && (!written || printed != Exit::fine)) exit = Exit::input_or_output;
+  return exit;
+}
+
+}  // namespace nines::scenarios

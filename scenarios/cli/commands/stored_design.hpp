@@ -1,0 +1,14 @@
+// Chooses the design that a command takes from the result of a sweep or an advice.
+#pragma once
+
+#include "analysis/export/run_reading.hpp"
+#include "scenarios/cli/options/arguments.hpp"
+#include "scenarios/cli/exit.hpp"
+
+namespace nines::scenarios {
+
+// The typed arguments with the design's scenario and settings; typed settings come last. Of an advice, this is the advised design. Of a sweep, it is
+// the scenario before the axes change it, so --set is required. Logs which design it is, or an error.
+tl::expected<Arguments, Exit> with_stored_design(const Arguments& typed, const analysis::StoredInputs& stored);
+
+}  // namespace nines::scenarios

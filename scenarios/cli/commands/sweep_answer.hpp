@@ -1,0 +1,25 @@
+// The last steps of nines sweep and nines merge: write the result, print the answer and choose the exit code.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/options/arguments.hpp"
+#include "scenarios/cli/exit.hpp"
+#include "scenarios/cli/commands/sweep_setup.hpp"
+#include "scenarios/sweep/journal.hpp"
+#include "scenarios/sweep/result.hpp"
+
+namespace nines::scenarios {
+
+// Checks --metrics and --sort before the work begins. If a name is wrong, logs an error and returns the exit code.
+std::optional<Exit> refuse_table(const Arguments& arguments, const SweepSetup& setup);
+
+// Writes the files of -o and prints the answer. The exit code says whether the expectations hold. It is Exit::input_or_output if a file cannot be
+// written; the journal then still contains all finished work. `note` is an additional sentence for the answer, or empty.
+// `unfinished` are the rows of points that the journal lacks.
+Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal& journal, const std::string& stop_reason, const std::string& note,
+                    std::vector<Row> unfinished = {});
+
+}  // namespace nines::scenarios

@@ -1,0 +1,258 @@
+#include "scenarios/cli/commands/sweep_setup.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <nlohmann/json.hpp>
+
+#include "analysis/stats/text.hpp"
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/options/words.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/sweep/adoption.hpp"
+#include "scenarios/text/files.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+// Results depend on the catalogues that are built into the program.
+std::string hash_of_catalogs() {
+  std::string all;
+  for (const SourceFile& file : embedded_files("catalog")) all += file.name + '\n' + file.text + '\n';
+  return analysis::hexadecimal(hash_of(all));
+}
+
+Sweep::Method method_of(const Arguments& arguments, const Sweep& sweep) {
+  if (!arguments.method) return sweep.method;
+  switch (*arguments.method) {
+    case Method::exact: return Sweep::Method::exact;
+    case Method::adaptive: return Sweep::Method::adaptive;
+    case Method::simulate:
+    case Method::rare: break;
+  }
+  return Sweep::Method::simulate;
+}
+
+Json json_of(const std::vector<Setting>& settings) {
+  Json all = Json::array();
+  for (const Setting& setting : settings) all.push_back(Json::array({setting.path, setting.value}));
+  return all;
+}
+
+std::string identity_of(const SweepSetup& setup, const Arguments& arguments) {
+  const SpaceSource& source = setup.loaded.source;
+  Json identity{{"nines", program_version()},
+                {"sources", program_sources()},
+                {"catalogs", hash_of_catalogs()},
+                {"command", setup.provenance.command},
+                {"operand", arguments.operands.front()},
+                {"method", static_cast<int>(setup.method)},
+                {"only", arguments.sweep.only},
+                {"settings", json_of(arguments.settings)},
+                {"files", Json::array()}};
+  for (const SourceFile& file : setup.loaded.own_texts) identity["files"].push_back({{"name", file.name}, {"text", file.text}});
+  for (const SourceFile& file : setup.loaded.catalog_files) identity["catalog_files"].push_back({{"name", file.name}, {"text", file.text}});
+  if (source.basis) identity["imported"] = stored_text(*source.basis);
+  if (source.trace) identity["trace"] = {{"name", source.trace->file}, {"text", source.trace->csv}};
+  return identity.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+// Whether this build of nines wrote the identity. Another build may give other results.
+bool is_of_this_build(const std::string& identity) {
+  const Json json = Json::parse(identity, nullptr, false);
+  return json.is_object() && json.value("nines", "") == program_version() && json.value("sources", "") == program_sources() &&
+         json.value("catalogs", "") == hash_of_catalogs();
+}
+
+// The basis is stored anew, because that of version 0.1.0 may hold secrets.
+std::string of_this_build(const std::string& identity, const Basis* basis) {
+  Json json = Json::parse(identity);
+  if (basis != nullptr) json["imported"] = stored_text(*basis);
+  json["nines"] = program_version();
+  json["sources"] = program_sources();
+  json["catalogs"] = hash_of_catalogs();
+  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+// The part of an identity that does not depend on the build of nines. The command line is left out, because its other parts contain its meaning.
+Json question_of(std::string_view identity) {
+  Json json = Json::parse(identity, nullptr, false);
+  if (!json.is_object()) return json;
+  for (const char* build : {"nines", "sources", "catalogs", "command"}) json.erase(build);
+  // Of an import, only the values count: comments, warnings and unread settings change no result.
+  if (const auto imported = json.find("imported"); imported != json.end() && imported->is_string())
+    if (const auto basis = read_stored_basis(imported->get<std::string>()))
+      if (const auto tree = basis_tree(**basis)) *imported = tree->written();
+  return json;
+}
+
+tl::unexpected<Exit> refuse(const Refusal& refusal) {
+  log_plain(refusal.text);
+  return tl::unexpected<Exit>(refusal.exit);
+}
+
+// Completes the setup after the files are loaded.
+tl::expected<SweepSetup, Exit> finished(SweepSetup setup, const Arguments& arguments) {
+  auto space = Space::of(setup.loaded.source, *setup.loaded.catalogs);
+  if (!space) {
+    log_plain(arguments.as_typed(render(space.error(), setup.loaded.texts)));
+    return tl::unexpected<Exit>(Exit::scenario_invalid);
+  }
+  auto selection = Selection::of(*space, arguments.sweep.only);
+  if (!selection) {
+    log_errors(selection.error());
+    return tl::unexpected<Exit>(Exit::usage);
+  }
+  setup.selected = selection->most(*space);
+  const Scenario& base = setup.loaded.scenario;
+  setup.method = method_of(arguments, setup.loaded.source.sweep);
+  setup.points = std::make_shared<const Points>(std::move(*space), std::move(*selection), to_world(base), base.simulation.seed, setup.method);
+  setup.provenance.version = program_version();
+  setup.provenance.build = program_sources();
+  if (base.trace && setup.loaded.source.trace) setup.provenance.attachments = {{base.trace->file, setup.loaded.source.trace->csv}};
+  for (const SourceFile& file : setup.loaded.catalog_files) setup.provenance.attachments.push_back({file.name, file.text});
+  const Basis* basis = setup.loaded.source.basis.get();
+  if (basis != nullptr) setup.provenance.attachments.push_back({basis_attachment, stored_text(*basis)});
+  setup.provenance.scenario = setup.loaded.metadata.name.empty() ? base.metadata.name : setup.loaded.metadata.name;
+  setup.provenance.question = setup.loaded.metadata.question.empty() ? base.metadata.question : setup.loaded.metadata.question;
+  setup.provenance.scenario_text = setup.loaded.source.text;
+  setup.provenance.scenario_hash = scenario_hash(setup.loaded.source.text, setup.loaded.catalog_files, basis);
+  setup.provenance.command = arguments.canonical();
+  setup.provenance.seed = base.simulation.seed;
+  setup.identity = identity_of(setup, arguments);
+  return setup;
+}
+
+}  // namespace
+
+std::string to_repeat(Arguments arguments, const Unit& unit) {
+  std::vector<std::string> axes, numbers, own;
+  for (const std::string& one : arguments.sweep.only) (one.find('=') != std::string::npos ? axes : numbers).push_back(one);
+  for (std::uint64_t point = unit.point; point < unit.point + unit.points; ++point)
+    if (numbers.empty() || std::count(numbers.begin(), numbers.end(), std::to_string(point)) > 0) own.push_back(std::to_string(point));
+  axes.insert(axes.end(), own.begin(), own.end());
+  arguments.sweep.only = std::move(axes);
+  return arguments.canonical();
+}
+
+tl::expected<SweepSetup, Exit> set_up_sweep(const Arguments& arguments) {
+  SweepSetup setup;
+  auto loaded = load_sweep(arguments.operands.front(), embedded_catalogs(), arguments.settings);
+  if (!loaded) return refuse({loaded.error().exit, arguments.as_typed(loaded.error().text)});
+  setup.loaded = std::move(*loaded);
+  if (!arguments.quiet) log_warnings(setup.loaded.scenario, setup.loaded.source.basis.get(), setup.loaded.texts);
+  return finished(std::move(setup), arguments);
+}
+
+Exit refuse_points(const Arguments& arguments, const SweepSetup& setup, Errors errors) {
+  for (Error& error : errors)
+    if (error.place.file.empty()) error.place.file = "nines";
+  log_plain(arguments.as_typed(render(errors, setup.loaded.texts)));
+  return Exit::scenario_invalid;
+}
+
+bool is_same_sweep(std::string_view a, std::string_view b) {
+  const Json question = question_of(a);
+  return question.is_object() && question == question_of(b);
+}
+
+tl::expected<SweepSetup, Exit> as_begun(SweepSetup setup, const std::string& folder) {
+  const auto identity = Journal::identity_of(folder);
+  if (!identity || is_of_this_build(*identity)) return setup;
+  Json begun = question_of(*identity), now = question_of(setup.identity);
+  if (begun == now || !begun.is_object() || !begun.contains("files") || begun["files"].size() != now["files"].size()) return setup;
+  for (std::size_t i = 0; i < now["files"].size(); ++i) {
+    Json& file = now["files"][i];
+    const auto built_in = library_file(file.value("name", ""));
+    if (built_in && built_in->text == file.value("text", "") && begun["files"][i].value("name", "") == built_in->name) file = begun["files"][i];
+  }
+  if (begun != now) return setup;
+  log_warning("another version of nines began this sweep, with another version of a built-in scenario: the sweep continues with that one");
+  return recall_sweep(*identity, folder);
+}
+
+std::vector<std::string> builds_of(const Journal& journal) {
+  std::vector<std::string> all;
+  for (const std::string& identity : journal.identities()) {
+    const Json json = Json::parse(identity, nullptr, false);
+    all.push_back(json.is_object() ? json.value("nines", "") + '-' + json.value("sources", "") : program_version());
+  }
+  return all;
+}
+
+void adopt(Journal& journal, const SweepSetup& setup) {
+  const Adoption adoption = adopt_units(journal, *setup.points, setup.method);
+  const std::vector<std::string> builds = builds_of(journal);
+  std::set<std::string> others(builds.begin(), builds.end());
+  others.erase(builds.front());
+  if (adoption.kept + adoption.repeated == 0 || others.empty()) return;
+  log_warning(fmt::format("another version of nines worked on this sweep ({}): ", fmt::join(others, ", ")) +
+              analysis::counted(adoption.kept, "finished units") + " kept" +
+              (adoption.repeated > 0 ? ", " + analysis::grouped(adoption.repeated) + " repeated, because this version simulates other failures" : "") +
+              "; solved figures, capacities and prices are those of this version. For results of one version, remove the journal and start again");
+}
+
+tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const std::string& folder, const Catalogs& catalogs) {
+  const auto damaged = [&](const std::string& what) {
+    log_error(folder + ": " + what);
+    return tl::unexpected<Exit>(Exit::input_or_output);
+  };
+  const Json json = Json::parse(identity, nullptr, false);
+  Arguments arguments;
+  LoadedSweep loaded;
+  std::optional<TraceFile> trace;
+  Attachments stored;
+  try {
+    arguments.command = Command::sweep;
+    arguments.operands = {json.at("operand").get<std::string>()};
+    switch (static_cast<Sweep::Method>(json.at("method").get<int>())) {
+      case Sweep::Method::exact: arguments.method = Method::exact; break;
+      case Sweep::Method::adaptive: arguments.method = Method::adaptive; break;
+      case Sweep::Method::simulate: arguments.method = Method::simulate; break;
+    }
+    arguments.sweep.only = json.at("only").get<std::vector<std::string>>();
+    for (const Json& setting : json.at("settings"))
+      arguments.settings.push_back({setting.at(0).get<std::string>(), setting.at(1).get<std::string>()});
+    for (const Json& file : json.at("files")) loaded.texts.push_back({file.at("name").get<std::string>(), file.at("text").get<std::string>()});
+    for (const Json& file : json.value("catalog_files", Json::array()))
+      stored.push_back({file.at("name").get<std::string>(), file.at("text").get<std::string>()});
+    if (json.contains("imported")) stored.push_back({basis_attachment, json.at("imported").get<std::string>()});
+    if (json.contains("trace"))
+      trace = TraceFile{.csv = json.at("trace").at("text").get<std::string>(), .file = json.at("trace").at("name").get<std::string>()};
+    if (loaded.texts.empty()) return damaged("this is not a journal of nines");
+  } catch (const Json::exception&) {
+    return damaged("this is not a journal of nines");
+  }
+  SweepSetup setup;
+  auto read = read_sweep(std::move(loaded.texts), std::move(trace), catalogs, arguments.settings, stored);
+  if (!read) return refuse(read.error());
+  setup.loaded = std::move(*read);
+  auto done = finished(std::move(setup), arguments);
+  if (!done) return done;
+  // The original command line, not the one that is rebuilt here.
+  done->provenance.command = json.at("command").get<std::string>();
+  done->identity = is_of_this_build(identity) ? identity : of_this_build(identity, done->loaded.source.basis.get());
+  return done;
+}
+
+Perform open_sweep(const std::string& identity) {
+  if (!is_of_this_build(identity)) {
+    log_error("the first process of mpirun is another build of nines");
+    return {};
+  }
+  const auto setup = recall_sweep(identity, "the first rank's sweep");
+  if (!setup) return {};
+  return [setup = std::make_shared<const SweepSetup>(std::move(*setup))](const Unit& unit) { return setup->points->work_on(unit); };
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,105 @@
+#include "scenarios/cli/options/argument_checks.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "scenarios/cli/answer_files.hpp"
+#include "scenarios/cli/options/command_table.hpp"
+#include "scenarios/cli/options/words.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using Wrong = std::function<void(std::string what)>;
+
+// Checks the number of operands. Returns an error message, or nothing.
+std::string check_operands(const Arguments& arguments) {
+  const CommandText& text = text_of(arguments.command);
+  const Operands expected = operands_of(text);
+  const std::size_t count = arguments.operands.size();
+  const std::string usage = std::string("; usage: nines ") + text.synopsis;
+  if (arguments.has_typed("base")) return count == 1 ? "" : "--base compares one file with its earlier version: nines compare FILE --base REVISION";
+  if (count > expected.most) return shown(arguments.operands[expected.most]) + " is one word too many" + usage;
+  if (count >= expected.least) return {};
+  if (expected.scenarios && expected.least > 1) return "which scenarios? Give two or more files or names of 'nines list'" + usage;
+  if (expected.scenarios) return "which scenario? Give a file or a name of 'nines list'" + usage;
+  return "an argument is missing" + usage;
+}
+
+void check_compare(const Arguments& arguments, const Wrong& wrong) {
+  if (arguments.operands.size() > 100) wrong("nines compare takes up to 100 scenarios");
+  if (arguments.gate) {
+    if (arguments.operands.size() != 2 && !arguments.has_typed("base")) wrong("--gate compares two scenarios");
+    if (const auto checked = check_tolerances(arguments.gates); !checked) wrong(checked.error().front().what);
+    return;
+  }
+  if (arguments.gates.named || !arguments.gates.tolerances.empty() || arguments.gates.strict)
+    wrong("--fail-on, --tolerance and --strict need --gate");
+  if (arguments.format == Format::junit || arguments.format == Format::github || writes(arguments, Format::junit))
+    wrong("junit and github report the result of --gate: add --gate");
+}
+
+void check_import(const Arguments& arguments, const Wrong& wrong) {
+  const ImportOptions& options = arguments.import_options;
+  const std::vector<std::string>& regions = options.settings.regions;
+  if (std::set<std::string>(regions.begin(), regions.end()).size() < regions.size()) wrong("--region names a region twice");
+  if (arguments.operands.empty()) return;
+  const std::string& from = arguments.operands.front();
+  const bool has_files = arguments.operands.size() > 1;
+  if (from == "helm") {
+    if (has_files) wrong(shown(arguments.operands[1]) + " is one word too many: files of values are given by -f");
+  } else if (from == "kubectl") {
+    if (!has_files) wrong("which lists? Give what 'kubectl get nodes -o json' and 'kubectl get pods -o json' print, as files");
+    if (!options.values.empty() || options.settings.zones || options.settings.nodes)
+      wrong("--values, --zones and --nodes are for helm: the lists of kubectl contain them");
+  }
+  std::vector<std::string> files = arguments.operands;
+  files.insert(files.end(), options.values.begin(), options.values.end());
+  if (std::count(files.begin(), files.end(), "-") > 1) wrong("standard input ('-') can be read only once");
+}
+
+void check_submit(const Arguments& arguments, const Wrong& wrong) {
+  const SubmitOptions& submit = arguments.submit;
+  if (!arguments.has_typed("engine")) wrong("for which engine? --engine slurm or kubernetes");
+  if (!arguments.has_typed("shards")) wrong("in how many parts? --shards N");
+  if (arguments.answer_paths.empty()) wrong("where to? -o RESULT: the file that the shards and the merge write");
+  if (submit.engine == Engine::kubernetes && submit.image.empty()) wrong("which image? --image NAME, one that has nines in its PATH");
+  if (submit.engine != Engine::kubernetes && !submit.image.empty()) wrong("--image needs --engine kubernetes");
+  if (submit.engine != Engine::kubernetes && !submit.storage_class.empty()) wrong("--storage-class needs --engine kubernetes");
+  if (!arguments.operands.empty() && arguments.operands.front() == "-") wrong("the shards cannot read this standard input: give a file or a name");
+  std::string script = arguments.canonical() + submit.image + submit.storage_class;
+  for (const std::string& path : arguments.answer_paths) script += path;
+  if (std::any_of(script.begin(), script.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; }))
+    wrong("a script cannot contain line breaks or other control characters");
+}
+
+void check_sweep(const Arguments& arguments, const Wrong& wrong) {
+  if (!arguments.answer_paths.empty()) return;
+  if (arguments.sweep.shard && arguments.sweep.shard->of > 1)
+    wrong("a shard needs -o, the file that 'nines merge' writes: its journal is stored next to it");
+  if (arguments.sweep.resume) wrong("--resume needs -o: the journal is stored next to this file");
+}
+
+}  // namespace
+
+void check_arguments(const Arguments& arguments, Errors& errors) {
+  const Wrong wrong = [&](std::string what) { errors.push_back({Place{}, std::move(what)}); };
+  if (std::string what = check_operands(arguments); !what.empty()) wrong(std::move(what));
+  for (std::string& what : wrong_answer_files(arguments)) wrong(std::move(what));
+  switch (arguments.command) {
+    case Command::run:
+      if (arguments.only_replication && arguments.method.value_or(Method::simulate) != Method::simulate)
+        wrong("--only-replication repeats a simulated replication: --method simulate");
+      break;
+    case Command::compare: check_compare(arguments, wrong); break;
+    case Command::incident:
+      if (arguments.incident.rate && arguments.incident.clients) wrong("either --rate or --clients");
+      break;
+    case Command::submit: check_submit(arguments, wrong); break;
+    case Command::sweep: check_sweep(arguments, wrong); break;
+    case Command::import: check_import(arguments, wrong); break;
+    default: break;
+  }
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,86 @@
+#include "scenarios/cli/options/business_options.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <vector>
+
+#include "scenarios/text/quantity.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// The option's text, if it was given.
+template <class T, class Write>
+std::function<std::vector<std::string>()> if_given(const std::optional<T>& value, Write write) {
+  return [&value, write] { return value ? std::vector<std::string>{write(*value)} : std::vector<std::string>(); };
+}
+
+OptionValue with_yaml_reader(OptionValue value, Premises& out, Errors (*read)(const Node&, Premises&)) {
+  value.read_node = [&out, read](const Node& node) { return read(node, out); };
+  value.read = [&out, read](const std::string& text) {
+    const auto root = parse_yaml("value: " + text, "");
+    return root && root->entries.size() == 1 && read(root->entries.front().value, out).empty();
+  };
+  return value;
+}
+
+}  // namespace
+
+OptionValue stated_load(std::optional<StatedLoad>& out) {
+  constexpr double most_per_s = 1e5;
+  const auto read = [&out](const std::string& text) {
+    out = read_load(text);
+    return out && out->count / out->unit_s > 0 && out->count / out->unit_s <= most_per_s;
+  };
+  return {.read = read,
+          .expected = "up to 100,000 process instances a second, such as 200/s, 20k/day, 5M/year or '100 tasks/s'",
+          .stored = if_given(out, [](const StatedLoad& load) { return load.text(); })};
+}
+
+OptionValue count(std::optional<double>& out, double least, double most, const std::string& expected) {
+  const auto read = [=, &out](const std::string& text) {
+    out = read_count(text);
+    return out && *out >= least && *out <= most;
+  };
+  return {.read = read, .expected = expected, .stored = if_given(out, [](double number) { return analysis::shortest(number); })};
+}
+
+OptionValue hours(std::optional<double>& out) {
+  OptionValue value = count(out, 0.01, 24, "a number of hours up to 24, such as 8");
+  value.read = [plain = value.read](const std::string& text) {
+    const auto time = read_seconds(text);
+    return plain(time ? analysis::shortest(*time / 3600) : text);
+  };
+  return value;
+}
+
+OptionValue payload(std::optional<std::int64_t>& out) {
+  const auto read = [&out](const std::string& text) {
+    constexpr double most = 4 << 20;  // Zeebe's default limit for a message.
+    const double bytes = read_bytes(text).value_or(0);
+    out = std::llround(std::clamp(bytes, 0.0, most));
+    return bytes >= 1 && bytes <= most;
+  };
+  return {.read = read, .expected = "a size up to 4MiB, such as 11KB", .stored = if_given(out, [](std::int64_t bytes) {
+                                                                         return std::to_string(bytes) + 'B';
+                                                                       })};
+}
+
+OptionValue disk_price(Premises& out) {
+  const auto write = [](const cost::Money& price) { return cost::decimal(price.micros, 0) + ' ' + price.currency; };
+  return with_yaml_reader({.read = {}, .expected = "the price of a GiB for a month, such as '0.10 EUR'", .stored = if_given(out.disk_price, write)},
+                          out, read_disk_price);
+}
+
+OptionValue yaml(Premises& out, Errors (*read)(const Node&, Premises&), std::string Premises::*text, const std::string& expected) {
+  const auto stored = [&out, text] { return (out.*text).empty() ? std::vector<std::string>() : std::vector{out.*text}; };
+  return with_yaml_reader({.read = {}, .expected = expected, .stored = stored}, out, read);
+}
+
+bool is_optional_program(std::string_view name) { return name == "optimize" || name == "web-modeler" || name == "console"; }
+
+bool is_currency_code(std::string_view text) {
+  return text.size() == 3 && std::all_of(text.begin(), text.end(), [](char c) { return c >= 'A' && c <= 'Z'; });
+}
+
+}  // namespace nines::scenarios

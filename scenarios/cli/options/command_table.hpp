@@ -1,0 +1,38 @@
+// The table of all commands: name, help and the function that runs the command.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/options/arguments.hpp"
+#include "scenarios/cli/exit.hpp"
+
+namespace nines::scenarios {
+
+struct CommandText {
+  Command command;
+  const char* name;
+  const char* synopsis;  // "run FILE|NAME [options]". operands_of() reads the operands from it.
+  const char* summary;
+  const char* example;
+  Exit (*start)(const Arguments& arguments);
+  bool brief = false;  // 'nines help' only names the command.
+};
+std::span<const CommandText> commands();
+const CommandText& text_of(Command command);
+Result<Command> command_named(const std::string& name);  // The error suggests a similar name.
+
+constexpr std::size_t any_number = ~std::size_t{0};
+
+// The operands of a command, read from its synopsis.
+struct Operands {
+  bool files = false;               // FILE
+  bool scenarios = false;           // FILE|NAME: NAME is a scenario of the library.
+  bool commands = false;            // COMMAND
+  std::vector<std::string> words;   // "bash|zsh|fish"
+  std::size_t least = 0, most = 0;  // How many there may be.
+};
+Operands operands_of(const CommandText& text);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,141 @@
+#include "scenarios/cli/options/manual.hpp"
+
+#include <cctype>
+#include <string_view>
+
+#include "scenarios/cli/options/command_table.hpp"
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/exit.hpp"
+#include "scenarios/cli/options/option_table.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// Escapes text for roff. "\-" prints an ASCII hyphen, so that options can be copied from the page.
+std::string roff(std::string_view text) {
+  std::string out;
+  for (const char c : text) {
+    switch (c) {
+      case '\\': out += "\\e"; break;
+      case '-': out += "\\-"; break;
+      case '\'': out += "\\(aq"; break;
+      case '`': out += "\\(ga"; break;
+      case '"': out += "\\(dq"; break;
+      case '~': out += "\\(ti"; break;
+      case '^': out += "\\(ha"; break;
+      default: out += c;
+    }
+  }
+  return out.starts_with('.') ? "\\&" + out : out;
+}
+
+std::string sentence(std::string text) {
+  text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
+  return text + '.';
+}
+
+std::string bold(std::string_view text) { return "\\fB" + roff(text) + "\\fR"; }
+std::string italic(std::string_view text) { return "\\fI" + roff(text) + "\\fR"; }
+std::string section(const char* name) { return std::string(".SH ") + name + '\n'; }
+std::string entry(const std::string& term, const std::string& text) { return ".TP\n" + term + '\n' + text + '\n'; }
+
+std::string head(const std::string& name, std::string_view summary) {
+  std::string upper;
+  for (const char c : name) upper += static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  return ".TH " + roff(upper) + " 1 \"\" \"nines " + program_version() + "\" \"nines\"\n.nh\n.ad l\n" + section("NAME") + roff(name) + " \\- " +
+         roff(summary) + '\n';
+}
+
+const char* meaning(Exit exit) {
+  switch (exit) {
+    case Exit::fine: return "Fine.";
+    case Exit::internal_error: return "Internal error: a bug of nines, with the command that repeats it. nines fuzz: a bug was found.";
+    case Exit::usage: return "The command line is wrong.";
+    case Exit::scenario_invalid: return "A scenario, or a file that it uses, is invalid.";
+    case Exit::expectation_failed: return "An expectation failed: its whole 95 % interval misses it.";
+    case Exit::comparison_regression: return "nines compare --gate: the second scenario is worse than the first.";
+    case Exit::interrupted: return "Interrupted. What is known so far is printed.";
+    case Exit::expectation_undecided: return "An expectation is undecided: its 95 % interval contains the bound.";
+    case Exit::input_or_output: return "Input or output cannot be read or written.";
+  }
+  return nullptr;
+}
+
+std::string exit_status() {
+  std::string out = section("EXIT STATUS");
+  for (int code = 0; code < 64; ++code)
+    if (const char* text = meaning(static_cast<Exit>(code))) out += entry(bold(std::to_string(code)), roff(text));
+  return out;
+}
+
+std::string environment() {
+  return section("ENVIRONMENT") + entry(bold("NO_COLOR"), "If it is set and not empty, nines prints no colours.") +
+         entry(bold("TERM"), "If it is " + italic("dumb") + ", progress is printed line by line, as without a terminal.");
+}
+
+std::string files() {
+  return section("FILES") +
+         "Built-in scenarios and catalogues are part of the program. There is no configuration file: an answer depends only on the command line and "
+         "on the "
+         "files that it names.\n";
+}
+
+std::string page_of(const CommandText& text) { return std::string("nines-") + text.name; }
+
+std::string see_also(const CommandText* except) {
+  std::string out;
+  const auto add = [&](const std::string& page) { out += std::string(out.empty() ? "" : ",\n") + ".BR " + roff(page) + " (1)"; };
+  if (except != nullptr) add("nines");
+  for (const CommandText& text : commands())
+    if (&text != except) add(page_of(text));
+  return section("SEE ALSO") + out + '\n';
+}
+
+std::string options_section(Command command) {
+  std::string out = section("OPTIONS");
+  for (const Option& option : options()) {
+    if ((option.commands & bit(command)) == 0) continue;
+    std::string term;
+    if (const std::string_view letter = short_name(option); !letter.empty()) term = bold("-" + std::string(letter)) + ", ";
+    term += bold("--" + std::string(long_name(option)));
+    if (option.placeholder[0] != '\0') term += ' ' + italic(option.placeholder);
+    out += entry(term, roff(option.help));  // Without a capital letter: the text may begin with a value to type, such as "aws".
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string manual_page() {
+  std::string out = head("nines", "how available a Raft-replicated cluster is, why not more, and at what price");
+  out += section("SYNOPSIS") + bold("nines") + ' ' + italic("COMMAND") + " [" + italic("options") + "]\n";
+  out += section("DESCRIPTION");
+  out +=
+      "nines simulates a Raft-replicated cluster over thousands of years: machines crash, zones fail, operators make mistakes, and every election "
+      "happens message by message. It also solves what can be solved, and checks each method with the other.\n"
+      ".PP\n"
+      "A scenario describes the cluster, its load, its failures and what you expect. It is a YAML file, or the name of a built-in one. Answers go to "
+      "standard output, progress and messages to standard error. The same scenario and seed give the same bytes with any number of threads.\n";
+  out += section("COMMANDS");
+  for (const CommandText& text : commands()) out += entry(bold(text.name), roff(sentence(text.summary)));
+  out += exit_status() + files() + environment();
+  out += section("EXAMPLES");
+  for (const CommandText& text : commands()) out += entry(bold(text.example), roff(sentence(text.summary)));
+  return out + see_also(nullptr);
+}
+
+std::string manual_page(Command command) {
+  const CommandText& text = text_of(command);
+  const Operands operands = operands_of(text);
+  std::string out = head(page_of(text), text.summary);
+  out += section("SYNOPSIS") + bold("nines") + ' ' + roff(text.synopsis) + '\n';
+  out += section("DESCRIPTION") + roff(sentence(text.summary)) + '\n';
+  if (operands.scenarios)
+    out += ".PP\n" + italic("FILE") + " is a scenario in YAML, \\- standard input; " + italic("NAME") + " is one of those that " +
+           bold("nines list scenarios") + " lists. If both exist, the file is used.\n";
+  out += options_section(command) + exit_status() + files() + environment();
+  out += section("EXAMPLES") + ".nf\n" + bold(text.example) + "\n.fi\n";
+  return out + see_also(&text);
+}
+
+}  // namespace nines::scenarios

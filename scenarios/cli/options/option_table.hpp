@@ -1,0 +1,45 @@
+// The table of all options. The command line is read with it, and help, completions and manual pages are printed from it.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "scenarios/cli/options/arguments.hpp"
+#include "scenarios/cli/options/option_value.hpp"
+
+namespace nines::scenarios {
+
+constexpr unsigned bit(Command command) { return 1u << static_cast<unsigned>(command); }
+constexpr unsigned all_commands = ~0u;
+
+// Several rows may have the same name if they belong to different commands. Then all of them need a value, or none.
+struct Option {
+  enum Trait : unsigned {
+    recorded = 1,        // The option changes the answer, so it is part of the command line that a result stores.
+    shapes_designs = 2,  // A requirement of nines advise that changes the designs, not only the choice between them.
+    // The heading under which help lists the option. Without one of these, the option is specific to its command and is listed first.
+    in_requirements = 4,
+    in_designs = 8,
+    in_scenario = 16,
+    in_method = 32,
+    in_output = 64,
+    in_general = 128,
+  };
+  const char* name;         // The long and the short name: "out,o".
+  const char* placeholder;  // The name of the value in help, such as FILE. Empty if the option has no value.
+  const char* help;
+  unsigned commands;  // The commands that have this option: bit() of each.
+  OptionValue value;
+  unsigned traits = 0;
+};
+
+std::vector<Option> options_into(Arguments& arguments);  // The table for reading a command line into `arguments`.
+const std::vector<Option>& options();                    // The table for printing.
+
+std::string_view long_name(const Option& option);   // "out"
+std::string_view short_name(const Option& option);  // "o", or empty.
+
+// Finds an option of one of these commands by its long name. Null if there is none.
+const Option* option_named(std::string_view name, unsigned of = all_commands, const std::vector<Option>& among = options());
+
+}  // namespace nines::scenarios

@@ -1,0 +1,192 @@
+#include "scenarios/cli/options/option_value.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "scenarios/advise/detail/business.hpp"
+#include "scenarios/cli/options/words.hpp"
+#include "scenarios/compare/gate_rules.hpp"
+#include "scenarios/text/quantity.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using Texts = std::vector<std::string>;
+
+OptionValue number(std::optional<double>& out, std::optional<double> (*read)(std::string_view), double least, double most,
+                   const std::string& expected, const std::string& unit) {
+  OptionValue value;
+  value.read = [=, &out](const std::string& text) {
+    out = read(text);
+    return out && *out >= least && *out <= most;
+  };
+  value.expected = expected;
+  value.stored = [&out, unit] { return out ? Texts{analysis::shortest(*out) + unit} : Texts(); };
+  return value;
+}
+
+}  // namespace
+
+OptionValue flag(bool& out) {
+  return {.read = [&out](const std::string&) { return out = true; }, .stored = [&out] { return Texts(out ? 1 : 0); }, .may_repeat = true};
+}
+
+OptionValue single_word(bool& out, const std::string& word) {
+  return {.read = [&out, word](const std::string& text) { return out = text == word; }, .stored = [&out, word] { return Texts(out ? 1 : 0, word); }, .words = word};
+}
+
+OptionValue text(std::string& out, const std::string& words) {
+  OptionValue value = text(
+      out, [](std::string_view) { return true; }, "");
+  value.words = words;
+  return value;
+}
+
+OptionValue text(std::string& out, bool (*is_valid)(std::string_view), const std::string& expected) {
+  return {.read = [&out, is_valid](const std::string& text) { return is_valid(out = text); },
+          .expected = expected,
+          .stored = [&out] { return out.empty() ? Texts() : Texts{out}; }};
+}
+
+OptionValue texts(Texts& out) {
+  const auto read = [&out](const std::string& text) {
+    out.push_back(text);
+    return true;
+  };
+  return {.read = read, .stored = [&out] { return out; }, .may_repeat = true};
+}
+
+OptionValue list(Texts& out, bool (*is_valid)(std::string_view), const std::string& expected) {
+  const auto read = [&out, is_valid](const std::string& text) {
+    out = split(text, ',');
+    return std::all_of(out.begin(), out.end(), is_valid);
+  };
+  const auto stored = [&out] {
+    std::string all;
+    for (const std::string& one : out) all += (all.empty() ? "" : ",") + one;
+    return all.empty() ? Texts() : Texts{all};
+  };
+  return {.read = read, .expected = expected, .stored = stored};
+}
+
+OptionValue share(std::optional<double>& out, double least, double most, const std::string& expected) {
+  return number(out, read_fraction, least, most, expected, "");
+}
+
+OptionValue rate(std::optional<double>& out, double most, const std::string& expected) {
+  return number(out, read_rate, std::numeric_limits<double>::min(), most, expected, "/s");
+}
+
+OptionValue budget(std::optional<cost::Money>& out) {
+  OptionValue value = parsed(out, read_budget, "an amount a month, such as 2000 or '2000 USD'");
+  value.stored = [&out] { return out ? Texts{cost::decimal(out->micros, 0) + (out->currency.empty() ? "" : ' ' + out->currency)} : Texts(); };
+  return value;
+}
+
+std::string seconds_text(Duration duration) { return analysis::shortest(static_cast<double>(duration.count()) / 1e9) + 's'; }
+
+OptionValue duration(std::optional<Duration>& out, Duration least, Duration most, const std::string& expected) {
+  OptionValue value;
+  value.read = [=, &out](const std::string& text) {
+    const std::optional<double> read = read_seconds(text);
+    out = from_seconds(read.value_or(0));
+    return read && *out >= least && *out <= most;
+  };
+  value.expected = expected;
+  value.stored = [&out] { return out ? Texts{seconds_text(*out)} : Texts(); };
+  return value;
+}
+
+OptionValue setting(std::vector<Setting>& settings, const std::string& path, const std::string& words) {
+  const auto read = [&settings, path](const std::string& text) {
+    settings.push_back({path, text});
+    return true;
+  };
+  return {.read = read, .words = words, .setting = path};
+}
+
+OptionValue currency(std::vector<Setting>& settings) {
+  const auto read = [&settings](std::string code) {
+    for (char& c : code) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+    settings.push_back({"costs.convertTo", code});
+    return code.size() == 3 && code.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ") == std::string::npos;
+  };
+  return {.read = read, .expected = "a code such as EUR"};
+}
+
+OptionValue columns(IncidentColumns& out) {
+  const auto read = [&out](const std::string& text) {
+    const std::size_t equals = std::min(text.find('='), text.size());
+    const std::string what = text.substr(0, equals), name = text.substr(std::min(equals + 1, text.size()));
+    if (what == "start") out.start = name;
+    if (what == "end") out.end = name;
+    if (what == "duration") out.duration = name;
+    if (what == "element" && out.element == IncidentColumns().element) out.element.clear();
+    if (what == "element") out.element.push_back(name);
+    if (what == "cause") out.cause.push_back(name);
+    return !name.empty() && has_word("start end duration element cause", what);
+  };
+  return {.read = read, .expected = "WHAT=NAME, for example start=begun; WHAT is start, end, duration, element or cause", .may_repeat = true};
+}
+
+OptionValue gated_metrics(GateRules& out) {
+  OptionValue value =
+      list(out.metrics, can_be_judged,
+           "metrics such as downtime.minutes_per_year, capability.*.uptime or cost.month, or the checks load, spot, disks, alarms and expect");
+  value.read = [&out, read = value.read](const std::string& text) { return (out.named = true) && read(text); };
+  value.stored = [&out] {
+    std::string all;
+    for (const std::string& metric : out.metrics) all += (all.empty() ? "" : ",") + metric;
+    return Texts(out.named ? 1 : 0, all);
+  };
+  return value;
+}
+
+OptionValue tolerances(std::vector<Tolerance>& out) {
+  const auto read = [&out](const std::string& text) {
+    auto tolerance = read_tolerance(text);
+    if (tolerance) out.push_back(std::move(*tolerance));
+    return tolerance.has_value();
+  };
+  const auto stored = [&out] {
+    Texts all;
+    for (const Tolerance& one : out) all.push_back(one.metric + '=' + one.text);
+    return all;
+  };
+  return {.read = read, .expected = "METRIC=AMOUNT, for example cost.month=5% or failover.p99=500ms", .stored = stored, .may_repeat = true};
+}
+
+std::optional<Shard> read_shard(std::string_view text) {
+  const std::size_t slash = text.find('/');
+  if (slash == std::string_view::npos) return std::nullopt;
+  const auto of = read_whole_number(text.substr(slash + 1), 1u, most_shards);
+  const auto number = read_whole_number(text.substr(0, slash), 1u, of.value_or(0));
+  return number ? std::optional(Shard{.number = *number - 1, .of = *of}) : std::nullopt;
+}
+
+std::optional<cost::Money> read_budget(std::string_view text) {
+  // The amount may be written like a load: "2,500 EUR", "2.5k".
+  const std::size_t end = std::min(text.size(), text.find_first_not_of("0123456789.,k"));
+  const bool is_plain = text.substr(0, end).find_first_of(",k") == std::string_view::npos;
+  const auto amount = is_plain ? std::nullopt : read_count(text.substr(0, end));
+  const std::string plain = amount ? fmt::format("{:.2f}{}", *amount, text.substr(end)) : std::string(text);
+  std::optional<cost::Money> budget;
+  if (const auto micros = cost::read_millionths(plain)) budget = cost::Money{*micros, ""};
+  if (const auto money = read_money(plain); money && (money->per.empty() || money->per == "month")) budget = money->money;
+  return budget && budget->micros > 0 ? budget : std::nullopt;
+}
+
+std::optional<Duration> read_plain_seconds(std::string_view text) {
+  const std::optional<double> seconds = read_number(text);
+  return seconds && *seconds > 0 && *seconds <= 3.2e9 ? std::optional(from_seconds(*seconds)) : std::nullopt;
+}
+
+bool has_word(const std::string& words, const std::string& word) {
+  const Texts known = split(words, ' ');
+  return std::find(known.begin(), known.end(), word) != known.end();
+}
+
+}  // namespace nines::scenarios

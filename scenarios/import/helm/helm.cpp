@@ -1,0 +1,282 @@
+#include "scenarios/import/helm/helm.hpp"
+
+#include <algorithm>
+#include <sstream>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "scenarios/import/kubernetes/assumed_nodes.hpp"
+#include "scenarios/import/helm/chart_keys.hpp"
+#include "scenarios/import/helm/chart_values.hpp"
+#include "scenarios/import/helm/chart_version.hpp"
+#include "scenarios/import/kubernetes/cloud.hpp"
+#include "scenarios/import/settings/cluster_settings.hpp"
+#include "scenarios/import/helm/helm_components.hpp"
+#include "scenarios/import/helm/helm_pods.hpp"
+#include "scenarios/import/helm/helm_unread.hpp"
+#include "scenarios/import/kubernetes/probe.hpp"
+#include "scenarios/import/helm/resources.hpp"
+#include "scenarios/import/kubernetes/scheduling.hpp"
+#include "scenarios/text/encoding.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// Finds sections that this release of the chart ignores. It is an error if the file has no other settings of the brokers, unless the user requested
+// this release.
+void check_sections(const Node& values, const ChartDefaults& chart, const Said<std::string>& release, Errors& warnings, Errors& errors) {
+  const bool is_old = chart.brokers == "zeebe", reads_both = release.value == "8.8" && reads_old_sections(values);
+  const std::vector<std::string> unread = is_old       ? std::vector<std::string>{"orchestration"}
+                                          : reads_both ? std::vector<std::string>{}
+                                                       : std::vector<std::string>{"zeebe", "zeebeGateway", "operate", "tasklist"};
+  for (const auto& entry : values.entries) {
+    if (std::find(unread.begin(), unread.end(), entry.key) == unread.end()) continue;
+    const bool has_no_other = (entry.key == "zeebe" || entry.key == "orchestration") && values.find(chart.brokers) == nullptr;
+    std::string what = "the chart of " + release.value + " does not read '" + entry.key + "': its brokers are under '" + chart.brokers + "'";
+    if (release.value == "8.8" && entry.key == "zeebe") what += ", or under 'zeebe' with 'enabled: true'";
+    if (has_no_other && release.is_given && release.how != "--chart-version")
+      errors.push_back({entry.place, what + "; the release comes from " + release.how + ", and --chart-version overrides it"});
+    else
+      warnings.push_back({entry.place, what + "; --chart-version says for which one these values are"});
+  }
+}
+
+// The chart of 8.8 moves the settings of 'zeebe', 'operate' and 'tasklist' to 'orchestration', where they win (z_compatibility_helpers.tpl in
+// charts/camunda-platform-8.8/templates of camunda/camunda-platform-helm).
+void move_old_sections(Node& values, Errors& errors) {
+  const Node* zeebe = values.find("zeebe");
+  if (zeebe == nullptr) return;
+  for (const char* key : {"configuration", "extraConfiguration", "env", "envFrom"})
+    if (const Node* free = zeebe->find(key); free != nullptr && !(free->text.empty() && free->items.empty() && free->entries.empty()))
+      errors.push_back({free->place, std::string("the chart of 8.8 refuses zeebe.") + key + "; write it to orchestration." + key});
+  Node moved = *zeebe;
+  for (auto& entry : moved.entries)  // The defaults of 8.7 do not count as requests.
+    if (entry.key == "resources")
+      for (auto& kind : entry.value.entries)
+        std::erase_if(kind.value.entries, [](const Node::Entry& one) {
+          const std::string& text = one.value.text;
+          return text == "800m" || text == "960m" || text == "1200Mi" || text == "1920Mi";
+        });
+  Node over{.kind = Node::Kind::map, .place = zeebe->place, .entries = {}};
+  over.entries.push_back({"orchestration", zeebe->place, std::move(moved)});
+  lay_over(values, over);
+  for (const char* name : {"operate", "tasklist"})
+    if (const Node* section = values.find(name); section != nullptr)
+      if (const Node* enabled = section->find("enabled"); enabled != nullptr && enabled->text == "true")
+        set_by_path(values, std::string("orchestration.profiles.") + name, Node(*enabled));
+}
+
+// The chart moves 'zeebe-gateway', the name up to 8.4, over 'zeebeGateway' (z_compatibility_helpers.tpl in the charts of 8.5 to 8.7).
+void move_old_gateway(Node& values) {
+  const Node* gateway = values.find("zeebe-gateway");
+  if (gateway == nullptr) return;
+  Node over{.kind = Node::Kind::map, .place = gateway->place, .entries = {}};
+  if (!gateway->entries.empty()) over.entries.push_back({"zeebeGateway", gateway->place, *gateway});
+  std::erase_if(values.entries, [](const Node::Entry& entry) { return entry.key == "zeebe-gateway"; });
+  lay_over(values, over);
+}
+
+// Since 8.10, orchestration.partitioning has the keys of global.multiregion under new names.
+Said<int> read_regions(Asked& asked, const ChartDefaults& chart, Deployment& deployment) {
+  const std::string& base = chart.brokers;
+  const auto is_given = [&](const std::string& path, std::string_view usual) {
+    const Node* node = asked.find(path);
+    return node != nullptr && node->text != usual;
+  };
+  const bool is_new = chart.keys.contains(base + ".partitioning") &&
+                      (is_given(base + ".partitioning.numberOfZones", "1") || is_given(base + ".partitioning.zoneIndex", "0"));
+  const std::string count_key = is_new ? base + ".partitioning.numberOfZones" : "global.multiregion.regions";
+  const std::string index_key = is_new ? base + ".partitioning.zoneIndex" : "global.multiregion.regionId";
+  Said<int> regions{.value = 1}, index{.value = 0};
+  asked.whole(count_key, 1, 100, regions);
+  asked.whole(index_key, 0, 99, index);
+  if (!asked.errors().empty()) return regions;
+  const int count = regions.value, brokers = deployment.brokers.value;
+  if (is_new && is_given("global.multiregion.regions", "1"))
+    asked.error(regions.place, "the chart refuses " + base + ".partitioning together with global.multiregion; remove global.multiregion");
+  if (index.value >= count)
+    asked.error(index.place, fmt::format("{} counts from 0 to {}, below {}", index_key, count - 1, is_new ? "numberOfZones" : "regions"));
+  if (count > 1 && !deployment.named_zones.value.empty())
+    deployment.unread.push_back({count_key, std::to_string(count), regions.place, "imported is the cluster after the move to named zones"});
+  else if (brokers > count && brokers % count != 0)
+    deployment.warnings.push_back(
+        {deployment.brokers.place,
+         fmt::format("{}.clusterSize {} is no multiple of {} regions: the chart starts {} brokers in each, and the rest never", base, brokers, count,
+                     brokers / count)});
+  if (const Node* type = asked.find("global.multiregion.installationType"); type != nullptr && type->text != "normal")
+    deployment.warnings.push_back(
+        {type->place, "global.multiregion.installationType '" + first_word(type->text) + "' is an emergency's state; imported is the normal one"});
+  return regions;
+}
+
+// Names only keys that this version of the chart reads. A required anti-affinity lets only one broker into each zone.
+std::string spread_advice(const BrokerRules& rules, const ChartRelease& release, const ImportSettings& settings, const Deployment& deployment) {
+  const std::string key = rules.subject + ".topologySpreadConstraints";
+  if (rules.scheduling.has_constraints) {
+    const std::string since = release.version.empty() ? first_chart_with(release.name, key) : "";
+    return key + ", topologyKey topology.kubernetes.io/zone" + (since.empty() ? "" : "; since chart " + since);
+  }
+  const int zones = settings.zones.value_or(rules.scheduling.zones.empty() ? 3 : static_cast<int>(rules.scheduling.zones.size()));
+  return fmt::format("{}.affinity.podAntiAffinity, {} for topology.kubernetes.io/zone", rules.subject,
+                     deployment.brokers.value / rules.regions.value > zones ? "preferred" : "required");
+}
+
+void read_placement(Asked& asked, const ChartRelease& release, const ImportSettings& settings, const Catalogs& catalogs, Deployment& deployment) {
+  const std::string& base = release.chart.brokers;
+  BrokerRules rules{.subject = base, .scheduling = read_scheduling(asked, base, release.chart, release.name, deployment.warnings), .cloud = {}};
+  if (const std::string since = first_chart_with(release.name, base + ".topologySpreadConstraints");
+      release.version.empty() && !since.empty() && rules.scheduling.is_by_constraint)
+    rules.scheduling.zone.how += "; assumed: chart " + since + " or later (--chart-version)";
+  rules.cloud = choose_cloud(asked, base, settings, region_of(rules.scheduling, deployment, catalogs), catalogs);
+  rules.regions = read_regions(asked, release.chart, deployment);
+  if (!asked.errors().empty()) return;
+  rules.spread_advice = spread_advice(rules, release, settings, deployment);
+  asked.errors() = place_on_assumed_nodes(rules, settings, catalogs, deployment);
+}
+
+// A lower limit alone is a common mistake, because the chart's default request stays.
+void warn_of_request_above_limit(Asked& asked, const std::string& resources, const char* kind, const Said<std::optional<double>>& limit, Errors& warnings) {
+  const Node* request = asked.find(resources + ".requests." + kind);
+  if (request == nullptr || !limit.value || read_kubernetes_quantity(request->text).value_or(0) <= *limit.value) return;
+  warnings.push_back({limit.is_given ? limit.place : request->place,
+                      fmt::format("{}: the {} limit is below the request of {}, so Kubernetes refuses the pods", resources, kind, harmless(request->text))});
+}
+
+void read_resources(Asked& asked, const std::string& base, Deployment& deployment) {
+  asked.quantity(base + ".resources.limits.cpu", 0.001, 1024, "2000m or 2", deployment.cpu);
+  Said<std::optional<double>> memory;
+  asked.quantity(base + ".resources.limits.memory", 1, 1e16, "3000Mi or 4Gi", memory);
+  if (memory.value) deployment.memory = mebibytes(std::max(*memory.value, 0x1p20));
+  deployment.memory_place = memory.place;
+  warn_of_request_above_limit(asked, base + ".resources", "cpu", deployment.cpu, deployment.warnings);
+  warn_of_request_above_limit(asked, base + ".resources", "memory", memory, deployment.warnings);
+  asked.quantity(base + ".pvcSize", 1, 1e15, "32Gi", deployment.disk_bytes);
+  Said<std::string> persistence{.value = "disk"};
+  asked.word(base + ".persistenceType", persistence);
+  if (persistence.value == "disk" || persistence.value.empty()) return;
+  deployment.loses_disk = {true, persistence.how, persistence.place, true};
+  deployment.warnings.push_back({persistence.place, base + ".persistenceType '" + first_word(persistence.value) +
+                                                        "': a broker that is moved loses its data and has all of it sent anew"});
+}
+
+void read_disks(Asked& asked, const std::string& base, const Catalogs& catalogs, Deployment& deployment) {
+  Said<std::string> storage_class;
+  asked.word(base + ".pvcStorageClassName", storage_class);
+  choose_catalogs(catalogs, deployment, storage_class.value, storage_class.how);
+  if (const Node* type = asked.find(base + ".persistenceType"); type != nullptr && type->text == "memory")
+    deployment.disk_type = {"memory", deployment.loses_disk.how + ": memory of the node", type->place, true};
+  if (!storage_class.value.empty() && !deployment.loses_disk.value) {
+    deployment.disk_type.place = storage_class.place;
+    if (disk_of_storage(storage_class.value).empty())
+      deployment.unread.push_back({base + ".pvcStorageClassName", storage_class.value, storage_class.place, "give the disk's type", Bearing::small});
+  }
+}
+
+void check_brokers_run(Asked& asked, const std::string& base) {
+  for (const std::string switch_of : {".enabled", ".profiles.broker"}) {
+    Said<bool> runs{.value = true};
+    asked.yes_or_no(base + switch_of, runs);
+    if (!runs.value) asked.error(runs.place, base + switch_of + " is false: there are no brokers to import");
+  }
+  Said<std::string> mode;
+  asked.word("global.topology.mode", mode);
+  if (mode.value == "hub")
+    asked.error(mode.place, "global.topology.mode is hub: this release has no brokers; import the values of an orchestration cluster");
+}
+
+// Helm accepts such a file, and repositories have them for stages that change nothing.
+bool has_only_comments(const SourceFile& file) {
+  std::istringstream lines(as_utf8(file.text));
+  for (std::string line; std::getline(lines, line);) {
+    line.resize(std::min(line.find('#'), line.size()));
+    std::erase_if(line, [](char c) { return c == ' ' || c == '\t' || c == '\r'; });
+    if (!line.empty() && line != "---" && line != "{}" && line != "\xEF\xBB\xBF") return false;
+  }
+  return true;
+}
+
+Result<ChartValues> merged_values(const std::vector<SourceFile>& files, const Catalogs& catalogs) {
+  ChartValues all;
+  AliasBudget aliases;
+  Errors errors;
+  const bool are_all_empty = std::all_of(files.begin(), files.end(), has_only_comments);
+  for (const auto& file : files) {
+    if (!are_all_empty && has_only_comments(file)) continue;
+    auto found = find_chart_values(file, catalogs, &aliases);
+    if (!found) {
+      errors.insert(errors.end(), found.error().begin(), found.error().end());
+      if (aliases.is_exceeded()) break;
+      continue;
+    }
+    lay_over(all.values, found->values);
+    if (!found->version.value.empty()) all.version = found->version;
+    all.warnings.insert(all.warnings.end(), found->warnings.begin(), found->warnings.end());
+  }
+  if (!errors.empty()) return fail(std::move(errors));
+  return all;
+}
+
+// Gives the values the form that the chart's templates see, and warns of keys that they ignore.
+Errors prepare_values(Node& values, const ChartRelease& release, const Said<std::string>& chosen, Errors& warnings) {
+  Errors errors;
+  check_sections(values, release.chart, chosen, warnings, errors);
+  if (release.name == "8.8" && reads_old_sections(values)) move_old_sections(values, errors);
+  if (release.chart.brokers == "zeebe") move_old_gateway(values);
+  remove_later_keys(values, release, warnings);
+  warn_of_unknown_keys(values, release.chart, release.name, warnings);
+  remove_unknown_keys_of_brokers(values, release.chart);
+  return errors;
+}
+
+std::string files_of(const std::vector<SourceFile>& files) {
+  std::string names;
+  for (std::size_t i = 0; i < files.size() && i < 8; ++i) names += " -f " + basename_of(files[i].name);
+  return files.size() > 8 ? names + " ..." : names;
+}
+
+}  // namespace
+
+bool is_place_name(std::string_view name) {
+  const auto is_alphanumeric = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); };
+  return !name.empty() && name.size() <= longest_place_name && is_alphanumeric(name.front()) &&
+         std::all_of(name.begin(), name.end(), [&](char c) { return is_alphanumeric(c) || c == '-' || c == '.' || c == '_'; });
+}
+
+Result<Deployment> read_helm(const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs) {
+  auto given = merged_values(files, catalogs);
+  if (!given) return fail(given.error());
+  Node& values = given->values;
+  const auto chosen = choose_release(settings, given->version, values, catalogs);
+  if (!chosen) return fail(chosen.error());
+  const ChartRelease release = chart_release(chosen->value, settings, given->version, catalogs);
+  const std::string &base = release.chart.brokers, &name = release.name;
+
+  Deployment deployment;
+  deployment.warnings = std::move(given->warnings);
+  deployment.origin = "Imported by 'nines import helm" + files_of(files) + "' over the defaults of the chart of Camunda " + name +
+                      (chosen->is_given ? "." : " (assumed; --chart-version).");
+  deployment.profile = {"camunda-" + name, chosen->how, chosen->place};
+  if (Errors errors = prepare_values(values, release, *chosen, deployment.warnings); !errors.empty()) return fail(std::move(errors));
+  Node merged = tree_of(release.chart);
+  lay_over_defaults(merged, values);
+  Asked asked(merged, "chart " + name);
+  check_brokers_run(asked, base);
+  read_resources(asked, base, deployment);
+  const Said<std::string> storage = read_cluster_settings(asked, base, name, values, deployment, files);
+  if (asked.errors().empty()) read_placement(asked, release, settings, catalogs, deployment);
+  if (!asked.errors().empty()) return fail(std::move(asked.errors()));
+  Said<bool> has_budget;
+  asked.yes_or_no(base + ".podDisruptionBudget.enabled", has_budget);
+  if (has_budget.value) read_disruption_budget(asked, base + ".podDisruptionBudget", base + ".podDisruptionBudget", deployment);
+  deployment.probe_s = probe_of_chart(asked, base);
+  warn_of_replication(deployment, base + ".replicationFactor");
+  read_helm_components(asked, release.chart, name, deployment, storage);
+  read_helm_pods(asked, base, settings, catalogs, deployment);
+  name_unread_values(asked, release.chart, deployment);
+  if (asked.errors().empty()) read_disks(asked, base, catalogs, deployment);
+  if (!asked.errors().empty()) return fail(std::move(asked.errors()));
+  return deployment;
+}
+
+}  // namespace nines::scenarios

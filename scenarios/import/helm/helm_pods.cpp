@@ -1,0 +1,49 @@
+#include "scenarios/import/helm/helm_pods.hpp"
+
+#include "scenarios/import/kubernetes/pod_fitting.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// The section of the values that describes the pods of a component; empty if there is none.
+std::string section_of(const ImportedComponent& component, const std::string& base, Asked& asked) {
+  const bool is_old = base == "zeebe";
+  const std::string& name = component.name;
+  if (!component.on || component.runs == "external" || component.runs == "management") return {};
+  if (name == "secondaryStorage") return "elasticsearch.master";
+  if (name == "identityProvider") return "identityKeycloak";
+  if (component.belongs == Belongs::management && asked.find("camundaHub.restapi") != nullptr) return "camundaHub.restapi";
+  if (name == "webModeler") return "webModeler.restapi";
+  if (name == "connectors" || name == "optimize" || name == "console") return name;
+  if (is_old && name == "gateway") return "zeebeGateway";
+  return is_old && (name == "operate" || name == "tasklist" || name == "identity") ? name : "";
+}
+
+const Node* selector_of_section(Asked& asked, const std::string& section, const std::string& base) {
+  const Node* own = asked.find(section + ".nodeSelector");
+  const bool is_subchart = section == "elasticsearch.master" || section == "identityKeycloak";
+  return (own == nullptr || own->entries.empty()) && base == "orchestration" && !is_subchart ? asked.find("global.nodeSelector") : own;
+}
+
+}  // namespace
+
+void read_helm_pods(Asked& asked, const std::string& base, const ImportSettings& settings, const Catalogs& catalogs, Deployment& deployment) {
+  const ServiceCatalog* services = services_of(deployment, catalogs);
+  if (services == nullptr) return;
+  deployment.requests = read_requests(asked, base + ".resources.requests", services->broker_request);
+  if (const Node* requests = asked.find(base + ".resources.requests")) deployment.requests_place = requests->place;
+  PodChoices choices{.brokers = read_node_choice(asked, base, node_selector(asked, base))};
+  Asked lenient = asked;  // Its errors are dropped, because the charts of Bitnami also take templates in place of these values.
+  for (ImportedComponent& component : deployment.components) {
+    const std::string section = section_of(component, base, asked);
+    if (section.empty()) continue;
+    // Web Modeler has several pods, whose sum the scenario counts.
+    if (!section.ends_with(".restapi"))
+      component.requests = read_requests(asked, section + ".resources.requests", usual_request(*services, component.name));
+    choices.components[component.name] = read_node_choice(lenient, section, selector_of_section(asked, section, base));
+    if (component.name == "secondaryStorage") lenient.quantity(section + ".persistence.size", 1, 1e15, "64Gi", choices.storage_disk);
+  }
+  fit_pods_on_nodes(choices, settings, catalogs, deployment);
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,218 @@
+#include "scenarios/import/kubernetes/assumed_nodes.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "scenarios/import/kubernetes/known_nodes.hpp"
+#include "scenarios/import/partitioning.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+Errors assume_regions(const BrokerRules& rules, const ImportSettings& settings, const Catalogs& catalogs, Deployment& deployment) {
+  const Scheduling& scheduling = rules.scheduling;
+  const Cloud& cloud = *rules.cloud.cloud;
+  const int count = rules.regions.value, brokers = deployment.brokers.value;
+  if (brokers < count) return {{rules.regions.place, fmt::format("{} regions for {} brokers: some would have no broker", count, brokers)}};
+  const bool are_named = !settings.regions.empty();
+  const std::string own = count > 1 ? "" : scheduling.region.empty() ? region_of_zones(scheduling.zones, catalogs) : scheduling.region;
+  std::vector<std::string> names = are_named ? settings.regions : std::vector<std::string>(cloud.regions.begin(), cloud.regions.end());
+  if (!are_named && !own.empty()) names = {own};
+  if (are_named ? static_cast<int>(names.size()) != count : static_cast<int>(names.size()) < count)
+    return {{rules.regions.place, fmt::format("{} regions need as many names: --region {}", count, count > 1 ? "NAME,NAME,..." : "NAME")}};
+  const bool zones_are_read = count == 1 && !settings.zones && !scheduling.zones.empty();
+  const int zones = zones_are_read ? static_cast<int>(scheduling.zones.size()) : settings.zones.value_or(std::min(3, brokers / count));
+  names.resize(static_cast<std::size_t>(count));
+  for (const std::string& name : names)
+    deployment.regions.push_back({name, zones_are_read ? scheduling.zones : zone_names(cloud, name, zones, catalogs)});
+  How& how = deployment.regions_how;
+  how = zones_are_read   ? How(scheduling.zones_how + "; ")
+        : settings.zones ? How("--zones; ")
+                         : assumed(std::to_string(zones)) + " zones, which no values tell (--zones); ";
+  how += are_named                 ? "--region"
+         : !own.empty()            ? "the region of its nodes' labels"
+         : rules.cloud.how.empty() ? assumed("the region's name (--region)")
+                                   : assumed("a region of ") + std::string(cloud.title) + ", by " + rules.cloud.how + " (--region)";
+  if (count > 1) how += "; " + rules.regions.how + ", nodeId = ordinal * " + std::to_string(count) + " + regionId";
+  deployment.regions_place = zones_are_read ? scheduling.zones_place : rules.regions.place;
+  return {};
+}
+
+// Places the brokers if there are several regions and no spread over zones. The brokers of each region then fill the nodes of one zone after the
+// other, which is the worst placement that the values allow. Each zone's nodes with brokers become a pool.
+void stand_zone_by_zone(Deployment& deployment) {
+  const ImportedPool all = deployment.pools.front();
+  const int regions = static_cast<int>(deployment.regions.size()), zones = static_cast<int>(deployment.regions.front().zones.size());
+  const int brokers = deployment.brokers.value, nodes = std::max(1, all.nodes / regions);  // `nodes` is the number of nodes in each region.
+  deployment.pools.clear();
+  deployment.node_of.assign(static_cast<std::size_t>(brokers), 0);
+  int used = 0;
+  for (int r = 0; r < regions; ++r) {
+    const ImportedRegion& region = deployment.regions[static_cast<std::size_t>(r)];
+    const int here = std::min(nodes, (brokers - r + regions - 1) / regions);  // The number of nodes with brokers in this region.
+    for (int broker = r, ordinal = 0; broker < brokers; broker += regions, ++ordinal)
+      deployment.node_of[static_cast<std::size_t>(broker)] = used + ordinal % here;
+    int left = here;
+    for (int z = 0; z < zones && left > 0; ++z) {
+      ImportedPool pool = all;
+      pool.nodes = std::min(left, nodes / zones + (z < nodes % zones ? 1 : 0));
+      if (pool.nodes == 0) continue;
+      left -= pool.nodes;
+      pool.name = "brokers-" + region.name + '-' + region.zones[static_cast<std::size_t>(z)];
+      pool.zones = {region.name + '/' + region.zones[static_cast<std::size_t>(z)]};
+      pool.nodes_how = "of " + std::to_string(nodes) + " nodes of the region: those that hold brokers, zone by zone";
+      deployment.pools.push_back(std::move(pool));
+    }
+    used += here;
+  }
+  if (all.nodes <= used) return;
+  ImportedPool others = all;
+  others.use = PoolUse::others;
+  others.name = "others";
+  others.nodes = all.nodes - used;
+  others.nodes_how = "the rest: " + all.nodes_how;
+  deployment.pools.push_back(std::move(others));
+}
+
+void assume_spread(const BrokerRules& rules, Deployment& deployment) {
+  const Scheduling& scheduling = rules.scheduling;
+  const std::string& base = rules.subject;
+  const auto zones = deployment.regions.front().zones.size();
+  const int brokers = deployment.brokers.value, each = brokers / rules.regions.value;
+  deployment.spread = {scheduling.zone.wish == Wish::none ? Spread::node : Spread::zone, scheduling.zone.how, scheduling.zone.place, scheduling.zone.is_given};
+  auto& warnings = deployment.warnings;
+  deployment.flaw_of_spread = "nothing asks for a spread over zones";
+  const std::string advice = !rules.spread_advice.empty() ? rules.spread_advice : "topologySpreadConstraints, topologyKey topology.kubernetes.io/zone";
+  if (scheduling.zone.wish == Wish::none && zones > 1 && brokers > 1) {
+    deployment.spread.how += ": neighbours in number share a zone, the worst that it admits";
+    warnings.push_back({scheduling.zone.place, base + ": no spread over zones is asked for: all brokers may stand in one (" + advice + ')'});
+  }
+  if (scheduling.zone.wish == Wish::soft)
+    warnings.push_back({scheduling.zone.place, base + ": the spread over zones is a wish: the scheduler may put brokers into one zone all the same" +
+                                                   (scheduling.has_constraints        ? " (whenUnsatisfiable: DoNotSchedule)"
+                                                    : each <= static_cast<int>(zones) ? " (requiredDuringSchedulingIgnoredDuringExecution forbids it)"
+                                                                                      : "")});
+  if (scheduling.skew > 1)
+    warnings.push_back({scheduling.zone.place, base + ": maxSkew " + std::to_string(scheduling.skew) +
+                                                   " lets a zone hold so many brokers more than another; 1 is what a spread needs"});
+  if (scheduling.one_a_zone && each > static_cast<int>(zones))
+    warnings.push_back({scheduling.zone.place, base + ": never two brokers in a zone, and " + std::to_string(each) + " brokers for " +
+                                                   std::to_string(zones) + " zones: some never start"});
+  if (deployment.spread.value == Spread::node && rules.regions.value > 1 && deployment.node_of.empty()) stand_zone_by_zone(deployment);
+}
+
+// A pool without zones and nodes.
+ImportedPool assumed_machines(const BrokerRules& rules, const ImportSettings& settings) {
+  const ChosenCloud& chosen = rules.cloud;
+  ImportedPool pool;
+  if (!settings.machine.empty())
+    pool.type = {settings.machine, "--machine"};
+  else if (!chosen.machine.value.empty())
+    pool.type = chosen.machine;
+  else if (chosen.cloud->name == "aws")
+    pool.type = {std::string(chosen.cloud->machine), assumed("Camunda's reference installation on EKS; values name none (--machine)")};
+  else
+    pool.type = {std::string(chosen.cloud->machine),
+                 assumed("a usual machine of ") + std::string(chosen.cloud->title) + ", by " + chosen.how + " (--machine)"};
+  pool.is_spot = rules.scheduling.nodes.spot;
+  return pool;
+}
+
+void assume_pool(const Scheduling& scheduling, ImportedPool pool, const ImportSettings& settings, Deployment& deployment) {
+  for (const auto& region : deployment.regions) pool.zones.push_back(region.name + "/*");
+  const int brokers = deployment.brokers.value;
+  pool.nodes = settings.nodes.value_or(brokers == 1 ? 1 : 2 * brokers);
+  pool.nodes_how = settings.nodes ? "--nodes"
+                   : brokers == 1 ? assumed("one node (--nodes)")
+                                  : assumed("two for each broker, as Camunda's reference installation on EKS (--nodes)");
+  if (scheduling.host.wish == Wish::hard) pool.nodes_how += "; one broker a node, " + scheduling.host.how;
+  if (pool.nodes < brokers)
+    deployment.warnings.push_back(
+        {scheduling.host.place, std::to_string(pool.nodes) + " nodes for " + std::to_string(brokers) +
+                                    (scheduling.host.wish == Wish::hard ? " brokers: never two on one, so some never start; here they share nodes"
+                                                                        : " brokers: one node's loss takes several")});
+  pool.nodes_place = deployment.brokers.place;
+  deployment.pools.push_back(std::move(pool));
+}
+
+// A number of pods or a share of them; absent if it is not given.
+std::optional<Said<int>> pods_in_budget(Asked& asked, const std::string& path, int pods) {
+  Said<std::string> text;
+  asked.word(path, text);
+  if (text.value.empty()) return std::nullopt;
+  const bool is_share = text.value.back() == '%';
+  const auto number = read_kubernetes_quantity(std::string_view(text.value).substr(0, text.value.size() - (is_share ? 1 : 0)));
+  if (!number || *number < 0 || *number > 2000 || (!is_share && *number != std::floor(*number))) {
+    asked.error(text.place, path + ": expected a whole number or a share such as 50%, not '" + first_word(text.value) + '\'');
+    return std::nullopt;
+  }
+  // Kubernetes rounds a percentage up (disruption controller, GetScaledValueFromIntOrPercent).
+  return Said<int>{static_cast<int>(is_share ? std::ceil(*number * pods / 100) : *number), text.how, text.place, text.is_given};
+}
+
+// How many of the pods of one installation may be down. Helm takes the number 0 as not given, but not the text "0".
+std::optional<Said<int>> most_down(Asked& asked, const std::string& path, int pods) {
+  auto least = pods_in_budget(asked, path + ".minAvailable", pods), most = pods_in_budget(asked, path + ".maxUnavailable", pods);
+  if (least && (least->value > 0 || !most || asked.find(path + ".minAvailable")->quoted)) {
+    least->value = std::max(0, pods - least->value);
+    return least;
+  }
+  if (most) most->value = std::min(pods, most->value);
+  return most;
+}
+
+}  // namespace
+
+Errors place_on_assumed_nodes(const BrokerRules& rules, const ImportSettings& settings, const Catalogs& catalogs, Deployment& deployment) {
+  const Scheduling& scheduling = rules.scheduling;
+  ImportedPool pool = assumed_machines(rules, settings);
+  if (settings.known_nodes != nullptr && place_on_known_nodes(*settings.known_nodes, rules, settings, deployment)) {
+    assume_spread(rules, deployment);
+  } else if (deployment.named_zones.value.empty()) {
+    if (Errors errors = assume_regions(in_known_zones(rules, settings), settings, catalogs, deployment); !errors.empty()) return errors;
+    assume_pool(scheduling, std::move(pool), settings, deployment);
+    assume_spread(rules, deployment);
+  } else {
+    const Spread spread = scheduling.zone.wish == Wish::none ? Spread::node : Spread::zone;
+    if (Errors errors = place_in_named_zones(pool, spread, *rules.cloud.cloud, settings, catalogs, deployment); !errors.empty()) return errors;
+    if (settings.nodes) deployment.warnings.push_back({{}, "--nodes has no effect with zone-aware partitioning: each broker gets one node"});
+  }
+  if (scheduling.host.wish != Wish::hard && deployment.brokers.value > 1) {
+    deployment.warnings.push_back({scheduling.host.place, rules.subject + ": nothing forbids two brokers on one node, whose loss would take both "
+                                                                          "(podAntiAffinity, topologyKey kubernetes.io/hostname)"});
+    deployment.unread.push_back({"podAntiAffinity for kubernetes.io/hostname", scheduling.host.wish == Wish::soft ? "preferred" : "none",
+                                 scheduling.host.place, "each broker is assumed to have its own node", Bearing::small});
+  }
+  if (scheduling.zone.wish == Wish::soft || scheduling.skew > 1)
+    deployment.unread.push_back({"the spread over zones", scheduling.skew > 1 ? "maxSkew " + std::to_string(scheduling.skew) : "preferred",
+                                 scheduling.zone.place, "an even spread is assumed", Bearing::small});
+  deployment.unread.insert(deployment.unread.end(), scheduling.nodes.unread.begin(), scheduling.nodes.unread.end());
+  return {};
+}
+
+void read_disruption_budget(Asked& asked, const std::string& path, const std::string& name, Deployment& deployment) {
+  std::vector<int> pods;  // Of each installation.
+  for (const ImportedZone& zone : deployment.named_zones.value) pods.push_back(zone.brokers);
+  const std::size_t regions = std::max<std::size_t>(1, deployment.regions.size());
+  if (pods.empty()) pods.assign(regions, std::max(1, deployment.brokers.value / static_cast<int>(regions)));
+  Said<std::optional<int>> all{.value = 0};
+  const std::size_t errors = asked.errors().size();
+  for (const int count : pods) {
+    const auto most = most_down(asked, path, count);
+    if (!most || asked.errors().size() > errors) return;
+    all = {*all.value + most->value, most->how, most->place, true};
+  }
+  if (all.place.file.empty()) all.place = asked.find(path + ".enabled") != nullptr ? asked.find(path + ".enabled")->place : Place{};
+  if (all.value == 0) {
+    deployment.warnings.push_back({all.place, name + " lets no broker go: nodes cannot be drained, and upgrades of nodes hang"});
+    deployment.unread.push_back({"the disruption budget", "0", all.place, "planned work is assumed not to wait", Bearing::small});
+    return;
+  }
+  if (pods.size() > 1) all.how += fmt::format(", in each of {} {}", pods.size(), deployment.named_zones.value.empty() ? "regions" : "zones");
+  deployment.max_unavailable = std::move(all);
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,104 @@
+// The programs of a deployment: pods, workloads, resources of operators or Compose services. Each form describes its programs in the terms of a
+// Kubernetes pod, so that one reader serves all forms.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <initializer_list>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/import/deployment.hpp"
+#include "scenarios/import/kubernetes/lists.hpp"
+#include "scenarios/import/kubernetes/selector.hpp"
+
+namespace nines::scenarios {
+
+const std::vector<Node>& items_below(const Node& node, std::initializer_list<const char*> path);  // Empty if there is no such list.
+
+Node scalar_node(std::string text, const Place& place);
+Node map_node(const Place& place);
+void put(Node& map, std::string key, Node value);  // Adds an entry, or replaces it.
+
+// Owns nodes that a reader makes itself. Their addresses do not change.
+using MadeNodes = std::deque<Node>;
+
+struct Image {
+  std::string repository;  // "docker.io/bitnami/etcd"
+  std::string name;        // "etcd"
+  std::string release;     // "3.5" for the tag v3.5.21-r0; empty if the tag is no version.
+};
+Image image_of(std::string_view text);
+std::string release_of_tag(std::string_view tag);
+
+enum class Role : std::uint8_t {
+  other,
+  // Products that have a profile.
+  zeebe,
+  etcd,
+  kafka,
+  redpanda,
+  consul,
+  cockroachdb,
+  nats,
+  rabbitmq,
+  tikv,
+  // Components of Camunda.
+  gateway,
+  operate,
+  tasklist,
+  identity,
+  optimize,
+  connectors,
+  console,
+  web_modeler,
+  hub,
+  elasticsearch,
+  opensearch,
+  keycloak,
+  postgresql
+};
+constexpr bool has_profile(Role role) { return role >= Role::zeebe && role <= Role::tikv; }
+
+// Everything that configures a program.
+struct Configuration {
+  struct File {
+    std::string path;  // In the container.
+    // Its text. Line n of it is line `place.line + n` of the user's file. If the column is 0 and the line is not, all of it has this one place.
+    const Node* text = nullptr;
+  };
+  std::vector<Node> variables;  // Each is {name, value} or {name, valueFrom}. Later ones win.
+  std::vector<File> files;
+  std::vector<UnreadSetting> missing;  // ConfigMaps and files that the program reads, and that were not given.
+
+  void set(const std::string& name, Node value);
+  const Node* variable(std::string_view name) const;  // Its value; null if it has none.
+};
+inline constexpr std::size_t most_variables = 10'000;
+
+struct SeenProgram {
+  Role role = Role::other;
+  std::string name, in;  // `in` is the namespace; it is empty if the file names none.
+  Said<int> replicas;
+  Labels labels{};
+  const Node* spec = nullptr;       // Of its pods. Never null.
+  const Node* container = nullptr;  // Never null.
+  const Node* set = nullptr;        // Its StatefulSet, if the files have it.
+  std::vector<const Node*> pods{};  // Its running pods, if the files have them.
+  Configuration configuration{};    // Only for products that have a profile.
+
+  Image image() const { return image_of(text_below(*container, {"image"})); }
+  std::string label(const std::string& key) const;
+};
+
+// Finds out what a container runs, by the labels of its pod, its image and its variables.
+Role role_of(const Node& container, const Labels& labels);
+
+// The command and the arguments of a container.
+std::vector<const Node*> command_of(const Node& container);
+
+// A manifest without a namespace is installed into that of its neighbours.
+inline bool is_same_namespace(std::string_view one, std::string_view other) { return one.empty() || other.empty() || one == other; }
+
+}  // namespace nines::scenarios

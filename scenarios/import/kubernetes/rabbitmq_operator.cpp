@@ -1,0 +1,80 @@
+#include "scenarios/import/kubernetes/rabbitmq_operator.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/import/helm/resources.hpp"
+#include "scenarios/import/kubernetes/workloads.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// A part of the pods' template that the resource overrides; null if it does not.
+const Node* overridden_part(const Node& cluster, const char* part) {
+  return below(cluster, {"spec", "override", "statefulSet", "spec", "template", part});
+}
+
+Node rabbitmq_pod(const Node& cluster) {
+  Node pod = map_node(cluster.place);
+  for (const char* key : {"affinity", "tolerations"})
+    if (const Node* value = below(cluster, {"spec", key})) put(pod, key, *value);
+  if (const Node* spec = overridden_part(cluster, "spec"))
+    for (const auto& entry : spec->entries)
+      if (entry.key != "containers") put(pod, entry.key, entry.value);
+  return pod;
+}
+
+Node rabbitmq_container(const Node& cluster) {
+  Node container = map_node(cluster.place);
+  for (const auto& [path, usual] : {std::pair("resources.requests.cpu", "1"), std::pair("resources.requests.memory", "2Gi"),
+                                    std::pair("resources.limits.cpu", "2"), std::pair("resources.limits.memory", "2Gi")})
+    set_by_path(container, path, scalar_node(usual, cluster.place));
+  for (const char* key : {"image", "resources"})
+    if (const Node* value = below(cluster, {"spec", key})) put(container, key, *value);
+  return container;
+}
+
+// A storage of 0 switches the persistent volume off.
+Node rabbitmq_set(const Node& cluster) {
+  Node set = map_node(cluster.place);
+  const Node* size = below(cluster, {"spec", "persistence", "storage"});
+  if (size != nullptr && size->text.starts_with('0') && size->text.find_first_of("123456789") == std::string::npos) return set;
+  set_by_path(set, "spec.volumeClaimTemplates[0].spec.resources.requests.storage", size != nullptr ? *size : scalar_node("10Gi", cluster.place));
+  if (const Node* name = below(cluster, {"spec", "persistence", "storageClassName"}))
+    set_by_path(set, "spec.volumeClaimTemplates[0].spec.storageClassName", *name);
+  return set;
+}
+
+Labels rabbitmq_labels(const Node& cluster, const std::string& name) {
+  const Node* metadata = overridden_part(cluster, "metadata");
+  Labels labels = labels_of(metadata == nullptr ? nullptr : metadata->find("labels"));
+  labels.insert({{"app.kubernetes.io/name", name}, {"app.kubernetes.io/component", "rabbitmq"}, {"app.kubernetes.io/part-of", "rabbitmq"}});
+  return labels;
+}
+
+}  // namespace
+
+Result<void> add_rabbitmq_clusters(const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
+  for (const Node* cluster : resources) {
+    if (text_below(*cluster, {"kind"}) != "RabbitmqCluster" || !text_below(*cluster, {"apiVersion"}).starts_with("rabbitmq.com/")) continue;
+    const std::string name = text_below(*cluster, {"metadata", "name"}), in = text_below(*cluster, {"metadata", "namespace"});
+    const auto is_its_set = [&](const SeenProgram& one) { return one.name == name + "-server" && is_same_namespace(one.in, in); };
+    if (std::any_of(programs.begin(), programs.end(), is_its_set)) continue;
+    const auto replicas = read_replicas(below(*cluster, {"spec", "replicas"}), *cluster, "replicas of the RabbitmqCluster " + shown_name(name), 1);
+    if (!replicas) return fail(replicas.error());
+    SeenProgram program{.role = Role::rabbitmq,
+                        .name = name,
+                        .in = in,
+                        .replicas = *replicas,
+                        .labels = rabbitmq_labels(*cluster, name),
+                        .spec = &made.emplace_back(rabbitmq_pod(*cluster)),
+                        .container = &made.emplace_back(rabbitmq_container(*cluster)),
+                        .set = &made.emplace_back(rabbitmq_set(*cluster))};
+    if (const Node* settings = below(*cluster, {"spec", "rabbitmq", "additionalConfig"}))
+      program.configuration.files.push_back({"rabbitmq.conf", settings});
+    programs.push_back(std::move(program));
+  }
+  return {};
+}
+
+}  // namespace nines::scenarios

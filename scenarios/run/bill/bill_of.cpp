@@ -1,0 +1,173 @@
+#include "scenarios/run/bill/bill_of.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "models/cost/staff.hpp"
+#include "scenarios/catalog/reader/places.hpp"
+#include "scenarios/run/bill/bill_of_draft.hpp"
+#include "scenarios/schema/writes.hpp"
+#include "scenarios/text/decode.hpp"
+
+namespace nines::scenarios::billing {
+namespace {
+
+void check_regions(Draft& draft) {
+  const std::vector<std::string> used = draft.regions();
+  if (std::all_of(used.begin(), used.end(), [&](const std::string& region) { return cost::find_region(draft.book, region) != nullptr; })) return;
+  const std::vector<std::string> known = cost::regions(draft.book);
+  if (known.empty()) return;  // The same prices apply in every region.
+  const auto is_everywhere = [](const auto& rows) { return std::any_of(rows.begin(), rows.end(), [](const auto& row) { return row.region.empty(); }); };
+  if (is_everywhere(draft.book.machines) || is_everywhere(draft.book.hardware)) return;
+  for (const std::string& region : used) {
+    if (std::find(known.begin(), known.end(), region) != known.end()) continue;
+    const std::string unknown = std::string("the prices '").append(draft.book.name).append("' know no region '").append(region) + '\'';
+    if (const std::string near = nearest(region, known); !near.empty())
+      draft.error(std::string("topology.regions.").append(region).append(".name"), std::string(unknown).append("; did you mean '").append(near).append("'?"));
+    else if (const cost::Region* there = region_at(draft.book, region))
+      draft.note("T" + unknown.substr(1) + "; did you mean '" + there->name + "'?");
+    else
+      draft.note("T" + unknown.substr(1) + ".");
+  }
+}
+
+const Backup* backup(const Draft& draft) {
+  return draft.scenario.operations && draft.scenario.operations->backup ? &*draft.scenario.operations->backup : nullptr;
+}
+
+void add_backups(Draft& draft) {
+  if (!draft.costs.backups && backup(draft) == nullptr) return;
+  const BackupCosts backups = draft.costs.backups.value_or(BackupCosts{});
+  double bytes = 0;
+  for (const Cluster& cluster : draft.scenario.clusters) bytes += backup_bytes(draft.scenario, cluster);
+  if (backups.bytes) bytes = static_cast<double>(*backups.bytes);
+  draft.buy("costs.backups.size", Category::storage, "object-storage", fmt::format("object storage, {} backup{}", backups.kept, backups.kept == 1 ? "" : "s"),
+            draft.measured("costs.backups.size", bytes / bytes_per_gib * backups.kept));
+  const Quantity requests = draft.measured("costs.backups.requests", backups.requests_per_month / 1000);
+  if (requests.millionths > 0) draft.buy("costs.backups.requests", Category::storage, "object-storage-put", "object storage, writes", requests);
+  if (const Backup* taken = backup(draft); taken != nullptr && (taken->place == Backup::Place::another_region || has_standby(draft, Standby::Kind::warm)))
+    send_backups(draft, bytes / seconds(taken->every));
+}
+
+void add_platform(Draft& draft) {
+  const auto count = static_cast<std::int64_t>(draft.regions().size()) + (needs_standby_machines(draft) ? 1 : 0);
+  if (runs_on_kubernetes(draft.scenario) && draft.costs.kubernetes_fee) {
+    if (cost::find_service(draft.book, "kubernetes", draft.regions().front(), cost::Reach::nearest) != nullptr)
+      draft.buy("operations.platform", Category::platform, "kubernetes", "managed Kubernetes control plane, one a region", whole(count));
+    else
+      draft.note("The prices '" + draft.book.name + "' have no managed Kubernetes; its control plane is not on the bill.");
+  }
+  for (const ServiceCount& service : draft.costs.services)
+    draft.buy("costs.services." + service.name, Category::platform, service.name, service.name, service.count);
+}
+
+void add_people(Draft& draft) {
+  if (!draft.costs.staff) return;
+  const StaffCosts& staff = *draft.costs.staff;
+  if (!draft.book.staff && (!staff.engineers || !staff.per_year))
+    return draft.error("costs.staff", "the prices '" + draft.book.name + "' have no salaries; give 'engineers' and 'salary'");
+  cost::Source given = own_source();
+  if (draft.book.staff) given = draft.source(draft.book.staff->source);
+  const Operations operations = draft.scenario.operations.value_or(Operations{});
+  cost::Effort effort{
+      .platform = operations.platform, .coverage = operations.coverage, .regions = static_cast<int>(draft.regions().size()), .on_call_share = staff.on_call_share};
+  effort.stateful_systems = has_secondary_storage(draft) ? 1 : 0;
+  const std::vector<cost::Work> work = staff.engineers ? std::vector<cost::Work>{{"engineers", *staff.engineers}} : cost::engineers(*draft.book.staff, effort);
+  if (auto added = cost::add_staff(draft.priced.bill, staff.per_year ? *staff.per_year : draft.money(draft.book.staff->per_engineer_year), work, given); !added)
+    draft.error("costs.staff.salary", added.error().front().what);
+}
+
+void add_licence(Draft& draft) {
+  if (!draft.costs.licence) return;
+  draft.put("costs.licence", {.category = Category::licence,
+                              .what = "licence",
+                              .quantity = whole(1),
+                              .unit = draft.costs.licence->months == 1 ? "month" : "year",
+                              .unit_price = draft.costs.licence->money,
+                              .months = draft.costs.licence->months,
+                              .source = own_source()});
+}
+
+void add_downtime(Draft& draft, std::optional<double> down) {
+  if (!down || !draft.scenario.operations || !draft.scenario.operations->downtime_cost_per_h) return;
+  draft.put("operations.downtimeCost", {.category = Category::downtime,
+                                        .what = "expected downtime",
+                                        .quantity = draft.measured("operations.downtimeCost", *down * cost::hours_per_month),
+                                        .unit = cost::name(cost::Unit::hour),
+                                        .unit_price = *draft.scenario.operations->downtime_cost_per_h,
+                                        .source = own_source()});
+}
+
+// Adds one note for each region whose prices are used for other regions.
+void add_borrowed(Draft& draft) {
+  std::map<std::string, std::vector<std::string>> lent;
+  for (const Item& item : draft.priced.bill.items) {
+    if (item.borrowed_from.empty()) continue;
+    draft.priced.approximate = true;
+    const std::string name = item.category == Category::traffic ? "traffic" : item.product;
+    auto& names = lent[item.borrowed_from];
+    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+  }
+  for (const auto& [region, names] : lent) {
+    std::string all;
+    for (const std::string& name : names) all.append(all.empty() ? "" : ", ").append(name);
+    draft.priced.borrowed.push_back(std::string("Prices of ").append(region).append(" replace missing ones: ").append(all) + '.');
+    draft.note(draft.priced.borrowed.back());
+  }
+}
+
+void add_notes(Draft& draft, std::optional<double> down) {
+  add_borrowed(draft);
+  add_compression(draft);
+  const auto without = [&](const char* what, const char* hint) {
+    draft.priced.left_out.emplace_back(what);
+    draft.note(std::string("Not on the bill: ") + what + "; " + hint);
+  };
+  if (!draft.scenario.operations) draft.note("No platform is named: taken for Kubernetes, with a volume for each broker.");
+  if (draft.costs.services.empty()) without("load balancers, gateways and databases", "name them under costs.services.");
+  const auto can_export = [](const Cluster& cluster) { return cluster.costs.service.exported > 0 || !cluster.support.storages.empty(); };
+  if (!has_secondary_storage(draft) && std::any_of(draft.scenario.clusters.begin(), draft.scenario.clusters.end(), can_export))
+    without("secondary storage", "say it under costs.secondaryStorage.");
+  if (!draft.costs.staff) without("people", "costs.staff: {} counts them by a rule of thumb.");
+  if (!draft.costs.licence) without("licences", "say them under costs.licence.");
+  if (down && (!draft.scenario.operations || !draft.scenario.operations->downtime_cost_per_h))
+    without("downtime", "say what an hour of it costs under operations.downtimeCost.");
+  if (!has_log(draft)) without("traffic of the log", "there is no load.");
+}
+
+Result<Priced> finished(Draft draft, std::optional<double> down) {
+  check_regions(draft);
+  if (!draft.errors.empty()) return fail(std::move(draft.errors));
+  add_pools_and_storage(draft);
+  add_backups(draft);
+  if (has_standby(draft, Standby::Kind::hot)) send_log_to_standby(draft);
+  add_standby_machines(draft);
+  add_log_traffic(draft);
+  add_platform(draft);
+  add_transit_gateways(draft);
+  add_people(draft);
+  add_licence(draft);
+  add_downtime(draft, down);
+  if (!draft.errors.empty()) return fail(std::move(draft.errors));
+  if (auto sum = cost::total(draft.priced.bill); !sum) return fail(draft.scenario.place_of("costs"), sum.error().front().what);
+  add_notes(draft, down);
+  for (const cost::Gap& gap : draft.priced.bill.gaps) draft.priced.missing.push_back(gap.what);
+  return std::move(draft.priced);
+}
+
+}  // namespace
+}  // namespace nines::scenarios::billing
+
+namespace nines::scenarios {
+
+Result<Priced> bill_of(const Scenario& scenario, std::optional<double> down) {
+  if (!scenario.prices)
+    return fail(scenario.place_of("catalogs.prices"),
+                "no price catalogue is chosen; say 'catalogs: {prices: aws}' or another of 'nines list prices'");
+  return billing::finished(billing::Draft(scenario), down);
+}
+
+}  // namespace nines::scenarios

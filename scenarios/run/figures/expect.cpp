@@ -1,0 +1,107 @@
+#include "scenarios/run/figures/expect.hpp"
+
+#include <algorithm>
+#include <string>
+
+#include "analysis/report/format.hpp"
+#include "analysis/stats/decision.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using analysis::Verdict;
+
+analysis::Comparison comparison_of(const Expectation& expected) {
+  switch (expected.comparison) {
+    case Expectation::Comparison::at_least: return analysis::Comparison::at_least;
+    case Expectation::Comparison::at_most: return analysis::Comparison::at_most;
+    case Expectation::Comparison::greater: return analysis::Comparison::above;
+    case Expectation::Comparison::less: break;
+  }
+  return analysis::Comparison::below;
+}
+
+analysis::Expectation judge_one(const Expectation& expected, const analysis::Metric& metric) {
+  if (is_closed_form(metric)) {
+    analysis::Metric as_it_is = metric;
+    as_it_is.exact = true;
+    as_it_is.low = as_it_is.high = metric.value;
+    const analysis::Judgement judgement = analysis::judge(as_it_is, comparison_of(expected), expected.value);
+    return {.text = expected.text,
+            .verdict = judgement.verdict,
+            .because = "a closed form, compared as it is: " + metric.name + ' ' + analysis::cells(metric).value};
+  }
+  const analysis::Judgement judgement = analysis::judge(metric, comparison_of(expected), expected.value);
+  const analysis::Cells cells = analysis::cells(metric);
+  const std::string_view name = analysis::without_cluster(metric.name);
+  const bool has_exception = metric.value && !metric.detail.empty() && (name.starts_with("rto.") || name.starts_with("rpo."));
+  // A metric without a value shows its bound in the value cell. An exact value has no range.
+  return {.text = expected.text,
+          .verdict = judgement.verdict,
+          .because = judgement.because + ": " + metric.name + ' ' + (metric.value && !metric.exact ? cells.range : cells.value) +
+                     (has_exception ? ", " + metric.detail : "")};
+}
+
+int severity(Verdict verdict) { return verdict == Verdict::failed ? 2 : verdict == Verdict::undecided ? 1 : 0; }
+
+}  // namespace
+
+bool is_closed_form(const analysis::Metric& metric) {
+  if (!metric.value || metric.exact || metric.bound() != analysis::Bound::none) return false;
+  const std::string_view name = analysis::without_cluster(metric.name);
+  return name.starts_with("latency.") || name.starts_with("budget.") || name.starts_with(analysis::named::uptime_promise);
+}
+
+std::vector<analysis::Expectation> judge(const std::vector<Expectation>& expected, const analysis::Metrics& metrics) {
+  std::vector<analysis::Expectation> all;
+  for (const Expectation& line : expected) {
+    std::vector<analysis::Expectation> of_line;
+    if (const analysis::Metric* metric = analysis::find(metrics, line.metric)) {
+      of_line.push_back(judge_one(line, *metric));
+    } else {
+      for (const analysis::Metric& candidate : metrics)
+        if (analysis::without_cluster(candidate.name) == line.metric) of_line.push_back(judge_one(line, candidate));
+    }
+    if (of_line.empty()) {
+      all.push_back({.text = line.text, .verdict = Verdict::undecided, .because = line.metric + " is not among the metrics of this run", .place = line.place});
+      continue;
+    }
+    all.push_back(
+        *std::max_element(of_line.begin(), of_line.end(), [](const auto& a, const auto& b) { return severity(a.verdict) < severity(b.verdict); }));
+    all.back().place = line.place;
+  }
+  return all;
+}
+
+void note_guesses(const std::vector<Expectation>& expected, const analysis::Metrics& metrics, std::vector<analysis::Expectation>& judged) {
+  for (std::size_t i = 0; i < std::min(expected.size(), judged.size()); ++i) {
+    if (judged[i].verdict != Verdict::passed) continue;
+    for (const analysis::Metric& metric : metrics) {
+      if (metric.name != expected[i].metric && analysis::without_cluster(metric.name) != expected[i].metric) continue;
+      if (!metric.band_low || !metric.band_high) continue;
+      const auto is_met = [&](double value) {
+        const analysis::Metric there{.name = metric.name, .value = value, .low = value, .high = value, .unit = metric.unit, .method = {}, .exact = true};
+        return analysis::judge(there, comparison_of(expected[i]), expected[i].value).verdict == Verdict::passed;
+      };
+      if (!is_met(*metric.band_low) || !is_met(*metric.band_high)) judged[i].guess = analysis::cells(metric).band;
+    }
+  }
+}
+
+analysis::Verdict worst(const std::vector<analysis::Expectation>& judged) {
+  Verdict so_far = Verdict::passed;
+  for (const analysis::Expectation& line : judged)
+    if (severity(line.verdict) > severity(so_far)) so_far = line.verdict;
+  return so_far;
+}
+
+bool can_be_settled(const std::vector<Expectation>& expected, const std::vector<analysis::Expectation>& judged) {
+  if (worst(judged) != Verdict::undecided) return false;
+  for (std::size_t i = 0; i < judged.size(); ++i) {
+    const std::string_view metric = analysis::without_cluster(expected[i].metric);
+    if (judged[i].verdict == Verdict::undecided && (!metric.starts_with("cost.") || metric == "cost.downtime")) return true;
+  }
+  return false;
+}
+
+}  // namespace nines::scenarios

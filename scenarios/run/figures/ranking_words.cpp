@@ -1,0 +1,91 @@
+#include "scenarios/run/figures/ranking_words.hpp"
+
+#include <fmt/format.h>
+
+#include "analysis/report/format.hpp"
+#include "analysis/report/layout.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/text.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using DeciderOf = Ranking::Decider::Of;
+
+const char* verdict_word(const Ranking& ranking) {
+  const Ranking::Verdict verdict = ranking.verdict();
+  return verdict == Ranking::Verdict::open ? "open" : verdict == Ranking::Verdict::likely ? "likely" : "certain";
+}
+
+// The share is rounded down, so that it never reaches a limit that the ranking misses.
+std::string draws_said(const Ranking& ranking) {
+  if (ranking.wins == ranking.draws) return fmt::format("all {} draws of the failure rates", ranking.draws);
+  return fmt::format("{} % of {} draws of the failure rates", 100 * ranking.wins / ranking.draws, analysis::grouped(ranking.draws));
+}
+
+std::string input_said(const Ranking::Decider& decider) {
+  if (decider.of == DeciderOf::simulation_noise) return "simulation noise";
+  return fmt::format("the {} of {}", decider.of == DeciderOf::rate ? "rate" : "duration", analysis::faults_called(decider.mode));
+}
+
+std::string input_value(const Ranking::Decider& decider, double value) {
+  if (decider.of != DeciderOf::rate) return analysis::time_said(value);
+  return value < 0.01 ? analysis::once_in(value) : analysis::said(value) + " a year";
+}
+
+}  // namespace
+
+std::vector<std::string> ranking_sentences(const RankedPair& pair) {
+  const Ranking& ranking = pair.ranking;
+  std::vector<std::string> sentences{
+      fmt::format("The ranking is {}: {} is down less in {}.", verdict_word(ranking), analysis::plain(pair.winner), draws_said(ranking))};
+  if (!ranking.decider) return sentences;
+  const Ranking::Decider& decider = *ranking.decider;
+  if (decider.of == DeciderOf::simulation_noise)
+    sentences.emplace_back("Simulation noise decides: more replications may settle it.");
+  else if (decider.turns_at)
+    sentences.push_back(fmt::format("What decides is {}, taken as {}: {} {}, {} is down less.", input_said(decider), input_value(decider, decider.base),
+                                    *decider.turns_at < decider.base ? "below" : "above", input_value(decider, *decider.turns_at), analysis::plain(pair.loser)));
+  else
+    sentences.push_back(fmt::format("What decides most is {}, taken as {}.", input_said(decider), input_value(decider, decider.base)));
+  return sentences;
+}
+
+std::string ranking_suffix(const Ranking& ranking) {
+  if (ranking.verdict() != Ranking::Verdict::open) return fmt::format(" (holds in {})", draws_said(ranking));
+  return fmt::format(" (open: holds in {}{})", draws_said(ranking), ranking.decider ? "; " + input_said(*ranking.decider) + " decides" : "");
+}
+
+analysis::Sheet ranking_sheet(const std::vector<RankedPair>& pairs) {
+  analysis::Sheet sheet{.key = "ranking",
+                        .title = "Which is down less",
+                        .method = "each draw takes all failure rates and durations from their ranges, the same for both designs; open below 80 %",
+                        .columns = {{"winner", "down less", ""},
+                                    {"loser", "than", ""},
+                                    {"wins", "wins", "1"},
+                                    {"draws", "draws", "1"},
+                                    {"verdict", "ranking", ""},
+                                    {"decided_by", "decided by", ""},
+                                    {"input", "", ""},
+                                    {"turns_at_factor", "turns at ×", "1"}},
+                        .rows = {},
+                        .shown = 1000,
+                        .notes = {}};
+  const auto count = [](std::uint64_t number) { return analysis::Cell{std::to_string(number), static_cast<double>(number)}; };
+  for (const auto& [winner, loser, ranking] : pairs) {
+    const Ranking::Decider decider = ranking.decider.value_or(Ranking::Decider{});
+    const std::string input = decider.mode.empty() ? "" : decider.mode + (decider.of == DeciderOf::rate ? ".rate" : ".duration");
+    const double times = decider.turns_at ? *decider.turns_at / decider.base : 0;
+    sheet.rows.push_back({{winner, {}},
+                          {loser, {}},
+                          count(ranking.wins),
+                          count(ranking.draws),
+                          {verdict_word(ranking), {}},
+                          {ranking.decider ? input_said(decider) : "-", {}},
+                          {input, {}},
+                          decider.turns_at ? analysis::Cell{analysis::significant(times, 2), times} : analysis::Cell{"-", {}}});
+  }
+  return sheet;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,206 @@
+#include "scenarios/run/figures/recovery.hpp"
+
+#include <algorithm>
+
+#include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/replication.hpp"
+#include "analysis/why/data_loss.hpp"
+#include "analysis/why/recovery.hpp"
+#include "scenarios/run/conclusion.hpp"
+#include "scenarios/run/solutions.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+analysis::Metric recovery_metric(std::string name, const analysis::TimeRange& time, const std::string& how) {
+  const bool is_exact = time.low == time.high;
+  return {.name = std::move(name),
+          .value = time.value,
+          .low = time.low,
+          .high = time.high,
+          .unit = "s",
+          .method = (is_exact ? "exact: " : "calculated, with limits for the approximation: ") + how,
+          .exact = is_exact,
+          .origin = is_exact ? analysis::Origin::calculated : analysis::Origin::approximated};
+}
+
+const char* way_back_text(analysis::Recovery::By by) {
+  switch (by) {
+    case analysis::Recovery::By::nothing: return "the fault does not affect this cluster";
+    case analysis::Recovery::By::election: return "the quorum remains and elects a leader";
+    case analysis::Recovery::By::failover: return "people fail over, unless the fault ends first";
+    case analysis::Recovery::By::last_replica: return "people force the surviving replicas back into service";
+    case analysis::Recovery::By::repair: return "the cluster waits for the end of the fault";
+    case analysis::Recovery::By::restore: break;
+  }
+  return "people restore the data when all machines run";
+}
+
+void add_rpo(const std::string& name, const analysis::Recovery& recovery, analysis::Metrics& out) {
+  using enum analysis::Recovery::Loss;
+  switch (recovery.loss) {
+    case unknown: return;
+    case nothing: return out.push_back(recovery_metric(name, {}, "every acknowledged write remains"));
+    case last_writes:
+      return out.push_back(recovery_metric(name, recovery.lost, "only writes that were not yet flushed or sent to the remaining replicas"));
+    case since_copy: return out.push_back(recovery_metric(name, recovery.lost, "the mean age of the copy that is restored"));
+    case perhaps_all:
+    case all: break;
+  }
+  const std::string what = recovery.loss == all ? "all data are lost" : "all data can be lost";
+  out.push_back({.name = name,
+                 .value = {},
+                 .low = seconds(year),
+                 .high = {},
+                 .unit = "s",
+                 .method = what + (recovery.loss == all ? "" : " when the empty replicas elect a leader") + "; counted as at least a year",
+                 .origin = analysis::Origin::calculated,
+                 .detail = what});
+}
+
+bool is_of_zones_or_regions(const failure::Mode& mode) {
+  using enum failure::Scope;
+  return mode.scope == zone || mode.scope == region || mode.scope == zone_pair || mode.scope == region_pair || mode.scope == backbone;
+}
+
+void add_fault_recovery(const world::Options& world, const failure::Mode& mode, const analysis::Recoveries& recoveries, const std::string& prefix,
+                        RecoveryRows rows, analysis::Metrics& out) {
+  if (rows == RecoveryRows::main && !is_of_zones_or_regions(mode) && !recoveries.is_disaster(mode)) return;
+  const std::optional<analysis::Recovery> recovery = recoveries.after(mode);
+  if (!recovery || (rows == RecoveryRows::main && recovery->by == analysis::Recovery::By::nothing)) return;
+  const bool fails_over = recovery->by == analysis::Recovery::By::failover;
+  // The simulation measures the failovers after scripted and recorded faults, which have durations of their own.
+  const auto names_mode = [&](const failure::ScriptedFault& fault) { return fault.mode == mode.name; };
+  const bool is_measured = fails_over && (mode.recorded || std::any_of(world.script.begin(), world.script.end(), names_mode));
+  if (recovery->time && !is_measured) {
+    const std::string rto = prefix + "rto." + mode.name;
+    out.push_back(recovery_metric(rto, recovery->time->mean, way_back_text(recovery->by)));
+    out.push_back(recovery_metric(rto + ".p95", recovery->time->p95, way_back_text(recovery->by)));
+    if (recovery->failback)
+      out.push_back(recovery_metric(rto + ".failback", *recovery->failback, "people redeploy the region, and it is sent the data"));
+  }
+  add_rpo(prefix + "rpo." + mode.name, *recovery, out);
+}
+
+// Whether a script or a trace destroys disks.
+bool replays_lost_disks(const world::Options& world) {
+  const auto destroys = [](failure::Effect effect) { return effect == failure::Effect::replace || effect == failure::Effect::corrupt; };
+  return std::any_of(world.modes.begin(), world.modes.end(), [&](const auto& mode) { return mode.recorded && destroys(mode.effect); }) ||
+         std::any_of(world.script.begin(), world.script.end(), [&](const auto& fault) { return destroys(failure::effect_of(fault, world.modes)); });
+}
+
+// The first fault that destroys the backups together with the data, or null.
+const failure::Mode* destroyer_of_backups(const world::Options& world, const world::BackupRestore& restore) {
+  if (!restore.is_lost_with_region) return nullptr;
+  const world::Impacts impacts(world, restore.cluster);
+  const auto least = world::last_replica_of(world, restore.cluster) != nullptr ? world::Impact::Replicas::all : world::Impact::Replicas::majority;
+  for (const failure::Mode& mode : world.modes) {
+    if (mode.effect != failure::Effect::replace) continue;
+    for (const world::Impact& hit : impacts.of(mode))
+      if (hit.replicas >= least && !hit.given_up && world::restore_from(world, restore, hit.element.scope) == world::RestoreFrom::nothing)
+        return &mode;
+  }
+  return nullptr;
+}
+
+void add_backup_recovery(const world::Options& world, const world::BackupRestore& restore, const analysis::Recoveries& recoveries,
+                         const std::string& prefix, analysis::Metrics& out) {
+  const failure::Mode* destroyer = destroyer_of_backups(world, restore);
+  const auto add = [&](const char* name, const analysis::TimeRange& time, const char* how) {
+    out.push_back(recovery_metric(prefix + name, time, how));
+    if (destroyer == nullptr) return;
+    out.back().detail = "except " + destroyer->name + ", which destroys the backups too";
+    out.back().method += "; " + out.back().detail;
+  };
+  if (const auto time = recoveries.restore(); time && !replays_lost_disks(world)) {
+    const char* how = "repair of the machines and restore, over the losses that can be restored";
+    add("rto.backup", time->mean, how);
+    add("rto.backup.p95", time->p95, how);
+  }
+  const world::LostWork lost = world::lost_work(restore, world::RestoreFrom::backup);
+  add("rpo.backup", {lost.mean_s, lost.mean_s, lost.mean_s}, "data are lost at any moment between two backups");
+  add("rpo.backup.max", {lost.most_s, lost.most_s, lost.most_s}, "data are lost just before a backup is complete");
+  if (destroyer == nullptr) return;
+  analysis::Metric& most = out.back();
+  most.exact = false;
+  most.high.reset();
+  most.method = "lower bound: the oldest backup that is restored; " + most.detail;
+}
+
+// How often a fault occurs that can start a failover.
+double failovers_per_s(const world::Options& world, std::size_t cluster) {
+  const world::Impacts impacts(world, cluster);
+  double per_s = 0;
+  for (const failure::Mode& mode : world.modes)
+    for (const world::Impact& hit : impacts.of(mode)) per_s += hit.given_up ? hit.per_s : 0;
+  return per_s;
+}
+
+}  // namespace
+
+analysis::Metric all_data_lost(const std::string& name) {
+  analysis::Metrics out;
+  add_rpo(name, {.loss = analysis::Recovery::Loss::all}, out);
+  return out.front();
+}
+
+analysis::Metrics recovery_metrics(const world::Options& world, std::size_t cluster, const std::string& prefix, RecoveryRows rows) {
+  analysis::Metrics out;
+  const analysis::Recoveries recoveries(world, cluster);
+  if (const world::BackupRestore* restore = world::restore_of(world, cluster)) {
+    add_backup_recovery(world, *restore, recoveries, prefix, out);
+  } else if (rows == RecoveryRows::all) {
+    for (const char* name : {"rpo.backup", "rpo.backup.max"}) out.push_back(all_data_lost(prefix + name));
+  }
+  if (const auto forcing = recoveries.forcing()) {
+    out.push_back(recovery_metric(prefix + "rto.last-replica", forcing->time->mean, way_back_text(forcing->by)));
+    out.push_back(recovery_metric(prefix + "rto.last-replica.p95", forcing->time->p95, way_back_text(forcing->by)));
+    add_rpo(prefix + "rpo.last-replica", *forcing, out);
+  }
+  for (const failure::Mode& mode : world.modes) add_fault_recovery(world, mode, recoveries, prefix, rows, out);
+  return out;
+}
+
+void put_usual_recoveries(const world::Options& world, analysis::Metrics& simulated) {
+  analysis::Metrics usual;
+  for (const world::RegionFailover& failover : world.failovers) {
+    const std::string prefix = metric_prefix(world, failover.cluster);
+    const world::Impacts impacts(world, failover.cluster);
+    const analysis::Recoveries recoveries(world, failover.cluster);
+    for (const failure::Mode& mode : world.modes)
+      if (const analysis::Metric* seen = analysis::find(simulated, prefix + "rto." + mode.name);
+          seen != nullptr && (has_figure(*seen) || mode.scope == failure::Scope::region) && !impacts.causes_failovers(mode))
+        add_fault_recovery(world, mode, recoveries, prefix, RecoveryRows::all, usual);
+  }
+  for (analysis::Metric& metric : simulated)
+    if (const analysis::Metric* calculated = analysis::find(usual, metric.name)) metric = *calculated;
+}
+
+std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, const world::Options& world, std::size_t cluster) {
+  if (world.clusters[cluster].profile.flush.delay > Duration{0} || replays_lost_disks(world)) return std::nullopt;
+  const bool failover_loses = world::failover_of(world, cluster) != nullptr && analysis::removal_may_lose(world, cluster);
+  if (failover_loses && (!world.script.empty() || world.trace != nullptr)) return std::nullopt;
+  auto loss = analysis::data_loss_of(world, cluster);
+  if (!loss || loss->modes.empty() || loss->lost.unexamined > 0) return std::nullopt;
+  // A failover loses writes only if the remaining replicas were behind, which cannot be calculated.
+  const double failovers = failover_loses ? failovers_per_s(world, cluster) : 0;
+  const bool forces = world::last_replica_of(world, cluster) != nullptr;
+  const std::string at_worst = failovers > 0                 ? "if every failover loses the last writes"
+                               : forces && !loss->is_sharp() ? "if the last replica is always behind"
+                                                             : "";
+  loss->high_per_s += failovers;
+  const bool is_sharp = loss->is_sharp();
+  std::string event = world::restore_of(world, cluster) != nullptr && !forces ? "a majority of disks is empty, so people restore" : "no replica keeps the data";
+  if (!at_worst.empty()) event += "; the upper limit holds " + at_worst;
+  return analysis::Metric{.name = prefix + analysis::named::data_loss,
+                          .value = loss->lost.per_s * seconds(year),
+                          .low = (is_sharp ? loss->lost.per_s : loss->low_per_s) * seconds(year),
+                          .high = (is_sharp ? loss->lost.per_s : loss->high_per_s) * seconds(year),
+                          .unit = "1/year",
+                          .method = (is_sharp ? "exact to 1 %: " : "calculated, with limits for the approximation: ") + event,
+                          .exact = is_sharp,
+                          .origin = is_sharp ? analysis::Origin::calculated : analysis::Origin::approximated,
+                          .detail = at_worst.empty() ? at_worst : "upper limit: " + at_worst};
+}
+
+}  // namespace nines::scenarios

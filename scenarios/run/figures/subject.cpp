@@ -1,0 +1,117 @@
+#include "scenarios/run/figures/subject.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "analysis/report/words.hpp"
+#include "analysis/stats/replication.hpp"
+#include "models/world/impact.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/figures/site_loss.hpp"
+#include "scenarios/run/translate/storage_of.hpp"
+#include "scenarios/schema/product_rules.hpp"
+
+namespace nines::scenarios {
+
+namespace {
+
+// Adds the risk of losing everything that the cluster runs on: its only zone, its only region, or all of its regions at once.
+void add_site(analysis::Subject::Cluster& cluster, const world::Options& world, std::size_t index, std::size_t zone, std::size_t region) {
+  const SiteLoss loss = site_loss_of(world, index);
+  if (loss.per_year <= 0) return;
+  cluster.site_losses_per_year = loss.per_year;
+  cluster.site = loss.regions == 2  ? "both regions"
+                 : loss.regions > 2 ? "all " + std::to_string(loss.regions) + " regions"
+                 : loss.is_zone     ? world.topology.zones[zone].name
+                                    : world.topology.regions[region].name;
+  cluster.site_takes_s = loss.elsewhere_s + loss.restoring_s;
+  cluster.loses_backups = loss.loses_backups;
+  cluster.backup_every_s = loss.loses_at_most_s;
+}
+
+// Power failures that only hit a majority together with another fault are left out.
+analysis::UnsyncedWrites unsynced_writes(const Cluster& cluster, const world::Options& world, std::size_t index) {
+  const Product& product = product_of(cluster);
+  analysis::UnsyncedWrites risk{.seconds = seconds(cluster.profile.flush.delay), .per_year = 0, .remedy = "write 'raft.flushDelay: 0'"};
+  if (!product.sync_setting.empty()) risk.remedy = product.sync_setting + " (in the scenario: 'raft.flushDelay: 0')";
+  const world::Impacts impacts(world, index);
+  for (const failure::Mode& mode : world.modes) {
+    if (mode.effect != failure::Effect::stop || !failure::stops_machines(mode.scope, mode.effect)) continue;
+    for (const world::Impact& impact : impacts.of(mode))
+      if (impact.replicas != world::Impact::Replicas::some) risk.per_year += impact.per_s * seconds(year);
+  }
+  return risk;
+}
+
+void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, const world::Options& world, std::size_t index) {
+  const Product& product = product_of(written);
+  cluster.words = product.words;
+  cluster.is_one_group = product.is_one_group;
+  if (written.product != nullptr) cluster.evidence = product.evidence;
+  if (cluster.evidence && written.calibration) cluster.evidence->capacity = analysis::Grounds::measured;
+  if (written.profile.flush.delay > 0ns) cluster.unsynced = unsynced_writes(written, world, index);
+}
+
+// The largest items that the bill lacks: ", without secondary storage and licence".
+std::string exclusions(const Scenario& scenario, const Priced& priced) {
+  std::vector<std::string> items;
+  const bool exports = std::any_of(scenario.clusters.begin(), scenario.clusters.end(),
+                                   [](const Cluster& cluster) { return cluster.exports() && cluster.costs.service.exported > 0; });
+  if (exports && std::find(priced.left_out.begin(), priced.left_out.end(), "secondary storage") != priced.left_out.end())
+    items.emplace_back("secondary storage");
+  if (!scenario.costs.licence) items.emplace_back("licence");
+  return (items.empty() ? "" : ", without " + analysis::listed(items)) + (priced.bill.gaps.empty() ? "" : "; " + no_price_for(priced.bill.gaps));
+}
+
+}  // namespace
+
+analysis::Subject::Cluster subject_of(const Cluster& written, const world::Options& world, std::size_t index) {
+  analysis::Subject::Cluster cluster{.name = written.name,
+                                     .brokers = static_cast<std::size_t>(written.brokers),
+                                     .partitions = world.clusters[index].partitions.size(),
+                                     .copies = 0,
+                                     .nodes = 0,
+                                     .zones = 0,
+                                     .regions = {},
+                                     .demand_per_s = demand_of(written),
+                                     .commands = command_words(written),
+                                     .may_lose_data = analysis::Layout(world).may_lose_data,
+                                     .site = {},
+                                     .backup_every_s = {},
+                                     .is_task_assumed = written.load.is_task_assumed};
+  std::set<std::size_t> nodes, zones, regions;
+  for (const auto& replicas : world.clusters[index].partitions) {
+    cluster.copies = std::max(cluster.copies, replicas.size());
+    for (const auto& replica : replicas) {
+      const NodeId node = world.brokers[replica.broker.index()].node;
+      nodes.insert(node.index());
+      zones.insert(world.topology.nodes[node.index()].zone.index());
+      regions.insert(world.topology.region_of(node).index());
+    }
+  }
+  cluster.nodes = nodes.size();
+  cluster.zones = zones.size();
+  for (const std::size_t region : regions) cluster.regions.push_back(world.topology.regions[region].name);
+  if (!regions.empty()) add_site(cluster, world, index, *zones.begin(), *regions.begin());
+  add_product(cluster, written, world, index);
+  return cluster;
+}
+
+analysis::Subject subject_of(const Scenario& scenario, const world::Options& world, const CostAnswer& costs) {
+  analysis::Subject subject;
+  if (const auto price = costs.words()) {
+    subject.price = price->total;
+    subject.price_of = "a month" + exclusions(scenario, *costs.bill()) + (price->parts.empty() ? "" : "; " + price->parts);
+  }
+  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const failure::Mode& mode) { return mode.effect == failure::Effect::cut_clients; }))
+    subject.clients = scenario.topology.clients == Clients::inside ? analysis::Subject::Clients::inside : analysis::Subject::Clients::outside;
+  for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
+    using StorageNode = workload::SecondaryStorage::Node;
+    analysis::Subject::Cluster& cluster = subject.clusters.emplace_back(subject_of(scenario.clusters[c], world, c));
+    // For a cluster in one zone, the answer gives the throughput after a node fails.
+    cluster.has_fragile_storage = storage_stops_with(cluster.zones > 1 ? &StorageNode::zone : &StorageNode::host, scenario, world, c);
+  }
+  return subject;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,14 @@
+// Describes a scenario's clusters in numbers, for the first lines of a report.
+#pragma once
+
+#include "analysis/report/report.hpp"
+#include "models/world/options.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
+#include "scenarios/schema/scenario.hpp"
+
+namespace nines::scenarios {
+
+analysis::Subject::Cluster subject_of(const Cluster& written, const world::Options& world, std::size_t index);
+analysis::Subject subject_of(const Scenario& scenario, const world::Options& world, const CostAnswer& costs);
+
+}  // namespace nines::scenarios

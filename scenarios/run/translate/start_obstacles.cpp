@@ -1,0 +1,33 @@
+#include "scenarios/run/translate/start_obstacles.hpp"
+
+#include <fmt/format.h>
+
+#include "analysis/report/words.hpp"
+#include "analysis/stats/text.hpp"
+#include "models/world/starts.hpp"
+
+namespace nines::scenarios {
+
+std::optional<std::string> too_short_probe(const Cluster& cluster, const world::Options& world, std::size_t index) {
+  if (cluster.start.probe <= 0ns) return std::nullopt;
+  const failure::StartSteps steps = world::slowest_start(world, index);
+  const double allowed_s = seconds(cluster.start.probe), least_s = seconds(cluster.start.costs.process) + steps.open_s;
+  const bool kills_all = least_s > allowed_s;
+  if (!kills_all && least_s + steps.snapshot_s <= allowed_s) return std::nullopt;
+  return fmt::format("The probe allows {}, but a broker {}needs {} to start{}. {} it again and again. Raise {}.start.probe.",
+                     analysis::time_said(allowed_s), kills_all ? "" : "that receives a snapshot ",
+                     analysis::time_said(kills_all ? least_s : least_s + steps.snapshot_s), cluster.start.is_state_given ? "" : " with the assumed state",
+                     kills_all ? "The probe kills" : "A probe that waits for that kills", cluster.path);
+}
+
+std::optional<std::string> endless_catch_up(const Cluster& cluster, const world::Options& world, std::size_t index) {
+  if (!cluster.start.is_state_given || cluster.start.costs.keeps_log || cluster.replication < 2 || !cluster.start.costs.is_added) return std::nullopt;
+  const failure::StartSteps steps = world::slowest_start(world, index);
+  if (!steps.is_overtaken()) return std::nullopt;
+  return fmt::format(
+      "A follower that falls behind never catches up under this load: a snapshot takes {} to arrive, and the leader deletes its log every {}. "
+      "The figures count one snapshot.",
+      analysis::time_said(steps.snapshot_s), analysis::time_said(steps.period_s));
+}
+
+}  // namespace nines::scenarios

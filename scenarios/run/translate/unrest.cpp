@@ -1,0 +1,103 @@
+#include "scenarios/run/translate/unrest.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+
+#include "analysis/exact/kind.hpp"
+#include "analysis/stats/text.hpp"
+#include "models/world/quiet.hpp"
+#include "models/world/simulate.hpp"
+#include "scenarios/run/translate/memo.hpp"
+#include "scenarios/run/translate/translate.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// The first Raft group that may never become quiet. Null if there is none.
+const world::GroupPlan* restless_group(const world::Plan& plan) {
+  const auto is_restless = [&](const world::GroupPlan& group) { return !quiet_at(pace_of(plan, group), plan.profile(group), group).lasts; };
+  const auto found = std::find_if(plan.groups.begin(), plan.groups.end(), is_restless);
+  return found == plan.groups.end() ? nullptr : &*found;
+}
+
+std::string reason(const world::Plan& plan, const world::GroupPlan& group) {
+  const world::Pace pace = pace_of(plan, group);
+  const std::string wait = "followers wait " + analysis::human_time(seconds(plan.profile(group).election_timeout), 3) + " for their leader, and ";
+  return pace.flush > pace.most ? wait + "a write takes up to " + analysis::human_time(seconds(pace.flush), 3)
+                                : wait + "a message takes up to " + analysis::human_time(seconds(pace.most), 3);
+}
+
+// Simulates longer periods without faults until a few failovers are seen or the limit of events is reached. That takes a second or two.
+Unrest measure_unrest(world::Options faultless, std::uint64_t seed, std::string why) {
+  constexpr std::size_t enough_failovers = 5;
+  constexpr std::uint64_t most_events = 4'000'000;
+  world::Record record = world::simulate(faultless, seed, 0);
+  while (record.failovers.size() < enough_failovers && record.events < most_events && faultless.horizon < year) {
+    faultless.horizon *= 4;
+    record = world::simulate(faultless, seed, 0);
+  }
+  const double simulated = years(record.horizon);
+  return Unrest{.failovers_per_year = static_cast<double>(record.failovers.size()) / simulated,
+                .events_per_year = static_cast<double>(record.events) / simulated,
+                .why = std::move(why)};
+}
+
+struct MeasuredUnrest {
+  std::optional<Unrest> unrest;
+  std::size_t bytes() const { return sizeof(*this) + (unrest ? unrest->why.size() : 0); }
+};
+
+MeasuredUnrest unrest_without_faults(const world::Options& calm, std::uint64_t seed) {
+  const world::Plan plan(calm);
+  const world::GroupPlan* group = restless_group(plan);
+  if (group == nullptr) return {};
+  return {measure_unrest(calm, seed, reason(plan, *group))};
+}
+
+}  // namespace
+
+std::string Unrest::sentence() const {
+  if (!is_unstable()) return "Timers of this cluster can fire without any fault, because " + why + '.';
+  const double tenths = std::pow(10, std::max(0.0, std::floor(std::log10(std::max(1.0, failovers_per_year))) - 1));
+  const auto rounded = static_cast<std::uint64_t>(std::round(failovers_per_year / tenths) * tenths);  // Rounded to two digits.
+  return "The cluster is unstable: it changes its leaders about " + analysis::counted(rounded, "times") + " a year without any fault, because " + why + '.';
+}
+
+std::optional<Unrest> unrest_of(const world::Options& world, std::uint64_t seed) {
+  world::Options calm = world;
+  calm.modes.clear();
+  calm.script.clear();
+  calm.trace = nullptr;
+  calm.services = {};
+  calm.horizon = 10min;
+  // Loading a scenario, choosing its method and raising its alarms all ask for this.
+  static Memo<MeasuredUnrest> measured(std::size_t{1} << 20);
+  const auto measure = [&] { return std::make_shared<const MeasuredUnrest>(unrest_without_faults(calm, seed)); };
+  return measured.get(analysis::content_of(calm, {}) + std::to_string(seed), measure)->unrest;
+}
+
+Result<void> is_at_rest(const world::Options& world, std::uint64_t seed) {
+  const auto unrest = unrest_of(world, seed);
+  constexpr double most_events = 1e7;  // The limit per year. The methods `exact` and `rare` simulate hundreds of years.
+  if (!unrest || (!unrest->is_unstable() && unrest->events_per_year < most_events)) return {};
+  return fail({}, unrest->sentence() + " Only a simulation can follow that: leave out --method");
+}
+
+void fit_to_unrest(Scenario& scenario) {
+  Simulation& simulation = scenario.simulation;
+  if (simulation.years_given && simulation.replications_given) return;
+  const auto unrest = unrest_of(to_world(scenario), simulation.seed);
+  constexpr double most_events = 6e7, least_years = 1.0 / 8766, day_years = 24 * least_years;
+  constexpr int least_replications = 32;  // The minimum for an interval.
+  if (!unrest || unrest->events_per_year * simulation.years * simulation.replications <= most_events) return;
+  const double most_years = most_events / unrest->events_per_year;  // The sum over all replications.
+  if (!simulation.years_given) {
+    const double wanted = most_years / (simulation.replications_given ? simulation.replications : least_replications);
+    simulation.years = std::clamp(std::floor(wanted / least_years) * least_years, least_years, std::min(simulation.years, 30 * day_years));
+  }
+  if (!simulation.replications_given)
+    simulation.replications = std::clamp(static_cast<int>(most_years / simulation.years), least_replications, simulation.replications);
+}
+
+}  // namespace nines::scenarios

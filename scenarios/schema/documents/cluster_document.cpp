@@ -1,0 +1,343 @@
+// The field tables of the sections `cluster:` and `management:`.
+#include "scenarios/catalog/reader/product_document.hpp"
+#include "scenarios/schema/documents/document.hpp"
+
+namespace nines::scenarios {
+
+template <>
+struct Words<Spread> {
+  static constexpr std::pair<const char*, Spread> words[] = {{"zone", Spread::zone}, {"node", Spread::node}, {"none", Spread::none}};
+};
+
+namespace {
+
+struct Identities {
+  static std::vector<std::string> words() { return {"bundled", "external", "none"}; }
+};
+
+}  // namespace
+
+template <>
+struct Table<FixedReplicaDocument> {
+  static const char* name() { return "fixedReplica"; }
+  static Fields<FixedReplicaDocument> fields() {
+    static constexpr Field<FixedReplicaDocument> all[]{
+        required<Integer<0, 1999>, &FixedReplicaDocument::broker>("broker", "The number of the broker; the first is 0."),
+        required<Integer<1, 1'000'000>, &FixedReplicaDocument::priority>(
+            "priority", "The election priority. The replica with the highest priority is the preferred leader."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<FixedPartitionDocument> {
+  static const char* name() { return "fixedPartition"; }
+  static Fields<FixedPartitionDocument> fields() {
+    static constexpr Field<FixedPartitionDocument> all[]{
+        required<Integer<1, 20'000>, &FixedPartitionDocument::partition>("partition", "The number of the partition; the first is 1."),
+        required<List<Object<FixedReplicaDocument>, 1>, &FixedPartitionDocument::replicas>(
+            "replicas", "The brokers of the partition, as many as the replication factor."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<ZoneShareDocument> {
+  static const char* name() { return "zoneShare"; }
+  static Fields<ZoneShareDocument> fields() {
+    static constexpr Field<ZoneShareDocument> all[]{
+        required<PlaceName, &ZoneShareDocument::zone>("zone", "A zone, or a region for all of its zones."),
+        required<Integer<1, 15>, &ZoneShareDocument::replicas>("replicas", "The number of replicas of each partition in this zone."),
+        required<Integer<1, 1'000'000>, &ZoneShareDocument::priority>(
+            "priority",
+            "The zone with the highest priority gets the preferred leaders. If several have it, Zeebe takes the first "
+            "one; if all zones have it, Zeebe uses round robin and ignores `replicas`. Other products share the leaders."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<PlacementDocument> {
+  static const char* name() { return "placementByName"; }
+  static Fields<PlacementDocument> fields() {
+    static constexpr Field<PlacementDocument> all[]{
+        optional_field<List<Object<FixedPartitionDocument>, 1>, &PlacementDocument::fixed>("fixed", "Lists the brokers of every partition."),
+        optional_field<List<Object<ZoneShareDocument>, 1>, &PlacementDocument::shares>("zoneAware",
+                                                                                       "Gives the number of replicas and the priority of each zone."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<LoadDocument> {
+  static const char* name() { return "loadByRate"; }
+  static Fields<LoadDocument> fields() {
+    static constexpr Field<LoadDocument> all[]{
+        optional_field<Rate, &LoadDocument::process_instances>("processInstances", "The process instances that clients start in the whole cluster."),
+        optional_field<Bytes, &LoadDocument::payload>("payload",
+                                                      "Only with processInstances: the size of the variables of one instance. Default: 0.5KiB."),
+        optional_field<Real<1000, 100'000'000>, &LoadDocument::records>(
+            "recordsPerInstance", "Only with processInstances: the log records of one instance. Default: 36, and 13 for each task."),
+        optional_field<Real<1000, 10'000'000>, &LoadDocument::appends_each>(
+            "appendsPerInstance",
+            "Only with processInstances: the entries of the Raft log for one instance; each holds one or more records. Default: 3, and 3 for each "
+            "task."),
+        optional_field<Real<0, 1'000'000>, &LoadDocument::tasks>("tasksPerInstance",
+                                                                 "Only with processInstances: the number of tasks of one instance. Default: 1."),
+        optional_field<Rate, &LoadDocument::appends>("appends", "The entries that clients append to the Raft logs of the whole cluster."),
+        optional_field<Bytes, &LoadDocument::size>("size", "Only with appends: the size of one entry. Default: 1KiB."),
+        optional_field<Rate, &LoadDocument::rate>("rate", "What --load sets if there is no load: processInstances for Camunda, otherwise appends."),
+        optional_field<CalibrationText, &LoadDocument::calibrate>("calibrate",
+                                                                  "Measurements of a real cluster, from which the cost of a command is fitted."),
+    };
+    return all;
+  }
+};
+
+namespace {
+
+struct PlacementText {
+  using Value = PlacementDocument;
+  static bool read(const Node& node, PlacementDocument& out, Context& context) {
+    static const char* const expected =
+        "round-robin, across-zones, random, {fixed: [{partition: 1, replicas: [...]}]} or {zoneAware: [{zone, replicas, priority}]}";
+    if (node.kind == Node::Kind::map) {
+      if (!Object<PlacementDocument>::read(node, out, context)) return false;
+      if (out.fixed.given == out.shares.given) return context.error(node.place, std::string("expected ") + expected);
+      out.kind = out.fixed.given ? Placement::fixed : Placement::zone_aware;
+      return true;
+    }
+    if (!check_scalar(node, expected, context)) return false;
+    if (const auto rules = Enum<PlacementRule>::names(); std::find(rules.begin(), rules.end(), node.text) == rules.end())
+      return context.error(node.place, "expected " + std::string(expected) + ", not '" + node.text.substr(0, 60) + "'");
+    return Enum<PlacementRule>::read(node, out.rule, context);
+  }
+  static std::string schema(Definitions& definitions) {
+    return any_of({Enum<PlacementRule>::schema(definitions), Object<PlacementDocument>::schema(definitions)});
+  }
+};
+
+// Gives `rate` the unit that the other keys of the load imply. False if they imply none.
+bool name_rate(LoadDocument& load, Context& context) {
+  if (load.process_instances.given || load.appends.given)
+    context.warning(load.rate.place, "'rate' has no effect next to processInstances or appends");
+  else if (load.payload.given || load.records.given || load.tasks.given || load.appends_each.given)
+    load.process_instances = load.rate;
+  else if (load.size.given)
+    load.appends = load.rate;
+  return load.process_instances.given || load.appends.given;
+}
+
+struct LoadText {
+  using Value = LoadDocument;
+  static bool read(const Node& node, LoadDocument& out, Context& context) {
+    static const char* const expected = "none, {processInstances: 100/s, payload: 0.5KiB} or {appends: 10/s, size: 1KiB}";
+    if (node.kind == Node::Kind::map) {
+      if (!Object<LoadDocument>::read(node, out, context)) return false;
+      if (out.rate.given && !name_rate(out, context)) return true;
+      if (out.process_instances.given == out.appends.given) return context.error(node.place, std::string("expected ") + expected);
+      const bool is_instances = out.process_instances.given;
+      if (is_instances && out.size.given) return context.error(out.size.place, "size belongs to appends; with processInstances it is payload");
+      if (!is_instances && out.payload.given) return context.error(out.payload.place, "payload belongs to processInstances; with appends it is size");
+      if (!is_instances && out.records.given) return context.error(out.records.place, "recordsPerInstance belongs to processInstances");
+      if (!is_instances && out.tasks.given) return context.error(out.tasks.place, "tasksPerInstance belongs to processInstances");
+      if (!is_instances && out.appends_each.given) return context.error(out.appends_each.place, "appendsPerInstance belongs to processInstances");
+      if (out.appends_each.given && out.records.given && *out.appends_each > *out.records)
+        return context.error(out.appends_each.place, "more appends than records; each append holds at least one");
+      out.kind = is_instances ? Load::Kind::process_instances : Load::Kind::appends;
+      return true;
+    }
+    if (!check_scalar(node, expected, context)) return false;
+    if (node.text != "none") return context.error(node.place, "expected " + std::string(expected) + ", not '" + node.text.substr(0, 60) + "'");
+    context.explain(node, node.text);
+    return true;
+  }
+  static std::string schema(Definitions& definitions) {
+    return any_of({constant_schema(json_text("none")), Object<LoadDocument>::schema(definitions)});
+  }
+};
+
+}  // namespace
+
+template <>
+struct Table<ClientDocument> {
+  static const char* name() { return "client"; }
+  static Fields<ClientDocument> fields() {
+    static constexpr Field<ClientDocument> all[]{
+        optional_field<PositiveTime, &ClientDocument::timeout>(
+            "timeout", "How long a client waits for the answer to a request that was lost with its leader. Default: the profile's."),
+        optional_field<AnyTime, &ClientDocument::round_trip>("roundTrip",
+                                                             "The round-trip time between a client and its gateway, plus all delays that do not "
+                                                             "depend on the load. Default: the round-trip time within a zone."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<ResourcesDocument> {
+  static const char* name() { return "resources"; }
+  static Fields<ResourcesDocument> fields() {
+    static constexpr Field<ResourcesDocument> all[]{
+        optional_field<Real<10, 1'024'000>, &ResourcesDocument::cpu>("cpu",
+                                                                     "The CPU limit of each process in cores, as in Kubernetes: 1.5. Default: none."),
+        optional_field<Bytes, &ResourcesDocument::memory>("memory", "The memory limit of each broker. Default: its share of the machine's memory."),
+        optional_field<Object<RequestsDocument>, &ResourcesDocument::requests>(
+            "requests", "What each process needs of its node. Default on Kubernetes: as in Camunda's Helm chart, and at most the limits."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Words<Compression> {
+  static constexpr std::pair<const char*, Compression> words[] = {{"none", Compression::none}, {"gzip", Compression::gzip}, {"snappy", Compression::snappy}};
+};
+
+template <>
+struct Words<ComponentRuns> {
+  using enum ComponentRuns;
+  static constexpr std::pair<const char*, ComponentRuns> words[] = {{"brokers", brokers}, {"process", process}, {"external", external}, {"management", management}};
+};
+
+template <>
+struct Table<ComponentDocument> {
+  static const char* name() { return "component"; }
+  static Fields<ComponentDocument> fields() {
+    static constexpr Field<ComponentDocument> all[]{
+        optional_field<Name, &ComponentDocument::kind>("kind",
+                                                       "The product that provides the component: elasticsearch, opensearch, postgresql. Of the "
+                                                       "secondary storage, it sets how fast records are taken."),
+        optional_field<Integer<1, 1000>, &ComponentDocument::replicas>("replicas",
+                                                                       "The number of processes. Default: the number in the service catalogue."),
+        optional_field<Name, &ComponentDocument::node_pool>("nodePool", "The node pool of the processes. Default: the one of the brokers."),
+        optional_field<Enum<ComponentRuns>, &ComponentDocument::runs>(
+            "runs",
+            "Where the component runs: in the processes of the brokers, in processes of its own, as an external service, or in the management "
+            "cluster. Default: as in the service catalogue."),
+        optional_field<Object<ResourcesDocument>, &ComponentDocument::resources>(
+            "resources",
+            "What each process requests and, for the secondary storage, the CPU that it may use. By default, that is a whole machine in a node "
+            "pool without brokers; otherwise its size is assumed, in proportion to the brokers."),
+        optional_field<Rate, &ComponentDocument::capacity>(
+            "capacity", "Only for the secondary storage: the records that it takes, such as 12000/s. Default: it follows from its CPU and disks."),
+    };
+    return all;
+  }
+};
+
+namespace {
+
+struct ComponentText {
+  using Value = ComponentDocument;
+  static bool read(const Node& node, ComponentDocument& out, Context& context) {
+    if (node.kind == Node::Kind::map) return Object<ComponentDocument>::read(node, out, context);
+    if (node.kind != Node::Kind::scalar || (node.text != "on" && node.text != "off"))
+      return context.error(node.place, "expected on, off or {kind, replicas, nodePool, runs}");
+    out.on = {node.text == "on", node.place, true, true};
+    context.explain(node, node.text);
+    return true;
+  }
+  static std::string schema(Definitions& definitions) { return any_of({enum_schema({"on", "off"}), Object<ComponentDocument>::schema(definitions)}); }
+};
+
+struct Components {
+  using Value = std::vector<ComponentDocument>;
+  static constexpr std::pair<const char*, const char*> all[]{
+      {"secondaryStorage", "The database that brokers export to, such as Elasticsearch."},
+      {"optimize", "Optimize, which shows reports."},
+      {"connectors", "Connectors, which call other systems and are called by them."},
+      {"operate", "Operate, which shows process instances."},
+      {"tasklist", "Tasklist, for work on user tasks."},
+      {"identity", "The administration of users and their rights."},
+      {"gateway", "The gateways that accept requests of clients."},
+      {"console", "Console, for the management of clusters."},
+      {"webModeler", "Web Modeler, in which processes are designed."},
+      {"identityProvider", "The identity provider that checks log-ins."},
+      {"database", "The database of the identity provider."},
+      {"importer", "The process that imports exported records for Operate and Tasklist."},
+      {"optimizeImporter", "The process that imports exported records for Optimize."},
+      {"managementIdentity", "Management Identity, for log-ins to Console, Web Modeler and Optimize."},
+      {"managementProvider", "The identity provider of the management cluster."},
+      {"managementDatabase", "The database of the management cluster."},
+  };
+  static const std::vector<std::string>& known() {
+    static const std::vector<std::string> names = [] {
+      std::vector<std::string> out;
+      for (const auto& [name, meaning] : all) out.emplace_back(name);
+      return out;
+    }();
+    return names;
+  }
+  static bool read(const Node& node, Value& out, Context& context) {
+    return check_map(node, known(), context) && Named<ComponentText>::read(node, out, context);
+  }
+  static std::string schema(Definitions& definitions) {
+    std::vector<std::pair<std::string, std::string>> properties;
+    for (const auto& [name, meaning] : all) properties.emplace_back(name, describe(ComponentText::schema(definitions), meaning, "", ""));
+    return object_schema(properties, {});
+  }
+};
+
+}  // namespace
+
+Fields<ClusterDocument> Table<ClusterDocument>::fields() {
+  static constexpr Field<ClusterDocument> all[]{
+      required<Name, &ClusterDocument::profile>(
+          "profile",
+          "The product and version, which determine timers, rules and costs of a command: zeebe-8.9, etcd-3.5. 'nines list profiles' shows all."),
+      optional_field<List<Sited<Name>, 1, Single::allowed>, &ClusterDocument::node_pool>(
+          "nodePool", "The node pool or pools of the brokers. Default: the only pool of the scenario."),
+      required<Integer<1, 2000>, &ClusterDocument::brokers>("brokers", "The number of brokers, also called members, servers or nodes."),
+      field<Integer<1, 20'000>, &ClusterDocument::partitions>("partitions", "1", "one Raft group, as in etcd",
+                                                              "The number of Raft groups: partitions, streams or quorum queues."),
+      required<Integer<1, 15>, &ClusterDocument::replication>("replication", "Replicas of each partition."),
+      field<Enum<Spread>, &ClusterDocument::spread>("spread", "zone", "Camunda's reference architecture: three zones",
+                                                    "zone: brokers with consecutive numbers run in different zones. node: they run on different "
+                                                    "nodes, which may share a zone. none: all brokers run on one node."),
+      optional_field<PlacementText, &ClusterDocument::placement>(
+          "placement",
+          "Which brokers hold the replicas of which partition. round-robin: those with consecutive numbers, as in Camunda. across-zones: as far "
+          "apart as possible, as with rack awareness. random: any, as in RabbitMQ; the figures are those of one such placement. Default: the "
+          "profile's."),
+      field<LoadText, &ClusterDocument::load>("load", "none", "no load was given",
+                                              "What clients do: start process instances, append entries to the log, or nothing."),
+      field<Bytes, &ClusterDocument::state>(
+          "state", "1GiB", "assumption; Camunda advises no more payload a partition (sizing-your-environment)",
+          "The size of the state of one partition. A broker opens it at each start, and receives it again after a long stop."),
+      optional_field<Object<StartDocument>, &ClusterDocument::start>("start", "How long a broker takes to start, and how long its probe allows."),
+      field<Enum<Compression>, &ClusterDocument::compression>(
+          "compression", "none", "Camunda's default: camunda.cluster.compression-algorithm",
+          "How brokers compress the log that they replicate. It lowers the traffic on the bill and on the network. Its CPU time is not modelled."),
+      optional_field<Real<1000, 100'000>, &ClusterDocument::compression_ratio>(
+          "compressionRatio", "The bytes of log for each byte that is sent. Default, an assumption: 3 for gzip and 2 for snappy."),
+      optional_field<Object<ClientDocument>, &ClusterDocument::client>("client", "The behaviour of clients."),
+      optional_field<Object<RaftDocument>, &ClusterDocument::raft>("raft", "Timers and rules of Raft that differ from the profile."),
+      optional_field<Object<ServiceDocument>, &ClusterDocument::service>("service", "The costs of one log entry that differ from the profile."),
+      optional_field<Object<ResourcesDocument>, &ClusterDocument::resources>("resources", "The resources that each broker may use."),
+      optional_field<Object<FootprintDocument>, &ClusterDocument::footprint>("footprint", "Rules on disks and memory that differ from the profile."),
+      optional_field<Object<FlowDocument>, &ClusterDocument::flow>("flowControl", "Limits of requests and writes that differ from the profile."),
+      optional_field<Components, &ClusterDocument::components>(
+          "components", "Components in addition to the brokers, such as the secondary storage. Default: answers are about the brokers only."),
+  };
+  return all;
+}
+
+Fields<ManagementDocument> Table<ManagementDocument>::fields() {
+  static constexpr Field<ManagementDocument> all[]{
+      required<Name, &ManagementDocument::node_pool>("nodePool", "The node pool of the management cluster."),
+      required<List<Sited<Name>, 1>, &ManagementDocument::manages>(
+          "manages", "The names of the clusters that it manages. A single 'cluster:' is called 'cluster'."),
+      optional_field<Components, &ManagementDocument::components>("components", "Components that differ from the service catalogue."),
+      field<Choice<Identities>, &ManagementDocument::identity>(
+          "identity", "bundled", "Camunda Helm chart 8.9",
+          "Who checks log-ins: the identity provider that Camunda installs, an external one, or nobody."),
+  };
+  return all;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,191 @@
+// The field tables of the section `costs:`.
+#include "scenarios/schema/documents/costs_document.hpp"
+
+#include <algorithm>
+
+namespace nines::scenarios {
+
+namespace {
+
+// "12000 USD/year".
+struct MoneyPerMonthOrYear {
+  using Value = MoneyPer;
+  static bool read(const Node& node, MoneyPer& out, Context& context) {
+    static const char* const expected = "money by the month or the year such as '12000 USD/year'";
+    if (!check_scalar(node, expected, context)) return false;
+    const auto value = read_money(node.text);
+    if (!value || (value->per != "month" && value->per != "year") || value->money.micros < 0)
+      return context.error(node.place, std::string("expected ") + expected + ", not '" + node.text.substr(0, 60) + "'");
+    out = *value;
+    context.explain(node, node.text);
+    return true;
+  }
+  static std::string schema(Definitions&) { return called(pattern_schema("^[0-9.]+ ?[A-Z]{3}/(month|year)$"), "money per month or year"); }
+};
+
+}  // namespace
+
+template <>
+struct Table<ExchangeDocument> {
+  static const char* name() { return "exchange"; }
+  static Fields<ExchangeDocument> fields() {
+    using D = ExchangeDocument;
+    static constexpr Field<D> all[]{
+        required<Decimal, &D::rate>("rate", "The value of one unit of this currency in the currency of the bill."),
+        required<DateText, &D::date>("date", "The day it held."),
+        required<Text, &D::source>("source", "The source of the rate."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<PoolCostsDocument> {
+  static const char* name() { return "poolCosts"; }
+  static Fields<PoolCostsDocument> fields() {
+    using D = PoolCostsDocument;
+    static constexpr Field<D> all[]{
+        required<Enum<cost::Purchase>, &D::purchase>("purchase", "How the machines of this pool are bought."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<PricedDiskDocument> {
+  static const char* name() { return "pricedDisk"; }
+  static Fields<PricedDiskDocument> fields() {
+    using D = PricedDiskDocument;
+    static constexpr Field<D> all[]{
+        required<Name, &D::type>("type", "The disk type in the price catalogue."),
+        required<Bytes, &D::size>("size", "The size of each disk."),
+        optional_field<Rate, &D::iops>("iops",
+                                       "The operations per second of each disk, such as 6000/s. Default: those that the price of the disk includes."),
+        optional_field<ByteRate, &D::throughput>("throughput", "The throughput of each disk. Default: the one that the price of the disk includes."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<SecondaryStorageDocument> {
+  static const char* name() { return "secondaryStorageCosts"; }
+  static Fields<SecondaryStorageDocument> fields() {
+    using D = SecondaryStorageDocument;
+    static constexpr Field<D> all[]{
+        required<Integer<1, 1000>, &D::nodes>("nodes", "The number of nodes in each region."),
+        optional_field<Name, &D::type>(
+            "type", "The machine type, if each node has a machine of its own. Default: the nodes run on the machines of the brokers."),
+        required<Object<PricedDiskDocument>, &D::disk>("disk", "Of each node. Its type and size determine the price."),
+        field<Integer<0, 10>, &D::replicas>("replicas", "1", "Elasticsearch's own: index.number_of_replicas is 1",
+                                            "The number of copies of the data in addition to the first."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<BackupsDocument> {
+  static const char* name() { return "backups"; }
+  static Fields<BackupsDocument> fields() {
+    using D = BackupsDocument;
+    static constexpr Field<D> all[]{
+        optional_field<Bytes, &D::size>("size",
+                                        "The size of one backup of all clusters. Default: operations.backup.size, or the size that follows from the "
+                                        "state and the load."),
+        field<Integer<1, 10'000>, &D::kept>("kept", "1", "only the last one", "The number of backups that are kept."),
+        field<Real<0, 1'000'000'000'000>, &D::requests>("requests", "0", "a few cents at most", "The number of objects written per month."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<StaffDocument> {
+  static const char* name() { return "staff"; }
+  static Fields<StaffDocument> fields() {
+    using D = StaffDocument;
+    static constexpr Field<D> all[]{
+        optional_field<Decimal, &D::engineers>("engineers",
+                                               "The number of engineers. Default: an estimate from the platform and the hours of operation."),
+        optional_field<MoneyPerMonthOrYear, &D::salary>("salary", "The cost of one engineer. Default: the one of the price catalogue."),
+        field<Fraction, &D::on_call_share>("onCallShare", "25%", "assumption: a rotation is responsible for four services",
+                                           "The share of an on-call rotation that this scenario pays for."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<TrafficDocument> {
+  static const char* name() { return "traffic"; }
+  static Fields<TrafficDocument> fields() {
+    using D = TrafficDocument;
+    static constexpr Field<D> all[]{
+        optional_field<ByteRate, &D::log>("log",
+                                          "The traffic to each follower, for all clusters together and after any compression. Default: what the "
+                                          "load writes to the log, divided by the compression ratio."),
+        optional_field<ByteRate, &D::clients>("clients",
+                                              "The traffic between clients and gateways within a region. Default: as much as log if that is given or "
+                                              "the load is of appends; else 4.5KiB and the payload for each start and each task."),
+        optional_field<ByteRate, &D::exporter>(
+            "exporter", "The traffic to the secondary storage. Default: the uncompressed log if there is a secondary storage, else none."),
+        field<ByteRate, &D::snapshots>("snapshots", "0B/s", "followers rarely need one", "The snapshots that leaders send to each follower."),
+        field<ByteRate, &D::internet>("internet", "0B/s", "no such traffic is assumed", "The traffic from the first region to the internet."),
+        field<Fraction, &D::mean_load>(
+            "meanLoad", "100%", "the load is constant",
+            "The mean load of a month as a share of the clusters' load. It scales the traffic that follows from the load."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<OwnDiskPriceDocument> {
+  static const char* name() { return "diskPrice"; }
+  static Fields<OwnDiskPriceDocument> fields() {
+    static constexpr Field<OwnDiskPriceDocument> all[]{
+        required<MonthlyPrice, &OwnDiskPriceDocument::per_gib>("perGiB", "The price of one GiB, such as 0.10 EUR/month."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Words<Interconnect> {
+  static constexpr std::pair<const char*, Interconnect> words[] = {{"peering", Interconnect::peering}, {"transit-gateway", Interconnect::transit_gateway}};
+};
+
+const char* Table<CostsDocument>::name() { return "costs"; }
+
+Fields<CostsDocument> Table<CostsDocument>::fields() {
+  using D = CostsDocument;
+  static constexpr Field<D> all[]{
+      field<Enum<cost::Purchase>, &D::purchase>("purchase", "on-demand", "needs no commitment", "How machines are bought."),
+      optional_field<Currency, &D::currency>("currency", "The currency of the bill. Default: the one of the price catalogue."),
+      optional_field<Named<Object<ExchangeDocument>>, &D::exchange>(
+          "exchange", "Exchange rates into the currency of the bill, by currency. Default: the rates of the price catalogue."),
+      optional_field<Currency, &D::convert_to>(
+          "convertTo", "Converts the whole bill into this currency, and with it the limits under expect. '--currency' does the same."),
+      field<Flag, &D::kubernetes_fee>("kubernetesFee", "true", "managed control planes have a fee at every large provider",
+                                      "Whether the bill contains one managed control plane for each region. It applies only if 'operations.platform' "
+                                      "is kubernetes and the provider sells one."),
+      optional_field<Named<Object<PoolCostsDocument>>, &D::pools>("pools", "Differences for the machines of a node pool, by the name of the pool."),
+      optional_field<Named<Object<OwnDiskPriceDocument>>, &D::disks>("disks", "Your own prices of disks, by disk type."),
+      optional_field<Named<CountText>, &D::services>("services",
+                                                     "The number of other services, by their name in the price catalogue: 'nat-gateway: 3'. Services "
+                                                     "that are priced by GB, GiB or thousand count these units per month."),
+      optional_field<Object<SecondaryStorageDocument>, &D::secondary_storage>("secondaryStorage", "The machines and disks of the secondary storage."),
+      optional_field<Object<BackupsDocument>, &D::backups>("backups", "The backups in object storage."),
+      optional_field<MoneyPerMonthOrYear, &D::licence>("licence", "The price of the licence."),
+      optional_field<OrOff<Object<StaffDocument>>, &D::staff>("staff", "The cost of people. '{}' estimates it. Default: people are not on the bill."),
+      field<Enum<Interconnect>, &D::interconnect>(
+          "interconnect", "peering", "Camunda's reference architecture for two regions",
+          "How the networks of the regions are connected. transit-gateway: each region has a gateway that is peered with all others; its "
+          "attachments and the traffic that it processes cost extra."),
+      field<Object<TrafficDocument>, &D::traffic>("traffic", "{}", "", "Traffic on the bill, if it differs from what the load causes."),
+  };
+  return all;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,395 @@
+#include "scenarios/schema/documents/format_introductions.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+namespace nines::scenarios {
+
+namespace {
+
+struct Introduction {
+  std::string_view section, text;
+};
+
+// tests/scenarios/cli/format_test.sh merges each example into the first one and validates the result.
+constexpr Introduction introductions[] = {
+    {"", R"(`nines schema --format markdown` prints this page. The smallest useful scenario is:
+
+```yaml
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: mine}
+topology:
+  regions: [{name: us-east-1, zones: [a, b, c]}]
+  nodePools: {brokers: {zones: us-east-1/*, nodes: 3}}
+cluster: {profile: camunda-8.9, brokers: 3, replication: 3, load: {processInstances: 100/s}}
+```
+
+Everything else is optional. `nines validate mine.yaml --explain` lists all values that a scenario uses, with the source
+of each. Unknown keys are errors, and so are the anchors, aliases, tags and merge keys of YAML. A scenario can also
+[take its cluster from your own files](#scenarios-on-your-own-files).
+
+`--set cluster.brokers=5` replaces a value on the command line. The path of a value consists of its keys. An element of a
+list is addressed by its `name`: `--set topology.regions.us-east-1.zones='[a, b]'`. `--region`, `--machine` and `--load`
+change these values wherever they occur, and so do the axes `region`, `machine` and `load` of a sweep.
+
+## Kinds of values
+
+| value | examples |
+|---|---|
+| a duration | `250ms`, `2.5s`, `10min`, `4h 30m`, `3days`, `1year`. `30m` is refused: minutes or months? |
+| a rate | `100/s`, `4/month`, `0.15/year`. A year has 365.25 days, a month is a twelfth of it. |
+| a size | `64Gi` or `64GiB` (1024³ bytes each), `32GB` (1000³ bytes each), `0.5KiB` |
+| a bandwidth | `125MB/s`, `10Gbit/s` |
+| a share | `15%` or `0.15` |
+| money | `5000 USD/h`, `12000 USD/year` |
+| a date, a currency | `2026-07-20`, `USD` |
+| a name | letters of any script, digits, `-`, `_` and `.`, such as `us-east-1` |
+| a place | a region `us-east-1`, a zone `us-east-1/a`, all zones of a region `us-east-1/*`; in scripts also a broker `broker-0` or a node `brokers-0` |
+| a text | up to 2000 bytes. Put words such as `yes`, `off` and `1.10` into quotes. |
+)"},
+    {"catalogs", R"(Catalogues hold the prices, network distances and failure modes that a scenario does not give itself. `nines list` shows
+their names, and [their README](../catalog/README.md) the sources. A value that ends in `.yaml` or `.yml` is the path
+of [a catalogue of your own](../catalog/README.md#your-own-catalogues), relative to the scenario.
+)"},
+    {"topology", R"(Regions contain zones, and zones may contain racks. Node pools are groups of equal machines.
+
+```yaml
+topology:
+  regions:
+    - {name: us-east-1, zones: [a, b, {name: c, racks: [r1, r2]}]}
+    - {name: us-east-2, zones: [a]}
+  distances: [{between: [us-east-1, us-east-2], rtt: {p50: 13ms, p99: 15ms}}]
+  nodePools:
+    brokers: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {type: gp3, size: 64Gi}}
+```
+)"},
+    {"topology.nodePools", R"(A cluster can use several pools. Its brokers are then spread over all of their nodes; in each zone, the nodes of the first
+pool come first. A pool can have failure modes of its own, which change those of the scenario for its nodes:
+
+```yaml
+topology:
+  nodePools:
+    steady: {zones: us-east-1/*, nodes: 3}
+    spot:
+      zones: us-east-1/*
+      nodes: 2
+      faults:
+        node-loss: {rate: 20/year}      # more often than elsewhere; all other values stay
+        node-replacement: off           # not in this pool
+        eviction: {scope: pool-in-zone, effect: stop, rate: 6/year, duration: 20min, source: assumption}
+cluster: {nodePool: [steady, spot]}
+```
+
+Answers name such a failure mode after its pool, `spot/node-loss`. `node-loss` is then that of the other pools.
+)"},
+    {"cluster", R"(A scenario has one `cluster`, or several under `clusters`, each with a name. Metrics then begin with this name:
+`orders.uptime.all`.
+)"},
+    {"cluster.placement", R"(Without this key, the [product](products.md#placement) places the replicas by its own rule: `round-robin`,
+`across-zones` or `random`. `zoneAware` decides how many replicas each zone gets, and `fixed`
+lists the brokers of every partition:
+
+```yaml
+cluster:
+  placement:
+    zoneAware:
+      - {zone: us-east-1/a, replicas: 1, priority: 3}
+      - {zone: us-east-1/b, replicas: 1, priority: 2}
+      - {zone: us-east-1/c, replicas: 1, priority: 1}
+```
+
+```yaml
+cluster: {placement: {fixed: [{partition: 1, replicas: [{broker: 0, priority: 3}, {broker: 1, priority: 2}, {broker: 2, priority: 1}]}]}}
+```
+)"},
+    {"cluster.load", R"(Give the load as process instances (Camunda) or as entries of the Raft log:
+
+```yaml
+cluster: {load: {processInstances: 100/s, payload: 0.5KiB}}
+```
+
+```yaml
+cluster: {load: {appends: 10/s, size: 1KiB}}
+```
+)"},
+    {"cluster.load.calibrate", R"(Measurements of your own cluster replace what the profile says about the cost of a command. Values under
+`cluster.service` override both. `nines validate --explain` shows the fitted values and how well they fit.
+
+Give the busy cores of each broker at several rates:
+
+```yaml
+cluster:
+  load:
+    processInstances: 100/s
+    calibrate: {cpu: [{rate: 150/s, cores: 1.25}, {rate: 180/s, cores: 1.33}, {rate: 240/s, cores: 1.78}]}
+```
+
+Or, with `appends`, measure one Raft group whose clients each wait for an answer before they send the next append. One
+row must have one client; with three rows, the cost of a batch is fitted too. Each broker then counts as a machine with
+one core, and delays that do not depend on the load become `cluster.client.roundTrip`:
+
+```yaml
+cluster:
+  load:
+    appends: 100/s
+    calibrate:
+      closedLoop:
+        rtt: 0.3ms
+        flush: 1ms
+        rows: [{clients: 1, throughput: 583/s, latency: 1.6ms}, {clients: 1000, throughput: 44341/s}]
+```
+)"},
+    {"cluster.raft", R"(These values override those of the profile. With a new `electionTimeout`, the timeouts that the product derives from it
+change in proportion. `reads`, `lease` and `gateway` have no effect yet. Members change only in a failover, and snapshots
+matter only there and after a disk is lost or damaged.
+
+```yaml
+cluster: {raft: {electionTimeout: 5s}}
+```
+)"},
+    {"cluster.start", R"(After each stop, a broker opens its state and then catches up or replays its log. These keys override the costs in the profile.
+[The page on models](../../models/README.md#starts-take-time) describes the steps. `nines import` reads `probe` from the
+startup probe or, without one, the liveness probe.
+
+```yaml
+cluster: {state: 7GiB, start: {probe: 10min, open: 2GB/s}}
+```
+)"},
+    {"cluster.service", R"(These costs of one entry of the Raft log override those of the profile. CPU times apply to a core of speed 1: one thread on an
+AWS m6i that is otherwise idle.
+
+```yaml
+cluster: {service: {processing: 1ms}}
+```
+)"},
+    {"cluster.footprint", R"(What the product needs of disks and memory. A design that breaks one of these rules still runs, and its answer begins with an
+alarm. Values that are not given are those of the profile.
+
+```yaml
+cluster: {footprint: {retention: 6h, quota: 8GiB}}
+```
+)"},
+    {"cluster.flowControl", R"(A cluster under too much load rejects requests. Without this section, the limits are those of the profile.
+
+```yaml
+cluster: {flowControl: {requests: {aimd: {target: 100ms}}, writes: {limit: 4000/s}}}
+```
+)"},
+    {"cluster.components", R"(With this section, even if it is empty, answers say how long users can start processes, see them in Operate or log in.
+[The service catalogue](../catalog/services) lists the components of each product. Without a component, those that need
+it are off as well.
+
+```yaml
+cluster:
+  components:
+    optimize: off
+    connectors: {replicas: 2}
+    secondaryStorage: {kind: elasticsearch, replicas: 3, nodePool: brokers}    # or {runs: external}
+```
+)"},
+    {"management", R"(The management cluster runs Console, Web Modeler and Management Identity. The clusters that it manages can use its
+identity provider:
+
+```yaml
+cluster: {components: {identityProvider: {runs: management}}}
+management: {nodePool: brokers, manages: [cluster], identity: bundled}
+```
+)"},
+    {"operations", R"(Who repairs the cluster, when, and by which procedures. [What fails, and who repairs it](failures.md) explains the choice.
+
+```yaml
+operations: {coverage: 8x5, maxUnavailable: 1, rebalance: daily, downtimeCost: 5000 USD/h}
+```
+)"},
+    {"operations.backup", R"(When a majority of the replicas of a partition has lost its disks, people restore the last backup: they stop all brokers of
+the cluster, wait until their machines run, and load the backup. Answers then contain `rto.backup` (the mean time
+until users can write again), `rto.backup.p95`, `rpo.backup` (the mean lost time) and `rpo.backup.max` (`every` plus
+`takes`). A cluster with `failover` is restored only if it cannot fail over.
+
+```yaml
+operations: {backup: {every: 1h}}
+```
+)"},
+    {"operations.standby", R"(When a region, or a zone with a quorum, is lost for good, people start the cluster in another region. `warm` and `hot`
+need neither new machines nor a download. The decision waits for the working hours of `coverage`.
+
+```yaml
+operations: {backup: {every: 1h}, standby: {kind: cold, decision: 30min}}
+```
+)"},
+    {"operations.failover", R"(For clusters with brokers in two regions: when one region is lost and the quorum with it, people remove its brokers and
+continue in the other region. `rto.FAULT` is the mean time until users can write again, including faults that end
+before people have acted. `rto.FAULT.p95` is its 95th percentile, and `rpo.FAULT` the mean lost time.
+
+```yaml
+operations: {failover: {decision: 10min}}
+```
+)"},
+    {"operations.lastReplica", R"(When a majority of the replicas of a partition has lost its disks and every partition still has a replica, people make
+the survivors the only voters. They need neither a backup nor new machines. `rto.last-replica` is the mean time until
+users can write again, and `rpo.last-replica` the latest work that a survivor may lack.
+
+```yaml
+operations: {lastReplica: {decision: 1h}}
+```
+)"},
+    {"operations.upgrades", R"(A rolling update restarts all brokers of a cluster, step by step. It takes the place of the failure mode
+`rolling-upgrade`, and keeps that name in answers. It does not wait for `maxUnavailable`, but its brokers count against
+it. A script starts one with `fault: rolling-upgrade` on a cluster; `for` is then how long each broker is stopped.
+
+```yaml
+operations: {upgrades: {every: 14days, by: zone, waitFor: caught-up}}
+incidents: {upgrade: [{at: 1min, fault: rolling-upgrade, on: cluster, for: 30s}]}
+```
+)"},
+    {"operations.nodeReplacement", R"(These steps take the place of the duration of the failure mode `node-replacement`; its rate stays. In a script, `for`
+is then how long the zone of the dead node supplies no other node.
+
+```yaml
+operations: {nodeReplacement: {spareNodes: 1}}
+incidents: {dead-node: [{at: 1min, fault: node-replacement, on: brokers-0, for: 1s}]}
+```
+)"},
+    {"costs", R"(The bill contains machines, disks, the replicated log, backups, a running standby and the managed control plane without
+this section. `purchase: spot` adds the failure mode `eviction` to those machines; `faults: {eviction: {rate: 6/year}}`
+changes it, and `eviction: off` removes it. Add what is missing:
+
+```yaml
+catalogs: {prices: aws}
+costs:
+  purchase: reserved-1y
+  currency: EUR
+  exchange: {USD: {rate: 0.92, date: 2026-07-01, source: a bank}}
+  services: {nat-gateway: 3, load-balancer: 1}                    # anything that the price catalogue sells
+  secondaryStorage: {nodes: 3, disk: {type: gp3, size: 256Gi}}
+  backups: {size: 100Gi, kept: 7}
+  licence: 12000 USD/year
+  staff: {engineers: 0.5, salary: 90000 EUR/year}                 # {}: estimated
+  traffic: {clients: 1MB/s, exporter: 0B/s, internet: 100kB/s}
+```
+)"},
+    {"faults", R"(Each entry changes a failure mode of the catalogue, switches it off, or adds one. A new failure mode needs `scope`,
+`effect`, `rate` and `duration`; `availability` can replace the rate or the duration. Keys that an existing failure mode
+does not give keep the values of the catalogue.
+
+```yaml
+faults:
+  zone-outage: {rate: 0.3/year}
+  site-loss: off
+  power-cut: {scope: rack, effect: stop, rate: 0.5/year, duration: {lognormal: {median: 1h, sigma: 1}}}
+```
+
+The name `trace` is reserved: it [replays recorded faults](#faultstrace).
+
+| effect | what happens to the element |
+|---|---|
+| `stop` | its brokers crash and restart with the data that were on disk |
+| `planned-stop` | its brokers are stopped in an orderly way; leaders may transfer their leadership first |
+| `pause` | its processes stand still and continue with their memory intact |
+| `replace` | its brokers crash and restart with empty disks |
+| `corrupt` | its brokers crash, and the end of their logs cannot be read when they restart |
+| `cut` | no message passes between the element and the rest |
+| `cut-one-way` | it receives messages but cannot send any |
+| `cut-out` | its packets are lost; without TCP acknowledgements, nothing passes in the other direction either after 0.2 s |
+| `cut-clients` | brokers run on, but clients from outside cannot get in; random faults need `topology.clients: outside` |
+| `export-stop` | the cluster exports nothing, so its disks fill; the downtime has the cause `full-disk` |
+| `slow`, `lossy` | messages take longer (`extraDelay`), or packets are lost (`loss`) |
+| `slow-disk`, `hung-disk` | writes to its disks take longer (`extraDelay`), or do not end before the fault does |
+
+The scopes `zone-pair` and `region-pair` are the links between two zones or regions. `backbone` is the provider's network:
+the links between all regions at once, or with `cut-clients` the way into all of them. `pool-in-zone` is all nodes of one
+pool in one zone. `component` is a process in addition to the brokers, and `external` a service of somebody else.
+)"},
+    {"faults.trace", R"(`trace: log.csv` replays recorded faults from any log that `nines fit` reads. Each cause becomes a failure mode
+`trace-CAUSE`. The failure modes of the catalogue remain, so most replays switch them off with
+`catalogs: {faults: none}`.
+
+```yaml
+catalogs: {faults: none}
+faults:
+  trace:
+    file: log.csv
+    window: 3years
+    elements: in-order
+    columns: {start: start, end: end, element: element, cause: cause, timeFormat: "%m/%d/%Y %H:%M"}
+    where: {System: 18}
+```
+
+The file may come from a spreadsheet: with semicolons or tabs, a title, empty rows, and dates such as `31.12.2025 14:30`
+or `12/31/2025 2:30 PM`. If `03/04/2025` could mean two days, `dates: day-first` or `dates: month-first` says which.
+
+Times without an offset have no time zone. Overlapping records of one element count as one fault. The replay begins with
+the first record or sample, and a replication cannot be longer than the window of the log.
+)"},
+    {"script", R"(Each run contains these faults, in addition to the random ones.
+
+```yaml
+script: [{at: 3min, fault: zone-outage, on: us-east-1/b, for: 10min}]
+```
+)"},
+    {"incidents", R"(`nines incident` simulates one of them command by command. An incident is a list of faults, or a map that also gives its
+length, load and clients:
+
+```yaml
+incidents:
+  zone-dies: [{at: 3min, fault: zone-outage, on: us-east-1/b, for: 10min}]
+  burst:
+    length: 15min
+    load: {steps: [{from: 0s, rate: 100/s}, {from: 2min, rate: 400/s}]}
+    clients: {timeout: 15s, routing: free, spacing: poisson}
+    script: [{at: 3min, fault: export-stop, on: cluster, for: 5min}]       # the secondary storage accepts nothing
+  storage-dies:
+    clients: {retries: {attempts: 5, backoff: 100ms}}
+    script: [{at: 1min, fault: stop, on: secondaryStorage, for: 30s}]      # a component, or a process: gateway/0
+```
+)"},
+    {"expect", R"(Each expectation compares a metric with a value of its unit: `>=`, `<=`, `>` or `<`. `nines run` ends with exit code 4 if
+one is not met. `nines run mine.yaml --format csv` lists the metrics.
+
+```yaml
+expect: [uptime.all >= 99.95%, failover.p99 <= 10s, throughput.zone_lost >= 100/s]
+```
+)"},
+    {"sweep", R"(`nines sweep` answers the question of the scenario for every combination of the values of the axes. An axis is a path as
+for `--set`, with a list of values or a range. `zip` changes several paths together.
+
+```yaml
+sweep:
+  axes:
+    cluster.replication: [1, 3]
+    cluster.partitions: {from: 1, to: 9, step: 2}
+    faults.zone-outage.rate: {from: 0.05/year, to: 0.5/year, values: 4, spacing: geometric}
+    size: {zip: {cluster.brokers: [3, 5], topology.nodePools.brokers.nodes: [3, 5]}, labels: [small, large]}
+  where: replication <= brokers and partitions * 2 >= brokers
+  expect: uptime.all >= 99.9%
+```
+
+`where` compares values of the scenario, with `and`, `or`, `not`, parentheses and arithmetic. It names them by the paths
+that `nines validate --explain` prints, or by the last part of a path; if several paths end alike, the shortest is used.
+)"},
+    {"law", R"(A duration such as `10min` is always the same. A law makes it random; `min` and `max` limit it:
+
+```yaml
+faults: {zone-outage: {duration: {lognormal: {median: 2.5h, sigma: 1.2}, max: 2days}}}
+```
+)"},
+    {"from", R"(With `from`, a scenario takes its cluster from [the files of a deployment](describe.md#a-scenario-on-your-own-files), such as
+Helm values. It then needs only `apiVersion` and `kind`, and it may have the keys below. All other keys of a scenario
+except `clusters` override what the files say: maps are merged, lists and single values are replaced, and `null` removes
+a key.
+)"},
+    {"file", R"(A sweep or an incident can have a file of its own, which names its scenario. It has the keys of [sweep](#sweep) or of an
+[incident](#incidents) at its top level, and these:
+)"},
+};
+
+}  // namespace
+
+std::string_view introduction(std::string_view section) {
+  const auto* const found =
+      std::find_if(std::begin(introductions), std::end(introductions), [&](const Introduction& one) { return one.section == section; });
+  return found == std::end(introductions) ? std::string_view() : found->text;
+}
+
+}  // namespace nines::scenarios

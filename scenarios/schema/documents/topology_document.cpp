@@ -1,0 +1,148 @@
+// The field tables of the section `topology:`: regions, zones, racks, distances, node pools and their disks.
+#include "scenarios/schema/documents/document.hpp"
+
+namespace nines::scenarios {
+
+template <>
+struct Table<ZoneDocument> {
+  static const char* name() { return "zoneWithRacks"; }
+  static Fields<ZoneDocument> fields() {
+    static constexpr Field<ZoneDocument> all[]{
+        required<Name, &ZoneDocument::name>("name", "The name of the zone within its region."),
+        required<List<Sited<Name>, 1>, &ZoneDocument::racks>("racks", "The racks of the zone. Nodes are distributed over them in turn."),
+    };
+    return all;
+  }
+};
+
+namespace {
+
+struct ZoneText {
+  using Value = ZoneDocument;
+  static bool read(const Node& node, ZoneDocument& out, Context& context) {
+    if (node.kind == Node::Kind::map) return Object<ZoneDocument>::read(node, out, context);
+    return read_into<Name>(node, out.name, context);
+  }
+  static std::string schema(Definitions& definitions) { return any_of({Name::schema(definitions), Object<ZoneDocument>::schema(definitions)}); }
+};
+
+}  // namespace
+
+template <>
+struct Table<RegionDocument> {
+  static const char* name() { return "region"; }
+  static Fields<RegionDocument> fields() {
+    static constexpr Field<RegionDocument> all[]{
+        required<Name, &RegionDocument::name>("name", "The name of the region. Catalogues of prices and distances know those of cloud providers."),
+        required<List<ZoneText, 1>, &RegionDocument::zones>("zones", "The zones of the region."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<RoundTripDocument> {
+  static const char* name() { return "roundTrip"; }
+  static Fields<RoundTripDocument> fields() {
+    using Rtt = Time<0, 60'000'000'000>;
+    static constexpr Field<RoundTripDocument> all[]{
+        required<Rtt, &RoundTripDocument::p50>("p50", "The median round-trip time."),
+        optional_field<Rtt, &RoundTripDocument::p99>("p99", "The 99th percentile. Default: p50."),
+        optional_field<Rtt, &RoundTripDocument::max>("max", "The longest round-trip time. Default: p50 + 10 (p99 - p50)."),
+        optional_field<Fraction, &RoundTripDocument::loss>("loss", "The share of packets that are lost. TCP sends them again. Default: none."),
+        optional_field<Bandwidth, &RoundTripDocument::bandwidth>("bandwidth", "The bandwidth of the link. Default: no limit."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<DistanceDocument> {
+  static const char* name() { return "distance"; }
+  static Fields<DistanceDocument> fields() {
+    static constexpr Field<DistanceDocument> all[]{
+        required<List<Sited<PlaceName>, 2>, &DistanceDocument::between>("between", "Two regions or two zones."),
+        required<Object<RoundTripDocument>, &DistanceDocument::rtt>("rtt", "The round-trip time between them."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<DiskDocument> {
+  static const char* name() { return "disk"; }
+  static Fields<DiskDocument> fields() {
+    static constexpr Field<DiskDocument> all[]{
+        field<Name, &DiskDocument::type>("type", "gp3", "Camunda's reference installations on EC2 and EKS",
+                                         "The disk type in the catalogue. It determines how long an fsync takes."),
+        field<Bytes, &DiskDocument::size>("size", "32Gi", "Camunda Helm chart 8.9 pvcSize",
+                                          "The size of the disk. It determines the price, how much log and state fit, and for some types the IOPS."),
+        optional_field<LawText, &DiskDocument::fsync>("fsync", "How long an fsync takes. Default: as the disk type says."),
+        optional_field<Rate, &DiskDocument::iops>("iops",
+                                                  "The writes per second, such as 6000/s. The machine may sustain fewer. Default: by type and size."),
+        optional_field<Bandwidth, &DiskDocument::throughput>(
+            "throughput", "The write throughput, such as 250MB/s. The machine may sustain less. Default: by type and size."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<OwnMachineDocument> {
+  static const char* name() { return "machine"; }
+  static Fields<OwnMachineDocument> fields() {
+    using D = OwnMachineDocument;
+    static constexpr Field<D> all[]{
+        required<Integer<1, 1024>, &D::cores>("cores", "Its vCPUs, or hardware threads."),
+        required<Bytes, &D::memory>("memory", "Its memory."),
+        optional_field<Real<10, 100'000>, &D::speed>(
+            "speed", "The speed of a vCPU, relative to that of an m6i. Default, an assumption: 0.78, with a range up to 1.48."),
+        optional_field<Bandwidth, &D::network>("network", "The bandwidth in each direction. Default: no limit."),
+        optional_field<MonthlyPrice, &D::price>("price", "Its price, such as 250 EUR/month. Default: that of the price catalogue."),
+    };
+    return all;
+  }
+};
+
+template <>
+struct Table<PoolDocument> {
+  static const char* name() { return "nodePool"; }
+  static Fields<PoolDocument> fields() {
+    static constexpr Field<PoolDocument> all[]{
+        required<List<Sited<PlaceName>, 1, Single::allowed>, &PoolDocument::zones>(
+            "zones", "The zones of the nodes, such as 'us-east-1/a' or 'us-east-1/*'. Nodes are distributed over them in turn."),
+        required<Integer<1, 10'000>, &PoolDocument::nodes>("nodes", "The number of nodes in all zones together."),
+        optional_field<Name, &PoolDocument::type>(
+            "type",
+            "The machine type, of the provider or under topology.machines. It determines cores, network and price. Default: four cores, without a "
+            "price."),
+        optional_field<Integer<1, 1024>, &PoolDocument::cores>("cores", "The vCPUs of each node. Default: those of the type."),
+        optional_field<Bytes, &PoolDocument::memory>("memory", "The memory of each node. Default: that of the type."),
+        optional_field<MonthlyPrice, &PoolDocument::price>("price", "The price of each node, such as 250 EUR/month. Default: that of the type."),
+        field<Object<DiskDocument>, &PoolDocument::disk>("disk", "{}", "", "The disk of each node."),
+        optional_field<Named<OrOff<Object<ModeDocument>>>, &PoolDocument::faults>(
+            "faults",
+            "Changes to the failure modes for the nodes of this pool, by name. Only the scopes broker, node and pool-in-zone are possible."),
+    };
+    return all;
+  }
+};
+
+const char* Table<TopologyDocument>::name() { return "topology"; }
+
+Fields<TopologyDocument> Table<TopologyDocument>::fields() {
+  static constexpr Field<TopologyDocument> all[]{
+      required<List<Object<RegionDocument>, 1>, &TopologyDocument::regions>("regions", "The regions and their zones."),
+      optional_field<List<Object<DistanceDocument>>, &TopologyDocument::distances>(
+          "distances", "Round-trip times that the catalogue does not have, or that differ from it."),
+      optional_field<Named<Object<OwnMachineDocument>>, &TopologyDocument::machines>(
+          "machines", "Your own machine types, by name. They replace those of the catalogue that have the same name."),
+      required<Named<Object<PoolDocument>>, &TopologyDocument::pools>("nodePools", "Groups of equal machines, by name."),
+      field<Enum<Clients>, &TopologyDocument::clients>("clients", "inside", "assumption: workers and applications run next to the brokers",
+                                                       "Where the clients are. 'outside': they come through the internet or a public load balancer, "
+                                                       "so faults with the effect cut-clients count as downtime."),
+  };
+  return all;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,388 @@
+#include "scenarios/schema/logs/incidents.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <iterator>
+#include <optional>
+#include <tuple>
+
+#include "scenarios/schema/logs/log_columns.hpp"
+#include "scenarios/text/decode.hpp"
+#include "sim/base/characters.hpp"
+
+namespace nines::scenarios {
+
+namespace {
+
+// Removes between `least` and `most` digits from the front of `text` and returns their value.
+std::optional<int> take_number(std::string_view& text, std::size_t least, std::size_t most) {
+  std::size_t n = 0;
+  int value = 0;
+  while (n < most && n < text.size() && is_digit(text[n])) value = value * 10 + (text[n++] - '0');
+  if (n < least) return std::nullopt;
+  text.remove_prefix(n);
+  return value;
+}
+
+bool take(std::string_view& text, char c) {
+  if (text.empty() || text.front() != c) return false;
+  text.remove_prefix(1);
+  return true;
+}
+
+// Reads decimals of a second, such as ".5", as nanoseconds. More than nine digits are an error, because they would have to be rounded.
+bool take_decimals(std::string_view& text, std::int64_t& ns) {
+  ns = 0;
+  if (!take(text, '.')) return true;
+  std::int64_t scale = 1'000'000'000;
+  std::size_t digits = 0;
+  for (; !text.empty() && is_digit(text.front()); text.remove_prefix(1)) {
+    if (++digits > 9) return false;
+    scale /= 10;
+    ns += (text.front() - '0') * scale;
+  }
+  return digits > 0;
+}
+
+struct Civil {
+  int year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0;
+  std::int64_t ns = 0;
+};
+
+bool to_time(const Civil& civil, Duration& out) {
+  namespace calendar = std::chrono;
+  // A 64-bit number of nanoseconds since 1970 covers the years 1678 to 2261.
+  if (civil.year < 1700 || civil.year > 2250 || civil.hour > 23 || civil.minute > 59 || civil.second > 59) return false;
+  const calendar::year_month_day date{calendar::year{civil.year}, calendar::month{static_cast<unsigned>(civil.month)},
+                                      calendar::day{static_cast<unsigned>(civil.day)}};
+  if (!date.ok()) return false;
+  out = calendar::sys_days{date}.time_since_epoch() + calendar::hours{civil.hour} + calendar::minutes{civil.minute} +
+        calendar::seconds{civil.second} + Duration{civil.ns};
+  return true;
+}
+
+const std::string usual_duration = "duration";
+
+class Columns {
+ public:
+  Columns(const CsvTable& table, SettingStyle style, Errors& errors) : table_(table), style_(style), errors_(errors) {}
+  // `what` is the word for this column in the option --column.
+  std::size_t find(const std::string& name, const char* what = nullptr) {
+    const std::size_t found = find_column(table_.names, name);
+    if (found < table_.names.size()) return found;
+    const std::string hint = style_ == SettingStyle::option && what != nullptr ? std::string(". Use '--column ") + what + "=NAME'" : "";
+    std::vector<std::string> known;
+    std::copy_if(table_.names.begin(), table_.names.end(), std::back_inserter(known), [](const std::string& each) { return !each.empty(); });
+    errors_.push_back({Place{table_.file, table_.line, 1}, "no column is called '" + name.substr(0, 80) + "'" + did_you_mean(name, known) + hint});
+    return found;
+  }
+  std::vector<std::size_t> find(const std::vector<std::string>& names, const char* what) {
+    std::vector<std::size_t> all;
+    all.reserve(names.size());
+    for (const std::string& name : names) all.push_back(find(name, what));
+    return all;
+  }
+
+ private:
+  const CsvTable& table_;
+  SettingStyle style_;
+  Errors& errors_;
+};
+
+// Whether the cell for the end says that an outage has none yet.
+bool is_open(const std::string& end) {
+  static constexpr std::string_view words[] = {"", "-", "open", "ongoing", "still open", "n/a"};
+  std::string lower = end;
+  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return std::find(std::begin(words), std::end(words), lower) != std::end(words);
+}
+
+// Whether a mark could separate thousands, as in "1.250 min": one to three digits are before it, and exactly three behind it.
+bool may_group_thousands(std::string_view text, char mark) {
+  const std::size_t at = text.find(mark);
+  if (at == std::string_view::npos || at == 0 || at > 3 || text.substr(0, at) == "0") return false;
+  const std::size_t end = std::min(text.find_first_not_of("0123456789", at + 1), text.size());
+  return end - at == 4 && std::all_of(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(at), is_digit);
+}
+
+bool is_utf8(std::string_view text) {
+  while (!text.empty()) {
+    const std::size_t length = first_character(text).length;
+    if (length == 0) return false;
+    text.remove_prefix(length);
+  }
+  return true;
+}
+
+// Whether a time ends with an offset from UTC other than Z: "2025-12-31T14:30:00+01:00", "... -0500".
+bool ends_with_offset(std::string_view time) {
+  const std::size_t sign = time.find_last_of("+-");
+  return time.find(':') < sign && sign != std::string_view::npos && sign + 1 < time.size() && is_digit(time[sign + 1]);
+}
+
+// The name of a setting in messages: "--open-until " or "columns.openUntil: ".
+std::string setting(SettingStyle style, const char* option, const char* key) {
+  return style == SettingStyle::option ? std::string(option) + ' ' : "columns." + std::string(key) + ": ";
+}
+
+// Reads the start and the end of all records that a log has, and keeps errors for records whose times are invalid.
+class Times {
+ public:
+  Times(const CsvTable& table, const IncidentColumns& columns, SettingStyle style, Errors& errors)
+      : table_(table), columns_(columns), style_(style), errors_(errors) {}
+
+  // The column `end` holds the end or the length of an outage.
+  void read(const std::vector<const CsvRecord*>& rows, std::size_t start, std::size_t end, std::vector<IncidentRecord>& records) {
+    const bool is_length = end < table_.names.size() && is_length_column(end);
+    const std::optional<Duration> clear = read_clear_time(columns_.open_until);
+    std::vector<LogTime> times;
+    std::vector<Duration*> out;
+    const auto add = [&](const CsvRecord& row, std::size_t column, const std::string& text, Duration& to) {
+      times.push_back({text, table_.names[column], row.line});
+      out.push_back(&to);
+    };
+    std::vector<std::optional<Duration>> lengths(rows.size());
+    const std::size_t other_length = is_length ? table_.names.size() : find_column(table_.names, usual_duration);
+    const bool has_offsets = std::any_of(rows.begin(), rows.end(), [&](const CsvRecord* row) { return ends_with_offset(row->fields[start]); });
+    if (has_offsets && clear && !ends_with_offset(columns_.open_until) && !columns_.open_until.ends_with('Z'))
+      return wrong(rows.front()->line, "the log has times with an offset from UTC, so '" + setting(style_, "--open-until", "openUntil") +
+                                           columns_.open_until + "' needs one too, as in 2025-12-31T00:00+01:00");
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      const CsvRecord& row = *rows[i];
+      const std::string& text = row.fields[end];
+      add(row, start, row.fields[start], records[i].start);
+      if (is_open(text) && other_length < table_.names.size() && !row.fields[other_length].empty()) {
+        lengths[i] = length_of(row.fields[other_length], table_.names[other_length]);
+        if (!lengths[i]) wrong_length(row, other_length);
+        continue;
+      }
+      if (is_open(text)) {
+        records[i].is_open = true;
+        if (columns_.open_until.empty())
+          wrong(row.line, "'" + table_.names[end] + "' is '" + text + "'; if the outage was still open, say until when it counts: '" +
+                              setting(style_, "--open-until", "openUntil") + (has_offsets ? "2025-12-31T00:00Z'" : "2025-12-31'"));
+        else if (clear)
+          records[i].end = *clear;
+        else
+          add(row, end, columns_.open_until, records[i].end);
+        continue;
+      }
+      if (is_length || is_length_as_end(text, start, end)) lengths[i] = length_of(text, table_.names[end]);
+      if (is_length && !lengths[i])
+        wrong_length(row, end);
+      else if (!lengths[i])
+        add(row, end, text, records[i].end);
+    }
+    convert(times, out);
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      if (lengths[i] && records[i].start > Duration::max() - *lengths[i])
+        wrong(rows[i]->line, "it ends after the year 2261");
+      else if (lengths[i])
+        records[i].end = records[i].start + *lengths[i];
+    }
+  }
+
+ private:
+  bool is_length_column(std::size_t column) const { return !columns_.duration.empty() || find_column(table_.names, columns_.end) != column; }
+
+  void wrong(int line, std::string what) {
+    if (errors_.size() < most_table_errors) errors_.push_back({Place{table_.file, line, 1}, std::move(what)});
+  }
+
+  void wrong_length(const CsvRecord& row, std::size_t column) {
+    const std::string& text = row.fields[column];
+    const bool lacks_unit = is_bare_number(text) && columns_.duration_unit.empty() && unit_in_name(table_.names[column]).empty();
+    wrong(row.line, "'" + table_.names[column] + "' is '" + text.substr(0, 60) + "'; expected a length with its unit, such as '4h 30m' or '4:30:00'" +
+                        (lacks_unit ? ". Give the unit, as in " + proposed(style_, "--duration-unit", "durationUnit", "min") : ""));
+  }
+
+  // Whether a cell in the column of the end may be a length. A time of day is none. Neither is a number, unless the name of only this column has a unit.
+  bool is_length_as_end(const std::string& text, std::size_t start, std::size_t end) const {
+    if (!columns_.time_format.empty() || text.find(':') != std::string::npos) return false;
+    return !is_bare_number(text) || (unit_in_name(table_.names[start]).empty() && !unit_in_name(table_.names[end]).empty());
+  }
+
+  // A number without a unit has the one that the user gives, or the one in the name of its column, as in "Duration (min)".
+  std::optional<Duration> length_of(const std::string& text, const std::string& column) const {
+    if (table_.separator != ',' && may_group_thousands(text, '.')) return std::nullopt;
+    if (!is_bare_number(text) && !read_number(text)) return read_length(text);
+    const std::string unit = columns_.duration_unit.empty() ? unit_in_name(column) : columns_.duration_unit;
+    return unit.empty() ? std::nullopt : read_length(text + unit);
+  }
+
+  void convert(const std::vector<LogTime>& times, const std::vector<Duration*>& out) {
+    if (columns_.time_format.empty()) {
+      const auto read = read_times(times, table_.file, columns_.dates, table_.separator, setting(style_, "--dates", "dates"));
+      if (!read) {
+        for (const Error& error : read.error()) wrong(error.place.line, error.what);
+        return;
+      }
+      for (std::size_t i = 0; i < out.size(); ++i) *out[i] = (*read)[i];
+      return;
+    }
+    for (std::size_t i = 0; i < out.size(); ++i)
+      if (!read_time(times[i].text, columns_.time_format, *out[i]))
+        wrong(times[i].line,
+              "'" + times[i].column + "' is '" + times[i].text.substr(0, 60) + "'; expected a time as '" + columns_.time_format + "' says");
+  }
+
+  const CsvTable& table_;
+  const IncidentColumns& columns_;
+  SettingStyle style_;
+  Errors& errors_;
+};
+
+}  // namespace
+
+bool read_iso_time(std::string_view text, Duration& out) {
+  Civil civil;
+  const auto part = [&](int& value, std::size_t digits) {
+    const auto number = take_number(text, digits, digits);
+    value = number.value_or(0);
+    return number.has_value();
+  };
+  if (!part(civil.year, 4) || !take(text, '-') || !part(civil.month, 2) || !take(text, '-') || !part(civil.day, 2)) return false;
+  if (!text.empty()) {
+    if (!take(text, 'T') && !take(text, ' ')) return false;
+    if (!part(civil.hour, 2) || !take(text, ':') || !part(civil.minute, 2)) return false;
+    if (take(text, ':') && (!part(civil.second, 2) || !take_decimals(text, civil.ns))) return false;
+    take(text, 'Z');
+  }
+  return text.empty() && to_time(civil, out);
+}
+
+bool is_time_format(std::string_view format) {
+  std::string seen;
+  for (std::size_t i = 0; i < format.size(); ++i) {
+    if (format[i] != '%') continue;
+    if (++i >= format.size() || std::string_view("YymdHMS").find(format[i]) == std::string_view::npos) return false;
+    const char field = format[i] == 'y' ? 'Y' : format[i];
+    if (seen.find(field) != std::string::npos) return false;
+    seen += field;
+  }
+  return seen.find('Y') != std::string::npos && seen.find('m') != std::string::npos && seen.find('d') != std::string::npos;
+}
+
+bool read_time(std::string_view text, std::string_view format, Duration& out) {
+  Civil civil;
+  for (std::size_t i = 0; i < format.size(); ++i) {
+    if (format[i] != '%') {
+      if (!take(text, format[i])) return false;
+      continue;
+    }
+    const char field = ++i < format.size() ? format[i] : '\0';
+    const auto number = take_number(text, field == 'Y' ? 4 : field == 'y' ? 2 : 1, field == 'Y' ? 4 : 2);
+    if (!number) return false;
+    switch (field) {
+      case 'Y': civil.year = *number; break;
+      case 'y':
+        civil.year = *number + (*number < 69 ? 2000 : 1900);
+        break;  // As in POSIX strptime: 69 to 99 mean 1969 to 1999, 0 to 68 mean 2000 to 2068.
+      case 'm': civil.month = *number; break;
+      case 'd': civil.day = *number; break;
+      case 'H': civil.hour = *number; break;
+      case 'M': civil.minute = *number; break;
+      case 'S': civil.second = *number; break;
+      default: return false;
+    }
+  }
+  return text.empty() && to_time(civil, out);
+}
+
+bool read_seconds_exactly(std::string_view text, Duration& out) {
+  std::int64_t whole = 0, ns = 0;
+  std::size_t digits = 0;
+  for (; !text.empty() && is_digit(text.front()) && digits < 10; ++digits, text.remove_prefix(1)) whole = whole * 10 + (text.front() - '0');
+  if (digits == 0 || whole > 9'000'000'000 || !take_decimals(text, ns) || !text.empty()) return false;
+  out = Duration{whole * 1'000'000'000 + ns};
+  return true;
+}
+
+Result<std::vector<IncidentRecord>> incidents_of(const CsvTable& table, const IncidentColumns& columns, SettingStyle style) {
+  Errors errors;
+  Columns find(table, style, errors);
+  const bool has_length = !columns.duration.empty() || (columns.end == IncidentColumns().end && find_column(table.names, columns.end) == table.names.size() &&
+                                                        find_column(table.names, usual_duration) < table.names.size());
+  const std::string length = columns.duration.empty() ? usual_duration : columns.duration;
+  const std::size_t start = find.find(columns.start, "start"), end = find.find(has_length ? length : columns.end, "end");
+  const std::vector<std::size_t> element = find.find(columns.element, "element");
+  std::vector<std::size_t> cause = find.find(columns.cause, "cause");
+  if (columns.cause.empty())
+    if (const std::size_t usual = find_column(table.names, "cause"); usual < table.names.size()) cause.push_back(usual);
+  std::vector<std::pair<std::size_t, std::string>> where;
+  for (const auto& [name, value] : columns.where) where.emplace_back(find.find(name), value);
+  if (!errors.empty()) return fail(std::move(errors));
+
+  std::vector<const CsvRecord*> rows;
+  for (const CsvRecord& row : table.records)
+    if (std::all_of(where.begin(), where.end(), [&](const auto& wanted) { return row.fields[wanted.first] == wanted.second; })) rows.push_back(&row);
+  std::vector<IncidentRecord> records(rows.size());
+  Times(table, columns, style, errors).read(rows, start, end, records);
+  const bool has_times = errors.empty();
+  const auto wrong = [&](int line, std::string what) {
+    if (errors.size() < most_table_errors) errors.push_back({Place{table.file, line, 1}, std::move(what)});
+  };
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const CsvRecord& row = *rows[i];
+    IncidentRecord& record = records[i];
+    record.line = row.line;
+    if (has_times && record.end < record.start) wrong(row.line, "it ends before it starts");
+    for (const std::size_t column : element) {
+      if (row.fields[column].empty()) wrong(row.line, "'" + table.names[column] + "' is empty, and with it what was hit");
+      record.element += (record.element.empty() ? "" : "/") + row.fields[column];
+    }
+    if (cause.size() == 1) record.cause = row.fields[cause[0]];
+    if (!is_utf8(record.cause))
+      wrong(row.line, "'" + table.names[cause[0]] + "' is not valid UTF-8; save the log as UTF-8, which Excel calls 'CSV UTF-8'");
+    if (cause.size() > 1) {
+      const auto named = std::find_if(cause.begin(), cause.end(), [&](std::size_t column) { return !row.fields[column].empty(); });
+      if (named != cause.end()) record.cause = table.names[*named];
+    }
+  }
+  if (errors.empty()) return records;
+  std::stable_sort(errors.begin(), errors.end(), [](const Error& a, const Error& b) { return a.place.line < b.place.line; });
+  return fail(std::move(errors));
+}
+
+std::string hyphenated(std::string_view cause) {
+  std::string name;
+  bool gap = false;
+  while (!cause.empty()) {
+    const Character next = first_character(cause);
+    const char c = cause.front();
+    const bool upper = c >= 'A' && c <= 'Z';
+    const bool is_part = upper || (c >= 'a' && c <= 'z') || is_digit(c) || is_name_character(next.code);
+    const std::string_view bytes = cause.substr(0, std::max<std::size_t>(next.length, 1));
+    cause.remove_prefix(bytes.size());
+    if (!is_part) {
+      gap = true;
+      continue;
+    }
+    if (gap && !name.empty()) name += '-';
+    gap = false;
+    name += upper ? std::string(1, static_cast<char>(c - 'A' + 'a')) : std::string(bytes);
+  }
+  return name;
+}
+
+std::vector<IncidentRecord> joined(std::vector<IncidentRecord> records) {
+  const auto by_element = [](const IncidentRecord& a, const IncidentRecord& b) {
+    return std::tie(a.element, a.start, a.line) < std::tie(b.element, b.start, b.line);
+  };
+  std::sort(records.begin(), records.end(), by_element);
+  std::vector<IncidentRecord> out;
+  for (IncidentRecord& record : records) {
+    if (out.empty() || out.back().element != record.element || record.start > out.back().end) {
+      out.push_back(std::move(record));
+      continue;
+    }
+    out.back().end = std::max(out.back().end, record.end);
+    out.back().is_open = out.back().is_open || record.is_open;
+  }
+  std::sort(out.begin(), out.end(),
+            [](const IncidentRecord& a, const IncidentRecord& b) { return std::tie(a.start, a.element) < std::tie(b.start, b.element); });
+  return out;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,143 @@
+#include "analysis/stats/known_metrics.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
+
+namespace nines::scenarios {
+
+namespace {
+
+enum class ValueKind : std::uint8_t { fraction, seconds, number, rate, money };
+
+ValueKind value_kind_of(const analysis::KnownMetric& metric) {
+  using enum analysis::Quantity;
+  switch (metric.quantity) {
+    case uptime:
+    case level:
+    case share:
+    case chance: return ValueKind::fraction;
+    case duration: return ValueKind::seconds;
+    case rate: return ValueKind::rate;
+    case money: return ValueKind::money;
+    case nines:
+    case per_year:
+    case minutes_per_year: break;
+  }
+  return ValueKind::number;
+}
+
+std::string_view trimmed(std::string_view text) {
+  while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
+  while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
+  return text;
+}
+
+// Finds a metric by its name. A cluster's name in front of it must already be removed.
+const analysis::KnownMetric* find_metric(std::string_view name) {
+  return analysis::without_cluster(name) == name ? analysis::known_metric(name) : nullptr;
+}
+
+bool read_value(std::string_view text, ValueKind unit, Expectation& out) {
+  std::optional<double> value;
+  switch (unit) {
+    case ValueKind::fraction: value = read_fraction(text); break;
+    case ValueKind::seconds: value = read_seconds(text); break;
+    case ValueKind::number: value = read_number(text); break;
+    case ValueKind::rate: value = read_rate(text); break;
+    case ValueKind::money:
+      if (const auto money = read_money(text); money && (money->per.empty() || money->per == "month")) {
+        out.currency = money->money.currency;
+        value = cost::value_of(money->money.micros);
+      }
+      break;
+  }
+  if (value) out.value = *value;
+  return value.has_value();
+}
+
+const char* example(ValueKind unit) {
+  switch (unit) {
+    case ValueKind::fraction: return "a fraction such as '99.95%'";
+    case ValueKind::seconds: return "a duration such as '10s'";
+    case ValueKind::number: return "a number such as '4.5'";
+    case ValueKind::rate: return "a rate such as '100/s'";
+    case ValueKind::money: return "money a month such as '1500 USD'";
+  }
+  return "";
+}
+
+// The currency of a cost metric. Empty if the scenario has no price for it, so that there is nothing to compare.
+std::string currency_of(std::string_view metric, const Scenario& scenario) {
+  if (metric != "cost.downtime") return scenario.prices ? scenario.costs.currency : std::string();
+  return scenario.operations && scenario.operations->downtime_cost_per_h ? scenario.operations->downtime_cost_per_h->currency : std::string();
+}
+
+// Converts an amount that is written in the currency that the bill had before `convertTo`. Returns false for any other currency.
+bool convert(const Costs& costs, const std::string& to, Expectation& expectation) {
+  if (expectation.currency != costs.priced_in || to != costs.currency) return false;
+  for (const cost::Exchange& rate : costs.exchanges) {
+    if (rate.from != expectation.currency) continue;
+    expectation.value *= cost::value_of(rate.rate.millionths);
+    expectation.currency = to;
+    return true;
+  }
+  return false;
+}
+
+void read_expectation(const Written<std::string>& written, Scenario& scenario, Context& context) {
+  Expectation expectation{.text = *written, .metric = {}, .currency = {}, .place = written.place};
+  const std::string_view text = *written;
+  const std::size_t at = text.find_first_of("<>=!");
+  if (at == std::string_view::npos) {
+    context.error(written.place, "expected a comparison such as 'uptime.all >= 99.95%'");
+    return;
+  }
+  const bool has_equals = at + 1 < text.size() && text[at + 1] == '=';
+  if ((text[at] != '<' && text[at] != '>')) {
+    context.error(written.place, "expected one of >=, <=, > and <; equality of a measured number means nothing");
+    return;
+  }
+  using enum Expectation::Comparison;
+  expectation.comparison = text[at] == '>' ? (has_equals ? at_least : greater) : (has_equals ? at_most : less);
+  expectation.metric = trimmed(text.substr(0, at));
+  std::string_view name = expectation.metric;
+  // With several clusters, a metric may begin with the name of one.
+  for (const auto& cluster : scenario.clusters)
+    if (expectation.metric.starts_with(cluster.name + '.') && find_metric(name) == nullptr)
+      name = std::string_view(expectation.metric).substr(cluster.name.size() + 1);
+  const analysis::KnownMetric* metric = find_metric(name);
+  if (metric == nullptr) {
+    std::vector<std::string> known;
+    for (const analysis::KnownMetric& each : analysis::known_metrics()) known.emplace_back(each.name);
+    context.error(written.place, "no metric is called '" + std::string(name.substr(0, 60)) + "'" + did_you_mean(name, known, context));
+    return;
+  }
+  const std::string_view value = trimmed(text.substr(at + (has_equals ? 2 : 1)));
+  if (!read_value(value, value_kind_of(*metric), expectation)) {
+    context.error(written.place, "expected " + std::string(example(value_kind_of(*metric))) + " behind " + expectation.metric.substr(0, 60) +
+                                     ", not '" + std::string(value.substr(0, 60)) + "'");
+    return;
+  }
+  if (value_kind_of(*metric) == ValueKind::fraction && (expectation.value < 0 || expectation.value > 1)) {
+    context.error(written.place, "a fraction lies between 0% and 100%");
+    return;
+  }
+  if (value_kind_of(*metric) == ValueKind::money) {
+    const std::string counted_in = currency_of(name, scenario);
+    if (!counted_in.empty() && counted_in != expectation.currency && !convert(scenario.costs, counted_in, expectation)) {
+      context.error(
+          written.place,
+          std::string(name) + " is in " + counted_in + ", and cannot be compared with " + expectation.currency + "; write the amount in " + counted_in +
+              (name == "cost.downtime" ? "" : ", or have the bill in " + expectation.currency + " with 'costs: {convertTo: " + expectation.currency + "}'"));
+      return;
+    }
+  }
+  scenario.expect.push_back(std::move(expectation));
+}
+
+}  // namespace
+
+void resolve_expectations(const std::vector<Written<std::string>>& expect, Scenario& scenario, Context& context) {
+  for (const auto& written : expect)
+    if (written.ok) read_expectation(written, scenario, context);
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,256 @@
+#include <algorithm>
+#include <array>
+
+#include "scenarios/schema/resolve/evictions.hpp"
+#include "scenarios/schema/resolve/platform_procedures.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
+
+namespace nines::scenarios {
+
+const FaultCatalog* find_catalog(const Catalogs& catalogs, std::string_view name) {
+  for (const auto& catalog : catalogs.faults)
+    if (catalog.name == name) return &catalog;
+  return nullptr;
+}
+
+namespace {
+
+constexpr std::array<std::string_view, 11> effects{"stop",    "planned-stop", "pause",     "cut",         "cut-out",    "cut-one-way",
+                                                   "replace", "corrupt",      "hung-disk", "cut-clients", "export-stop"};
+
+// The element that a script names. `name` is its name in the simulated world. Without a scope, there is no such element.
+struct Element {
+  std::string name;
+  std::optional<failure::Scope> scope;
+};
+
+std::optional<int> number_behind(std::string_view text, std::string_view prefix, int end) {
+  if (text.rfind(prefix, 0) != 0) return std::nullopt;
+  const auto number = read_whole(text.substr(prefix.size()));
+  if (!number || *number < 0 || *number >= end) return std::nullopt;
+  return static_cast<int>(*number);
+}
+
+Element find_element(std::string_view name, const Scenario& scenario) {
+  using enum failure::Scope;
+  for (const auto& region : scenario.topology.regions) {
+    if (region.name == name) return {region.name, failure::Scope::region};
+    for (const auto& zone : region.zones) {
+      if (zone.name == name) return {zone.name, failure::Scope::zone};
+      for (const auto& rack : zone.racks)
+        if (rack == name) return {rack, failure::Scope::rack};
+    }
+  }
+  for (const auto& cluster : scenario.clusters) {
+    if (cluster.name == name) return {cluster.name, failure::Scope::cluster};
+    if (number_behind(name, cluster.name + '/', cluster.brokers)) return {std::string(name), broker};
+    if (scenario.clusters.size() > 1) continue;
+    if (const auto number = number_behind(name, "broker-", cluster.brokers)) return {cluster.name + '/' + std::to_string(*number), broker};
+  }
+  for (const auto& pool : scenario.topology.pools)
+    if (number_behind(name, pool.name + '-', pool.nodes)) return {std::string(name), node};
+  for (const auto& pool : scenario.topology.pools)
+    for (const auto& zone : pool.occupied)
+      if (name.size() == pool.name.size() + 1 + zone.size() && name.starts_with(pool.name + '/') && name.ends_with(zone))
+        return {std::string(name), pool_in_zone};
+  if (name == "backbone") return {std::string(name), backbone};
+  return {};
+}
+
+// The number and the kind of the elements that one fault of a scope hits.
+struct Target {
+  std::size_t count;
+  failure::Scope kind;
+};
+Target target_of(failure::Scope scope) {
+  using enum failure::Scope;
+  if (scope == zone_pair) return {2, zone};
+  if (scope == region_pair) return {2, region};
+  return {1, scope};
+}
+
+void check_target(const std::string& fault, const Target& target, const std::vector<Element>& elements, const Place& place, Context& context) {
+  const auto fits = [&](const Element& element) { return *element.scope == target.kind; };
+  if (elements.size() == target.count && std::all_of(elements.begin(), elements.end(), fits)) return;
+  const char* kind = Enum<failure::Scope>::word(target.kind);
+  context.error(place, "'" + fault + "' hits " + (target.count == 2 ? "two " : "one ") + kind + (target.count == 2 ? "s" : ""));
+}
+
+// A script may name an effect instead of a failure mode. It hits one element, but a cut may also lie between two brokers, zones or regions.
+void check_effect_target(const std::string& effect, const std::vector<Element>& elements, const Place& place, Context& context) {
+  using enum failure::Scope;
+  const bool is_cut = failure::is_cut(failure::effect_named(effect));
+  if (const char* why = elements.empty() ? nullptr : misplaced(failure::effect_named(effect), *elements[0].scope)) {
+    context.error(place, why);
+    return;
+  }
+  if (elements.size() > (is_cut ? 2u : 1u)) {
+    context.error(place, "'" + effect + "' hits " + (is_cut ? "one element, or lies between two" : "one element"));
+    return;
+  }
+  if (elements.size() < 2) return;
+  const failure::Scope kind = *elements[0].scope;
+  if (kind != *elements[1].scope || (kind != broker && kind != zone && kind != region))
+    context.error(place, "a cut between two lies between two brokers, two zones or two regions");
+  else if (elements[0].name == elements[1].name)
+    context.error(place, "a cut between two lies between different ones");
+}
+
+// The path in the scenario that sets this failure mode.
+std::string path_of(const failure::Mode& mode) {
+  const std::size_t slash = mode.name.find('/');
+  if (slash == std::string::npos) return "faults." + mode.name;
+  return "topology.nodePools." + mode.name.substr(0, slash) + ".faults." + mode.name.substr(slash + 1);
+}
+
+// Failure modes that share a repair crew must agree on the number of crews.
+void check_crews(const std::vector<failure::Mode>& modes, const Place& place, Context& context) {
+  for (const auto& mode : modes) {
+    if (mode.repair.crew.empty()) continue;
+    const auto first = std::find_if(modes.begin(), modes.end(), [&](const failure::Mode& other) { return other.repair.crew == mode.repair.crew; });
+    if (first->repair.crews != mode.repair.crews)
+      context.error(Place{place.file, 0, 0}, "'" + first->name + "' and '" + mode.name + "' share the crew '" + mode.repair.crew + "', and one says " +
+                                                 std::to_string(first->repair.crews) + " crews, the other " + std::to_string(mode.repair.crews));
+  }
+}
+
+// Warns of one-way cuts in clusters without pre-votes and vote leases. Members that do not receive their leader's messages start elections for as
+// long as the cut lasts, and the simulation cannot skip any of these.
+void warn_of_endless_elections(const std::vector<ModeDocument>& modes, const Scenario& scenario, Context& context) {
+  const auto unseats = [](const Cluster& cluster) {
+    return cluster.profile.pre_vote == raft::PreVote::off && cluster.profile.vote_lease == raft::VoteLease::off;
+  };
+  const auto cluster = std::find_if(scenario.clusters.begin(), scenario.clusters.end(), unseats);
+  if (cluster == scenario.clusters.end()) return;
+  for (const ModeDocument& mode : modes)
+    if (mode.effect.ok && *mode.effect == failure::Effect::cut_one_way)
+      context.warning(mode.effect.place,
+                      "'" + cluster->profile_name +
+                          "' has neither pre-votes nor vote leases: elections may follow each other for as long as this cut lasts. "
+                          "All are simulated, so long or frequent cuts can take minutes");
+}
+
+}  // namespace
+
+bool is_unfelt(const failure::Mode& mode, const Scenario& scenario) {
+  return mode.effect == failure::Effect::cut_clients && !mode.recorded && scenario.topology.clients == Clients::inside;
+}
+
+std::string mode_text(const failure::Mode& mode) {
+  std::string out = std::string(Enum<failure::Effect>::word(mode.effect)) + " of a " + Enum<failure::Scope>::word(mode.scope) + ", up " +
+                    mode.up_time.text() + ", down " + mode.duration.text();
+  if (mode.escalation)
+    out += std::string(", of its whole ") + Enum<failure::Scope>::word(mode.escalation->to) + " with probability " + number_text(mode.escalation->probability);
+  for (const std::string& pool : mode.pools) out += (&pool == &mode.pools.front() ? ", on nodes of " : " and ") + pool;
+  if (mode.repair.people) out += ", repaired by people";
+  if (!mode.repair.crew.empty()) out += ", " + std::to_string(mode.repair.crews) + " at a time by " + mode.repair.crew;
+  if (const auto& parts = mode.repair.parts)
+    out += ", " + std::to_string(parts->spares) + (parts->spares == 1 ? " spare" : " spares") + " on the shelf and another in " + parts->delivery.text();
+  if (mode.effect == failure::Effect::lossy) out += ", loss " + number_text(mode.loss);
+  if (mode.effect == failure::Effect::slow || mode.effect == failure::Effect::slow_disk)
+    out += ", " + number_text(seconds(mode.extra_delay)) + "s slower";
+  return out;
+}
+
+void resolve_faults(const Document& document, const Catalogs& catalogs, Scenario& scenario, Context& context) {
+  if (document.catalogs.faults.ok) {
+    scenario.catalogs.faults = *document.catalogs.faults;
+    const FaultCatalog* catalog = find_catalog(catalogs, scenario.catalogs.faults);
+    if (catalog != nullptr) {
+      scenario.faults = catalog->modes;
+    } else if (scenario.catalogs.faults != "none") {
+      std::vector<std::string> known{"none"};
+      for (const auto& each : catalogs.faults) known.push_back(each.name);
+      context.error(document.catalogs.faults.place,
+                    "no failure catalogue is called '" + scenario.catalogs.faults + "'" + did_you_mean(scenario.catalogs.faults, known, context));
+    }
+  }
+  add_evictions(document, scenario, context);
+  for (const auto& written : document.faults.modes) {
+    const auto found =
+        std::find_if(scenario.faults.begin(), scenario.faults.end(), [&](const failure::Mode& mode) { return mode.name == *written.name; });
+    if (found == scenario.faults.end()) {
+      std::vector<std::string> known;
+      for (const auto& mode : scenario.faults) known.push_back(mode.name);
+      const std::string near = nearest(*written.name, known);
+      if (written.off.ok) {
+        context.error(written.name.place, "the failure catalogue has no '" + *written.name + "' to switch off" + did_you_mean(*written.name, known, context));
+      } else if (!near.empty() && !(written.scope.given && written.effect.given)) {
+        context.error(written.name.place, "the failure catalogue has no '" + *written.name + "'; did you mean '" + near +
+                                              "'? A mode of your own needs scope, effect, rate and duration");
+      } else if (check_new_mode(written, written.name.place, context)) {
+        failure::Mode mode = new_mode(*written.name);
+        if (apply(written, mode, context)) scenario.faults.push_back(std::move(mode));
+      }
+      continue;
+    }
+    if (written.off.ok) {
+      scenario.faults.erase(found);
+      continue;
+    }
+    apply(written, *found, context);
+  }
+  warn_of_endless_elections(document.faults.modes, scenario, context);
+  resolve_pool_faults(document, catalogs, scenario, context);
+  confine_evictions(document, scenario, context);
+  add_platform_procedures(document, scenario, context);
+  check_crews(scenario.faults, document.catalogs.faults.place, context);
+  resolve_trace(document.faults.trace, scenario, context);
+  for (const auto& mode : scenario.faults)
+    if (const std::string path = path_of(mode); context.only == nullptr || context.explains(path))  // Most points of a sweep need no text.
+      context.explain_default(path, mode_text(mode), mode.source);
+}
+
+void resolve_script(const std::vector<ScriptDocument>& document, const Catalogs& catalogs, std::vector<failure::ScriptedFault>& script,
+                    const Scenario& scenario, Context& context) {
+  std::vector<failure::Mode> modes = scenario.faults;  // Scripts can hit brokers and what they run on, but no other services.
+  std::erase_if(modes, [](const failure::Mode& mode) { return mode.scope == failure::Scope::component || mode.scope == failure::Scope::external; });
+  const FaultCatalog* catalog = find_catalog(catalogs, scenario.catalogs.faults);
+  const Duration horizon = from_seconds(scenario.simulation.years * seconds(year));
+  for (const auto& written : document) {
+    if (!written.fault.ok || !written.on.ok || !written.at.ok || !written.lasts.ok) continue;
+    failure::ScriptedFault fault{.at = *written.at, .mode = *written.fault, .on = {}, .duration = *written.lasts};
+    std::vector<Element> elements;
+    bool good = true;
+    for (const auto& name : *written.on) {
+      elements.push_back(find_element(*name, scenario));
+      if (!elements.back().scope)
+        good = context.error(name.place, "nothing is called '" + *name +
+                                             "'; expected a region, a zone 'region/zone', a broker 'broker-0' or 'cluster/0', a node 'pool-0', a "
+                                             "pool in a zone 'pool/region/zone', a cluster or 'backbone'");
+      fault.on.push_back(elements.back().name);
+    }
+    if (!good) continue;
+    const auto named = [&](const failure::Mode& each) { return each.name == *written.fault; };
+    const failure::Mode* mode = nullptr;
+    if (const auto active = std::find_if(modes.begin(), modes.end(), named); active != modes.end()) {
+      mode = &*active;
+      // The world does not have these modes.
+      if (is_unfelt(*mode, scenario) || mode->effect == failure::Effect::export_stop) fault.mode = Enum<failure::Effect>::word(mode->effect);
+    } else if (catalog != nullptr) {  // A script may use a mode that is switched off. The fault then names the mode's effect instead.
+      const auto silent = std::find_if(catalog->modes.begin(), catalog->modes.end(), named);
+      if (silent != catalog->modes.end()) {
+        mode = &*silent;
+        fault.mode = Enum<failure::Effect>::word(mode->effect);
+        if (mode->effect == failure::Effect::slow || mode->effect == failure::Effect::lossy || mode->effect == failure::Effect::slow_disk)
+          context.error(written.fault.place, "'" + *written.fault + "' is switched off, and with it how slow or lossy it is");
+      }
+    }
+    const bool names_cluster = elements.size() == 1 && elements.front().scope == failure::Scope::cluster;
+    if (names_cluster && *written.fault == upgrade_mode && (mode == nullptr || (!mode->rollout && mode->scope != failure::Scope::cluster))) {
+      context.error(written.on.place, "an update of a whole cluster needs 'operations.upgrades', such as 'operations: {upgrades: {every: 30days}}'");
+    } else if (mode != nullptr) {
+      check_target(*written.fault, target_of(mode->rollout && names_cluster ? failure::Scope::cluster : mode->scope), elements, written.on.place, context);
+    } else if (std::find(effects.begin(), effects.end(), fault.mode) == effects.end()) {
+      std::vector<std::string> known(effects.begin(), effects.end());
+      for (const auto& each : modes) known.push_back(each.name);
+      context.error(written.fault.place, "no fault is called '" + fault.mode + "'" + did_you_mean(fault.mode, known, context));
+    } else {
+      check_effect_target(fault.mode, elements, written.on.place, context);
+    }
+    if (fault.at >= horizon) context.warning(written.at.place, "this is after the end of the run");
+    script.push_back(std::move(fault));
+  }
+}
+
+}  // namespace nines::scenarios

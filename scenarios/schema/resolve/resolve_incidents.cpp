@@ -1,0 +1,162 @@
+// Resolves the script, load and length of each incident, and reads the arrivals of a recorded load.
+#include <algorithm>
+#include <map>
+
+#include "scenarios/text/csv.hpp"
+#include "scenarios/schema/resolve/incident_components.hpp"
+#include "scenarios/schema/resolve/platform_procedures.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// Warns of the keys that the other keys make pointless.
+void review_retries(const RetriesDocument& written, const std::string& path, Context& context) {
+  const auto warn = [&](const auto& value, const char* key, const char* why) {
+    if (value.given) context.warning(value.place, "'" + path + key + "' has no effect " + why);
+  };
+  const bool never_retries = *written.attempts == 1, never_waits = *written.backoff == 0ns;
+  if (never_retries) {
+    warn(written.backoff, "backoff", "with one attempt");
+    warn(written.after_timeout, "afterTimeout", "with one attempt");
+  }
+  if (!never_retries && !never_waits) return;
+  const char* why = never_retries ? "with one attempt" : "without a back-off";
+  warn(written.multiplier, "multiplier", why);
+  warn(written.max_backoff, "maxBackoff", why);
+  warn(written.jitter, "jitter", why);
+}
+
+void resolve_retries(const IncidentDocument& written, Incident& incident, Context& context) {
+  if (!written.clients || !written.clients->retries || written.clients->retries->off.given) return;
+  const RetriesDocument& retries = *written.clients->retries;
+  if (!retries.attempts.ok || !retries.backoff.ok || !retries.max_backoff.ok) return;
+  if (*retries.backoff > *retries.max_backoff)
+    context.error(retries.backoff.given ? retries.backoff.place : retries.max_backoff.place,
+                  "backoff must not be longer than maxBackoff, which is " + number_text(seconds(*retries.max_backoff)) + 's');
+  incident.load.retries = {.attempts = *retries.attempts,
+                           .backoff = *retries.backoff,
+                           .multiplier = *retries.multiplier,
+                           .longest_backoff = *retries.max_backoff,
+                           .jitter = *retries.jitter,
+                           .after_timeout = *retries.after_timeout};
+  review_retries(retries, "incidents." + incident.name + ".clients.retries.", context);
+}
+
+void resolve_load(const IncidentDocument& written, Incident& incident) {
+  if (written.clients) {
+    if (written.clients->timeout.given) incident.load.timeout = *written.clients->timeout;
+    if (written.clients->routing.given) incident.load.routing = *written.clients->routing;
+    if (written.clients->spacing.given) incident.load.kind = *written.clients->spacing;
+  }
+  if (!written.load) return;
+  const IncidentLoadDocument& load = *written.load;
+  incident.load.rates.clear();
+  if (load.rate.given) incident.load.rates = {{Instant{}, *load.rate}};
+  for (const RateStepDocument& step : *load.steps) incident.load.rates.push_back({Instant{*step.from}, *step.rate});
+  if (load.trace.given) {
+    incident.load.kind = workload::Load::Kind::trace;
+    incident.arrivals = *load.trace;
+    incident.arrivals_place = load.trace.place;
+  }
+  if (load.closed.given) {
+    incident.load.kind = workload::Load::Kind::closed;
+    incident.load.outstanding = *load.closed;
+    if (load.think.given) incident.load.think = *load.think;
+  }
+}
+
+// Explains each default that the incident uses, and the reason for it.
+void explain_defaults(const IncidentDocument& written, const Incident& incident, const Cluster& cluster, Context& context) {
+  const std::string path = "incidents." + incident.name + '.';
+  if (!written.length.given)
+    context.explain_default(path + "length", number_text(seconds(incident.length)) + 's',
+                            "10 min, or a third longer than the script where that is more");
+  if (!written.load && !incident.load.rates.empty())
+    context.explain_default(path + "load.rate", number_text(incident.load.rates.front().per_s) + "/s", "the load of " + cluster.path);
+  if (!written.clients || !written.clients->timeout.given)
+    context.explain_default(path + "clients.timeout", number_text(seconds(incident.load.timeout)) + 's', cluster.path + ".raft.clientTimeout");
+  if (!written.clients || !written.clients->routing.given)
+    context.explain_default(path + "clients.routing", Enum<workload::Routing>::word(incident.load.routing),
+                            incident.load.routing == workload::Routing::free ? "Zeebe RequestRetryHandler: any partition can start a process instance"
+                                                                             : "an append belongs where its key is");
+  if ((!written.clients || !written.clients->spacing.given) && incident.load.kind == workload::Load::Kind::poisson)
+    context.explain_default(path + "clients.spacing", "poisson", "many clients that know nothing of each other");
+  if (!written.clients || !written.clients->retries)
+    context.explain_default(path + "clients.retries", "off", "Camunda's Java client retries only with useDefaultRetryPolicy");
+}
+
+}  // namespace
+
+Duration default_length(const Incident& incident) {
+  Duration end{0};
+  for (const failure::ScriptedFault& fault : incident.script) end = std::max(end, fault.at + fault.duration);
+  for (const Incident::ExportStop& stop : incident.export_stops) end = std::max(end, stop.at + stop.duration);
+  for (const Incident::ComponentStop& stop : incident.component_stops) end = std::max(end, stop.at + stop.duration);
+  const Duration longer = end + end / 3;
+  return std::max<Duration>(10min, longer + (1s - longer % 1s) % 1s);
+}
+
+workload::Load default_load(const Cluster& cluster) {
+  workload::Load load;
+  const bool is_instances = cluster.load.kind == Load::Kind::process_instances;
+  const double per_s = is_instances ? cluster.load.process_instances_per_s : cluster.load.appends_per_s;
+  if (cluster.load.kind != Load::Kind::none) load.rates = {{Instant{}, per_s}};
+  load.routing = is_instances ? workload::Routing::free : workload::Routing::even;
+  if (cluster.profile.client_timeout > 0ns) load.timeout = cluster.profile.client_timeout;
+  return load;
+}
+
+void resolve_incidents(const std::vector<IncidentDocument>& document, const Catalogs& catalogs, Scenario& scenario, Context& context) {
+  if (scenario.clusters.empty()) return;
+  for (const IncidentDocument& written : document) {
+    Incident incident;
+    incident.name = *written.name;
+    if (written.cluster.given) {
+      std::vector<std::string> known;
+      for (const Cluster& cluster : scenario.clusters) known.push_back(cluster.name);
+      const auto found = std::find(known.begin(), known.end(), *written.cluster);
+      if (found == known.end())
+        context.error(written.cluster.place, "no cluster is called '" + *written.cluster + "'" + did_you_mean(*written.cluster, known, context));
+      else
+        incident.cluster = static_cast<std::size_t>(found - known.begin());
+    }
+    resolve_script(take_component_faults(written.script, catalogs, scenario, incident, context), catalogs, incident.script, scenario, context);
+    incident.load = default_load(scenario.clusters[incident.cluster]);
+    resolve_load(written, incident);
+    resolve_retries(written, incident, context);
+    incident.length =
+        written.length.given
+            ? *written.length
+            : std::max<Duration>(default_length(incident), std::chrono::ceil<std::chrono::seconds>(end_of_procedures(incident.script, scenario) * 4 / 3));
+    explain_defaults(written, incident, scenario.clusters[incident.cluster], context);
+    for (const ScriptDocument& fault : written.script)
+      if (fault.at.ok && *fault.at >= incident.length) context.warning(fault.at.place, "this is after the end of the incident");
+    scenario.incidents.push_back(std::move(incident));
+  }
+}
+
+Result<void> read_arrivals(std::string_view csv, const std::string& file, Incident& incident) {
+  const auto table = read_csv(csv, file);
+  if (!table) return fail(table.error());
+  const auto column = std::find(table->names.begin(), table->names.end(), "at");
+  if (column == table->names.end()) return fail(Place{file, 1, 0}, "there is no column 'at': seconds from the incident's start, one command a line");
+  const auto index = static_cast<std::size_t>(column - table->names.begin());
+  Errors errors;
+  std::vector<Instant> instants;
+  for (const CsvRecord& record : table->records) {
+    Duration at{0};
+    if (read_seconds_exactly(record.fields[index], at) && at >= 0ns) {
+      instants.push_back(Instant{at});
+    } else if (errors.size() < 20) {
+      errors.push_back({Place{file, record.line, 0}, "expected seconds from the incident's start, not '" + record.fields[index].substr(0, 60) + "'"});
+    }
+  }
+  if (errors.empty() && instants.empty()) errors.push_back({Place{file, 1, 0}, "no command comes"});
+  if (!errors.empty()) return fail(std::move(errors));
+  std::sort(instants.begin(), instants.end());
+  incident.load.instants = std::move(instants);
+  return {};
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,123 @@
+// Resolves the section `operations:`: who repairs faults, and the procedures for failover, backups and standby regions.
+#include <set>
+#include <utility>
+
+#include "analysis/stats/text.hpp"
+#include "scenarios/schema/backup.hpp"
+#include "scenarios/schema/product_rules.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
+
+namespace nines::scenarios {
+
+namespace {
+
+std::size_t regions_of(const Cluster& cluster, const Scenario& scenario) {
+  std::set<std::string> regions;
+  for (const NodePool& pool : scenario.topology.pools)
+    for (const std::string& name : cluster.pools)
+      if (pool.name == name)
+        for (const std::string& zone : pool.occupied) regions.insert(zone.substr(0, zone.find('/')));
+  return regions.size();
+}
+
+// A failover needs a cluster with brokers in two regions, and a system that can change several members at once.
+void resolve_failover(const RegionFailoverDocument& written, const Place& place, Operations& operations, Scenario& scenario, Context& context) {
+  if (written.off.ok) return;
+  operations.failover = RegionFailover{.detection = *written.detection,
+                                       .decision = *written.decision,
+                                       .reroute = *written.reroute,
+                                       .removal = *written.removal,
+                                       .redeploy = *written.redeploy,
+                                       .restore = *written.restore};
+  bool spans_regions = false;
+  for (const Cluster& cluster : scenario.clusters) {
+    if (regions_of(cluster, scenario) < 2) continue;
+    spans_regions = true;
+    if (cluster.profile.membership != raft::Membership::joint)
+      context.error(
+          place, cluster.name + ": " + cluster.profile.name +
+                     " changes its members one at a time, and a failover is simulated for systems that change several at once; leave failover out");
+    else if (const Product& product = product_of(cluster); !product.has_region_failover)
+      context.warning(place, "the steps of a failover and their default times are Camunda's; check that " + product.words.name +
+                                 " can go on without the replicas of a lost region, and give your own times");
+  }
+  if (!spans_regions) context.warning(place, "'operations.failover' has no effect: no cluster has brokers in two regions");
+}
+
+void resolve_last_replica(const Written<LastReplicaDocument>& written, Operations& operations, const Scenario& scenario, Context& context) {
+  operations.last_replica = LastReplica{.detection = *written->detection, .decision = *written->decision, .force = *written->force};
+  for (const Cluster& cluster : scenario.clusters)
+    if (cluster.replication > 2 && cluster.profile.membership == raft::Membership::fixed)
+      context.error(written.place, cluster.name + " cannot change its members (raft.membership is fixed); leave lastReplica out");
+}
+
+void resolve_backup(const BackupDocument& written, Operations& operations) {
+  if (!written.every.ok) return;
+  operations.backup = Backup{
+      .every = *written.every, .takes = *written.takes, .bytes = {}, .detection = *written.detection, .decision = *written.decision, .download = {}, .start = {}};
+  if (written.size.ok) operations.backup->bytes = *written.size;
+  if (written.download.ok) operations.backup->download = *written.download;
+  if (written.start.ok) operations.backup->start = *written.start;
+  operations.backup->place = *written.place;
+  operations.backup->continuous = *written.continuous;
+}
+
+void resolve_standby(const StandbyDocument& written, Operations& operations, Context& context) {
+  const bool is_cold = *written.kind == Standby::Kind::cold;
+  const auto given_or = [&](const Written<Law>& law, Duration when_cold) { return law.ok ? *law : Law::fixed(is_cold ? when_cold : 0ns); };
+  operations.standby = Standby{.kind = *written.kind,
+                               .decision = *written.decision,
+                               .machines = given_or(written.machines, 40min),
+                               .storage = given_or(written.storage, 30min),
+                               .reroute = *written.reroute,
+                               .behind = *written.behind};
+  if (*written.kind != Standby::Kind::hot && !operations.backup)
+    context.warning(
+        written.decision.place,
+        "people have nothing to start from in the other region: all data are lost with this one; write 'backup: {every: 1h}' beside 'standby'");
+  if (is_cold && operations.backup && operations.backup->place == Backup::Place::same_region)
+    context.warning(
+        written.decision.place,
+        "people have nothing to start from in the other region: backups in the same region are lost with it; write 'place: another-region'");
+}
+
+// Explains the size of a backup and the time of a restore, which follow from the load. Only for scenarios with one cluster.
+void explain_backup(const Scenario& scenario, Context& context) {
+  const Backup& backup = *scenario.operations->backup;
+  if (scenario.clusters.size() != 1) return;
+  const double bytes = backup_bytes(scenario, scenario.clusters.front());
+  if (!backup.bytes)
+    context.explain_default("operations.backup.size", analysis::ungrouped(bytes / static_cast<double>(std::int64_t{1} << 30), 3) + "GiB",
+                            scenario.costs.backups && scenario.costs.backups->bytes ? "costs.backups.size"
+                            : backup.continuous ? "the state, and the log written from one backup to the next: Zeebe chaos days, 2026-03-19"
+                            : product_of(scenario.clusters.front()).backup == BackupContent::retained_log
+                                ? "assumption: the state, and the log of the whole retention"
+                                : "assumption: the state, and the log written from one snapshot to the next");
+  const auto explain = [&](const char* key, const std::optional<Law>& written, const Law& law, const char* source) {
+    if (!written) context.explain_default(std::string("operations.backup.") + key, analysis::ungrouped(law.sample_mean_s(), 3) + "s", source);
+  };
+  explain("download", backup.download, download_of(backup, bytes), "27 s and 10.2 s for each GiB: Zeebe chaos days, 2026-03-19");
+  explain("start", backup.start, start_of(backup, replayed_bytes(scenario, scenario.clusters.front())),
+          "172 s and 50.3 s for each GiB: Zeebe chaos days, 2026-03-19");
+}
+
+}  // namespace
+
+void resolve_operations(const Document& document, Scenario& scenario, Context& context) {
+  if (!document.operations) return;
+  const OperationsDocument& written = *document.operations;
+  Operations operations{.platform = *written.platform, .coverage = *written.coverage, .backup = {}, .standby = {}, .failover = {}, .downtime_cost_per_h = {}};
+  if (written.rebalance.ok) operations.rebalance = *written.rebalance;
+  if (written.max_unavailable.ok) operations.max_unavailable = *written.max_unavailable;
+  if (written.reserved.cpu.ok) operations.reserved_cpu = *written.reserved.cpu;
+  if (written.reserved.memory.ok) operations.reserved_memory_bytes = *written.reserved.memory;
+  if (written.failover.ok) resolve_failover(*written.failover, written.failover.place, operations, scenario, context);
+  if (written.last_replica.ok) resolve_last_replica(written.last_replica, operations, scenario, context);
+  if (written.backup) resolve_backup(*written.backup, operations);
+  if (written.standby) resolve_standby(*written.standby, operations, context);
+  if (written.downtime_cost.ok) operations.downtime_cost_per_h = converted(scenario.costs, *written.downtime_cost);
+  scenario.operations = std::move(operations);
+  if (scenario.operations->backup) explain_backup(scenario, context);
+}
+
+}  // namespace nines::scenarios
