@@ -120,6 +120,11 @@ FileOfForm with_form(const SourceFile& file, const Catalogs& catalogs, AliasBudg
   // `helm get all` prints the manifests after the values.
   if (text.find("USER-SUPPLIED VALUES:") != std::string::npos || text.find("COMPUTED VALUES:") != std::string::npos)
     return {&file, Form::helm_values};
+  // Only these forms may be larger than Helm values. The reader of values refuses any other large file without parsing it.
+  const bool is_large = has_too_many_values(text);
+  const auto has = [&](const char* key) { return text.find(key) != std::string::npos; };
+  if (is_large && !(has("kind") && (has("apiVersion") || has("metadata") || has("List"))) && !has("brokers") && !has("services"))
+    return {&file, Form::helm_values};
   FileOfForm read{&file, Form::unknown, read_documents(file, &aliases)};
   if (aliases.is_exceeded()) return read;
   const auto is_resource = [](const Node& resource, const std::string& kind) {
@@ -135,6 +140,8 @@ FileOfForm with_form(const SourceFile& file, const Catalogs& catalogs, AliasBudg
     read.form = Form::topology;
   else if (any(is_compose))
     read.form = Form::compose;
+  else if (is_large && read.documents)
+    return {&file, Form::helm_values};
   else if (text.size() <= most_import_bytes && is_application(text, file.name))
     read.form = Form::application;
   else if (find_chart_values(file, catalogs))

@@ -8,9 +8,12 @@
 #include <utility>
 
 #include "scenarios/text/quantity.hpp"
+#include "scenarios/text/yaml_size.hpp"
 
 namespace nines::scenarios {
 namespace {
+
+constexpr std::size_t most_chart_values = 500'000;
 
 // Helm also rejects a key that occurs twice.
 void find_duplicates(const Node& node, Errors& errors) {
@@ -84,7 +87,7 @@ Result<Node> parse(const SourceFile& file, std::size_t nodes, const char* noun, 
 }  // namespace
 
 Result<Node> read_values(const SourceFile& file, AliasBudget* aliases) {
-  auto root = parse(file, 500'000, "file of values", "leave it out where the chart's defaults are meant", aliases);
+  auto root = parse(file, most_chart_values, "file of values", "leave it out where the chart's defaults are meant", aliases);
   if (!root) return root;
   if (root->kind != Node::Kind::map) return fail(root->place, "a file of values is a map of keys, such as 'orchestration: {clusterSize: 3}'");
   Errors errors;
@@ -92,6 +95,8 @@ Result<Node> read_values(const SourceFile& file, AliasBudget* aliases) {
   if (!errors.empty()) return fail(std::move(errors));
   return root;
 }
+
+bool has_too_many_values(std::string_view text) { return measure_yaml(text, most_chart_values, text.size()).values > most_chart_values; }
 
 Result<Node> read_list(const SourceFile& file, AliasBudget* aliases) {
   return parse(file, 1'000'000, "list of kubectl", "write it by 'kubectl get nodes -o json'", aliases);

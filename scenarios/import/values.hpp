@@ -34,6 +34,7 @@ inline constexpr std::size_t most_import_bytes = std::size_t{16} << 20;
 
 // Both functions parse a user's file: YAML, with anchors, or JSON.
 Result<Node> read_values(const SourceFile& file, AliasBudget* aliases = nullptr);  // The top level must be a map, and no key may occur twice.
+bool has_too_many_values(std::string_view text);                                   // For read_values(). It does not parse the text.
 Result<Node> read_list(const SourceFile& file, AliasBudget* aliases = nullptr);    // Reads the output of kubectl.
 
 // Merges two values files as Helm does: maps are merged, everything else is replaced. A null in `over` is kept as a null.

@@ -36,12 +36,16 @@ class LargeInputs(unittest.TestCase):
         self.check("list.json", '{"apiVersion":"v1","kind":"List","items":[' + "1," * 7_500_000 + "1]}", "more than 1000000 values")
         for command in ("import kubectl", "import helm -f", "validate", "run", "report"):
             self.refused(f"{command} list.json", "error: ")
-        self.check("flow.yaml", VALUES + "l:\n- [" + "{a: b}, " * 1_500_000 + "]\n", "more than 1000000 values")
-        self.check("block.yaml", VALUES + "l:\n" + "- 1\n" * 3_000_000, "more than 1000000 values")
+        self.check("flow.yaml", VALUES + "l:\n- [" + "{a: b}, " * 1_500_000 + "]\n", "more than 500000 values")
+        self.check("block.yaml", VALUES + "l:\n" + "- 1\n" * 3_000_000, "more than 500000 values")
         self.check("documents.yaml", ("---\nl: [" + "1," * 400_000 + "1]\n") * 15, "more than 2,000,000 values")
-        self.check("keys.yaml", VALUES + "l: {" + "k," * 900_000 + "k}\n", "more than 1000000 values")
+        self.check("keys.yaml", VALUES + "l: {" + "k," * 900_000 + "k}\n", "more than 500000 values")
         self.check("helm-get.txt", "USER-SUPPLIED VALUES:\n" + VALUES + "l:\n" + "- 1\n" * 1_000_000, "more than 500000 values")
         self.check("brackets.json", "[" * 15_000_000, "more than 64 levels")
+
+    def test_values_that_only_a_list_of_resources_may_have(self):
+        for name, key in (("plain.yaml", "l"), ("kind.yaml", "kind")):
+            self.check(name, "{orchestration: {}, " + key + ": [" + "1," * 990_000 + "1]}", "more than 500000 values", ("import", "validate"))
 
     def test_the_bytes_of_aliases(self):
         why = "with aliases written out more than 64 MiB"
