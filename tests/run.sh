@@ -16,7 +16,7 @@ case ${1:-} in
   --all)
     level=all long=ON fuzz_seconds=1800
     export NINES_SEEDS="${NINES_SEEDS:-20000}"   # Random worlds of each seeded test.
-    export NINES_WHOLE_SAMPLES=1
+    export NINES_WHOLE_SAMPLES=1 NINES_SELF_CHECK_LONG=1
     shift ;;
 esac
 case " $* " in

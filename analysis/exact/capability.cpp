@@ -308,7 +308,7 @@ class Builder {
     return failure::encloses(element.scope, Scope::node) && failure::enclosing(site_, {Scope::node, node.value, 0}, element.scope) == element;
   }
 
-  Structure process_down(std::uint32_t p, Duration longer) {
+  Structure process_down(std::uint32_t p, const services::Component& component, Duration longer) {
     const services::Process& process = options_.services.processes[p];
     const Scope scope = process.node.exists() ? Scope::component : Scope::external;
     std::vector<Structure> faults;
@@ -317,6 +317,7 @@ class Builder {
     if (!process.node.exists()) return any(std::move(faults));
     for (const std::uint32_t atom : at_node_[process.node.index()]) {
       const failure::Element& element = model_.atoms[atom - first_atom].element;
+      if (component.region && element.scope == Scope::region) continue;
       Structure down = fault(atom, longer);
       if (model_.atoms[atom - first_atom].start_s > 0) down = Structure::all_of({std::move(down), before_start(atom)});
       if (std::any_of(process.others.begin(), process.others.end(), [&](NodeId other) { return !holds(element, other); })) {
@@ -331,7 +332,7 @@ class Builder {
 
   Structure without(const services::Component& component, std::uint32_t partition, Duration longer) {
     std::vector<Structure> down;
-    for (const std::uint32_t p : component.processes) down.push_back(process_down(p, longer));
+    for (const std::uint32_t p : component.processes) down.push_back(process_down(p, component, longer));
     for (const BrokerId broker : component.brokers) down.push_back(broker_down(broker.value, longer));
     return Structure::any_of({missing(component.needed, std::move(down)), without(component.needs, partition, longer)});
   }

@@ -8,6 +8,7 @@
 
 #include <boost/math/special_functions/gamma.hpp>
 
+#include "analysis/exact/detail/mode_losses.hpp"
 #include "analysis/stats/text.hpp"
 
 namespace nines::analysis {
@@ -62,15 +63,15 @@ Metrics loss_metrics(const std::string& prefix, const Recurring& lost, const std
                   .origin = is_exact ? Origin::calculated : Origin::approximated};
   };
   const double least = std::max(0.0, lost.fraction - lost.off), most = lost.fraction + lost.off + lost.unexamined;
-  const double seldom = std::max(0.0, lost.per_s - lost.per_s_off), often = lost.per_s + lost.per_s_off;
-  Metrics all{metric("per_year", lost.per_s * year_s, seldom * year_s, often * year_s, "1/year"), metric("fraction", lost.fraction, least, most, "1")};
+  const double rarely = std::max(0.0, lost.per_s - lost.per_s_off), often = lost.per_s + lost.per_s_off;
+  Metrics all{metric("per_year", lost.per_s * year_s, rarely * year_s, often * year_s, "1/year"), metric("fraction", lost.fraction, least, most, "1")};
   if (lost.unexamined > 0 && is_exact) {
     all[0].high.reset();  // Losses that begin in unexamined states are not counted.
     all[0].method = "at least: not every state was examined";
     all[1].method = "certified bounds: not every state was examined";
   }
   if (lost.per_s > 0 && lost.unexamined == 0)
-    all.push_back(metric("mean", lost.mean_s(), least / often, seldom > 0 ? std::optional(most / seldom) : std::nullopt, "s"));
+    all.push_back(metric("mean", lost.mean_s(), least / often, rarely > 0 ? std::optional(most / rarely) : std::nullopt, "s"));
   return all;
 }
 
@@ -82,6 +83,7 @@ void put_solved(const QuorumAnswer& solved, const Summary::Excess& excess, const
     const auto found = std::find_if(metrics.begin(), metrics.end(), [&](const Metric& metric) { return metric.name == figure.name; });
     if (found == metrics.end()) return;
     figure.unit = found->unit;
+    figure.cluster = found->cluster;
     *found = std::move(figure);
   };
   const auto put_share = [&](const std::string& name, const Share& down, double (*f)(double), const Estimate& from) {
@@ -116,23 +118,7 @@ double p_of_sum(double sum, double variance, double expected) {
 }
 
 double variance_of_losses(const Model& model, std::size_t cluster, const std::vector<failure::Mode>& modes) {
-  const QuorumSolver solver(model, cluster);
-  double sum = 0;
-  for (std::uint16_t m = 0; m < modes.size(); ++m) {
-    std::vector<Dual> laws = laws_of(model);
-    bool mine = false;
-    double start_s = 0;
-    for (std::size_t a = 0; a < laws.size(); ++a) {
-      mine = mine || model.atoms[a].mode == m;
-      if (model.atoms[a].mode == m) start_s = std::max(start_s, model.atoms[a].start_s);
-      if (model.atoms[a].mode != m || model.atoms[a].role == Atom::Role::shortened) laws[a].slope = 0;
-    }
-    const double wait_s = start_s + (modes[m].repair.people ? seconds(failure::longest_wait(modes[m].repair.shift)) : 0);
-    if (mine) sum += solver.some_lost(laws).per_s * (modes[m].duration.mean_square_s2() + wait_s * (wait_s + 2 * modes[m].duration.sample_mean_s()));
-  }
-  if (model.operations)
-    for (const HandledOutage& outage : model.operations->outages(model, cluster)) sum += outage.per_s * outage.length_s * outage.length_s;
-  return sum;
+  return variance_of_losses(model, cluster, modes, loss_rates(model, cluster));
 }
 
 Recurring start_bias(const Model& model, std::size_t cluster, Duration horizon) {
@@ -178,7 +164,7 @@ SelfCheck self_check(const QuorumAnswer& solved, double variance_per_s, const Su
   const Summary::Seen beside = summary.excess_time(cluster);
   check.gaps_over = counted(beside.events, "gaps") + " against " + counted(gaps->faults, "single faults");
   if (beside.events < enough_events || gaps->error <= 0) return check;
-  const double difference = beside.sum / exposure - gaps->value;
+  const double seen = beside.sum / exposure, difference = seen - std::clamp(seen, gaps->value - gaps->less, gaps->value + gaps->more);
   const double error = std::hypot(std::sqrt(beside.variance) / exposure, gaps->error);
   check.gaps = std::erfc(std::abs(difference) / error / std::sqrt(2.0));
   return check;

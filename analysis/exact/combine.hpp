@@ -29,6 +29,7 @@ struct MeasuredGaps {
   double value = 0;
   double error = 0;
   std::uint64_t faults = 0;
+  double less = 0, more = 0;  // How far faults that overlap can move the value.
 };
 
 // How much the summed length of the losses of some quorum scatters: its variance per second, at most. Each loss is charged the mean square of the
@@ -39,8 +40,9 @@ double variance_of_losses(const Model& model, std::size_t cluster, const std::ve
 // that can move the simulated figures. It matters only for short horizons.
 Recurring start_bias(const Model& model, std::size_t cluster, Duration horizon);
 
-// Counts and lengths of the losses of some quorum against the solution, and the time lost beside them against gaps measured one by one. Lengths
-// count where a hundred losses of equal length would scatter as much or more. Replications started in the stationary state.
+// Counts and lengths of the losses of some quorum against the solution, and the time lost beside them against gaps measured one by one. The sum of
+// the lengths counts only if it scatters no more than that of a hundred equal ones; check_modes() compares them in any case.
+// Replications started in the stationary state.
 SelfCheck self_check(const QuorumAnswer& solved, double variance_per_s, const Summary& summary, std::size_t cluster, const std::string& name,
                      const std::optional<MeasuredGaps>& gaps);
 

@@ -6,8 +6,8 @@
 
 #include "analysis/exact/procedures/reduce.hpp"
 #include "analysis/stats/known_metrics.hpp"
-#include "models/quorum/quorum.hpp"
 #include "models/services/exports.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/full_disks.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
@@ -29,15 +29,6 @@ double queue_time_s(const failure::Mode& mode, const std::vector<failure::Mode>&
     if (!mode.repair.crew.empty() && other.repair.crew == mode.repair.crew)
       sum += static_cast<double>(failure::elements_of(site, other).size()) * faults_per_s(other) * other.duration.mean_square_s2() / 2 / mode.repair.crews;
   return sum;
-}
-
-// The share of the partitions that keep a quorum outside the element.
-double share_with_quorum(const world::Cluster& cluster, const failure::Site& site, const failure::Element& element) {
-  const auto is_outside = [&](const world::Replica& one) { return !services::lies_in(site, {failure::Scope::broker, one.broker.value, 0}, element); };
-  const auto kept = std::count_if(cluster.partitions.begin(), cluster.partitions.end(), [&](const std::vector<world::Replica>& replicas) {
-    return std::count_if(replicas.begin(), replicas.end(), is_outside) >= quorum::majority(static_cast<int>(replicas.size()));
-  });
-  return static_cast<double>(kept) / static_cast<double>(cluster.partitions.size());
 }
 
 // A factor on the mode's rate: that of this bound of its range, or 1 if it has none.
@@ -69,6 +60,8 @@ FullDisks::FullDisks(const world::Options& options, std::size_t cluster) : optio
 void FullDisks::add_storage_faults(const world::Options& options) {
   const failure::Site site = world::site_of(options);
   const services::StorageFaults storage(options.services, *exporter_, site);
+  const world::Consequences consequences(options, exporter_->cluster);
+  const auto partitions = static_cast<double>(options.clusters[exporter_->cluster].partitions.size());
   for (const auto* modes : {&options.modes, &options.services.modes})
     for (const failure::Mode& mode : *modes) {
       Source source{.mode = &mode, .waits = {}};
@@ -78,7 +71,7 @@ void FullDisks::add_storage_faults(const world::Options& options) {
           source.tolerated += taken.empty() ? 0 : per_s;
           return;
         }
-        const double writing = share_with_quorum(options.clusters[exporter_->cluster], site, element);
+        const double writing = (partitions - consequences.without(consequences.inside(element.scope, element.a)).no_quorum) / partitions;
         source.per_s += std::floor(writing) * per_s;
         source.mean += writing * per_s;
         source.every += std::ceil(writing) * per_s;

@@ -148,8 +148,8 @@ class WorldContent : public Content<WorldContent> {
     add(kind, index, k, parts, grace);
   }
   void put(const services::Component& component) {
-    const auto& [name, processes, brokers, needed, needs] = component;
-    add(name, processes, brokers, needed, needs);
+    const auto& [name, processes, brokers, needed, needs, region, storages] = component;
+    add(name, processes, brokers, needed, needs, region.value_or(RegionId{}), storages);
   }
   void put(const services::Capability& capability) {
     const auto& [name, cluster, works] = capability;

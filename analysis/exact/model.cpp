@@ -10,6 +10,7 @@
 #include "analysis/exact/repairs.hpp"
 #include "models/failure/standstill.hpp"
 #include "models/quorum/quorum.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/site.hpp"
 #include "models/world/starts.hpp"
 #include "sim/base/check.hpp"
@@ -19,18 +20,10 @@ namespace {
 
 using failure::Scope;
 
-bool stops(failure::Effect effect) {
-  using enum failure::Effect;
-  return effect == stop || effect == planned_stop || effect == replace || effect == corrupt;
-}
-
-// Does a mode take members away from their quorum, if its faults last long enough? A disk that hangs does where followers write before they answer.
+// Whether some faults of a mode take members away from the quorums of all clusters.
 bool takes_members(const failure::Mode& mode, const world::Options& options) {
-  if (stops(mode.effect)) return true;
-  if (!stands_still(mode.effect) || failure::standstills_of(mode).share <= 0) return false;
-  return mode.effect == failure::Effect::pause || std::all_of(options.clusters.begin(), options.clusters.end(), [](const world::Cluster& cluster) {
-           return cluster.profile.flush.follower_before_ack && cluster.profile.flush.delay == 0ns;
-         });
+  const auto takes = [&](const world::Cluster& cluster) { return world::takes_members(mode.effect, cluster.profile); };
+  return std::all_of(options.clusters.begin(), options.clusters.end(), takes) && (!stands_still(mode.effect) || failure::standstills_of(mode).share > 0);
 }
 
 // Of one process in three states. Given that the whole is spared, the element's own is down u(1 - g) / (1 - u g) of the time; its derivative along u
@@ -73,7 +66,7 @@ std::string refusal_for(const Omitted& obstacle) {
 
 }  // namespace
 
-bool stands_still(failure::Effect effect) { return effect == failure::Effect::pause || effect == failure::Effect::hung_disk; }
+bool stands_still(failure::Effect effect) { return traits(effect).pauses; }
 
 bool acts_on(const Model& model, std::uint32_t atom, std::size_t cluster) {
   const Atom& one = model.atoms[atom];

@@ -13,6 +13,7 @@
 
 #include "analysis/export/guarded_reading.hpp"
 #include "analysis/export/stored_values.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "models/world/record.hpp"
 
 namespace nines::analysis {
@@ -132,6 +133,10 @@ Result<RunReading> read_run(const std::string& path) {
     read_clusters(reader, out);
   });
   if (!done) return fail(done.error());
+  std::vector<std::string> names;
+  names.reserve(out.clusters.size());
+  for (const auto& cluster : out.clusters) names.push_back(cluster.name);
+  if (names.size() > 1) recognize_clusters(out.metrics, names);
   return out;
 }
 

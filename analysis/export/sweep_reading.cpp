@@ -11,6 +11,7 @@
 #include "analysis/export/run_reading.hpp"
 #include "analysis/export/stored_values.hpp"
 #include "analysis/stats/keys.hpp"
+#include "analysis/stats/known_metrics.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -124,6 +125,7 @@ void each_row_in(const SweepColumns& columns, const SweepStream::Receiver& to) {
       Metric metric = metric_at(one, r, columns.texts);
       if (metric.value || metric.low || metric.high) row.metrics.push_back(std::move(metric));
     }
+    recognize_clusters(row.metrics);
     if (const auto raised = alarms.find(columns.counted[r]); raised != alarms.end()) row.alarms = std::move(raised->second);
     to(columns.counted[r], std::move(row));
   }

@@ -67,6 +67,7 @@ void LongRun::collect(const world::Record& record) {
                        static_cast<std::uint32_t>(change.broker.index() - place_.first_broker), -1});
   }
   for (std::uint32_t s = 0; s < record.slowdowns.size(); ++s) {
+    if (!traits(record.slowdowns[s].fault.effect).slows) continue;  // A hung disk costs an outage, not capacity.
     events_.push_back({record.slowdowns[s].fault.at, Event::What::slows, s, -1});
     events_.push_back({record.slowdowns[s].end, Event::What::recovers, s, -1});
   }

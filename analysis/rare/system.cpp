@@ -43,7 +43,7 @@ System::System(const Model& of_model, const world::Options& options, std::size_t
       whose = atom.mode;
       const failure::Effect effect = options.modes[whose].effect;
       standstills.reset();
-      if (effect == failure::Effect::pause || effect == failure::Effect::hung_disk) standstills = failure::only_standstills(options.modes[whose]);
+      if (traits(effect).pauses) standstills = failure::only_standstills(options.modes[whose]);
     }
     const failure::Mode& mode = standstills ? *standstills : options.modes[whose];
     const double start_s = atom.share < 1 ? std::lerp(of_model.atoms[a + 1].start_s, atom.start_s, atom.share) : atom.start_s;

@@ -168,18 +168,18 @@ std::string recovery_words(double seconds) {
 
 std::string data_lost_with(const Subject::Cluster& cluster) {
   if (cluster.site_losses_per_year <= 0) return {};
-  const std::string lost = cluster.backup_every_s  ? "up to " + time_said(*cluster.backup_every_s) + " of data lost"
-                           : cluster.loses_backups ? std::string("all data lost (backups too)")
-                                                   : std::string("all data lost (no backup)");
+  const std::string all = cluster.may_keep_data ? "all data can be lost" : "all data lost";
+  const std::string lost = cluster.backup_every_s ? "up to " + time_said(*cluster.backup_every_s) + " of data lost"
+                                                  : all + (cluster.loses_backups ? " (backups too)" : " (no backup)");
   return once_in(cluster.site_losses_per_year) + ": " + lost + (cluster.site_takes_s > 0 ? ", " + recovery_words(cluster.site_takes_s) : "");
 }
 
 AnswerLine site_loss_line(const ClusterFigures& figures) {
   const Subject::Cluster& cluster = figures.cluster;
   const bool is_zone = cluster.regions.size() == 1 && cluster.site != cluster.regions.front();
-  return {.figure = is_zone                      ? "Zone lost"
-                    : cluster.regions.size() > 1 ? "Regions lost"
-                                                 : "Region lost",
+  return {.figure = is_zone                                                  ? "Zone lost"
+                    : cluster.regions.size() > 1 && !cluster.is_part_of_site ? "Regions lost"
+                                                                             : "Region lost",
           .words = (cluster.regions.size() > 1 && cluster.site_losses_per_year > 0 ? plain(cluster.site) + ", " : "") + data_lost_with(cluster)};
 }
 

@@ -46,10 +46,10 @@ std::string percent_of_periods(double share, Side side) {
 std::string number(const Metric& metric, double value, Side side) {
   if (metric.unit == "nines") return tenths(value, side);
   if (metric.unit == "1") {
-    const Quantity quantity = quantity_of(metric.name);
+    const Quantity quantity = quantity_of(without_cluster(metric));
     if (quantity == Quantity::uptime) return percent_up(value);
     if (quantity == Quantity::level) return level_text(value);
-    if (without_cluster(metric.name).starts_with(named::downtime_share) || without_cluster(metric.name) == named::downtime_assumed) {
+    if (without_cluster(metric).starts_with(named::downtime_share) || without_cluster(metric) == named::downtime_assumed) {
       if (side == Side::middle && value > 0 && value < 0.0005) return "< 0.1 %";
       return rounded_tenth(100 * value, side) + " %";
     }
@@ -96,13 +96,13 @@ Cells cells(const Metric& metric) {
   const auto show = [&](double value, Side side) { return number(metric, value, side); };
   Cells cells;
   if (metric.band_low && metric.band_high && std::isfinite(*metric.band_low) && std::isfinite(*metric.band_high)) {
-    const double most = metric.unit == "1" && is_uptime(metric.name) ? largest_below_one : *metric.band_high;
+    const double most = metric.unit == "1" && is_uptime(without_cluster(metric)) ? largest_below_one : *metric.band_high;
     cells.band = from_to(show(*metric.band_low, Side::low), show(std::min(*metric.band_high, most), Side::high));
   }
   switch (metric.bound()) {
     case Bound::exact: cells.range = "exact"; break;
     case Bound::two_sided:
-      if (metric.unit == "1" && is_uptime(metric.name)) {
+      if (metric.unit == "1" && is_uptime(without_cluster(metric))) {
         cells.range = uptime_range(*metric.low, *metric.high);
       } else {
         cells.range = from_to(show(*metric.low, Side::low), show(*metric.high, Side::high));
@@ -124,8 +124,8 @@ Cells cells(const Metric& metric) {
 std::string short_method(std::string_view method) { return std::string(method); }
 
 std::string meaning_of(const Metric& metric) {
-  if (!metric.detail.empty() && without_cluster(metric.name).starts_with("capability.")) return "most by " + metric.detail;
-  return std::string(meaning(metric.name));
+  if (!metric.detail.empty() && without_cluster(metric).starts_with("capability.")) return "most by " + metric.detail;
+  return std::string(meaning(without_cluster(metric)));
 }
 
 std::string_view meaning(std::string_view name) {

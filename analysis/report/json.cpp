@@ -38,6 +38,13 @@ Json cluster_json(const Subject::Cluster& cluster) {
   return out;
 }
 
+Json check_json(const SelfCheck& check) {
+  Json out{{"quorum_p", json_number<Json>(check.quorum)}, {"gaps_p", json_number<Json>(check.gaps)}, {"flagged", check.flagged()}};
+  for (const SelfCheck::Mode& mode : check.modes)
+    out["modes"].push_back({{"name", mode.name}, {"losses", mode.seen}, {"expected", mode.expected}, {"p", json_number<Json>(mode.p)}});
+  return out;
+}
+
 }  // namespace
 
 std::string json(const Report& report) {
@@ -52,8 +59,7 @@ std::string json(const Report& report) {
   out["fingerprint"] = from.fingerprint.empty() ? Json(nullptr) : Json(from.fingerprint);  // Only histories have one.
   out["stop_reason"] = from.stop_reason;
   out["self_check"] = nullptr;
-  for (const SelfCheck& check : report.self_checks)
-    out["self_check"][check.cluster] = {{"quorum_p", json_number<Json>(check.quorum)}, {"gaps_p", json_number<Json>(check.gaps)}, {"flagged", check.flagged()}};
+  for (const SelfCheck& check : report.self_checks) out["self_check"][check.cluster] = check_json(check);
   out["answer"] = sentences(short_answer(report));
   out["alarms"] = json_of<Json>(report.raised);
   // With the subjects and the loads, the file can be one side of a gate.

@@ -5,6 +5,7 @@
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/rewording.hpp"
+#include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "models/workload/capacity.hpp"
 #include "sim/base/characters.hpp"
@@ -51,7 +52,7 @@ std::string carried(const Metric& metric) {
 // Beside the nines: what is carried, how fast, at what price. What was not asked for is left out.
 void add_trade_offs(Chapter& chapter, const std::vector<const Metric*>& metrics) {
   const auto of = [&](std::string_view name) -> const Metric* {
-    const auto found = std::find_if(metrics.begin(), metrics.end(), [&](const Metric* metric) { return without_cluster(metric->name) == name; });
+    const auto found = std::find_if(metrics.begin(), metrics.end(), [&](const Metric* metric) { return without_cluster(*metric) == name; });
     return found == metrics.end() || !(*found)->value ? nullptr : *found;
   };
   std::string line;
@@ -83,6 +84,8 @@ void add_headline(Chapter& chapter, const Metric* nines, const Metric* all, cons
   }
   if (all) chapter.headline.push_back("uptime.all " + with_limits(*all) + ": every partition is writable");
   if (minutes) chapter.headline.push_back("downtime " + with_limits(*minutes));
+  for (const Metric* metric : others)
+    if (without_cluster(*metric) == named::downtime_simulated) chapter.headline.push_back("in the simulated years alone " + with_limits(*metric));
   add_trade_offs(chapter, others);
   if (all && !all->method.empty()) chapter.headline.push_back(all->method);
 }
@@ -126,11 +129,7 @@ std::vector<Chapter> chapters(const Report& report) {
   std::vector<Chapter> out;
   // A cluster's metrics stand together and begin with its uptime.all.
   for (std::size_t begin = 0; begin < report.metrics.size();) {
-    const auto cluster_of = [&](std::size_t m) {
-      const std::string& name = report.metrics[m].name;
-      const std::string_view own = without_cluster(name);
-      return own.size() == name.size() ? std::string() : name.substr(0, name.size() - own.size() - 1);
-    };
+    const auto cluster_of = [&](std::size_t m) { return std::string(MetricName(report.metrics[m]).cluster()); };
     Chapter chapter{.cluster = cluster_of(begin), .headline = {}, .has_bands = false, .sections = {}, .bars = {}, .some_without_range = false, .unseen = {}};
     const Metric *nines = nullptr, *all = nullptr, *minutes = nullptr;
     std::vector<std::string> unseen;
@@ -138,13 +137,14 @@ std::vector<Chapter> chapters(const Report& report) {
     std::size_t end = begin;
     for (; end < report.metrics.size() && cluster_of(end) == chapter.cluster; ++end) {
       const Metric& metric = report.metrics[end];
-      const std::string_view name = without_cluster(metric.name);
+      const std::string_view name = without_cluster(metric);
       if (name == named::nines) nines = &metric;
       if (name == named::uptime_all) all = &metric;
       if (name == named::downtime) minutes = &metric;
       chapter.has_bands |= !cells(metric).band.empty();
       if (in_headline(name)) continue;
       others.push_back(&metric);
+      if (name == named::downtime_simulated) continue;
       if (name.starts_with(named::downtime_share)) {
         add_share(chapter, metric, name, unseen);
         continue;
@@ -184,6 +184,16 @@ std::vector<std::string> self_check_lines(const Report& report) {
             "; " + one("quorum", check.quorum, check.quorum_over);
     if (!check.gaps_over.empty()) line += "; " + one("gaps", check.gaps, check.gaps_over);
     lines.push_back(line + ".");
+    std::vector<std::string> names;
+    double share = 0;
+    for (const SelfCheck::Mode& mode : check.modes) {
+      if (mode.p || mode.share < 0.005) continue;
+      names.push_back(mode.name);
+      share += mode.share;
+    }
+    if (!names.empty())
+      lines.push_back("Not compared, for lack of simulated quorum losses: " + listed(names) + " (about " + significant(100 * share, 2) +
+                      " % of the time without a quorum).");
   }
   return lines;
 }

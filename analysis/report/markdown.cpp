@@ -25,8 +25,8 @@ void add_chapter(std::string& out, const Chapter& chapter, const ProductWords& w
   for (const Section& section : chapter.sections) {
     for (const Metric* metric : section.rows) {
       const Cells shown = cells(*metric);
-      out += "| `" + plain(without_cluster(metric->name)) + "` | " + reworded(meaning_of(*metric), words) + " | " + shown.value + " | " +
-             shown.range + (bands ? " | " + shown.band : "") + " | " + escaped(reworded(metric->method, words)) + " |\n";
+      out += "| `" + plain(without_cluster(*metric)) + "` | " + reworded(meaning_of(*metric), words) + " | " + shown.value + " | " + shown.range +
+             (bands ? " | " + shown.band : "") + " | " + escaped(reworded(metric->method, words)) + " |\n";
     }
   }
   if (!chapter.bars.empty()) out += "\n| downtime by the fault that began it | share | 95 % interval, or outages |\n|---|---:|---|\n";

@@ -51,6 +51,8 @@ struct Subject {
     bool is_one_group = false;                  // The product has no partitions.
     std::optional<ProductEvidence> evidence{};  // Absent if the cluster has no profile of a catalogue.
     std::optional<UnsyncedWrites> unsynced{};   // Absent if writes are on disk before they are acknowledged.
+    bool is_part_of_site = false;               // The loss of one of several regions loses the data already.
+    bool may_keep_data = false;                 // A minority of the replicas survives that.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

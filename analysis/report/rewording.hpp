@@ -5,8 +5,10 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "analysis/report/sheets.hpp"
+#include "models/failure/mode.hpp"
 
 namespace nines::analysis {
 
@@ -14,6 +16,9 @@ namespace nines::analysis {
 // can list both.
 ProductWords table_words(std::span<const ProductWords> products);
 ProductWords table_words(const Subject& subject);
+
+// Adds the words for these faults to ProductWords::names, if they would be changed otherwise.
+void keep_names(const std::vector<failure::Mode>& faults, ProductWords& words);
 
 // "2 brokers" gives "2 servers". Keys, options and names stay: cluster.brokers, 'brokers: 3', brokers-0, zone-partition, pool brokers.
 std::string reworded(std::string_view text, const ProductWords& words);

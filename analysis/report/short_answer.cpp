@@ -141,13 +141,13 @@ class Writer {
     const Metric* weakest = nullptr;
     std::size_t number = 0;
     for (const Metric& metric : report_.metrics) {
-      if (!metric.value || !without_cluster(metric.name).starts_with("capability.") || !metric.name.ends_with(".uptime")) continue;
+      if (!metric.value || !without_cluster(metric).starts_with("capability.") || !metric.name.ends_with(".uptime")) continue;
       if (metric.name == uptime_of_capability(named::every_cluster) || metric.name == uptime_of_capability(named::some_cluster)) continue;
       ++number;
       if (weakest == nullptr || *metric.value < *weakest->value) weakest = &metric;
     }
     if (weakest == nullptr) return;
-    std::string_view name = without_cluster(weakest->name);
+    std::string_view name = without_cluster(*weakest);
     const std::size_t prefix = weakest->name.size() - name.size();
     name.remove_prefix(std::string_view("capability.").size());
     name.remove_suffix(std::string_view(".uptime").size());

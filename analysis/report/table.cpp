@@ -65,7 +65,7 @@ void add_sections(std::string& out, const Chapter& chapter, const ProductWords& 
   };
   std::size_t names = 0, meanings = 0, values = 5, ranges = 13, bands = 0;
   const auto row_of = [&](const Metric& metric) {
-    return Row{plain(without_cluster(metric.name)), reworded(meaning_of(metric), words), cells(metric), reworded(plain(metric.method), words)};
+    return Row{plain(without_cluster(metric)), reworded(meaning_of(metric), words), cells(metric), reworded(plain(metric.method), words)};
   };
   for (const Section& section : chapter.sections) {
     for (const Metric* metric : section.rows) {

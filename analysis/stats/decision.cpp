@@ -2,6 +2,8 @@
 
 #include <cmath>
 
+#include "analysis/stats/known_metrics.hpp"
+
 namespace nines::analysis {
 namespace {
 
@@ -46,7 +48,8 @@ Metric stretched(Metric metric, double factor) {
 std::optional<double> relative_error(const Metric& metric) {
   if (metric.exact) return 0;
   if (!metric.value || !metric.low || !metric.high) return std::nullopt;
-  const bool uptime = metric.unit == "1" && metric.name.find("uptime") != std::string::npos;
+  const KnownMetric* known = known_metric(metric);
+  const bool uptime = known != nullptr && metric.unit == "1" && known->name.find("uptime") != std::string_view::npos;
   const double scale = uptime ? 1 - *metric.value : std::fabs(*metric.value);
   if (scale <= 0) return std::nullopt;
   return (*metric.high - *metric.low) / 2 / scale;

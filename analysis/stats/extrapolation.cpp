@@ -7,7 +7,7 @@
 namespace nines::analysis {
 
 std::optional<double> measured_for(const Metric& metric, const Metrics& metrics) {
-  const std::string_view own = without_cluster(metric.name);
+  const std::string_view own = without_cluster(metric);
   if (!own.starts_with("throughput.") || own == named::throughput_measured) return std::nullopt;
   const Metric* measured = find(metrics, metric.name.substr(0, metric.name.size() - own.size()) + named::throughput_measured);
   return measured != nullptr ? measured->value : std::nullopt;

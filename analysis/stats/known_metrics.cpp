@@ -23,6 +23,16 @@ constexpr std::string_view family(std::string_view name) {
   return name.substr(0, name.find('.') == std::string_view::npos ? name.size() : name.find('.') + 1);
 }
 
+bool is_prefix(std::string_view cluster, std::string_view name) {
+  return !cluster.empty() && name.size() > cluster.size() && name.starts_with(cluster) && name[cluster.size()] == '.';
+}
+
+// For a name without a cluster.
+const KnownMetric* row_of(std::string_view own) {
+  const auto found = std::find_if(known_metrics().begin(), known_metrics().end(), [&](const KnownMetric& row) { return fits(row.name, own); });
+  return found == known_metrics().end() ? nullptr : &*found;
+}
+
 }  // namespace
 
 std::span<const MetricSection> metric_sections() {
@@ -45,83 +55,93 @@ std::span<const MetricSection> metric_sections() {
 std::span<const KnownMetric> known_metrics() {
   using enum Quantity;
   using enum Better;
+  using In = MetricPart;
+  using Of = MetricGroup;
   // The order matters: a metric belongs to the first row that matches its name.
   static constexpr KnownMetric rows[] = {
-      {"uptime.all", "availability", uptime, higher, "every partition writable", "The share of time in which every partition accepts commands."},
+      {"uptime.all", "availability", uptime, higher, "every partition writable", "The share of time in which every partition accepts commands.", In::availability},
       {"uptime.mean", "availability", uptime, higher, "a partition writable",
-       "The share of time in which a partition accepts commands, averaged over the partitions."},
-      {"uptime.any", "availability", uptime, higher, "some partition writable", "The share of time in which at least one partition accepts commands."},
-      {"uptime.promise", "availability", level, higher, "can be promised", "The highest usual service level that 95 of 100 months keep."},
+       "The share of time in which a partition accepts commands, averaged over the partitions.", In::availability},
+      {"uptime.any", "availability", uptime, higher, "some partition writable", "The share of time in which at least one partition accepts commands.", In::availability},
+      {"uptime.promise", "availability", level, higher, "can be promised", "The highest usual service level that 95 of 100 months keep.", In::causes},
       {"uptime.promise_missed", "availability", chance, lower, "months that miss it",
-       "The share of months in which downtime exceeds what that service level allows."},
-      {"nines", "availability", Quantity::nines, higher, "of uptime.all", "The availability as a number of nines: 99.9 % is 3."},
+       "The share of months in which downtime exceeds what that service level allows.", In::causes},
+      {"nines", "availability", Quantity::nines, higher, "of uptime.all", "The availability as a number of nines: 99.9 % is 3.", In::availability},
       {"downtime.minutes_per_year", "downtime", minutes_per_year, lower, "some partition is down",
-       "Minutes a year in which at least one partition accepts no commands."},
-      {"downtime.p50", "downtime", duration, lower, "median year", "Half of the years have less downtime."},
-      {"downtime.p90", "downtime", duration, lower, "worst year of 10", "Nine of ten years have less downtime."},
-      {"downtime.p99", "downtime", duration, lower, "worst year of 100", "99 of 100 years have less downtime."},
+       "Minutes a year in which at least one partition accepts no commands.", In::availability},
+      {"downtime.simulated", "downtime", minutes_per_year, neither, "in the simulated years alone",
+       "The downtime that the simulated years hold, without the solver's part. It is less precise, and serves as a check.", In::history},
+      {"downtime.p50", "downtime", duration, lower, "median year", "Half of the years have less downtime.", In::history},
+      {"downtime.p90", "downtime", duration, lower, "worst year of 10", "Nine of ten years have less downtime.", In::history},
+      {"downtime.p99", "downtime", duration, lower, "worst year of 100", "99 of 100 years have less downtime.", In::history},
       {"downtime.assumed", "downtime", share, neither, "rests on assumed rates",
-       "The share of the downtime that begins with faults whose rate is assumed, not measured."},
-      {"downtime.share.*", "downtime", share, neither, "of the downtime", "The share of the downtime that begins with a fault of this kind."},
+       "The share of the downtime that begins with faults whose rate is assumed, not measured.", In::causes},
+      {"downtime.share.*", "downtime", share, neither, "of the downtime", "The share of the downtime that begins with a fault of this kind.", In::causes},
       {"quorum_loss.per_year", "quorum", per_year, lower, "each partition",
-       "How often a partition loses its quorum: too few replicas run and reach each other."},
-      {"quorum_loss.fraction", "quorum", share, lower, "each partition", "The share of time in which a partition has no quorum."},
-      {"quorum_loss.mean", "quorum", duration, lower, "each partition", "How long a partition is without a quorum, on average."},
-      {"quorum_loss.cluster.per_year", "quorum", per_year, lower, "any partition", "How often some partition of the cluster loses its quorum."},
-      {"quorum_loss.cluster.fraction", "quorum", share, lower, "any partition", "The share of time in which some partition has no quorum."},
-      {"quorum_loss.cluster.mean", "quorum", duration, lower, "any partition", "How long some partition is without a quorum, on average."},
-      {"disk.fills_after", "disks", duration, higher, "without exports", "The time from a stop of exports until a full disk rejects commands."},
+       "How often a partition loses its quorum: too few replicas run and reach each other.", In::availability},
+      {"quorum_loss.fraction", "quorum", share, lower, "each partition", "The share of time in which a partition has no quorum.", In::availability},
+      {"quorum_loss.mean", "quorum", duration, lower, "each partition", "How long a partition is without a quorum, on average.", In::availability},
+      {"quorum_loss.cluster.per_year", "quorum", per_year, lower, "any partition", "How often some partition of the cluster loses its quorum.", In::availability},
+      {"quorum_loss.cluster.fraction", "quorum", share, lower, "any partition", "The share of time in which some partition has no quorum.", In::availability},
+      {"quorum_loss.cluster.mean", "quorum", duration, lower, "any partition", "How long some partition is without a quorum, on average.", In::availability},
+      {"disk.fills_after", "disks", duration, higher, "without exports", "The time from a stop of exports until a full disk rejects commands.", In::durability},
       {"disk.full_fraction", "disks", share, lower, "commands are rejected",
-       "The calculated share of time in which full disks reject all commands. It is part of the downtime."},
-      {"failover.per_year", "failover", per_year, lower, "partition-failovers", "How often a partition changes its leader because it has to."},
+       "The calculated share of time in which full disks reject all commands. It is part of the downtime.", In::durability},
+      {"failover.per_year", "failover", per_year, lower, "partition-failovers", "How often a partition changes its leader because it has to.", In::availability},
       {"failover.mean", "failover", duration, lower, "to the next commit",
-       "The time from the loss of a leader to the next committed command, on average."},
-      {"failover.p50", "failover", duration, lower, "half are shorter", "Half of the failovers take less time."},
-      {"failover.p99", "failover", duration, lower, "1 in 100 is longer", "99 of 100 failovers take less time."},
-      {"failover.max", "failover", duration, lower, "the longest seen", "The longest failover of the simulation."},
-      {"client.*.uptime", "clients", uptime, higher, "clients are served", "The share of time in which clients in this zone get answers."},
-      {"client.*.outage_p50", "clients", duration, lower, "half are shorter", "Half of the outages that clients in this zone see are shorter."},
-      {"client.*.outage_p99", "clients", duration, lower, "1 in 100 is longer", "99 of 100 outages that clients in this zone see are shorter."},
+       "The time from the loss of a leader to the next committed command, on average.", In::availability},
+      {"failover.p50", "failover", duration, lower, "half are shorter", "Half of the failovers take less time.", In::availability},
+      {"failover.p99", "failover", duration, lower, "1 in 100 is longer", "99 of 100 failovers take less time.", In::availability},
+      {"failover.max", "failover", duration, lower, "the longest seen", "The longest failover of the simulation.", In::history},
+      {"client.*.uptime", "clients", uptime, higher, "clients are served", "The share of time in which clients in this zone get answers.", In::history},
+      {"client.*.outage_p50", "clients", duration, lower, "half are shorter", "Half of the outages that clients in this zone see are shorter.", In::history},
+      {"client.*.outage_p99", "clients", duration, lower, "1 in 100 is longer", "99 of 100 outages that clients in this zone see are shorter.", In::history},
       {"data_loss.per_year", "data", per_year, lower, "committed data lost",
-       "How often acknowledged commands are lost, in one partition or in several."},
+       "How often acknowledged commands are lost, in one partition or in several.", In::durability, Of::data},
       {"budget.exhausted_month", "budget", chance, lower, "30 days over budget",
-       "The probability that a month has more downtime than the service level allows."},
+       "The probability that a month has more downtime than the service level allows.", In::causes},
       {"budget.exhausted_year", "budget", chance, lower, "a year over budget",
-       "The probability that a year has more downtime than the service level allows."},
-      {"rto.backup", "data", duration, lower, "data lost until written again", "The time to restore a backup after data were lost, on average."},
-      {"rto.backup.p95", "data", duration, lower, "1 in 20 takes longer", "95 of 100 restorations of a backup take less time."},
-      {"rto.*.p95", "data", duration, lower, "1 in 20 takes longer", "95 of 100 recoveries from this fault take less time."},
+       "The probability that a year has more downtime than the service level allows.", In::causes},
+      {"rto.backup", "data", duration, lower, "data lost until written again", "The time to restore a backup after data were lost, on average.",
+       In::durability, Of::data},
+      {"rto.backup.p95", "data", duration, lower, "1 in 20 takes longer", "95 of 100 restorations of a backup take less time.", In::durability, Of::data},
+      {"rto.*.p95", "data", duration, lower, "1 in 20 takes longer", "95 of 100 recoveries from this fault take less time.", In::durability, Of::data},
       {"rto.*.failback", "data", duration, lower, "region back until all is whole",
-       "The time from the return of the region until all replicas are complete."},
-      {"rto.*", "data", duration, lower, "until writes resume", "The mean time from this fault until every partition accepts commands again."},
-      {"rpo.backup", "data", duration, lower, "lost with the data, on average", "How much of the latest work a restored backup lacks, on average."},
-      {"rpo.backup.max", "data", duration, lower, "at most", "How much of the latest work a restored backup lacks at most."},
-      {"rpo.*", "data", duration, lower, "latest work lost", "How much of the latest work is lost with this fault, on average."},
-      {"capability.*.uptime", "capabilities", uptime, higher, "users can", "The share of time in which users can do this."},
+       "The time from the return of the region until all replicas are complete.", In::durability, Of::data},
+      {"rto.*", "data", duration, lower, "until writes resume", "The mean time from this fault until every partition accepts commands again.",
+       In::durability, Of::data},
+      {"rpo.backup", "data", duration, lower, "lost with the data, on average", "How much of the latest work a restored backup lacks, on average.",
+       In::durability, Of::data},
+      {"rpo.backup.max", "data", duration, lower, "at most", "How much of the latest work a restored backup lacks at most.", In::durability, Of::data},
+      {"rpo.*", "data", duration, lower, "latest work lost", "How much of the latest work is lost with this fault, on average.", In::durability, Of::data},
+      {"capability.*.uptime", "capabilities", uptime, higher, "users can", "The share of time in which users can do this.", In::availability, Of::capabilities},
       {"capability.*.share.*", "capabilities", share, neither, "of its outages",
-       "The share of the outages of this capability that begin with this cause."},
-      {"throughput.healthy", "load", rate, higher, "all run, leaders balanced", "Commands a second that the cluster carries when all brokers run."},
+       "The share of the outages of this capability that begin with this cause.", In::availability, Of::capabilities},
+      {"throughput.healthy", "load", rate, higher, "all run, leaders balanced", "Commands a second that the cluster carries when all brokers run.",
+       In::capacity, Of::load},
       {"throughput.long_run", "load", rate, higher, "over the years",
-       "Commands a second that the cluster carries on average over the years, with failures."},
+       "Commands a second that the cluster carries on average over the years, with failures.", In::history, Of::load},
       {"throughput.node_lost", "load", rate, higher, "the worst node gone",
-       "Commands a second that the cluster carries without its most important node."},
+       "Commands a second that the cluster carries without its most important node.", In::capacity, Of::load},
       {"throughput.zone_lost", "load", rate, higher, "the worst zone gone",
-       "Commands a second that the cluster carries without its most important zone."},
+       "Commands a second that the cluster carries without its most important zone.", In::capacity, Of::load},
       {"throughput.region_lost", "load", rate, higher, "the worst region gone",
-       "Commands a second that the cluster carries without its most important region."},
+       "Commands a second that the cluster carries without its most important region.", In::capacity, Of::load},
       {"throughput.measured", "load", rate, neither, "the most in any load test",
-       "Commands a second that the largest known load test reached with as many brokers; 0 if none is known. A higher capacity is extrapolated."},
-      {"latency.p50", "load", duration, lower, "half are faster", "Half of the commands are answered in less time."},
-      {"latency.p99", "load", duration, lower, "1 in 100 is slower", "99 of 100 commands are answered in less time."},
-      {"demand_met", "load", uptime, higher, "demand is met", "The share of time in which the cluster runs and carries its load."},
-      {"cost.month", "cost", money, lower, "all of it", "What the deployment costs a month."},
-      {"cost.compute", "cost", money, lower, "machines", "What its machines cost a month."},
-      {"cost.storage", "cost", money, lower, "disks, backups", "What its disks and backups cost a month."},
-      {"cost.traffic", "cost", money, lower, "between zones and regions", "What the traffic between zones and regions costs a month."},
-      {"cost.platform", "cost", money, lower, "cluster fees, gateways", "What the platform costs a month: Kubernetes, load balancers, gateways."},
-      {"cost.staff", "cost", money, lower, "people", "What the people who run it cost a month."},
-      {"cost.licence", "cost", money, lower, "licences", "What licences cost a month."},
-      {"cost.downtime", "cost", money, lower, "expected, beside the bill", "What the expected downtime costs a month; it is not part of the bill."},
+       "Commands a second that the largest known load test reached with as many brokers; 0 if none is known. A higher capacity is extrapolated.",
+       In::capacity, Of::load},
+      {"latency.p50", "load", duration, lower, "half are faster", "Half of the commands are answered in less time.", In::capacity, Of::load},
+      {"latency.p99", "load", duration, lower, "1 in 100 is slower", "99 of 100 commands are answered in less time.", In::capacity, Of::load},
+      {"demand_met", "load", uptime, higher, "demand is met", "The share of time in which the cluster runs and carries its load.", In::demand, Of::load},
+      {"cost.month", "cost", money, lower, "all of it", "What the deployment costs a month.", In::bill, Of::cost},
+      {"cost.compute", "cost", money, lower, "machines", "What its machines cost a month.", In::bill, Of::cost},
+      {"cost.storage", "cost", money, lower, "disks, backups", "What its disks and backups cost a month.", In::bill, Of::cost},
+      {"cost.traffic", "cost", money, lower, "between zones and regions", "What the traffic between zones and regions costs a month.", In::bill, Of::cost},
+      {"cost.platform", "cost", money, lower, "cluster fees, gateways", "What the platform costs a month: Kubernetes, load balancers, gateways.", In::bill, Of::cost},
+      {"cost.staff", "cost", money, lower, "people", "What the people who run it cost a month.", In::bill, Of::cost},
+      {"cost.licence", "cost", money, lower, "licences", "What licences cost a month.", In::bill, Of::cost},
+      {"cost.downtime", "cost", money, lower, "expected, beside the bill", "What the expected downtime costs a month; it is not part of the bill.",
+       In::availability, Of::cost},
   };
   return rows;
 }
@@ -136,11 +156,35 @@ std::string_view without_cluster(std::string_view name) {
   return dot == std::string_view::npos ? name : name.substr(dot + 1);
 }
 
-const KnownMetric* known_metric(std::string_view name) {
-  name = without_cluster(name);
-  for (const KnownMetric& row : known_metrics())
-    if (fits(row.name, name)) return &row;
-  return nullptr;
+std::string_view without_cluster(const Metric& metric) { return MetricName(metric).own(); }
+
+const KnownMetric* known_metric(std::string_view name) { return row_of(without_cluster(name)); }
+const KnownMetric* known_metric(const Metric& metric) { return row_of(without_cluster(metric)); }
+
+MetricName::MetricName(const Metric& metric) : MetricName(metric.name, metric.cluster) {}
+
+MetricName::MetricName(std::string_view whole) : whole_(whole), prefix_(whole.size() - without_cluster(whole).size()) {}
+
+MetricName::MetricName(std::string_view whole, std::string_view cluster) : whole_(whole) {
+  prefix_ = is_prefix(cluster, whole) ? cluster.size() + 1 : whole.size() - without_cluster(whole).size();
+}
+
+// Every answer has the throughput of each cluster.
+void recognize_clusters(Metrics& metrics) {
+  const std::string_view marker = named::throughput_healthy;
+  if (find(metrics, marker) != nullptr) return;
+  std::vector<std::string> clusters;
+  for (const Metric& metric : metrics)
+    if (metric.name.size() > marker.size() + 1 && metric.name.ends_with(marker))
+      clusters.push_back(metric.name.substr(0, metric.name.size() - marker.size() - 1));
+  recognize_clusters(metrics, clusters);
+}
+
+void recognize_clusters(Metrics& metrics, const std::vector<std::string>& clusters) {
+  for (Metric& metric : metrics)
+    for (const std::string& cluster : clusters)
+      if (cluster.size() > metric.cluster.size() && is_prefix(cluster, metric.name) && row_of(std::string_view(metric.name).substr(cluster.size() + 1)) != nullptr)
+        metric.cluster = cluster;
 }
 
 }  // namespace nines::analysis

@@ -3,7 +3,10 @@
 
 #include <cstdint>
 #include <span>
+#include <string>
 #include <string_view>
+
+#include "analysis/stats/metric.hpp"
 
 namespace nines::analysis {
 
@@ -16,6 +19,7 @@ inline constexpr const char* uptime_promise = "uptime.promise";
 inline constexpr const char* uptime_promise_missed = "uptime.promise_missed";
 inline constexpr const char* nines = "nines";
 inline constexpr const char* downtime = "downtime.minutes_per_year";
+inline constexpr const char* downtime_simulated = "downtime.simulated";
 inline constexpr const char* downtime_share = "downtime.share.";  // And a failure mode.
 inline constexpr const char* downtime_assumed = "downtime.assumed";
 // Capabilities of scenarios with several clusters.
@@ -59,6 +63,20 @@ enum class Quantity : std::uint8_t {
 
 enum class Better : std::uint8_t { lower, neither, higher };
 
+// The parts in which an evaluation computes its figures, from the quickest to the slowest.
+enum class MetricPart : std::uint8_t {
+  bill,
+  capacity,      // Throughput and latency, by the bottleneck law.
+  durability,    // Lost data and recovery times.
+  availability,  // Uptime, quorum losses, failovers and capabilities.
+  causes,        // Shares of the downtime, the level that can be promised, and error budgets.
+  demand,        // demand_met. It needs simulated years if the capacity depends on which brokers lead.
+  history,       // Figures without a closed form, such as percentiles.
+};
+
+// The groups of figures that a changed setting can affect, for the gate.
+enum class MetricGroup : std::uint8_t { availability, capabilities, load, data, alarms, cost };
+
 struct KnownMetric {
   std::string_view name;     // '*' stands for a name of the scenario: "client.*.uptime".
   std::string_view section;  // The table it is in: "quorum".
@@ -66,15 +84,45 @@ struct KnownMetric {
   Better better = Better::neither;
   std::string_view title;    // A few words beside the name.
   std::string_view meaning;  // One sentence.
+  MetricPart part = MetricPart::history;
+  MetricGroup group = MetricGroup::availability;
+};
+
+// A metric's name, split into its cluster and the rest. It refers to the text that it was made from.
+class MetricName {
+ public:
+  MetricName(const Metric& metric);  // NOLINT(google-explicit-constructor): a metric can stand for its name.
+  // For a name whose cluster is known. `cluster` may be empty.
+  MetricName(std::string_view whole, std::string_view cluster);
+  // These guess the cluster, as without_cluster() does. They are for names that come from a file or an option.
+  MetricName(std::string_view whole);                                            // NOLINT(google-explicit-constructor)
+  MetricName(const std::string& whole) : MetricName(std::string_view(whole)) {}  // NOLINT(google-explicit-constructor)
+  MetricName(const char* whole) : MetricName(std::string_view(whole)) {}         // NOLINT(google-explicit-constructor)
+
+  std::string_view whole() const { return whole_; }                      // "orders.uptime.all"
+  std::string_view own() const { return whole_.substr(prefix_); }        // "uptime.all"
+  std::string_view prefix() const { return whole_.substr(0, prefix_); }  // "orders."
+  std::string_view cluster() const { return whole_.substr(0, prefix_ > 0 ? prefix_ - 1 : 0); }
+
+ private:
+  std::string_view whole_;
+  std::size_t prefix_ = 0;
 };
 
 std::span<const KnownMetric> known_metrics();
 
 // Of a metric with or without its cluster's name. Null: there is none of this name.
 const KnownMetric* known_metric(std::string_view name);
+const KnownMetric* known_metric(const Metric& metric);
 
-// The part of a metric's name that `expect:` shares between clusters: "orders.uptime.all" gives "uptime.all".
+// The part of a metric's name that `expect:` shares between clusters: "orders.uptime.all" gives "uptime.all". From a name alone that is a guess: a
+// name that is a metric's as it stands has no cluster, so "rto.nines" is the RTO of a fault even if a cluster is called "rto".
 std::string_view without_cluster(std::string_view name);
+std::string_view without_cluster(const Metric& metric);
+
+// Sets Metric::cluster for the metrics of one answer that were read from a file.
+void recognize_clusters(Metrics& metrics);
+void recognize_clusters(Metrics& metrics, const std::vector<std::string>& clusters);  // If their names were stored too.
 
 struct MetricSection {
   std::string_view key;    // What --section calls it: "quorum".

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -70,6 +71,7 @@ struct Metric {
   std::optional<Bottleneck> binding{};  // Only for throughputs.
   // For tables: a few words on what is behind the figure, such as "4 of 9,974 outages", or the main causes of a capability's downtime.
   std::string detail{};
+  std::string cluster{};  // The one whose name `name` begins with. Empty if there is only one, and for metrics of the whole scenario.
 
   Bound bound() const {
     if (exact) return Bound::exact;
@@ -92,7 +94,10 @@ using Metrics = std::vector<Metric>;
 // The metric of this name, or nothing.
 const Metric* find(const Metrics& metrics, std::string_view name);
 
-// Behind the last metric whose name begins with `cluster` ("orders."), so that a cluster's metrics stand together; at the end where that is empty.
+// Sets Metric::cluster from the beginning of their names, such as "orders.". An empty prefix changes nothing.
+void set_cluster(std::span<Metric> metrics, std::string_view prefix);
+
+// Sets the cluster of `more`, and inserts them after the last metric of that cluster. `cluster` is a prefix; if it is empty, they are appended.
 void add_to_cluster(Metrics& metrics, std::string_view cluster, Metrics more);
 
 }  // namespace nines::analysis

@@ -5,20 +5,20 @@
 #include "analysis/stats/legend.hpp"
 #include "analysis/stats/quantile.hpp"
 #include "analysis/stats/text.hpp"
-#include "models/world/impact.hpp"
+#include "models/world/consequences.hpp"
 
 namespace nines::analysis {
 
 ProcedureSums::ProcedureSums(const world::Options& options, const Layout& layout) : clusters_(options.clusters.size()), modes_(layout.modes) {
   for (const world::RegionFailover& failover : options.failovers) {
     Cluster& cluster = clusters_[failover.cluster];
-    cluster.may_lose = layout.may_lose_data || removal_may_lose(options, failover.cluster);
+    cluster.may_lose = layout.may_lose_data || world::removal_may_lose(options, failover.cluster);
     cluster.is_loaded = options.clusters[failover.cluster].load.appends_per_second > 0;
     cluster.by_mode.resize(modes_.size());
-    const world::Impacts impacts(options, failover.cluster);
+    const world::Consequences consequences(options, failover.cluster);
     for (const failure::Mode& mode : options.modes) {
       if (mode.scope == failure::Scope::region) cluster.regional.insert(mode.name);
-      if (!impacts.causes_failovers(mode)) cluster.incidental.insert(mode.name);
+      if (!consequences.causes_failovers(mode)) cluster.incidental.insert(mode.name);
     }
   }
   for (const world::BackupRestore& restore : options.restores) {

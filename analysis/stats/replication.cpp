@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "models/quorum/quorum.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/plan.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
@@ -45,8 +45,6 @@ Duration election_allowance(const world::Options& options) {
   return longest;
 }
 
-bool loses_disks(failure::Effect effect) { return effect == failure::Effect::replace || effect == failure::Effect::corrupt; }
-
 // A member that has lost its disk is back in office when it has been sent what the others hold.
 Duration catch_up(const world::Options& options) {
   double longest_s = 0;
@@ -64,21 +62,7 @@ Duration start_at_most(const std::vector<failure::StartSteps>& slowest, Duration
 
 }  // namespace
 
-bool removal_may_lose(const world::Options& options, std::size_t cluster) {
-  if (options.clusters[cluster].profile.flush.delay > 0ns) return true;
-  for (const auto& replicas : options.clusters[cluster].partitions) {
-    const int members = static_cast<int>(replicas.size());
-    std::vector<int> inside(options.topology.regions.size());
-    for (const world::Replica& replica : replicas) ++inside[world::region_of(options, replica.broker).index()];
-    for (const int gone : inside) {
-      const int left = members - gone;
-      if (gone == 0 || left == 0) continue;                  // Nobody is removed, or nobody is left.
-      const int hold_it = quorum::majority(members) - gone;  // Of those left, at least.
-      if (left - hold_it >= quorum::majority(left)) return true;
-    }
-  }
-  return false;
-}
+bool removal_may_lose(const world::Options& options, std::size_t cluster) { return world::removal_may_lose(options, cluster); }
 
 Layout::Layout(const world::Options& options) : horizon(options.horizon) {
   std::uint32_t first = 0;
@@ -96,9 +80,10 @@ Layout::Layout(const world::Options& options) : horizon(options.horizon) {
   for (const failure::ScriptedFault& fault : options.script) add(fault.mode);
   modes.emplace_back("unattributed");
   for (const world::Cluster& cluster : options.clusters) may_lose_data = may_lose_data || cluster.profile.flush.delay > 0ns;
-  for (const world::RegionFailover& failover : options.failovers) may_lose_data = may_lose_data || removal_may_lose(options, failover.cluster);
-  for (const failure::Mode& mode : options.modes) may_lose_data = may_lose_data || loses_disks(mode.effect);
-  for (const failure::ScriptedFault& fault : options.script) may_lose_data = may_lose_data || loses_disks(failure::effect_of(fault, options.modes));
+  for (const world::RegionFailover& failover : options.failovers) may_lose_data = may_lose_data || world::removal_may_lose(options, failover.cluster);
+  for (const failure::Mode& mode : options.modes) may_lose_data = may_lose_data || traits(mode.effect).damages_disks();
+  for (const failure::ScriptedFault& fault : options.script)
+    may_lose_data = may_lose_data || traits(failure::effect_of(fault, options.modes)).damages_disks();
 }
 
 std::uint32_t Layout::partitions() const { return clusters.empty() ? 0 : clusters.back().first + clusters.back().partitions; }
@@ -127,7 +112,7 @@ RepairTimes::RepairTimes(const world::Options& options) : election_(election_all
     if (options.clusters[c].start.costs.is_added) starts.push_back(world::slowest_start(options, c));
   const Duration reseed = catch_up(options);
   const auto add = [&](const std::string& name, Duration mean, failure::Effect effect) {
-    const Duration catching_up = loses_disks(effect) ? reseed : 0ns;
+    const Duration catching_up = traits(effect).damages_disks() ? reseed : 0ns;
     if (failure::is_followed_by_start(effect)) mean = after(Instant{} + mean, start_at_most(starts, mean)) - Instant{};
     means_.push_back(std::min(mean, Duration::max() - election_ - catching_up) + election_ + catching_up);
     recovery_ = std::max(recovery_, election_ + catching_up);

@@ -1,8 +1,10 @@
 // Does what was simulated agree with what was solved? Part of every answer that has both.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace nines::analysis {
 
@@ -14,6 +16,16 @@ struct SelfCheck {
   std::optional<double> gaps;    // Of the time lost beside the quorum.
   std::string quorum_over;       // "934 quorum losses, 956 expected"
   std::string gaps_over;
+
+  // The quorum losses that begin with the faults of one mode. `quorum` is at most the smallest of their p-values.
+  struct Mode {
+    std::string name;
+    std::uint64_t seen = 0;
+    double expected = 0;
+    std::optional<double> p{};  // Of their number and their lengths. Absent if they are too few to compare.
+    double share = 0;           // Roughly, of the solved time without a quorum.
+  };
+  std::vector<Mode> modes{};  // Those that cost a quorum in the solution or in the simulation, the largest share first.
 
   bool flagged() const { return (quorum && *quorum < alarm) || (gaps && *gaps < alarm); }
 };

@@ -36,16 +36,7 @@ std::optional<double> up(std::optional<double> down) { return down ? std::option
 std::optional<double> nines(std::optional<double> down) { return down ? std::optional<double>(nines_of(*down)) : std::nullopt; }
 
 // What a fault of this effect does to those it leaves in office is not in the quorum count: it may last as long as the fault does.
-bool reaches_beyond_the_quorum(failure::Effect effect) {
-  switch (effect) {
-    case failure::Effect::stop:
-    case failure::Effect::planned_stop:
-    case failure::Effect::replace:
-    case failure::Effect::corrupt:
-    case failure::Effect::full_disk: return false;
-    default: return true;
-  }
-}
+bool reaches_beyond_the_quorum(failure::Effect effect) { return !traits(effect).stops && effect != failure::Effect::full_disk; }
 
 }  // namespace
 
@@ -80,6 +71,7 @@ Summary::Summary(const world::Options& options, const std::vector<double>& level
     Cluster& cluster = clusters_[c];
     cluster.by_mode.resize(layout.modes.size());
     cluster.excess_by_mode.resize(layout.modes.size());
+    cluster.quorum_lengths.resize(layout.modes.size());
     cluster.clients.resize(layout.zones.size());
     for (const Duration period : {month, year}) cluster.budgets.emplace_back(period, c < levels.size() ? levels[c] : usual_level);
     if (!scripted_) continue;
@@ -158,6 +150,7 @@ void Summary::add(Cluster& cluster, const ClusterEpisodes& episodes, double part
     cluster.quorum_any_time.add(length, std::max(length, seconds(e.cautious)), true);
     cluster.quorum_any_count.add(1);
     cluster.quorum_any_mean.add(length, 1);
+    if (!cluster.quorum_lengths.empty()) cluster.quorum_lengths[reducer_.layout().mode(e.mode)].add(e.length);
   });
   each(episodes.failover, {&cluster.failover_count}, [&](const Episode& e) {
     cluster.failover_count.add(e.parts);
@@ -217,7 +210,9 @@ Metric Summary::uptime(std::string name, const EventSum& down_sum, const std::st
 
 Metric Summary::headline() const {
   SIM_CHECK(!clusters_.empty(), "a world has a cluster");
-  return uptime(prefix(0) + named::uptime_all, clusters_[0].down, "outages");
+  Metric metric = uptime(prefix(0) + named::uptime_all, clusters_[0].down, "outages");
+  set_cluster({&metric, 1}, prefix(0));
+  return metric;
 }
 
 namespace {
@@ -239,6 +234,11 @@ std::vector<double> Summary::excess_by_mode(std::size_t cluster) const {
   return shares;
 }
 
+const CappedLengths* Summary::quorum_lengths(std::size_t cluster, std::string_view mode) const {
+  const auto index = static_cast<std::size_t>(std::find(modes_.begin(), modes_.end(), mode) - modes_.begin());
+  return index < clusters_[cluster].quorum_lengths.size() ? &clusters_[cluster].quorum_lengths[index] : nullptr;
+}
+
 Summary::Seen Summary::quorum_losses(std::size_t cluster) const { return seen_of(clusters_[cluster].quorum_any_count); }
 Summary::Seen Summary::quorum_time(std::size_t cluster) const { return seen_of(clusters_[cluster].quorum_any_time); }
 Summary::Seen Summary::excess_time(std::size_t cluster) const { return seen_of(clusters_[cluster].excess_down); }
@@ -247,6 +247,7 @@ Metrics Summary::metrics() const {
   Metrics out;
   if (totals_.replications == 0) return out;
   for (std::size_t c = 0; c < clusters_.size(); ++c) {
+    const std::size_t first = out.size();
     add_cluster_metrics(c, out);
     procedures_.put_into(out, c, prefix(c));
     // A rare cause with a long repair, such as a lost site, may be missing from the sample. The upper limit allows for three of them.
@@ -255,6 +256,7 @@ Metrics Summary::metrics() const {
     for (Metric& metric : out)
       if (losses > 0 && metric.high && metric.name == restore_time) *metric.high += 3 * longest_s_ / losses;
     capabilities_.put_into(out, static_cast<std::uint32_t>(c), exposure_s());
+    set_cluster(std::span(out).subspan(first), prefix(c));
   }
   capabilities_.put_into(out, std::nullopt, exposure_s());
   return out;
@@ -341,6 +343,7 @@ void Summary::add_cluster_metrics(std::size_t index, Metrics& out) const {
   out.push_back(uptime(at + named::uptime_any, cluster.blackout, "total outages"));
   out.push_back({.name = at + "nines", .value = nines(down.value), .low = nines(down.high), .high = nines(down.low), .unit = "nines", .method = down.method});
   out.push_back(metric(at + named::downtime, down, year_s / 60, "min/year"));
+  out.push_back(metric(at + named::downtime_simulated, down, year_s / 60, "min/year"));
 
   add_spread_of_downtime(cluster, at, out);
   add_shares(cluster, at, out);

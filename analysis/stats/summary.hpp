@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "analysis/stats/capabilities.hpp"
+#include "analysis/stats/detail/capped_lengths.hpp"
 #include "analysis/stats/error_budget.hpp"
 #include "analysis/stats/event_sum.hpp"
 #include "analysis/stats/exact_sum.hpp"
@@ -27,6 +28,7 @@ double longest_excess_s(const world::Options& options, const RepairTimes& repair
 class Summary {
  public:
   static constexpr double usual_level = 0.999;
+  static constexpr std::string_view lengths_name = "quorum_loss.lengths";  // Among Legend::metrics if quorum_lengths() are stored.
 
   // `levels`: by cluster, the share of time in which all its partitions are promised to be writable; what is missing is `usual_level`.
   explicit Summary(const world::Options& options, const std::vector<double>& levels = {});
@@ -72,6 +74,8 @@ class Summary {
   };
   Seen quorum_losses(std::size_t cluster) const;
   Seen quorum_time(std::size_t cluster) const;
+  // The losses of some partition's quorum that began with faults of this name. Null if the summary was read from a version that did not store them.
+  const CappedLengths* quorum_lengths(std::size_t cluster, std::string_view mode) const;
   Seen excess_time(std::size_t cluster) const;
   double exposure_s() const { return exposure_s_.value(); }
   // That excess by the fault that began it, as shares of time, by index into the world's modes.
@@ -111,12 +115,13 @@ class Summary {
     EventRatio failover_mean;
     Sketch failovers;
     std::uint64_t failover_episodes = 0;
-    std::vector<Weights> by_mode;          // Seconds of union downtime by the mode that began it.
-    std::vector<ExactSum> excess_by_mode;  // Seconds, by layout mode.
-    std::vector<double> by_replication;    // Seconds of union downtime.
-    std::vector<Client> clients;           // By zone.
-    Sketch lengths;                        // Of the union's outages.
-    std::vector<ErrorBudget> budgets;      // Month and year.
+    std::vector<Weights> by_mode;               // Seconds of union downtime by the mode that began it.
+    std::vector<ExactSum> excess_by_mode;       // Seconds, by layout mode.
+    std::vector<double> by_replication;         // Seconds of union downtime.
+    std::vector<Client> clients;                // By zone.
+    Sketch lengths;                             // Of the union's outages.
+    std::vector<ErrorBudget> budgets;           // Month and year.
+    std::vector<CappedLengths> quorum_lengths;  // By mode; empty if they were not stored.
 
     void merge(const Cluster& later);
     void write(ByteWriter& out) const;
@@ -163,5 +168,8 @@ class Summary {
   ExactSum years_, group_years_, calm_years_;
   std::vector<std::uint64_t> histories_, traces_;  // By replication: a hash of those in order cannot be put together from hashes of some.
 };
+
+// Summaries merge although only one has the lengths of quorum losses. Only the self-check needs them, and released versions did not store them.
+Legend without_lengths(Legend legend);
 
 }  // namespace nines::analysis

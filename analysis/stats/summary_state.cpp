@@ -35,6 +35,8 @@ void Summary::Cluster::merge(const Cluster& later) {
   by_replication.insert(by_replication.end(), later.by_replication.begin(), later.by_replication.end());
   for (std::size_t z = 0; z < clients.size(); ++z) clients[z].merge(later.clients[z]);
   lengths.merge(later.lengths);
+  if (later.quorum_lengths.empty()) quorum_lengths.clear();
+  for (std::size_t m = 0; m < quorum_lengths.size(); ++m) quorum_lengths[m].merge(later.quorum_lengths[m]);
   for (std::size_t b = 0; b < budgets.size(); ++b) budgets[b].merge(later.budgets[b]);
 }
 
@@ -59,13 +61,19 @@ void Summary::Cluster::write(ByteWriter& out) const {
   }
   lengths.write(out);
   for (const ErrorBudget& budget : budgets) budget.write(out);
+  for (const CappedLengths& of_mode : quorum_lengths) of_mode.write(out);
 }
 
 // `by_replication` is as long as it is to be.
 void Summary::Cluster::read(ByteReader& in, const Legend& legend) {
   for (const auto& [name, sum] : event_sums)
     if (std::count(legend.metrics.begin(), legend.metrics.end(), name) != 1) in.fail();
+  quorum_lengths.clear();
   for (const std::string& metric : legend.metrics) {
+    if (metric == lengths_name) {
+      quorum_lengths.resize(legend.modes.size());
+      continue;
+    }
     const auto* known = std::find_if(std::begin(event_sums), std::end(event_sums), [&](const auto& one) { return one.first == metric; });
     EventSum unknown;
     (known == std::end(event_sums) ? unknown : this->*known->second).read(in);
@@ -91,10 +99,11 @@ void Summary::Cluster::read(ByteReader& in, const Legend& legend) {
   }
   lengths.read(in);
   for (ErrorBudget& budget : budgets) budget.read(in);
+  for (CappedLengths& of_mode : quorum_lengths) of_mode.read(in);
 }
 
 void Summary::merge(const Summary& later) {
-  SIM_CHECK(clusters_.size() == later.clusters_.size() && legend() == later.legend() &&
+  SIM_CHECK(clusters_.size() == later.clusters_.size() && without_lengths(legend()) == without_lengths(later.legend()) &&
                 reducer_.layout().zones.size() == later.reducer_.layout().zones.size(),
             "summaries that are merged are of one world");
   for (std::size_t c = 0; c < clusters_.size(); ++c) clusters_[c].merge(later.clusters_[c]);
@@ -128,9 +137,15 @@ void Summary::write(ByteWriter& out) const {
   procedures_.write(out);
 }
 
+Legend without_lengths(Legend legend) {
+  std::erase(legend.metrics, Summary::lengths_name);
+  return legend;
+}
+
 Legend Summary::legend() const {
   Legend legend;
   for (const auto& [name, sum] : event_sums) legend.metrics.emplace_back(name);
+  if (!clusters_.empty() && !clusters_.front().quorum_lengths.empty()) legend.metrics.emplace_back(lengths_name);
   legend.modes = modes_;
   capabilities_.describe(legend);
   procedures_.describe(legend);

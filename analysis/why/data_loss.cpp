@@ -5,7 +5,7 @@
 #include <map>
 
 #include "analysis/why/empty_disks.hpp"
-#include "models/world/impact.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
 
 namespace nines::analysis {
@@ -22,13 +22,21 @@ world::Options with_damaged_logs_as_empty(world::Options options) {
   return options;
 }
 
-// How often one fault alone empties at least so many replicas of a partition.
-double emptied_at_once_per_s(const world::Options& options, const world::Impacts& impacts, world::Impact::Replicas least) {
-  double per_s = 0;
-  for (const failure::Mode& mode : options.modes)
-    if (mode.effect == failure::Effect::replace)
-      for (const world::Impact& impact : impacts.of(mode)) per_s += impact.replicas >= least ? impact.per_s : 0;
-  return per_s;
+// How often one fault alone empties a majority of a partition's replicas, and all of them.
+struct AtOnce {
+  double majority_per_s = 0, all_per_s = 0;
+};
+AtOnce emptied_at_once(const world::Options& options, std::size_t cluster) {
+  const world::Consequences consequences(options, cluster);
+  AtOnce sum;
+  for (const failure::Mode& mode : options.modes) {
+    if (!traits(mode.effect).damages_disks()) continue;
+    for (const world::Consequence& hit : consequences.of(mode)) {
+      sum.majority_per_s += hit.empties_majority() ? hit.per_s : 0;
+      sum.all_per_s += hit.empties_all() ? hit.per_s : 0;
+    }
+  }
+  return sum;
 }
 
 // How much more often so many disks may be empty together, because a snapshot's chunks wait for their answers: by a fifth of the time to send it within
@@ -64,12 +72,10 @@ double unreachable_share(const world::Options& options) {
 RateRange losses_without_backups(const world::Options& options, std::size_t cluster, const Recurring& majority) {
   RateRange rate = all_empty(options, cluster);
   const std::size_t replicas = options.clusters[cluster].partitions.front().size();
-  const world::Impacts impacts(options, cluster);
-  const double all_at_once = emptied_at_once_per_s(options, impacts, world::Impact::Replicas::all);
+  const auto [at_once, all_at_once] = emptied_at_once(options, cluster);
   rate.high += std::max(0.0, rate.high - all_at_once) * slow_reseed_allowance(options, cluster, replicas);
   if (replicas < 3) return rate;
   const bool empty_ones_vote = options.clusters[cluster].profile.match_may_fall;
-  const double at_once = emptied_at_once_per_s(options, impacts, world::Impact::Replicas::majority);
   const double with_survivor = at_once - all_at_once, coinciding = std::max(0.0, majority.per_s - at_once);
   // An empty majority that returns together can elect one of its members before it hears from the survivor. In simulations of three
   // partitions in two zones, that happened in three of four cases.
@@ -98,9 +104,7 @@ RateRange losses_by_restores(const world::BackupRestore& restore, const Recurrin
 // majority. After several faults it was needed for the last commits, so it is behind only if it was unreachable.
 RateRange losses_with_last_replica(const world::Options& options, const world::LastReplica& steps, const Recurring& majority) {
   RateRange rate = all_empty(options, steps.cluster);
-  const world::Impacts impacts(options, steps.cluster);
-  const double all_at_once = emptied_at_once_per_s(options, impacts, world::Impact::Replicas::all);
-  const double at_once = emptied_at_once_per_s(options, impacts, world::Impact::Replicas::majority);
+  const auto [at_once, all_at_once] = emptied_at_once(options, steps.cluster);
   const std::size_t replicas = options.clusters[steps.cluster].partitions.front().size();
   rate.high += std::max(0.0, rate.high - all_at_once) * slow_reseed_allowance(options, steps.cluster, replicas);
   // Empty brokers are kept down until people have forced the survivor, so its disk is the only one for longer.
@@ -133,8 +137,7 @@ Result<DiskLosses> disk_losses(const world::Options& options, std::size_t cluste
   if (restore == nullptr) return DiskLosses{*majority, losses_without_backups(damaged, cluster, *majority)};
   RateRange rate = losses_by_restores(*restore, *majority);
   // After a restore all disks are full, whereas the solver goes on with those that were empty. That matters only where faults have to coincide.
-  const double coinciding =
-      std::max(0.0, majority->per_s - emptied_at_once_per_s(damaged, world::Impacts(damaged, cluster), world::Impact::Replicas::majority));
+  const double coinciding = std::max(0.0, majority->per_s - emptied_at_once(damaged, cluster).majority_per_s);
   double empty = 0;
   for (const failure::Mode& mode : damaged.modes) empty += mode.effect == failure::Effect::replace ? share_of_time(mode) : 0;
   const std::size_t replicas = options.clusters[cluster].partitions.front().size();
@@ -146,34 +149,34 @@ Result<DiskLosses> disk_losses(const world::Options& options, std::size_t cluste
 }
 
 // The share of time for which people have removed each region.
-std::map<RegionId, double> shares_failed_over(const world::Options& options, const world::RegionFailover& failover, const world::Impacts& impacts) {
+std::map<RegionId, double> shares_failed_over(const world::Options& options, const world::RegionFailover& failover, const world::Consequences& consequences) {
   std::map<RegionId, double> shares;
   const world::Cases forced = world::failover_cases(failover);
   for (const failure::Mode& mode : options.modes) {
-    std::vector<world::Impact> hits = impacts.of(mode);
-    std::erase_if(hits, [](const world::Impact& impact) { return !impact.given_up; });
+    std::vector<world::Consequence> hits = consequences.of(mode);
+    std::erase_if(hits, [](const world::Consequence& hit) { return !hit.given_up(); });
     if (hits.empty()) continue;
     const world::Cases repair = world::repair_cases(mode);
     world::Cases alone = repair - forced + world::failback_cases(failover, repair) + world::reseed_s(options, failover.cluster);
     alone[repair <= forced] = 0;
-    for (const world::Impact& impact : hits) shares[*impact.given_up] += impact.per_s * world::mean_of(alone);
+    for (const world::Consequence& hit : hits) shares[hit.given_up().value()] += hit.per_s * world::mean_of(alone);
   }
   return shares;
 }
 
 // After a failover the removed replicas no longer count, and the remaining ones are the only copies.
 Result<DiskLosses> disk_losses_with(const world::RegionFailover& failover, const world::Options& options) {
-  const world::Impacts impacts(options, failover.cluster);
+  const world::Consequences consequences(options, failover.cluster);
   world::Options until_forced = options;
   for (failure::Mode& mode : until_forced.modes) {
-    if (mode.effect != failure::Effect::replace || !impacts.causes_failovers(mode)) continue;
+    if (!traits(mode.effect).damages_disks() || !consequences.causes_failovers(mode)) continue;
     mode.duration = Law::fixed(from_seconds(world::mean_of(world::shorter_of(world::repair_cases(mode), world::failover_cases(failover)))));
     mode.repair = {};
   }
   auto losses = disk_losses(until_forced, failover.cluster);
   if (!losses) return losses;
   const double complete_per_s = losses->rate.value;
-  for (const auto& removed : shares_failed_over(options, failover, impacts)) {
+  for (const auto& removed : shares_failed_over(options, failover, consequences)) {
     world::Options rest = options;
     for (auto& replicas : rest.clusters[failover.cluster].partitions)
       std::erase_if(replicas, [&](const world::Replica& replica) { return world::region_of(options, replica.broker) == removed.first; });
@@ -192,7 +195,7 @@ Result<DataLoss> data_loss_of(const world::Options& options, std::size_t cluster
   DataLoss result;
   result.reseed_s = world::reseed_s(options, cluster);
   for (std::uint16_t m = 0; m < options.modes.size(); ++m)
-    if (options.modes[m].effect == failure::Effect::replace || options.modes[m].effect == failure::Effect::corrupt) result.modes.push_back(m);
+    if (traits(options.modes[m].effect).damages_disks()) result.modes.push_back(m);
   if (result.modes.empty()) return result;
   const world::RegionFailover* failover = world::failover_of(options, cluster);
   const auto losses = failover != nullptr ? disk_losses_with(*failover, options) : disk_losses(options, cluster);

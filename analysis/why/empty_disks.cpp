@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "models/world/impact.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
 
 namespace nines::analysis {
@@ -30,15 +30,15 @@ void add_tie_breaker(Model& model, std::size_t cluster) {
 class DiskCovers {
  public:
   DiskCovers(const world::Options& options, std::size_t cluster) : of_broker_(options.brokers.size()) {
-    const world::Impacts impacts(options, cluster);
+    const world::Consequences consequences(options, cluster);
     std::map<std::vector<std::uint32_t>, Faults> by_brokers;
     for (const failure::Mode& mode : options.modes) {
       if (mode.effect != failure::Effect::replace) continue;
       const double empty_s = world::mean_repair_s(mode) + world::reseed_s(options, cluster);
-      for (const world::Impact& impact : impacts.of(mode)) {
-        Faults& faults = by_brokers[impact.brokers];
-        faults.per_s += impact.per_s;
-        faults.share = std::min(1.0, faults.share + impact.per_s * empty_s);
+      for (const world::Consequence& hit : consequences.of(mode)) {
+        Faults& faults = by_brokers[hit.brokers];
+        faults.per_s += hit.per_s;
+        faults.share = std::min(1.0, faults.share + hit.per_s * empty_s);
         faults.is_coupled = faults.is_coupled || failure::is_coupled(mode);
       }
     }

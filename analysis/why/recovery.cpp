@@ -5,7 +5,6 @@
 #include <map>
 #include <tuple>
 
-#include "analysis/stats/replication.hpp"
 #include "analysis/why/data_loss.hpp"
 #include "models/topology/delay.hpp"
 #include "models/world/starts.hpp"
@@ -72,44 +71,18 @@ Recoveries::Recoveries(const world::Options& options, std::size_t cluster)
       cluster_(cluster),
       profile_(options.clusters[cluster].profile),
       restore_(world::restore_of(options, cluster)),
-      impacts_(options, cluster),
+      consequences_(options, cluster),
       starts_(world::start_table_of(options, world::site_of(options))) {
   if (restore_ == nullptr) return;
   for (const failure::Mode& mode : options.modes) {
-    if (!world::stops_brokers(mode.effect)) continue;
+    if (!traits(mode.effect).stops) continue;
     const double mean_s = world::mean_repair_s(mode);
-    for (const world::Impact& impact : impacts_.of(mode)) {
-      stops_per_s_ += impact.per_s;
-      stopped_share_ += impact.per_s * mean_s;
-      stopped_for_s_ += impact.per_s * mean_s * mean_s;
+    for (const world::Consequence& hit : consequences_.of(mode)) {
+      stops_per_s_ += hit.per_s;
+      stopped_share_ += hit.per_s * mean_s;
+      stopped_for_s_ += hit.per_s * mean_s * mean_s;
     }
   }
-}
-
-bool Recoveries::empties(const failure::Mode& mode) const {
-  return mode.effect == failure::Effect::replace || (mode.effect == failure::Effect::corrupt && !profile_.match_may_fall);
-}
-
-Recovery::By Recoveries::way_back(const failure::Mode& mode, const world::Impact& impact) const {
-  if (!impact.loses_quorum) return Recovery::By::election;
-  if (impact.given_up) return Recovery::By::failover;
-  if (empties(mode) && impact.replicas == world::Impact::Replicas::majority && world::last_replica_of(options_, cluster_) != nullptr)
-    return Recovery::By::last_replica;
-  const bool restores = restore_ != nullptr && empties(mode) && impact.replicas != world::Impact::Replicas::some &&
-                        world::restore_from(options_, *restore_, impact.element.scope) != world::RestoreFrom::nothing;
-  return restores ? Recovery::By::restore : Recovery::By::repair;
-}
-
-Recovery::Loss Recoveries::loss_by(const failure::Mode& mode, const world::Impact& impact) const {
-  using enum Recovery::Loss;
-  const Recovery::By by = way_back(mode, impact);
-  if (by == Recovery::By::restore) return since_copy;
-  if (by == Recovery::By::last_replica) return last_writes;
-  if (by == Recovery::By::failover) return removal_may_lose(options_, cluster_) ? last_writes : nothing;
-  if (impact.replicas == world::Impact::Replicas::some) return nothing;
-  if (empties(mode)) return impact.replicas == world::Impact::Replicas::all ? all : profile_.match_may_fall ? perhaps_all : last_writes;
-  if (mode.effect == failure::Effect::corrupt) return unknown;
-  return mode.effect == failure::Effect::stop && failure::stops_machines(mode.scope, mode.effect) && profile_.flush.delay > 0ns ? last_writes : nothing;
 }
 
 // What a follower may lack of the acknowledged writes.
@@ -134,26 +107,25 @@ TimeRange Recoveries::election(int priorities_lost) const {
 }
 
 // From the beginning of a fault that costs the quorum until its brokers have started.
-world::Cases Recoveries::until_started(const failure::Mode& mode, const world::Impact& impact) const {
-  const failure::StartTable::Entry* entry = starts_ ? starts_->find(impact.element, mode.effect) : nullptr;
+world::Cases Recoveries::until_started(const failure::Mode& mode, const world::Consequence& hit) const {
+  const failure::StartTable::Entry* entry = starts_ ? starts_->find(hit.element, mode.effect) : nullptr;
   if (entry == nullptr) return world::repair_cases(mode);
   return world::repair_cases(mode) + world::start_cases(entry->steps);
 }
 
 // From then until writes are accepted.
-TimeRange Recoveries::restart(const failure::Mode& mode, const world::Impact& impact) const {
-  TimeRange time{election(0).value, 0, election(impact.priorities_lost).high};
+TimeRange Recoveries::restart(const failure::Mode& mode, const world::Consequence& hit) const {
+  TimeRange time{election(0).value, 0, election(hit.partitions.priorities_lost).high};
   if (mode.effect == failure::Effect::pause) time.value = 0;
   if (failure::is_cut(mode.effect)) time.high += seconds(profile_.reconnect_after);
-  if (!empties(mode) || impact.replicas == world::Impact::Replicas::all || !profile_.match_may_fall) return time;
+  if (!hit.empties || hit.empties_all() || !profile_.match_may_fall) return time;
   const double reseed_s = world::reseed_s(options_, cluster_);
   return time + TimeRange{reseed_s, 0, slowest_reseed * reseed_s};
 }
 
-RecoveryTime Recoveries::by_election(const failure::Mode& mode, const world::Impact& impact) const {
-  TimeRange time = election(impact.priorities_lost);
-  if (const raft::ShortWait& wait = profile_.short_wait;
-      wait.after_close && world::stops_brokers(mode.effect) && !failure::stops_machines(mode.scope, mode.effect)) {
+RecoveryTime Recoveries::by_election(const failure::Mode& mode, const world::Consequence& hit) const {
+  TimeRange time = election(hit.partitions.priorities_lost);
+  if (const raft::ShortWait& wait = profile_.short_wait; wait.after_close && traits(mode.effect).stops && !failure::stops_machines(mode.scope, mode.effect)) {
     const double start = seconds(profile_.services_start);
     time = {start + seconds(wait.min + (wait.max - wait.min) / 3), start + seconds(wait.min), time.high};
   }
@@ -161,7 +133,7 @@ RecoveryTime Recoveries::by_election(const failure::Mode& mode, const world::Imp
   // The leader can stay if it still reaches a quorum, or if the fault ends before anybody times out.
   if (failure::is_link(mode.scope)) time.low = 0;
   const TimeRange tail{time.value, 0, 2 * time.high};
-  if (!world::stops_brokers(mode.effect)) {
+  if (!traits(mode.effect).stops) {
     const auto cut_short = [&](double s) { return mode.duration.truncated(0ns, std::min(mode.duration.maximum, from_seconds(s))).sample_mean_s(); };
     time = {cut_short(time.value), time.low > 0 ? cut_short(time.low) : 0, time.high};
   }
@@ -189,13 +161,13 @@ RecoveryTime Recoveries::by_restore(const world::Cases& machines, world::Restore
 }
 
 // People stand down if the fault ends before they have removed the region.
-void Recoveries::add_failover(const failure::Mode& mode, const world::Impact& impact, Recovery& recovery) const {
+void Recoveries::add_failover(const failure::Mode& mode, const world::Consequence& hit, Recovery& recovery) const {
   const world::RegionFailover* failover = world::failover_of(options_, cluster_);
   if (failover == nullptr) return;
-  const world::Cases repair = until_started(mode, impact), forced = world::failover_cases(*failover);
+  const world::Cases repair = until_started(mode, hit), forced = world::failover_cases(*failover);
   const world::Cases failbacks = world::failback_cases(*failover, repair)[repair > forced];
   const double share = static_cast<double>(failbacks.size()) / static_cast<double>(repair.size());
-  const TimeRange elected = election(impact.priorities_lost), restarted = restart(mode, impact);
+  const TimeRange elected = election(hit.partitions.priorities_lost), restarted = restart(mode, hit);
   recovery.time = summary_of_cases(world::shorter_of(repair, forced),
                                    {std::lerp(restarted.value, elected.value, share), 0, std::lerp(restarted.high, elected.high, share)});
   if (share < 0.05) return;  // Too few cases for a mean.
@@ -204,20 +176,20 @@ void Recoveries::add_failover(const failure::Mode& mode, const world::Impact& im
 }
 
 bool Recoveries::is_disaster(const failure::Mode& mode) const {
-  const std::vector<world::Impact> hits = impacts_.of(mode);
+  if (!traits(mode.effect).stops && !traits(mode.effect).cuts) return false;
+  const std::vector<world::Consequence> hits = consequences_.of(mode);
   return std::any_of(hits.begin(), hits.end(),
-                     [&](const world::Impact& hit) { return !hit.is_grown && (hit.given_up || loss_by(mode, hit) != Recovery::Loss::nothing); });
+                     [&](const world::Consequence& hit) { return !hit.is_grown && (hit.given_up() || hit.lost != Recovery::Loss::nothing); });
 }
 
 std::optional<Recovery> Recoveries::after(const failure::Mode& mode) const {
-  if (!world::stops_brokers(mode.effect) && !failure::is_cut(mode.effect) && mode.effect != failure::Effect::pause) return std::nullopt;
-  if (mode.rollout) return std::nullopt;
-  std::vector<world::Impact> hits = impacts_.of(mode);
-  std::erase_if(hits, [](const world::Impact& hit) { return hit.is_grown; });
+  if (!traits(mode.effect).takes_brokers() || traits(mode.effect).of_disks || mode.rollout) return std::nullopt;
+  std::vector<world::Consequence> hits = consequences_.of(mode);
+  std::erase_if(hits, [](const world::Consequence& hit) { return hit.is_grown; });
   if (hits.empty()) return Recovery{.time = RecoveryTime{}};
-  const auto harm = [&](const world::Impact& hit) { return std::make_tuple(way_back(mode, hit), loss_by(mode, hit), hit.priorities_lost); };
-  const world::Impact& worst = *std::max_element(hits.begin(), hits.end(), [&](const auto& a, const auto& b) { return harm(a) < harm(b); });
-  Recovery recovery{.by = way_back(mode, worst), .loss = loss_by(mode, worst)};
+  const auto harm = [&](const world::Consequence& hit) { return std::make_tuple(hit.by, hit.lost, hit.partitions.priorities_lost); };
+  const world::Consequence& worst = *std::max_element(hits.begin(), hits.end(), [&](const auto& a, const auto& b) { return harm(a) < harm(b); });
+  Recovery recovery{.by = worst.by, .loss = worst.lost};
   if (recovery.by == Recovery::By::last_replica) return forcing();
   if (recovery.loss == Recovery::Loss::last_writes) recovery.lost = last_writes();
   if (recovery.by == Recovery::By::election) {
@@ -225,10 +197,9 @@ std::optional<Recovery> Recoveries::after(const failure::Mode& mode) const {
     return recovery;
   }
   if (recovery.by == Recovery::By::restore) {
-    const world::RestoreFrom from = world::restore_from(options_, *restore_, worst.element.scope);
-    const double lost_s = world::lost_work(*restore_, from).mean_s;
+    const double lost_s = world::lost_work(*restore_, worst.from).mean_s;
     recovery.lost = {lost_s, lost_s, lost_s};
-    recovery.time = by_restore(world::repair_cases(mode), from);
+    recovery.time = by_restore(world::repair_cases(mode), worst.from);
   } else if (recovery.by == Recovery::By::failover) {
     add_failover(mode, worst, recovery);
   } else {
@@ -262,14 +233,14 @@ std::optional<RecoveryTime> Recoveries::restore() const {
   const bool needs_all = world::last_replica_of(options_, cluster_) != nullptr;  // Only the loss of all replicas causes a restore.
   double coinciding_per_s = std::max(needs_all ? 0 : loss->majority_per_s, loss->lost.per_s), partial_per_s = 0, partial_share = 0;
   for (const failure::Mode& mode : options_.modes) {
-    if (!empties(mode)) continue;
+    if (!world::empties_disks(mode.effect, profile_)) continue;
     if (waits_for_others(mode)) return std::nullopt;
     std::map<world::RestoreFrom, double> alone;
     double per_s = 0;
-    for (const world::Impact& hit : impacts_.of(mode)) {
-      if (needs_all && hit.replicas == world::Impact::Replicas::majority) continue;
-      hit.replicas == world::Impact::Replicas::some ? per_s += hit.per_s : coinciding_per_s -= hit.per_s;
-      if (way_back(mode, hit) == Recovery::By::restore) alone[world::restore_from(options_, *restore_, hit.element.scope)] += hit.per_s;
+    for (const world::Consequence& hit : consequences_.of(mode)) {
+      if (needs_all && hit.empties_majority() && !hit.empties_all()) continue;
+      hit.empties_majority() ? coinciding_per_s -= hit.per_s : per_s += hit.per_s;
+      if (hit.by == Recovery::By::restore) alone[hit.from] += hit.per_s;
     }
     for (const auto& [from, rate] : alone) mix.add(by_restore(world::repair_cases(mode), from), rate, 1);
     if (per_s > 0) partial.emplace_back(&mode, per_s);

@@ -7,7 +7,7 @@
 #include <memory>
 #include <optional>
 
-#include "models/world/impact.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
 
 namespace nines::analysis {
@@ -23,8 +23,8 @@ struct RecoveryTime {
 };
 
 struct Recovery {
-  enum class By : std::uint8_t { nothing, election, failover, last_replica, repair, restore };
-  enum class Loss : std::uint8_t { nothing, last_writes, since_copy, unknown, perhaps_all, all };
+  using By = world::RecoveryBy;
+  using Loss = world::DataLost;
 
   By by = By::nothing;
   std::optional<RecoveryTime> time{};   // Absent if the repair waits for a crew or for parts.
@@ -47,23 +47,20 @@ class Recoveries {
   std::optional<Recovery> forcing() const;
 
  private:
-  Recovery::By way_back(const failure::Mode& mode, const world::Impact& impact) const;
-  Recovery::Loss loss_by(const failure::Mode& mode, const world::Impact& impact) const;
-  bool empties(const failure::Mode& mode) const;
   TimeRange last_writes() const;
   TimeRange election(int priorities_lost) const;
-  world::Cases until_started(const failure::Mode& mode, const world::Impact& impact) const;
-  TimeRange restart(const failure::Mode& mode, const world::Impact& impact) const;
+  world::Cases until_started(const failure::Mode& mode, const world::Consequence& hit) const;
+  TimeRange restart(const failure::Mode& mode, const world::Consequence& hit) const;
   TimeRange interruptions(double loading_s) const;
-  RecoveryTime by_election(const failure::Mode& mode, const world::Impact& impact) const;
+  RecoveryTime by_election(const failure::Mode& mode, const world::Consequence& hit) const;
   RecoveryTime by_restore(const world::Cases& machines, world::RestoreFrom from) const;
-  void add_failover(const failure::Mode& mode, const world::Impact& impact, Recovery& recovery) const;
+  void add_failover(const failure::Mode& mode, const world::Consequence& hit, Recovery& recovery) const;
 
   const world::Options& options_;
   std::size_t cluster_;
   const raft::Profile& profile_;
   const world::BackupRestore* restore_;
-  world::Impacts impacts_;
+  world::Consequences consequences_;
   std::shared_ptr<const failure::StartTable> starts_;
   // Faults that stop some broker; only set for a cluster with backups.
   double stops_per_s_ = 0;

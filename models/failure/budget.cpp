@@ -6,10 +6,7 @@
 
 namespace nines::failure {
 
-bool counts_against_budget(Effect effect, Scope scope) {
-  return !is_link(scope) && effect != Effect::slow && effect != Effect::lossy && effect != Effect::slow_disk && effect != Effect::cut_clients &&
-         effect != Effect::export_stop && effect != Effect::full_disk;
-}
+bool counts_against_budget(Effect effect, Scope scope) { return !is_link(scope) && traits(effect).takes_brokers(); }
 
 BrokersIn::BrokersIn(const Site& site) {
   for (std::uint32_t b = 0; b < site.brokers.size(); ++b) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/failure/calendar.hpp"
+#include "models/failure/detail/effects.hpp"
 #include "sim/base/law.hpp"
 #include "sim/base/time.hpp"
 
@@ -30,34 +31,14 @@ enum class Scope : std::uint8_t {
   backbone,      // The provider's network between all regions and to the internet. There is one.
 };
 
-enum class Effect : std::uint8_t {
-  stop,          // Every broker inside the element is down for the duration, and restarts from what was durable.
-  planned_stop,  // The same, in good order: a leader may hand over first where its profile does.
-  pause,         // The processes stand still and run on with their memory intact.
-  cut,           // No message passes: between the pair, or between the element and everything outside it.
-  cut_out,       // Nothing leaves the first of the pair (the element) towards the other (the outside); soon after, nothing comes back either.
-  slow,          // Every message through the element takes `extra_delay` longer.
-  lossy,         // Every packet through the element is lost with probability `loss`; TCP resends it.
-  replace,       // As stop, and the disks are lost: every broker inside comes back with an empty one.
-  corrupt,       // As stop, and the end of each log cannot be read when its broker starts.
-  slow_disk,     // Every write to the disks takes `extra_delay` longer.
-  hung_disk,     // No write to the disks ends while it lasts; the processes run on.
-  cut_one_way,   // As cut_out, but the other way stays open for as long as it lasts.
-  cut_clients,   // Brokers run and reach each other, but clients from outside cannot get in through the element.
-  export_stop,   // The cluster exports nothing, so its disks keep the log.
-  full_disk,     // The mode has no faults of its own. It names the outages that follow from stopped exports, and its laws sum them up.
-};
-
 // The effect called `name`, spelled as above with hyphens ("planned-stop"); stop when none is.
 Effect effect_named(const std::string& name);
 
 // Does it keep messages from passing, one way or both?
-constexpr bool is_cut(Effect effect) { return effect == Effect::cut || effect == Effect::cut_out || effect == Effect::cut_one_way; }
+constexpr bool is_cut(Effect effect) { return traits(effect).cuts; }
 
 // Whether a fault that stops brokers takes their machines down without notice. They then lose what was not flushed, and close no connection.
-constexpr bool stops_machines(Scope scope, Effect effect) {
-  return scope != Scope::broker && scope != Scope::cluster && effect != Effect::planned_stop;
-}
+constexpr bool stops_machines(Scope scope, Effect effect) { return scope != Scope::broker && scope != Scope::cluster && !traits(effect).planned; }
 
 // Low and high bound the plausible values; they are the catalogue's own uncertainty, not a confidence interval.
 struct Range {

@@ -64,7 +64,7 @@ void Starting::count(const Change& change) {
   for (Stop& stop : stops_)
     if (stop.mode >= first_scripted_ && lacks_quorum(*table_->find(stop.element, Effect::stop))) stop.without_quorum += change.at - counted_;
   counted_ = change.at;
-  const bool stops = is_followed_by_start(change.effect) || change.effect == Effect::replace || change.effect == Effect::corrupt;
+  const bool stops = traits(change.effect).stops;
   const StartTable::Entry* entry = table_->find(change.element, Effect::stop);
   if (!stops || entry == nullptr || (change.stage != Stage::begin && change.stage != Stage::end)) return;
   for (const std::uint32_t broker : entry->brokers) down_[broker] += change.stage == Stage::begin ? 1 : -1;

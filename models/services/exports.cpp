@@ -1,7 +1,6 @@
 #include "models/services/exports.hpp"
 
 #include <algorithm>
-#include <set>
 #include <tuple>
 
 namespace nines::services {
@@ -40,34 +39,18 @@ bool lies_in(const failure::Site& site, const failure::Element& inner, const fai
 
 StorageFaults::StorageFaults(const Services& services, const Exporter& exporter, const failure::Site& site) : exporter_(exporter), site_(site) {
   if (!exporter.storage) return;
-  const Component& storage = services.components[*exporter.storage];
-  for (const std::uint32_t index : storage.processes) {
-    const NodeId node = services.processes[index].node;
-    // The site counts own processes and external ones separately.
-    const auto before = std::count_if(services.processes.begin(), services.processes.begin() + index,
-                                      [&](const Process& other) { return other.node.exists() == node.exists(); });
-    places_.push_back({{node.exists() ? failure::Scope::component : failure::Scope::external, static_cast<std::uint32_t>(before), 0}, node});
+  for (const std::uint32_t component : storages_of(services, *exporter.storage)) {
+    const Component& storage = services.components[component];
+    for (const std::uint32_t index : storage.processes) {
+      const NodeId node = services.processes[index].node;
+      // The site counts own processes and external ones separately.
+      const auto before = std::count_if(services.processes.begin(), services.processes.begin() + index,
+                                        [&](const Process& other) { return other.node.exists() == node.exists(); });
+      const failure::Scope scope = node.exists() ? failure::Scope::component : failure::Scope::external;
+      places_.push_back({{scope, static_cast<std::uint32_t>(before), 0}, node, tolerated_.size()});
+    }
+    tolerated_.push_back(std::ssize(storage.processes) - static_cast<std::ptrdiff_t>(storage.needed));
   }
-  tolerated_ = {std::ssize(places_) - static_cast<std::ptrdiff_t>(storage.needed)};
-  split_by_region(storage.needed);
-}
-
-// Each of the two storages needs one, a majority or all of its processes, as the whole component does.
-void StorageFaults::split_by_region(std::size_t needed) {
-  const auto region_of = [&](std::uint32_t node) { return site_.zone_region[site_.node_zone[node]]; };
-  std::set<std::uint32_t> of_storage, of_brokers;
-  for (const Place& place : places_)
-    if (place.node.exists()) of_storage.insert(region_of(place.node.value));
-  if (of_storage.size() != 2) return;
-  for (std::size_t broker = 0; broker < site_.brokers.size(); ++broker)
-    if (site_.broker_cluster[broker] == exporter_.cluster) of_brokers.insert(region_of(site_.broker_node[broker]));
-  if (of_brokers.size() != 2) return;
-  tolerated_ = {0, 0};
-  for (Place& place : places_) {
-    place.storage = region_of(place.node.value) == *of_storage.begin() ? 0 : 1;
-    ++tolerated_[place.storage];
-  }
-  for (std::ptrdiff_t& number : tolerated_) number = needed == 1 ? number - 1 : needed == places_.size() ? 0 : (number - 1) / 2;
 }
 
 bool StorageFaults::stops_without(std::span<const std::size_t> processes) const {

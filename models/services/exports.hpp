@@ -34,7 +34,6 @@ class StorageFaults {
     NodeId node;
     std::size_t storage = 0;  // Into `tolerated_`.
   };
-  void split_by_region(std::size_t needed);
   bool holds_all_brokers(const failure::Element& element) const;
 
   const Exporter& exporter_;

@@ -51,6 +51,10 @@ struct Component {
   std::vector<BrokerId> brokers{};         // or those whose processes it is part of.
   std::size_t needed = 1;
   Expression needs = all_of({});  // Of others.
+  // A cluster in two regions has a secondary storage in each. Each of them is a component that serves the users of its `region`, so nobody misses it
+  // while that whole region is lost. The component that others need lists them as its `storages`.
+  std::optional<RegionId> region{};
+  std::vector<std::uint32_t> storages{};
 };
 
 // What a user can do while `works` holds.
@@ -81,9 +85,11 @@ struct Services {
 };
 
 // Whether processes inside the element count as down during such a fault.
-constexpr bool takes_away(failure::Effect effect) {
-  using enum failure::Effect;
-  return effect == stop || effect == planned_stop || effect == replace || effect == corrupt || failure::is_cut(effect);
+constexpr bool takes_away(failure::Effect effect) { return traits(effect).stops || traits(effect).cuts; }
+
+// The components that each take all exports: those that the secondary storage lists, or else that component itself.
+inline std::vector<std::uint32_t> storages_of(const Services& services, std::uint32_t storage) {
+  return services.components[storage].storages.empty() ? std::vector{storage} : services.components[storage].storages;
 }
 
 // The components in an order in which each comes after those it needs. An error names a circle of components that need each other.

@@ -12,7 +12,6 @@ namespace nines::services {
 namespace {
 
 using failure::Change;
-using failure::Effect;
 using failure::Scope;
 using failure::Stage;
 
@@ -81,6 +80,7 @@ struct Watch::Run {
         broker_away(of.site_.brokers.size()),
         partition_away(of.first_partition_.back()),
         node_away(of.site_.nodes.size()),
+        region_away(of.site_.regions.size()),
         moves_at(of.services_.processes.size(), never),
         away_of_cluster(of.first_partition_.size() - 1),
         lockouts(of.first_partition_.size() - 1),
@@ -181,7 +181,7 @@ struct Watch::Run {
       for (const std::uint32_t p : component.processes) running += runs(p) ? 1u : 0u;
       for (const BrokerId b : component.brokers) running += broker_away[b.index()] == 0 ? 1u : 0u;
       note_graces(component.needs, patience);
-      works[c] = running >= component.needed && holds(component.needs, true);
+      works[c] = (component.region && region_away[component.region->index()] > 0) || (running >= component.needed && holds(component.needs, true));
     }
     for (const Capability& capability : watch.services_.capabilities) note_graces(capability.works, patience);
   }
@@ -209,7 +209,7 @@ struct Watch::Run {
   }
 
   const Watch& watch;
-  std::vector<int> process_away, broker_away, partition_away, node_away;
+  std::vector<int> process_away, broker_away, partition_away, node_away, region_away;
   std::vector<NodeId> node_of;                                             // By process.
   std::vector<Instant> moves_at;                                           // By process; never: nothing is planned.
   std::priority_queue<Instant, std::vector<Instant>, std::greater<>> due;  // Of moves.
@@ -287,7 +287,9 @@ std::vector<CapabilityOutage> Watch::outages(std::span<const Change> world, std:
   const auto change = [&](const Edge& edge) {
     const Change& of = edge.index < world.size() ? world[edge.index] : own[edge.index - world.size()];
     if (edge.what != Edge::What::machines) run.change_brokers(*inside(of.element), edge.sign);
-    if (edge.what != Edge::What::brokers) run.change_machines(*inside(of.element), edge.sign, of.effect == Effect::planned_stop);
+    if (edge.what == Edge::What::brokers) return;
+    run.change_machines(*inside(of.element), edge.sign, traits(of.effect).planned);
+    if (of.element.scope == Scope::region) run.region_away[of.element.a] += edge.sign;
   };
   std::uint16_t last_mode = 0;
   for (std::size_t e = 0; e < edges.size() || !patience.empty() || !run.due.empty();) {

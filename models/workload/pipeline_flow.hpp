@@ -268,6 +268,7 @@ class Pipeline::Flow {
   void begin_flush(std::uint32_t replica);
   void on_flush(std::uint32_t replica, Pending event);
   void advance(Group& group);
+  bool votes_alone(const Group& group) const;
   void commit_to(Group& group, std::int64_t index);
   void leader_changed_its_mind(std::uint32_t index);  // A command met a leader that leads no more.
 

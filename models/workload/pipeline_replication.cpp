@@ -88,6 +88,13 @@ void Pipeline::Flow::append(std::uint32_t index) {
   }
 }
 
+// Then no answer of a follower comes that would commit the entries.
+bool Pipeline::Flow::votes_alone(const Group& group) const {
+  for (std::uint32_t r = group.first; r < group.first + group.count; ++r)
+    if (r != group.lead && replicas_[r].votes) return false;
+  return true;
+}
+
 // What was appended goes to the followers together, and to the leader's own disk.
 void Pipeline::Flow::written_by_leader(Group& group) {
   Replica& leader = replicas_[group.lead];
@@ -95,7 +102,7 @@ void Pipeline::Flow::written_by_leader(Group& group) {
     if (r != group.lead) send_entries(group, r);
   }
   if (deployment_.replication.leader_flush == LeaderFlush::after) {
-    if (group.count == 1) advance(group);
+    if (votes_alone(group)) advance(group);
     return;
   }
   if (flushes(leader)) {
@@ -103,7 +110,7 @@ void Pipeline::Flow::written_by_leader(Group& group) {
     return;
   }
   leader.durable = leader.written;
-  if (group.count == 1) advance(group);
+  if (votes_alone(group)) advance(group);
 }
 
 std::int64_t Pipeline::Flow::sent_bytes(const Batch& batch) const {

@@ -36,6 +36,15 @@ void add_client_outages(const Group& group, PartitionId partition, std::uint32_t
   }
 }
 
+void add_voter_changes(const Group& group, const GroupPlan& plan, std::vector<VoterChange>& out) {
+  MemberSet before = all_of(plan.members);
+  for (const Voters& voters : group.voters()) {
+    for (raft::Member m = 0; m < plan.members; ++m)
+      if (has(before, m) != has(voters.members, m)) out.push_back({voters.from, plan.partition, plan.brokers[m], has(voters.members, m)});
+    before = voters.members;
+  }
+}
+
 }  // namespace
 
 void World::forget_books() {
@@ -82,6 +91,7 @@ Record World::finish(Instant horizon, std::uint64_t faults) {
     record.data_losses.insert(record.data_losses.end(), group.data_losses().begin(), group.data_losses().end());
     for (const Group::Tenure& tenure : group.tenures())
       record.leaderships.push_back({PartitionId{g}, tenure.from, plan_->groups[g].brokers[tenure.leader]});
+    add_voter_changes(group, plan_->groups[g], record.voter_changes);
     record.majorities_lost += group.majorities_lost();
   }
   for (std::uint32_t zone = 0; zone < plan_->options.topology.zones.size(); ++zone)

@@ -83,6 +83,7 @@ class Group {
   const std::vector<Outage>& outages() const { return ledger_.outages(); }
   const std::vector<Tenure>& tenures() const { return ledger_.tenures(); }
   const std::vector<QuorumLoss>& quorum_losses() const { return ledger_.quorum_losses(); }
+  const std::vector<Voters>& voters() const { return ledger_.voters(); }
   const std::vector<DataLoss>& data_losses() const { return ledger_.data_losses(); }
   std::uint64_t majorities_lost() const { return disks_.majorities_lost; }
   // How often the disks of a whole quorum were empty at once. Half of the disks are not enough: the other half holds every acknowledged write.

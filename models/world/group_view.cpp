@@ -34,6 +34,7 @@ void Group::look(const Context& c) {
     push(next_arrival_, sim::Class::arrival, 15, 15, Event::proposal, 0);
   }
   if (forced_.on) see_configuration();
+  if (forced_.on || !ledger_.voters().empty()) ledger_.note_voters(now(), configuration().voters());
   note_quorum();
   raft::Member writer = find_writer();
   if (writer != raft::nobody) {

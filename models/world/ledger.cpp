@@ -101,7 +101,12 @@ void Ledger::close(Instant horizon) {
   if (!has_quorum_ && horizon > quorum_lost_at_) quorum_losses_.push_back(QuorumLoss{partition_, quorum_lost_at_, horizon, quorum_lost_by_});
 }
 
+void Ledger::note_voters(Instant now, Members voters) {
+  if (voters_.empty() || MemberSet(voters_.back().members) != MemberSet(voters)) voters_.push_back({now, voters});
+}
+
 void Ledger::forget() {
+  if (voters_.size() > 1) voters_.erase(voters_.begin(), voters_.end() - 1);
   outages_.clear();
   quorum_losses_.clear();
   data_losses_.clear();

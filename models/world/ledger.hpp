@@ -35,6 +35,12 @@ struct Tenure {
   raft::Member leader;
 };
 
+// The voters of a group from an instant on. Before the first such entry, all members vote.
+struct Voters {
+  Instant from;
+  Members members;
+};
+
 // Call everything in the order of time; `cause` is the fault mode.
 class Ledger {
  public:
@@ -50,6 +56,7 @@ class Ledger {
   void note_access(Instant now, raft::Member writer, const std::vector<Members>& clients);
   void note_role(const RoleChange& change, raft::Role before, raft::Term term_before);
   void note_data_loss(Instant now, std::uint16_t cause, std::uint64_t entries);
+  void note_voters(Instant now, Members voters);
   // Closes what is open at the horizon.
   void close(Instant horizon);
   // Drops what has been noted, but not what is open.
@@ -61,6 +68,7 @@ class Ledger {
   const std::vector<QuorumLoss>& quorum_losses() const { return quorum_losses_; }
   const std::vector<DataLoss>& data_losses() const { return data_losses_; }
   const std::vector<AccessLoss>& access_losses() const { return access_losses_; }  // By end.
+  const std::vector<Voters>& voters() const { return voters_; }
   const std::vector<RoleChange>& roles() const { return roles_; }
   std::vector<RoleChange>& keep_roles(bool keep) {
     keep_roles_ = keep;
@@ -95,6 +103,7 @@ class Ledger {
   std::vector<Instant> access_lost_at_;  // Per zone; never while its clients have access. Empty until the first loss.
   std::vector<AccessLoss> access_losses_;
   std::vector<RoleChange> roles_;
+  std::vector<Voters> voters_;
   Hash history_;
 };
 

@@ -120,6 +120,43 @@ struct BrokerChange {
   Instant at;
   BrokerId broker;
   What what = What::stopped;
+  bool closes = true;  // For a stop: its machine still runs and closes the connections, so other processes notice at once.
+};
+
+// A replica was removed from the voters of its partition, or is one of them again.
+struct VoterChange {
+  Instant at;
+  PartitionId partition;
+  BrokerId broker;
+  bool votes = false;
+};
+
+// One step of a procedure. scenarios/incident/step_words.cpp has the words for each.
+struct Step {
+  enum class Of : std::uint8_t { failover, restore, last_replica };
+  enum class What : std::uint8_t {
+    lost,
+    detected,
+    decided,
+    rerouted,
+    stood_down,
+    abandoned,
+    ready,
+    forced,
+    restored,
+    writable,
+    returned,
+    rejoined,
+    whole
+  };
+
+  Instant at{};
+  std::uint16_t cluster = 0;
+  Of procedure = Of::failover;
+  What what = What::lost;
+  RegionId region{};             // The one that a failover gives up.
+  Duration backup_age{0};        // Of the backup that is restored, at the loss.
+  std::uint32_t partitions = 0;  // How many are forced.
 };
 
 // Whether messages get from one broker to another.
@@ -137,7 +174,7 @@ struct Lockout {
   std::uint16_t mode = no_mode;
 };
 
-// A fault that made links or disks slow, or links lossy.
+// A fault that made links slow or lossy, or disks slow or hung.
 struct Slowdown {
   failure::Change fault;              // Its beginning, which may lie before the start of the run.
   Instant end = never;                // never: it outlasts the run.
@@ -159,19 +196,21 @@ struct Record {
   std::vector<Restoration> restorations;                       // By cluster, then by instant.
   std::vector<failure::Change> fences;                         // By instant: as faults would, procedures kept brokers down.
   std::vector<services::CapabilityOutage> capability_outages;  // By capability, then by start.
-  std::uint64_t majorities_lost = 0;  // How often a partition had lost the disks of so many members that no quorum kept its data.
-  std::uint64_t faults = 0;           // Faults that began within the horizon.
-  std::uint64_t events = 0;           // Protocol events executed.
-  std::uint64_t wakes = 0;            // Sleeping groups that were rebuilt.
-  std::uint64_t absorbed = 0;         // Changes around a group that woke nobody.
-  Duration group_time{0};             // Summed over groups; ends with the longest Duration.
-  Duration calm_time{0};              // Of it, asleep.
-  std::uint64_t history = 0;          // Fingerprint of faults, role changes and outages: equal for every fidelity.
-  std::uint64_t trace = 0;            // Fingerprint of all events executed: equal within a fidelity.
-  std::vector<Lockout> lockouts{};    // Those of one cluster are sorted by start. They are among `outages` too.
-  std::vector<Lockout> full_disks{};  // The same for the times in which a cluster's disks were full.
-  std::vector<Slowdown> slowdowns{};  // By start.
-  std::vector<Rescue> rescues{};      // By cluster, then by instant.
+  std::uint64_t majorities_lost = 0;         // How often a partition had lost the disks of so many members that no quorum kept its data.
+  std::uint64_t faults = 0;                  // Faults that began within the horizon.
+  std::uint64_t events = 0;                  // Protocol events executed.
+  std::uint64_t wakes = 0;                   // Sleeping groups that were rebuilt.
+  std::uint64_t absorbed = 0;                // Changes around a group that woke nobody.
+  Duration group_time{0};                    // Summed over groups; ends with the longest Duration.
+  Duration calm_time{0};                     // Of it, asleep.
+  std::uint64_t history = 0;                 // Fingerprint of faults, role changes and outages: equal for every fidelity.
+  std::uint64_t trace = 0;                   // Fingerprint of all events executed: equal within a fidelity.
+  std::vector<Lockout> lockouts{};           // Those of one cluster are sorted by start. They are among `outages` too.
+  std::vector<Lockout> full_disks{};         // The same for the times in which a cluster's disks were full.
+  std::vector<Slowdown> slowdowns{};         // By start.
+  std::vector<Rescue> rescues{};             // By cluster, then by instant.
+  std::vector<VoterChange> voter_changes{};  // By partition, then by instant.
+  std::vector<Step> steps{};                 // Those of one run of a procedure follow each other, and begin with `lost`.
 };
 
 }  // namespace nines::world

@@ -12,9 +12,7 @@ namespace nines::world {
 struct Options;
 struct Plan;
 
-constexpr bool is_slowdown(failure::Effect effect) {
-  return effect == failure::Effect::slow || effect == failure::Effect::lossy || effect == failure::Effect::slow_disk;
-}
+constexpr bool is_slowdown(failure::Effect effect) { return traits(effect).slows; }
 
 // Where one end of a link is, seen from a fault's element.
 struct LinkEnd {

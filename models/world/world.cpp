@@ -233,13 +233,15 @@ void World::cut(const Element& element, Way way, int sign) {
 
 void World::stop(const Change& change, int sign) {
   const bool machine = failure::stops_machines(change.element.scope, change.effect);
+  const failure::DiskDamage damage = traits(change.effect).disk;
   for (const std::uint32_t b : brokers_of(change.element.scope, change.element.a)) {
     BrokerState& broker = brokers_[b];
     broker.stopped = static_cast<std::uint16_t>(broker.stopped + sign);
-    if (broker.stopped == (sign > 0 ? 1 : 0)) note(change.at, b, sign > 0 ? BrokerChange::What::stopped : BrokerChange::What::started);
+    if (broker.stopped == (sign > 0 ? 1 : 0))
+      broker_changes_.push_back({change.at, BrokerId{b}, sign > 0 ? BrokerChange::What::stopped : BrokerChange::What::started, !machine});
     if (machine) broker.dark = static_cast<std::uint16_t>(broker.dark + sign);
-    broker.lost = broker.stopped > 0 && (broker.lost || change.effect == Effect::replace);
-    broker.corrupt = broker.stopped > 0 && (broker.corrupt || change.effect == Effect::corrupt);
+    broker.lost = broker.stopped > 0 && (broker.lost || damage == failure::DiskDamage::all);
+    broker.corrupt = broker.stopped > 0 && (broker.corrupt || damage == failure::DiskDamage::end_of_log);
   }
 }
 
@@ -261,7 +263,7 @@ void World::note_links(Instant at) {
 void World::mark(const Change& change) {
   const int sign = change.stage == Stage::end ? -1 : 1;
   const auto same = [&](const Change& other) { return other.element == change.element && other.mode == change.mode; };
-  if (is_slowdown(change.effect)) note_slowdown(*plan_, change, slowdowns_);
+  if (traits(change.effect).slows || traits(change.effect).of_disks) note_slowdown(*plan_, change, slowdowns_);
   switch (change.effect) {
     case Effect::stop:
     case Effect::planned_stop:
@@ -356,8 +358,7 @@ void World::take_effect(const Change& change) {
   mark(change);
   if (plan_->options.keeps_links) note_links(change.at);
   // Then what stops or is cut anywhere may have been somebody's only way to a gateway.
-  const bool bars_ways = change.effect != Effect::pause && change.effect != Effect::slow && change.effect != Effect::lossy &&
-                         change.effect != Effect::slow_disk && change.effect != Effect::hung_disk;
+  const bool bars_ways = !traits(change.effect).pauses && !traits(change.effect).slows;
   if (bars_ways && (missed || clients_may_miss()) && touched_.size() < groups_.size())
     for (std::uint32_t g = 0; g < groups_.size(); ++g)
       if (stamp_[g] != stamps_) touched_.push_back(g);

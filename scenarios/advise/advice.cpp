@@ -20,6 +20,7 @@
 #include "scenarios/catalog/reader/region_trip.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/figures/load_study.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
@@ -265,7 +266,7 @@ std::optional<std::uint64_t> Adviser::search() {
     if (found.fits) return design;
     refuted_.insert(*design);
     for (const auto& [line, judged] : found.open) {
-      const std::string_view metric = analysis::without_cluster(line.metric);
+      const std::string_view metric = name_of(line).own();
       if (metric == analysis::named::demand_met && found.candidate.always_carried < aim.per_s) {
         if (refuted_.size() > most_refuted / 2) aim.carries = Aim::Carries::always;
       } else if (!metric.starts_with("cost.") && !metric.starts_with("throughput.")) {

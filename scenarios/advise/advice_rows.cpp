@@ -77,7 +77,7 @@ KnownDesigns known_from(const std::vector<std::optional<analysis::SweepRow>>& po
     if (!points[design]) continue;
     analysis::Metrics metrics = points[design]->metrics;
     for (analysis::Metric& metric : metrics)
-      if (metric.name.starts_with(choices.prefix)) metric.name.erase(0, choices.prefix.size());
+      if (metric_prefix(metric) == choices.prefix) remove_cluster(metric);
     if (const analysis::Metric* cost = analysis::find(metrics, named::cost_month)) figures.cost = cost->value.value_or(figures.cost);
     if (const analysis::Metric* carried = analysis::find(metrics, named::throughput_healthy)) figures.healthy = carried->value.value_or(0);
     const std::size_t layout = choices.layout_index(design);

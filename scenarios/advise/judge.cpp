@@ -36,8 +36,8 @@ constexpr int most_simulated_misses = 8;  // After so many designs, a line on th
 enum class Ground : std::uint8_t { machines, procedures, layout, leaders };
 
 Ground ground_of(const Expectation& line) {
-  if (analysis::without_cluster(line.metric) == named::throughput_long_run) return Ground::leaders;
-  const Part part = part_of(line.metric);
+  if (name_of(line).own() == named::throughput_long_run) return Ground::leaders;
+  const Part part = part_of(name_of(line));
   return part <= Part::capacity ? Ground::machines : part == Part::durability ? Ground::procedures : Ground::layout;
 }
 
@@ -164,7 +164,7 @@ Availability Judge::availability_of(const Evaluation& evaluation) const {
   const std::string& prefix = choices_.prefix;
   analysis::Metrics own;
   for (const analysis::Metric& metric : evaluation.availability())
-    if (metric.name.starts_with(prefix)) own.emplace_back(metric).name.erase(0, prefix.size());
+    if (metric_prefix(metric) == prefix) remove_cluster(own.emplace_back(metric));
   stop_if_interrupted();
   return Availability::of(own);
 }
@@ -291,7 +291,7 @@ bool Judge::meets_formulas(std::uint64_t design, const Aim& aim) {
 bool Judge::meets_with_layout(std::uint64_t design, const Aim& aim) {
   std::vector<Expectation> lines = lines_on(Ground::layout, aim);
   // demand_met depends on the machines too.
-  std::erase_if(lines, [](const Expectation& line) { return analysis::without_cluster(line.metric) == named::demand_met; });
+  std::erase_if(lines, [](const Expectation& line) { return name_of(line).own() == named::demand_met; });
   return lines.empty() || worst(of_layout(design).check(lines)) != analysis::Verdict::failed;
 }
 

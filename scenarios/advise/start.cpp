@@ -11,6 +11,7 @@
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/needs.hpp"
 #include "scenarios/advise/offer.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/resolve/machines.hpp"
 #include "scenarios/schema/product_rules.hpp"
@@ -28,7 +29,7 @@ std::optional<double> take(Requirement requirement, std::optional<double> typed,
       continue;
     }
     if (!strictest || is_lower_limit(line) == (line.value > *strictest)) strictest = line.value;
-    if (requirement == Requirement::budget || analysis::without_cluster(line.metric) != line.metric) continue;
+    if (requirement == Requirement::budget || name_of(line).own() != line.metric) continue;
     // A line for all clusters still applies to the other ones.
     for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
       if (c == start.index) continue;

@@ -7,6 +7,7 @@
 
 #include "analysis/export/run_reading.hpp"
 #include "analysis/export/stored_values.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/recall.hpp"
 #include "scenarios/import/from.hpp"
@@ -76,6 +77,7 @@ ResultFile of_json(const std::string& operand, const Json& answer) {
     read.exact = analysis::reads_as_exact(read);
     out.side.metrics.push_back(std::move(read));
   }
+  analysis::recognize_clusters(out.side.metrics);
   for (const Json& alarm : answer.value("alarms", Json::array()))
     if (const auto kind = alarm.is_object() ? analysis::alarm_kind_of(alarm.value("kind", "")) : std::nullopt)
       out.side.alarms.push_back({*kind, alarm.value("cluster", ""), alarm.value("text", ""), alarm.value("subjects", std::vector<std::string>())});

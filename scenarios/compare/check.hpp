@@ -7,13 +7,13 @@
 #include <vector>
 
 #include "analysis/report/gate.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "scenarios/compare/gate.hpp"
 
 namespace nines::scenarios {
 
-// The groups of figures that a changed setting can affect.
-enum class Affected : std::uint8_t { availability, capabilities, load, data, alarms, cost };
-Affected group_of(std::string_view metric);
+using Affected = analysis::MetricGroup;
+Affected group_of(analysis::MetricName metric);
 
 struct Check {
   // In the order of importance.
@@ -22,10 +22,13 @@ struct Check {
   analysis::Gate gate;
   Finding finding = Finding::incomparable;
   Affected group = Affected::availability;
-  std::string metric{};  // Empty if the check is not about one metric.
-  double excess = 0;     // The worsening as a multiple of what is allowed. It ranks checks with the same finding.
-  double weakness = 0;   // The value in HEAD, with the sign that makes a worse value larger.
-  double share = 0;      // The worsening as a share of the value in BASE; 0 if that is not known.
+  std::string metric{};   // Empty if the check is not about one metric.
+  double excess = 0;      // The worsening as a multiple of what is allowed. It ranks checks with the same finding.
+  double weakness = 0;    // The value in HEAD, with the sign that makes a worse value larger.
+  double share = 0;       // The worsening as a share of the value in BASE; 0 if that is not known.
+  std::string cluster{};  // Of the metric.
+
+  analysis::MetricName name() const { return {metric, cluster}; }
 };
 using Checks = std::vector<Check>;
 

@@ -38,7 +38,7 @@ struct Line {
 std::vector<std::string> prefixes(const Metrics& metrics) {
   std::vector<std::string> all;
   for (const Metric& metric : metrics) {
-    const std::string_view own = analysis::without_cluster(metric.name);
+    const std::string_view own = analysis::without_cluster(metric);
     if (own == named::throughput_healthy) all.push_back(metric.name.substr(0, metric.name.size() - own.size()));
   }
   return all;

@@ -8,6 +8,7 @@
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/compare/differences_sheet.hpp"
 #include "scenarios/run/conclusion.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
@@ -25,7 +26,7 @@ void add_expected_metrics(const Evaluation& evaluation, Side& side) {
   for (const Expectation& line : side.scenario->expect) {
     if (!pairs_of(side, side, line.metric).empty()) continue;
     for (std::size_t c = 0; c < evaluation.world().clusters.size(); ++c)
-      if (const auto metric = evaluation.metric(c, analysis::without_cluster(line.metric))) add_metric(*metric, side.metrics);
+      if (const auto metric = evaluation.metric(c, name_of(line).own())) add_metric(*metric, side.metrics);
   }
 }
 

@@ -34,7 +34,7 @@ bool starts_alike(const std::vector<double>& a, const std::vector<double>& b) {
 bool follows_from_the_world(std::string_view name) {
   for (const char* family : {"uptime.", "nines", "downtime.", "quorum_loss.", "failover.", "client.", "data_loss."})
     if (name.starts_with(family)) return true;
-  return name.ends_with("uptime");
+  return false;
 }
 bool follows_from_world_and_load(std::string_view name) {
   return name.starts_with("throughput.") || name.starts_with("latency.") || name == analysis::named::demand_met;
@@ -42,7 +42,7 @@ bool follows_from_world_and_load(std::string_view name) {
 
 // Whether both metrics come from the same design under the same seed.
 bool is_one_answer(const Side& base, const Side& head, const Metric& was, const Metric& is) {
-  if (base.seed != head.seed || was.name != is.name || !is_one_design(base, head, is.name)) return false;
+  if (base.seed != head.seed || was.name != is.name || !is_one_design(base, head, is)) return false;
   const auto *before = series_of(base, metric_prefix(was)), *after = series_of(head, metric_prefix(is));
   // Under one seed, the shorter run is the beginning of the longer one. A run by another build of this program can differ, so the values are
   // compared.
@@ -146,7 +146,7 @@ Metric shortfall_of(const Metric& up, const Metric& met) {
 // All metrics that restate the downtime take their difference from one estimate, so that they get one verdict. Absent for other metrics.
 std::optional<Difference> restated_downtime(const Side& base, const Side& head, const Metric& was, const Metric& is, std::string& why_not) {
   namespace named = analysis::named;
-  const std::string_view own = without_cluster(is.name);
+  const std::string_view own = without_cluster(is);
   const bool is_demand = own == named::demand_met && !was.exact && !is.exact;
   if (own != named::downtime && own != named::uptime_all && own != named::nines && !is_demand) return std::nullopt;
   const Metric* was_up = analysis::find(base.metrics, metric_prefix(was) + named::uptime_all);
@@ -170,15 +170,15 @@ std::optional<Difference> restated_downtime(const Side& base, const Side& head, 
 
 }  // namespace
 
-int worse_is(std::string_view name) {
-  const analysis::KnownMetric* known = analysis::known_metric(name);
+int worse_is(analysis::MetricName name) {
+  const analysis::KnownMetric* known = analysis::known_metric(name.own());
   if (known == nullptr || known->better == analysis::Better::neither) return 0;
   return known->better == analysis::Better::higher ? -1 : 1;
 }
 
-bool is_one_design(const Side& base, const Side& head, std::string_view metric) {
+bool is_one_design(const Side& base, const Side& head, analysis::MetricName metric) {
   if (!base.signature() || !head.signature() || !is_one_world(*base.signature(), *head.signature())) return false;
-  const std::string_view own = without_cluster(metric);
+  const std::string_view own = metric.own();
   if (own.starts_with("capability.")) return base.signature()->services == head.signature()->services;
   return follows_from_the_world(own) || (follows_from_world_and_load(own) && base.signature()->load == head.signature()->load);
 }
@@ -211,7 +211,7 @@ std::vector<Pair> pairs_of(const Side& base, const Side& head, const std::string
   const auto named = [&](const Side& side) {
     std::vector<const Metric*> all;
     for (const Metric& metric : side.metrics)
-      if (metric.name == name || without_cluster(metric.name) == name) all.push_back(&metric);
+      if (metric.name == name || without_cluster(metric) == name) all.push_back(&metric);
     return all;
   };
   const auto before = named(base), after = named(head);

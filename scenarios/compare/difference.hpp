@@ -5,16 +5,17 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/paired.hpp"
 #include "scenarios/compare/side.hpp"
 
 namespace nines::scenarios {
 
 // The direction in which a metric gets worse: +1 if higher is worse, -1 if lower is worse, 0 if neither.
-int worse_is(std::string_view name);
+int worse_is(analysis::MetricName name);
 
 // Whether the two designs are known to be equal in everything that this metric depends on.
-bool is_one_design(const Side& base, const Side& head, std::string_view metric);
+bool is_one_design(const Side& base, const Side& head, analysis::MetricName metric);
 
 struct Change {
   const analysis::Metric* base = nullptr;

@@ -22,7 +22,7 @@ void add_difference(analysis::Sheet& sheet, const Change& change, double further
   const Metric& metric = *change.head;
   Change shown = change;
   const Worsening by = worsening(change, further);
-  if (worse_is(metric.name) > 0)
+  if (worse_is(metric) > 0)
     shown.by.low = by.low, shown.by.high = by.high;
   else
     shown.by.low = by.high ? std::optional<double>(-*by.high) : std::nullopt, shown.by.high = by.low ? std::optional<double>(-*by.low) : std::nullopt;

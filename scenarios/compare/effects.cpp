@@ -32,7 +32,7 @@ Fingerprints fingerprints_of(const Scenario& scenario) {
   LoadAnswer(scenario, world).put_into(metrics);
   CostAnswer(scenario).put_into(metrics);
   for (const analysis::Metric& metric : metrics) {
-    const std::string_view own = analysis::without_cluster(metric.name);
+    const std::string_view own = analysis::without_cluster(metric);
     if (own.starts_with("latency.") || own.starts_with("disk.") || own == analysis::named::throughput_measured)
       continue;  // No default check has them.
     prints[group_of(own)] += fmt::format("{} {} {};", metric.name, metric.value.value_or(-1), metric.low.value_or(-1));

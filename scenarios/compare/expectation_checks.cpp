@@ -28,12 +28,12 @@ const analysis::Expectation* find_line(const std::vector<analysis::Expectation>&
   return found == lines.end() ? nullptr : &*found;
 }
 
-// The metric of the line with this text, from a side that has a scenario. Empty if there is none.
-std::string metric_of_line(const std::string& text, const Side& base, const Side& head) {
+// The line with this text, from a side that has a scenario. It has no metric if there is none.
+Expectation written_line(const std::string& text, const Side& base, const Side& head) {
   for (const Side* side : {&head, &base})
     if (side->scenario != nullptr)
       for (const Expectation& line : side->scenario->expect)
-        if (is_same_line(line.text, text)) return line.metric;
+        if (is_same_line(line.text, text)) return line;
   return {};
 }
 
@@ -41,7 +41,7 @@ bool gets_clearly_worse(const std::string& metric, const Side& base, const Side&
   const std::vector<Pair> pairs = pairs_of(base, head, metric);
   return std::any_of(pairs.begin(), pairs.end(), [&](const Pair& pair) {
     if (pair.base == nullptr || pair.head == nullptr || pair.base->unit != pair.head->unit) return false;
-    const double allowed = std::max(default_allowance(*pair.base).amount, allowance_of(rules, pair.head->name, *pair.base, base).amount);
+    const double allowed = std::max(default_allowance(*pair.base).amount, allowance_of(rules, *pair.head, *pair.base, base).amount);
     return worsening(by_values(change_of(base, head, *pair.base, *pair.head), rules), rules.further).exceeds(allowed);
   });
 }
@@ -52,15 +52,17 @@ const char* verdict_cell(const analysis::Expectation* line) {
 }
 
 Check expectation_check(const analysis::Expectation* was, const analysis::Expectation& is, const Side& base, const Side& head, const GateRules& rules) {
+  const Expectation line = written_line(is.text, base, head);
   Check check{.gate = {.text = is.text, .verdict = is.verdict, .because = is.because, .place = is.place, .row = {is.text, verdict_cell(was), verdict_cell(&is)}},
               .finding = Check::Finding::same,
-              .metric = metric_of_line(is.text, base, head)};
-  check.group = group_of(check.metric);
+              .metric = line.metric,
+              .cluster = line.cluster};
+  check.group = group_of(check.name());
   if (is.verdict == Verdict::passed) return check;
   const bool is_old = was != nullptr && was->verdict != Verdict::passed && !gets_clearly_worse(check.metric, base, head, rules);
-  const bool is_unchanged = is_old || (was != nullptr && is_one_design(base, head, check.metric));
+  const bool is_unchanged = is_old || (was != nullptr && is_one_design(base, head, check.name()));
   if (is.verdict == Verdict::undecided) {
-    const bool needs_more_years = !is_unchanged && part_of(check.metric) != Part::bill && !pairs_of(head, head, check.metric).empty();
+    const bool needs_more_years = !is_unchanged && part_of(check.name()) != Part::bill && !pairs_of(head, head, check.metric).empty();
     check.finding = needs_more_years ? Check::Finding::uncertain : Check::Finding::incomparable;
     check.gate.counts = rules.strict && !is_unchanged;
   } else if (is_unchanged) {

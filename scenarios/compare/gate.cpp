@@ -31,14 +31,16 @@ Side with_cluster_named_as_in(const Side& other, Side side) {
   for (analysis::Metric& metric : side.metrics) {
     const auto is_it = [&](const auto& capability) { return metric.name.starts_with("capability." + capability.name + '.'); };
     const bool is_of_management = metric.name.starts_with("capability.") && std::none_of(cluster.capabilities.begin(), cluster.capabilities.end(), is_it);
-    if (group_of(metric.name) != Affected::cost && !is_of_management) metric.name = cluster.name + '.' + metric.name;
+    if (group_of(metric) == Affected::cost || is_of_management) continue;
+    metric.name = cluster.name + '.' + metric.name;
+    metric.cluster = cluster.name;
   }
   return side;
 }
 
 // A simulation lists the recovery after every fault, also if it saw none.
 Side without_unseen_recoveries(Side side) {
-  std::erase_if(side.metrics, [](const analysis::Metric& metric) { return group_of(metric.name) == Affected::data && !has_figure(metric); });
+  std::erase_if(side.metrics, [](const analysis::Metric& metric) { return group_of(metric) == Affected::data && !has_figure(metric); });
   return side;
 }
 
@@ -51,10 +53,10 @@ Side with_recoveries_of(const Side& other, Side side) {
       for (analysis::Metric& metric : recovery_metrics(world, c, metric_prefix(world, c), RecoveryRows::all)) all.push_back(std::move(metric));
   } else if (side.knows_alarms) {  // Results of earlier versions have neither alarms nor rpo.backup.
     for (const Pair& cluster : pairs_of(side, side, analysis::named::throughput_healthy))
-      all.push_back(all_data_lost(metric_prefix(*cluster.head) + "rpo.backup"));
+      all.emplace_back(all_data_lost(metric_prefix(*cluster.head) + "rpo.backup")).cluster = cluster.head->cluster;
   }
   for (const analysis::Metric& metric : all)
-    if (!pairs_of(other, other, std::string(analysis::without_cluster(metric.name))).empty()) add_metric(metric, side.metrics);
+    if (!pairs_of(other, other, std::string(analysis::without_cluster(metric))).empty()) add_metric(metric, side.metrics);
   return side;
 }
 
@@ -82,7 +84,7 @@ Checks all_checks(const Side& base, const Side& head, const GateRules& rules) {
   // A tolerance may name a cluster or a capability that does not exist.
   for (const Tolerance& tolerance : rules.tolerances) {
     const auto has_it = [&](const Side& side) {
-      return std::any_of(side.metrics.begin(), side.metrics.end(), [&](const auto& metric) { return names_metric(tolerance.metric, metric.name); });
+      return std::any_of(side.metrics.begin(), side.metrics.end(), [&](const auto& metric) { return names_metric(tolerance.metric, metric); });
     };
     const bool is_reported = std::any_of(checks.begin(), checks.end(), [&](const Check& check) { return check.metric == tolerance.metric; });
     if (!has_it(base) && !has_it(head) && !is_reported) checks.push_back(metrics.cannot(tolerance.metric, "neither answer has it"));
@@ -124,7 +126,7 @@ class ChangeSet {
     if (settings_.size() == 1 && settings_.front().place.line > 0) return settings_.front().place;
     if (const ChangedSetting* cause = cause_of(check)) return cause->place;
     for (const Expectation& expected : head_.scenario->expect)
-      if (names_metric(expected.metric, check.metric)) return expected.place;
+      if (names_metric(expected.metric, check.name())) return expected.place;
     return {head_.scenario->file, 1, 1};
   }
 
@@ -210,12 +212,9 @@ void add_changes(const Side& base, const Side& head, const ChangeSet& changes, c
 
 }  // namespace
 
-Affected group_of(std::string_view metric) {
-  const std::string_view own = analysis::without_cluster(metric);
-  if (own.starts_with("cost.")) return Affected::cost;
-  if (own.starts_with("capability.")) return Affected::capabilities;
-  if (own.starts_with("throughput.") || own.starts_with("latency.") || own == analysis::named::demand_met) return Affected::load;
-  return own.starts_with("rto.") || own.starts_with("rpo.") || own == analysis::named::data_loss ? Affected::data : Affected::availability;
+Affected group_of(analysis::MetricName metric) {
+  const analysis::KnownMetric* known = analysis::known_metric(metric.own());
+  return known == nullptr ? Affected::availability : known->group;
 }
 
 Gated gate(const Side& base, const Side& head, const GateRules& rules) {

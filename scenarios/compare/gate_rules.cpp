@@ -65,7 +65,7 @@ bool matches_known_metric(std::string_view pattern) {
 
 double share_of_value(double share, const Metric& was) {
   if (!was.value) return 0;
-  const bool is_uptime = was.unit == "1" && worse_is(was.name) < 0;
+  const bool is_uptime = was.unit == "1" && worse_is(was) < 0;
   return share * (is_uptime ? 1 - *was.value : std::fabs(*was.value));
 }
 
@@ -74,15 +74,15 @@ Allowance allowed_by(const Tolerance& tolerance, const Metric& was) {
 }
 
 // A tolerance also covers the default checks that restate its metric. Otherwise they would fail for the change that the user allowed.
-Allowance inherited_allowance(const GateRules& rules, std::string_view metric, const Metric& was, const Side& base) {
-  const std::string_view own = without_cluster(metric);
-  const std::string prefix(metric.substr(0, metric.size() - own.size()));
+Allowance inherited_allowance(const GateRules& rules, analysis::MetricName metric, const Metric& was, const Side& base) {
+  const std::string_view own = metric.own();
+  const auto tolerance_for = [&](const char* other) { return tolerance_of(rules, {std::string(metric.prefix()) + other, metric.cluster()}); };
   if (own == named::throughput_healthy || own == named::throughput_long_run) {
-    const Tolerance* other = tolerance_of(rules, prefix + (own == named::throughput_healthy ? named::throughput_long_run : named::throughput_healthy));
+    const Tolerance* other = tolerance_for(own == named::throughput_healthy ? named::throughput_long_run : named::throughput_healthy);
     return other != nullptr ? allowed_by(*other, was) : Allowance{};
   }
   if (!matches_glob(every_capability, own)) return {};
-  const Tolerance* other = tolerance_of(rules, prefix + named::downtime);
+  const Tolerance* other = tolerance_for(named::downtime);
   const Metric* downtime = analysis::find(base.metrics, metric_prefix(was) + named::downtime);
   if (other == nullptr || downtime == nullptr) return {};
   return {allowed_by(*other, *downtime).amount / minutes_a_year + default_allowance(was).amount, other->text};
@@ -92,8 +92,11 @@ Allowance inherited_allowance(const GateRules& rules, std::string_view metric, c
 
 bool is_pattern(std::string_view name) { return name.find('*') != std::string_view::npos; }
 
-bool names_metric(std::string_view pattern, std::string_view metric) {
-  return matches_glob(pattern, metric) || matches_glob(pattern, without_cluster(metric));
+bool names_metric(std::string_view pattern, analysis::MetricName metric) {
+  // "rto.*" means the recovery times, also if a cluster is called "rto".
+  const auto is_it = [&](const analysis::KnownMetric& row) { return row.name == pattern; };
+  const bool is_of_all_clusters = is_pattern(pattern) && std::any_of(analysis::known_metrics().begin(), analysis::known_metrics().end(), is_it);
+  return matches_glob(pattern, metric.own()) || (!is_of_all_clusters && matches_glob(pattern, metric.whole()));
 }
 
 std::vector<std::string> metrics_called(const std::string& pattern, const Side& base, const Side& head) {
@@ -101,8 +104,8 @@ std::vector<std::string> metrics_called(const std::string& pattern, const Side& 
   std::vector<std::string> names;
   for (const Side* side : {&head, &base})
     for (const Metric& metric : side->metrics) {
-      if (!names_metric(pattern, metric.name) || worse_is(metric.name) == 0) continue;
-      const std::string_view own = without_cluster(metric.name);
+      if (!names_metric(pattern, metric) || worse_is(metric) == 0) continue;
+      const std::string_view own = without_cluster(metric);
       const std::string name(matches_glob(pattern, own) ? own : std::string_view(metric.name));
       if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
     }
@@ -133,7 +136,7 @@ std::vector<std::string> checks_of(const GateRules& rules) {
   return names;
 }
 
-const Tolerance* tolerance_of(const GateRules& rules, std::string_view metric) {
+const Tolerance* tolerance_of(const GateRules& rules, analysis::MetricName metric) {
   const Tolerance* of_pattern = nullptr;
   for (const Tolerance& one : rules.tolerances) {
     if (!names_metric(one.metric, metric)) continue;
@@ -144,15 +147,14 @@ const Tolerance* tolerance_of(const GateRules& rules, std::string_view metric) {
 }
 
 Allowance default_allowance(const Metric& was) {
-  const auto* const found =
-      std::find_if(default_checks.begin(), default_checks.end(), [&](const auto& one) { return names_metric(one.name, was.name); });
+  const auto* const found = std::find_if(default_checks.begin(), default_checks.end(), [&](const auto& one) { return names_metric(one.name, was); });
   const DefaultCheck& check = found != default_checks.end() ? *found : any_other_metric;
   const double by_share = share_of_value(check.percent / 100, was);
   if (by_share >= check.least) return {by_share, fmt::format("{}%", check.percent)};
   return {check.least, ""};
 }
 
-Allowance allowance_of(const GateRules& rules, std::string_view metric, const Metric& was, const Side& base) {
+Allowance allowance_of(const GateRules& rules, analysis::MetricName metric, const Metric& was, const Side& base) {
   if (const Tolerance* tolerance = tolerance_of(rules, metric)) return allowed_by(*tolerance, was);
   if (!makes_default_checks(rules)) return {};
   const Allowance own = default_allowance(was), inherited = inherited_allowance(rules, metric, was, base);

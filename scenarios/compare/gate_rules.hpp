@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/stats/known_metrics.hpp"
 #include "scenarios/compare/gate.hpp"
 
 namespace nines::scenarios {
@@ -27,12 +28,12 @@ std::vector<std::string> checks_of(const GateRules& rules);
 
 bool is_pattern(std::string_view name);
 // Whether `pattern` names the metric, with or without its cluster. '*' stands for any text.
-bool names_metric(std::string_view pattern, std::string_view metric);
+bool names_metric(std::string_view pattern, analysis::MetricName metric);
 // The names for pairs_of() that a pattern stands for in two answers, each once. A name without '*' stands for itself.
 std::vector<std::string> metrics_called(const std::string& pattern, const Side& base, const Side& head);
 
 // The user's tolerance for a metric, or null. A name takes precedence over a pattern.
-const Tolerance* tolerance_of(const GateRules& rules, std::string_view metric);
+const Tolerance* tolerance_of(const GateRules& rules, analysis::MetricName metric);
 
 // The largest worsening that passes.
 struct Allowance {
@@ -40,7 +41,7 @@ struct Allowance {
   std::string text;   // "5%"; empty if nothing is allowed, or only a negligible amount.
 };
 // `metric` is the name in HEAD, `was` the metric in BASE.
-Allowance allowance_of(const GateRules& rules, std::string_view metric, const analysis::Metric& was, const Side& base);
+Allowance allowance_of(const GateRules& rules, analysis::MetricName metric, const analysis::Metric& was, const Side& base);
 // The same by the default tolerances alone.
 Allowance default_allowance(const analysis::Metric& was);
 

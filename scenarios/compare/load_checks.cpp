@@ -34,7 +34,7 @@ constexpr std::array load_cases{LoadCase{named::throughput_healthy, "", ""},
 
 // The index of the cluster that has this throughput.healthy.
 std::size_t cluster_index(const Side& side, const Metric& healthy) {
-  const auto is_healthy = [](const Metric& metric) { return analysis::without_cluster(metric.name) == named::throughput_healthy; };
+  const auto is_healthy = [](const Metric& metric) { return analysis::without_cluster(metric) == named::throughput_healthy; };
   return static_cast<std::size_t>(std::count_if(side.metrics.data(), &healthy, is_healthy));
 }
 
@@ -105,7 +105,7 @@ std::optional<Check> brokers_check(const Side& base, const Side& head, const Pai
   if (!healthy.base->binding || healthy.base->binding->resource != workload::Resource::secondary_storage) return std::nullopt;
   const std::optional<double> was = brokers_per_s(base, *healthy.base), is = was ? brokers_per_s(head, *healthy.head) : std::nullopt;
   if (!was || !is || *is >= *was) return std::nullopt;
-  const double share = std::max(usual_share, allowance_of(rules, healthy.head->name, *healthy.base, base).amount / healthy.base->value.value());
+  const double share = std::max(usual_share, allowance_of(rules, *healthy.head, *healthy.base, base).amount / healthy.base->value.value());
   const std::string of = of_cluster(metric_prefix(*healthy.head)), before = analysis::rate_said(*was), after = analysis::rate_said(*is);
   const bool is_worse = *is < (1 - share) * *was;
   return Check{.gate = {.text = "the brokers" + of + " keep their capacity",
@@ -130,8 +130,8 @@ Checks load_checks(const Side& base, const Side& head, const GateRules& rules) {
       const Carrying is{analysis::find(head.metrics, prefix + one.metric), load_after.value_or(was.load)};
       const bool is_healthy = is.metric == healthy.head;
       if ((was.metric == nullptr && is.metric == nullptr) || (is_healthy && is.load <= 0)) continue;
-      const bool is_tolerated = !is_healthy && was.metric != nullptr && tolerance_of(rules, prefix + one.metric) != nullptr;
-      checks.push_back(load_check(one, prefix, was, is, is_tolerated ? allowance_of(rules, prefix + one.metric, *was.metric, base).amount : 0));
+      const bool is_tolerated = !is_healthy && was.metric != nullptr && tolerance_of(rules, *was.metric) != nullptr;
+      checks.push_back(load_check(one, prefix, was, is, is_tolerated ? allowance_of(rules, *was.metric, *was.metric, base).amount : 0));
     }
     if (!makes_default_checks(rules)) continue;
     if (auto check = brokers_check(base, head, healthy, rules)) checks.push_back(std::move(*check));

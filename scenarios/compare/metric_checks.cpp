@@ -20,6 +20,7 @@ namespace nines::scenarios {
 namespace {
 
 using analysis::Metric;
+using analysis::MetricName;
 using analysis::Verdict;
 using analysis::without_cluster;
 namespace named = analysis::named;
@@ -27,36 +28,40 @@ namespace named = analysis::named;
 bool says_nothing(const Metric& metric) { return !metric.value && metric.bound() == analysis::Bound::none; }
 
 // An answer has no data_loss metric if no failure can lose data, and also if losses were not counted.
-bool is_data_loss(std::string_view name) { return without_cluster(name) == named::data_loss; }
-Metric nothing_lost(const std::string& name) {
-  return {.name = name, .value = 0.0, .low = 0.0, .high = 0.0, .unit = "1/year", .method = "exact: nothing can be lost", .exact = true};
+bool is_data_loss(MetricName name) { return name.own() == named::data_loss; }
+Metric nothing_lost(MetricName name) {
+  return {.name = std::string(name.whole()),
+          .value = 0.0,
+          .low = 0.0,
+          .high = 0.0,
+          .unit = "1/year",
+          .method = "exact: nothing can be lost",
+          .exact = true,
+          .cluster = std::string(name.cluster())};
 }
 
-bool cannot_lose(const Side& side, std::string_view name) {
+bool cannot_lose(const Side& side, MetricName name) {
   if (side.scenario == nullptr) return false;
-  const auto is_meant = [&](const Cluster& cluster) { return name == without_cluster(name) || name == cluster.name + '.' + named::data_loss; };
+  const auto is_meant = [&](const Cluster& cluster) { return name.cluster().empty() || name.cluster() == cluster.name; };
   const auto& clusters = side.scenario->clusters;
   return std::any_of(clusters.begin(), clusters.end(), is_meant) && !analysis::Layout(to_world(*side.scenario)).may_lose_data;
 }
 
-std::string only_has(const Pair& pair, const std::string& name) {
+std::string only_has(const Pair& pair, MetricName name) {
   const bool is_head = pair.head != nullptr;
   std::string words = std::string("only ") + (is_head ? "HEAD" : "BASE") + " has it";
   if (is_data_loss(name)) words += std::string(", and of ") + (is_head ? "BASE" : "HEAD") + " nothing says that no data can be lost";
   return words;
 }
 
-std::string cluster_words(std::string_view name) {
-  const std::string_view own = without_cluster(name);
-  return own == name ? "" : " of " + analysis::plain(name.substr(0, name.size() - own.size() - 1));
-}
+std::string cluster_words(MetricName name) { return name.cluster().empty() ? "" : " of " + analysis::plain(name.cluster()); }
 
 // The words for a capability, an RTO or an RPO: "availability of", "Capability", "user tasks".
 struct Member {
   std::string figure, label, subject;
 };
-std::optional<Member> member_called(std::string_view name) {
-  const std::string_view own = without_cluster(name), rest = own.substr(own.find('.') + 1), subject = rest.substr(0, rest.rfind('.'));
+std::optional<Member> member_called(MetricName name) {
+  const std::string_view own = name.own(), rest = own.substr(own.find('.') + 1), subject = rest.substr(0, rest.rfind('.'));
   if (own.starts_with("capability.")) return Member{"availability of", "Capability", analysis::function_called(subject)};
   if (!own.starts_with("rto.") && !own.starts_with("rpo.")) return std::nullopt;
   std::string cause = subject == "backup" ? "restores" : subject == "last-replica" ? "forced recoveries" : analysis::faults_called(subject);
@@ -64,41 +69,43 @@ std::optional<Member> member_called(std::string_view name) {
   return own.starts_with("rto.") ? Member{"recovery time for", "RTO", cause} : Member{"lost work for", "RPO", cause};
 }
 
-std::string figure_called(std::string_view name) {
+std::string figure_called(MetricName name) {
   const std::optional<Member> member = member_called(name);
-  return member ? member->figure + ' ' + member->subject + cluster_words(name) : analysis::metric_called(name);
+  if (member) return member->figure + ' ' + member->subject + cluster_words(name);
+  const std::string words = analysis::metric_called(name.own());
+  return words == name.own() ? analysis::plain(name.whole()) : words + cluster_words(name);
 }
 
-std::string row_label(std::string_view name) {
-  if (is_pattern(name)) return std::string(name);
+std::string row_label(MetricName name) {
+  if (is_pattern(name.whole())) return std::string(name.whole());
   if (const std::optional<Member> member = member_called(name)) return member->label + cluster_words(name) + ": " + member->subject;
-  const std::string words = analysis::metric_called(name);
-  return words == name ? words : analysis::capitalized(words);
+  const std::string words = figure_called(name);
+  return words == name.whole() ? words : analysis::capitalized(words);
 }
 
-bool loses_all_data(const Metric& metric) { return without_cluster(metric.name).starts_with("rpo.") && !metric.value && metric.low && !metric.high; }
+bool loses_all_data(const Metric& metric) { return without_cluster(metric).starts_with("rpo.") && !metric.value && metric.low && !metric.high; }
 
 std::string cell_text(const Metric& metric) {
   if (loses_all_data(metric)) return "all data";
   if (metric.value && metric.unit == "1/s") return analysis::rate_said(*metric.value);
   if (const auto least = metric.value ? metric.value : metric.low; least && metric.unit.ends_with("/month"))
     return (metric.value ? "" : "≥ ") + analysis::money_said(*least, metric.unit.substr(0, metric.unit.find('/')));
-  return is_data_loss(metric.name) && metric.value == 0 ? "never" : value_text(metric);
+  return is_data_loss(metric) && metric.value == 0 ? "never" : value_text(metric);
 }
 
 // "downtime rises from 116 to 178 min a year". `least` is the smallest worsening that the interval allows.
 std::string failure_summary(const Change& change, double least) {
   const std::string was = value_text(*change.base), is = value_text(*change.head);
-  const std::string words = figure_called(change.head->name) + (worse_is(change.head->name) > 0 ? " rises" : " falls");
+  const std::string words = figure_called(*change.head) + (worse_is(*change.head) > 0 ? " rises" : " falls");
   if (loses_all_data(*change.head)) return words + " from " + was + " to all data";
   if (was == is || !change.head->value) return words + " by at least " + amount_text(*change.head, least) + ", from " + was;
-  return words + " from " + (is_data_loss(change.head->name) ? cell_text(*change.base) + " to " + is : analysis::from_to(was, is));
+  return words + " from " + (is_data_loss(*change.head) ? cell_text(*change.base) + " to " + is : analysis::from_to(was, is));
 }
 
 // Restoring data takes longer than starting without them, so a longer recovery is no harm if less is lost.
 bool recovers_more_data(const Side& base, const Side& head, const Pair& pair) {
   const auto loss = [](const Side& side, const Metric& time) {
-    const std::string_view rest = without_cluster(time.name).substr(4);
+    const std::string_view rest = without_cluster(time).substr(4);
     const std::string fault(rest.ends_with(".p95") ? rest.substr(0, rest.size() - 4) : rest);
     return analysis::find(side.metrics, metric_prefix(time) + "rpo." + fault);
   };
@@ -107,19 +114,19 @@ bool recovers_more_data(const Side& base, const Side& head, const Pair& pair) {
 }
 
 // Labels are short, so that the table fits into 80 columns. `listed` are the metrics that fail or cannot be compared, the worst one first.
-void label_family(const std::vector<std::string>& listed, std::size_t size, Check& check) {
+void label_family(const std::vector<MetricName>& listed, std::size_t size, Check& check) {
   constexpr std::size_t longest_label = 21;
   analysis::Gate::Row& row = check.gate.row;
   if (listed.size() == 1 && row.label.size() <= longest_label) return;
-  const std::string label = member_called(check.metric).value().label;
-  const std::string family = (label == "Capability" ? "Capabilities" : label) + cluster_words(check.metric);
+  const std::string label = member_called(check.name()).value().label;
+  const std::string family = (label == "Capability" ? "Capabilities" : label) + cluster_words(check.name());
   if (listed.empty()) {
     row.label = family + " (worst)";
     return;
   }
   row.label = family + (check.finding == Check::Finding::worse ? fmt::format(" ({} of {})", listed.size(), size) : fmt::format(" ({})", listed.size()));
   row.note = row.label + ": ";
-  for (const std::string& name : listed)
+  for (const MetricName& name : listed)
     row.note += &name == &listed.front() ? member_called(name).value().subject + (listed.size() > 1 ? " (in the table)" : "")
                                          : ", " + member_called(name).value().subject;
   row.note += '.';
@@ -138,11 +145,11 @@ Check worst_of_family(const Checks& family, const std::string& text) {
   for (const Check& other : family) check.finding = std::max(check.finding, other.finding);
   check.gate.because = worst.metric + ": " + worst.gate.because;
   const auto is_listed = [](const Check& one) { return one.finding == Check::Finding::worse || one.finding == Check::Finding::incomparable; };
-  std::vector<std::string> listed;
-  if (is_listed(worst)) listed.push_back(worst.metric);
+  std::vector<MetricName> listed;
+  if (is_listed(worst)) listed.push_back(worst.name());
   for (const Check& other : family) {
     if (&other == &worst || !is_listed(other)) continue;
-    listed.push_back(other.metric);
+    listed.push_back(other.name());
     check.gate.details.push_back("also " + other.metric + ": " + other.gate.row.base + " -> " + other.gate.row.head);
   }
   label_family(listed, family.size(), check);
@@ -163,12 +170,12 @@ Checks MetricChecks::of(const std::string& name) {
   // By the cluster's prefix. What cannot be compared is kept apart, so that a metric that passes does not hide it.
   std::map<std::pair<std::string, bool>, Checks> families;
   for (Check& check : checks) {
-    const std::string prefix = check.metric.substr(0, check.metric.size() - without_cluster(check.metric).size());
+    const std::string prefix(check.name().prefix());
     families[{prefix, check.finding == Check::Finding::incomparable}].push_back(std::move(check));
   }
   checks.clear();
   for (const auto& [key, family] : families)
-    checks.push_back(worst_of_family(family, key.second ? key.first + name + " can be compared" : text_of(key.first + name)));
+    checks.push_back(worst_of_family(family, key.second ? key.first + name + " can be compared" : text_of({key.first + name, family.front().cluster})));
   return checks;
 }
 
@@ -180,11 +187,11 @@ Checks MetricChecks::of_metric(const std::string& name) {
   }
   Checks checks;
   for (const Pair& pair : pairs)
-    if (auto check = of_pair(pair.head != nullptr ? pair.head->name : pair.base->name, pair)) checks.push_back(std::move(*check));
+    if (auto check = of_pair(pair.head != nullptr ? *pair.head : *pair.base, pair)) checks.push_back(std::move(*check));
   return checks;
 }
 
-std::optional<Check> MetricChecks::of_pair(const std::string& name, Pair pair) {
+std::optional<Check> MetricChecks::of_pair(MetricName name, Pair pair) {
   if (is_left_out(name, pair)) return std::nullopt;
   const Metric none = nothing_lost(name);
   if (is_data_loss(name) && pair.base == nullptr && cannot_lose(base_, name)) pair.base = &none;
@@ -212,17 +219,18 @@ std::optional<Check> MetricChecks::of_pair(const std::string& name, Pair pair) {
 }
 
 // Default checks that would only be noise.
-bool MetricChecks::is_left_out(const std::string& name, const Pair& pair) const {
+bool MetricChecks::is_left_out(MetricName name, const Pair& pair) const {
   if (!makes_default_checks(rules_)) return false;
-  const std::string_view own = without_cluster(name);
-  if (own.starts_with("rto.") && own.ends_with(".p95") && !is_named(name)) return true;  // It follows the mean.
+  const std::string_view own = name.own();
+  const analysis::KnownMetric* known = analysis::known_metric(own);
+  if (known != nullptr && known->name.ends_with(".p95") && !is_named(name)) return true;  // It follows the mean.
   if (pair.base != nullptr && pair.head != nullptr) {
     if (own == named::failover_p99) return !is_named(name) && says_nothing(*pair.base) && says_nothing(*pair.head);
     return own.starts_with("rto.") && recovers_more_data(base_, head_, pair);
   }
   // For a cluster that only one side has, the row of the downtime says so.
   const Side& other = pair.base == nullptr ? base_ : head_;
-  const std::string prefix = name.substr(0, name.size() - own.size());
+  const std::string prefix(name.prefix());
   const bool lacks_cluster = !prefix.empty() && analysis::find(other.metrics, prefix + named::throughput_healthy) == nullptr;
   if (lacks_cluster && own != named::downtime && !is_named(name)) return true;
   // Only a simulation has the long-run throughput.
@@ -234,23 +242,24 @@ bool MetricChecks::is_left_out(const std::string& name, const Pair& pair) const 
 
 Check MetricChecks::of_change(const Change& change) const {
   const Metric& metric = *change.head;
-  const Tolerance* tolerance = tolerance_of(rules_, metric.name);
+  const Tolerance* tolerance = tolerance_of(rules_, metric);
   const std::string money = metric.unit.substr(0, metric.unit.find('/'));
   if (tolerance != nullptr && !tolerance->currency.empty() && tolerance->currency != money)
-    return cannot(metric.name, "its tolerance is in " + tolerance->currency + ", the bill in " + money);
-  const Allowance allowed = allowance_of(rules_, metric.name, *change.base, base_);
+    return cannot(metric, "its tolerance is in " + tolerance->currency + ", the bill in " + money);
+  const Allowance allowed = allowance_of(rules_, metric, *change.base, base_);
   const Worsening by = worsening(change, rules_.further);
   const bool has_tolerance = tolerance != nullptr && allowed.amount > 0;
-  Check check{.gate = {.text = text_of(metric.name), .verdict = Verdict::passed},
-              .group = group_of(metric.name),
+  Check check{.gate = {.text = text_of(metric), .verdict = Verdict::passed},
+              .group = group_of(metric),
               .metric = metric.name,
               .excess = by.value.value_or(by.low.value_or(0)) / (allowed.amount > 0 ? allowed.amount : 1),
-              .weakness = worse_is(metric.name) * metric.value.value_or(metric.low.value_or(0)),
-              .share = change.base->value > 0 ? by.value.value_or(0) / *change.base->value : 0};
+              .weakness = worse_is(metric) * metric.value.value_or(metric.low.value_or(0)),
+              .share = change.base->value > 0 ? by.value.value_or(0) / *change.base->value : 0,
+              .cluster = metric.cluster};
   analysis::Gate& gate = check.gate;
-  gate.row = {row_label(metric.name), cell_text(*change.base), cell_text(metric)};
+  gate.row = {row_label(metric), cell_text(*change.base), cell_text(metric)};
   // Two estimates of one design differ only by chance or by their methods.
-  if (by.exceeds(allowed.amount) && (change.sure || !is_one_design(base_, head_, metric.name))) {
+  if (by.exceeds(allowed.amount) && (change.sure || !is_one_design(base_, head_, metric))) {
     check.finding = Check::Finding::worse;
     gate.verdict = Verdict::failed;
     gate.because = has_tolerance ? "worse by more than is allowed: " : "worse: ";
@@ -277,22 +286,23 @@ Check MetricChecks::of_change(const Change& change) const {
   return check;
 }
 
-Check MetricChecks::cannot(const std::string& name, const std::string& why) const {
+Check MetricChecks::cannot(MetricName name, const std::string& why) const {
   return {.gate = {.text = text_of(name),
                    .verdict = Verdict::undecided,
                    .because = "cannot be compared: " + why,
                    .counts = rules_.strict || is_named(name),
                    .row = {row_label(name), "-", "-"}},
           .group = group_of(name),
-          .metric = name};
+          .metric = std::string(name.whole()),
+          .cluster = std::string(name.cluster())};
 }
 
 // Whether the user named the metric, in the list of metrics or in a tolerance.
-bool MetricChecks::is_named(const std::string& name) const { return rules_.named || tolerance_of(rules_, name) != nullptr; }
+bool MetricChecks::is_named(MetricName name) const { return rules_.named || tolerance_of(rules_, name) != nullptr; }
 
-std::string MetricChecks::text_of(const std::string& name) const {
+std::string MetricChecks::text_of(MetricName name) const {
   const Tolerance* tolerance = tolerance_of(rules_, name);
-  return name + " is no worse than in " + base_.name + (tolerance != nullptr ? " by more than " + tolerance->text : "");
+  return std::string(name.whole()) + " is no worse than in " + base_.name + (tolerance != nullptr ? " by more than " + tolerance->text : "");
 }
 
 }  // namespace nines::scenarios

@@ -18,15 +18,15 @@ class MetricChecks {
   // its worst metric.
   Checks of(const std::string& name);
   // The check of a metric that cannot be compared. It affects the verdict if the rules are strict or if the user named the metric.
-  Check cannot(const std::string& name, const std::string& why) const;
+  Check cannot(analysis::MetricName name, const std::string& why) const;
 
  private:
   Checks of_metric(const std::string& name);
-  std::optional<Check> of_pair(const std::string& name, Pair pair);
+  std::optional<Check> of_pair(analysis::MetricName name, Pair pair);
   Check of_change(const Change& change) const;
-  bool is_named(const std::string& name) const;
-  bool is_left_out(const std::string& name, const Pair& pair) const;
-  std::string text_of(const std::string& name) const;
+  bool is_named(analysis::MetricName name) const;
+  bool is_left_out(analysis::MetricName name, const Pair& pair) const;
+  std::string text_of(analysis::MetricName name) const;
 
   const Side &base_, &head_;
   const GateRules& rules_;

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "analysis/report/layout.hpp"
+#include "models/world/consequences.hpp"
 #include "scenarios/compare/check.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/resolve/evictions.hpp"
@@ -20,7 +21,7 @@ struct QuorumRisk {
 
 // Memory, or a local disk that is lost when its node is replaced, such as an emptyDir.
 std::vector<std::string> pools_with_ephemeral_disks(const Scenario& scenario) {
-  const auto loses_disks = [](const failure::Mode& mode) { return mode.name == "node-replacement" && mode.effect == failure::Effect::replace; };
+  const auto loses_disks = [](const failure::Mode& mode) { return mode.name == "node-replacement" && traits(mode.effect).damages_disks(); };
   const bool are_local_disks_lost = std::any_of(scenario.faults.begin(), scenario.faults.end(), loses_disks);
   std::vector<std::string> names;
   for (const NodePool& pool : scenario.topology.pools)
@@ -39,16 +40,12 @@ std::vector<std::string> clusters_at(const QuorumRisk& risk, const Scenario& sce
   const std::vector<std::string> pools = risk.pools(scenario);
   if (pools.empty()) return {};
   const world::Options world = to_world(scenario);
-  const auto is_at_risk = [&](const world::Replica& replica) {
-    const std::string& pool = world.topology.nodes[world.brokers[replica.broker.index()].node.index()].pool;
-    return std::find(pools.begin(), pools.end(), pool) != pools.end();
-  };
-  const auto needs_them = [&](const auto& replicas) {
-    return 2 * static_cast<std::size_t>(std::count_if(replicas.begin(), replicas.end(), is_at_risk)) >= replicas.size();
-  };
+  std::vector<std::uint32_t> at_risk;
+  for (std::uint32_t b = 0; b < world.brokers.size(); ++b)
+    if (std::find(pools.begin(), pools.end(), world.topology.nodes[world.brokers[b].node.index()].pool) != pools.end()) at_risk.push_back(b);
   std::vector<std::string> names;
   for (std::size_t c = 0; c < world.clusters.size(); ++c)
-    if (std::any_of(world.clusters[c].partitions.begin(), world.clusters[c].partitions.end(), needs_them)) names.push_back(scenario.clusters[c].name);
+    if (world::Consequences(world, c).without(at_risk).no_quorum > 0) names.push_back(scenario.clusters[c].name);
   return names;
 }
 

@@ -29,7 +29,7 @@ const SolvedChanges::Solution& SolvedChanges::solution(std::size_t side) {
 }
 
 std::optional<Change> SolvedChanges::instead_of(const Change& simulated) {
-  const std::string_view own = analysis::without_cluster(simulated.head->name);
+  const std::string_view own = analysis::without_cluster(*simulated.head);
   if (own != analysis::named::downtime && !own.starts_with("capability.")) return std::nullopt;
   const auto solved = [&](std::size_t side, const analysis::Metric& metric) {
     const bool is_solved = sides_.at(side)->source == nullptr && metric.origin != analysis::Origin::simulated && metric.origin != analysis::Origin::unknown;

@@ -46,7 +46,7 @@ Change by_values(Change change, const GateRules& rules) {
 }
 
 Worsening worsening(const Change& change, double further) {
-  const analysis::Difference by = scaled(change.by, worse_is(change.head->name));
+  const analysis::Difference by = scaled(change.by, worse_is(*change.head));
   Worsening out{by.value, by.low, by.high, 1e-9 * std::max(std::fabs(change.base->value.value_or(0)), std::fabs(change.head->value.value_or(0)))};
   if (change.sure || further == 1) return out;
   const double middle = out.value ? *out.value : out.low && out.high ? (*out.low + *out.high) / 2 : 0;

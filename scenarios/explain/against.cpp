@@ -7,7 +7,7 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
-#include "models/quorum/quorum.hpp"
+#include "models/world/consequences.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/layout.hpp"
@@ -58,14 +58,11 @@ Scenario in_zones(Scenario scenario, std::size_t c, std::size_t wanted) {
 // The number of partitions that lose their quorum with a single zone, because it holds at least half of their replicas.
 std::size_t partitions_in_one_zone(const Scenario& scenario, std::size_t c) {
   const world::Options world = to_world(scenario);
+  const world::Consequences consequences(world, c);
   std::size_t count = 0;
-  for (const auto& replicas : world.clusters[c].partitions) {
-    std::map<std::uint32_t, int> in;
-    for (const world::Replica& replica : replicas) ++in[world.topology.nodes[world.brokers[replica.broker.index()].node.index()].zone.value];
-    const int most = std::max_element(in.begin(), in.end(), [](const auto& a, const auto& b) { return a.second < b.second; })->second;
-    if (static_cast<int>(replicas.size()) - most < quorum::majority(static_cast<int>(replicas.size()))) ++count;
-  }
-  return count;
+  for (std::uint32_t zone = 0; zone < world.topology.zones.size(); ++zone)
+    count += consequences.without(consequences.inside(failure::Scope::zone, zone)).no_quorum;
+  return std::min(count, world.clusters[c].partitions.size());  // Half of the replicas may be in each of two zones.
 }
 
 void add_storage_of(Variants& variants, std::size_t c, std::vector<Departure>& all) {

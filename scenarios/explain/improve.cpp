@@ -12,6 +12,7 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/replication.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -178,7 +179,7 @@ bool breaks_a_requirement(const Evaluation& base, const Evaluation& variant) {
   const std::vector<Expectation>& lines = base.scenario().expect;
   return std::any_of(lines.begin(), lines.end(), [&](const Expectation& line) {
     const auto passes = [&](const Evaluation& design) { return design.check({line}).front().verdict == analysis::Verdict::passed; };
-    const Part part = part_of(line.metric);
+    const Part part = part_of(name_of(line));
     return (part == Part::capacity || part == Part::durability) && passes(base) && !passes(variant);
   });
 }
@@ -189,7 +190,7 @@ double calculated_downtime(const Evaluation& design, std::size_t cluster) {
 }
 
 bool failover_loses_writes(const Evaluation& design, std::size_t cluster) {
-  return world::failover_of(design.world(), cluster) != nullptr && analysis::removal_may_lose(design.world(), cluster);
+  return world::failover_of(design.world(), cluster) != nullptr && world::removal_may_lose(design.world(), cluster);
 }
 
 }  // namespace

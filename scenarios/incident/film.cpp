@@ -12,6 +12,7 @@
 #include "scenarios/incident/film_cut.hpp"
 #include "scenarios/incident/incident_people.hpp"
 #include "scenarios/incident/incident_starts.hpp"
+#include "scenarios/incident/step_words.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "sim/base/check.hpp"
@@ -269,29 +270,10 @@ class Cutter {
     const auto add = [&](Instant at, const std::string& mark, const std::string& text, const std::string& why) {
       if (at > Instant{} && at < Instant{} + film_.length) say({at, mark, text, why});
     };
-    for (const world::Procedure& procedure : played_.record.procedures) {
-      if (procedure.cluster != played_.incident.cluster) continue;
-      const std::string region = "region " + world_.topology.regions[procedure.region.index()].name;
-      add(procedure.detected, "", "Operators know that " + region + " is lost.", "They have to decide whether the cluster continues without it.");
-      add(procedure.decided, "", "Operators decide to continue without " + region + ".", "First they send the users to the other region.");
-      add(procedure.forced, "region removed", "Operators remove the brokers of " + region + " by force.",
-          "The remaining replicas form a quorum on their own. Commands that only " + region + " had are lost.");
-      add(procedure.rejoined, "", "The brokers of " + region + " run again, without data.",
-          "They copy all data before they count towards the quorum.");
-      add(procedure.whole, "region back", "All replicas have caught up.", "The cluster survives the loss of a region as before.");
-    }
-    for (const world::Restoration& restoration : played_.record.restorations) {
-      if (restoration.cluster != played_.incident.cluster) continue;
-      add(restoration.detected, "", "Operators know that data are lost.", "A partition has lost the disks of a majority of its replicas.");
-      add(restoration.decided, "", "Operators decide to restore the last backup.", "All brokers stay stopped until it is restored.");
-      add(restoration.restored, "backup restored", "All brokers run with the data of the backup.", "Commands that came after the backup are lost.");
-    }
-    for (const world::Rescue& rescue : played_.record.rescues) {
-      if (rescue.cluster != played_.incident.cluster) continue;
-      add(rescue.detected, "", "Operators know that a majority has lost its disks.", "Every partition still has a replica with data.");
-      add(rescue.decided, "", "Operators decide to continue with the surviving replicas.", "The empty brokers stay stopped until then.");
-      add(rescue.forced, "last replica forced", "The survivors become the only voters.", "Commands that only the lost replicas had are gone.");
-    }
+    for (const ProcedureRun run : runs_of(played_.record, played_.incident.cluster))
+      for (const world::Step& step : run)
+        if (const StepWords& words = words_of(step); words.caption != nullptr)
+          add(step.at, words.mark, said_of(words.caption, step, run, played_), said_of(words.why, step, run, played_));
     for (const auto& [at, what] : platform_story(played_)) add(at, "", capital(what) + '.', "The platform does this without operators.");
   }
 

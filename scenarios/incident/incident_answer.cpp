@@ -39,7 +39,11 @@ std::string recovery_after_the_end(const Played& played, std::size_t fault) {
     const Duration later = *one.from - played.faults[fault].to;
     return "latency is normal only " + (later > 0ns ? analysis::time_said(seconds(later)) + " after" : "from") + " the end of the fault";
   }
-  return "latency does not return to normal";
+  constexpr Duration enough_to_tell = 10s;
+  const Instant end = Instant{} + played.incident.length;
+  const IncidentFault& last = played.faults[fault];
+  const bool can_tell = end - (last.to < end ? last.to : last.from) >= enough_to_tell;
+  return can_tell ? "latency does not return to normal" : "the incident ends too soon after the fault to tell";
 }
 
 void add_latency(const Played& played, const Gap& gap, analysis::ShortAnswer& answer) {
@@ -67,11 +71,13 @@ void add_latency(const Played& played, const Gap& gap, analysis::ShortAnswer& an
 
 // Adds a line about acknowledged data that is lost.
 void add_lost_data(const Played& played, analysis::ShortAnswer& answer) {
-  const auto& restorations = played.record.restorations;
-  for (const world::Restoration& one : restorations)
-    if (one.cluster == played.incident.cluster && one.restored != never)
-      answer.lines.push_back({"Data loss", "the last " + analysis::time_said(seconds(one.lost - one.backup)) + ", because operators restore a backup"});
-  if (!restorations.empty()) return;
+  bool restores = false;
+  for (const world::Step& step : played.record.steps) {
+    restores = restores || step.procedure == world::Step::Of::restore;
+    if (step.cluster == played.incident.cluster && step.what == world::Step::What::restored)
+      answer.lines.push_back({"Data loss", "the last " + analysis::time_said(seconds(step.backup_age)) + ", because operators restore a backup"});
+  }
+  if (restores) return;
   std::uint64_t entries = 0;
   for (const world::DataLoss& loss : played.record.data_losses) entries += loss.entries;
   if (entries > 0) answer.lines.push_back({"Data loss", analysis::counted(entries, "acknowledged records")});

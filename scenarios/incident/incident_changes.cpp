@@ -26,7 +26,7 @@ class Translation {
   std::vector<Change> all() {
     brokers();
     links();
-    add(slowdown_changes(scenario_, incident_, world_));
+    add(slowdown_changes(world_, record_, first_, static_cast<std::uint16_t>(cluster_.brokers)));
     add(program_changes(scenario_, incident_, world_, record_));
     voters();
     for (std::size_t p = 0; p < world_.clusters[incident_.cluster].partitions.size(); ++p) leaders(p);
@@ -44,26 +44,11 @@ class Translation {
   }
   void add(const std::vector<Change>& more) { changes_.insert(changes_.end(), more.begin(), more.end()); }
 
-  // Whether other processes learn at once that the broker stopped. They do if only its process ended, because its machine then resets the
-  // connections, and after an orderly stop.
-  bool says_goodbye(Instant at, BrokerId broker) const {
-    for (const failure::ScriptedFault& fault : incident_.script) {
-      const failure::Effect effect = failure::effect_of(fault, world_.modes);
-      const bool stops = effect == failure::Effect::stop || effect == failure::Effect::replace || effect == failure::Effect::corrupt;
-      if (!stops || Instant{} + fault.at != at || fault.on.size() != 1) continue;
-      const std::string& name = fault.on.front();
-      if (name != world_.brokers[broker.index()].name && name != cluster_.name && holds(world_, name, broker.index())) return false;
-    }
-    return true;
-  }
-
   void brokers() {
     for (const world::BrokerChange& change : record_.broker_changes) {
       if (!is_ours(change.broker)) continue;
       switch (change.what) {
-        case What::stopped:
-          add(change.at, says_goodbye(change.at, change.broker) ? ChangeKind::broker_stops : ChangeKind::broker_vanishes, ours(change.broker));
-          break;
+        case What::stopped: add(change.at, change.closes ? ChangeKind::broker_stops : ChangeKind::broker_vanishes, ours(change.broker)); break;
         case What::started: add(change.at, ChangeKind::broker_returns, ours(change.broker)); break;
         case What::paused: add(change.at, ChangeKind::broker_pauses, ours(change.broker)); break;
         case What::resumed: add(change.at, ChangeKind::broker_resumes, ours(change.broker)); break;
@@ -85,22 +70,10 @@ class Translation {
     }
   }
 
-  // Adds the removal of replicas in a region that was given up, and their return. A partition keeps its configuration if all its replicas were in
-  // that region, because none remains that could change it.
   void voters() {
-    const auto& partitions = world_.clusters[incident_.cluster].partitions;
-    for (const world::Procedure& procedure : record_.procedures) {
-      if (procedure.cluster != incident_.cluster || procedure.forced == never) continue;
-      const auto is_removed = [&](const world::Replica& replica) { return world::region_of(world_, replica.broker) == procedure.region; };
-      for (std::size_t p = 0; p < partitions.size(); ++p) {
-        if (std::all_of(partitions[p].begin(), partitions[p].end(), is_removed)) continue;
-        for (const world::Replica& replica : partitions[p]) {
-          if (!is_removed(replica)) continue;
-          add(procedure.forced, ChangeKind::replica_removed, ours(replica.broker), 0, p);
-          if (procedure.whole != never) add(procedure.whole, ChangeKind::replica_joins, ours(replica.broker), 0, p);
-        }
-      }
-    }
+    for (const world::VoterChange& change : record_.voter_changes)
+      if (is_ours(change.broker))
+        add(change.at, change.votes ? ChangeKind::replica_joins : ChangeKind::replica_removed, ours(change.broker), 0, change.partition.index() - first_partition_);
   }
 
   struct Absence {
@@ -113,7 +86,7 @@ class Translation {
     for (const world::BrokerChange& change : record_.broker_changes) {
       if (change.at > to) break;
       if (change.broker != broker) continue;
-      if (change.what == What::stopped) gone = Absence{change.at, says_goodbye(change.at, broker)};
+      if (change.what == What::stopped) gone = Absence{change.at, change.closes};
       if (change.what == What::started && change.at <= from) gone.reset();
     }
     return gone;

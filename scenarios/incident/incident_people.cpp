@@ -5,6 +5,7 @@
 
 #include "analysis/stats/text.hpp"
 #include "scenarios/incident/incident_picture.hpp"
+#include "scenarios/incident/step_words.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -13,14 +14,6 @@ struct Step {
   Instant at;
   std::string what;
 };
-
-std::string lost_region(const Played& played, const world::Procedure& procedure) {
-  return played.world.topology.regions[procedure.region.index()].name;
-}
-
-std::string before_the_loss(const world::Restoration& restoration) {
-  return analysis::human_time(seconds(restoration.lost - restoration.backup), 3) + " before the loss";
-}
 
 std::string text_of(const failure::ControllerStep& step, const world::Options& world) {
   using enum failure::ControllerStep::What;
@@ -43,47 +36,27 @@ std::vector<Step> steps_of(const Played& played) {
   const auto add = [&](Instant at, std::string what) {
     if (at != never && at < Instant{} + played.incident.length) steps.push_back({at, std::move(what)});
   };
-  for (const world::Procedure& procedure : played.record.procedures) {
-    if (procedure.cluster != played.incident.cluster) continue;
-    const std::string region = lost_region(played, procedure);
-    add(procedure.lost, "quorums are lost with region " + region);
-    add(procedure.detected, "somebody knows that it is the region");
-    add(procedure.decided, "somebody has decided to go on without it");
-    add(procedure.rerouted, "users are sent elsewhere");
-    add(procedure.stood_down, "the quorums are back; nobody is removed");
-    add(procedure.forced, "its brokers are removed by force");
-    add(procedure.writable, "every partition can be written again");
-    add(procedure.returned, "nothing keeps its brokers from running any more");
-    add(procedure.rejoined, "its brokers run again, empty");
-    add(procedure.whole, "all of them hold everything, and vote");
-  }
-  for (const world::Restoration& restoration : played.record.restorations) {
-    if (restoration.cluster != played.incident.cluster) continue;
-    add(restoration.lost, "a partition has lost the disks of a majority");
-    add(restoration.detected, "somebody knows");
-    add(restoration.decided, "somebody has decided to go back to the backup of " + before_the_loss(restoration) + "; all brokers stop");
-    add(restoration.ready, "all machines run");
-    add(restoration.restored, "all brokers run with what the backup held");
-    add(restoration.writable, "every partition can be written again");
-  }
-  for (const world::Rescue& rescue : played.record.rescues) {
-    if (rescue.cluster != played.incident.cluster) continue;
-    add(rescue.lost, "a partition has lost the disks of a majority, and a replica survives");
-    add(rescue.detected, "somebody knows that the disks are lost for good");
-    add(rescue.decided, "somebody has decided to continue with the surviving replicas");
-    add(rescue.abandoned, "a partition has lost its last replica; people give up");
-    add(rescue.forced, "the survivors become the only voters of " + analysis::counted(rescue.partitions, "partitions"));
-    add(rescue.writable, "every partition can be written again");
-  }
+  for (const ProcedureRun run : runs_of(played.record, played.incident.cluster))
+    for (const world::Step& step : run) add(step.at, said_of(words_of(step).row, step, run, played));
   for (auto& [at, what] : platform_story(played)) add(at, std::move(what));
   std::stable_sort(steps.begin(), steps.end(), [](const Step& a, const Step& b) { return a.at < b.at; });
   return steps;
 }
 
-// Returns ", all written again at 12:00", or says that this does not happen before the end.
-std::string written_again(const Played& played, Instant at) {
-  return at == never || at >= Instant{} + played.incident.length ? ", not written again before the end" : ", all written again at " + clock_text(at);
+// One sentence for each run of a procedure that `is_wanted` accepts.
+template <class IsWanted>
+std::vector<std::string> summaries_of(const Played& played, const IsWanted& is_wanted) {
+  std::vector<std::string> lines;
+  for (const ProcedureRun run : runs_of(played.record, played.incident.cluster)) {
+    const auto last = std::find_if(run.rbegin(), run.rend(), [](const world::Step& step) { return words_of(step).summary != nullptr; });
+    if (last == run.rend() || !is_wanted(last->procedure)) continue;
+    if (std::string line = said_of(words_of(*last).summary, *last, run, played); !line.empty()) lines.push_back(std::move(line));
+  }
+  return lines;
 }
+
+// The short answer has lines of its own for these.
+bool has_own_lines(world::Step::Of procedure) { return procedure == world::Step::Of::failover || procedure == world::Step::Of::restore; }
 
 // One sentence for each update and each replacement.
 void add_platform_lines(const Played& played, std::vector<std::string>& lines) {
@@ -113,38 +86,13 @@ std::vector<std::pair<Instant, std::string>> platform_story(const Played& played
 }
 
 std::vector<std::string> procedure_lines(const Played& played) {
-  std::vector<std::string> lines;
-  for (const world::Rescue& rescue : played.record.rescues) {
-    if (rescue.cluster != played.incident.cluster || rescue.abandoned != never) continue;
-    lines.push_back(rescue.forced == never
-                        ? "A majority has lost its disks, and people do not force the last replica before the end."
-                        : "People force the last replica back into service at " + clock_text(rescue.forced) + written_again(played, rescue.writable) + '.');
-  }
+  std::vector<std::string> lines = summaries_of(played, [](world::Step::Of procedure) { return !has_own_lines(procedure); });
   add_platform_lines(played, lines);
   return lines;
 }
 
 std::vector<std::string> people_lines(const Played& played) {
-  std::vector<std::string> lines;
-  for (const world::Procedure& procedure : played.record.procedures) {
-    if (procedure.cluster != played.incident.cluster) continue;
-    const std::string region = lost_region(played, procedure);
-    if (procedure.stood_down != never)
-      lines.push_back("People began to give up region " + region + ", and left it at " + clock_text(procedure.stood_down) +
-                      ": the quorums were back.");
-    else if (procedure.forced != never)
-      lines.push_back("People give up region " + region + ": its brokers removed by force at " + clock_text(procedure.forced) +
-                      written_again(played, procedure.writable) + '.');
-    else
-      lines.push_back("People begin to give up region " + region + " and are not done before the end.");
-  }
-  for (const world::Restoration& restoration : played.record.restorations) {
-    if (restoration.cluster != played.incident.cluster) continue;
-    lines.push_back(restoration.decided == never || restoration.decided >= Instant{} + played.incident.length
-                        ? "Data are lost, and nobody has decided to go back to a backup before the end."
-                        : "People go back to the backup of " + before_the_loss(restoration) + ": decided at " + clock_text(restoration.decided) +
-                              written_again(played, restoration.writable) + '.');
-  }
+  std::vector<std::string> lines = summaries_of(played, has_own_lines);
   for (std::string& line : procedure_lines(played)) lines.push_back(std::move(line));
   return lines;
 }

@@ -10,6 +10,7 @@
 #include "models/services/watch.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/incident/incident_changes.hpp"
+#include "scenarios/incident/step_words.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 
 namespace nines::scenarios {
@@ -89,25 +90,16 @@ class Programs {
     return all;
   }
 
-  // Each region of a dual-region cluster has a storage of its own. Exporters run in turn, so either storage stops all exports (camunda-docs,
-  // issue 3473), unless operators have given up its region and disabled its exporter.
-  std::vector<Downtime> without_storage() const {
+  // Exporters run in turn, so either of two storages stops all exports (camunda-docs, issue 3473), unless operators have given up its region and
+  // disabled its exporter.
+  std::vector<Downtime> without_exports() const {
     std::vector<Downtime> all;
-    const Component* component = own_component(cluster_, storage_name);
-    if (component == nullptr) return all;
-    const services::Component& storage = service(storage_name, false);
-    std::map<RegionId, std::vector<std::uint32_t>> by_region;
-    for (const std::uint32_t process : storage.processes)
-      if (world_.services.processes[process].node.exists()) by_region[region_of(process)].push_back(process);
-    if (by_region.size() != 2 || regions_of_brokers() != 2) {
-      for (const auto& outage : outages_of(storage)) all.push_back({outage.start, outage.end});
-      return all;
-    }
-    for (const auto& [region, processes] : by_region) {
-      const Enough rule = component->spec.needed;
-      const std::size_t needed = rule == Enough::one ? 1 : rule == Enough::all ? processes.size() : processes.size() / 2 + 1;
-      for (const auto& outage : outages_of({.name = storage_name, .processes = processes, .needed = needed, .needs = storage.needs}))
-        add_unless_given_up({outage.start, outage.end}, region, all);
+    if (own_component(cluster_, storage_name) == nullptr) return all;
+    const auto index = static_cast<std::uint32_t>(&service(storage_name, false) - world_.services.components.data());
+    for (const std::uint32_t one : storages_of(world_.services, index)) {
+      services::Component storage = world_.services.components[one];
+      const RegionId region = std::exchange(storage.region, std::nullopt).value_or(RegionId{});
+      for (const auto& outage : outages_of(storage)) add_unless_given_up({outage.start, outage.end}, region, all);
     }
     return all;
   }
@@ -155,18 +147,16 @@ class Programs {
     return all;
   }
 
-  std::size_t regions_of_brokers() const {
-    std::set<RegionId> regions;
-    for (const std::size_t broker : brokers()) regions.insert(world::region_of(world_, BrokerId{broker}));
-    return regions.size();
-  }
-
   void add_unless_given_up(Downtime down, RegionId region, std::vector<Downtime>& all) const {
-    for (const world::Procedure& procedure : record_.procedures) {
-      if (procedure.cluster != incident_.cluster || procedure.region != region || procedure.forced >= down.to || procedure.whole <= down.from)
-        continue;
-      if (down.from < procedure.forced) all.push_back({down.from, procedure.forced});
-      down.from = procedure.whole;
+    for (const ProcedureRun run : runs_of(record_, incident_.cluster)) {
+      const auto when = [&](world::Step::What what) {
+        const auto found = std::find_if(run.begin(), run.end(), [&](const world::Step& step) { return step.what == what; });
+        return found == run.end() ? never : found->at;
+      };
+      const Instant forced = when(world::Step::What::forced), whole = when(world::Step::What::whole);
+      if (!region.exists() || run.front().region != region || forced >= down.to || whole <= down.from) continue;
+      if (down.from < forced) all.push_back({down.from, forced});
+      down.from = whole;
     }
     if (down.from < down.to) all.push_back(down);
   }
@@ -184,7 +174,7 @@ class Programs {
       const failure::Effect effect = failure::effect_of(fault, world_.modes);
       const auto is_inside = [&](std::size_t broker) { return holds(world_, fault.on.front(), broker); };
       if (cuts == Cuts::from_brokers && failure::is_cut(effect) && std::all_of(ours.begin(), ours.end(), is_inside)) continue;
-      add(fault.at, fault.duration, fault.on, effect, effect == failure::Effect::planned_stop ? stops_openly : stops_silently);
+      add(fault.at, fault.duration, fault.on, effect, traits(effect).planned ? stops_openly : stops_silently);
     }
     for (const Incident::ComponentStop& stop : incident_.component_stops) {
       const std::vector<std::uint32_t>& processes = service(stop.component, stop.of_management).processes;
@@ -238,7 +228,7 @@ std::vector<workload::Change> program_changes(const Scenario& scenario, const In
     programs.add_gateways(changes);
     programs.add_storage_speed(changes);
     add_merged(programs.without_access(), Kind::access_lost, Kind::access_returns, changes);
-    without_exports = programs.without_storage();
+    without_exports = programs.without_exports();
   }
   for (const Incident::ExportStop& stop : incident.export_stops) without_exports.push_back({Instant{stop.at}, Instant{stop.at + stop.duration}});
   add_merged(std::move(without_exports), Kind::export_stops, Kind::export_resumes, changes);

@@ -1,4 +1,4 @@
-// Translates the slow links, lost packets and slow or hung disks of an incident's script into changes that affect commands.
+// Translates the slow links, lost packets and slow or hung disks of a record into changes that affect commands.
 #pragma once
 
 #include <vector>
@@ -9,6 +9,6 @@ namespace nines::scenarios {
 
 // Faults have the same meaning as for elections (World::quality): delays add up, and a packet has to survive every fault on its way. The result is not
 // sorted.
-std::vector<workload::Change> slowdown_changes(const Scenario& scenario, const Incident& incident, const world::Options& world);
+std::vector<workload::Change> slowdown_changes(const world::Options& world, const world::Record& record, std::size_t first_broker, std::uint16_t brokers);
 
 }  // namespace nines::scenarios

@@ -6,6 +6,7 @@
 
 #include "analysis/stats/text.hpp"
 #include "scenarios/incident/film_cut.hpp"
+#include "scenarios/incident/step_words.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "sim/base/check.hpp"
 
@@ -59,7 +60,7 @@ class Script {
 };
 
 // Moves a record so that it begins at `from`. The state at `from` becomes changes at the start.
-world::Record shifted(const world::Record& record, Instant from) {
+world::Record shifted(const world::Record& record, Instant from, std::size_t cluster) {
   world::Record out;
   const Duration by = from - Instant{};
   const auto moved = [&](Instant at) { return at == never ? never : std::max(Instant{}, at - by); };
@@ -79,32 +80,31 @@ world::Record shifted(const world::Record& record, Instant from) {
     if (!out.leaderships.empty() && out.leaderships.back().partition == lead.partition && lead.from == Instant{}) out.leaderships.pop_back();
     out.leaderships.push_back(lead);
   }
-  const auto move_all = [&](auto&... instants) { ((instants = moved(instants)), ...); };
-  for (world::Procedure one : record.procedures) {
-    if (one.whole <= from || one.stood_down <= from) continue;
-    move_all(one.lost, one.detected, one.decided, one.rerouted, one.forced, one.stood_down, one.writable, one.returned, one.rejoined, one.whole);
-    out.procedures.push_back(one);
+  for (world::Slowdown one : record.slowdowns) {
+    if (one.end <= from) continue;
+    one.fault.at = moved(one.fault.at);
+    one.end = moved(one.end);
+    out.slowdowns.push_back(std::move(one));
   }
-  for (world::Restoration one : record.restorations) {
-    if (one.restored <= from) continue;
-    move_all(one.lost, one.detected, one.decided, one.ready, one.restored, one.writable);
-    out.restorations.push_back(one);
+  for (world::VoterChange change : record.voter_changes) {
+    change.at = moved(change.at);
+    out.voter_changes.push_back(change);
   }
-  for (world::Rescue one : record.rescues) {
-    if (std::min(one.forced, one.abandoned) <= from) continue;
-    move_all(one.lost, one.detected, one.decided, one.forced, one.abandoned, one.writable);
-    out.rescues.push_back(one);
+  for (const ProcedureRun run : runs_of(record, cluster)) {
+    if (std::any_of(run.begin(), run.end(), [&](const world::Step& step) { return step.at <= from && words_of(step).is_last; })) continue;
+    for (const world::Step& step : run) out.steps.emplace_back(step).at = moved(step.at);
   }
   using Turn = world::BrokerChange::What;
-  std::map<std::size_t, bool> stopped, paused;
+  std::map<std::size_t, world::BrokerChange> stopped;
+  std::map<std::size_t, bool> paused;
   std::map<std::pair<std::size_t, std::size_t>, bool> cut;
   for (const world::BrokerChange& change : record.broker_changes) {
     if (change.at >= from) continue;
-    if (change.what == Turn::stopped || change.what == Turn::started) stopped[change.broker.index()] = change.what == Turn::stopped;
+    if (change.what == Turn::stopped || change.what == Turn::started) stopped[change.broker.index()] = change;
     if (change.what == Turn::paused || change.what == Turn::resumed) paused[change.broker.index()] = change.what == Turn::paused;
   }
-  for (const auto& [broker, is] : stopped)
-    if (is) out.broker_changes.push_back({Instant{}, BrokerId{broker}, Turn::stopped});
+  for (const auto& [broker, last] : stopped)
+    if (last.what == Turn::stopped) out.broker_changes.emplace_back(last).at = Instant{};
   for (const auto& [broker, is] : paused)
     if (is) out.broker_changes.push_back({Instant{}, BrokerId{broker}, Turn::paused});
   for (world::BrokerChange change : record.broker_changes) {
@@ -174,9 +174,9 @@ Result<Film> replay(const Scenario& scenario, const OutageKey& outage, const std
   Played played;
   played.seed = scenario.simulation.seed;
   played.world = plan->options;
-  played.record = shifted(record, from);
   played.incident.name = "outage";
   played.incident.cluster = cluster_of(plan->options, outage.partition);
+  played.record = shifted(record, from, played.incident.cluster);
   played.incident.length = end - from;
   played.incident.script = script.finish(end);
   workload::Load& load = played.incident.load;

@@ -114,7 +114,7 @@ struct PageMetric {
 bool is_shown_by_cluster(const analysis::Metric& metric, const DesignRow& row) {
   namespace named = analysis::named;
   constexpr std::array<std::string_view, 4> main{named::uptime_all, named::downtime, named::quorum_per_year, named::throughput_healthy};
-  return std::find(main.begin(), main.end(), analysis::without_cluster(metric.name)) != main.end() ||
+  return std::find(main.begin(), main.end(), analysis::without_cluster(metric)) != main.end() ||
          std::any_of(row.limits.begin(), row.limits.end(), [&](const DesignLimit& limit) { return limit.metric == metric.name; });
 }
 
@@ -125,9 +125,9 @@ std::vector<PageMetric> page_metrics(const std::vector<DesignRow>& rows) {
   for (const DesignRow& row : rows) {
     for (const analysis::Metric& metric : row.metrics) {
       if (!seen.emplace(metric.name, metric.unit).second) continue;
-      const analysis::KnownMetric* known = analysis::known_metric(metric.name);
+      const analysis::KnownMetric* known = analysis::known_metric(metric);
       if (known == nullptr || known->better == analysis::Better::neither) continue;
-      const std::string common(analysis::without_cluster(metric.name));
+      const std::string common(analysis::without_cluster(metric));
       if (common == metric.name || is_shown_by_cluster(metric, row)) all.push_back({metric.name, metric.unit, known});
       if (common == metric.name) continue;
       ++clusters[common];

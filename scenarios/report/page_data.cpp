@@ -48,16 +48,12 @@ Json tables_json(std::vector<analysis::Sheet> sheets) {
 
 // --- Places ---
 
-bool stops(const failure::Mode& mode) {
-  return mode.effect == failure::Effect::stop || mode.effect == failure::Effect::corrupt || mode.effect == failure::Effect::replace;
-}
-
 // How often a place of this kind stops, and for how long on average.
 Json outages_json(const Findings& found, failure::Scope scope) {
   double per_year = 0, down_s = 0;
   for (const failure::Mode& mode : found.world.modes) {
     const double up_s = mode.up_time.mean_s();
-    if (mode.scope != scope || !stops(mode) || !mode.pools.empty() || !std::isfinite(up_s) || up_s <= 0) continue;
+    if (mode.scope != scope || !traits(mode.effect).crashes() || !mode.pools.empty() || !std::isfinite(up_s) || up_s <= 0) continue;
     per_year += seconds(year) / up_s;
     down_s += seconds(year) / up_s * mode.duration.mean_s();
   }
@@ -94,7 +90,8 @@ Json failover_json(const Findings& found, std::size_t cluster) {
   if (std::none_of(failovers.begin(), failovers.end(), [&](const auto& one) { return one.cluster == cluster; })) return nullptr;
   const failure::Mode* usual = nullptr;
   for (const failure::Mode& mode : found.world.modes)
-    if (mode.scope == failure::Scope::region && stops(mode) && (usual == nullptr || mode.up_time.mean_s() < usual->up_time.mean_s())) usual = &mode;
+    if (mode.scope == failure::Scope::region && traits(mode.effect).crashes() && (usual == nullptr || mode.up_time.mean_s() < usual->up_time.mean_s()))
+      usual = &mode;
   return {{"back_s", value_json(usual != nullptr ? figure_of(found, cluster, "rto." + usual->name) : nullptr)},
           {"carries", value_json(figure_of(found, cluster, analysis::named::throughput_region_lost))}};
 }
@@ -241,7 +238,7 @@ Json words_json(const Findings& found) {
 Json availability_json(const analysis::Metrics& metrics) {
   Json all = Json::object();
   for (const analysis::Metric& metric : metrics) {
-    const std::string_view name = analysis::without_cluster(metric.name);
+    const std::string_view name = analysis::without_cluster(metric);
     if (name == analysis::named::uptime_all) all[metric.name.substr(0, metric.name.size() - name.size())] = analysis::availability_said(metric);
   }
   return all;
@@ -283,7 +280,8 @@ std::string page_data(const std::vector<Findings>& answers, const Designs* desig
   products.reserve(answers.size());
   for (const Findings& found : answers) products.push_back(table_words(found.report.subject));
   const analysis::ProductWords words = analysis::table_words(products), usual;
-  if (words.broker != usual.broker || words.partition != usual.partition) page["nouns"] = {{"broker", words.broker}, {"partition", words.partition}};
+  if (words.broker != usual.broker || words.partition != usual.partition)
+    page["nouns"] = {{"broker", words.broker}, {"partition", words.partition}, {"names", words.names}};
   if (designs != nullptr) page["designs"] = Json::parse(designs_json(*designs));
   if (designs != nullptr && designs->paper) page["paper"] = Json::parse(paper_json(*designs->paper));
   return page.dump(-1, ' ', false, Json::error_handler_t::replace);

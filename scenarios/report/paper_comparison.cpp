@@ -44,7 +44,7 @@ bool has_expect_lines(const Side& side) { return side.scenario != nullptr && !si
 RankedSide ranked_side(const Side& side, const Side* model) {
   RankedSide ranked{.side = &side};
   for (const analysis::Metric& metric : side.metrics)
-    if (analysis::without_cluster(metric.name) == analysis::named::downtime && (ranked.down == nullptr || metric.value > ranked.down->value))
+    if (analysis::without_cluster(metric) == analysis::named::downtime && (ranked.down == nullptr || metric.value > ranked.down->value))
       ranked.down = &metric;
   if (const Side* judged_by = has_expect_lines(side) ? &side : model)
     for (const analysis::Expectation& line : judge(judged_by->scenario->expect, side.metrics)) {
@@ -115,8 +115,7 @@ PaperVerdict sort_and_decide(std::vector<RankedSide>& all) {
 PaperOption compared_option(const RankedSide& ranked, const std::string& word) {
   const Side& side = *ranked.side;
   PaperOption option{.title = side.name, .metrics = side.metrics, .scenario = side.scenario};
-  if (ranked.down != nullptr)
-    option.prefix = ranked.down->name.substr(0, ranked.down->name.size() - analysis::without_cluster(ranked.down->name).size());
+  if (ranked.down != nullptr) option.prefix = ranked.down->name.substr(0, ranked.down->name.size() - analysis::without_cluster(*ranked.down).size());
   for (std::size_t c = 0; side.scenario != nullptr && c < side.scenario->clusters.size(); ++c)
     if (side.scenario->clusters[c].name + '.' == option.prefix) option.cluster = c;
   const auto verdict = [&](const char* usual, std::string note) {

@@ -15,17 +15,19 @@ namespace nines::scenarios {
 namespace {
 
 using analysis::Recovery;
+using failure::DiskDamage;
 
 std::array<std::pair<failure::Scope, const char*>, 3> kinds_of_places(const PlaceWords& places) {
   return {{{failure::Scope::node, "node"}, {failure::Scope::zone, places.zone}, {failure::Scope::region, places.region}}};
 }
 
-// The most frequent unplanned fault of this kind that hits the cluster. Null if there is none.
-const failure::Mode* usual_fault(const world::Options& world, std::size_t cluster, failure::Scope scope, failure::Effect effect) {
-  const world::Impacts impacts(world, cluster);
+// The most frequent crash of this kind that hits the cluster. Null if there is none.
+const failure::Mode* usual_fault(const world::Options& world, std::size_t cluster, failure::Scope scope, DiskDamage damage) {
+  const world::Consequences consequences(world, cluster);
   const failure::Mode* usual = nullptr;
   for (const failure::Mode& mode : world.modes) {
-    if (mode.scope != scope || mode.effect != effect || mode.rollout || mode.replacement || impacts.of(mode).empty()) continue;
+    if (mode.scope != scope || !traits(mode.effect).crashes() || traits(mode.effect).disk != damage || mode.replacement || consequences.of(mode).empty())
+      continue;
     if (usual == nullptr || mode.up_time.mean_s() < usual->up_time.mean_s()) usual = &mode;
   }
   return usual;
@@ -58,8 +60,8 @@ std::string lost_data_said(const Recovery& recovery, const ClusterInWorld& in, f
 }
 
 // Empty if the model has no such fault.
-Paper::Cell loss_cell(const ClusterInWorld& in, const analysis::Recoveries& recoveries, failure::Scope scope, failure::Effect effect) {
-  const failure::Mode* mode = usual_fault(*in.world, in.cluster, scope, effect);
+Paper::Cell loss_cell(const ClusterInWorld& in, const analysis::Recoveries& recoveries, failure::Scope scope, DiskDamage damage) {
+  const failure::Mode* mode = usual_fault(*in.world, in.cluster, scope, damage);
   const auto recovery = mode == nullptr ? std::nullopt : recoveries.after(*mode);
   if (!recovery) return {};
   return {recovery_time_said(*recovery), lost_data_said(*recovery, in, scope), recovery->loss != Recovery::Loss::nothing};
@@ -87,8 +89,8 @@ std::vector<Paper::Row> loss_rows(const std::vector<ClusterInWorld>& clusters, c
     std::vector<Paper::Cell> outages(clusters.size()), losses(clusters.size());
     for (std::size_t i = 0; i < clusters.size(); ++i) {
       if (!recoveries[i]) continue;
-      outages[i] = loss_cell(clusters[i], *recoveries[i], scope, failure::Effect::stop);
-      losses[i] = loss_cell(clusters[i], *recoveries[i], scope, failure::Effect::replace);
+      outages[i] = loss_cell(clusters[i], *recoveries[i], scope, DiskDamage::none);
+      losses[i] = loss_cell(clusters[i], *recoveries[i], scope, DiskDamage::all);
     }
     const bool are_equal = outages == losses;
     add(fmt::format("A {} fails{}", name, are_equal ? " or is destroyed" : ""), std::move(outages));
@@ -101,9 +103,9 @@ std::string failure_rates_said(const world::Options& world, std::size_t cluster,
   std::string words;
   for (const auto& [scope, name] : kinds_of_places(places)) {
     std::vector<std::string> faults;
-    for (const auto& [effect, verb] :
-         {std::pair{failure::Effect::stop, "fails "}, {failure::Effect::replace, scope == failure::Scope::node ? "loses its disk " : "is destroyed "}})
-      if (const failure::Mode* mode = usual_fault(world, cluster, scope, effect); mode != nullptr && std::isfinite(mode->up_time.mean_s()))
+    for (const auto& [damage, verb] :
+         {std::pair{DiskDamage::none, "fails "}, {DiskDamage::all, scope == failure::Scope::node ? "loses its disk " : "is destroyed "}})
+      if (const failure::Mode* mode = usual_fault(world, cluster, scope, damage); mode != nullptr && std::isfinite(mode->up_time.mean_s()))
         faults.push_back(verb + frequency_said(*mode));
     if (!faults.empty()) words += fmt::format("{}a {} {}", words.empty() ? "" : "; ", name, analysis::listed(faults));
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -42,7 +43,7 @@ std::string stop_reason(Stop stop, std::uint64_t merged, double wanted, std::opt
 std::optional<double> relative_error(const analysis::Metrics& metrics) {
   std::optional<double> worst;
   for (const analysis::Metric& metric : metrics) {
-    if (analysis::without_cluster(metric.name) != analysis::named::downtime) continue;
+    if (analysis::without_cluster(metric) != analysis::named::downtime) continue;
     const std::optional<double> error = analysis::relative_error(metric);
     if (!error) return std::nullopt;
     worst = std::max(worst.value_or(0), *error);
@@ -123,7 +124,9 @@ Answer answer(const Question& question) {
     GapLives lives(question, start);
     if (lives.run(lives.least())) {
       answer.report.self_checks = known.solutions->check(tally.summary(), &lives);
-      replace_shares(question, lives, answer.report.metrics);
+      const std::vector<analysis::SelfCheck>& checks = answer.report.self_checks;
+      if (std::none_of(checks.begin(), checks.end(), std::mem_fn(&analysis::SelfCheck::flagged)))
+        replace_shares(question, lives, answer.report.metrics);
     }
     answer.under_way = std::move(lives.under_way);
   }

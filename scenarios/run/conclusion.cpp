@@ -7,11 +7,11 @@
 
 #include "analysis/exact/full_disks.hpp"
 #include "analysis/report/alarms.hpp"
+#include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "models/world/full_disks.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/figures/expect.hpp"
-#include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/figures/recovery.hpp"
 #include "scenarios/run/solutions.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
@@ -38,8 +38,13 @@ analysis::Metric time_to_fill(const std::string& prefix, const services::Exporte
 void raise_disagreements(analysis::Report& report) {
   const auto flagged = std::find_if(report.self_checks.begin(), report.self_checks.end(), [](const auto& check) { return check.flagged(); });
   if (flagged == report.self_checks.end()) return;
-  report.warnings.emplace_back(
-      "Simulation and solution disagree, so one of them is wrong about this scenario: do not rely on either before the reason is found.");
+  std::vector<std::string> faults;
+  for (const analysis::SelfCheck::Mode& mode : flagged->modes)
+    if (mode.p && *mode.p < analysis::SelfCheck::alarm) faults.push_back(analysis::faults_called(mode.name));
+  const std::string about = !faults.empty()                                            ? "the quorum losses after " + analysis::listed(faults)
+                            : flagged->quorum.value_or(1) < analysis::SelfCheck::alarm ? "quorum losses"
+                                                                                       : "elections";
+  report.warnings.push_back("Simulation and solution disagree on " + about + ". The simulated figures are shown; do not rely on --method exact here.");
   raise_alarm({Alarm::Kind::methods_disagree, flagged->cluster, report.warnings.back()}, report);
 }
 
@@ -48,20 +53,12 @@ void raise_unrest(const world::Options& world, analysis::Report& report) {
   if (!unrest || !unrest->is_unstable()) return;
   double counted = 0;  // The full run covers more time than unrest_of() does.
   for (const analysis::Metric& metric : report.metrics)
-    if (analysis::without_cluster(metric.name) == analysis::named::failover_per_year) counted += metric.value.value_or(0);
+    if (analysis::without_cluster(metric) == analysis::named::failover_per_year) counted += metric.value.value_or(0);
   unrest->failovers_per_year = std::max(unrest->failovers_per_year, counted);
   raise_alarm({Alarm::Kind::unstable, {}, unrest->sentence()}, report);
 }
 
 }  // namespace
-
-std::string metric_prefix(const world::Options& world, std::size_t cluster) {
-  return world.clusters.size() > 1 ? world.clusters[cluster].name + '.' : std::string();
-}
-
-std::string metric_prefix(const analysis::Metric& metric) {
-  return metric.name.substr(0, metric.name.size() - analysis::without_cluster(metric.name).size());
-}
 
 void add_metric(const analysis::Metric& metric, analysis::Metrics& metrics) {
   if (analysis::find(metrics, metric.name) == nullptr) analysis::add_to_cluster(metrics, metric_prefix(metric), {metric});
@@ -71,10 +68,12 @@ analysis::Metrics durability_of(const world::Options& world) {
   analysis::Metrics metrics;
   for (std::size_t c = 0; c < world.clusters.size(); ++c) {
     const std::string prefix = metric_prefix(world, c);
+    const std::size_t first = metrics.size();
     if (const services::Exporter* exporter = world::exporter_of(world, c)) metrics.push_back(time_to_fill(prefix, *exporter));
     if (auto full = analysis::full_disk_metric(world, c, prefix)) metrics.push_back(std::move(*full));
     if (auto loss = solved_data_loss(prefix, world, c)) metrics.push_back(std::move(*loss));
     for (analysis::Metric& metric : recovery_metrics(world, c, prefix)) metrics.push_back(std::move(metric));
+    analysis::set_cluster(std::span(metrics).subspan(first), prefix);
   }
   set_origins(metrics, analysis::Origin::calculated);
   return metrics;

@@ -7,14 +7,10 @@
 
 #include "analysis/report/report.hpp"
 #include "scenarios/run/bill/cost_answer.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/steps.hpp"
 
 namespace nines::scenarios {
-
-// The beginning of the names of a cluster's metrics: "orders.", or nothing if there is only one cluster.
-std::string metric_prefix(const world::Options& world, std::size_t cluster);
-// The same from the name of a metric.
-std::string metric_prefix(const analysis::Metric& metric);
 
 // Adds a metric after the others of its cluster, unless there is one of this name.
 void add_metric(const analysis::Metric& metric, analysis::Metrics& metrics);

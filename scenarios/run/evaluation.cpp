@@ -108,14 +108,13 @@ class Evaluation::State {
   const analysis::Metrics& availability() {
     return once(availability_, [&] {
       analysis::Metrics metrics = is_solved() ? design().solved().report.metrics : report().metrics;
-      std::erase_if(metrics,
-                    [](const auto& metric) { return part_of(metric.name) != Part::availability || metric.name == analysis::named::cost_downtime; });
+      std::erase_if(metrics, [](const auto& metric) { return part_of(metric) != Part::availability || metric.name == analysis::named::cost_downtime; });
       set_origins(metrics, analysis::Origin::combined);
       return metrics;
     });
   }
 
-  // At least the figures with these names, as far as the design has them.
+  // At least the figures with these names, which have no cluster, as far as the design has them.
   analysis::Metrics figures(const std::vector<std::string>& names) {
     Part slowest = Part::bill;
     for (const std::string& name : names) slowest = std::max(slowest, part_of(name));
@@ -298,7 +297,7 @@ std::optional<analysis::Metric> Evaluation::metric(std::size_t cluster, std::str
   // Costs belong to the whole scenario.
   const bool is_cost = part_of(name) == Part::bill || name == analysis::named::cost_downtime;
   const std::string whole = (is_cost ? "" : metric_prefix(world(), cluster)) + std::string(name);
-  const analysis::Metrics metrics = state_->figures({whole});
+  const analysis::Metrics metrics = state_->figures({std::string(name)});
   const analysis::Metric* found = analysis::find(metrics, whole);
   return found == nullptr ? std::nullopt : std::optional(*found);
 }

@@ -117,6 +117,7 @@ void replace_shares(const Question& question, const GapLives& lives, Metrics& me
     const std::string at = metric_prefix(question.world, c);
     Metrics solved;
     add_shares(at, causes_of(question, *model, analysis::cut_sets_of(*model, c), c, lives), model->modes, 0, solved);
+    analysis::set_cluster(solved, at);
     for (Metric& share : solved)
       for (Metric& counted : metrics)
         if (counted.name == share.name && share.value > 0) counted = share;
@@ -137,6 +138,7 @@ std::vector<Causes> causes_of(const Question& question, const SolvedWorld& solve
     add_shares(metric_prefix(world, c), why, model.modes, solved.first_gaps[c].unseen_per_s() * solved.election_s, metrics);
     put_assumed_shares(world, metrics);
     add_periods(metric_prefix(world, c), why, outages_of(why, world.modes, solved.gaps[c], solved.election_s), levels[c], metrics);
+    analysis::set_cluster(metrics, metric_prefix(world, c));
   }
   return all;
 }

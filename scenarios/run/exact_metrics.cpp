@@ -1,3 +1,4 @@
+#include "analysis/exact/away.hpp"
 #include "analysis/exact/procedures/reduce.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/run/exact_metrics.hpp"
@@ -66,16 +67,19 @@ std::string approximation_in(const world::Options& world, const analysis::Model&
 }
 
 void add_uptimes(const std::string& at, const std::string& approximation, const analysis::QuorumAnswer& quorum, const GapSum& sum, const Gaps& gaps,
-                 const analysis::PartitionGaps& full_disks, analysis::Metrics& out) {
+                 const analysis::PartitionGaps& full_disks, const analysis::MemberAway& away, analysis::Metrics& out) {
   const std::string method = (quorum.some.off > 0 ? approximation : "quorum exact") + ", gaps by t interval over " +
                              analysis::counted(sum.faults(), "single faults") + " in " + analysis::counted(sum.lives(), "lives") +
                              with_other_rates(gaps) + (full_disks.some.value > 0 ? full_disks_method : "");
   const double unseen = sum.unseen_per_s() * gaps.election_s;
   const std::size_t first = out.size();
-  const Share some = share_of(quorum.some, sum.some(), gaps, unseen) + full_disks.some;
+  const auto down = [&](const analysis::Recurring& lost, const GapSum::Mean& mean) {
+    return share_of(lost, mean, gaps, unseen) + away.margin_of(mean.value);
+  };
+  const Share some = down(quorum.some, sum.some()) + full_disks.some;
   out.push_back(uptime_metric(at + named::uptime_all, some, method));
-  out.push_back(uptime_metric(at + named::uptime_mean, share_of(quorum.mean, sum.of_mean(), gaps, unseen) + full_disks.mean, method));
-  out.push_back(uptime_metric(at + named::uptime_any, share_of(quorum.every, sum.every(), gaps, unseen) + full_disks.every, method));
+  out.push_back(uptime_metric(at + named::uptime_mean, down(quorum.mean, sum.of_mean()) + full_disks.mean, method));
+  out.push_back(uptime_metric(at + named::uptime_any, down(quorum.every, sum.every()) + full_disks.every, method));
   put_downtime(at, some, method, out);
   for (std::size_t i = first; i < out.size() && quorum.some.off > 0; ++i) out[i].origin = analysis::Origin::approximated;
 }
@@ -105,7 +109,22 @@ void add_failovers(const std::string& at, const GapSum& sum, const Gaps& gaps, a
   out.push_back(std::move(mean));
 }
 
-void add_failover_percentiles(const std::string& at, const GapSum& sum, analysis::Metrics& out) {
+// The failovers that happen while a member is away may all be the shortest, or all the longest.
+void allow_for_absences(const analysis::FailoverTimes& times, double share, const analysis::MemberAway& away, Metric& metric) {
+  constexpr double most_of_the_tail = 0.8;  // If they can fill more of the tail beyond the percentile, single faults say little about it.
+  const double others = 1 - away.share_of_failovers();
+  if (others >= 1) return;
+  const auto shorter = others > 0 ? times.percentile(std::max(0.0, share - away.share_of_failovers()) / others) : std::nullopt;
+  const auto longer = times.percentile(share < others ? share / others : 1);
+  metric.low = shorter ? std::min(shorter->low, metric.low.value_or(0)) : 0;
+  if (longer) metric.high = std::max(longer->high, metric.high.value_or(0));
+  if (away.share_of_failovers() <= most_of_the_tail * (1 - share)) return;
+  metric.high = std::max(away.longest_failover_s(), metric.high.value_or(0));
+  metric.origin = analysis::Origin::approximated;
+  metric.method += ", widened for the failovers while a member is away";
+}
+
+void add_failover_percentiles(const std::string& at, const GapSum& sum, const analysis::MemberAway& away, analysis::Metrics& out) {
   if (sum.lives() < 2 * analysis::FailoverTimes::batches) return;
   for (const auto& [name, share] : {std::pair{"failover.p50", 0.5}, std::pair{named::failover_p99, 0.99}}) {
     Metric metric{.name = at + name, .value = {}, .low = {}, .high = {}, .unit = "s", .method = "no failovers seen"};
@@ -115,6 +134,7 @@ void add_failover_percentiles(const std::string& at, const GapSum& sum, analysis
       metric.low = found->low;
       metric.high = found->high;
       metric.method = "Woodruff interval over " + analysis::counted(sum.faults(), "single faults");
+      allow_for_absences(sum.failover_times(), share, away, metric);
     }
     out.push_back(std::move(metric));
   }
@@ -170,7 +190,7 @@ std::string assumed_of_repairs(const world::Options& world) {
 }  // namespace
 
 Share operator+(const Share& share, const analysis::Gap& more) {
-  return {std::min(1.0, share.value + more.value), std::min(1.0, share.low + more.low), std::min(1.0, share.high + more.high)};
+  return {std::min(1.0, share.value + more.value), std::clamp(share.low + more.low, 0.0, 1.0), std::min(1.0, share.high + more.high)};
 }
 
 Metric uptime_metric(std::string name, const Share& down, const std::string& method) {
@@ -245,23 +265,35 @@ void put_availability(const world::Options& world, const Structure& structure, c
                       const analysis::Draws& draws, analysis::Report& report) {
   const std::string approximation = approximation_in(world, structure.model());
   std::vector<std::optional<analysis::CapabilityAnswer>> capabilities;
-  if (!world.services.capabilities.empty() && gaps.lives() >= 2)
-    capabilities = analysis::capabilities_of(structure.model(), world, partition_gaps(gaps));
+  std::vector<analysis::MemberAway> away;
+  away.reserve(world.clusters.size());
+  for (std::size_t c = 0; c < world.clusters.size(); ++c) away.emplace_back(world, c);
+  if (!world.services.capabilities.empty() && gaps.lives() >= 2) {
+    std::vector<analysis::PartitionGaps> all = partition_gaps(gaps);
+    for (std::size_t c = 0; c < all.size(); ++c)
+      for (analysis::Gap* gap : {&all[c].some, &all[c].every, &all[c].mean}) {
+        *gap = *gap + away[c].margin_of(gap->value);
+        gap->low = std::max(0.0, gap->low);
+      }
+    capabilities = analysis::capabilities_of(structure.model(), world, all);
+  }
   for (std::size_t c = 0; c < world.clusters.size(); ++c) {
-    const std::string prefix = world.clusters.size() > 1 ? world.clusters[c].name + "." : std::string();
+    const std::string prefix = metric_prefix(world, c);
+    const std::size_t first = report.metrics.size();
     if (world.modes.empty()) {
       for (const auto& [name, unit] : {std::pair{named::uptime_all, "1"}, std::pair{"nines", "nines"}, std::pair{named::downtime, "min/year"}})
         report.metrics.push_back({.name = prefix + name, .value = {}, .low = {}, .high = {}, .unit = unit, .method = faultless_method});
     } else if (gaps.lives() >= 2) {
-      add_uptimes(prefix, approximation, solved[c], gaps.of[c], gaps, analysis::full_disk_shares(world, c), report.metrics);
+      add_uptimes(prefix, approximation, solved[c], gaps.of[c], gaps, analysis::full_disk_shares(world, c), away[c], report.metrics);
       put_band(analysis::catalogue_band(structure.model(), structure.solver(c), world.modes, gaps_by_mode(gaps.of[c], world), draws), prefix, report.metrics);
     }
     add_losses(prefix, approximation, solved[c], report.metrics);
     if (gaps.lives() >= 2 && !world.modes.empty()) {
       add_failovers(prefix, gaps.of[c], gaps, report.metrics);
-      add_failover_percentiles(prefix, gaps.of[c], report.metrics);
+      add_failover_percentiles(prefix, gaps.of[c], away[c], report.metrics);
     }
     add_capabilities(world, static_cast<std::uint32_t>(c), capabilities, report.metrics);
+    analysis::set_cluster(std::span(report.metrics).subspan(first), prefix);
     if (const std::string& limits = structure.solver(c).limits(); !limits.empty()) report.warnings.push_back(limits);
   }
   add_capabilities(world, std::nullopt, capabilities, report.metrics);

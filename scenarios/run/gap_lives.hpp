@@ -29,6 +29,7 @@ class GapLives {
   // Continues until there are `lives` sampled runs in total. Returns false if it was stopped earlier or a run broke an invariant.
   bool run(std::uint64_t lives);
 
+  const world::Options& options() const { return question_->world; }
   std::uint64_t lives() const { return sums_.front().lives(); }
   const analysis::GapSum& of(std::size_t cluster) const { return sums_[cluster]; }
   const analysis::GapSum& first_of(std::size_t cluster) const { return first_[cluster]; }  // The same from the first least() runs only.

@@ -23,8 +23,8 @@ class TextsContent : public analysis::Content<TextsContent> {
     add(resource, place);
   }
   void put(const analysis::Metric& metric) {
-    const auto& [name, value, low, high, unit, method, exact, band_low, band_high, origin, binding, detail] = metric;
-    add(name, value, low, high, unit, method, exact, band_low, band_high, origin, binding, detail);
+    const auto& [name, value, low, high, unit, method, exact, band_low, band_high, origin, binding, detail, cluster] = metric;
+    add(name, value, low, high, unit, method, exact, band_low, band_high, origin, binding, detail, cluster);
   }
   void put(const PackedWorld::Texts& texts) {
     const auto& [availability, durability, warnings, stop_reason] = texts;

@@ -28,7 +28,7 @@ enum class Detail : std::uint8_t { interval, value };
 // Returns "99.9961 % available (99.9950 to 99.9970 %), ". Empty if nothing is known yet.
 std::string headline_of(const analysis::Metric& uptime, Detail detail) {
   const analysis::Cells cells = analysis::cells(uptime);
-  std::string text = analysis::plain(uptime.name.substr(0, uptime.name.size() - analysis::without_cluster(uptime.name).size()));
+  std::string text = analysis::plain(uptime.name.substr(0, uptime.name.size() - analysis::without_cluster(uptime).size()));
   if (!text.empty()) text.back() = ' ';  // "orders." becomes "orders ".
   if (!uptime.value) return uptime.low ? text + cells.value + " available, " : "";
   if (uptime.bound() == analysis::Bound::at_most) return text + "at most " + cells.value + " available, ";  // Elections are not simulated yet.

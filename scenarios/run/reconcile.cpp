@@ -27,7 +27,7 @@ constexpr double to_five_errors = 2.5;  // Widens a 95 % interval so much becaus
 bool contradicts(const analysis::Metric& simulated, const analysis::Metric& calculated, double years) {
   if (!calculated.value) return false;
   const double nearest = std::clamp(simulated.value.value_or(0), calculated.low.value_or(*calculated.value), calculated.high.value_or(*calculated.value));
-  if (analysis::without_cluster(simulated.name) == analysis::named::data_loss) {
+  if (analysis::without_cluster(simulated) == analysis::named::data_loss) {
     const double events = simulated.value.value_or(0) * years;
     return analysis::p_of_sum(events, events, nearest * years) < analysis::SelfCheck::alarm;
   }

@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "analysis/exact/content.hpp"
 #include "analysis/exact/full_disks.hpp"
 #include "analysis/exact/gaps.hpp"
@@ -62,14 +64,14 @@ struct Pilot {
 };
 
 // The data that all points of a kind share.
-struct Kind {
+struct SharedKind {
   Structure structure;
   analysis::GapSampler sampler;
   analysis::Lives lives;
   double election_s = 0;
 
-  Kind(const world::Options& world, analysis::GapSampler its_sampler, const Pilot& pilot, int jobs)
-      : structure(*analysis::unchecked_model_of(world)),
+  SharedKind(const world::Options& world, const std::vector<std::size_t>& empty_waits, analysis::GapSampler its_sampler, const Pilot& pilot, int jobs)
+      : structure(*analysis::unchecked_model_of(world, empty_waits)),
         sampler(std::move(its_sampler)),
         lives(analysis::live_after(pilot.lives, sampler, GapLives::least(world, sampler), on_threads(jobs))),
         election_s(seconds(analysis::RepairTimes(world).election())) {}
@@ -206,7 +208,7 @@ struct Carried {
 struct SharedWork::Memory {
   std::vector<failure::Mode> base;
   std::optional<std::uint64_t> common_seed;
-  Memo<Kind> kinds;
+  Memo<SharedKind> kinds;
   Memo<Pilot> pilots;
   Memo<Struck> struck;
   Memo<analysis::Draws> draws;
@@ -226,7 +228,7 @@ struct SharedWork::Memory {
     return pilots.get(name, [&] { return std::make_shared<const Pilot>(Pilot{analysis::pilot_of(sampler, on_threads(jobs))}); });
   }
 
-  static std::shared_ptr<const Struck> strike(const Kind& kind, std::size_t m, const failure::Mode& fault) {
+  static std::shared_ptr<const Struck> strike(const SharedKind& kind, std::size_t m, const failure::Mode& fault) {
     Struck struck;
     for (std::size_t life = 0; life < kind.lives.rests.size(); ++life)
       struck.excess.push_back(kind.sampler.again(*kind.lives.rests[life], life, m, kind.lives.times[m], fault));
@@ -236,12 +238,13 @@ struct SharedWork::Memory {
   PackedWorld solve(const world::Options& world, std::uint64_t seed, int jobs) {
     const LivedUnder lived = lived_under(world, analysis::canonical(world.modes, base), base);
     const std::string name = kind_content(world, lived.modes, seed);
-    const auto kind = kinds.get(name, [&] {
+    const std::vector<std::size_t> empty_waits = analysis::clusters_with_empty_waits(world);
+    const auto kind = kinds.get(fmt::format("{}{}", name, fmt::join(empty_waits, " ")), [&] {
       world::Options options = world;
       options.modes = lived.modes;
       analysis::GapSampler sampler(std::make_shared<const world::Plan>(options), seed);
       const auto pilot = pilot_of(name, sampler, jobs);
-      return std::make_shared<const Kind>(options, std::move(sampler), *pilot, jobs);
+      return std::make_shared<const SharedKind>(options, empty_waits, std::move(sampler), *pilot, jobs);
     });
     const std::vector<analysis::Dual> laws = analysis::laws_of(kind->structure.model(), world.modes);
     std::vector<analysis::QuorumAnswer> solved;
@@ -271,7 +274,7 @@ struct SharedWork::Memory {
 };
 
 SharedWork::SharedWork(std::vector<failure::Mode> base, std::optional<std::uint64_t> seed, std::size_t memory_bytes)
-    : memory_(new Memory{std::move(base), seed, Memo<Kind>(memory_bytes / 2), Memo<Pilot>(memory_bytes / 64), Memo<Struck>(memory_bytes / 32),
+    : memory_(new Memory{std::move(base), seed, Memo<SharedKind>(memory_bytes / 2), Memo<Pilot>(memory_bytes / 64), Memo<Struck>(memory_bytes / 32),
                          Memo<analysis::Draws>(memory_bytes / 128), Memo<PackedWorld>(5 * (memory_bytes / 32)),
                          Memo<PackedWorld::Texts>(memory_bytes / 128), Memo<Carried>(memory_bytes / 16), Memo<KeptRecord>(7 * (memory_bytes / 32))}) {}
 
@@ -284,7 +287,8 @@ SolvedWorld SharedWork::solved(const Question& question) {
 }
 
 std::shared_ptr<const analysis::Lives> SharedWork::known_lives(const Question& question) const {
-  const auto kind = memory_->kinds.find(kind_content(question.world, question.world.modes, question.provenance.seed));
+  const auto kind = memory_->kinds.find(fmt::format("{}{}", kind_content(question.world, question.world.modes, question.provenance.seed),
+                                                    fmt::join(analysis::clusters_with_empty_waits(question.world), " ")));
   return kind ? std::shared_ptr<const analysis::Lives>(kind, &kind->lives) : nullptr;
 }
 

@@ -2,9 +2,12 @@
 
 #include <algorithm>
 
+#include "analysis/exact/away.hpp"
 #include "analysis/exact/full_disks.hpp"
+#include "analysis/exact/procedures/operations.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/run/exact_metrics.hpp"
+#include "scenarios/run/figures/parts.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -30,14 +33,15 @@ std::optional<Solutions> Solutions::of(const world::Options& options) {
   const auto model = analysis::model_of(options);
   if (!model || analysis::needs_simulated_disks(options)) return std::nullopt;
   const auto is_approximate = [](const analysis::Crew& crew) { return crew.off > 0; };
-  if (!model->operations && std::any_of(model->crews.begin(), model->crews.end(), is_approximate)) return std::nullopt;
+  if (!analysis::has_operations(options) && std::any_of(model->crews.begin(), model->crews.end(), is_approximate)) return std::nullopt;
   const std::vector<analysis::Dual> laws = analysis::laws_of(*model);
   Solutions solutions;
   for (std::size_t c = 0; c < model->clusters.size(); ++c) {
-    const std::string& name = model->clusters[c].name;
-    const std::string prefix = model->clusters.size() > 1 ? name + "." : std::string();
-    solutions.clusters_.push_back({name, prefix, analysis::QuorumSolver(*model, c).solve(laws), analysis::variance_of_losses(*model, c, options.modes),
-                                   analysis::start_bias(*model, c, options.horizon), analysis::full_disk_shares(options, c)});
+    const analysis::QuorumAnswer quorum = analysis::QuorumSolver(*model, c).solve(laws);
+    const std::vector<double> rates = analysis::loss_rates(*model, c);
+    solutions.clusters_.push_back({model->clusters[c].name, metric_prefix(options, c), quorum,
+                                   analysis::variance_of_losses(*model, c, options.modes, rates), analysis::start_bias(*model, c, options.horizon),
+                                   analysis::full_disk_shares(options, c), analysis::losses_by_mode(*model, options, c, quorum.some, rates)});
   }
   return solutions;
 }
@@ -48,12 +52,14 @@ std::vector<analysis::SelfCheck> Solutions::check(const analysis::Summary& summa
     std::optional<analysis::MeasuredGaps> gaps;
     if (lives != nullptr) {
       const analysis::GapSum& sum = lives->of(c);
-      gaps = {.value = sum.some().value, .error = sum.some().error, .faults = sum.faults()};
+      const analysis::Gap margin = analysis::MemberAway(lives->options(), c).margin_of(sum.some().value);
+      gaps = {.value = sum.some().value, .error = sum.some().error, .faults = sum.faults(), .less = -margin.low, .more = margin.high};
     }
     analysis::QuorumAnswer expected = clusters_[c].quorum;
     expected.some.off += clusters_[c].start_bias.off;
     expected.some.per_s_off += clusters_[c].start_bias.per_s_off;
     checks.push_back(analysis::self_check(expected, clusters_[c].variance_per_s, summary, c, clusters_[c].name, gaps));
+    analysis::check_modes(clusters_[c].modes, expected.some, summary, c, checks.back());
   }
   return checks;
 }

@@ -9,6 +9,8 @@
 #include "analysis/exact/band.hpp"
 #include "analysis/exact/capability.hpp"
 #include "analysis/exact/combine.hpp"
+#include "analysis/exact/detail/mode_losses.hpp"
+#include "scenarios/run/figures/detail/solved_data_loss.hpp"
 #include "scenarios/run/gap_lives.hpp"
 
 namespace nines::scenarios {
@@ -32,13 +34,10 @@ class Solutions {
     double variance_per_s = 0;  // The variance per second of the time in which some partition has no quorum.
     analysis::Recurring start_bias;
     analysis::PartitionGaps full_disks{};
+    std::vector<analysis::ModeLosses> modes{};
   };
   std::vector<Cluster> clusters_;
 };
-
-// The rate at which a cluster loses data, as a metric whose name starts with `prefix`. Absent if only a simulation can determine it: if the profile
-// acknowledges before it writes to disk, or if scripted or recorded faults can lose data.
-std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, const world::Options& world, std::size_t cluster);
 
 // Adds the band that results from the catalogue's ranges to uptime.all, nines and downtime of one cluster. `gaps` has one share of time per failure
 // mode.

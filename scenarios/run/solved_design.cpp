@@ -14,6 +14,11 @@ namespace {
 
 constexpr std::uint64_t fewest_for_an_interval = 32;  // Replications.
 
+// Percentiles of failovers that single faults do not determine, because members are often away.
+bool is_rough_percentile(const analysis::Metric& metric) {
+  return metric.origin == analysis::Origin::approximated && analysis::without_cluster(metric).starts_with("failover.");
+}
+
 // The time in which a cluster is up but too slow, as a multiple of its downtime. The worst cluster counts.
 double shortfall_to_downtime(const world::Options& world, analysis::Metrics metrics, const LoadAnswer& load) {
   load.put_into(metrics);
@@ -50,22 +55,34 @@ const std::vector<Causes>& SolvedDesign::causes() {
 analysis::Metrics SolvedDesign::figures(const std::vector<std::string>& names) {
   const bool simulates = needs_part(names, Part::demand) && load_over(0).needs_records();
   analysis::Metrics metrics = assemble(names, load_over(simulates ? enough_replications() : 0));
-  add_simulated(names, metrics);
+  add_simulated(names, enough_replications(), metrics);
   return metrics;
 }
 
 analysis::Metrics SolvedDesign::reported() {
   const std::vector<Expectation>& lines = question_.scenario->expect;
-  const std::vector<std::string> expected = metrics_named_by(lines);
+  std::vector<std::string> expected = metrics_named_by(lines);
   std::vector<std::string> names = expected;
   if (effort_ == Request::Effort::full) names.emplace_back(analysis::named::uptime_promise);
   analysis::Metrics metrics = assemble(names, load_for_alarms());
   const auto needs_more_years = [&](const Expectation& line) {
-    return part_of(line.metric) == Part::demand && worst(judge({line}, metrics)) != analysis::Verdict::failed;
+    return part_of(name_of(line)) == Part::demand && worst(judge({line}, metrics)) != analysis::Verdict::failed;
   };
   if (load_over(0).needs_records() && std::any_of(lines.begin(), lines.end(), needs_more_years))
     metrics = assemble(names, load_over(enough_replications()));
-  add_simulated(expected, metrics);
+  for (const analysis::Metric& metric : metrics)
+    if (effort_ == Request::Effort::full && is_rough_percentile(metric)) expected.emplace_back(analysis::without_cluster(metric));
+  const analysis::Metrics solved = metrics;
+  add_simulated(expected, enough_replications(), metrics);
+  const auto stays_open = [&](const Expectation& line) {
+    const auto is_its_rough = [&](const analysis::Metric& metric) { return is_called(metric, line.metric) && is_rough_percentile(metric); };
+    return std::any_of(solved.begin(), solved.end(), is_its_rough) && worst(judge({line}, metrics)) == analysis::Verdict::undecided;
+  };
+  if (std::none_of(lines.begin(), lines.end(), stays_open)) return metrics;
+  constexpr std::uint64_t longer = 10;
+  history_.reset();
+  metrics = solved;
+  add_simulated(expected, longer * enough_replications(), metrics);
   return metrics;
 }
 
@@ -80,22 +97,27 @@ analysis::Metrics SolvedDesign::assemble(const std::vector<std::string>& names, 
   return metrics;
 }
 
-// Adds those of the named figures that the solver does not have.
-void SolvedDesign::add_simulated(const std::vector<std::string>& names, analysis::Metrics& metrics) {
+// Adds those of the named figures that the solver does not have, and replaces those that it only bounds.
+void SolvedDesign::add_simulated(const std::vector<std::string>& names, std::uint64_t replications, analysis::Metrics& metrics) {
   for (const std::string& name : names) {
     const auto is_named = [&](const analysis::Metric& metric) { return is_called(metric, name); };
     const Part part = part_of(name);
     if (part == Part::bill || part == Part::capacity || part == Part::demand || name == analysis::named::cost_downtime) continue;
-    if (std::any_of(metrics.begin(), metrics.end(), is_named)) continue;
+    const auto is_rough = [&](const analysis::Metric& metric) { return is_named(metric) && is_rough_percentile(metric); };
+    if (std::any_of(metrics.begin(), metrics.end(), is_named) && std::none_of(metrics.begin(), metrics.end(), is_rough)) continue;
     if (!history_) {
       const TimedStep step(question_, "simulating figures without a closed form");
       const Scenario& scenario = *question_.scenario;
       Tally tally(scenario, question_.world, promised_levels(scenario, question_.world, question_.level));
-      simulate(enough_replications(), [&](std::uint64_t, const world::Record& record) { tally.add(record); });
+      simulate(replications, [&](std::uint64_t, const world::Record& record) { tally.add(record); });
       history_ = tally.look(Known(scenario, question_.world, Known::Solve::nothing)).metrics;
     }
     for (const analysis::Metric& metric : *history_)
       if (is_named(metric)) add_metric(metric, metrics);
+    for (analysis::Metric& metric : metrics)
+      if (const analysis::Metric* simulated = is_rough(metric) ? analysis::find(*history_, metric.name) : nullptr;
+          simulated != nullptr && simulated->value && simulated->high)
+        metric = *simulated;
   }
 }
 

@@ -28,7 +28,7 @@ class SolvedDesign {
 
  private:
   analysis::Metrics assemble(const std::vector<std::string>& names, const LoadAnswer& load);
-  void add_simulated(const std::vector<std::string>& names, analysis::Metrics& metrics);
+  void add_simulated(const std::vector<std::string>& names, std::uint64_t replications, analysis::Metrics& metrics);
   const LoadAnswer& load_over(std::uint64_t replications);
   const LoadAnswer& load_for_alarms();
   std::uint64_t enough_replications() const;

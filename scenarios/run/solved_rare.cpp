@@ -4,7 +4,9 @@
 #include <string>
 #include <utility>
 
+#include "analysis/exact/away.hpp"
 #include "analysis/exact/full_disks.hpp"
+#include "analysis/exact/procedures/operations.hpp"
 #include "analysis/exact/quorum.hpp"
 #include "analysis/rare/rare.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -56,15 +58,26 @@ void add_metrics(const std::string& at, const RareEstimate& estimate, analysis::
 
 // Adds the uptime and the downtime, including gaps such as elections and restarts.
 void add_uptime(const std::string& at, const RareEstimate& estimate, const analysis::GapSum& sum, const Gaps& gaps, const analysis::Gap& full_disks,
-                analysis::Metrics& out) {
+                const analysis::Gap& overlaps, analysis::Metrics& out) {
   if (!estimate.value || !estimate.low || !estimate.high) return;
-  Share down = some_down({.fraction = *estimate.value}, sum, gaps) + full_disks;
+  Share down = some_down({.fraction = *estimate.value}, sum, gaps) + full_disks + overlaps;
   down.low = std::max(0.0, down.low - (*estimate.value - *estimate.low));
   down.high = std::min(1.0, down.high + (*estimate.high - *estimate.value));
   const std::string method =
       estimate.method + "; gaps by t interval over " + analysis::counted(sum.lives(), "lives") + (full_disks.value > 0 ? full_disks_method : "");
   out.push_back(uptime_metric(at + analysis::named::uptime_all, down, method));
   put_downtime(at, down, method, out);
+}
+
+// What neither the search nor single faults see: the wait of new members, and the margin for elections while a member is away.
+analysis::Gap overlaps_of(const world::Options& world, std::size_t cluster, const analysis::GapSum& sum) {
+  const analysis::Gap margin = analysis::MemberAway(world, cluster).margin_of(sum.some().value);
+  if (!analysis::empty_wait_matters(world, cluster)) return margin;
+  const analysis::Model model = analysis::model_of(world).value();
+  double wait = 0, off = 0;
+  for (const std::uint32_t atom : model.clusters[cluster].added) wait += model.atoms[atom].unavailability;
+  for (const std::uint32_t atom : model.clusters[cluster].margins) off += model.atoms[atom].unavailability;
+  return margin + analysis::Gap{wait, std::max(0.0, wait - off), wait + off};
 }
 
 // Compares the estimate with the exact solution. The two methods have only the model in common.
@@ -85,7 +98,7 @@ analysis::SelfCheck check(const analysis::Model& model, std::size_t cluster, con
 Result<void> suits_rare(const world::Options& world) {
   const auto model = analysis::model_of(world);
   if (!model) return fail(model.error());
-  if (model->operations)
+  if (model->operations && analysis::has_operations(world))
     return fail({},
                 "the search for rare losses cannot follow a restore, a failover or a disruption budget (operations.backup, standby, failover, "
                 "maxUnavailable), nor other procedures (upgrades, nodeReplacement, lastReplica); use --method exact, which solves them");
@@ -98,7 +111,7 @@ Result<void> suits_rare(const world::Options& world) {
 }
 
 SolvedWorld estimate_rare(const Question& question, WallTime start, Outcome& outcome) {
-  const analysis::Model model = analysis::model_of(question.world).value();
+  const analysis::Model model = analysis::faults_of(question.world).value();
   SolvedWorld answer;
   analysis::RareOptions options;
   options.seed = question.provenance.seed;
@@ -117,11 +130,17 @@ SolvedWorld estimate_rare(const Question& question, WallTime start, Outcome& out
   for (std::size_t c = 0; c < clusters; ++c) {
     const RareEstimate estimate = estimate_of(analysis::System(model, question.world, c), options);
     const std::string at = metric_prefix(question.world, c);
+    const std::size_t first = answer.report.metrics.size();
     if (has_gaps && estimate.refused.empty()) {
-      add_uptime(at, estimate, lives.of(c), gaps, analysis::full_disk_shares(question.world, c).some, answer.report.metrics);
+      add_uptime(at, estimate, lives.of(c), gaps, analysis::full_disk_shares(question.world, c).some, overlaps_of(question.world, c, lives.of(c)),
+                 answer.report.metrics);
       put_band(question.world, c, gaps_by_mode(lives.of(c), question.world), options.seed, at, answer.report.metrics);
     }
     add_metrics(at, estimate, answer.report.metrics);
+    analysis::set_cluster(std::span(answer.report.metrics).subspan(first), at);
+    if (analysis::empty_wait_matters(question.world, c))
+      answer.report.warnings.push_back(question.world.clusters[c].name +
+                                       ": the downtime includes the calculated wait of new members for a quorum, but the quorum losses do not.");
     answer.report.self_checks.push_back(check(model, c, estimate));
     paths += estimate.diagnostics.paths;
     worst = std::max(worst, estimate.relative_error);

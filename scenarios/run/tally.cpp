@@ -93,7 +93,7 @@ Known::Known(const Scenario& of, const world::Options& options, Solve what) : sc
   nothing_fails = is_faultless(world, scenario.simulation.seed);
   solutions = Solutions::of(world);
   for (analysis::Metric& metric : durability_of(world))
-    (analysis::without_cluster(metric.name) == analysis::named::data_loss ? data_losses : recoveries).push_back(std::move(metric));
+    (analysis::without_cluster(metric) == analysis::named::data_loss ? data_losses : recoveries).push_back(std::move(metric));
   for (const analysis::Metric& metric : named_recoveries(world, metrics_named_by(scenario.expect))) add_metric(metric, recoveries);
 }
 
@@ -132,7 +132,9 @@ bool Tally::read(std::string_view bytes) {
 
 bool Tally::has_legend(std::string_view bytes) { return ByteReader(bytes).text() == legend_mark; }
 
-bool Tally::is_like(const Tally& other) const { return of_ == other.of_ && summary_.legend() == other.summary_.legend(); }
+bool Tally::is_like(const Tally& other) const {
+  return of_ == other.of_ && without_lengths(summary_.legend()) == without_lengths(other.summary_.legend());
+}
 
 bool Tally::read_of_another_build(std::string_view bytes) { return read_of_another_build(bytes, summary_.legend()); }
 
@@ -144,7 +146,7 @@ bool Tally::read_of_another_build(std::string_view bytes, const analysis::Legend
   if (ByteReader(bytes.substr(content.size())).word() != checksum(content)) return false;
   const bool is_named = has_legend(content);
   if (is_named) in.text();
-  const analysis::Legend legend = is_named ? analysis::Legend::read(in) : assumed;
+  const analysis::Legend legend = is_named ? analysis::Legend::read(in) : without_lengths(assumed);
   of_ = in.word();
   summary_.read(in, legend);
   load_.read(in);

@@ -110,6 +110,10 @@ void warn_of_product_rules(const Scenario& scenario, Context& context) {
 
 std::string scope_of(const Scenario& scenario) { return analysis::scope_said(words_of_clusters(scenario)); }
 
-analysis::ProductWords table_words_of(const Scenario& scenario) { return analysis::table_words(words_of_clusters(scenario)); }
+analysis::ProductWords table_words_of(const Scenario& scenario) {
+  analysis::ProductWords words = analysis::table_words(words_of_clusters(scenario));
+  analysis::keep_names(scenario.faults, words);
+  return words;
+}
 
 }  // namespace nines::scenarios

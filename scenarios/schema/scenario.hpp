@@ -364,6 +364,7 @@ struct Expectation {
   double value = 0;  // In the metric's unit: a fraction of 1, seconds, or an amount of money.
   std::string currency;
   Place place;
+  std::string cluster{};  // The one whose name `metric` begins with, if any.
 };
 
 // A text that the user wrote, and its place.

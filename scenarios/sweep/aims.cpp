@@ -16,7 +16,7 @@ const analysis::Metric* worst_of(const analysis::Metrics& metrics, std::string_v
   if (const analysis::Metric* own = find(metrics, name)) return own;
   const analysis::Metric* worst = nullptr;
   for (const analysis::Metric& metric : metrics) {
-    if (!metric.name.ends_with(name) || analysis::without_cluster(metric.name) != name) continue;
+    if (!metric.name.ends_with(name) || analysis::without_cluster(metric) != name) continue;
     const analysis::KnownMetric* known = analysis::known_metric(name);
     const double sign = known != nullptr && known->better == analysis::Better::higher ? -1 : 1;
     if (worst == nullptr || (metric.value && (!worst->value || sign * *metric.value > sign * *worst->value))) worst = &metric;
@@ -40,7 +40,8 @@ std::string varied_cluster(const Space& space) {
 void keep_cluster(const std::string& cluster, analysis::Metrics& metrics) {
   if (cluster.empty()) return;
   std::erase_if(metrics, [&](const analysis::Metric& metric) {
-    return analysis::without_cluster(metric.name) != metric.name && !metric.name.starts_with(cluster + '.');
+    const std::string_view own = analysis::MetricName(metric).cluster();
+    return !own.empty() && own != cluster;
   });
 }
 

@@ -204,9 +204,9 @@ class DesignTable {
 
   void fill(const Row& row, Line& line) {
     for (const Metric& metric : row.metrics) {
-      const analysis::KnownMetric* known = sections_.empty() ? nullptr : analysis::known_metric(metric.name);
+      const analysis::KnownMetric* known = sections_.empty() ? nullptr : analysis::known_metric(metric);
       if (known != nullptr && std::find(sections_.begin(), sections_.end(), known->section) != sections_.end())
-        add_column(analysis::without_cluster(metric.name), true);
+        add_column(analysis::without_cluster(metric), true);
     }
     for (const MetricColumn& column : columns_) {
       const bool is_lost_with = is_lost_with_its_place(row, column.name);

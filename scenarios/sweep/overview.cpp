@@ -84,7 +84,7 @@ void Overview::add(const Row& row) {
     figures.high = down->high.value_or(none);
   }
   for (const Metric& metric : metrics) {
-    if (analysis::without_cluster(metric.name) == "nines") {
+    if (analysis::without_cluster(metric) == "nines") {
       figures.nines = std::fmin(figures.nines, metric.value.value_or(none));
     } else if (metric.name == analysis::named::cost_month) {
       figures.cost = metric.value.value_or(none);

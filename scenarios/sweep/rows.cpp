@@ -101,7 +101,7 @@ const Metric* most_down(const analysis::Metrics& metrics) {
   const Metric* most = nullptr;
   double by_most = 0;
   for (const Metric& metric : metrics) {
-    if (analysis::without_cluster(metric.name) != analysis::named::downtime) continue;
+    if (analysis::without_cluster(metric) != analysis::named::downtime) continue;
     const std::optional<double> by = metric.value ? metric.value : metric.high ? metric.high : metric.low;
     if (!by || std::isnan(*by) || (most != nullptr && *by <= by_most)) continue;
     most = &metric;
@@ -170,6 +170,7 @@ bool read_rows(std::string_view bytes, const std::function<void(Row&&)>& to) {
     row.years = from.real();
     row.fingerprint = from.text();
     for (std::size_t left = from.count(4); left > 0; --left) row.metrics.push_back(read_metric(from, texts));
+    analysis::recognize_clusters(row.metrics);
     for (std::size_t left = from.count(3); left > 0; --left) read_expectation_or_alarm(from, texts, row);
     for (std::size_t left = from.count(1); left > 0; --left) row.warnings.push_back(texts.read(from));
     if (!from.good()) return false;

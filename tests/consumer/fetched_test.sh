@@ -30,7 +30,12 @@ FetchContent_MakeAvailable(nines)
 enable_testing()
 add_executable(votes votes.cpp)
 target_link_libraries(votes PRIVATE nines::models_quorum)
+# Only the include folders of nines::run, so that its libraries are not built.
+add_library(headers OBJECT headers.cpp)
+target_compile_features(headers PRIVATE cxx_std_20)
+target_include_directories(headers PRIVATE \$<TARGET_PROPERTY:nines::run,INTERFACE_INCLUDE_DIRECTORIES>)
 CMAKE
+sed -n 's/^header \(.*\)/#include "\1"/p' "$NINES_SOURCE_DIR"/tests/released/*/surface.txt | sort -u >"$scratch/project/headers.cpp"
 # How often three members of five, each of them up with probability 0.9, are a majority: 0.99144.
 cat >"$scratch/project/votes.cpp" <<'CPP'
 #include <cstdio>
@@ -54,6 +59,8 @@ if command -v ccache >/dev/null 2>&1; then export CMAKE_CXX_COMPILER_LAUNCHER=cc
 cmake -S "$scratch/project" -B "$scratch/build" -G Ninja -DCMAKE_BUILD_TYPE=Release >"$scratch/log" 2>&1 || fail "configuring a project that fetches nines"
 cmake --build "$scratch/build" --target votes -j 1 >"$scratch/log" 2>&1 || fail "building a project that fetches nines"
 ! grep -q "warning:" "$scratch/log" || fail "headers of the library bring warnings"
+
+cmake --build "$scratch/build" --target headers >"$scratch/log" 2>&1 || fail "including the headers of all releases"
 
 # Five standard errors of 100,000 draws: a false alarm once in a million seeds, and the seed is fixed.
 "$scratch/build/votes" >"$scratch/log" || fail "running the program"

@@ -62,6 +62,10 @@ const std::vector<Ban>& bans() {
        "no std::function, virtual or shared_ptr on the path of events"},
       {commands, Look::code, pattern(R"(\b(model_of|QuorumSolver|world::simulate|workload::capacity|latency_at)\b)"),
        "a command computes a figure: read it from the Evaluation"},
+      {{"scenarios/advise", "scenarios/explain", "scenarios/compare", "scenarios/report"},
+       Look::code,
+       pattern(R"(\bquorum::majority\b|\beffect\s*[=!]=|([=!]=|\bcase)\s*(failure::)?Effect::|\busing\s+enum\s+(failure::)?Effect\b)"),
+       "a command decides what a fault does: ask world::Consequences or failure::traits()"},
       // Old result files have some values only in their sentences, and an Error has the reason of a failed write only in the words of the system.
       {all_layers,
        Look::code,

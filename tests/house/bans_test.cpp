@@ -35,6 +35,15 @@ TEST(Bans, NoCodeReadsARuleFromTheNameOfAProfile) {
   EXPECT_EQ(found("scenarios/run/a.cpp", "bool f() { return entry.profile.name == name; }"), 0u);
 }
 
+TEST(Bans, CommandsDoNotDecideWhatAFaultDoes) {
+  for (const char* test : {"up >= quorum::majority(all)", "mode.effect == wanted", "what != failure::Effect::stop"}) {
+    const std::string code = std::string("bool f() { return ") + test + "; }\n";
+    for (const char* folder : {"explain", "compare", "report", "advise"})
+      EXPECT_EQ(found(std::string("scenarios/") + folder + "/a.cpp", code), 1U) << test;
+    EXPECT_EQ(found("models/world/a.cpp", code), 0U) << test;
+  }
+}
+
 TEST(Bans, CommandsNeitherSolveNorSimulate) {
   for (const char* call : {"analysis::model_of(w)", "analysis::QuorumSolver(m, 0)", "world::simulate(w, 1, 0)"}) {
     const std::string code = std::string("auto f() { return ") + call + "; }\n";

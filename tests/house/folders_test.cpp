@@ -1,5 +1,6 @@
 // Where things lie: nothing strays on the top level, every folder says what it is for, a test stands where its subject stands.
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include <gtest/gtest.h>
@@ -61,6 +62,19 @@ Findings without_subject(const Tree& tree) {
   return findings;
 }
 
+Findings crowded(const Tree& tree) {
+  constexpr int most_files = 55;
+  std::map<std::string, int> files_in;
+  for (const auto& [path, text] : tree)
+    if (is_source(path) && !is_below(path, "tests") && !is_below(path, "bench")) files_in[path.substr(0, path.rfind('/'))] = 0;
+  for (const auto& [path, text] : tree)
+    if (const auto folder = files_in.find(path.substr(0, path.rfind('/'))); folder != files_in.end()) ++folder->second;
+  Findings findings;
+  for (const auto& [folder, count] : files_in)
+    if (count > most_files) findings.push_back({folder, 0, std::to_string(count) + " files: split the folder by subject"});
+  return findings;
+}
+
 const Tree& ours() {
   static const Tree tree = read_tree(source_path(""));
   return tree;
@@ -80,6 +94,13 @@ TEST(Folders, EveryFolderSaysWhatItIsFor) {
   Tree tree = ours();
   tree["models/planted/a.cpp"] = "";
   EXPECT_EQ(without_readme(tree).size(), without_readme(ours()).size() + 1);
+}
+
+TEST(Folders, NoFolderOfProductCodeIsCrowded) {
+  EXPECT_EQ(listed(crowded(ours())), "");
+  Tree tree;
+  for (int file = 0; file < 56; ++file) tree["models/planted/" + std::to_string(file) + ".cpp"] = "";
+  EXPECT_EQ(crowded(tree).size(), 1U);
 }
 
 TEST(Folders, ATestStandsWhereItsSubjectStands) {

@@ -35,6 +35,22 @@ const std::vector<std::vector<std::string>> layers = {
     {"scenarios/cli", "scenarios/api"},
 };
 
+// Subfolders that are layers too, each with the others of its parent that it may include. It includes no file of the parent itself. Other subfolders
+// are only groups of files.
+struct InnerLayer {
+  std::string folder;
+  std::vector<std::string> below;
+};
+const std::vector<InnerLayer> inner_layers = {
+    {"scenarios/schema/logs", {}},
+    {"scenarios/import/bpmn", {}},
+    {"scenarios/import/fit", {}},
+    {"scenarios/run/translate", {}},
+    {"scenarios/run/source", {"scenarios/run/translate"}},
+    {"scenarios/run/bill", {"scenarios/run/translate"}},
+    {"scenarios/run/figures", {"scenarios/run/translate", "scenarios/run/source", "scenarios/run/bill"}},
+};
+
 // The folders in which a library may be included. Include paths of the library begin with `prefix`. Only tests/ and bench/ may include libraries that
 // are not listed here.
 struct Library {
@@ -91,11 +107,19 @@ std::string folder_of(const std::string& path) {
   return second == std::string::npos ? std::string() : path.substr(0, second);
 }
 
+std::optional<std::string> wrong_include_within_folder(const std::string& path, const std::string& target) {
+  const auto holds_target = [&](const std::string& folder) { return is_below(target, folder); };
+  for (const InnerLayer& layer : inner_layers)
+    if (is_below(path, layer.folder) && !holds_target(layer.folder) && std::none_of(layer.below.begin(), layer.below.end(), holds_target))
+      return "includes " + target + ", which is not below " + layer.folder + " in the order of tests/house/layers.cpp";
+  return std::nullopt;
+}
+
 std::optional<std::string> wrong_include_of_ours(const std::string& path, const std::string& target) {
   const std::string from = folder_of(path), to = folder_of(target);
   const auto lower = layer_of(to);
   if (!lower) return "includes \"" + target + "\", which is no path from the repository's root into a layer";
-  if (from == to) return std::nullopt;
+  if (from == to) return wrong_include_within_folder(path, target);
   const std::size_t upper = *layer_of(from);
   if (*lower > upper) return "includes upwards: " + to + " stands above " + from;
   if (*lower == upper) return "includes sideways: " + to + " and " + from + " do not see each other";

@@ -48,6 +48,18 @@ TEST(Layers, FoldersOfOneRowDoNotSeeEachOther) {
   EXPECT_EQ(planted("models/world/planted.cpp", "#include \"models/raft/profile.hpp\"\n#include \"models/failure/mode.hpp\"\n").size(), 0u);
 }
 
+TEST(Layers, SomeSubfoldersAreLayersToo) {
+  const auto findings = [](const std::string& from, const std::string& to) {
+    return planted("scenarios/" + from + "/planted.cpp", "#include \"scenarios/" + to + "/a.hpp\"\n").size();
+  };
+  EXPECT_EQ(findings("run/figures", "run/bill"), 0U);
+  EXPECT_EQ(findings("run", "run/figures"), 0U);
+  EXPECT_EQ(findings("schema/resolve", "schema"), 0U);
+  EXPECT_EQ(findings("run/figures", "run"), 1U);
+  EXPECT_EQ(findings("run/bill", "run/source"), 1U);
+  EXPECT_EQ(findings("schema/logs", "schema"), 1U);
+}
+
 TEST(Layers, AnIncludeStartsAtTheRoot) {
   EXPECT_EQ(planted("models/raft/planted.cpp", "#include \"profile.hpp\"\n").size(), 1u);
   EXPECT_EQ(planted("models/raft/planted.cpp", "#include \"../failure/mode.hpp\"\n").size(), 1u);

@@ -1,7 +1,6 @@
-// Simulation against solution, on the library's scenarios with the whole catalogue; and three mistakes in the solution, which must be noticed.
-// NINES_SELF_CHECK_LONG=1: seeds 1, 2 and 3, and more years.
+// Simulation against solution, on the library's scenarios with the whole catalogue; and mistakes in the solution, which must be noticed.
+// NINES_SELF_CHECK_LONG=1: all scenarios, seeds 1, 2 and 3, and more years.
 #include <cmath>
-#include <cstdio>
 #include <cstdlib>
 #include <memory>
 #include <string>
@@ -11,18 +10,20 @@
 #include "analysis/exact/combine.hpp"
 #include "analysis/exact/gaps.hpp"
 #include "analysis/exact/quorum.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/run/source/source.hpp"
+#include "scenarios/run/tally.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/scenario.hpp"
 
 namespace nines::analysis {
 namespace self_check_test {
 
-world::Options library(const std::string& name) {
-  const auto file = scenarios::library_file(name);
-  return scenarios::to_world(*scenarios::read_scenario(file->text, file->name, scenarios::embedded_catalogs()));
+scenarios::Scenario library_scenario(const std::string& name, const std::string& more = {}) {
+  const scenarios::SourceFile file = scenarios::library_file(name).value();
+  return scenarios::read_scenario(file.text + more, file.name, scenarios::embedded_catalogs()).value();
 }
 
 Summary simulated(const world::Options& options, std::uint64_t seed, std::uint64_t replications) {
@@ -49,23 +50,37 @@ class SelfCheckOf : public testing::TestWithParam<std::string> {};
 
 TEST_P(SelfCheckOf, SimulationAndSolutionAgree) {
   const bool all = std::getenv("NINES_SELF_CHECK_LONG") != nullptr;
-  const world::Options options = library(GetParam());
-  const auto model = model_of(options);
-  if (!model) GTEST_SKIP() << "refused: " << model.error()[0].what;
-  for (std::uint64_t seed = 1; seed <= (all ? 3u : 1u); ++seed) {
-    const Summary summary = simulated(options, seed, all ? 300 : 20);
-    const SelfCheck check =
-        self_check(solved(*model), variance_of_losses(*model, 0, options.modes), summary, 0, "cluster", measured(options, seed, all ? 100 : 12));
-    ASSERT_TRUE(check.quorum) << "not informative: " << check.quorum_over;
-    ASSERT_TRUE(check.gaps) << "not informative: " << check.gaps_over;
-    EXPECT_GE(*check.quorum, SelfCheck::alarm) << "seed " << seed << ": " << check.quorum_over;
-    EXPECT_GE(*check.gaps, SelfCheck::alarm) << "seed " << seed;
-    RecordProperty("quorum_p_" + std::to_string(seed), std::to_string(*check.quorum));
-    RecordProperty("gaps_p_" + std::to_string(seed), std::to_string(*check.gaps));
-    if (all)
-      std::printf("%s seed %d: quorum p = %.3g (%s), gaps p = %.3g\n", GetParam().c_str(), static_cast<int>(seed), *check.quorum,
-                  check.quorum_over.c_str(), *check.gaps);
-  }
+  const scenarios::Scenario scenario = library_scenario(GetParam());
+  const scenarios::Question question{.scenario = &scenario, .world = scenarios::to_world(scenario), .provenance = {}};
+  const auto solutions = scenarios::Solutions::of(question.world);
+  if (!solutions) GTEST_SKIP() << "it is only simulated";
+  scenarios::GapLives lives(question, std::chrono::steady_clock::now());
+  ASSERT_TRUE(lives.run(all ? lives.least() : 12));
+  for (std::uint64_t seed = 1; seed <= (all ? 3U : 1U); ++seed)
+    for (const SelfCheck& check : solutions->check(simulated(question.world, seed, all ? 100 : 20), &lives)) {
+      EXPECT_TRUE(all || (check.quorum && check.gaps)) << "not informative: " << check.quorum_over << "; " << check.gaps_over;
+      EXPECT_FALSE(check.flagged()) << "seed " << seed << ": " << check.quorum_over << "; " << check.gaps_over;
+    }
+}
+
+// The catalogue has outages of days, so the sum of all lengths says nothing. The number of losses is right: lost disks cost a quorum in any case.
+TEST(SelfCheckOfLengths, ASolverThatOmitsRestoresRaisesTheAlarm) {
+  const scenarios::Scenario scenario = library_scenario(
+      "etcd-three-zones",
+      "operations: {backup: {every: 1h, download: 10h}}\nfaults: {bug: {scope: cluster, effect: replace, rate: 1/year, duration: 10min}}\n");
+  const world::Options world = scenarios::to_world(scenario);
+  world::Options without_restores = world;
+  without_restores.restores.clear();
+  scenarios::Tally tally(scenario, world, {});
+  const auto plan = std::make_shared<const world::Plan>(world);
+  for (std::uint64_t number = 0; number < 30; ++number) tally.add(world::simulate(plan, 1, number));
+  EXPECT_TRUE(tally.report(scenarios::Known(scenario, world), {}).raised.empty());
+
+  const Report report = tally.report(scenarios::Known(scenario, without_restores), {});
+  ASSERT_FALSE(report.raised.empty());
+  EXPECT_EQ(report.raised.front().kind, Alarm::Kind::methods_disagree);
+  EXPECT_NE(report.raised.front().text.find("bug"), std::string::npos);
+  EXPECT_EQ(find(report.metrics, named::downtime)->value, find(report.metrics, named::downtime_simulated)->value);
 }
 
 std::string test_name(const testing::TestParamInfo<std::string>& info) {
@@ -86,7 +101,7 @@ INSTANTIATE_TEST_SUITE_P(Library, SelfCheckOf, testing::ValuesIn(checked()), tes
 class PlantedMistake : public testing::Test {
  protected:
   static void SetUpTestSuite() {
-    options_ = std::make_unique<world::Options>(library("camunda-three-zones"));
+    options_ = std::make_unique<world::Options>(scenarios::to_world(library_scenario("camunda-three-zones")));
     summary_ = std::make_unique<Summary>(simulated(*options_, 1, 120));
     gaps_ = measured(*options_, 1, 60);
   }

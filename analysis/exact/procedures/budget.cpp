@@ -17,7 +17,7 @@ SolvedBudget::SolvedBudget(Model& model, const world::Options& options, std::siz
     const bool counts = !failure::is_link(model.atoms[impact.atom].element.scope);
     if (counts) counted_.push_back(impact.atom);
     if (options.modes[m].rollout) continue;  // SolvedUpgrade has the work that overlaps with an update.
-    if (impact.lost > 0) {
+    if (impact.stopped > 0) {
       if (budget > 0) fatal_work_.push_back(impact.atom);
       continue;
     }

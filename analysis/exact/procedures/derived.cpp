@@ -31,16 +31,13 @@ Model with_only(const Model& whole, std::size_t cluster, std::vector<std::vector
 std::vector<Impact> impacts_on(const Model& model, const world::Options& options, std::size_t cluster) {
   const auto partitions = static_cast<double>(model.clusters[cluster].partitions.size());
   std::vector<Impact> impacts;
-  Watch watch(model);
+  const world::Consequences consequences(options, cluster);
   for (std::uint32_t a = 0; a < model.atoms.size() && model.atoms[a].role == Atom::Role::fault; ++a) {
-    const Atom& atom = model.atoms[a];
-    std::vector<std::uint32_t> brokers = brokers_inside(model, atom.element.scope, atom.element.a);
-    std::erase_if(brokers, [&](std::uint32_t b) { return !is_inside(model, b, failure::Scope::cluster, static_cast<std::uint32_t>(cluster)); });
-    if (brokers.empty()) continue;
-    watch.set(a, true);
-    const bool stops = atom.effect == Atom::Effect::stops && !stands_still(options.modes[atom.mode].effect);
-    impacts.push_back({a, std::move(brokers), static_cast<double>(watch.lost_of(cluster)) / partitions, stops});
-    watch.set(a, false);
+    const failure::Effect effect = options.modes[model.atoms[a].mode].effect;
+    world::Consequence fault = consequences.of(model.atoms[a].element, effect);
+    if (fault.brokers.empty()) continue;
+    const double stopped = fault.partitions.no_quorum / partitions, emptied = fault.empties ? fault.partitions.majority_inside / partitions : 0;
+    impacts.push_back({std::move(fault), a, stopped, emptied, traits(effect).stops});
   }
   return impacts;
 }
@@ -83,20 +80,6 @@ std::uint32_t shorten_fault(Model& model, std::size_t cluster, std::uint32_t fau
   model.atoms[shortened].source = fault;
   replace_fault(model, cluster, fault);
   return shortened;
-}
-
-bool holds_all_replicas(const ModelCluster& cluster, const std::vector<std::uint32_t>& brokers) {
-  return std::any_of(cluster.partitions.begin(), cluster.partitions.end(), [&](const std::vector<std::uint32_t>& voters) {
-    return std::all_of(voters.begin(), voters.end(), [&](std::uint32_t b) { return std::binary_search(brokers.begin(), brokers.end(), b); });
-  });
-}
-
-double majorities_on(const ModelCluster& cluster, const std::vector<std::uint32_t>& brokers) {
-  const auto is_hit = [&](std::uint32_t b) { return std::binary_search(brokers.begin(), brokers.end(), b); };
-  const auto hit = std::count_if(cluster.partitions.begin(), cluster.partitions.end(), [&](const std::vector<std::uint32_t>& voters) {
-    return 2 * std::count_if(voters.begin(), voters.end(), is_hit) > std::ssize(voters);
-  });
-  return static_cast<double>(hit) / static_cast<double>(cluster.partitions.size());
 }
 
 Submodel majorities_of(Model model, std::size_t cluster, std::vector<std::uint32_t> faults) {

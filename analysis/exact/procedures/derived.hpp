@@ -9,17 +9,18 @@
 
 #include "analysis/exact/model.hpp"
 #include "analysis/exact/quorum.hpp"
+#include "models/world/consequences.hpp"
 
 namespace nines::analysis {
 
-// What one fault does to a cluster while everything else is up.
-struct Impact {
+// A fault of the model and its consequence.
+struct Impact : world::Consequence {
   std::uint32_t atom = 0;
-  std::vector<std::uint32_t> brokers;  // The cluster's brokers inside the element; for a pair, inside its first half. Never empty.
-  double lost = 0;                     // The share of the partitions that lose their quorum.
-  bool stops = false;                  // The processes end: they are not just paused or cut off.
+  double stopped = 0;  // The share of the partitions that lose their quorum.
+  double emptied = 0;  // The share that lose the data of a majority.
+  bool stops = false;  // The processes end: they are not just paused or cut off.
 };
-// Of all faults that touch the cluster.
+// Of all faults with a broker of the cluster inside their element.
 std::vector<Impact> impacts_on(const Model& model, const world::Options& options, std::size_t cluster);
 
 // Quorum losses of one length that a restore or a failover ends.
@@ -48,10 +49,6 @@ std::uint32_t append_atom(Model& model, std::size_t cluster, std::uint16_t mode,
 void replace_fault(Model& model, std::size_t cluster, std::uint32_t atom);
 // Replaces a fault by an atom of the role `shortened`, and returns its index.
 std::uint32_t shorten_fault(Model& model, std::size_t cluster, std::uint32_t fault);
-
-// The share of the partitions that have a majority on these brokers, and whether some partition has all of its replicas there.
-double majorities_on(const ModelCluster& cluster, const std::vector<std::uint32_t>& brokers);
-bool holds_all_replicas(const ModelCluster& cluster, const std::vector<std::uint32_t>& brokers);
 
 // Some faults of a model, acting on the given partitions.
 class Submodel {

@@ -1,51 +1,11 @@
 #include "analysis/exact/procedures/failover.hpp"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "models/quorum/quorum.hpp"
 
 namespace nines::analysis {
-namespace {
-
-constexpr int no_region = -1;
-
-// The region that operators take for lost while only this fault is present. The rule is that of procedure_failover.cpp.
-int region_lost_by(const Model& model, std::size_t cluster, const Impact& impact) {
-  const Atom& atom = model.atoms[impact.atom];
-  const std::vector<std::uint32_t>& all = model.clusters[cluster].brokers;
-  const auto in = [&](std::uint32_t b, std::uint32_t index) { return is_inside(model, b, atom.element.scope, index); };
-  const auto runs = [&](std::uint32_t b) { return !impact.stops || !in(b, atom.element.a); };
-  const auto are_cut = [&](std::uint32_t x, std::uint32_t y) {
-    if (atom.effect != Atom::Effect::cuts) return false;
-    if (atom.element.scope == failure::Scope::backbone) return model.brokers[x].region != model.brokers[y].region;
-    if (!failure::is_pair(atom.element.scope)) return in(x, atom.element.a) != in(y, atom.element.a);
-    return (in(x, atom.element.a) && in(y, atom.element.b)) || (in(y, atom.element.a) && in(x, atom.element.b));
-  };
-  std::set<std::uint32_t> regions;
-  for (const std::uint32_t b : all) regions.insert(model.brokers[b].region);
-  if (atom.element.scope == failure::Scope::backbone && regions.size() > 2) return no_region;
-  int lost = no_region;
-  std::size_t fewest = all.size();
-  for (std::uint32_t region = 0; region < model.regions; ++region) {
-    std::vector<std::uint32_t> here, elsewhere;
-    bool is_used = false;
-    for (const std::uint32_t b : all) {
-      is_used = is_used || model.brokers[b].region == region;
-      if (runs(b)) (model.brokers[b].region == region ? here : elsewhere).push_back(b);
-    }
-    const auto is_isolated = [&](std::uint32_t x) {
-      return std::all_of(elsewhere.begin(), elsewhere.end(), [&](std::uint32_t y) { return are_cut(x, y); });
-    };
-    if (!is_used || elsewhere.empty() || here.size() > fewest || !std::all_of(here.begin(), here.end(), is_isolated)) continue;
-    fewest = here.size();
-    lost = static_cast<int>(region);
-  }
-  return lost;
-}
-
-}  // namespace
 
 Quantiles failover_steps(const world::RegionFailover& failover, const failure::Shift& shift) {
   return time_of_steps(shift, {&failover.detection, &failover.decision, &failover.reroute, &failover.removal});
@@ -59,14 +19,10 @@ SolvedFailover::SolvedFailover(Model& model, const world::Options& options, cons
       steps_(failover_steps(failover, failover.shift)),
       steps_at_once_(failover.shift.always() ? steps_ : failover_steps(failover, {})),
       failback_(time_of_steps({}, {&failover.redeploy, &failover.restore})) {
-  std::vector<int> given_up;
-  given_up.reserve(impacts.size());
-  for (const Impact& impact : impacts) given_up.push_back(region_lost_by(model, cluster_, impact));
-  for (std::uint32_t region = 0; region < model.regions; ++region) add_region(model, options, region, impacts, given_up);
+  for (std::uint32_t region = 0; region < model.regions; ++region) add_region(model, options, region, impacts);
 }
 
-void SolvedFailover::add_region(Model& model, const world::Options& options, std::uint32_t region, const std::vector<Impact>& impacts,
-                                const std::vector<int>& given_up) {
+void SolvedFailover::add_region(Model& model, const world::Options& options, std::uint32_t region, const std::vector<Impact>& impacts) {
   const auto is_here = [&](std::uint32_t b) { return model.brokers[b].region == region; };
   std::vector<std::vector<std::uint32_t>> rest = model.clusters[cluster_].partitions, brokers;
   bool holds_quorum = false;
@@ -82,15 +38,14 @@ void SolvedFailover::add_region(Model& model, const world::Options& options, std
 
   std::vector<std::uint32_t> of_rest, of_brokers, interruptions;
   std::vector<Fault> whole, elsewhere;
-  for (std::size_t i = 0; i < impacts.size(); ++i) {
-    const Impact& impact = impacts[i];
+  for (const Impact& impact : impacts) {
     const Fault fault{impact.atom, model.atoms[impact.atom].mode};
-    const bool touches = std::any_of(impact.brokers.begin(), impact.brokers.end(), is_here), takes_it = given_up[i] == static_cast<int>(region);
+    const bool touches = std::any_of(impact.brokers.begin(), impact.brokers.end(), is_here), takes_it = impact.lost_region == RegionId{region};
     if (takes_it || (touches && impact.stops)) interruptions.push_back(fault.atom);
-    if (impact.lost > 0 && given_up[i] == no_region) continue;  // It costs the same before and after a failover.
+    if (impact.stopped > 0 && !impact.lost_region) continue;  // It costs the same before and after a failover.
     if (!touches) of_rest.push_back(fault.atom);
-    if (takes_it && impact.lost > 0) add_trigger(model, options.modes[fault.mode], fault.atom);
-    if (impact.lost > 0) continue;
+    if (takes_it && impact.by == world::RecoveryBy::failover) add_trigger(model, options.modes[fault.mode], fault.atom);
+    if (impact.stopped > 0) continue;
     if (takes_it) whole.push_back(fault);
     if (!takes_it && !touches) elsewhere.push_back(fault);
     if (!takes_it && touches && impact.stops) of_brokers.push_back(fault.atom);

@@ -52,7 +52,7 @@ class SolvedFailover {
     double total = 1;        // Normal operation and all odds.
     double failed_over = 0;  // A share of all time.
   };
-  void add_region(Model& model, const world::Options& options, std::uint32_t region, const std::vector<Impact>& impacts, const std::vector<int>& given_up);
+  void add_region(Model& model, const world::Options& options, std::uint32_t region, const std::vector<Impact>& impacts);
   void add_trigger(Model& model, const failure::Mode& mode, std::uint32_t fault);
   Cycle cycle_of(const Derivation& derivation) const;
   void add_outages(const Trigger& trigger, const Derivation& derivation) const;

@@ -20,20 +20,20 @@ SolvedLastReplica::SolvedLastReplica(Model& model, const world::Options& options
   for (const Impact& impact : impacts) {
     // Work that waits for a budget does not begin while brokers are down, and a rolling update does not get far.
     const failure::Mode& mode = options.modes[model.atoms[impact.atom].mode];
-    if (impact.lost > 0 || mode.most_unavailable > 0 || mode.rollout) continue;
+    if (impact.stopped > 0 || mode.most_unavailable > 0 || mode.rollout) continue;
     tolerated.push_back(impact.atom);
     if (impact.stops && impact.brokers.front() == model.clusters[cluster_].brokers.front()) of_one_broker_.push_back(impact.atom);
   }
   for (const Impact& impact : impacts) {
     const std::uint16_t m = model.atoms[impact.atom].mode;
-    if (options.modes[m].effect != failure::Effect::replace || holds_all_replicas(model.clusters[cluster_], impact.brokers)) continue;
-    if (majorities_on(model.clusters[cluster_], impact.brokers) > 0) {
+    if (!impact.empties || impact.empties_all()) continue;
+    if (impact.empties_majority()) {
       add_trigger(model, options, impact, tolerated);
     } else if (acts_on(model, impact.atom, cluster_)) {
       if (partial_.empty() || partial_.back().mode != m) partial_.push_back({m, append_atom(model, cluster_, m, Atom::Role::added)});
       disks.push_back(impact.atom);
       partial_.back().faults.push_back(impact.atom);
-      if (impact.lost == 0) replace_fault(model, cluster_, impact.atom);
+      if (impact.stopped == 0) replace_fault(model, cluster_, impact.atom);
     }
   }
   if (disks.empty()) return;
@@ -46,7 +46,7 @@ void SolvedLastReplica::add_trigger(Model& model, const world::Options& options,
   Trigger& trigger = triggers_.emplace_back();
   trigger.mode = source.mode;
   trigger.fault = impact.atom;
-  trigger.lost = majorities_on(model.clusters[cluster_], impact.brokers);
+  trigger.lost = impact.emptied;
   trigger.beyond = append_atom(model, cluster_, source.mode, Atom::Role::added);
   if (const world::RegionFailover* failover = world::failover_of(options, cluster_); failover != nullptr && !acts_on(model, impact.atom, cluster_)) {
     trigger.failover = failover_steps(*failover, failover->shift);

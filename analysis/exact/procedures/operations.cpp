@@ -3,7 +3,23 @@
 #include <algorithm>
 #include <memory>
 
+#include "analysis/exact/away.hpp"
+
 namespace nines::analysis {
+namespace {
+
+std::shared_ptr<const world::Options> keeping_damaged_logs(const world::Options& options) {
+  const auto damages_logs = [](const failure::Mode& mode) { return traits(mode.effect).disk == failure::DiskDamage::end_of_log; };
+  const auto keeps_logs = [](const world::Cluster& cluster) { return cluster.profile.match_may_fall; };
+  if ((options.restores.empty() && options.last_replicas.empty()) || std::none_of(options.modes.begin(), options.modes.end(), damages_logs) ||
+      std::all_of(options.clusters.begin(), options.clusters.end(), keeps_logs))
+    return nullptr;
+  const auto keeping = std::make_shared<world::Options>(options);
+  for (world::Cluster& cluster : keeping->clusters) cluster.profile.match_may_fall = true;
+  return keeping;
+}
+
+}  // namespace
 
 Law duration_of(const failure::Mode& mode) { return stands_still(mode.effect) ? Law::fixed(from_seconds(means_of(mode).down_s)) : mode.duration; }
 
@@ -14,11 +30,21 @@ std::vector<AtomLaw> own_laws_of(const Model& model) {
   return laws;
 }
 
-bool has_operations(const world::Options& options) { return !approximations_of(options).empty(); }
+bool has_operations(const world::Options& options) { return !procedures_of(options).empty(); }
 
-Result<Model> unchecked_model_of(const world::Options& options) {
+std::vector<std::size_t> clusters_with_empty_waits(const world::Options& options) {
+  std::vector<std::size_t> clusters;
+  for (std::size_t c = 0; c < options.clusters.size(); ++c)
+    if (empty_wait_matters(options, c)) clusters.push_back(c);
+  return clusters;
+}
+
+Result<Model> unchecked_model_of(const world::Options& options) { return unchecked_model_of(options, clusters_with_empty_waits(options)); }
+
+Result<Model> unchecked_model_of(const world::Options& options, const std::vector<std::size_t>& empty_waits) {
   auto model = faults_of(options);
-  if (model && !model->atoms.empty() && has_operations(options)) model->operations = std::make_shared<const SolvedOperations>(*model, options);
+  if (model && !model->atoms.empty() && (!empty_waits.empty() || has_operations(options)))
+    model->operations = std::make_shared<const SolvedOperations>(*model, options, empty_waits);
   return model;
 }
 
@@ -31,9 +57,10 @@ void SolvedOperations::Entry::derive_overlaps(const Derivation& derivation) cons
   std::visit([&](const auto& mechanism) { mechanism.derive_overlaps(derivation); }, solved);
 }
 
-SolvedOperations::SolvedOperations(Model& model, const world::Options& options) {
+SolvedOperations::SolvedOperations(Model& model, const world::Options& options, const std::vector<std::size_t>& empty_waits)
+    : keeping_damaged_logs_(keeping_damaged_logs(options)) {
   for (const failure::Mode& mode : options.modes) durations_.push_back(duration_of(mode));
-  for (std::size_t c = 0; c < model.clusters.size(); ++c) add_cluster(model, options, c);
+  for (std::size_t c = 0; c < model.clusters.size(); ++c) add_cluster(model, options, c, empty_waits);
   std::vector<AtomLaw> laws = own_laws_of(model);
   const Derivation derivation{.durations = durations_, .laws = laws, .atoms = &model.atoms};
   for (const Entry& entry : entries_) entry.derive_single(derivation);
@@ -53,7 +80,7 @@ SolvedOperations::SolvedOperations(Model& model, const world::Options& options) 
 }
 
 // The failover comes first, because the other recoveries leave out the faults that it handles.
-void SolvedOperations::add_cluster(Model& model, const world::Options& options, std::size_t cluster) {
+void SolvedOperations::add_cluster(Model& model, const world::Options& options, std::size_t cluster, const std::vector<std::size_t>& empty_waits) {
   const std::vector<Impact> impacts = impacts_on(model, options, cluster);
   const auto add = [&](Mechanism what, const auto& solve) {
     const std::uint32_t margin = append_atom(model, cluster, model.atoms.front().mode, Atom::Role::margin);
@@ -77,9 +104,11 @@ void SolvedOperations::add_cluster(Model& model, const world::Options& options, 
     if (options.modes[m].replacement)
       add(Mechanism::replacement, [&](std::uint32_t margin) { return SolvedReplacement(model, options, cluster, mode, impacts, margin); });
   }
+  if (std::binary_search(empty_waits.begin(), empty_waits.end(), cluster))
+    add(Mechanism::empty_wait, [&](std::uint32_t margin) { return SolvedEmptyWait(model, options, cluster, impacts, margin); });
   double& least = least_.emplace_back(0);
   for (const Impact& impact : impacts)
-    if (impact.lost > 0 && acts_on(model, impact.atom, cluster)) least += (1 - least) * model.atoms[impact.atom].unavailability;
+    if (impact.stopped > 0 && acts_on(model, impact.atom, cluster)) least += (1 - least) * model.atoms[impact.atom].unavailability;
 }
 
 void SolvedOperations::derive(const std::vector<Law>& durations, std::vector<AtomLaw>& laws, Effort effort) const {
@@ -107,14 +136,15 @@ std::optional<Mechanism> SolvedOperations::too_rough(const Model& model) const {
     double sum = 0, widest = 0;
     std::optional<Mechanism> worst;
     for (const Entry& entry : entries_) {
-      const double margin = entry.cluster == c ? model.atoms[entry.margin].unavailability : 0;
+      const double margin = entry.cluster == c && entry.what != Mechanism::empty_wait ? model.atoms[entry.margin].unavailability : 0;
       sum += margin;
       if (margin <= widest) continue;
       widest = margin;
       worst = entry.what;
     }
     if (sum <= widest_margin * least_[c]) continue;
-    if (!(sum <= widest_margin * QuorumSolver(model, c).some_lost(laws_of(model)).fraction)) return worst;
+    if (sum <= widest_margin * QuorumSolver(model, c).some_lost(laws_of(model)).fraction) continue;
+    return keeping_damaged_logs_ && !obstacle_in_operations(unchecked_model_of(*keeping_damaged_logs_).value()) ? std::nullopt : worst;
   }
   return std::nullopt;
 }

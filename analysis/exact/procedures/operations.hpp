@@ -2,11 +2,13 @@
 // faults. So everything that works on independent atoms answers for the complete design. A new mechanism is one more alternative of `Solved`.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <variant>
 #include <vector>
 
 #include "analysis/exact/procedures/budget.hpp"
+#include "analysis/exact/procedures/empty_wait.hpp"
 #include "analysis/exact/procedures/failover.hpp"
 #include "analysis/exact/procedures/last_replica.hpp"
 #include "analysis/exact/procedures/reduce.hpp"
@@ -22,7 +24,7 @@ class SolvedOperations {
   static constexpr double widest_margin = 0.15;
 
   // Appends the derived atoms to a model of the world's faults.
-  SolvedOperations(Model& model, const world::Options& options);
+  SolvedOperations(Model& model, const world::Options& options, const std::vector<std::size_t>& empty_waits);
 
   // `quick` keeps the model's own laws for overlaps of faults that cause less than 0.5 % of a cluster's time without a quorum. It leaves the margins
   // incomplete.
@@ -32,11 +34,12 @@ class SolvedOperations {
   const std::vector<Law>& durations() const { return durations_; }  // Those that the model was made with.
 
   std::vector<HandledOutage> outages(const Model& model, std::size_t cluster) const;
-  // If the margins of a cluster are too wide, the mechanism with the widest one.
+  // If the margins of a cluster are too wide, the mechanism with the widest one. Damaged logs and the wait of new members widen the margins but never
+  // count here, because earlier releases answered for such designs.
   std::optional<Mechanism> too_rough(const Model& model) const;
 
  private:
-  using Solved = std::variant<SolvedFailover, SolvedLastReplica, SolvedRestore, SolvedBudget, SolvedUpgrade, SolvedReplacement>;
+  using Solved = std::variant<SolvedFailover, SolvedLastReplica, SolvedRestore, SolvedBudget, SolvedUpgrade, SolvedReplacement, SolvedEmptyWait>;
   struct Entry {
     Mechanism what;
     std::size_t cluster;
@@ -47,11 +50,12 @@ class SolvedOperations {
     void derive_single(const Derivation& derivation) const;
     void derive_overlaps(const Derivation& derivation) const;
   };
-  void add_cluster(Model& model, const world::Options& options, std::size_t cluster);
+  void add_cluster(Model& model, const world::Options& options, std::size_t cluster, const std::vector<std::size_t>& empty_waits);
 
   std::vector<Law> durations_;
   std::vector<Entry> entries_;
-  std::vector<double> least_;  // Per cluster: the share of time in which a single fault costs a quorum.
+  std::vector<double> least_;                                   // Per cluster: the share of time in which a single fault costs a quorum.
+  std::shared_ptr<const world::Options> keeping_damaged_logs_;  // The same world if damaged logs started no procedure. Null if they start none.
 };
 
 // The durations of those faults of a mode that can cost a quorum.
@@ -60,6 +64,9 @@ std::vector<AtomLaw> own_laws_of(const Model& model);
 
 // As model_of(), but does not check how wide the margins are. For a model that is only solved with other laws than its own.
 Result<Model> unchecked_model_of(const world::Options& options);
+// The same where those other laws decide in which clusters the wait of new members matters.
+Result<Model> unchecked_model_of(const world::Options& options, const std::vector<std::size_t>& empty_waits);
+std::vector<std::size_t> clusters_with_empty_waits(const world::Options& options);
 // Whether the world has a procedure or a disruption budget that the solver approximates.
 bool has_operations(const world::Options& options);
 

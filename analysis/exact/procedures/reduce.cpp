@@ -13,6 +13,7 @@ namespace {
 
 void remove_mechanism(Mechanism what, world::Options& world) {
   switch (what) {
+    case Mechanism::empty_wait: return;  // It never needs a simulation.
     case Mechanism::script: return world.script.clear();
     case Mechanism::failover: return world.failovers.clear();
     case Mechanism::restore: return world.restores.clear();
@@ -60,6 +61,7 @@ const char* name_of(Mechanism what) {
     case Mechanism::last_replica: return "forcing the last replica";
     case Mechanism::upgrade: return "rolling updates";
     case Mechanism::replacement: return "replacements of nodes";
+    case Mechanism::empty_wait: return "the wait of new members";
     case Mechanism::disruption_budget: break;
   }
   return "the disruption budget";
@@ -87,7 +89,7 @@ std::optional<Omitted> obstacle_in_operations(const Model& model) {
                  why + " so often that the exact method could be off by more than " + significant(100 * SolvedOperations::widest_margin, 2) + " %"};
 }
 
-std::vector<Omitted> approximations_of(const world::Options& world) {
+std::vector<Omitted> procedures_of(const world::Options& world) {
   std::vector<Omitted> all;
   const auto add = [&](Mechanism what, const char* why) { all.push_back({what, Omitted::How::approximated, why}); };
   if (std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return mode.most_unavailable > 0; }))
@@ -101,6 +103,14 @@ std::vector<Omitted> approximations_of(const world::Options& world) {
     add(Mechanism::upgrade, "rolling updates are approximated: each costs what an undisturbed one does, plus the faults during its steps");
   if (std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return mode.replacement.has_value(); }))
     add(Mechanism::replacement, "replacements of nodes are approximated: each takes as long as if it were the only fault");
+  return all;
+}
+
+std::vector<Omitted> approximations_of(const world::Options& world) {
+  std::vector<Omitted> all = procedures_of(world);
+  if (!clusters_with_empty_waits(world).empty())
+    all.push_back({Mechanism::empty_wait, Omitted::How::approximated,
+                   "the wait of new members is approximated: a broker that has lost its disk votes again only when the others have a quorum"});
   return all;
 }
 

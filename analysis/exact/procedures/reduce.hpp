@@ -12,7 +12,18 @@ namespace nines::analysis {
 
 struct Model;
 
-enum class Mechanism : std::uint8_t { script, trace, waiting_repairs, disruption_budget, failover, restore, last_replica, upgrade, replacement };
+enum class Mechanism : std::uint8_t {
+  script,
+  trace,
+  waiting_repairs,
+  disruption_budget,
+  failover,
+  restore,
+  last_replica,
+  upgrade,
+  replacement,
+  empty_wait
+};
 // Its name in a sentence: "failovers".
 const char* name_of(Mechanism what);
 
@@ -37,6 +48,8 @@ std::optional<Omitted> first_obstacle(const world::Options& world);
 std::optional<Omitted> obstacle_in_faults(const world::Options& world);
 std::optional<Omitted> obstacle_in_operations(const Model& model);
 // The world's restores, failovers and budgets, with how the solver approximates them.
+std::vector<Omitted> procedures_of(const world::Options& world);
+// The same with all else that derived atoms stand for.
 std::vector<Omitted> approximations_of(const world::Options& world);
 
 }  // namespace nines::analysis

@@ -22,7 +22,7 @@ std::vector<std::uint32_t> atoms_of(const std::vector<Impact>& impacts) {
 SolvedReplacement::SolvedReplacement(const Model& model, const world::Options& options, std::size_t cluster, std::uint16_t mode,
                                      const std::vector<Impact>& impacts, std::uint32_t margin)
     : mode_(mode), margin_(margin), faults_(model, cluster, model.clusters[cluster].partitions, atoms_of(impacts), Submodel::Repairs::begin_at_once) {
-  for (const Impact& impact : impacts) is_fatal_.push_back(impact.lost > 0);
+  for (const Impact& impact : impacts) is_fatal_.push_back(impact.stopped > 0);
   const failure::Mode& own = options.modes[mode];
   const failure::Replacement steps = own.replacement.value_or(failure::Replacement{});
   failure::Replacement without_spares = steps;

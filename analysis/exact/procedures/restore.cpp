@@ -25,25 +25,24 @@ SolvedRestore::SolvedRestore(Model& model, const world::Options& options, const 
     const failure::Scope scope = model.atoms[impact.atom].element.scope;
     const failure::Mode& mode = options.modes[m];
     if (impact.stops) interruptions_.push_back(impact.atom);
-    if (impact.stops && (impact.lost == 0 || !acts_on(model, impact.atom, restore.cluster))) tolerated_[m].push_back(impact.atom);
-    if (mode.effect != failure::Effect::replace) continue;
-    if (world::last_replica_of(options, restore.cluster) != nullptr && !holds_all_replicas(model.clusters[restore.cluster], impact.brokers)) continue;
-    const double lost = majorities_on(model.clusters[restore.cluster], impact.brokers);
+    if (impact.stops && (impact.stopped == 0 || !acts_on(model, impact.atom, restore.cluster))) tolerated_[m].push_back(impact.atom);
+    if (!impact.empties || (world::last_replica_of(options, restore.cluster) != nullptr && !impact.empties_all())) continue;
+    const double lost = impact.emptied;
     const world::RegionFailover* failover = acts_on(model, impact.atom, restore.cluster) ? nullptr : world::failover_of(options, restore.cluster);
     if (failover != nullptr && lost == 0) continue;
     if (lost == 0) partial.push_back(impact.atom);
     std::vector<Cause>& causes = lost > 0 ? single_ : partial_;
     auto cause = std::find_if(causes.begin(), causes.end(), [&](const Cause& one) { return one.mode == m && one.scope == scope && one.lost == lost; });
     if (cause == causes.end()) {
-      const world::RestoreFrom from = world::restore_from(options, restore, scope);
       cause = causes.insert(cause, {.mode = m,
                                     .scope = scope,
                                     .lost = lost,
                                     .added = append_atom(model, restore.cluster, m, Atom::Role::added),
-                                    .uses_standby = from == world::RestoreFrom::standby,
-                                    .loses_backup = from == world::RestoreFrom::nothing,
+                                    .uses_standby = impact.from == world::RestoreFrom::standby,
+                                    .loses_backup = impact.from == world::RestoreFrom::nothing,
                                     .keeps_hours = mode.repair.people && !mode.repair.shift.always(),
-                                    .is_coupled = model.atoms[impact.atom].crew >= 0});
+                                    .is_coupled = model.atoms[impact.atom].crew >= 0,
+                                    .serves_empty = traits(mode.effect).disk != failure::DiskDamage::all});
       if (failover != nullptr) cause->failover = failover_steps(*failover, cause->keeps_hours ? failure::Shift{} : failover->shift);
     }
     cause->faults.push_back(impact.atom);
@@ -57,7 +56,7 @@ void SolvedRestore::put(const Cause& cause, const Losses& losses, const Derivati
   const Quantiles &work = cause.uses_standby ? from_standby_ : from_backup_, &decision = decision_of(cause);
   const AtomLaw other = derivation.sum_of(interruptions_);
   const double work_s = with_restarts_s(work, other.per_s) * (1 + other.unavailability);
-  const double added_s = std::max(0.0, losses.ready_s - losses.quorum_s) + work_s, odds = losses.per_s * added_s;
+  const double added_s = std::max(0.0, losses.ready_s - losses.quorum_s - losses.serving_s) + work_s, odds = losses.per_s * added_s;
   derivation.laws[cause.added] = {odds / (1 + odds), losses.per_s * losses.unnoticed};
 
   const double stopped_s = losses.ready_s - average_of(decision) + work_s;  // From the decision on, every partition is down.
@@ -67,6 +66,10 @@ void SolvedRestore::put(const Cause& cause, const Losses& losses, const Derivati
   derivation.allow(margin_, off * odds + losses.per_s * (work_s - average_of(work)) / 3, losses.per_s * (2 * other.unavailability + losses.off));
 
   if (derivation.outages == nullptr) return;
+  if (cause.serves_empty) {
+    for (const double s : work) derivation.outages->push_back({cause.mode, s, losses.per_s / (1 + odds) / static_cast<double>(work.size())});
+    return;
+  }
   const std::size_t count = 3 * work.size();
   Quantiles lengths = quantiles_of(derivation.durations[cause.mode], count);
   for (std::size_t i = 0; i < count; ++i) lengths[i] = std::max(lengths[i], decision[i * 19 % decision.size()]) + work[i * 13 % work.size()];
@@ -108,6 +111,8 @@ void SolvedRestore::derive_single(const Derivation& derivation) const {
       losses.off = decision_ == decision_at_once_ ? 0.1 : 1;  // That happens mostly outside of working hours.
     }
     losses.ready_s += others_s;
+    if (cause.serves_empty && cause.failover.empty()) losses.unnoticed = 1 - chance_to_outlast(duration, decision);
+    if (cause.serves_empty) losses.serving_s = losses.ready_s - others_s - losses.quorum_s;
     if (!cause.loses_backup) derivation.allow(margin_, losses.per_s * others_s / 2, 0);
     put(cause, losses, derivation);
   }
@@ -169,6 +174,10 @@ void SolvedRestore::derive_overlaps(const Derivation& derivation) const {
       losses.all = all.every.per_s / all.some.per_s;
       losses.off += all.some.unexamined / all.some.fraction;
       time_overlap(cause, presence, std::max(1.0, present / all.some.fraction - 1), derivation, losses);
+      if (cause.serves_empty) {  // Whether the brokers are kept down depends on the other faults too.
+        losses.serving_s = std::max(0.0, losses.ready_s - losses.quorum_s) / 2;
+        derivation.allow(margin_, losses.per_s * losses.serving_s, losses.per_s);
+      }
     }
     put(cause, losses, derivation);
   }

@@ -29,13 +29,15 @@ class SolvedRestore {
     bool uses_standby = false, loses_backup = false;
     bool keeps_hours = false;  // The repair waits for the same working hours as the decision.
     bool is_coupled = false;
-    Quantiles failover{};  // If these faults start a failover: how long it takes.
+    bool serves_empty = false;  // Nobody keeps a broker with a damaged log down, so the cluster may serve until people have decided.
+    Quantiles failover{};       // If these faults start a failover: how long it takes.
   };
   // The losses of data that a cause completes. Times are means, from the loss.
   struct Losses {
     double per_s = 0;
     double quorum_s = 0;    // Until a quorum of machines is back. The faults cover this time.
     double ready_s = 0;     // Until all machines are back and people have decided.
+    double serving_s = 0;   // Of the time between these two: the cluster serves without its data.
     double unnoticed = 0;   // The share that the faults do not count as quorum losses: the other empty replicas were running again.
     double partitions = 1;  // The share of the partitions that are down before the decision.
     double all = 1;         // The chance that all of them are.

@@ -111,7 +111,7 @@ void SolvedUpgrade::add_steps(Model& model, const world::Options& options, std::
     const bool is_stop = atom.mode == mode_,
                blocks = !is_stop && rollout.wait_for != failure::Rollout::WaitFor::pause && !failure::is_link(atom.element.scope);
     if (blocks) blockers_.push_back(impact.atom);
-    if (impact.lost > 0) continue;
+    if (impact.stopped > 0) continue;
     faults.push_back(impact.atom);
     std::size_t first_step = steps.size();
     for (const std::uint32_t b : impact.brokers) first_step = std::min(first_step, step_of.at(b));

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace nines::analysis {
 
@@ -12,7 +13,8 @@ namespace nines::analysis {
 struct ProductWords {
   std::string name{};  // "NATS"; may be empty.
   std::string broker = "broker", partition = "partition", appends = "appends";
-  std::string scope{};  // If the model covers only a part of the product: "Kafka's controllers only, not its data partitions".
+  std::string scope{};               // If the model covers only a part of the product: "Kafka's controllers only, not its data partitions".
+  std::vector<std::string> names{};  // Words for the user's own names, such as "rack partitions", whose nouns must stay.
 
   std::string brokers(std::size_t number) const;     // "3 servers"
   std::string partitions(std::size_t number) const;  // "1 stream"

@@ -13,7 +13,7 @@
 namespace nines::failure {
 
 // Whether brokers start from their own disks after such a fault. A replica without its data gets them by the protocol, which is simulated.
-constexpr bool is_followed_by_start(Effect effect) { return effect == Effect::stop || effect == Effect::planned_stop; }
+constexpr bool is_followed_by_start(Effect effect) { return traits(effect).stops && !traits(effect).damages_disks(); }
 
 // The steps of a start for each element that holds brokers.
 struct StartTable {

@@ -60,6 +60,14 @@ Instant end_of_outages(const Plan& plan, const Record& record, std::uint16_t clu
   return last;
 }
 
+void add_steps(Step common, std::initializer_list<std::pair<Step::What, Instant>> steps, Record& record) {
+  for (const auto& [what, at] : steps) {
+    common.what = what;
+    common.at = at;
+    if (at < Instant{} + record.horizon) record.steps.push_back(common);
+  }
+}
+
 LostWrites lost_writes(const Plan& plan, const Record& record, std::uint16_t cluster, Instant from, Instant to) {
   LostWrites lost;
   for (const DataLoss& loss : record.data_losses) {

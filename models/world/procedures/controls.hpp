@@ -3,8 +3,10 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <span>
 #include <string_view>
+#include <utility>
 
 #include "models/world/world.hpp"
 
@@ -58,6 +60,9 @@ class Controls {
 
 // The end of the last outage of the cluster that overlaps the time from `from` to `to`; `from` if there is none.
 Instant end_of_outages(const Plan& plan, const Record& record, std::uint16_t cluster, Instant from, Instant to);
+
+// Appends the steps of one run of a procedure that happened within the record's horizon. `common` has what they share.
+void add_steps(Step common, std::initializer_list<std::pair<Step::What, Instant>> steps, Record& record);
 
 // The acknowledged writes that new leaders of the cluster lacked between two instants.
 struct LostWrites {

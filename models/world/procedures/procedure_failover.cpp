@@ -65,7 +65,7 @@ std::optional<RegionId> region_to_give_up(const Controls& world, std::uint16_t c
 
 }  // namespace
 
-Duration FailoverProcedure::time_of(const Controls& world, Step step) const {
+Duration FailoverProcedure::time_of(const Controls& world, Draw step) const {
   const RegionFailover& failover = world.options().failovers[index_];
   const Law* laws[] = {&failover.detection, &failover.decision, &failover.reroute, &failover.removal, &failover.redeploy, &failover.restore};
   const auto number = static_cast<std::uint64_t>(step);
@@ -92,7 +92,7 @@ void FailoverProcedure::watch(Controls& world, Instant at, std::uint16_t mode) {
       if (!is_back(world)) return;
       team_.state = redeploying;
       team_.procedures.back().returned = at;
-      team_.due = after(after(world.staffed(world.options().failovers[index_].shift, at), time_of(world, Step::redeploy)), time_of(world, Step::restore));
+      team_.due = after(after(world.staffed(world.options().failovers[index_].shift, at), time_of(world, Draw::redeploy)), time_of(world, Draw::restore));
       return;
     case redeploying:
       if (is_back(world)) return;
@@ -107,10 +107,10 @@ void FailoverProcedure::begin(const Controls& world, RegionId region, Instant at
   team_.state = Operators::State::reacting;
   ++team_.episode;
   Procedure procedure{.cluster = cluster_, .mode = mode, .region = region, .lost = at};
-  procedure.detected = after(at, time_of(world, Step::detection));
-  procedure.decided = after(world.staffed(world.options().failovers[index_].shift, procedure.detected), time_of(world, Step::decision));
-  procedure.rerouted = after(procedure.decided, time_of(world, Step::reroute));
-  team_.due = after(procedure.rerouted, time_of(world, Step::removal));
+  procedure.detected = after(at, time_of(world, Draw::detection));
+  procedure.decided = after(world.staffed(world.options().failovers[index_].shift, procedure.detected), time_of(world, Draw::decision));
+  procedure.rerouted = after(procedure.decided, time_of(world, Draw::reroute));
+  team_.due = after(procedure.rerouted, time_of(world, Draw::removal));
   team_.procedures.push_back(procedure);
 }
 
@@ -189,10 +189,23 @@ void FailoverProcedure::report(const Controls& world, Record& record) {
       if (*step >= horizon) *step = never;
     const Instant last = end_of_outages(world.plan(), record, cluster_, procedure.lost, std::min({procedure.forced, procedure.stood_down, horizon}));
     if (last < horizon) procedure.writable = last;
-    const LostWrites lost = lost_writes(world.plan(), record, cluster_, procedure.forced, last);
-    procedure.lost_entries = lost.entries;
-    procedure.lost_time = lost.time;
+    const LostWrites writes = lost_writes(world.plan(), record, cluster_, procedure.forced, last);
+    procedure.lost_entries = writes.entries;
+    procedure.lost_time = writes.time;
     record.procedures.push_back(procedure);
+    using enum Step::What;
+    add_steps({.cluster = cluster_, .procedure = Step::Of::failover, .region = procedure.region},
+              {{lost, procedure.lost},
+               {detected, procedure.detected},
+               {decided, procedure.decided},
+               {rerouted, procedure.rerouted},
+               {stood_down, procedure.stood_down},
+               {forced, procedure.forced},
+               {writable, procedure.writable},
+               {returned, procedure.returned},
+               {rejoined, procedure.rejoined},
+               {whole, procedure.whole}},
+              record);
   }
 }
 

@@ -23,9 +23,9 @@ class FailoverProcedure {
   void report(const Controls& world, Record& record);
 
  private:
-  enum class Step : std::uint8_t { detection, decision, reroute, removal, redeploy, restore };
+  enum class Draw : std::uint8_t { detection, decision, reroute, removal, redeploy, restore };
 
-  Duration time_of(const Controls& world, Step step) const;
+  Duration time_of(const Controls& world, Draw step) const;
   void watch(Controls& world, Instant at, std::uint16_t mode);
   void begin(const Controls& world, RegionId region, Instant at, std::uint16_t mode);
   void stand_down(Instant at);

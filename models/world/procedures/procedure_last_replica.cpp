@@ -108,10 +108,19 @@ void LastReplicaProcedure::report(const Controls& world, Record& record) const {
       if (*step >= std::min(horizon, rescue.abandoned)) *step = never;
     const Instant last = std::max(rescue.forced, end_of_outages(world.plan(), record, cluster_, rescue.lost, rescue.forced));
     if (last < horizon) rescue.writable = last;
-    const LostWrites lost = lost_writes(world.plan(), record, cluster_, rescue.forced, last);
-    rescue.lost_entries = lost.entries;
-    rescue.lost_time = lost.time;
+    const LostWrites writes = lost_writes(world.plan(), record, cluster_, rescue.forced, last);
+    rescue.lost_entries = writes.entries;
+    rescue.lost_time = writes.time;
     record.rescues.push_back(rescue);
+    using enum Step::What;
+    add_steps({.cluster = cluster_, .procedure = Step::Of::last_replica, .partitions = rescue.partitions},
+              {{lost, rescue.lost},
+               {detected, rescue.detected},
+               {decided, rescue.decided},
+               {abandoned, rescue.abandoned},
+               {forced, rescue.forced},
+               {writable, rescue.writable}},
+              record);
   }
 }
 

@@ -112,6 +112,15 @@ void RestoreProcedure::report(const Controls& world, Record& record) const {
     const Instant last = std::max(restoration.restored, end_of_outages(world.plan(), record, cluster_, restoration.lost, restoration.restored));
     if (last < horizon) restoration.writable = last;
     record.restorations.push_back(restoration);
+    using enum Step::What;
+    add_steps({.cluster = cluster_, .procedure = Step::Of::restore, .backup_age = restoration.lost - restoration.backup},
+              {{lost, restoration.lost},
+               {detected, restoration.detected},
+               {decided, restoration.decided},
+               {ready, restoration.ready},
+               {restored, restoration.restored},
+               {writable, restoration.writable}},
+              record);
   }
 }
 

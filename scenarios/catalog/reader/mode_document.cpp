@@ -409,7 +409,7 @@ bool apply(const ModeDocument& document, failure::Mode& mode, Context& context) 
   const Place place = document.effect.given ? document.effect.place : document.scope.given ? document.scope.place : document.name.place;
   const bool is_pair = mode.scope == zone_pair || mode.scope == region_pair;
   const bool is_cut = failure::is_cut(mode.effect);
-  const bool is_link = is_cut || mode.effect == failure::Effect::slow || mode.effect == failure::Effect::lossy;
+  const bool is_link = is_cut || traits(mode.effect).slows_links();
   const bool is_beside = mode.scope == component || mode.scope == external;
   if (is_beside && (mode.effect != failure::Effect::stop || mode.escalation))
     context.error(place, "what runs beside the brokers can stop, and its faults do not grow");

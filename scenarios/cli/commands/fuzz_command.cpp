@@ -121,7 +121,7 @@ class Line {
   Seconds shown_{0};
 };
 
-void explain(const fuzz::Report& report, const fuzz::Plan& plan, const Arguments& arguments) {
+void print_finding(const fuzz::Report& report, const fuzz::Plan& plan, const Arguments& arguments) {
   log_error("seed " + std::to_string(report.seed) + ": " + report.finding->property + ": " + report.finding->what);
   log_error("  to repeat it: " + to_repeat(arguments, report.seed));
   if (arguments.quiet) return;
@@ -162,7 +162,7 @@ Exit fuzz(const Arguments& arguments) {
   const nines::fuzz::Report report = nines::fuzz::run(campaign);
   line.clear();
 
-  if (report.finding) explain(report, nines::fuzz::draw_plan(report.seed, campaign.profiles, campaign.rules), arguments);
+  if (report.finding) print_finding(report, nines::fuzz::draw_plan(report.seed, campaign.profiles, campaign.rules), arguments);
   const Exit printed = print(arguments.format == Format::json ? as_json(report, arguments) : as_table(report));
   if (report.finding) return Exit::internal_error;
   if (printed != Exit::fine) return printed;

@@ -40,7 +40,7 @@ std::string explaining_command(const analysis::Report& report, const Arguments& 
 }
 
 // The short answer, and the tables that --full or --section ask for.
-std::string shown(const analysis::Report& report, const Arguments& arguments) {
+std::string report_text(const analysis::Report& report, const Arguments& arguments) {
   const analysis::View view = view_of(arguments);
   analysis::ShortAnswer answer = analysis::short_answer(report);
   answer.next = {"Why, and what would help: " + explaining_command(report, arguments)};
@@ -181,7 +181,7 @@ Exit run_scenario(const Arguments& typed) {
       [&] { return page_of_run(arguments, *loaded->source, report); });
   if (!written) log_errors(written.error());
   const Format format = arguments.format.value_or(Format::table);
-  std::string text = format == Format::table ? shown(report, arguments) : text_of(report, format);
+  std::string text = format == Format::table ? report_text(report, arguments) : text_of(report, format);
   if (format == Format::markdown) text = analysis::shortened(std::move(text), analysis::most_of_a_comment);
   if ((format == Format::junit || format == Format::github || writes(arguments, Format::junit)) && scenario.expect.empty() && !arguments.quiet)
     log_warning("nothing is expected of this scenario, so nothing is checked: add 'expect:'");

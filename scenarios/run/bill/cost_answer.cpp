@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "analysis/report/format.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "models/cost/money.hpp"
 #include "models/cost/prices.hpp"
@@ -20,7 +21,7 @@ const Metric* worst_uptime(const analysis::Metrics& metrics) {
   const Metric* worst = nullptr;
   const auto key = [](const Metric& metric) { return metric.value.value_or(metric.low.value_or(1)); };
   for (const Metric& metric : metrics)
-    if (analysis::without_cluster(metric.name) == "uptime.all" && (worst == nullptr || key(metric) < key(*worst))) worst = &metric;
+    if (analysis::without_cluster(metric) == "uptime.all" && (worst == nullptr || key(metric) < key(*worst))) worst = &metric;
   return worst;
 }
 
@@ -72,7 +73,10 @@ CostAnswer::CostAnswer(const Scenario& scenario) : scenario_(scenario) {
 }
 
 void CostAnswer::put_into(analysis::Metrics& metrics) const {
-  std::erase_if(metrics, [](const Metric& metric) { return metric.name.starts_with("cost."); });
+  std::erase_if(metrics, [](const Metric& metric) {
+    const analysis::KnownMetric* known = analysis::known_metric(metric);
+    return known != nullptr && known->group == analysis::MetricGroup::cost;
+  });
   metrics.insert(metrics.end(), metrics_.begin(), metrics_.end());
   if (auto metric = downtime(scenario_, metrics)) metrics.push_back(std::move(*metric));
 }

@@ -8,7 +8,7 @@
 
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
-#include "scenarios/run/conclusion.hpp"
+#include "scenarios/run/figures/parts.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -66,9 +66,11 @@ void put_assumed_shares(const world::Options& world, analysis::Metrics& metrics)
     const std::string prefix = metric_prefix(world, c);
     std::optional<analysis::Metric> share = assumed_share(world, prefix, metrics);
     if (!share) continue;
+    analysis::set_cluster({&*share, 1}, prefix);
     std::erase_if(metrics, [&](const analysis::Metric& metric) { return metric.name == share->name; });
-    const auto downtime =
-        std::find_if(metrics.begin(), metrics.end(), [&](const analysis::Metric& metric) { return metric.name.starts_with(prefix + "downtime."); });
+    const auto downtime = std::find_if(metrics.begin(), metrics.end(), [&](const analysis::Metric& metric) {
+      return metric_prefix(metric) == prefix && analysis::without_cluster(metric).starts_with("downtime.");
+    });
     metrics.insert(std::next(downtime), std::move(*share));
   }
 }

@@ -5,6 +5,7 @@
 
 #include "analysis/report/format.hpp"
 #include "analysis/stats/decision.hpp"
+#include "scenarios/run/figures/parts.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -33,7 +34,7 @@ analysis::Expectation judge_one(const Expectation& expected, const analysis::Met
   }
   const analysis::Judgement judgement = analysis::judge(metric, comparison_of(expected), expected.value);
   const analysis::Cells cells = analysis::cells(metric);
-  const std::string_view name = analysis::without_cluster(metric.name);
+  const std::string_view name = analysis::without_cluster(metric);
   const bool has_exception = metric.value && !metric.detail.empty() && (name.starts_with("rto.") || name.starts_with("rpo."));
   // A metric without a value shows its bound in the value cell. An exact value has no range.
   return {.text = expected.text,
@@ -42,13 +43,18 @@ analysis::Expectation judge_one(const Expectation& expected, const analysis::Met
                      (has_exception ? ", " + metric.detail : "")};
 }
 
+// A line without a cluster is about all of them.
+bool is_about(const Expectation& line, const analysis::Metric& metric) {
+  return metric.name == line.metric || (line.cluster.empty() && analysis::without_cluster(metric) == line.metric);
+}
+
 int severity(Verdict verdict) { return verdict == Verdict::failed ? 2 : verdict == Verdict::undecided ? 1 : 0; }
 
 }  // namespace
 
 bool is_closed_form(const analysis::Metric& metric) {
   if (!metric.value || metric.exact || metric.bound() != analysis::Bound::none) return false;
-  const std::string_view name = analysis::without_cluster(metric.name);
+  const std::string_view name = analysis::without_cluster(metric);
   return name.starts_with("latency.") || name.starts_with("budget.") || name.starts_with(analysis::named::uptime_promise);
 }
 
@@ -56,12 +62,8 @@ std::vector<analysis::Expectation> judge(const std::vector<Expectation>& expecte
   std::vector<analysis::Expectation> all;
   for (const Expectation& line : expected) {
     std::vector<analysis::Expectation> of_line;
-    if (const analysis::Metric* metric = analysis::find(metrics, line.metric)) {
-      of_line.push_back(judge_one(line, *metric));
-    } else {
-      for (const analysis::Metric& candidate : metrics)
-        if (analysis::without_cluster(candidate.name) == line.metric) of_line.push_back(judge_one(line, candidate));
-    }
+    for (const analysis::Metric& metric : metrics)
+      if (is_about(line, metric)) of_line.push_back(judge_one(line, metric));
     if (of_line.empty()) {
       all.push_back({.text = line.text, .verdict = Verdict::undecided, .because = line.metric + " is not among the metrics of this run", .place = line.place});
       continue;
@@ -77,7 +79,7 @@ void note_guesses(const std::vector<Expectation>& expected, const analysis::Metr
   for (std::size_t i = 0; i < std::min(expected.size(), judged.size()); ++i) {
     if (judged[i].verdict != Verdict::passed) continue;
     for (const analysis::Metric& metric : metrics) {
-      if (metric.name != expected[i].metric && analysis::without_cluster(metric.name) != expected[i].metric) continue;
+      if (!is_about(expected[i], metric)) continue;
       if (!metric.band_low || !metric.band_high) continue;
       const auto is_met = [&](double value) {
         const analysis::Metric there{.name = metric.name, .value = value, .low = value, .high = value, .unit = metric.unit, .method = {}, .exact = true};
@@ -98,7 +100,7 @@ analysis::Verdict worst(const std::vector<analysis::Expectation>& judged) {
 bool can_be_settled(const std::vector<Expectation>& expected, const std::vector<analysis::Expectation>& judged) {
   if (worst(judged) != Verdict::undecided) return false;
   for (std::size_t i = 0; i < judged.size(); ++i) {
-    const std::string_view metric = analysis::without_cluster(expected[i].metric);
+    const std::string_view metric = name_of(expected[i]).own();
     if (judged[i].verdict == Verdict::undecided && (!metric.starts_with("cost.") || metric == "cost.downtime")) return true;
   }
   return false;

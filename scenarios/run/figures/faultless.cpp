@@ -17,7 +17,7 @@ void clear_unfounded_bounds(analysis::Report& report) {
   constexpr std::array<std::string_view, 7> families{"uptime.", analysis::named::nines, analysis::named::downtime, "budget.", "failover.",
                                                      "client.", "capability."};
   for (analysis::Metric& metric : report.metrics) {
-    const std::string_view name = analysis::without_cluster(metric.name);
+    const std::string_view name = analysis::without_cluster(metric);
     if (metric.value || std::none_of(families.begin(), families.end(), [&](std::string_view family) { return name.starts_with(family); })) continue;
     metric.low.reset();
     metric.high.reset();

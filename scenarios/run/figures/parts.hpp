@@ -1,33 +1,32 @@
 // The parts in which an evaluation computes its figures, and the metrics that each part holds.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "analysis/stats/metric.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "models/world/options.hpp"
 #include "scenarios/schema/scenario.hpp"
 
 namespace nines::scenarios {
 
-// From the quickest to the slowest.
-enum class Part : std::uint8_t {
-  bill,
-  capacity,      // Throughput and latency, by the bottleneck law.
-  durability,    // Lost data and recovery times.
-  availability,  // Uptime, quorum losses, failovers and capabilities.
-  causes,        // Shares of the downtime, the level that can be promised, and error budgets.
-  demand,        // demand_met. It needs simulated years if the capacity depends on which brokers lead.
-  history,       // Figures without a closed form, such as percentiles.
-};
+using Part = analysis::MetricPart;
 
-// Of a metric with or without its cluster's name.
-Part part_of(std::string_view metric);
+// The beginning of the names of a cluster's metrics: "orders.", or nothing if there is only one cluster.
+std::string metric_prefix(const world::Options& world, std::size_t cluster);
+inline std::string metric_prefix(const analysis::Metric& metric) { return std::string(analysis::MetricName(metric).prefix()); }
+inline void remove_cluster(analysis::Metric& metric) {
+  metric.name = std::string(analysis::without_cluster(metric));
+  metric.cluster.clear();
+}
+inline analysis::MetricName name_of(const Expectation& line) { return {line.metric, line.cluster}; }
+
+Part part_of(analysis::MetricName metric);
 bool needs_part(const std::vector<std::string>& names, Part part);
 
-// A name without a cluster applies to the metrics of all clusters.
+// `name` has no cluster, and applies to the metrics of all clusters.
 bool is_called(const analysis::Metric& metric, std::string_view name);
-std::vector<std::string> metrics_named_by(const std::vector<Expectation>& lines);
+std::vector<std::string> metrics_named_by(const std::vector<Expectation>& lines);  // Without their clusters.
 
 }  // namespace nines::scenarios

@@ -8,6 +8,7 @@
 #include "analysis/stats/text.hpp"
 #include "analysis/why/data_loss.hpp"
 #include "models/failure/timeline.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
 
@@ -26,13 +27,21 @@ double faults_per_year(const failure::Site& site, const failure::Mode& mode) {
   return static_cast<double>(failure::elements_of(site, mode).size()) * seconds(year) / cycle;
 }
 
-// How often a region is lost or cut off, summed over all failure modes that affect a whole region.
-double lost_regions_per_year(const failure::Site& site, const world::Options& world) {
-  double sum = 0;
+// How often people begin a failover, and how often the fault lasts until they have completed it.
+struct Failovers {
+  double begun = 0, completed = 0;  // A year.
+};
+Failovers failovers_of(const world::Options& world, const world::RegionFailover& steps) {
+  const world::Consequences consequences(world, steps.cluster);
+  const world::Cases forced = world::failover_cases(steps);
+  Failovers sum;
   for (const failure::Mode& mode : world.modes) {
-    const bool takes = mode.effect == failure::Effect::stop || mode.effect == failure::Effect::replace || mode.effect == failure::Effect::corrupt ||
-                       mode.effect == failure::Effect::cut || mode.effect == failure::Effect::cut_one_way;
-    if (mode.scope == failure::Scope::region && takes) sum += faults_per_year(site, mode);
+    double per_year = 0;
+    for (const world::Consequence& hit : consequences.of(mode)) per_year += hit.given_up() ? hit.per_s * seconds(year) : 0;
+    if (per_year <= 0) continue;
+    const world::Cases outlasting = forced[world::repair_cases(mode) > forced];
+    sum.begun += per_year;
+    sum.completed += per_year * static_cast<double>(outlasting.size()) / static_cast<double>(forced.size());
   }
   return sum;
 }
@@ -42,16 +51,16 @@ std::vector<Task> tasks_of(const world::Options& world) {
   const failure::Site site = world::site_of(world);
   for (const auto* modes : {&world.modes, &world.services.modes, &world.services.exporter_modes}) {
     for (const failure::Mode& mode : *modes) {
-      const bool planned = mode.effect == failure::Effect::planned_stop;
+      const bool planned = traits(mode.effect).planned;
       if (!planned && !mode.repair.people && mode.repair.crew.empty()) continue;
       tasks.push_back({mode.name, planned ? "planned work" : "repair by people", faults_per_year(site, mode), mode.duration.sample_mean_s()});
     }
   }
   const auto of = [&](std::uint16_t cluster) { return world.clusters.size() > 1 ? " of " + world.clusters[cluster].name : std::string(); };
   for (const world::RegionFailover& steps : world.failovers) {
-    const double often = lost_regions_per_year(site, world);
-    tasks.push_back({"failover" + of(steps.cluster), "procedure", often, world::failover_time(steps).work_s, 4});
-    tasks.push_back({"failback" + of(steps.cluster), "procedure", often, world::failback_time(steps).work_s, 2});
+    const Failovers often = failovers_of(world, steps);
+    tasks.push_back({"failover" + of(steps.cluster), "procedure", often.begun, world::failover_time(steps).work_s, 4});
+    tasks.push_back({"failback" + of(steps.cluster), "procedure", often.completed, world::failback_time(steps).work_s, 2});
   }
   for (const world::BackupRestore& steps : world.restores) {
     if (const auto loss = analysis::data_loss_of(world, steps.cluster))
@@ -93,6 +102,8 @@ std::optional<analysis::Sheet> people_sheet(const Scenario& scenario, const worl
                           {analysis::human_time(task.takes_s, 3), task.takes_s},
                           number(task.per_year * task.takes_s / 3600),
                           {std::to_string(task.steps), static_cast<double>(task.steps)}});
+  if (!world.failovers.empty())
+    sheet.notes.emplace_back("Failovers count when they begin. People stop if the region returns; only the others need a failback.");
   if (scenario.operations)
     sheet.notes.push_back("On " + scenario.operations->platform + ", with somebody there " + scenario.operations->coverage +
                           " (waiting for them is not in the times); what is not here is restarted by the platform or the provider. What people cost: "

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
+#include "analysis/exact/away.hpp"
 #include "analysis/stats/known_metrics.hpp"
-#include "analysis/stats/replication.hpp"
 #include "analysis/why/data_loss.hpp"
 #include "analysis/why/recovery.hpp"
-#include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/solutions.hpp"
+#include "scenarios/run/figures/detail/solved_data_loss.hpp"
+#include "scenarios/run/figures/parts.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -84,7 +84,7 @@ void add_fault_recovery(const world::Options& world, const failure::Mode& mode, 
 
 // Whether a script or a trace destroys disks.
 bool replays_lost_disks(const world::Options& world) {
-  const auto destroys = [](failure::Effect effect) { return effect == failure::Effect::replace || effect == failure::Effect::corrupt; };
+  const auto destroys = [](failure::Effect effect) { return traits(effect).damages_disks(); };
   return std::any_of(world.modes.begin(), world.modes.end(), [&](const auto& mode) { return mode.recorded && destroys(mode.effect); }) ||
          std::any_of(world.script.begin(), world.script.end(), [&](const auto& fault) { return destroys(failure::effect_of(fault, world.modes)); });
 }
@@ -92,13 +92,11 @@ bool replays_lost_disks(const world::Options& world) {
 // The first fault that destroys the backups together with the data, or null.
 const failure::Mode* destroyer_of_backups(const world::Options& world, const world::BackupRestore& restore) {
   if (!restore.is_lost_with_region) return nullptr;
-  const world::Impacts impacts(world, restore.cluster);
-  const auto least = world::last_replica_of(world, restore.cluster) != nullptr ? world::Impact::Replicas::all : world::Impact::Replicas::majority;
+  const world::Consequences consequences(world, restore.cluster);
   for (const failure::Mode& mode : world.modes) {
-    if (mode.effect != failure::Effect::replace) continue;
-    for (const world::Impact& hit : impacts.of(mode))
-      if (hit.replicas >= least && !hit.given_up && world::restore_from(world, restore, hit.element.scope) == world::RestoreFrom::nothing)
-        return &mode;
+    if (!traits(mode.effect).damages_disks()) continue;
+    for (const world::Consequence& hit : consequences.of(mode))
+      if (hit.empties_majority() && hit.by == world::RecoveryBy::repair) return &mode;
   }
   return nullptr;
 }
@@ -129,11 +127,30 @@ void add_backup_recovery(const world::Options& world, const world::BackupRestore
 
 // How often a fault occurs that can start a failover.
 double failovers_per_s(const world::Options& world, std::size_t cluster) {
-  const world::Impacts impacts(world, cluster);
+  const world::Consequences consequences(world, cluster);
   double per_s = 0;
   for (const failure::Mode& mode : world.modes)
-    for (const world::Impact& hit : impacts.of(mode)) per_s += hit.given_up ? hit.per_s : 0;
+    for (const world::Consequence& hit : consequences.of(mode)) per_s += hit.given_up() ? hit.per_s : 0;
   return per_s;
+}
+
+// Machines that stop lose what they have not flushed. That is certain to cost acknowledged writes if they hold all replicas of a partition under load.
+// If a replica with these writes remains, it depends on who is elected. With a minority, further members must be away.
+void add_power_losses(const world::Options& world, std::size_t cluster, analysis::DataLoss& loss) {
+  const world::Consequences consequences(world, cluster);
+  const world::Cluster& of = world.clusters[cluster];
+  const double away = analysis::share_with_member_away(world, cluster, of.profile.flush.delay);
+  const double has_writes = std::min(1.0, of.load.appends_per_second * seconds(of.profile.flush.delay));
+  for (const failure::Mode& mode : world.modes) {
+    if (!traits(mode.effect).stops) continue;
+    for (const world::Consequence& hit : consequences.of(mode)) {
+      if (!failure::stops_machines(hit.element.scope, mode.effect) || hit.by == world::RecoveryBy::failover || hit.empties_all()) continue;
+      const bool has_majority = hit.partitions.majority_inside > 0, has_all = hit.partitions.all_inside > 0;
+      loss.high_per_s += (has_majority ? 1 : away) * hit.per_s;
+      if (has_majority && !hit.empties) loss.lost.per_s += (has_all ? 1 : 0.5) * has_writes * hit.per_s;
+      if (has_all) loss.low_per_s += has_writes * (1 - away) * hit.per_s;
+    }
+  }
 }
 
 }  // namespace
@@ -150,7 +167,9 @@ analysis::Metrics recovery_metrics(const world::Options& world, std::size_t clus
   if (const world::BackupRestore* restore = world::restore_of(world, cluster)) {
     add_backup_recovery(world, *restore, recoveries, prefix, out);
   } else if (rows == RecoveryRows::all) {
-    for (const char* name : {"rpo.backup", "rpo.backup.max"}) out.push_back(all_data_lost(prefix + name));
+    for (const char* name : {"backup", "backup.max"})
+      if (std::none_of(world.modes.begin(), world.modes.end(), [&](const failure::Mode& mode) { return mode.name == name; }))
+        out.push_back(all_data_lost(prefix + "rpo." + name));
   }
   if (const auto forcing = recoveries.forcing()) {
     out.push_back(recovery_metric(prefix + "rto.last-replica", forcing->time->mean, way_back_text(forcing->by)));
@@ -158,6 +177,7 @@ analysis::Metrics recovery_metrics(const world::Options& world, std::size_t clus
     add_rpo(prefix + "rpo.last-replica", *forcing, out);
   }
   for (const failure::Mode& mode : world.modes) add_fault_recovery(world, mode, recoveries, prefix, rows, out);
+  analysis::set_cluster(out, prefix);
   return out;
 }
 
@@ -165,11 +185,11 @@ void put_usual_recoveries(const world::Options& world, analysis::Metrics& simula
   analysis::Metrics usual;
   for (const world::RegionFailover& failover : world.failovers) {
     const std::string prefix = metric_prefix(world, failover.cluster);
-    const world::Impacts impacts(world, failover.cluster);
+    const world::Consequences consequences(world, failover.cluster);
     const analysis::Recoveries recoveries(world, failover.cluster);
     for (const failure::Mode& mode : world.modes)
       if (const analysis::Metric* seen = analysis::find(simulated, prefix + "rto." + mode.name);
-          seen != nullptr && (has_figure(*seen) || mode.scope == failure::Scope::region) && !impacts.causes_failovers(mode))
+          seen != nullptr && (has_figure(*seen) || mode.scope == failure::Scope::region) && !consequences.causes_failovers(mode))
         add_fault_recovery(world, mode, recoveries, prefix, RecoveryRows::all, usual);
   }
   for (analysis::Metric& metric : simulated)
@@ -177,11 +197,13 @@ void put_usual_recoveries(const world::Options& world, analysis::Metrics& simula
 }
 
 std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, const world::Options& world, std::size_t cluster) {
-  if (world.clusters[cluster].profile.flush.delay > Duration{0} || replays_lost_disks(world)) return std::nullopt;
-  const bool failover_loses = world::failover_of(world, cluster) != nullptr && analysis::removal_may_lose(world, cluster);
+  const bool flushes_late = world.clusters[cluster].profile.flush.delay > Duration{0};
+  if (replays_lost_disks(world) || (flushes_late && (!world.script.empty() || world.trace != nullptr))) return std::nullopt;
+  const bool failover_loses = world::failover_of(world, cluster) != nullptr && world::removal_may_lose(world, cluster);
   if (failover_loses && (!world.script.empty() || world.trace != nullptr)) return std::nullopt;
   auto loss = analysis::data_loss_of(world, cluster);
-  if (!loss || loss->modes.empty() || loss->lost.unexamined > 0) return std::nullopt;
+  if (!loss || (loss->modes.empty() && !flushes_late) || loss->lost.unexamined > 0) return std::nullopt;
+  if (flushes_late) add_power_losses(world, cluster, *loss);
   // A failover loses writes only if the remaining replicas were behind, which cannot be calculated.
   const double failovers = failover_loses ? failovers_per_s(world, cluster) : 0;
   const bool forces = world::last_replica_of(world, cluster) != nullptr;
@@ -191,6 +213,7 @@ std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, cons
   loss->high_per_s += failovers;
   const bool is_sharp = loss->is_sharp();
   std::string event = world::restore_of(world, cluster) != nullptr && !forces ? "a majority of disks is empty, so people restore" : "no replica keeps the data";
+  if (flushes_late) event += ", or machines lose what they have not flushed";
   if (!at_worst.empty()) event += "; the upper limit holds " + at_worst;
   return analysis::Metric{.name = prefix + analysis::named::data_loss,
                           .value = loss->lost.per_s * seconds(year),

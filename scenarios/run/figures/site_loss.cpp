@@ -3,25 +3,32 @@
 #include <algorithm>
 #include <set>
 
+#include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
 
 namespace nines::scenarios {
 namespace {
 
-// The sum over all failure modes that destroy a whole place, such as a region.
+// The sum over faults that destroy the data of a cluster with a whole place.
 struct Losses {
   double per_year = 0, duration_s = 0;  // `duration_s` is the sum of rate x duration.
+  bool is_certain = true;               // No replica survives any of them.
+
+  void add(const Losses& more) { *this = {per_year + more.per_year, duration_s + more.duration_s, is_certain && more.is_certain}; }
 };
 
-Losses losses_of(const world::Options& world, failure::Scope place, const world::BackupRestore* restore) {
+Losses losses_of(const world::Options& world, const world::Consequences& consequences, failure::Scope place, const world::BackupRestore* restore) {
   Losses losses;
   for (const failure::Mode& mode : world.modes) {
     if (!loses(mode, place)) continue;
-    const double lasts_s = world::mean_repair_s(mode), per_year = seconds(year) / (mode.up_time.sample_mean_s() + lasts_s);
-    losses.per_year += per_year;
-    // A restore needs both the machines and the decision.
-    losses.duration_s +=
-        per_year * (restore == nullptr ? lasts_s : world::mean_of(world::longer_of(world::repair_cases(mode), world::decision_cases(*restore))));
+    for (const world::Consequence& hit : consequences.of(mode)) {
+      if (hit.is_grown || hit.lost < world::DataLost::since_copy) continue;
+      // A restore needs both the machines and the decision.
+      const double lasts_s = hit.by != world::RecoveryBy::restore
+                                 ? world::mean_repair_s(mode)
+                                 : world::mean_of(world::longer_of(world::repair_cases(mode), world::decision_cases(*restore)));
+      losses.add({hit.per_s * seconds(year), hit.per_s * seconds(year) * lasts_s, hit.empties_all()});
+    }
   }
   return losses;
 }
@@ -39,8 +46,13 @@ SiteLoss site_loss_of(const world::Options& world, std::size_t cluster) {
   }
   SiteLoss loss;
   loss.regions = regions.size();
-  const failure::Scope site = regions.size() == 1 ? failure::Scope::region : failure::Scope::cluster;
+  const world::Consequences consequences(world, cluster);
   const world::BackupRestore* restore = world::restore_of(world, cluster);
+  Losses losses = losses_of(world, consequences, failure::Scope::region, restore);
+  loss.is_one_of_regions = regions.size() > 1 && losses.per_year > 0;
+  const failure::Scope site = regions.size() == 1 || loss.is_one_of_regions ? failure::Scope::region : failure::Scope::cluster;
+  loss.may_keep_data = !losses.is_certain;
+  if (regions.size() > 1) losses.add(losses_of(world, consequences, failure::Scope::cluster, restore));
   if (restore != nullptr) {
     const world::RestoreFrom from = world::restore_from(world, *restore, site);
     loss.loses_backups = from == world::RestoreFrom::nothing;
@@ -49,12 +61,8 @@ SiteLoss site_loss_of(const world::Options& world, std::size_t cluster) {
       loss.restoring_s = world::mean_loading_s(*restore, from);
     }
   }
-  Losses losses = losses_of(world, site, loss.loses_backups ? nullptr : restore);
   loss.is_zone = zones.size() == 1 && !loss.loses_backups;  // Backups in the same region survive the loss of a zone.
-  if (loss.is_zone) {
-    const Losses more = losses_of(world, failure::Scope::zone, restore);
-    losses = {losses.per_year + more.per_year, losses.duration_s + more.duration_s};
-  }
+  if (loss.is_zone) losses.add(losses_of(world, consequences, failure::Scope::zone, restore));
   loss.per_year = losses.per_year;
   if (losses.per_year > 0) loss.elsewhere_s = losses.duration_s / losses.per_year;
   return loss;

@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <set>
 
+#include "analysis/report/rewording.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/replication.hpp"
-#include "models/world/impact.hpp"
+#include "models/world/consequences.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/figures/site_loss.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
@@ -20,10 +21,13 @@ void add_site(analysis::Subject::Cluster& cluster, const world::Options& world, 
   const SiteLoss loss = site_loss_of(world, index);
   if (loss.per_year <= 0) return;
   cluster.site_losses_per_year = loss.per_year;
-  cluster.site = loss.regions == 2  ? "both regions"
-                 : loss.regions > 2 ? "all " + std::to_string(loss.regions) + " regions"
-                 : loss.is_zone     ? world.topology.zones[zone].name
-                                    : world.topology.regions[region].name;
+  cluster.is_part_of_site = loss.is_one_of_regions;
+  cluster.may_keep_data = loss.may_keep_data;
+  cluster.site = loss.is_one_of_regions ? "one of " + std::to_string(loss.regions) + " regions"
+                 : loss.regions == 2    ? "both regions"
+                 : loss.regions > 2     ? "all " + std::to_string(loss.regions) + " regions"
+                 : loss.is_zone         ? world.topology.zones[zone].name
+                                        : world.topology.regions[region].name;
   cluster.site_takes_s = loss.elsewhere_s + loss.restoring_s;
   cluster.loses_backups = loss.loses_backups;
   cluster.backup_every_s = loss.loses_at_most_s;
@@ -34,11 +38,11 @@ analysis::UnsyncedWrites unsynced_writes(const Cluster& cluster, const world::Op
   const Product& product = product_of(cluster);
   analysis::UnsyncedWrites risk{.seconds = seconds(cluster.profile.flush.delay), .per_year = 0, .remedy = "write 'raft.flushDelay: 0'"};
   if (!product.sync_setting.empty()) risk.remedy = product.sync_setting + " (in the scenario: 'raft.flushDelay: 0')";
-  const world::Impacts impacts(world, index);
+  const world::Consequences consequences(world, index);
   for (const failure::Mode& mode : world.modes) {
     if (mode.effect != failure::Effect::stop || !failure::stops_machines(mode.scope, mode.effect)) continue;
-    for (const world::Impact& impact : impacts.of(mode))
-      if (impact.replicas != world::Impact::Replicas::some) risk.per_year += impact.per_s * seconds(year);
+    for (const world::Consequence& hit : consequences.of(mode))
+      if (hit.partitions.majority_inside > 0) risk.per_year += hit.per_s * seconds(year);
   }
   return risk;
 }
@@ -46,6 +50,7 @@ analysis::UnsyncedWrites unsynced_writes(const Cluster& cluster, const world::Op
 void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, const world::Options& world, std::size_t index) {
   const Product& product = product_of(written);
   cluster.words = product.words;
+  analysis::keep_names(world.modes, cluster.words);
   cluster.is_one_group = product.is_one_group;
   if (written.product != nullptr) cluster.evidence = product.evidence;
   if (cluster.evidence && written.calibration) cluster.evidence->capacity = analysis::Grounds::measured;

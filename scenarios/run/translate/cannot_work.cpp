@@ -9,7 +9,9 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "models/failure/rolling_update.hpp"
+#include "models/workload/capacity.hpp"
 #include "models/world/site.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/disks.hpp"
 #include "scenarios/run/translate/pods.hpp"
 #include "scenarios/run/translate/start_obstacles.hpp"
@@ -117,6 +119,27 @@ std::optional<std::string> endless_updates(const world::Options& world, std::siz
   return std::nullopt;
 }
 
+// The bottleneck law takes a partition to be always busy. But requests arrive at random, and a small fixed limit rejects some of them long before that
+// (Erlang's loss formula). A gateway that tries other partitions gets some of these accepted.
+std::optional<std::string> too_few_requests(const Scenario& scenario, const world::Options& world, std::size_t index) {
+  const Cluster& cluster = scenario.clusters[index];
+  if (cluster.flow.requests.kind != workload::RequestLimitOptions::Kind::fixed || demand_of(cluster) <= 0) return std::nullopt;
+  const workload::Deployment deployment = deployment_of(scenario, world, index);
+  const workload::Capacity capacity = workload::capacity(deployment, workload::healthy(deployment));
+  const double per_s = capacity.binding.resource == workload::Resource::request_limit ? capacity.per_s
+                       : capacity.next.resource == workload::Resource::request_limit  ? capacity.next.per_s
+                                                                                      : 0;
+  if (per_s <= 0 || demand_of(cluster) > capacity.per_s) return std::nullopt;
+  const double offered = deployment.admission.most_requests * demand_of(cluster) / per_s;
+  double rejected = 1;
+  for (int requests = 1; requests <= deployment.admission.most_requests; ++requests) rejected = offered * rejected / (requests + offered * rejected);
+  if (rejected < 0.01) return std::nullopt;
+  return fmt::format(
+      "The fixed limit of requests rejects up to {:.0f} % of the load at random, although the throughput is enough. Raise "
+      "flowControl.requests.fixed; 'nines incident' counts the rejections.",
+      100 * rejected);
+}
+
 // Each alarm has one subject. Result files store the subjects, so they must not be renamed.
 std::vector<analysis::Alarm> obstacles_of_cluster(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   std::vector<analysis::Alarm> obstacles;
@@ -132,6 +155,7 @@ std::vector<analysis::Alarm> obstacles_of_cluster(const Scenario& scenario, cons
   add("probe", too_short_probe(scenario.clusters[cluster], world, cluster));
   add("catch_up", endless_catch_up(scenario.clusters[cluster], world, cluster));
   add("updates", endless_updates(world, cluster));
+  add("requests", too_few_requests(scenario, world, cluster));
   return obstacles;
 }
 

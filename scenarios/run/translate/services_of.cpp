@@ -60,6 +60,8 @@ class Builder {
       own.push_back(&component);
     }
     for (std::size_t c = 0; c < own.size(); ++c) made_.components[first + c].needs = expression_of(own[c]->spec.needs, numbers, cluster);
+    for (std::size_t c = 0; c < own.size(); ++c)
+      if (own[c]->spec.name == "secondaryStorage") split_storage(first + c, own[c]->spec.needed, brokers, cluster);
     return numbers;
   }
 
@@ -71,6 +73,34 @@ class Builder {
   services::Services take() { return std::move(made_); }
 
  private:
+  services::Expression append(services::Component component) {
+    made_.components.push_back(std::move(component));
+    return services::component(static_cast<std::uint32_t>(made_.components.size() - 1));
+  }
+
+  // Each region of a dual-region cluster has a storage of its own (camunda-docs, dual-region). Users need that of the region that serves them. When a
+  // region is lost, the other one takes its users as soon as the cluster accepts commands again.
+  void split_storage(std::size_t index, Enough rule, const std::vector<BrokerId>& brokers, std::uint32_t cluster) {
+    std::map<RegionId, std::vector<std::uint32_t>> processes_in;
+    std::map<RegionId, std::vector<BrokerId>> brokers_in;
+    const services::Component whole = made_.components[index];
+    for (const std::uint32_t process : whole.processes)
+      if (const NodeId node = made_.processes[process].node; node.exists()) processes_in[world_.topology.region_of(node)].push_back(process);
+    for (const BrokerId broker : brokers) brokers_in[world::region_of(world_, broker)].push_back(broker);
+    if (processes_in.size() != 2 || brokers_in.size() != 2) return;
+    const auto name_in = [&](RegionId region) { return whole.name + '/' + world_.topology.regions[region.index()].name; };
+    std::vector<services::Expression> needs, regions;
+    for (const auto& [region, processes] : processes_in) {
+      needs.push_back(append({.name = name_in(region), .processes = processes, .needed = needed_of(rule, processes.size()), .needs = whole.needs, .region = region}));
+      made_.components[index].storages.push_back(needs.back().index);
+    }
+    regions.reserve(brokers_in.size());
+    for (const auto& [region, there] : brokers_in) regions.push_back(append({.name = name_in(region) + "/brokers", .brokers = there}));
+    needs.push_back(services::any_of({services::all_of(regions), {.kind = services::Expression::Kind::some_partition, .index = cluster}}));
+    made_.components[index].needed = 0;
+    made_.components[index].needs = services::all_of(needs);
+  }
+
   services::Component instances_of(const Component& component, const std::string& prefix, const std::vector<BrokerId>& brokers, broker::Spread spread) {
     services::Component made{.name = prefix + component.spec.name};
     if (component.spec.runs == Runs::brokers) {

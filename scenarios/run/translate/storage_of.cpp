@@ -55,14 +55,12 @@ std::vector<workload::SecondaryStorage::Node> storage_nodes(const Scenario& scen
   std::vector<workload::SecondaryStorage::Node> nodes;
   for (const services::Component& component : world.services.components) {
     if (component.name != component_name) continue;
-    for (const std::uint32_t process : component.processes)
+    // Of the two storages of a dual-region cluster, one is enough to show what a loss leaves.
+    const services::Component& one = component.storages.empty() ? component : world.services.components[component.storages.front()];
+    for (const std::uint32_t process : one.processes)
       if (const NodeId node = world.services.processes[process].node; node.exists())
         nodes.push_back({node.value, world.topology.nodes[node.index()].zone.value, world.topology.region_of(node).value});
   }
-  // Of the two storages of a dual-region cluster, one is enough to show what a loss leaves.
-  std::set<std::uint32_t> regions;
-  for (const auto& node : nodes) regions.insert(node.region);
-  if (regions.size() == 2) std::erase_if(nodes, [&](const auto& node) { return node.region != *regions.begin(); });
   return nodes;
 }
 

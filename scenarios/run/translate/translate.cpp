@@ -9,7 +9,7 @@
 
 #include "models/broker/spread.hpp"
 #include "models/topology/delay.hpp"
-#include "models/world/impact.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/run/translate/disks.hpp"
@@ -115,15 +115,15 @@ bool are_near(const world::Options& world, Duration within) {
 bool is_left_to_failovers(const world::Options& world, const failure::Mode& mode) {
   if (world.failovers.empty()) return false;
   for (std::size_t c = 0; c < world.clusters.size(); ++c)
-    for (const world::Impact& hit : world::Impacts(world, c).of(mode))
-      if (hit.loses_quorum && !hit.given_up) return false;
+    for (const world::Consequence& hit : world::Consequences(world, c).of(mode))
+      if (hit.loses_quorum() && !hit.given_up()) return false;
   return true;
 }
 
 bool can_cost_a_quorum(const world::Options& world, const failure::Mode& mode) {
   for (std::size_t c = 0; c < world.clusters.size(); ++c)
-    for (const world::Impact& hit : world::Impacts(world, c).of(mode))
-      if (hit.loses_quorum) return true;
+    for (const world::Consequence& hit : world::Consequences(world, c).of(mode))
+      if (hit.loses_quorum()) return true;
   return false;
 }
 

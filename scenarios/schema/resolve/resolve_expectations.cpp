@@ -99,10 +99,14 @@ void read_expectation(const Written<std::string>& written, Scenario& scenario, C
   expectation.comparison = text[at] == '>' ? (has_equals ? at_least : greater) : (has_equals ? at_most : less);
   expectation.metric = trimmed(text.substr(0, at));
   std::string_view name = expectation.metric;
-  // With several clusters, a metric may begin with the name of one.
-  for (const auto& cluster : scenario.clusters)
-    if (expectation.metric.starts_with(cluster.name + '.') && find_metric(name) == nullptr)
-      name = std::string_view(expectation.metric).substr(cluster.name.size() + 1);
+  // With several clusters, a metric may begin with the name of one. That reading comes first: a cluster may be called "rto".
+  for (const auto& cluster : scenario.clusters) {
+    if (!expectation.metric.starts_with(cluster.name + '.')) continue;
+    const std::string_view rest = std::string_view(expectation.metric).substr(cluster.name.size() + 1);
+    if (find_metric(name) != nullptr && (scenario.clusters.size() == 1 || find_metric(rest) == nullptr || !expectation.cluster.empty())) continue;
+    name = rest;
+    expectation.cluster = cluster.name;
+  }
   const analysis::KnownMetric* metric = find_metric(name);
   if (metric == nullptr) {
     std::vector<std::string> known;

@@ -232,7 +232,7 @@ void resolve_script(const std::vector<ScriptDocument>& document, const Catalogs&
       if (silent != catalog->modes.end()) {
         mode = &*silent;
         fault.mode = Enum<failure::Effect>::word(mode->effect);
-        if (mode->effect == failure::Effect::slow || mode->effect == failure::Effect::lossy || mode->effect == failure::Effect::slow_disk)
+        if (traits(mode->effect).slows)
           context.error(written.fault.place, "'" + *written.fault + "' is switched off, and with it how slow or lossy it is");
       }
     }

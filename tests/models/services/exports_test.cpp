@@ -71,6 +71,9 @@ TEST(ExportStops, NeedMoreLostProcessesThanTheStorageTolerates) {
 TEST(ExportStops, EitherStorageOfTwoRegionsStopsAllExportsUnlessPeopleGiveUpItsRegion) {
   Installation one;
   one.site.zone_region = {0, 0, 1};
+  one.services.components = {{.name = "storage", .storages = {1, 2}},
+                             {.name = "first", .processes = {0, 1}, .needed = 2, .region = RegionId{0u}},
+                             {.name = "second", .processes = {2}, .needed = 1, .region = RegionId{1u}}};
   one.add(Scope::component, 2, Effect::stop, 1h, 2h);
   one.add(Scope::region, 1, Effect::stop, 3h, 4h);
   EXPECT_THAT(one.stops(), ElementsAre(span(1h, 2h), span(3h, 4h)));

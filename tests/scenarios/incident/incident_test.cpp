@@ -67,11 +67,19 @@ TEST(IncidentOnFullDisks, RejectsCommands) {
 
 TEST(IncidentChanges, AZoneThatIsLostTellsNobodyAndItsPartitionIsServedByTheNextLeader) {
   History h({{.at = 10s, .mode = "zone-outage", .on = {"us-east-1/a"}, .duration = 20s}});
-  h.record.broker_changes = {{at(10s), BrokerId{0u}, What::stopped}, {at(30s), BrokerId{0u}, What::started}};
+  h.record.broker_changes = {{at(10s), BrokerId{0u}, What::stopped, false}, {at(30s), BrokerId{0u}, What::started}};
   h.record.outages = {{.partition = PartitionId{0u}, .start = at(10s), .end = at(13s)}};
   h.record.leaderships.insert(h.record.leaderships.begin() + 1, {PartitionId{0u}, at(13s), BrokerId{1u}});
   EXPECT_EQ(h.changes(), (std::vector<workload::Change>{
                              {at(10s), Kind::broker_vanishes, 0, 0, 0}, {at(13s), Kind::leader_serves, 1, 0, 0}, {at(30s), Kind::broker_returns, 0, 0, 0}}));
+}
+
+TEST(IncidentChanges, TheRecordSaysWhetherAStopClosedTheConnections) {
+  const Scenario scenario = library("camunda-three-zones");
+  for (const auto& [place, closes] : {std::pair{"cluster/0", true}, std::pair{"us-east-1/a", false}}) {
+    const Played played = play(scenario, script({{.at = 1s, .mode = "stop", .on = {place}, .duration = 20s}}, scenario, 2s), 1).value();
+    EXPECT_EQ(played.record.broker_changes.at(0).closes, closes) << place;
+  }
 }
 
 TEST(IncidentChanges, AProcessThatEndsSaysSo) {
@@ -88,7 +96,7 @@ TEST(IncidentChanges, AProcessThatEndsSaysSo) {
 // Zeebe's SWIM protocol confirms the loss of a member after eleven seconds. Until then, gateways send commands to it.
 TEST(IncidentChanges, WithoutAFollowerGatewaysLearnOfALostLeaderByGossip) {
   History h({{.at = 10s, .mode = "stop", .on = {"us-east-1"}, .duration = 40s}});
-  for (const std::size_t b : {0u, 1u, 2u}) h.record.broker_changes.push_back({at(10s), BrokerId{b}, What::stopped});
+  for (const std::size_t b : {0u, 1u, 2u}) h.record.broker_changes.push_back({at(10s), BrokerId{b}, What::stopped, false});
   for (const std::size_t p : {0u, 1u, 2u})
     h.record.outages.push_back({.partition = PartitionId{p}, .start = at(10s), .end = at(60s), .phase = world::Phase::quorum});
   const auto changes = h.changes();
@@ -123,8 +131,9 @@ TEST(IncidentChanges, ASecondaryThatLeadsFromTheStartServesFromTheStart) {
   EXPECT_EQ(h.changes(), (std::vector<workload::Change>{{at(0s), Kind::leader_serves, 0, 0, 2}}));
 }
 
-TEST(IncidentChanges, HungDisksAndStoppedExportsAreTheScripts) {
+TEST(IncidentChanges, HungDisksComeFromTheRecordAndStoppedExportsFromTheScript) {
   History h({{.at = 10s, .mode = "hung-disk", .on = {"us-east-1/b"}, .duration = 5s}, {.at = 12s, .mode = "hung-disk", .on = {"cluster/1"}, .duration = 9s}});
+  h.record.slowdowns = play(h.scenario, h.incident, 1).value().record.slowdowns;
   // The export resumes only after the end of the incident.
   h.incident.export_stops = {{.at = 20s, .duration = 100s}};
   EXPECT_EQ(h.changes(), (std::vector<workload::Change>{

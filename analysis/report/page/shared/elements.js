@@ -10,7 +10,9 @@ if (theme) document.documentElement.dataset.theme = theme;
 const usual_noun = /(?<=^|[\s(])(?<!pool |network )([Bb]roker|[Pp]artition)(?=s?(?:$|[\s,;)?']|-failover|\.(?:$|\s)|:(?:$|\s(?!\d))))/g;
 function reworded(text) {
   if (!data.nouns || typeof text !== 'string') return text;
-  return text.replace(usual_noun, usual => {
+  return text.replace(usual_noun, (usual, _, at) => {
+    const is_there = name => text.slice(Math.max(0, at + 1 - name.length), at + name.length).toLowerCase().includes(name.toLowerCase());
+    if (data.nouns.names?.some(name => name.length > usual.length + 1 && is_there(name))) return usual;
     const own = data.nouns[usual.toLowerCase()];
     return usual === usual.toLowerCase() ? own : own[0].toUpperCase() + own.slice(1);
   });

@@ -1,0 +1,151 @@
+#include "analysis/exact/away.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "analysis/exact/gaps.hpp"
+#include "analysis/stats/replication.hpp"
+#include "models/failure/standstill.hpp"
+#include "models/world/consequences.hpp"
+
+namespace nines::analysis {
+namespace {
+
+// The places of the first partition's replicas. Placements treat all partitions nearly alike.
+class ReplicaPlaces {
+ public:
+  ReplicaPlaces(const world::Options& options, std::size_t cluster) {
+    std::set<ZoneId> zones;
+    std::set<RegionId> regions;
+    for (const world::Replica& replica : options.clusters[cluster].partitions.front()) {
+      ++replicas_;
+      zones.insert(options.topology.nodes[options.brokers[replica.broker.index()].node.index()].zone);
+      regions.insert(world::region_of(options, replica.broker));
+    }
+    zones_ = static_cast<double>(zones.size());
+    regions_ = static_cast<double>(regions.size());
+  }
+
+  // How many elements of this scope hold some of the replicas, but not all.
+  double partial(failure::Scope scope) const {
+    using enum failure::Scope;
+    const auto several = [](double places) { return places > 1 ? places : 0; };
+    if (scope == broker || scope == node || scope == rack) return several(replicas_);
+    if (scope == zone || scope == pool_in_zone) return several(zones_);
+    if (scope == zone_pair) return zones_ * (zones_ - 1) / 2;
+    if (scope == region_pair) return regions_ * (regions_ - 1) / 2;
+    return scope == region ? several(regions_) : scope == backbone && regions_ > 1 ? 1 : 0;
+  }
+  bool holds_all(failure::Scope scope) const { return scope == failure::Scope::cluster || (scope == failure::Scope::region && regions_ == 1); }
+
+ private:
+  double replicas_ = 0, zones_ = 0, regions_ = 0;
+};
+
+// For each mode, how often a member of a partition goes away, and for how long on average.
+struct Absence {
+  double per_s = 0, mean_s = 0;
+};
+
+std::vector<Absence> absences_of(const world::Options& options, std::size_t cluster, const RepairTimes& repairs) {
+  const ReplicaPlaces places(options, cluster);
+  const world::RegionFailover* failover = world::failover_of(options, cluster);
+  std::vector<Absence> all(options.modes.size());
+  for (std::size_t m = 0; m < all.size(); ++m) {
+    const failure::Mode& mode = options.modes[m];
+    if (!traits(mode.effect).takes_brokers() || places.partial(mode.scope) == 0) continue;
+    const ModeMeans means = means_of(mode);
+    if (means.down_s <= 0) continue;
+    double mean_s = traits(mode.effect).pauses ? means.down_s : seconds(repairs.mean(static_cast<std::uint16_t>(m)));
+    if (mode.repair.people && !traits(mode.effect).pauses)
+      mean_s -= seconds(failure::longest_wait(mode.repair.shift) - failure::mean_wait(mode.repair.shift));
+    const bool is_regional = mode.scope == failure::Scope::region || mode.scope == failure::Scope::region_pair || mode.scope == failure::Scope::backbone;
+    if (failover != nullptr && is_regional) mean_s += world::failback_time(*failover).total_s();
+    all[m] = {places.partial(mode.scope) / (means.up_s + means.down_s), mean_s};
+  }
+  return all;
+}
+
+double share_of_absences(const std::vector<Absence>& absences, double longer_s = 0) {
+  double sum = 0;
+  for (const Absence& one : absences) sum += one.per_s * (one.mean_s + longer_s);
+  return std::min(1.0, sum);
+}
+
+// Sums over modes, from which follows how often a lost disk and another fault meet in one partition.
+struct Exposure {
+  double away = 0, empty = 0;  // Shares of time.
+  double stops_per_s = 0, emptied_per_s = 0;
+
+  void add(failure::EffectTraits what, double per_s, const Absence& absence) {
+    away += absence.per_s * absence.mean_s;
+    stops_per_s += what.takes_brokers() ? per_s : 0;
+    if (!what.damages_disks() || absence.per_s <= 0) return;
+    emptied_per_s += per_s;
+    empty += absence.per_s * absence.mean_s;
+  }
+  double meetings_per_s() const { return away * emptied_per_s + empty * stops_per_s; }
+};
+
+}  // namespace
+
+double share_with_member_away(const world::Options& options, std::size_t cluster, Duration longer) {
+  return share_of_absences(absences_of(options, cluster, RepairTimes(options)), seconds(longer));
+}
+
+bool empty_wait_matters(const world::Options& options, std::size_t cluster) {
+  const world::Cluster& of = options.clusters[cluster];
+  const auto damages = [](const failure::Mode& mode) { return traits(mode.effect).damages_disks(); };
+  if (of.profile.match_may_fall || of.partitions.front().size() < 3 || std::none_of(options.modes.begin(), options.modes.end(), damages))
+    return false;
+  constexpr double longest_residual = 20;  // Means. The residual of a heavy tail may have no mean.
+  const ReplicaPlaces places(options, cluster);
+  const std::vector<Absence> absences = absences_of(options, cluster, RepairTimes(options));
+  double emptied_per_s = 0, wait_s = 0, least = 0;
+  for (std::size_t m = 0; m < absences.size(); ++m) {
+    const failure::Mode& mode = options.modes[m];
+    if (traits(mode.effect).stops && places.holds_all(mode.scope))
+      least += mode.duration.sample_mean_s() / (mode.up_time.sample_mean_s() + mode.duration.sample_mean_s());
+    if (absences[m].per_s <= 0) continue;
+    emptied_per_s += damages(mode) ? absences[m].per_s : 0;
+    const double spread = mode.duration.mean_square_s2() / 2 / mode.duration.sample_mean_s() / mode.duration.sample_mean_s();
+    wait_s += absences[m].per_s * absences[m].mean_s * absences[m].mean_s * std::clamp(spread, 1.0, longest_residual);
+  }
+  return static_cast<double>(std::min(of.partitions.size(), options.brokers.size())) * emptied_per_s * wait_s > 0.005 * least;
+}
+
+MemberAway::MemberAway(const world::Options& options, std::size_t cluster) {
+  constexpr double slowest_reseed = 6;  // Between regions, the chunks of a snapshot wait several times as long for their answers as they take to send.
+  const RepairTimes repairs(options);
+  const std::vector<Absence> absences = absences_of(options, cluster, repairs);
+  const double away = share_of_absences(absences);
+  if (away <= 0) return;
+  const double neighbours = options.clusters[cluster].partitions.size() > 1 ? 2 : 1;
+  const double election_s = seconds(repairs.election()) / 2, half_timeout_s = seconds(options.clusters[cluster].profile.election_timeout) / 2;
+  const std::vector<double> rates = fault_rates(world::site_of(options), options.modes);
+  double cost = 0;
+  Exposure all, single;  // `single`: of the faults that take one member.
+  for (std::size_t m = 0; m < rates.size(); ++m) {
+    const failure::Mode& mode = options.modes[m];
+    const failure::EffectTraits what = traits(mode.effect);
+    if (!what.hits_brokers()) continue;
+    // The pause of any remaining member stops the partition. Other faults cost an election at most, and what is longer counts as a quorum loss.
+    const double pause_s = what.pauses ? std::min(mode.duration.sample_mean_s(), seconds(failure::longest_pause)) : 0;
+    const double elects = what.pauses ? mode.duration.survival(half_timeout_s) : 1;
+    cost += rates[m] * (pause_s + elects * election_s);
+    all.add(what, rates[m] * elects, absences[m]);
+    if (mode.scope == failure::Scope::broker || mode.scope == failure::Scope::node) single.add(what, rates[m] * elects, absences[m]);
+  }
+  // A quorum that needs an empty member commits nothing until that has been sent the data.
+  const double reseed_s = world::reseed_s(options, cluster) * (world::spans_regions(options, cluster) ? slowest_reseed : 1.2);
+  near_ = std::min(1.0, neighbours * away);
+  const bool needs_third_fault = options.clusters[cluster].partitions.front().size() >= 5;
+  const double meetings_per_s = all.meetings_per_s() - (needs_third_fault ? (1 - near_) * single.meetings_per_s() : 0);
+  more_ = near_ * cost + neighbours * meetings_per_s * reseed_s;
+  failovers_ = std::min(1.0, 2 * away);
+  longest_failover_s_ = seconds(failure::longest_pause + repairs.election()) + (all.empty > 0 ? reseed_s : 0);
+}
+
+Gap MemberAway::margin_of(double gaps) const { return {0, -near_ * gaps, 2 * near_ * gaps + more_}; }
+
+}  // namespace nines::analysis

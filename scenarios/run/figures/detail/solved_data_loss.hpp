@@ -1,0 +1,16 @@
+// The calculated rate at which a cluster loses acknowledged writes.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+
+#include "analysis/stats/metric.hpp"
+#include "models/world/options.hpp"
+
+namespace nines::scenarios {
+
+// The metric's name starts with `prefix`. Absent if nothing can be lost, or if scripted or recorded faults can lose data.
+std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, const world::Options& world, std::size_t cluster);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,147 @@
+#include "tests/reference/drawn_scenario.hpp"
+
+#include <algorithm>
+#include <initializer_list>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "scenarios/fuzz/dice.hpp"
+
+namespace nines::reference {
+namespace {
+
+class ScenarioDrawer {
+ public:
+  explicit ScenarioDrawer(std::uint64_t seed) : seed_(seed), dice_(seed, 0) {}
+
+  // Each draw has a statement of its own, because the order in which arguments are evaluated is unspecified.
+  std::string text() {
+    std::string text = fmt::format("apiVersion: nines/v1\nkind: Scenario\nmetadata: {{name: drawn-{}}}\ncatalogs: {{faults: none}}\n", seed_);
+    text += cluster();
+    text += operations();
+    text += faults();
+    return text;
+  }
+
+ private:
+  template <class T>
+  T one_of(std::initializer_list<T> choices) {
+    return *(choices.begin() + dice_.between(0, static_cast<int>(choices.size()) - 1));
+  }
+  std::string word(std::initializer_list<const char*> choices) { return one_of(choices); }
+
+  std::string law(double low_s, double high_s) {
+    const double s = dice_.magnitude(low_s, high_s);
+    const int kind = dice_.between(0, 3);
+    if (kind == 0) return fmt::format("{:.2f}s", s);
+    if (kind == 1) return fmt::format("{{exponential: {{mean: {:.2f}s}}}}", s);
+    if (kind == 2) return fmt::format("{{uniform: {{low: {:.2f}s, high: {:.2f}s}}}}", s / 2, 1.5 * s);
+    return fmt::format("{{lognormal: {{median: {:.2f}s, sigma: 0.7}}}}", s / 1.3);
+  }
+
+  std::string cluster() {
+    const std::string profile = word({"camunda-8.9", "camunda-8.9", "zeebe-8.6", "etcd-3.6", "etcd-3.5", "kafka-kraft-4", "redpanda-24", "nats-2.14",
+                                      "rabbitmq-4", "consul-1", "tikv", "cockroachdb"});
+    is_zeebe_ = profile.starts_with("camunda") || profile.starts_with("zeebe");
+    const bool is_one_group = profile.starts_with("etcd") || profile.starts_with("kafka") || profile.starts_with("consul");
+    regions_ = one_of({1, 1, 1, 2, 2, 3});
+    zones_ = one_of({1, 2, 3, 3});
+    const int replicas = regions_ == 2 ? one_of({2, 3, 4, 4, 5}) : regions_ == 3 ? one_of({3, 5}) : one_of({1, 2, 3, 3, 3, 3, 4, 5});
+    const int brokers = replicas + (is_one_group ? 0 : one_of({0, 0, 1, 3}));
+    const int partitions = is_one_group ? 1 : dice_.between(1, 4);
+    has_racks_ = dice_.chance(0.2);
+    has_outside_clients_ = dice_.chance(0.2);
+    std::vector<std::string> zones, regions, all;
+    zones.reserve(static_cast<std::size_t>(zones_));
+    for (int z = 0; z < zones_; ++z) zones.push_back(fmt::format("{{name: {:c}{}}}", 'a' + z, has_racks_ ? ", racks: [r1, r2]" : ""));
+    for (int r = 1; r <= regions_; ++r) {
+      regions.push_back(fmt::format("{{name: eu-west-{}, zones: [{}]}}", r, fmt::join(zones, ", ")));
+      all.push_back(fmt::format("eu-west-{}/*", r));
+    }
+    has_load_ = dice_.chance(0.6);
+    const char* load = !has_load_ ? "none" : is_zeebe_ ? "{processInstances: 5/s}" : "{appends: 5/s}";
+    const std::string state = word({"1MiB", "100MiB", "1GiB"});
+    return fmt::format(
+        "topology:\n  regions: [{}]\n  clients: {}\n  nodePools: {{main: {{zones: [{}], nodes: {}, type: m6i.xlarge, disk: {{type: gp3, size: "
+        "32Gi}}}}}}\n"
+        "cluster: {{profile: {}, brokers: {}, partitions: {}, replication: {}, state: {}, load: {}}}\n",
+        fmt::join(regions, ", "), has_outside_clients_ ? "outside" : "inside", fmt::join(all, ", "), std::max(brokers, regions_ * zones_), profile,
+        brokers, partitions, replicas, state, load);
+  }
+
+  std::string operations() {
+    std::string text = "operations:\n  platform: " + word({"kubernetes", "kubernetes", "ecs", "vm", "bare-metal"}) + '\n';
+    text += "  coverage: " + word({"24x7", "24x7", "24x7", "16x7", "12x5", "8x5"}) + '\n';
+    if (dice_.chance(0.2)) text += "  rebalance: " + word({"daily", "never"}) + '\n';
+    if (dice_.chance(0.3)) text += "  maxUnavailable: " + word({"1", "1", "2"}) + '\n';
+    if (dice_.chance(0.5)) {
+      text += "  backup: {every: 1h, place: " + word({"another-region", "another-region", "same-region"});
+      text += ", decision: " + law(300, 3600);
+      text += ", download: " + law(300, 30'000) + "}\n";
+      if (dice_.chance(0.3)) text += "  standby: {kind: " + word({"cold", "warm", "hot"}) + "}\n";
+    }
+    if (regions_ > 1 && dice_.chance(0.6)) text += "  failover: {decision: " + law(120, 3600) + "}\n";
+    if (dice_.chance(0.3)) text += "  lastReplica: {decision: " + law(300, 10'000) + "}\n";
+    if (dice_.chance(0.25)) {
+      text += "  upgrades: {every: 30days, by: " + word({"broker", "broker", "zone"});
+      text += ", waitFor: " + word({"ready", "caught-up", "pause"}) + ", pause: 5min}\n";
+    }
+    replaces_nodes_ = dice_.chance(0.15);
+    if (replaces_nodes_) text += "  nodeReplacement: {spareNodes: " + word({"0", "1"}) + "}\n";
+    return text;
+  }
+
+  std::string place(bool may_be_cluster) {
+    if (has_racks_ && dice_.chance(0.3)) return "rack";
+    return may_be_cluster ? word({"broker", "node", "node", "node", "zone", "zone", "region", "cluster", "pool-in-zone"})
+                          : word({"broker", "node", "zone", "region"});
+  }
+  std::string link() { return regions_ > 1 && dice_.chance(0.5) ? "region-pair" : zones_ > 1 && dice_.chance(0.3) ? "zone-pair" : place(false); }
+
+  // The rates and durations let a fault of each kind be present for up to about 2 % of the time on each element.
+  std::string fault(const std::string& effect) {
+    const auto with = [&](const std::string& scope, double least_s, double most_s, const std::string& more = {}) {
+      const bool is_wide = scope == "region" || scope == "cluster" || scope == "backbone";
+      const double per_year = is_wide ? dice_.magnitude(0.2, 2.0) : dice_.magnitude(1.0, 8.0);
+      return fmt::format("{{scope: {}, effect: {}, rate: {:.2f}/year, duration: {}{}}}", scope, effect, per_year, law(least_s, most_s), more);
+    };
+    if (effect == "cut") return with(regions_ > 1 && dice_.chance(0.2) ? "backbone" : link(), 60, 20'000);
+    if (effect == "cut-out" || effect == "cut-one-way") return with(link(), 30, 1800);
+    if (effect == "slow") return with(link(), 30, 600, ", extraDelay: 50ms");
+    if (effect == "lossy") return with(link(), 10, 60, ", loss: 5%");
+    if (effect == "slow-disk") return with(place(false), 10, 120, ", extraDelay: 20ms");
+    if (effect == "pause" || effect == "hung-disk") return with(place(false), 0.5, 40);
+    if (effect == "cut-clients") return with(word({"region", "cluster", "backbone"}), 60, 3600);
+    if (effect == "export-stop") return with("cluster", 3600, 400'000);
+    const std::string scope = place(true);
+    if (effect == "planned-stop") return with(scope, 60, 10'000);
+    std::string more = dice_.chance(0.15) ? ", repair: people" : "";
+    if (scope == "node" && dice_.chance(0.15)) more += ", escalates: {to: zone, probability: 10%}";
+    return with(scope, effect == "stop" ? 600 : 20, 80'000, more);
+  }
+
+  std::string faults() {
+    std::string text = "faults:\n  repair: {scope: node, effect: stop, rate: 4/year, duration: " + law(1800, 50'000) + "}\n";
+    if (replaces_nodes_) text += "  node-replacement: {scope: node, effect: stop, rate: 4/year, duration: 15min}\n";
+    for (int left = dice_.between(2, 4); left > 0; --left) {
+      std::string effect = word({"stop", "stop", "planned-stop", "replace", "replace", "replace", "corrupt", "corrupt", "pause", "cut", "cut",
+                                 "cut-out", "cut-one-way", "slow", "lossy", "slow-disk", "hung-disk"});
+      if (left == 1 && has_outside_clients_) effect = "cut-clients";
+      if (left == 2 && is_zeebe_ && has_load_ && dice_.chance(0.3)) effect = "export-stop";
+      text += fmt::format("  {}-{}: {}\n", effect, left, fault(effect));
+    }
+    return text;
+  }
+
+  std::uint64_t seed_;
+  fuzz::Dice dice_;
+  int regions_ = 1, zones_ = 1;
+  bool is_zeebe_ = false, has_load_ = false, has_racks_ = false, has_outside_clients_ = false, replaces_nodes_ = false;
+};
+
+}  // namespace
+
+std::string drawn_scenario(std::uint64_t seed) { return ScenarioDrawer(seed).text(); }
+
+}  // namespace nines::reference

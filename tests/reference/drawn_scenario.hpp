@@ -1,0 +1,12 @@
+// Draws valid scenarios whose faults are frequent enough to simulate. A new key of the format that changes availability belongs here.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+namespace nines::reference {
+
+// The text of a scenario file. It crosses products, layouts, the effects and scopes of faults, and the keys of `operations`.
+std::string drawn_scenario(std::uint64_t seed);
+
+}  // namespace nines::reference

@@ -1,0 +1,177 @@
+// Compares the solver with raw simulated years, for drawn scenarios. Nothing of the simulated side passes through the solver.
+// NINES_DRAWN=FIRST-LAST chooses other scenarios than 1-10, and NINES_DRAWN_FOLDER gets their files, also those that the solver refuses.
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <fstream>
+#include <functional>
+#include <iostream>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+
+#include "analysis/exact/combine.hpp"
+#include "analysis/exact/full_disks.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "models/world/simulate.hpp"
+#include "scenarios/run/conclusion.hpp"
+#include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/solved.hpp"
+#include "scenarios/run/translate/translate.hpp"
+#include "tests/reference/drawn_scenario.hpp"
+#include "tests/support/seeds.hpp"
+
+namespace nines::scenarios {
+namespace solver_against_years_test {
+
+// With four standard errors, about one in 10,000 comparisons is a false alarm, and more where sums are skewed. The seeds are fixed.
+constexpr double errors = 4;
+constexpr double enough_events = 30;
+
+struct Drawn {
+  std::string text;
+  Scenario scenario;
+};
+
+// The first scenario of a number that the solver accepts.
+Drawn solvable(std::uint64_t number) {
+  for (std::uint64_t seed = 100 * number;; ++seed) {
+    std::string text = reference::drawn_scenario(seed);
+    if (const char* folder = std::getenv("NINES_DRAWN_FOLDER")) std::ofstream(fmt::format("{}/drawn-{}.yaml", folder, seed)) << text;
+    auto scenario = read_scenario(text, "drawn.yaml", embedded_catalogs());
+    if (!scenario) throw std::runtime_error(scenario.error().front().what + '\n' + text);
+    if (Evaluator().evaluate(*scenario, {.method = Request::Method::exact}).refusal().empty()) return {std::move(text), std::move(*scenario)};
+  }
+}
+
+// A sum in each year.
+struct Yearly {
+  double years = 0, sum = 0, squares = 0, events = 0;
+
+  void add(double value, std::size_t more_events) {
+    years += 1;
+    sum += value;
+    squares += value * value;
+    events += static_cast<double>(more_events);
+  }
+  double mean() const { return sum / years; }
+  double variance() const { return std::max(0.0, squares - sum * mean()) / (years - 1); }
+};
+
+struct Years {
+  Yearly downtime, quorum_losses, data_losses;
+  std::vector<double> failovers_s;  // Ascending.
+  double failover_episodes = 0;
+};
+
+// As many years as a fixed number of protocol events allows.
+Years years_of(const world::Options& world) {
+  constexpr std::uint64_t most_events = 100'000'000, most_years = 2000, least_years = 20;
+  const auto plan = std::make_shared<const world::Plan>(world);
+  analysis::Reducer reducer(world);
+  Years years;
+  for (std::uint64_t number = 0, events = 0; number < least_years || (number < most_years && events < most_events); ++number) {
+    const world::Record record = world::simulate(plan, 1, number);
+    events += record.events;
+    const analysis::ClusterEpisodes& seen = reducer.reduce(record).front();
+    double minutes = 0;
+    for (const analysis::Episode& outage : seen.down) minutes += seconds(outage.length) / 60;
+    years.downtime.add(minutes, seen.down.size());
+    years.quorum_losses.add(static_cast<double>(seen.quorum_loss.size()), seen.quorum_loss.size());
+    years.data_losses.add(static_cast<double>(seen.data_loss.size()), seen.data_loss.size());
+    for (const world::Failover& failover : record.failovers) years.failovers_s.push_back(seconds(failover.duration));
+    years.failover_episodes += static_cast<double>(seen.failover.size());
+  }
+  std::sort(years.failovers_s.begin(), years.failovers_s.end());
+  return years;
+}
+
+// A line for each figure that the solver misses. `world` is what the solver is told.
+std::vector<std::string> misses_of(const Scenario& scenario, const world::Options& world, const Years& years, std::ostream& log) {
+  namespace named = analysis::named;
+  analysis::Metrics solved = Evaluator().evaluate({.scenario = &scenario, .world = world, .provenance = {}}, Request::Method::exact).availability();
+  for (const analysis::Metric& metric : durability_of(world)) solved.push_back(metric);
+  std::vector<std::string> misses;
+  const auto compare = [&](const char* name, double seen, double least, double most) {
+    const analysis::Metric* metric = analysis::find(solved, name);
+    const analysis::Metric figure = metric != nullptr ? *metric : analysis::without_figure(name, "", "");
+    const std::string line = fmt::format("{}: solved {:.4g} ({:.4g} to {:.4g}), simulated {:.4g} ({:.4g} to {:.4g})", name, figure.value.value_or(0),
+                                         figure.low.value_or(0), figure.high.value_or(0), seen, least, most);
+    log << "  " << line << '\n';
+    if (figure.low.value_or(0) > most || figure.high.value_or(figure.low.value_or(0)) < least) misses.push_back(line);
+  };
+  const auto compare_sum = [&](const char* name, const Yearly& seen, double least_variance) {
+    const double error = std::sqrt(std::max(seen.variance(), least_variance) / seen.years);
+    if (seen.events >= enough_events) compare(name, seen.mean(), seen.mean() - errors * error, seen.mean() + errors * error);
+  };
+  // Years that lack the rare long outages understate their own variance. With frequent full disks, --method exact raises an alarm.
+  const double of_rare_losses = analysis::variance_of_losses(analysis::model_of(world).value(), 0, world.modes) * seconds(year) / 3600;
+  if (!analysis::needs_simulated_disks(world))
+    compare_sum(named::downtime, years.downtime, years.quorum_losses.events < 10 * enough_events ? of_rare_losses : 0);
+  compare_sum(named::quorum_per_year, years.quorum_losses, years.quorum_losses.mean());
+  compare_sum(named::data_loss, years.data_losses, years.data_losses.mean());
+  if (years.failover_episodes >= enough_events) {
+    const auto at = [&](double share) { return years.failovers_s.at(static_cast<std::size_t>(share * static_cast<double>(years.failovers_s.size()))); };
+    const double off = errors * std::sqrt(0.99 * 0.01 / years.failover_episodes);
+    compare(named::failover_p99, at(0.99), at(0.99 - off), 0.99 + off < 1 ? at(0.99 + off) : seconds(year));
+  }
+  return misses;
+}
+
+std::vector<std::uint64_t> numbers() {
+  std::uint64_t first = 1, last = testing_worlds::takes_whole_samples() ? 100 : 10;
+  if (const char* range = std::getenv("NINES_DRAWN")) {
+    const std::string text = range;
+    first = std::stoull(text);
+    last = std::stoull(text.substr(text.find('-') + 1));
+  }
+  std::vector<std::uint64_t> all;
+  for (; first <= last; ++first) all.push_back(first);
+  return all;
+}
+
+class SolverAgainstYears : public testing::TestWithParam<std::uint64_t> {};
+
+TEST_P(SolverAgainstYears, AgreeWithinTheMargin) {
+  const Drawn drawn = solvable(GetParam());
+  const world::Options world = to_world(drawn.scenario);
+  const Years years = years_of(world);
+  std::cout << drawn.scenario.metadata.name << ", " << years.downtime.years << " years\n";
+  EXPECT_THAT(misses_of(drawn.scenario, world, years, std::cout), testing::IsEmpty()) << drawn.text;
+}
+INSTANTIATE_TEST_SUITE_P(Drawn, SolverAgainstYears, testing::ValuesIn(numbers()), testing::PrintToStringParamName());
+
+// Whether one of the 100 scenarios shows that the solver was not told something. `omit` returns false if the world does not have it.
+bool is_noticed(const std::function<bool(world::Options&)>& omit) {
+  for (std::uint64_t number = 1; number <= 100; ++number) {
+    const Drawn drawn = solvable(number);
+    const world::Options world = to_world(drawn.scenario);
+    world::Options told = world;
+    if (!omit(told) || !analysis::expressible(told)) continue;
+    const double without = time_without_quorum(told, 0), with = time_without_quorum(world, 0);
+    if (std::abs(with - without) < 0.3 * with) continue;  // This only saves time.
+    if (!misses_of(drawn.scenario, told, years_of(world), std::cout).empty()) return true;
+  }
+  return false;
+}
+
+TEST(PlantedOmission, OfRestoresIsNoticed) {
+  EXPECT_TRUE(is_noticed([](world::Options& world) { return !std::exchange(world.restores, {}).empty(); }));
+}
+
+TEST(PlantedOmission, OfFailoversIsNoticed) {
+  EXPECT_TRUE(is_noticed([](world::Options& world) { return !std::exchange(world.failovers, {}).empty(); }));
+}
+
+// The solver takes an empty member to vote at once, as in Zeebe.
+TEST(PlantedOmission, OfTheWaitOfNewMembersIsNoticed) {
+  EXPECT_TRUE(is_noticed([](world::Options& world) {
+    return world.restores.empty() && world.last_replicas.empty() && !std::exchange(world.clusters.front().profile.match_may_fall, true);
+  }));
+}
+
+}  // namespace solver_against_years_test
+}  // namespace nines::scenarios
