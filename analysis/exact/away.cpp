@@ -115,11 +115,13 @@ bool empty_wait_matters(const world::Options& options, std::size_t cluster) {
 }
 
 MemberAway::MemberAway(const world::Options& options, std::size_t cluster) {
-  constexpr double slowest_reseed = 6;  // Between regions, the chunks of a snapshot wait several times as long for their answers as they take to send.
+  // Factors on the time to send a snapshot, because its chunks wait for their answers.
+  constexpr double reseed_within_region = 1.2, reseed_between_regions = 6;
   const RepairTimes repairs(options);
   const std::vector<Absence> absences = absences_of(options, cluster, repairs);
   const double away = share_of_absences(absences);
   if (away <= 0) return;
+  // With several partitions, a broker shares them with about twice as many others.
   const double neighbours = options.clusters[cluster].partitions.size() > 1 ? 2 : 1;
   const double election_s = seconds(repairs.election()) / 2, half_timeout_s = seconds(options.clusters[cluster].profile.election_timeout) / 2;
   const std::vector<double> rates = fault_rates(world::site_of(options), options.modes);
@@ -137,7 +139,7 @@ MemberAway::MemberAway(const world::Options& options, std::size_t cluster) {
     if (mode.scope == failure::Scope::broker || mode.scope == failure::Scope::node) single.add(what, rates[m] * elects, absences[m]);
   }
   // A quorum that needs an empty member commits nothing until that has been sent the data.
-  const double reseed_s = world::reseed_s(options, cluster) * (world::spans_regions(options, cluster) ? slowest_reseed : 1.2);
+  const double reseed_s = world::reseed_s(options, cluster) * (world::spans_regions(options, cluster) ? reseed_between_regions : reseed_within_region);
   near_ = std::min(1.0, neighbours * away);
   const bool needs_third_fault = options.clusters[cluster].partitions.front().size() >= 5;
   const double meetings_per_s = all.meetings_per_s() - (needs_third_fault ? (1 - near_) * single.meetings_per_s() : 0);

@@ -8,7 +8,7 @@
 
 namespace nines::analysis {
 
-// At least the share of time in which a partition lacks some of its replicas, but not all. Each absence counts `longer` more.
+// An upper bound of the share of time in which a partition lacks some of its replicas, but not all. Each absence counts `longer` more.
 double share_with_member_away(const world::Options& options, std::size_t cluster, Duration longer = Duration{0});
 
 // Whether new members that wait for a quorum (procedures/empty_wait.hpp) may add more than 0.5 % to the cluster's time without one.
@@ -20,7 +20,7 @@ class MemberAway {
 
   // What to add to the limits of gaps that were measured on single faults. Its value is 0, and its lower limit is negative.
   Gap margin_of(double gaps) const;
-  // At least the share of failovers that happen while a member is away, and at least how long they take.
+  // Upper bounds of the share of failovers that happen while a member is away, and of how long they take.
   double share_of_failovers() const { return failovers_; }
   double longest_failover_s() const { return longest_failover_s_; }
 

@@ -73,7 +73,17 @@ void add_trade_offs(Chapter& chapter, const std::vector<const Metric*>& metrics)
   if (!line.empty()) chapter.headline.push_back(line);
 }
 
-void add_headline(Chapter& chapter, const Metric* nines, const Metric* all, const Metric* minutes, const std::vector<const Metric*>& others) {
+// The interval of simulated years knows nothing of faults that did not occur in them.
+std::string lacking_faults(const Report& report, const std::string& cluster) {
+  std::vector<std::string> names;
+  for (const SelfCheck& check : report.self_checks)
+    for (const SelfCheck::Mode& mode : check.modes)
+      if ((cluster.empty() || check.cluster == cluster) && mode.seen == 0 && mode.share >= 0.05) names.push_back(mode.name);
+  return names.empty() ? "" : "; they lack " + listed(names);
+}
+
+void add_headline(Chapter& chapter, const Metric* nines, const Metric* all, const Metric* minutes, const std::vector<const Metric*>& others,
+                  const std::string& lacking) {
   if (nines) {
     const Cells shown = cells(*nines);
     std::string line = shown.value + " nines";
@@ -85,7 +95,8 @@ void add_headline(Chapter& chapter, const Metric* nines, const Metric* all, cons
   if (all) chapter.headline.push_back("uptime.all " + with_limits(*all) + ": every partition is writable");
   if (minutes) chapter.headline.push_back("downtime " + with_limits(*minutes));
   for (const Metric* metric : others)
-    if (without_cluster(*metric) == named::downtime_simulated) chapter.headline.push_back("in the simulated years alone " + with_limits(*metric));
+    if (without_cluster(*metric) == named::downtime_simulated)
+      chapter.headline.push_back("in the simulated years alone " + with_limits(*metric) + lacking);
   add_trade_offs(chapter, others);
   if (all && !all->method.empty()) chapter.headline.push_back(all->method);
 }
@@ -157,7 +168,7 @@ std::vector<Chapter> chapters(const Report& report) {
         chapter.sections.push_back({.title = std::string(section.title), .rows = {}, .key = std::string(section.key)});
       chapter.sections.back().rows.push_back(&metric);
     }
-    add_headline(chapter, nines, all, minutes, others);
+    add_headline(chapter, nines, all, minutes, others, lacking_faults(report, chapter.cluster));
     std::stable_sort(chapter.bars.begin(), chapter.bars.end(), [](const Bar& x, const Bar& y) { return x.share > y.share; });
     for (const std::string& mode : unseen) chapter.unseen += (chapter.unseen.empty() ? "" : ", ") + mode;
     const ProductWords words = table_words(report.subject);
@@ -175,15 +186,6 @@ std::vector<std::string> self_check_lines(const Report& report) {
     return std::string(what) + (p ? " p = " + significant(*p, 2) : std::string(" not informative")) + " (" + over + ")";
   };
   for (const SelfCheck& check : report.self_checks) {
-    std::string line = "Self-check";
-    if (report.self_checks.size() > 1) line += " of " + check.cluster;
-    line += std::string(": simulation and solution ") +
-            (check.flagged()              ? "DISAGREE"
-             : check.quorum || check.gaps ? "agree"
-                                          : "cannot be compared yet") +
-            "; " + one("quorum", check.quorum, check.quorum_over);
-    if (!check.gaps_over.empty()) line += "; " + one("gaps", check.gaps, check.gaps_over);
-    lines.push_back(line + ".");
     std::vector<std::string> names;
     double share = 0;
     for (const SelfCheck::Mode& mode : check.modes) {
@@ -191,6 +193,16 @@ std::vector<std::string> self_check_lines(const Report& report) {
       names.push_back(mode.name);
       share += mode.share;
     }
+    const char* agree = share < 0.5 ? "agree" : "agree as far as compared";
+    std::string line = "Self-check";
+    if (report.self_checks.size() > 1) line += " of " + check.cluster;
+    line += std::string(": simulation and solution ") +
+            (check.flagged()              ? "DISAGREE"
+             : check.quorum || check.gaps ? agree
+                                          : "cannot be compared yet") +
+            "; " + one("quorum", check.quorum, check.quorum_over);
+    if (!check.gaps_over.empty()) line += "; " + one("gaps", check.gaps, check.gaps_over);
+    lines.push_back(line + ".");
     if (!names.empty())
       lines.push_back("Not compared, for lack of simulated quorum losses: " + listed(names) + " (about " + significant(100 * share, 2) +
                       " % of the time without a quorum).");

@@ -27,19 +27,18 @@ bool is_prose(std::string_view before, std::string_view after) {
   return after.size() == 1 || (after[1] == ' ' && !is_assignment);
 }
 
-// A name that is only the noun cannot be told from it.
-bool is_in_name(std::string_view text, std::size_t at, const std::string& usual, const std::vector<std::string>& names) {
+bool is_in_name(std::string_view text, std::size_t at, const std::vector<std::string>& names) {
   return std::any_of(names.begin(), names.end(), [&](const std::string& name) {
     const auto is_there = [&](const std::string& form) {
       return text.substr(at + 1 - std::min(at + 1, form.size()), 2 * form.size() - 1).find(form) != std::string_view::npos;
     };
-    return name.size() > usual.size() + 1 && (is_there(name) || is_there(capitalized(name)));
+    return is_there(name) || is_there(capitalized(name));
   });
 }
 
 void replace_noun(std::string& text, const std::string& usual, const std::string& own, const std::vector<std::string>& names) {
   for (std::size_t at = text.find(usual); at != std::string::npos; at = text.find(usual, at)) {
-    const bool fits = is_prose(std::string_view(text).substr(0, at), std::string_view(text).substr(at + usual.size())) && !is_in_name(text, at, usual, names);
+    const bool fits = is_prose(std::string_view(text).substr(0, at), std::string_view(text).substr(at + usual.size())) && !is_in_name(text, at, names);
     if (fits) text.replace(at, usual.size(), own);
     at += fits ? own.size() : usual.size();
   }
@@ -60,12 +59,19 @@ ProductWords table_words(const Subject& subject) {
   return table_words(products);
 }
 
-void keep_names(const std::vector<failure::Mode>& faults, ProductWords& words) {
+void keep_name(const std::string& name, ProductWords& words) {
   const ProductWords usual;
-  if (words.broker == usual.broker && words.partition == usual.partition) return;
-  for (const failure::Mode& fault : faults)
-    if (std::string name = faults_called(fault.name); name.find(usual.broker) != std::string::npos || name.find(usual.partition) != std::string::npos)
-      words.names.push_back(std::move(name));
+  for (std::string ProductWords::*noun : {&ProductWords::broker, &ProductWords::partition}) {
+    if (words.*noun == usual.*noun || name.find(usual.*noun) == std::string::npos) continue;
+    if (name.size() > (usual.*noun).size() + 1)
+      words.names.push_back(name);
+    else
+      words.*noun = usual.*noun;  // The name cannot be told from the noun.
+  }
+}
+
+void keep_names(const std::vector<failure::Mode>& faults, ProductWords& words) {
+  for (const failure::Mode& fault : faults) keep_name(faults_called(fault.name), words);
 }
 
 std::string reworded(std::string_view text, const ProductWords& words) {

@@ -17,7 +17,8 @@ namespace nines::analysis {
 ProductWords table_words(std::span<const ProductWords> products);
 ProductWords table_words(const Subject& subject);
 
-// Adds the words for these faults to ProductWords::names, if they would be changed otherwise.
+// Both change `words` so that reworded() leaves a user's name alone, or the words for these faults.
+void keep_name(const std::string& name, ProductWords& words);
 void keep_names(const std::vector<failure::Mode>& faults, ProductWords& words);
 
 // "2 brokers" gives "2 servers". Keys, options and names stay: cluster.brokers, 'brokers: 3', brokers-0, zone-partition, pool brokers.

@@ -120,6 +120,9 @@ const KnownMetric* known_metric(const Metric& metric);
 std::string_view without_cluster(std::string_view name);
 std::string_view without_cluster(const Metric& metric);
 
+// Whether rto.NAME and rpo.NAME describe a procedure. A failure mode of such a name has no recovery figures of its own.
+constexpr bool is_name_of_recovery(std::string_view name) { return name == "backup" || name == "last-replica"; }
+
 // Sets Metric::cluster for the metrics of one answer that were read from a file.
 void recognize_clusters(Metrics& metrics);
 void recognize_clusters(Metrics& metrics, const std::vector<std::string>& clusters);  // If their names were stored too.

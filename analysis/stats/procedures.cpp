@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/legend.hpp"
 #include "analysis/stats/quantile.hpp"
 #include "analysis/stats/text.hpp"
@@ -132,6 +133,7 @@ void ProcedureSums::put_into(Metrics& out, std::size_t cluster, const std::strin
     out.push_back({.name = name, .value = estimate.value, .low = estimate.low, .high = estimate.high, .unit = "s", .method = estimate.method});
   };
   for (std::size_t m = 0; m < from.by_mode.size(); ++m) {
+    if (is_name_of_recovery(modes_[m])) continue;
     const One& one = from.by_mode[m];
     const std::size_t first = out.size();
     const std::string rto = at + "rto." + modes_[m];

@@ -11,6 +11,10 @@
 namespace nines::analysis {
 namespace {
 
+// An empty majority that returns together can elect one of its members before it hears from the survivor. In simulations of three partitions in two
+// zones, that happened in three of four cases.
+constexpr double share_that_elects_itself = 0.75;
+
 double share_of_time(const failure::Mode& mode) {
   const double down_s = world::mean_repair_s(mode);
   return down_s / (down_s + mode.up_time.sample_mean_s());
@@ -77,9 +81,7 @@ RateRange losses_without_backups(const world::Options& options, std::size_t clus
   if (replicas < 3) return rate;
   const bool empty_ones_vote = options.clusters[cluster].profile.match_may_fall;
   const double with_survivor = at_once - all_at_once, coinciding = std::max(0.0, majority.per_s - at_once);
-  // An empty majority that returns together can elect one of its members before it hears from the survivor. In simulations of three
-  // partitions in two zones, that happened in three of four cases.
-  if (empty_ones_vote) rate.add(with_survivor * 0.75, 0, 1 / 0.75);
+  if (empty_ones_vote) rate.add(with_survivor * share_that_elects_itself, 0, 1 / share_that_elects_itself);
   if (empty_ones_vote && std::any_of(options.modes.begin(), options.modes.end(), ends_together)) rate.add(coinciding / 4, 0, 4);
   // The survivor may be unreachable when it is needed: it misses the last writes, or the return of the empty replicas.
   const double exposed = (coinciding + with_survivor) * unreachable_share(options);
@@ -144,7 +146,14 @@ Result<DiskLosses> disk_losses(const world::Options& options, std::size_t cluste
   const double overlap = empty * static_cast<double>(replicas);
   rate.low = std::max(0.0, rate.low - coinciding * overlap / (1 + overlap));
   rate.high += coinciding * (overlap + slow_reseed_allowance(damaged, cluster, replicas / 2 + 1));
-  if (keeps_damaged_logs) rate.add(std::max(0.0, all_empty(damaged, cluster).value - all_empty(options, cluster).value), 0.5, 2);
+  // A restore does not keep brokers with damaged logs down. If they serve again before it, it loses their new writes too.
+  world::Options only_damaged = options;
+  std::erase_if(only_damaged.modes, [](const failure::Mode& mode) { return mode.effect != failure::Effect::corrupt; });
+  rate.high += emptied_at_once(only_damaged, cluster).all_per_s;
+  if (!keeps_damaged_logs) return DiskLosses{*majority, rate};
+  rate.add(std::max(0.0, all_empty(damaged, cluster).value - all_empty(options, cluster).value), 0.5, 2);
+  const AtOnce logs = emptied_at_once(with_damaged_logs_as_empty(only_damaged), cluster);
+  rate.add(share_that_elects_itself * (logs.majority_per_s - logs.all_per_s), 0, 1 / share_that_elects_itself);
   return DiskLosses{*majority, rate};
 }
 
@@ -162,6 +171,24 @@ std::map<RegionId, double> shares_failed_over(const world::Options& options, con
     for (const world::Consequence& hit : hits) shares[hit.given_up().value()] += hit.per_s * world::mean_of(alone);
   }
   return shares;
+}
+
+// Takes out of `rate` the faults that empty a majority, if people fail over before the machines are back: the survivors then keep the data.
+void leave_out_failovers(const world::RegionFailover& failover, const world::Options& options, const world::Consequences& consequences, RateRange& rate) {
+  double per_s = 0;
+  for (const failure::Mode& mode : options.modes) {
+    if (!traits(mode.effect).damages_disks()) continue;
+    world::Cases in_time = world::repair_cases(mode) - world::failover_cases(failover);
+    for (double& one : in_time) one = one > 0 ? 1 : 0;
+    for (const world::Consequence& hit : consequences.of(mode))
+      per_s += hit.given_up() && hit.empties_majority() ? hit.per_s * world::mean_of(in_time) : 0;
+  }
+  const bool forces = world::last_replica_of(options, failover.cluster) != nullptr;
+  const bool restores = !forces && world::restore_of(options, failover.cluster) != nullptr;
+  const bool elects = !forces && options.clusters[failover.cluster].profile.match_may_fall;
+  rate.value = std::max(0.0, rate.value - (restores ? 1 : elects ? share_that_elects_itself : 0) * per_s);
+  rate.low = std::max(0.0, std::min(rate.low, rate.value) - 0.1 * per_s);
+  if (restores || elects) rate.high = std::max(rate.value, rate.high - 0.9 * per_s);  // A further fault can delay the failover.
 }
 
 // After a failover the removed replicas no longer count, and the remaining ones are the only copies.
@@ -184,6 +211,7 @@ Result<DiskLosses> disk_losses_with(const world::RegionFailover& failover, const
     if (!alone) return alone;
     losses->rate.add(removed.second * std::max(0.0, alone->rate.value - complete_per_s), 0.5, 1.25);
   }
+  leave_out_failovers(failover, options, consequences, losses->rate);
   return losses;
 }
 

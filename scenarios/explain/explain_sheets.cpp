@@ -145,7 +145,9 @@ analysis::Sheet data_loss_sheet(const analysis::DataLoss& answer, const std::vec
                         {per_year < 0.01 ? analysis::once_in(per_year) : significant(per_year, 3), per_year},
                         {chance > 0 && chance < 0.001 ? analysis::one_in(chance) : significant(100 * chance, 3) + " %", chance},
                         {analysis::human_time(answer.reseed_s, 3), answer.reseed_s}});
-  sheet.notes.emplace_back("Not in it: acknowledgement before the flush, the last writes before a forced failover or a forced last replica.");
+  sheet.notes.emplace_back(
+      "Not in it: acknowledgement before the flush, the last writes before a forced failover or a forced last replica. "
+      "data_loss.per_year allows for them.");
   return sheet;
 }
 

@@ -136,6 +136,7 @@ std::vector<Causes> causes_of(const Question& question, const SolvedWorld& solve
     cuts = analysis::cut_sets_of(model, c);
     why = analysis::attribute(model, c, world, cuts, gaps_by_mode(solved.first_gaps[c], world), question.provenance.seed);
     add_shares(metric_prefix(world, c), why, model.modes, solved.first_gaps[c].unseen_per_s() * solved.election_s, metrics);
+    analysis::set_cluster(metrics, metric_prefix(world, c));
     put_assumed_shares(world, metrics);
     add_periods(metric_prefix(world, c), why, outages_of(why, world.modes, solved.gaps[c], solved.election_s), levels[c], metrics);
     analysis::set_cluster(metrics, metric_prefix(world, c));

@@ -61,7 +61,7 @@ analysis::Metrics SolvedDesign::figures(const std::vector<std::string>& names) {
 
 analysis::Metrics SolvedDesign::reported() {
   const std::vector<Expectation>& lines = question_.scenario->expect;
-  std::vector<std::string> expected = metrics_named_by(lines);
+  const std::vector<std::string> expected = metrics_named_by(lines);
   std::vector<std::string> names = expected;
   if (effort_ == Request::Effort::full) names.emplace_back(analysis::named::uptime_promise);
   analysis::Metrics metrics = assemble(names, load_for_alarms());
@@ -70,8 +70,6 @@ analysis::Metrics SolvedDesign::reported() {
   };
   if (load_over(0).needs_records() && std::any_of(lines.begin(), lines.end(), needs_more_years))
     metrics = assemble(names, load_over(enough_replications()));
-  for (const analysis::Metric& metric : metrics)
-    if (effort_ == Request::Effort::full && is_rough_percentile(metric)) expected.emplace_back(analysis::without_cluster(metric));
   const analysis::Metrics solved = metrics;
   add_simulated(expected, enough_replications(), metrics);
   const auto stays_open = [&](const Expectation& line) {

@@ -44,6 +44,7 @@ class ScenarioDrawer {
     const std::string profile = word({"camunda-8.9", "camunda-8.9", "zeebe-8.6", "etcd-3.6", "etcd-3.5", "kafka-kraft-4", "redpanda-24", "nats-2.14",
                                       "rabbitmq-4", "consul-1", "tikv", "cockroachdb"});
     is_zeebe_ = profile.starts_with("camunda") || profile.starts_with("zeebe");
+    can_fail_over_ = is_zeebe_ || profile == "tikv" || profile == "cockroachdb" || profile == "redpanda-24";  // The others change one member at a time.
     const bool is_one_group = profile.starts_with("etcd") || profile.starts_with("kafka") || profile.starts_with("consul");
     regions_ = one_of({1, 1, 1, 2, 2, 3});
     zones_ = one_of({1, 2, 3, 3});
@@ -54,7 +55,8 @@ class ScenarioDrawer {
     has_outside_clients_ = dice_.chance(0.2);
     std::vector<std::string> zones, regions, all;
     zones.reserve(static_cast<std::size_t>(zones_));
-    for (int z = 0; z < zones_; ++z) zones.push_back(fmt::format("{{name: {:c}{}}}", 'a' + z, has_racks_ ? ", racks: [r1, r2]" : ""));
+    for (int z = 0; z < zones_; ++z)
+      zones.push_back(has_racks_ ? fmt::format("{{name: {:c}, racks: [r1, r2]}}", 'a' + z) : fmt::format("{:c}", 'a' + z));
     for (int r = 1; r <= regions_; ++r) {
       regions.push_back(fmt::format("{{name: eu-west-{}, zones: [{}]}}", r, fmt::join(zones, ", ")));
       all.push_back(fmt::format("eu-west-{}/*", r));
@@ -81,7 +83,7 @@ class ScenarioDrawer {
       text += ", download: " + law(300, 30'000) + "}\n";
       if (dice_.chance(0.3)) text += "  standby: {kind: " + word({"cold", "warm", "hot"}) + "}\n";
     }
-    if (regions_ > 1 && dice_.chance(0.6)) text += "  failover: {decision: " + law(120, 3600) + "}\n";
+    if (regions_ > 1 && can_fail_over_ && dice_.chance(0.7)) text += "  failover: {decision: " + law(120, 3600) + "}\n";
     if (dice_.chance(0.3)) text += "  lastReplica: {decision: " + law(300, 10'000) + "}\n";
     if (dice_.chance(0.25)) {
       text += "  upgrades: {every: 30days, by: " + word({"broker", "broker", "zone"});
@@ -137,7 +139,7 @@ class ScenarioDrawer {
   std::uint64_t seed_;
   fuzz::Dice dice_;
   int regions_ = 1, zones_ = 1;
-  bool is_zeebe_ = false, has_load_ = false, has_racks_ = false, has_outside_clients_ = false, replaces_nodes_ = false;
+  bool is_zeebe_ = false, can_fail_over_ = false, has_load_ = false, has_racks_ = false, has_outside_clients_ = false, replaces_nodes_ = false;
 };
 
 }  // namespace

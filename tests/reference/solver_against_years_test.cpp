@@ -92,7 +92,9 @@ Years years_of(const world::Options& world) {
 // A line for each figure that the solver misses. `world` is what the solver is told.
 std::vector<std::string> misses_of(const Scenario& scenario, const world::Options& world, const Years& years, std::ostream& log) {
   namespace named = analysis::named;
-  analysis::Metrics solved = Evaluator().evaluate({.scenario = &scenario, .world = world, .provenance = {}}, Request::Method::exact).availability();
+  Question question{.scenario = &scenario, .world = world, .provenance = {}};
+  if (years.downtime.years < 100) question.relative_error = 1;  // Where years are so slow to simulate, single faults are too.
+  analysis::Metrics solved = Evaluator().evaluate(question, Request::Method::exact).availability();
   for (const analysis::Metric& metric : durability_of(world)) solved.push_back(metric);
   std::vector<std::string> misses;
   const auto compare = [&](const char* name, double seen, double least, double most) {

@@ -70,13 +70,14 @@ double SolvedEmptyWait::mean_wait_s(const Derivation& derivation) const {
 void SolvedEmptyWait::derive_overlaps(const Derivation& derivation) const {
   if (!tolerated_) return;
   const double wait_s = mean_wait_s(derivation);
+  // The relative margin is an estimate. It is wider if several others are away, because they are taken to return independently.
   double off = others_ > 1.1 ? 0.3 : 0.05, emptied_per_s = 0;
   for (const Kind& kind : kinds_) {
     const AtomLaw sum = derivation.sum_of(kind.faults);
     off += sum.unavailability;
     emptied_per_s += kind.added ? sum.per_s : 0;
   }
-  if (std::any_of(kinds_.begin(), kinds_.end(), [](const Kind& kind) { return kind.is_coupled; })) off += 1;
+  if (std::any_of(kinds_.begin(), kinds_.end(), [](const Kind& kind) { return kind.is_coupled; })) off += 1;  // Queues are left out.
   off += std::min(1.0, emptied_per_s * wait_s);  // A further lost disk may end the wait with a restore, or fall into the same one.
   for (const Kind& kind : kinds_) {
     if (!kind.added) continue;

@@ -44,7 +44,8 @@ void SolvedFailover::add_region(Model& model, const world::Options& options, std
     if (takes_it || (touches && impact.stops)) interruptions.push_back(fault.atom);
     if (impact.stopped > 0 && !impact.lost_region) continue;  // It costs the same before and after a failover.
     if (!touches) of_rest.push_back(fault.atom);
-    if (takes_it && impact.by == world::RecoveryBy::failover) add_trigger(model, options.modes[fault.mode], fault.atom);
+    const bool is_update = options.modes[fault.mode].rollout.has_value();  // SolvedUpgrade has its losses.
+    if (takes_it && impact.by == world::RecoveryBy::failover && !is_update) add_trigger(model, options.modes[fault.mode], fault.atom);
     if (impact.stopped > 0) continue;
     if (takes_it) whole.push_back(fault);
     if (!takes_it && !touches) elsewhere.push_back(fault);

@@ -71,7 +71,7 @@ void put_assumed_shares(const world::Options& world, analysis::Metrics& metrics)
     const auto downtime = std::find_if(metrics.begin(), metrics.end(), [&](const analysis::Metric& metric) {
       return metric_prefix(metric) == prefix && analysis::without_cluster(metric).starts_with("downtime.");
     });
-    metrics.insert(std::next(downtime), std::move(*share));
+    metrics.insert(downtime == metrics.end() ? downtime : std::next(downtime), std::move(*share));
   }
 }
 

@@ -65,6 +65,7 @@ bool is_of_zones_or_regions(const failure::Mode& mode) {
 
 void add_fault_recovery(const world::Options& world, const failure::Mode& mode, const analysis::Recoveries& recoveries, const std::string& prefix,
                         RecoveryRows rows, analysis::Metrics& out) {
+  if (analysis::is_name_of_recovery(mode.name)) return;
   if (rows == RecoveryRows::main && !is_of_zones_or_regions(mode) && !recoveries.is_disaster(mode)) return;
   const std::optional<analysis::Recovery> recovery = recoveries.after(mode);
   if (!recovery || (rows == RecoveryRows::main && recovery->by == analysis::Recovery::By::nothing)) return;
@@ -144,8 +145,9 @@ void add_power_losses(const world::Options& world, std::size_t cluster, analysis
   for (const failure::Mode& mode : world.modes) {
     if (!traits(mode.effect).stops) continue;
     for (const world::Consequence& hit : consequences.of(mode)) {
-      if (!failure::stops_machines(hit.element.scope, mode.effect) || hit.by == world::RecoveryBy::failover || hit.empties_all()) continue;
       const bool has_majority = hit.partitions.majority_inside > 0, has_all = hit.partitions.all_inside > 0;
+      const bool is_counted = has_all && traits(mode.effect).damages_disks();
+      if (!failure::stops_machines(hit.element.scope, mode.effect) || hit.by == world::RecoveryBy::failover || is_counted) continue;
       loss.high_per_s += (has_majority ? 1 : away) * hit.per_s;
       if (has_majority && !hit.empties) loss.lost.per_s += (has_all ? 1 : 0.5) * has_writes * hit.per_s;
       if (has_all) loss.low_per_s += has_writes * (1 - away) * hit.per_s;
@@ -167,9 +169,7 @@ analysis::Metrics recovery_metrics(const world::Options& world, std::size_t clus
   if (const world::BackupRestore* restore = world::restore_of(world, cluster)) {
     add_backup_recovery(world, *restore, recoveries, prefix, out);
   } else if (rows == RecoveryRows::all) {
-    for (const char* name : {"backup", "backup.max"})
-      if (std::none_of(world.modes.begin(), world.modes.end(), [&](const failure::Mode& mode) { return mode.name == name; }))
-        out.push_back(all_data_lost(prefix + "rpo." + name));
+    for (const char* name : {"rpo.backup", "rpo.backup.max"}) out.push_back(all_data_lost(prefix + name));
   }
   if (const auto forcing = recoveries.forcing()) {
     out.push_back(recovery_metric(prefix + "rto.last-replica", forcing->time->mean, way_back_text(forcing->by)));

@@ -51,6 +51,7 @@ void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, co
   const Product& product = product_of(written);
   cluster.words = product.words;
   analysis::keep_names(world.modes, cluster.words);
+  for (const world::Cluster& named : world.clusters) analysis::keep_name(named.name, cluster.words);
   cluster.is_one_group = product.is_one_group;
   if (written.product != nullptr) cluster.evidence = product.evidence;
   if (cluster.evidence && written.calibration) cluster.evidence->capacity = analysis::Grounds::measured;

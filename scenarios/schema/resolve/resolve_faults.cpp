@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <array>
 
+#include "analysis/stats/known_metrics.hpp"
 #include "scenarios/schema/resolve/evictions.hpp"
 #include "scenarios/schema/resolve/platform_procedures.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
@@ -191,6 +192,10 @@ void resolve_faults(const Document& document, const Catalogs& catalogs, Scenario
     apply(written, *found, context);
   }
   warn_of_endless_elections(document.faults.modes, scenario, context);
+  for (const ModeDocument& mode : document.faults.modes)
+    if (analysis::is_name_of_recovery(*mode.name))
+      context.warning(mode.name.place,
+                      "rto." + *mode.name + " and rpo." + *mode.name + " describe the procedure, not this fault; rename the fault to get its figures");
   resolve_pool_faults(document, catalogs, scenario, context);
   confine_evictions(document, scenario, context);
   add_platform_procedures(document, scenario, context);

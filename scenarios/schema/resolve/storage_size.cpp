@@ -60,6 +60,17 @@ class StorageSizer {
     return size;
   }
 
+  // Three to five processes look as if they tolerated the loss of one.
+  void warn_of_small_halves(const Cluster& cluster, const Place& place) const {
+    const Component* storage = storage_component(cluster);
+    if (storage == nullptr || storage->spec.needed != Enough::majority || !is_doubled(cluster, *storage)) return;
+    if (const int replicas = storage->spec.replicas; replicas >= 3 && replicas < 6)
+      context_.warning(place,
+                       fmt::format("each region has its own secondary storage, here of {} and {} nodes, so the loss of one node can stop it. For "
+                                   "three in each, set 'components: {{secondaryStorage: {{replicas: 6}}}}'",
+                                   replicas - replicas / 2, replicas / 2));
+  }
+
  private:
   // Sets the CPU of `nodes` equal nodes. A single node holds no replica.
   static void set_nodes(int nodes, double cores_each, StorageSize& size) {
@@ -85,13 +96,15 @@ class StorageSizer {
     return regions.size();
   }
 
+  // Each region of a dual-region cluster has a storage of its own, which takes all records.
+  bool is_doubled(const Cluster& cluster, const Component& component) const {
+    return component.spec.runs == Runs::process && regions_of_pools(cluster.pools) == 2 && regions_of_pools(std::array{component.node_pool}) == 2;
+  }
+
   // Both functions return where the CPU comes from; empty if they found none.
   std::string take_processes(const Cluster& cluster, const Component& component, const ComponentDocument& written, StorageSize& size) const {
     const double limit = written.resources && written.resources->cpu.ok ? *written.resources->cpu : 0;
-    // Each region of a dual-region cluster has a storage of its own, which takes all records.
-    const bool is_doubled =
-        component.spec.runs == Runs::process && regions_of_pools(cluster.pools) == 2 && regions_of_pools(std::array{component.node_pool}) == 2;
-    const int nodes = is_doubled ? std::max(1, component.spec.replicas / 2) : component.spec.replicas;
+    const int nodes = is_doubled(cluster, component) ? std::max(1, component.spec.replicas / 2) : component.spec.replicas;
     const NodePool* pool = first_that(scenario_.topology.pools, [&](const NodePool& one) { return one.name == component.node_pool; });
     if (component.spec.runs != Runs::process || pool == nullptr) {
       if (limit > 0) set_nodes(nodes, limit * busy_vcpu_speed(), size);
@@ -144,6 +157,7 @@ void resolve_storage(const Document& document, const Catalogs& catalogs, Scenari
   const StorageSizer sizer(catalogs, scenario, context);
   const auto resolve_one = [&](const ClusterDocument& written, Cluster& cluster) {
     const ComponentDocument* said = first_that(*written.components, [](const ComponentDocument& one) { return *one.name == storage_name; });
+    sizer.warn_of_small_halves(cluster, said != nullptr && said->replicas.ok ? said->replicas.place : written.components.place);
     if (!cluster.exports() || (said == nullptr && cluster.costs.storage_s <= 0)) return;
     cluster.storage = sizer.size_of(cluster, said != nullptr ? *said : ComponentDocument{});
   };

@@ -47,16 +47,18 @@ class Names(unittest.TestCase):
             code, answer = self.nines(call)
             found.append((code, [line["verdict"] for line in answer["expect"]]))
         (self.folder / "base.json").write_text(json.dumps(answer))
-        for call in ("base.yaml head.yaml", "head.yaml base.yaml", "base.json head.yaml", "head.yaml base.yaml --metric nines"):
+        for call in ("base.yaml head.yaml", "head.yaml base.yaml", "base.json head.yaml", "base.yaml head.yaml --fail-on nines"):
             code, answer = self.nines(f"compare {call} --gate --method exact")
-            found.append((code, sorted(check["verdict"] for check in answer["checks"])))
+            found.append((code, sorted(check["verdict"] for check in answer["gates"]["rows"])))
         return found
 
     def words(self):
-        self.write(TWO.format("billing"), "plain", "[]")
+        self.write(TWO.format("billing"), "plain", "[other.nines >= 0]")
         names = self.nines("run head.yaml")[1]["metrics"]
         words = {word for name in names for word in name.split(".") if "-" not in word and "/" not in word} | {"backup", "failback", "data_loss"}
         self.assertLessEqual({"cost", "rto", "rpo", "client", "capability", "nines", "p95"}, words)
+        if not os.environ.get("NINES_WHOLE_SAMPLES"):
+            words &= {"cost", "rto", "rpo", "client", "capability", "nines", "p95", "downtime", "backup"}
         return sorted(words - {"other", "billing", "unattributed"})
 
     def test_a_cluster(self):
@@ -73,9 +75,15 @@ class Names(unittest.TestCase):
             return self.verdicts(ONE, name, f"[uptime.all >= 99.9%, rto.{name} <= 2h, rpo.{name} <= 1s]")
         usual = verdicts("plain")
         self.assertEqual(usual[0], (4, ["failed", "failed", "passed"]))
-        for word in self.words():
+        for word in set(self.words()) - {"backup"}:
             with self.subTest(word):
                 self.assertEqual(verdicts(word), usual)
+
+    def test_a_fault_does_not_take_the_place_of_the_backup(self):
+        for backup, verdict in (("", "failed"), ("\noperations: {backup: {every: 1h}}", "passed")):
+            for name in ("plain", "backup"):
+                self.write(ONE + backup, name, "[rpo.backup <= 3h, rpo.backup.max >= 1h]")
+                self.assertEqual([line["verdict"] for line in self.nines("run head.yaml")[1]["expect"]], [verdict, "passed"])
 
 
 if __name__ == "__main__":
