@@ -50,6 +50,8 @@ struct Atom {
   double start_s = 0;  // The mean start of its brokers, which its law includes. The next fault does not come later for it.
 };
 
+constexpr bool is_cut(Atom::Effect effect) { return effect == Atom::Effect::cuts; }
+
 // Where a broker stands. Indices as in world::Options; -1: in no rack.
 struct BrokerPlace {
   std::uint32_t node = 0, zone = 0, region = 0;

@@ -197,7 +197,8 @@ AnswerLine data_loss_line(const ClusterFigures& figures) {
     return line;
   }
   const double per_year = lost->value.value_or(0);
-  if (site_losses > 0 && per_year < 2 * site_losses) return line;
+  const double said_elsewhere = site_losses + (figures.cluster.unsynced ? figures.cluster.unsynced->per_year : 0);
+  if (site_losses > 0 && per_year < 2 * said_elsewhere) return line;
   if (per_year >= 1) line.mark = AnswerLine::Mark::bad;
   if (per_year > 0)
     line.words = (per_year >= 1 ? once_in(per_year) : yearly_chance(per_year)) + (site_losses > 0 ? ", from all causes" : "");

@@ -55,7 +55,7 @@ std::string name_of(const failure::Site& site, const failure::Element& element, 
   if (element.scope == Scope::cluster) return "all of " + first;
   if (element.scope == Scope::backbone) return "all links between regions";
   if (failure::is_pair(element.scope)) return "link " + first + " to " + (element.b < names.size() ? names[element.b] : std::to_string(element.b));
-  return std::string(effect == Atom::Effect::cuts ? "network of " : "") + word(element.scope) + ' ' + first;
+  return std::string(analysis::is_cut(effect) ? "network of " : "") + word(element.scope) + ' ' + first;
 }
 
 // The kinds of places that a unit consists of, widest first: zone, node, broker.
