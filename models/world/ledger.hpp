@@ -38,7 +38,7 @@ struct Tenure {
 // The voters of a group from an instant on. Before the first such entry, all members vote.
 struct Voters {
   Instant from;
-  Members members;
+  Members members{};
 };
 
 // Call everything in the order of time; `cause` is the fault mode.

@@ -11,9 +11,9 @@ namespace nines::scenarios {
 
 // Each text may have the fields {region}, {age}, {partitions}, {at} and {written}; see said_of().
 struct StepWords {
-  world::Step::Of procedure;
-  world::Step::What what;
-  const char* row;                // In the table of steps.
+  world::Step::Of procedure{};
+  world::Step::What what{};
+  const char* row = "";           // In the table of steps.
   const char* summary = nullptr;  // Sums up a run of the procedure, unless a later step has a summary too. Empty: the run is not mentioned.
   const char* caption = nullptr;  // In a film, with its reason and its mark on the timeline.
   const char* why = "";

@@ -26,7 +26,8 @@ WORK = BINARY / "lint"
 JOBS = len(os.sched_getaffinity(0))
 BATCH = 12  # Most of the time goes into headers, so files share them; more files need more memory.
 
-CPP = ("*.cpp", "*.hpp", ":!bench")  # What a benchmark includes is installed for --all only.
+# What a benchmark includes is installed for --all only. Programs of releases never change, and include paths that only a build provides.
+CPP = ("*.cpp", "*.hpp", ":!bench", ":!tests/released/*/consumer/*")
 # clang-tidy needs no build tree: our includes start at the source tree, Debian's libraries are below /usr/include.
 FLAGS = ["-std=c++20", "-ferror-limit=0", f"-I{SOURCE}", f"-I{SOURCE}/scenarios/package/released"]
 FLAGS += [f'-DNINES_SOURCE_DIR="{SOURCE}"', f'-DNINES_BINARY_DIR="{BINARY}"', '-DNINES_VERSION="0"']

@@ -37,7 +37,7 @@ const char* way_back_text(analysis::Recovery::By by) {
 }
 
 void add_rpo(const std::string& name, const analysis::Recovery& recovery, analysis::Metrics& out) {
-  using enum analysis::Recovery::Loss;
+  using enum world::DataLost;
   switch (recovery.loss) {
     case unknown: return;
     case nothing: return out.push_back(recovery_metric(name, {}, "every acknowledged write remains"));

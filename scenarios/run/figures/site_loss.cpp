@@ -24,7 +24,7 @@ Losses losses_of(const world::Options& world, const world::Consequences& consequ
     for (const world::Consequence& hit : consequences.of(mode)) {
       if (hit.is_grown || hit.lost < world::DataLost::since_copy) continue;
       // A restore needs both the machines and the decision.
-      const double lasts_s = hit.by != world::RecoveryBy::restore
+      const double lasts_s = restore == nullptr || hit.by != world::RecoveryBy::restore
                                  ? world::mean_repair_s(mode)
                                  : world::mean_of(world::longer_of(world::repair_cases(mode), world::decision_cases(*restore)));
       losses.add({hit.per_s * seconds(year), hit.per_s * seconds(year) * lasts_s, hit.empties_all()});
