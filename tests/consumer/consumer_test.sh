@@ -44,7 +44,7 @@ rm "$scratch/log"
 
 (cd "$scratch/moved/include/nines" && find . -name '*.hpp' | cut -c3- | sort) >"$scratch/installed"
 # A released header that has moved is installed at both paths. The old one is written by the build, and includes the new one.
-find "$NINES_BINARY_DIR/moved" -name '*.hpp' -exec sed -n '2s/^#include "\(.*\)"$/\1/p' {} + >>"$scratch/all"
+find "$NINES_BINARY_DIR/moved" -name '*.hpp' -exec sed -n 's/^#include "\(.*\)"$/\1/p' {} + >>"$scratch/all"
 ! grep -vxFf "$scratch/all" "$scratch/installed" | grep -v -e /detail/ -e '^scenarios/api/nines.hpp$' || fail "internal headers are installed"
 
 # Builds a copy of a consumer's folder, so that no header can come from the source tree.
