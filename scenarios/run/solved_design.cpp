@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/run/conclusion.hpp"
@@ -70,17 +71,20 @@ analysis::Metrics SolvedDesign::reported() {
   };
   if (load_over(0).needs_records() && std::any_of(lines.begin(), lines.end(), needs_more_years))
     metrics = assemble(names, load_over(enough_replications()));
-  const analysis::Metrics solved = metrics;
+  // A rough percentile is simulated. If its expectation is still undecided then, it is simulated again over more years.
+  std::vector<Expectation> rough;
+  std::copy_if(lines.begin(), lines.end(), std::back_inserter(rough), [&](const Expectation& line) {
+    return std::any_of(metrics.begin(), metrics.end(),
+                       [&](const auto& metric) { return is_called(metric, line.metric) && is_rough_percentile(metric); });
+  });
+  analysis::Metrics solved = rough.empty() ? analysis::Metrics() : metrics;
   add_simulated(expected, enough_replications(), metrics);
-  const auto stays_open = [&](const Expectation& line) {
-    const auto is_its_rough = [&](const analysis::Metric& metric) { return is_called(metric, line.metric) && is_rough_percentile(metric); };
-    return std::any_of(solved.begin(), solved.end(), is_its_rough) && worst(judge({line}, metrics)) == analysis::Verdict::undecided;
-  };
-  if (std::none_of(lines.begin(), lines.end(), stays_open)) return metrics;
-  constexpr std::uint64_t longer = 10;
+  const auto is_undecided = [&](const Expectation& line) { return worst(judge({line}, metrics)) == analysis::Verdict::undecided; };
+  if (std::none_of(rough.begin(), rough.end(), is_undecided)) return metrics;
+  constexpr std::uint64_t times_as_many = 10;
   history_.reset();
-  metrics = solved;
-  add_simulated(expected, longer * enough_replications(), metrics);
+  metrics = std::move(solved);
+  add_simulated(expected, times_as_many * enough_replications(), metrics);
   return metrics;
 }
 

@@ -89,7 +89,7 @@ Years years_of(const world::Options& world) {
   return years;
 }
 
-// A line for each figure that the solver misses. `world` is what the solver is told.
+// Solves `world`, and returns one line for each figure that differs from the simulated years. Tests of omissions pass an incomplete world.
 std::vector<std::string> misses_of(const Scenario& scenario, const world::Options& world, const Years& years, std::ostream& log) {
   namespace named = analysis::named;
   Question question{.scenario = &scenario, .world = world, .provenance = {}};

@@ -144,6 +144,7 @@ std::optional<Mechanism> SolvedOperations::too_rough(const Model& model) const {
     }
     if (sum <= widest_margin * least_[c]) continue;
     if (sum <= widest_margin * QuorumSolver(model, c).some_lost(laws_of(model)).fraction) continue;
+    // Procedures after damaged logs widen the margin, but are no reason to refuse a design that released versions solved.
     return keeping_damaged_logs_ && !obstacle_in_operations(unchecked_model_of(*keeping_damaged_logs_).value()) ? std::nullopt : worst;
   }
   return std::nullopt;
