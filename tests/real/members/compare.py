@@ -1,0 +1,128 @@
+"""Plays the recorded sequences with `nines incident`, and compares the state after each step. Exits with 4 if they differ."""
+import argparse
+import dataclasses
+import json
+import pathlib
+import subprocess
+import sys
+import tempfile
+from collections.abc import Sequence
+from typing import Any
+
+from tests.real.members.recording import MACHINES, PROFILES, Row, machines, read, read_table
+
+QUIRKS = pathlib.Path(__file__).with_name("quirks.csv")
+STEP_S = 120
+JUDGED_S = 20  # Writes are judged in so many seconds before the next step.
+
+Place = tuple[str, int, int]  # A product, a sequence and a step.
+
+
+@dataclasses.dataclass(frozen=True)
+class State:
+    refused: bool
+    voters: list[int]
+    learners: list[int]
+    writes: bool
+
+
+def script(rows: Sequence[Row]) -> list[str]:
+    """A restart is no line of its own: it ends the stop of its machine."""
+    lines = []
+    for row in rows:
+        where = f"at: {row.step * STEP_S}s, on: broker-{row.machine}"
+        if row.do == "kill":
+            back = next((later.step for later in rows if later.step > row.step and (later.do, later.machine) == ("restart", row.machine)), None)
+            lines.append(f"{{{where}, fault: stop" + (f", for: {(back - row.step) * STEP_S}s}}" if back else "}"))
+        elif row.do == "empty":
+            lines.append(f"{{{where}, fault: replace, for: 1s}}")
+        elif row.do not in ("start", "restart"):
+            lines.append(f"{{{where}, do: {row.do}}}")
+    return lines
+
+
+def scenario(product: str, rows: Sequence[Row]) -> str:
+    return "\n".join([
+        "apiVersion: nines/v1", "kind: Scenario", f"metadata: {{name: real-{product}-{rows[0].sequence}}}", "catalogs: {faults: none}",
+        "topology:", "  regions: [{name: lab, zones: [a]}]", f"  nodePools: {{node: {{zones: lab/*, nodes: {MACHINES}}}}}",
+        f"cluster: {{profile: {PROFILES[product]}, brokers: {MACHINES}, partitions: 1, replication: {len(machines(rows[0].voters))}, "
+        "state: 1MiB, load: {appends: 5/s}}",
+        *(["operations: {memberReplacement: {by: nobody}}"] if product == "etcd" else []),
+        "incidents:", "  sequence:", f"    length: {len(rows) * STEP_S}s", "    script:", *(f"      - {line}" for line in script(rows)), ""])
+
+
+def simulate(nines: str, text: str) -> Any:
+    with tempfile.TemporaryDirectory() as folder:
+        path = pathlib.Path(folder, "sequence.yaml")
+        path.write_text(text)
+        return json.loads(subprocess.run([nines, "incident", path, "--quiet", "--format", "json"], check=True, stdout=subprocess.PIPE).stdout)
+
+
+def simulated(answer: Any, row: Row) -> State:
+    """The simulated state just before the next step."""
+    begin, end = row.step * STEP_S, (row.step + 1) * STEP_S
+    members = [change for change in answer["members"] if change["at_s"] < end - 0.001][-1]
+    steps = [step for step in answer["member_steps"] if round(step["at_s"]) == begin and (step["do"], str(step["broker"])) == (row.do, row.machine)]
+    intervals = [one for one in answer["timeline"]["rows"] if end - JUDGED_S <= one["from"] and one["to"] <= end]
+    if not intervals or (not steps and row.do in ("remove", "add", "add-learner", "promote")):
+        raise ValueError(f"the answer says nothing about {row}")
+    return State(any(step["refused"] for step in steps), sorted(members["voters"]), sorted(members["learners"]), any(one["completed"] for one in intervals))
+
+
+def deviation(row: Row, model: State) -> str:
+    """Empty if they agree. Members are compared only if a real server knew them."""
+    real = State(bool(row.refused), machines(row.voters), machines(row.learners), row.writes == "yes")
+    names = ["refused", "writes", *(["voters", "learners"] if row.voters else [])]
+    return "; ".join(f"{name}: real {getattr(real, name)}, nines {getattr(model, name)}" for name in names if getattr(real, name) != getattr(model, name))
+
+
+def read_quirks(path: pathlib.Path) -> dict[Place, str]:
+    """A step such as 4-7 stands for a range, because a quirk can outlast its step."""
+    quirks = {}
+    for cells in read_table(path):
+        first, _, last = cells["step"].partition("-")
+        if not cells["reason"]:
+            raise ValueError(f"{path}: {cells} needs a reason")
+        quirks.update({(cells["product"], int(cells["sequence"]), step): cells["reason"] for step in range(int(first), int(last or first) + 1)})
+    return quirks
+
+
+def compare(nines: str, folder: pathlib.Path) -> dict[Place, str]:
+    """For each recorded step, its deviation or an empty text."""
+    deviations = {}
+    for product in PROFILES:
+        path = folder / f"{product}.csv"
+        for sequence, rows in read(path).items() if path.exists() else []:
+            answer = simulate(nines, scenario(product, rows))
+            for row in rows:
+                found = deviation(row, simulated(answer, row))
+                deviations[product, sequence, row.step] = found and f"after {row.do} {row.machine}: {found}"
+    return deviations
+
+
+def report(deviations: dict[Place, str], quirks: dict[Place, str]) -> bool:
+    """Prints the deviations. Returns whether steps were compared and each deviation is a named quirk."""
+    for place, found in deviations.items():
+        if found:
+            print("{} sequence {} step {},".format(*place), found, f"(quirk: {quirks[place]})" if place in quirks else "")
+    for product in PROFILES:
+        if steps := [found for place, found in deviations.items() if place[0] == product and place[2] > 0]:
+            print(f"{product}: {steps.count('')} of {len(steps)} steps agree")
+    return bool(deviations) and all(place in quirks for place, found in deviations.items() if found)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(prog="python3 -m tests.real.members.compare", description=__doc__)
+    parser.add_argument("folder", type=pathlib.Path, help="holds etcd.csv, consul.csv or both")
+    parser.add_argument("--nines", default="build/release/nines")
+    parser.add_argument("--scenario", nargs=2, metavar=("PRODUCT", "SEQUENCE"), help="only print the scenario of this sequence")
+    arguments = parser.parse_args()
+    if arguments.scenario:
+        product, sequence = arguments.scenario
+        print(scenario(product, read(arguments.folder / f"{product}.csv")[int(sequence)]), end="")
+    elif not report(compare(arguments.nines, arguments.folder), read_quirks(QUIRKS)):
+        sys.exit(4)
+
+
+if __name__ == "__main__":
+    main()
