@@ -203,13 +203,19 @@ class Builder {
 
   static Structure any(std::vector<Structure> parts) { return parts.empty() ? Structure::element(never_fails) : Structure::any_of(std::move(parts)); }
 
-  // Notes the partitions that lose their quorum by this cut alone.
+  // Notes the partitions and other groups that lose their quorum by this cut alone.
   void add_cut_link(std::uint32_t atom) {
     Watch watch(model_);
     watch.set(atom, true);
     for (std::uint32_t c = 0; c < model_.clusters.size(); ++c)
       for (std::uint32_t p = 0; p < model_.clusters[c].partitions.size(); ++p)
         if (watch.lost(c, p) && acts_on(model_, atom, c)) cut_links_[{c, p}].push_back(first_atom + atom);
+    for (const services::Component& group : options_.services.components) {
+      if (!group.is_group || model_.atoms[atom].role != Atom::Role::fault) continue;
+      std::vector<std::uint32_t> voters(group.brokers.size());
+      std::transform(group.brokers.begin(), group.brokers.end(), voters.begin(), [](BrokerId broker) { return broker.value; });
+      if (!watch.has_quorum(voters)) cuts_of_group_[group.name].push_back(first_atom + atom);
+    }
   }
 
   // An element for a multiple of a derived atom's probability.
@@ -344,7 +350,10 @@ class Builder {
     std::vector<Structure> down;
     for (const std::uint32_t p : component.processes) down.push_back(process_down(p, component, longer));
     for (const BrokerId broker : component.brokers) down.push_back(broker_down(broker.value, longer));
-    return Structure::any_of({missing(component.needed, std::move(down)), without(component.needs, partition, longer)});
+    std::vector<Structure> ways{missing(component.needed, std::move(down)), without(component.needs, partition, longer)};
+    if (component.is_group)
+      for (const std::uint32_t link : cuts_of_group_[component.name]) ways.push_back(fault(link, longer));
+    return Structure::any_of(std::move(ways));
   }
 
   Structure lost(std::uint32_t cluster, std::uint32_t partition, Grace longer) {
@@ -372,6 +381,7 @@ class Builder {
   std::map<std::tuple<std::size_t, Grace, Duration>, double> counted_;  // By mode.
   std::map<std::pair<std::uint32_t, double>, std::uint32_t> multiples_;
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::vector<std::uint32_t>> cut_links_;  // By cluster and partition.
+  std::map<std::string, std::vector<std::uint32_t>> cuts_of_group_;                          // By the name of a component.
   std::map<std::uint32_t, Structure> nested_;  // What stands for an element that overlaps with those of other clusters.
   std::map<std::uint32_t, double> doubt_;      // Together::doubt
   std::set<std::uint32_t> used_;               // The clusters that were used since take_margin().

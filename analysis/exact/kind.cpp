@@ -77,10 +77,11 @@ class WorldContent : public Content<WorldContent> {
     add(after_refusal, stale_leader_resets_timer, reconnect_after);
   }
   void put(const world::StartOptions& start) {
-    const auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot] = start;
-    const auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval] = costs;
+    const auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders] = start;
+    const auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, call_out] = costs;
     add(is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval);
     if (is_added) add(entry_bytes, cores, write_bytes_per_s, begins_with_snapshot);
+    if (costs.is_sealed()) add(unseal, call_out, key_holders);
   }
   void put(const world::Cluster& cluster) {
     const auto& [name, profile, load, state_bytes, partitions, rebalancing, start] = cluster;
@@ -148,8 +149,8 @@ class WorldContent : public Content<WorldContent> {
     add(kind, index, k, parts, grace, fades);
   }
   void put(const services::Component& component) {
-    const auto& [name, processes, brokers, needed, needs, region, storages] = component;
-    add(name, processes, brokers, needed, needs, region.value_or(RegionId{}), storages);
+    const auto& [name, processes, brokers, needed, needs, region, storages, is_group, waits_for_disks] = component;
+    add(name, processes, brokers, needed, needs, region.value_or(RegionId{}), storages, is_group, waits_for_disks);
   }
   void put(const services::Capability& capability) {
     const auto& [name, cluster, works, load_share] = capability;

@@ -46,7 +46,8 @@ class MeanStart {
     const failure::StartTable::Entry* entry = table_ == nullptr ? nullptr : table_->find(element, mode_.effect);
     if (entry == nullptr) return 0;
     if (entry->steps != steps_) mean_s_ = (steps_ = entry->steps).mean_s(mode_.duration);
-    return mean_s_;
+    const bool waits = steps_.sealed_s > 0 && failure::waits_to_be_unsealed(mode_);
+    return mean_s_ + (waits ? seconds(failure::mean_wait(table_->seals->shift)) : 0);
   }
 
  private:

@@ -124,11 +124,11 @@ class Watch {
   bool lost(std::size_t cluster, std::size_t partition) const { return partition_lost_[cluster][partition]; }
   std::size_t lost_of(std::size_t cluster) const { return lost_[cluster]; }  // Partitions without a quorum.
   bool any_lost() const;
+  bool has_quorum(const std::vector<std::uint32_t>& voters) const;
 
  private:
   bool stopped(std::uint32_t broker) const { return stops_[broker] > 0; }
   bool connected(std::uint32_t a, std::uint32_t b) const;  // Both ways; every cut of the model is one both ways.
-  bool has_quorum(const std::vector<std::uint32_t>& voters) const;
   void review(const std::vector<std::uint32_t>& brokers);
 
   const Model* model_;

@@ -51,6 +51,14 @@ inline const Atom* grows_with(const Model& model, std::size_t atom) {
   return &model.atoms[atom + 1];
 }
 
+// How many times as often the atom is down. The start that follows a repair does not wait for working hours.
+inline double pace_of(const Atom& atom, const Crew& crew, const Pace& pace) {
+  const double times = pace.times[atom.kind];
+  if (!crew.hours || atom.start_s <= 0) return times;
+  const double repair_s = crew.kinds[atom.kind].sample_mean_s();
+  return (times * repair_s + atom.start_s) / (repair_s + atom.start_s);
+}
+
 // Calls visit(weight, laws) for each of them. `laws`: one per atom of the model, as if no repair waited; what is linear in independent atoms is the sum of
 // its values there times the weights, which add up to 1. Slopes stay how often an atom fails.
 template <class Number, class Visit>
@@ -70,7 +78,7 @@ void for_each_world(const Model& model, std::span<const Number> laws, Visit&& vi
         if (model.atoms[a].crew != static_cast<int>(c)) continue;
         const bool grows = grows_with(model, a) != nullptr;
         Number own = laws[a], grown = grows ? laws[a + 1] : Number{};
-        slow_down(own, grows ? &grown : nullptr, pace.times[model.atoms[a].kind], world.weight);
+        slow_down(own, grows ? &grown : nullptr, pace_of(model.atoms[a], model.crews[c], pace), world.weight);
         world.changed.emplace_back(a, own);
         if (grows) world.changed.emplace_back(++a, grown);
       }

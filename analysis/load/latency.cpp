@@ -106,10 +106,24 @@ class Paths {
         put(ways, sum, share);
       }
     }
-    return ways;
+    if (d_.service.linger_s <= 0 || ways.empty()) return ways;
+    return with_linger(ways, seen_ * point.partitions.front().entries_per_s);
   }
 
  private:
+  // The first entry of a batch waits for the whole linger, and the others arrive evenly within it. The wait has no tail, so it is split into slices.
+  std::vector<Way> with_linger(const std::vector<Way>& ways, double entries_per_s) const {
+    constexpr int slices = 16;
+    const double linger_s = d_.service.linger_s, first = 1 / (1 + entries_per_s * linger_s);
+    std::vector<Way> all;
+    for (const Way& way : ways)
+      for (int i = 0; i <= slices; ++i) {
+        const double wait_s = d_.service.rounds * linger_s * std::min(1.0, (i + 0.5) / slices);
+        add(all.emplace_back(Way{way.time, way.share * (i == slices ? first : (1 - first) / slices)}).time, {wait_s, wait_s, 0});
+      }
+    return all;
+  }
+
   // Of many partitions every so many-th, never in step with the brokers they are dealt to.
   std::size_t step_over(std::size_t partitions) const {
     const std::size_t gateways = d_.entrance == workload::Entrance::leader ? 1 : running_.size();

@@ -35,6 +35,8 @@ Json cluster_json(const Subject::Cluster& cluster) {
   if (!cluster.words.scope.empty()) out["scope"] = cluster.words.scope;
   if (cluster.evidence) out["evidence"] = {{"elections", key_of(cluster.evidence->elections)}, {"capacity", key_of(cluster.evidence->capacity)}};
   if (cluster.unsynced) out["power_loss"] = {{"seconds_lost", cluster.unsynced->seconds}, {"per_year", cluster.unsynced->per_year}};
+  if (const auto& sealed = cluster.unsealing)
+    out["unsealing"] = {{"planned_seconds", sealed->planned_s}, {"unplanned_seconds", sealed->unplanned_s}, {"wait_seconds", sealed->wait_s}};
   return out;
 }
 

@@ -74,4 +74,13 @@ AnswerLine power_loss_line(const ClusterFigures& figures) {
   return line;
 }
 
+AnswerLine unsealing_line(const ClusterFigures& figures) {
+  AnswerLine line{.figure = "Unsealing", .words = {}};
+  if (!figures.cluster.unsealing) return line;
+  const auto [planned_s, unplanned_s, wait_s] = *figures.cluster.unsealing;
+  line.words = "by hand: " + time_said(unplanned_s) + " after a crash" + (wait_s > 0 ? ", plus " + time_said(wait_s) + " until working hours" : "") +
+               ", " + time_said(planned_s) + " after planned work (assumed); with auto-unseal, set 'cluster.unseal: auto'";
+  return line;
+}
+
 }  // namespace nines::analysis

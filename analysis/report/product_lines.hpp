@@ -17,5 +17,6 @@ std::string scope_said(std::span<const ProductWords> products);
 
 AnswerLine evidence_line(const ClusterFigures& figures);    // "elections measured; capacity assumed"
 AnswerLine power_loss_line(const ClusterFigures& figures);  // It has no words if writes are on disk before they are acknowledged.
+AnswerLine unsealing_line(const ClusterFigures& figures);   // It has no words unless people unseal the processes.
 
 }  // namespace nines::analysis

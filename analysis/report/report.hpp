@@ -60,6 +60,7 @@ struct Subject {
       median,       // Of those that the scheduler may choose.
       one_of_many,  // One random placement of the replicas.
     } layout = Layout::certain;
+    std::optional<Unsealing> unsealing{};  // Absent unless people unseal its processes.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

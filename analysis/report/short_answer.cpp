@@ -60,10 +60,11 @@ class Writer {
     if (!subject_.price.empty()) answer_.lines.push_back({"Cost", plain(subject_.price + ' ' + subject_.price_of)});
     for (const auto line : {site_loss_line, data_loss_line, power_loss_line}) add_each(line);
     add_weakest_function();
-    add_each(layout_line);
+    const std::size_t before_design = answer_.lines.size();
+    for (const auto line : {layout_line, unsealing_line}) add_each(line);
     if (!has_few_years()) {
-      // A line on the layout takes the place of the causes, which `nines explain` has too.
-      if (!has_several() && layout_line(clusters_.front()).words.empty()) add_line(causes_line(clusters_.front(), 2), answer_.lines);
+      // A line on the layout or on unsealing takes the place of the causes, which `nines explain` has too.
+      if (!has_several() && answer_.lines.size() == before_design) add_line(causes_line(clusters_.front(), 2), answer_.lines);
       add_assumed();
     }
     add_each(evidence_line);

@@ -168,6 +168,8 @@ std::string function_called(std::string_view capability) {
                                          {"log-in", "login"},
                                          {"administer-identities", "identity administration"},
                                          {"manage-clusters", "cluster management"},
+                                         {"create-stream", "creating streams and consumers"},
+                                         {"create-queue", "creating queues"},
                                          {"model", "modelling"}};
   const std::string_view words = words_for(capability, functions);
   return words.empty() ? with_spaces(capability) : std::string(words);

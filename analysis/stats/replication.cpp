@@ -56,7 +56,7 @@ Duration catch_up(const world::Options& options) {
 Duration start_at_most(const std::vector<failure::StartSteps>& slowest, Duration mean) {
   double longest_s = 0;
   for (const failure::StartSteps& steps : slowest)
-    longest_s = std::max(longest_s, std::max(steps.open_s + steps.replay_s, steps.mean_s(Law::fixed(mean)) + steps.snapshot_s));
+    longest_s = std::max(longest_s, std::max(steps.until_joined_s() + steps.replay_s, steps.mean_s(Law::fixed(mean)) + steps.snapshot_s));
   return from_seconds(std::min(longest_s, seconds(year)));
 }
 
@@ -111,9 +111,15 @@ RepairTimes::RepairTimes(const world::Options& options) : election_(election_all
   for (std::size_t c = 0; c < options.clusters.size(); ++c)
     if (options.clusters[c].start.costs.is_added) starts.push_back(world::slowest_start(options, c));
   const Duration reseed = catch_up(options);
+  Duration sealed{0}, until_staffed{0};
+  for (const world::Cluster& cluster : options.clusters) {
+    sealed = std::max(sealed, cluster.start.costs.sealed_for(failure::Effect::stop));
+    if (cluster.start.costs.is_sealed()) until_staffed = failure::longest_wait(cluster.start.key_holders);
+  }
   const auto add = [&](const std::string& name, Duration mean, failure::Effect effect) {
     const Duration catching_up = traits(effect).damages_disks() ? reseed : 0ns;
     if (failure::is_followed_by_start(effect)) mean = after(Instant{} + mean, start_at_most(starts, mean)) - Instant{};
+    if (traits(effect).crashes()) mean = after(Instant{} + mean, until_staffed + (traits(effect).damages_disks() ? sealed : 0ns)) - Instant{};
     means_.push_back(std::min(mean, Duration::max() - election_ - catching_up) + election_ + catching_up);
     recovery_ = std::max(recovery_, election_ + catching_up);
     if (means_.back() <= longest_) return;

@@ -52,7 +52,7 @@ double slow_reseed_allowance(const world::Options& options, std::size_t cluster,
     per_s += 1 / mode.up_time.sample_mean_s();
     empty += share_of_time(mode);
   }
-  const double reseeding = per_s * world::reseed_s(options, cluster);
+  const double reseeding = per_s * world::refill_s(options, cluster);
   if (reseeding <= 0) return 0;
   const double longer = (world::spans_regions(options, cluster) ? 5 : 0.2) * reseeding / (empty + reseeding);
   return std::pow(1 + longer, static_cast<double>(disks - 1)) - 1;
@@ -221,7 +221,7 @@ double DataLoss::within_a_year() const { return -std::expm1(-lost.per_s * second
 
 Result<DataLoss> data_loss_of(const world::Options& options, std::size_t cluster) {
   DataLoss result;
-  result.reseed_s = world::reseed_s(options, cluster);
+  result.reseed_s = world::refill_s(options, cluster);
   for (std::uint16_t m = 0; m < options.modes.size(); ++m)
     if (traits(options.modes[m].effect).damages_disks()) result.modes.push_back(m);
   if (result.modes.empty()) return result;

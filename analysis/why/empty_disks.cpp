@@ -34,7 +34,7 @@ class DiskCovers {
     std::map<std::vector<std::uint32_t>, Faults> by_brokers;
     for (const failure::Mode& mode : options.modes) {
       if (mode.effect != failure::Effect::replace) continue;
-      const double empty_s = world::mean_repair_s(mode) + world::reseed_s(options, cluster);
+      const double empty_s = world::mean_repair_s(mode) + world::refill_s(options, cluster);
       for (const world::Consequence& hit : consequences.of(mode)) {
         Faults& faults = by_brokers[hit.brokers];
         faults.per_s += hit.per_s;
@@ -107,7 +107,7 @@ Result<Recurring> majority_empty(const world::Options& options, std::size_t clus
   disks.topology = options.topology;
   disks.brokers = options.brokers;
   disks.clusters = options.clusters;
-  const double reseed_s = world::reseed_s(options, cluster);
+  const double reseed_s = world::refill_s(options, cluster);
   for (const failure::Mode& mode : options.modes) {
     if (!empties(mode) && mode.repair.crew.empty()) continue;
     Law& duration = disks.modes.emplace_back(mode).duration;

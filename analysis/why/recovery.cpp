@@ -110,7 +110,10 @@ TimeRange Recoveries::election(int priorities_lost) const {
 world::Cases Recoveries::until_started(const failure::Mode& mode, const world::Consequence& hit) const {
   const failure::StartTable::Entry* entry = starts_ ? starts_->find(hit.element, mode.effect) : nullptr;
   if (entry == nullptr) return world::repair_cases(mode);
-  return world::repair_cases(mode) + world::start_cases(entry->steps);
+  if (entry->steps.sealed_s <= 0) return world::repair_cases(mode) + world::start_cases(entry->steps);
+  failure::Mode unsealed = mode;
+  unsealed.repair.people = !traits(mode.effect).planned;
+  return world::repair_cases(unsealed) + world::start_cases(entry->steps);
 }
 
 // From then until writes are accepted.

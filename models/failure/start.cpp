@@ -26,7 +26,7 @@ double StartCosts::transfer_rate(double round_trip_s, double bandwidth_bytes_per
 }
 
 Start StartSteps::after(double age_s, double missed_s, Replays replays) const {
-  Start start{.open = step_of(open_s)};
+  Start start{.open = step_of(open_s), .sealed = step_of(sealed_s)};
   if (period_s > 0) {
     if (replays == Replays::yes) start.replay = step_of(replay_s * age_s / period_s);
     const double since_latest_s = std::fmod(age_s + missed_s, period_s);
@@ -37,19 +37,21 @@ Start StartSteps::after(double age_s, double missed_s, Replays replays) const {
 }
 
 Start StartSteps::after(double age_s, double down_s) const {
-  return takes_quorum ? after(age_s, 0, Replays::yes) : after(age_s, down_s + open_s, Replays::no);
+  return takes_quorum ? after(age_s, 0, Replays::yes) : after(age_s, down_s + until_joined_s(), Replays::no);
 }
 
 // The time since the leader's latest snapshot is uniform, so the chance grows in a straight line over one period.
 double StartSteps::snapshot_share(const Law& duration) const {
   if (takes_quorum || period_s <= 0) return 0;
-  return std::clamp((mean_up_to(duration, kept_s + period_s - open_s) - mean_up_to(duration, kept_s - open_s)) / period_s, 0.0, 1.0);
+  const double first_s = until_joined_s();
+  return std::clamp((mean_up_to(duration, kept_s + period_s - first_s) - mean_up_to(duration, kept_s - first_s)) / period_s, 0.0, 1.0);
 }
 
 double StartSteps::mean_s(const Law& duration) const {
-  if (takes_quorum) return open_s + replay_s / 2;
-  const double log_s = log_share > 0 ? log_share * (open_s + mean_up_to(duration, most_log_s(*this) - open_s)) : 0;
-  return open_s + snapshot_share(duration) * snapshot_s + log_s;
+  const double first_s = until_joined_s();
+  if (takes_quorum) return first_s + replay_s / 2;
+  const double log_s = log_share > 0 ? log_share * (first_s + mean_up_to(duration, most_log_s(*this) - first_s)) : 0;
+  return first_s + snapshot_share(duration) * snapshot_s + log_s;
 }
 
 // At best the snapshot is new when it is sent. The log behind it goes with the first later snapshot that is more than `kept_s` ahead.

@@ -5,6 +5,8 @@
 #include <limits>
 #include <utility>
 
+#include "models/failure/timeline.hpp"
+
 namespace nines::failure {
 namespace {
 
@@ -13,14 +15,17 @@ constexpr std::uint64_t phase_of_snapshots = 0x736e617073686f74;
 }  // namespace
 
 const StartTable::Entry* StartTable::find(const Element& element, Effect effect) const {
-  const std::vector<Entry>& all = entries[static_cast<std::size_t>(element.scope)];
-  return is_followed_by_start(effect) && element.a < all.size() && !all[element.a].brokers.empty() ? &all[element.a] : nullptr;
+  if (!is_followed_by_start(effect) && !(seals && traits(effect).stops)) return nullptr;
+  const Entries& of_kind = !seals ? entries : traits(effect).planned ? seals->planned : traits(effect).damages_disks() ? seals->emptied : entries;
+  const std::vector<Entry>& all = of_kind[static_cast<std::size_t>(element.scope)];
+  return element.a < all.size() && !all[element.a].brokers.empty() ? &all[element.a] : nullptr;
 }
 
 Starting::Starting(std::shared_ptr<const StartTable> table, const Streams& streams, std::size_t first_scripted, std::size_t scripted)
     : table_(std::move(table)), first_scripted_(first_scripted) {
   if (!table_) return;
   if (!table_->begins_with_snapshot) phase_ = streams.of(phase_of_snapshots, Purpose::phase).uniform({});
+  if (table_->seals) monday_ = hour_of_start(streams);
   if (scripted > 0) down_.resize(table_->of_broker.size());
 }
 
@@ -28,15 +33,22 @@ double Starting::age_s(const StartSteps& steps, Instant at) const {
   return steps.period_s > 0 ? std::fmod(seconds(at - Instant{}) + phase_ * steps.period_s, steps.period_s) : 0;
 }
 
-Start Starting::of(const Element& element, Instant stopped, Instant back) const {
-  const StartTable::Entry* entry = table_ ? table_->find(element, Effect::stop) : nullptr;
+Start Starting::of(const Element& element, Instant stopped, Instant back, Effect effect) const {
+  const StartTable::Entry* entry = table_ ? table_->find(element, effect) : nullptr;
   return entry == nullptr ? Start{} : entry->steps.after(age_s(entry->steps, stopped), seconds(back - stopped));
 }
 
 Start Starting::after_script(const Stop& stop, const StartTable::Entry& entry, Instant back) const {
-  if (entry.steps.takes_quorum) return of(stop.element, stop.since, back);
-  const double missed_s = seconds(back - stop.since - stop.without_quorum) + (lacks_quorum(entry) ? 0 : entry.steps.open_s);
+  if (entry.steps.takes_quorum) return entry.steps.after(age_s(entry.steps, stop.since), seconds(back - stop.since));
+  const double missed_s = seconds(back - stop.since - stop.without_quorum) + (lacks_quorum(entry) ? 0 : entry.steps.until_joined_s());
   return entry.steps.after(age_s(entry.steps, stop.since), missed_s, fewest_running(entry) == 0 ? Replays::yes : Replays::no);
+}
+
+Duration Starting::wait_for_keys(const Change& end, const StartTable::Entry& entry) const {
+  if (entry.steps.sealed_s <= 0 || traits(end.effect).planned) return 0ns;
+  const StartTable::Seals& seals = *table_->seals;
+  if (end.mode < seals.waits.size() && !seals.waits[end.mode]) return 0ns;
+  return wait_for(seals.shift, (monday_ + (end.at - Instant{}) % week) % week);
 }
 
 std::size_t Starting::running_in(std::uint32_t partition) const {
@@ -81,7 +93,10 @@ bool Starting::delays(Change& change) {
     return false;
   }
   count({.at = change.at, .element = {}, .stage = Stage::announce});  // The brokers still count as down.
-  change.start = change.mode >= first_scripted_ ? after_script(*stop, *entry, change.at) : of(change.element, stop->since, change.at);
+  const Duration wait = wait_for_keys(change, *entry);
+  const Instant back = after(change.at, wait);
+  change.start = change.mode >= first_scripted_ ? after_script(*stop, *entry, back) : of(change.element, stop->since, back, change.effect);
+  change.start.sealed += wait;
   stops_.erase(stop);
   Change end = change;
   end.at = after(change.at, change.start.counts());

@@ -57,6 +57,9 @@ struct Component {
   // while that whole region is lost. The component that others need lists them as its `storages`.
   std::optional<RegionId> region{};
   std::vector<std::uint32_t> storages{};
+  // Its `brokers` form a Raft group: one of them must reach `needed`, itself included. Those that stand still for long do not count.
+  bool is_group{};
+  bool waits_for_disks{};  // A member of the group also stands still while its disk hangs.
 };
 
 // What a user can do while `works` holds.

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "models/failure/standstill.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::services {
@@ -23,11 +24,43 @@ void collect_graces(const Expression& expression, std::vector<const Expression*>
 // What happens at one instant.
 struct Edge {
   Instant at;
-  enum class What : std::uint8_t { change, machines, brokers, partition, lockout, patience } what = What::change;
+  enum class What : std::uint8_t { change, machines, brokers, group, partition, lockout, patience } what = What::change;
   std::uint32_t index = 0;  // Into the changes, the partitions or the clusters.
   int sign = 0;             // 1: goes away.
   std::uint16_t mode = 0;
 };
+
+// The index of the change that ends a fault, if it ends.
+std::optional<std::size_t> end_of(std::span<const Change> changes, std::size_t begin) {
+  const auto fault = [&](std::size_t i) { return std::tie(changes[i].mode, changes[i].effect, changes[i].element); };
+  for (std::size_t i = begin + 1; i < changes.size(); ++i)
+    if (changes[i].stage == Stage::end && fault(i) == fault(begin)) return i;
+  return std::nullopt;
+}
+
+// Adds what only a Raft group notices: cuts between two places, and long pauses of processes or disks.
+void add_group_edges(std::span<const Change> changes, Instant horizon, std::vector<Edge>& edges) {
+  for (std::size_t i = 0; i < changes.size(); ++i) {
+    const Change& change = changes[i];
+    const bool pauses = traits(change.effect).pauses;
+    if (change.stage != Stage::begin || !(pauses || (failure::is_cut(change.effect) && failure::is_link(change.element.scope)))) continue;
+    const std::optional<std::size_t> end = end_of(changes, i);
+    if (pauses && (end ? changes[*end].at : horizon) - change.at <= failure::longest_pause) continue;
+    edges.push_back({change.at, Edge::What::group, static_cast<std::uint32_t>(i), 1, change.mode});
+    if (end) edges.push_back({changes[*end].at, Edge::What::group, static_cast<std::uint32_t>(i), -1, change.mode});
+  }
+}
+
+// The index of the broker, zone or region by which a link of this scope knows the broker.
+std::uint32_t end_of_link(const failure::Site& site, Scope scope, std::uint32_t broker) {
+  const std::uint32_t zone = site.node_zone[site.broker_node[broker]];
+  return scope == Scope::broker_pair ? broker : scope == Scope::zone_pair ? zone : site.zone_region[zone];
+}
+
+bool separates(const failure::Site& site, const failure::Element& link, BrokerId one, BrokerId other) {
+  const std::uint32_t a = end_of_link(site, link.scope, one.value), b = end_of_link(site, link.scope, other.value);
+  return a != b && (link.scope == Scope::backbone || (a == link.a && b == link.b) || (a == link.b && b == link.a));
+}
 
 }  // namespace
 
@@ -83,6 +116,8 @@ struct Watch::Run {
       : watch(of),
         process_away(of.services_.processes.size()),
         broker_away(of.site_.brokers.size()),
+        broker_paused(of.site_.brokers.size()),
+        disk_hung(of.site_.brokers.size()),
         partition_away(of.first_partition_.back()),
         node_away(of.site_.nodes.size()),
         region_away(of.site_.regions.size()),
@@ -103,6 +138,30 @@ struct Watch::Run {
       if (sign > 0 && node_away[n] == 0) leaves(n, planned);
       node_away[n] += sign;
     }
+  }
+
+  void change_group(const Change& change, int sign) {
+    if (!failure::is_link(change.element.scope)) {
+      if (const Inside* inside = watch.inside(change.element))
+        for (const std::uint32_t b : inside->brokers) (traits(change.effect).of_disks ? disk_hung : broker_paused)[b] += sign;
+    } else if (sign > 0) {
+      cut_links.push_back(change.element);
+    } else {
+      cut_links.erase(std::find(cut_links.begin(), cut_links.end(), change.element));
+    }
+  }
+  bool has_quorum(const Component& group) const {
+    const auto takes_part = [&](BrokerId b) {
+      return broker_away[b.index()] == 0 && broker_paused[b.index()] == 0 && (!group.waits_for_disks || disk_hung[b.index()] == 0);
+    };
+    const auto can_lead = [&](BrokerId leader) {
+      const auto follows = [&](BrokerId b) {
+        return takes_part(b) &&
+               std::none_of(cut_links.begin(), cut_links.end(), [&](const auto& link) { return separates(watch.site_, link, leader, b); });
+      };
+      return takes_part(leader) && std::cmp_greater_equal(std::count_if(group.brokers.begin(), group.brokers.end(), follows), group.needed);
+    };
+    return std::any_of(group.brokers.begin(), group.brokers.end(), can_lead);
   }
 
   // A node goes; what can be started elsewhere will be, if it is still down then.
@@ -193,6 +252,7 @@ struct Watch::Run {
       for (const BrokerId b : component.brokers) running += broker_away[b.index()] == 0 ? 1u : 0u;
       note_graces(component.needs, patience);
       works[c] = (component.region && region_away[component.region->index()] > 0) || (running >= component.needed && holds(component.needs, {}));
+      if (component.is_group) works[c] = works[c] && has_quorum(component);
     }
     for (const Capability& capability : watch.services_.capabilities) note_graces(capability.works, patience);
   }
@@ -240,7 +300,8 @@ struct Watch::Run {
   }
 
   const Watch& watch;
-  std::vector<int> process_away, broker_away, partition_away, node_away, region_away;
+  std::vector<int> process_away, broker_away, broker_paused, disk_hung, partition_away, node_away, region_away;
+  std::vector<failure::Element> cut_links;
   std::vector<NodeId> node_of;                                             // By process.
   std::vector<Instant> moves_at;                                           // By process; never: nothing is planned.
   std::priority_queue<Instant, std::vector<Instant>, std::greater<>> due;  // Of moves.
@@ -269,6 +330,8 @@ std::vector<CapabilityOutage> Watch::outages(std::span<const Change> world, std:
   };
   add_changes(world, 0, 0);
   add_changes(own, world.size(), world_modes_);
+  if (std::any_of(services_.components.begin(), services_.components.end(), [](const Component& one) { return one.is_group; }))
+    add_group_edges(world, horizon, edges);
   for (const PartitionDown& down : downs) {
     edges.push_back({down.start, Edge::What::partition, down.partition, 1, down.mode});
     if (down.end < horizon) edges.push_back({down.end, Edge::What::partition, down.partition, -1, down.mode});
@@ -343,6 +406,8 @@ std::vector<CapabilityOutage> Watch::outages(std::span<const Change> world, std:
         run.partition(edge.index, edge.sign);
       else if (edge.what == Edge::What::lockout)
         run.lockouts[edge.index] += edge.sign;
+      else if (edge.what == Edge::What::group)
+        run.change_group(world[edge.index], edge.sign);
       else
         change(edge);
       if (edge.sign > 0 && !begins) {

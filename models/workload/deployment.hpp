@@ -28,7 +28,8 @@ struct Service {
   double idle_cores = 0;        // What a broker's process takes without load, in cores of speed 1.
   std::int64_t request_bytes = 1024;  // Client to gateway and gateway to leader; answers are as large.
   enum class Variability : std::uint8_t { fixed, exponential } variability = Variability::exponential;  // Of `processing_s`.
-  double records{};  // Written to the log by all rounds together; a write limit counts them. 0: one for each round, or `exported` if that is more.
+  double records{};   // Written to the log by all rounds together; a write limit counts them. 0: one for each round, or `exported` if that is more.
+  double linger_s{};  // The first entry of a batch makes the leader gather others for so long before it writes them.
   bool operator==(const Service&) const = default;
 };
 

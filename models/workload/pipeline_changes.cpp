@@ -176,7 +176,7 @@ void Pipeline::Flow::lose_leader(std::uint32_t partition) {
   ++group.term;
   group.busy = false;
   old.thread_ends = old.write_ends = never;
-  group.writing = 0;
+  group.writing = group.lingering = 0;
   group.append.vanish(now(), group.last - group.commit);
   const auto end = [&](std::uint32_t index) {
     Command& command = commands_[index];
@@ -261,6 +261,7 @@ void Pipeline::Flow::on_tick(std::uint32_t which) {
     send_export_positions();
     return again(positions_every);
   }
+  if (which - tick_snapshot >= groups_.size()) return on_linger_ends(which - tick_snapshot - static_cast<std::uint32_t>(groups_.size()));
   Group& group = groups_[which - tick_snapshot];
   if (group.serving) {
     group.snapshot = exports_ ? std::min(group.processed, group.exported) : group.processed;

@@ -76,7 +76,7 @@ class Pipeline::Flow {
                                  think_draw = 5ull << 32, answer_draw = 6ull << 32, pause_draw = 7ull << 32, client_draw = 8ull << 32;
   static constexpr Duration positions_every = 15s;  // A leader sends its export position to its followers (Zeebe ExporterDirectorContext.java).
   static constexpr std::uint32_t tick_timeouts = 0, tick_throttle = 1, tick_disk = 2, tick_positions = 3;
-  static constexpr std::uint32_t tick_snapshot = 4;  // And so on: one for each partition.
+  static constexpr std::uint32_t tick_snapshot = 4;  // And so on: one for each partition, and then one for the linger of each.
 
   enum class Status : std::uint8_t { under_way, completed, rejected, failed, timed_out };
   struct Command {  // One attempt of a client.
@@ -178,6 +178,8 @@ class Pipeline::Flow {
     std::vector<std::uint32_t> carried;  // Those that go on with the next leader.
     std::vector<std::uint32_t> kept;     // Those that their gateways send when there is a leader again.
     std::int64_t writing = 0;
+    std::int64_t lingering = 0;  // The last of `unwritten`. They are not written before `linger_ends`.
+    Instant linger_ends{};
     std::int64_t in_work = 0;
     std::int64_t requests = 0;      // Commands that have a slot of the request limit.
     Ring<std::uint32_t> postponed;  // Commands whose next request waits for a slot.
@@ -273,6 +275,8 @@ class Pipeline::Flow {
   void on_leader_done(std::uint32_t index, Pending event);
   void to_write(std::uint32_t index);
   void begin_write(Group& group);
+  void linger(std::uint32_t partition);
+  void on_linger_ends(std::uint32_t partition);
   void on_write_done(std::uint32_t replica, Pending event);
   void append(std::uint32_t index);
   void written_by_leader(Group& group);

@@ -38,19 +38,34 @@ void Pipeline::Flow::leader_changed_its_mind(std::uint32_t index) {
 }
 
 void Pipeline::Flow::to_write(std::uint32_t index) {
-  if (deployment_.service.leader_batch_s <= 0) {
+  if (deployment_.service.leader_batch_s <= 0 && deployment_.service.linger_s <= 0) {
     append(index);
     return written_by_leader(groups_[commands_[index].partition]);
   }
   Group& group = groups_[commands_[index].partition];
   group.unwritten.push(index);
+  if (deployment_.service.linger_s > 0) linger(commands_[index].partition);
+  if (group.writing == 0) begin_write(group);
+}
+
+void Pipeline::Flow::linger(std::uint32_t partition) {
+  Group& group = groups_[partition];
+  if (group.lingering++ > 0) return;
+  group.linger_ends = now() + from_seconds(deployment_.service.linger_s);
+  const std::uint32_t tick = tick_snapshot + static_cast<std::uint32_t>(groups_.size()) + partition;
+  push(group.linger_ends, Kind::tick, sim::make_rank(sim::Class::alarm, tick), tick);
+}
+
+void Pipeline::Flow::on_linger_ends(std::uint32_t partition) {
+  Group& group = groups_[partition];
+  if (group.linger_ends != now() || std::exchange(group.lingering, 0) == 0) return;  // That of an earlier leader.
   if (group.writing == 0) begin_write(group);
 }
 
 // One batch at a time; where the leader flushes beside its followers the next one waits for that (etcd's raft loop: Ready, Save, Advance).
 void Pipeline::Flow::begin_write(Group& group) {
   if (deployment_.replication.leader_flush == LeaderFlush::beside && replicas_[group.lead].flushing != Flushing::idle) return;
-  group.writing = std::min(static_cast<std::int64_t>(group.unwritten.size()), entries_per_batch_);
+  group.writing = std::min(static_cast<std::int64_t>(group.unwritten.size()) - group.lingering, entries_per_batch_);
   if (group.writing == 0) return;
   Replica& leader = replicas_[group.lead];
   leader.write_ends = node_of(leader.broker).cores.serve(now(), deployment_.service.leader_batch_s);

@@ -49,6 +49,7 @@ struct StartOptions {
   double cores = 0;                   // Of a broker; 0: one for each replica.
   double write_bytes_per_s = 0;       // What the disk and the network of a broker take; 0: no limit.
   bool begins_with_snapshot = false;  // A snapshot is taken at the first instant. If false, each run draws the phase of the snapshots.
+  failure::Shift key_holders{};       // When people are there to unseal a process.
 };
 
 struct Cluster {

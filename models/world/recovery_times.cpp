@@ -118,7 +118,13 @@ double reseed_s(const Options& options, std::size_t cluster) {
   return static_cast<double>(options.clusters[cluster].state_bytes) / slowest_transfer_rate(options, cluster);
 }
 
-Cases start_cases(const failure::StartSteps& steps) { return cases_of(Law::uniform(0s, 1s), Axis::fourth_step) * steps.replay_s + steps.open_s; }
+double refill_s(const Options& options, std::size_t cluster) {
+  return seconds(options.clusters[cluster].start.costs.sealed_for(failure::Effect::replace)) + reseed_s(options, cluster);
+}
+
+Cases start_cases(const failure::StartSteps& steps) {
+  return cases_of(Law::uniform(0s, 1s), Axis::fourth_step) * steps.replay_s + steps.until_joined_s();
+}
 
 Cases repair_cases(const failure::Mode& mode) { return until_repair_begins(mode) + cases_of(mode.duration, Axis::repair); }
 

@@ -40,6 +40,8 @@ double mean_loading_s(const BackupRestore& restore, RestoreFrom from);  // The s
 double mean_repair_s(const failure::Mode& mode);                        // Without waiting for a crew or for parts.
 // The time to send a partition's state to an empty replica, over the slowest link.
 double reseed_s(const Options& options, std::size_t cluster);
+// How long a disk stays empty after its repair: its broker is unsealed, if it must be, and then receives the state.
+double refill_s(const Options& options, std::size_t cluster);
 
 // A duration in about a thousand equally likely cases. A case fixes the hour of the week at which the fault begins and the quantile of each law, so
 // the results of the functions below can be combined case by case. Their means are within about 1 % of the true ones.

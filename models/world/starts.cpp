@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -39,7 +40,8 @@ failure::StartSteps steps_for(const Cluster& cluster, const HeldReplicas& held) 
   const StartOptions& start = cluster.start;
   const auto time_for = [](double bytes, double bytes_per_s) { return bytes_per_s > 0 ? bytes / bytes_per_s : 0; };
   const double replicas = held.count, state = static_cast<double>(cluster.state_bytes), per_s = cluster.load.appends_per_second;
-  failure::StartSteps steps{.open_s = time_for(replicas * state, start.costs.open_bytes_per_s)};
+  failure::StartSteps steps{.open_s = time_for(replicas * state, start.costs.open_bytes_per_s),
+                            .sealed_s = seconds(start.costs.sealed_for(failure::Effect::stop))};
   if (per_s <= 0) return steps;  // Nothing is written, so nothing is missed or replayed.
   // The replicas receive at the same time, and share the disk and the network.
   const double rate = std::min(held.transfer_bytes_per_s, start.write_bytes_per_s > 0 ? start.write_bytes_per_s / replicas : infinity);
@@ -55,13 +57,15 @@ failure::StartSteps steps_for(const Cluster& cluster, const HeldReplicas& held) 
 }
 
 bool starts_faster(const failure::StartSteps& a, const failure::StartSteps& b) {
-  const auto longest = [](const failure::StartSteps& steps) { return std::pair(steps.open_s + steps.snapshot_s + steps.replay_s, steps.log_share); };
+  const auto longest = [](const failure::StartSteps& steps) {
+    return std::pair(steps.until_joined_s() + steps.snapshot_s + steps.replay_s, steps.log_share);
+  };
   return longest(a) < longest(b);
 }
 
 // Fills the entries of one scope. `steps` is by broker.
-void add_start_entries(failure::Scope scope, const failure::Site& site, const std::vector<failure::StartSteps>& steps, failure::StartTable& table) {
-  std::vector<failure::StartTable::Entry>& entries = table.entries[static_cast<std::size_t>(scope)];
+void add_start_entries(failure::Scope scope, const failure::Site& site, const std::vector<failure::StartSteps>& steps,
+                       const failure::StartTable& table, std::vector<failure::StartTable::Entry>& entries) {
   entries.resize(failure::names_of(site, scope).size());
   std::vector<std::uint32_t> place(steps.size(), failure::Site::nowhere);
   for (std::uint32_t b = 0; b < steps.size(); ++b) {
@@ -79,6 +83,30 @@ void add_start_entries(failure::Scope scope, const failure::Site& site, const st
       const auto inside = std::count_if(brokers.begin(), brokers.end(), [&](std::uint32_t other) { return place[other] == place[b]; });
       if (2 * inside >= std::ssize(brokers)) entries[place[b]].steps.takes_quorum = true;
     }
+}
+
+failure::StartTable::Entries entries_of(const failure::Site& site, const std::vector<failure::StartSteps>& steps, const failure::StartTable& table) {
+  failure::StartTable::Entries entries;
+  using enum failure::Scope;
+  for (const failure::Scope scope : {broker, node, pool_in_zone, rack, zone, region, cluster})
+    add_start_entries(scope, site, steps, table, entries[static_cast<std::size_t>(scope)]);
+  return entries;
+}
+
+// `steps` are those after a crash, by broker.
+std::optional<failure::StartTable::Seals> seals_of(const Options& options, const failure::Site& site, std::vector<failure::StartSteps> steps,
+                                                   const failure::StartTable& table) {
+  const auto sealed = std::find_if(options.clusters.begin(), options.clusters.end(), [](const Cluster& one) { return one.start.costs.is_sealed(); });
+  if (sealed == options.clusters.end()) return std::nullopt;
+  std::vector<failure::StartSteps> only_seals(steps.size());
+  for (std::size_t b = 0; b < steps.size(); ++b) {
+    if (steps[b].sealed_s <= 0) continue;
+    only_seals[b].sealed_s = steps[b].sealed_s;
+    steps[b].sealed_s = seconds(options.clusters[site.broker_cluster[b]].start.costs.sealed_for(failure::Effect::planned_stop));
+  }
+  std::vector<bool> waits(options.modes.size());
+  std::transform(options.modes.begin(), options.modes.end(), waits.begin(), failure::waits_to_be_unsealed);
+  return {{entries_of(site, steps, table), entries_of(site, only_seals, table), sealed->start.key_holders, std::move(waits)}};
 }
 
 }  // namespace
@@ -100,8 +128,8 @@ std::shared_ptr<const failure::StartTable> start_table_of(const Options& options
     }
   }
   if (table.partitions.empty()) return nullptr;
-  using enum failure::Scope;
-  for (const failure::Scope scope : {broker, node, pool_in_zone, rack, zone, region, cluster}) add_start_entries(scope, site, steps, table);
+  table.entries = entries_of(site, steps, table);
+  table.seals = seals_of(options, site, std::move(steps), table);
   return std::make_shared<const failure::StartTable>(std::move(table));
 }
 
@@ -119,7 +147,7 @@ double slowest_transfer_rate(const Options& options, std::size_t cluster) {
 }
 
 failure::Start start_after_stop(const Plan& plan, const Streams& streams, const failure::Element& element, Instant stopped, Instant back) {
-  return failure::Starting(plan.site.starts, streams, 0, 0).of(element, stopped, back);
+  return failure::Starting(plan.site.starts, streams, 0, 0).of(element, stopped, back, failure::Effect::planned_stop);
 }
 
 }  // namespace nines::world

@@ -133,6 +133,7 @@ void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
   }
   add_site_loss(needs, figures, lines);
   analysis::add_line(analysis::power_loss_line(figures), lines);
+  analysis::add_line(analysis::unsealing_line(figures), lines);
   add_costs(advice, lines);
   if (auto assumed = analysis::assumed_said(figures.find(analysis::named::downtime_assumed))) lines.push_back(std::move(*assumed));
   if (figures.cluster.layout == analysis::Subject::Cluster::Layout::pinned)

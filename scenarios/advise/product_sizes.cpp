@@ -21,7 +21,7 @@ const RecommendedSize* recommended_size(const Needs& needs) {
 }
 
 bool is_as_large(const MachineType& type, const RecommendedSize& size) {
-  return type.cores >= size.cores && (type.memory_bytes == 0 || type.memory_bytes >= size.memory_bytes);
+  return type.cores >= size.cores && type.physical_cores() >= size.physical_cores && (type.memory_bytes == 0 || type.memory_bytes >= size.memory_bytes);
 }
 
 std::optional<Reason> vendor_line(const Candidate& choice, const Cluster& cluster, const Needs& needs) {
@@ -30,6 +30,7 @@ std::optional<Reason> vendor_line(const Candidate& choice, const Cluster& cluste
   if (size == nullptr) return std::nullopt;
   std::vector<std::string> parts;
   if (size->cores > 0) parts.push_back(fmt::format("{} vCPUs", size->cores));
+  if (size->physical_cores > 0) parts.push_back(fmt::format("{} physical cores", size->physical_cores));
   if (size->memory_bytes > 0) parts.push_back(analysis::size_said(static_cast<double>(size->memory_bytes)) + " of memory");
   const bool is_met = std::all_of(scenario.topology.pools.begin(), scenario.topology.pools.end(),
                                   [&](const NodePool& pool) { return pool.name != cluster.pools.front() || is_as_large(pool.machine, *size); });

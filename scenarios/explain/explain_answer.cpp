@@ -137,6 +137,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     if (const auto often = analysis::frequent_losses(figures.cluster, figures.find(analysis::named::data_loss)))
       lines.push_back({"Data loss", analysis::once_in(*often) + ", from all causes"});
     analysis::add_line(analysis::power_loss_line(figures), lines);
+    analysis::add_line(analysis::unsealing_line(figures), lines);
     if (c < protections.size() && protections[c]) {
       analysis::add_line(analysis::site_loss_line(figures), lines);
       add_protection(*protections[c], currency, lines);

@@ -27,7 +27,7 @@ const failure::StartSteps* longest_steps(const failure::Mode& mode, const failur
 }
 
 std::vector<analysis::Cell> start_row(const failure::Mode& mode, const failure::StartSteps& steps) {
-  const double all_s = steps.mean_s(mode.duration), rest_s = all_s - steps.open_s, share = steps.snapshot_share(mode.duration);
+  const double all_s = steps.mean_s(mode.duration), rest_s = all_s - steps.until_joined_s(), share = steps.snapshot_share(mode.duration);
   return {{mode.name, {}},
           step_cell(mode.duration.sample_mean_s()),
           step_cell(all_s),
@@ -42,6 +42,10 @@ std::vector<std::string> start_notes(const world::Options& world, std::size_t cl
   const auto time = [](double s) { return analysis::human_time(s, 2); };
   std::vector<std::string> notes{fmt::format("Each replica has {} GiB of state ('state'). The costs of each step are in 'start'.",
                                              analysis::significant(static_cast<double>(world.clusters[cluster].state_bytes) / 0x1p30, 3))};
+  if (const world::StartOptions& start = world.clusters[cluster].start; start.costs.is_sealed())
+    notes.push_back(fmt::format("Each start includes the time until people have unsealed the process: {}, or {} after a planned stop (assumed).{}",
+                                time(steps.sealed_s), time(seconds(start.costs.unseal)),
+                                start.key_holders.always() ? "" : " The wait for working hours comes on top."));
   if (steps.snapshot_s > 0)
     notes.push_back(fmt::format("A snapshot is taken every {}. A broker that has missed one receives the state of all its replicas, which takes {}.",
                                 time(steps.period_s), time(steps.snapshot_s)));

@@ -46,10 +46,12 @@ const KnownProduct& product_of(Role role) {
 
 enum class Unit : std::uint8_t {
   milliseconds,
+  milliseconds_or_none,
   twice_milliseconds,
   seconds,
   bytes,
   count,
+  flag,
   pre_vote,
   rack_awareness,
   sync,
@@ -72,17 +74,19 @@ constexpr ProductSetting product_settings[] = {{Role::etcd, "election_timeout", 
                                                {Role::etcd, "pre_vote", Unit::pre_vote, "raft.preVote"},
                                                {Role::etcd, "snapshot_count", Unit::count, "raft.snapshotEntries"},
                                                {Role::etcd, "quota_backend_bytes", Unit::bytes, "footprint.quota"},
+                                               {Role::etcd, "max_request_bytes", Unit::bytes, "footprint.maxWrite"},
                                                {Role::etcd, "unsafe_no_fsync", Unit::unread},
                                                {Role::kafka, "controller_quorum_fetch_timeout_ms", Unit::milliseconds, "raft.electionTimeout"},
                                                {Role::kafka, "controller_quorum_election_timeout_ms", Unit::milliseconds, "raft.voteTimeoutMin"},
                                                {Role::kafka, "controller_quorum_election_timeout_ms", Unit::twice_milliseconds, "raft.voteTimeoutMax"},
                                                {Role::kafka, "controller_quorum_election_backoff_max_ms", Unit::unread},
-                                               {Role::kafka, "controller_quorum_append_linger_ms", Unit::unread},
+                                               {Role::kafka, "controller_quorum_append_linger_ms", Unit::milliseconds_or_none, "service.linger"},
                                                {Role::redpanda, "election_timeout_ms", Unit::milliseconds, "raft.electionTimeout"},
                                                {Role::redpanda, "raft_election_timeout_ms", Unit::milliseconds, "raft.electionTimeout"},
                                                {Role::redpanda, "raft_heartbeat_interval_ms", Unit::milliseconds, "raft.heartbeat"},
                                                {Role::redpanda, "default_topic_partitions", Unit::partitions},
                                                {Role::redpanda, "default_topic_replications", Unit::replication},
+                                               {Role::redpanda, "kafka_batch_max_bytes", Unit::bytes, "footprint.maxWrite"},
                                                {Role::redpanda, "raft_heartbeat_timeout_ms", Unit::unread},
                                                {Role::redpanda, "write_caching_default", Unit::unread},
                                                {Role::redpanda, "unsafe_bypass_fsync", Unit::unread},
@@ -92,16 +96,20 @@ constexpr ProductSetting product_settings[] = {{Role::etcd, "election_timeout", 
                                                {Role::consul, "raft_multiplier", Unit::seconds, "raft.electionTimeout"},
                                                {Role::consul, "raft_snapshot_threshold", Unit::count, "raft.snapshotEntries"},
                                                {Role::consul, "raft_trailing_logs", Unit::count, "raft.snapshotKeep"},
+                                               {Role::consul, "leave_on_terminate", Unit::flag, "raft.transferOnStop"},
+                                               {Role::consul, "kv_max_value_size", Unit::bytes, "footprint.maxWrite"},
                                                {Role::consul, "read_replica", Unit::unread},
                                                {Role::cockroachdb, "raft_tick_interval", Unit::unread},
                                                {Role::cockroachdb, "raft_election_timeout_ticks", Unit::unread},
                                                {Role::cockroachdb, "raft_heartbeat_interval_ticks", Unit::unread},
                                                {Role::cockroachdb, "locality", Unit::unread},
                                                {Role::nats, "sync_interval", Unit::sync, "raft.flushDelay"},
+                                               {Role::nats, "max_payload", Unit::bytes, "footprint.maxWrite"},
                                                {Role::nats, "unique_tag", Unit::unread},
                                                {Role::nats, "ping_interval", Unit::unread},
                                                {Role::rabbitmq, "quorum_queue_initial_cluster_size", Unit::replication},
                                                {Role::rabbitmq, "raft_adaptive_failure_detector_poll_interval", Unit::unread},
+                                               {Role::rabbitmq, "max_message_size", Unit::bytes, "footprint.maxWrite"},
                                                {Role::rabbitmq, "net_ticktime", Unit::unread},
                                                {Role::rabbitmq, "cluster_partition_handling", Unit::unread},
                                                {Role::tikv, "max_replicas", Unit::replication},
@@ -194,6 +202,8 @@ std::optional<ProductValue> find_value(const SeenProgram& program, std::string_v
 
 // The value in the terms of a scenario; empty if a scenario cannot have it.
 std::string scenario_value(Unit unit, const std::string& text) {
+  if (unit == Unit::flag) return text == "true" || text == "false" ? text : "";
+  if (unit == Unit::milliseconds_or_none && text == "0") return "0s";
   if (unit == Unit::pre_vote) return text == "true" ? "freshness" : text == "false" ? "\"off\"" : "";
   if (unit == Unit::rack_awareness) return text == "true" ? "across-zones" : text == "false" ? "random" : "";
   if (unit == Unit::sync) {
@@ -208,6 +218,7 @@ std::string scenario_value(Unit unit, const std::string& text) {
   };
   switch (unit) {
     case Unit::milliseconds: return up_to(3'600'000, 1, "ms");
+    case Unit::milliseconds_or_none: return up_to(60'000, 1, "ms");
     case Unit::twice_milliseconds: return up_to(3'600'000, 2, "ms");
     case Unit::seconds: return up_to(10, 1, "s");
     case Unit::bytes: return std::to_string(whole) + 'B';

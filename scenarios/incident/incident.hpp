@@ -62,7 +62,7 @@ struct Played {
   std::size_t too_late = 0;                     // The number of scripted faults that begin after the end. `faults` does not contain them.
   std::size_t delayed = 0;                      // The number of planned stops that wait for the disruption budget. `incident` has their actual times.
   std::vector<failure::ControllerStep> platform_steps{};  // Of the updates and replacements that the script starts.
-  std::vector<LostCapability> lost_capabilities{};        // The longest loss first. Only scenarios with components have capabilities.
+  std::vector<LostCapability> lost_capabilities{};        // The longest loss first. Capabilities need components, or a group for metadata.
 };
 
 // The world that the incident simulates: the preferred replicas lead at first, only the scripted faults happen, and the horizon is the incident's length.

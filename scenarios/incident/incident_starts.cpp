@@ -38,6 +38,7 @@ std::string start_words(const PlayedStart& one) {
   const auto add = [&](Duration time, const char* what) {
     if (time >= least_told_step) steps += (steps.empty() ? ": " : ", ") + analysis::time_said(seconds(time)) + what;
   };
+  add(start.sealed, " until people have unsealed it (assumed)");
   add(start.open, " to open the state");
   if (start.replay > start.catch_up)
     add(start.replay, " to replay the log");

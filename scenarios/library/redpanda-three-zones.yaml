@@ -11,7 +11,7 @@ topology:
   regions:
     - {name: us-east-1, zones: [a, b, c]}
   nodePools:
-    brokers: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {type: gp3, size: 32Gi}}
+    brokers: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {type: gp3, size: 80Gi}}   # Topics keep 7 days.
 cluster:
   profile: redpanda-24
   brokers: 3

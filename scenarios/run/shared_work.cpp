@@ -148,9 +148,9 @@ class LoadContent : public analysis::Content<LoadContent> {
 
   void put(const workload::Service& service) {
     const auto& [rounds, bytes, processing_s, leader_s, leader_batch_s, follower_s, follower_batch_s, gateway_s, exporter_s, exported, idle_cores,
-                 request_bytes, variability, records] = service;
+                 request_bytes, variability, records, linger_s] = service;
     add(rounds, bytes, processing_s, leader_s, leader_batch_s, follower_s, follower_batch_s, gateway_s, exporter_s, exported, idle_cores, request_bytes);
-    add(variability, records);
+    add(variability, records, linger_s);
   }
   void put(const workload::Replication& replication) {
     const auto& [window, batch_bytes, leader_flush, follower_flush, compression_ratio] = replication;

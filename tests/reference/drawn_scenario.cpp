@@ -68,8 +68,17 @@ class ScenarioDrawer {
         "topology:\n  regions: [{}]\n  clients: {}\n  nodePools: {{main: {{zones: [{}], nodes: {}, type: m6i.xlarge, disk: {{type: gp3, size: "
         "32Gi}}}}}}\n"
         "cluster: {{profile: {}, brokers: {}, partitions: {}, replication: {}, spread: {}, state: {}, load: {}, {}}}\n",
-        fmt::join(regions, ", "), has_outside_clients_ ? "outside" : "inside", fmt::join(all, ", "), std::max(brokers, regions_ * zones_), profile,
-        brokers, partitions, replicas, (brokers + partitions) % 2 == 0 ? "zone" : "scheduler", state, load, clients());
+        fmt::join(regions, ", "), has_outside_clients_ ? "outside" : "inside", fmt::join(all, ", "), std::max(brokers, regions_ * zones_),
+        sibling_of(profile), brokers, partitions, replicas, (brokers + partitions) % 2 == 0 ? "zone" : "scheduler", state, load, clients());
+  }
+
+  // Vault and Nomad take some of Consul's draws. The result may include further keys of the cluster.
+  std::string sibling_of(const std::string& profile) const {
+    fuzz::Dice dice(seed_, 68);
+    if (profile != "consul-1" || dice.chance(0.3)) return profile;
+    if (dice.chance(0.25)) return dice.chance(0.5) ? "nomad" : "vault, unseal: auto";
+    const double unseal_s = dice.magnitude(30.0, 600.0);
+    return fmt::format("vault, start: {{unseal: {:.0f}s, callOut: {:.0f}s}}", unseal_s, dice.magnitude(60.0, 3600.0));
   }
 
   // These have dice of their own, so that the cluster and its faults do not depend on them.

@@ -41,4 +41,10 @@ struct UnsyncedWrites {
   std::string remedy;   // "set 'raft.flushDelay: 0'"
 };
 
+// How long a process that starts sealed waits for people.
+struct Unsealing {
+  double planned_s = 0, unplanned_s = 0;  // After such a stop, while they are at work.
+  double wait_s = 0;                      // The mean wait for working hours, which comes on top after an unplanned stop.
+};
+
 }  // namespace nines::analysis

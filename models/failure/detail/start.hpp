@@ -1,11 +1,12 @@
 // How long a broker needs from the moment its process runs until its replicas count again. It opens their state. If their partitions went on without
 // it, it then fetches what it missed, as a snapshot if the leader has deleted that log. If they had no quorum, it replays the log since its last
-// snapshot, because a leader serves only after that.
+// snapshot, because a leader serves only after that. A process that starts sealed, as Vault does, waits for people before all of this.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
 
+#include "models/failure/detail/effects.hpp"
 #include "sim/base/law.hpp"
 #include "sim/base/time.hpp"
 
@@ -22,7 +23,12 @@ struct StartCosts {
   double restore_bytes_per_s = 0;      // From a received snapshot until the replica accepts entries again.
   bool keeps_log = false;              // A leader deletes no log while it sends a snapshot.
   Duration least_interval{0};          // Between snapshots that are taken by entries.
+  Duration unseal{};                   // People enter their keys after each start; 0: the process needs none.
+  Duration call_out{};                 // Before that, they are called together, unless the stop was planned.
 
+  bool is_sealed() const { return is_added && unseal > Duration{0}; }
+  // From the start of the process until it is unsealed, while people are at work.
+  Duration sealed_for(Effect stop) const { return !is_sealed() ? Duration{0} : traits(stop).planned ? unseal : call_out + unseal; }
   // Bytes a second of one snapshot over a link. A bandwidth of 0 has no limit.
   double transfer_rate(double round_trip_s, double bandwidth_bytes_per_s) const;
 };
@@ -33,11 +39,12 @@ struct Start {
   Duration catch_up{0};  // Receiving the missed log, and a snapshot if it needs one.
   Duration replay{0};
   bool needs_snapshot = false;
+  Duration sealed{};  // Comes first.
 
   // Until a readiness probe can pass: the broker has joined its groups. The probe does not wait for the replay.
-  Duration ready() const { return open + catch_up; }
+  Duration ready() const { return sealed + open + catch_up; }
   // Until its replicas count for commits, and can lead if no other replica can.
-  Duration counts() const { return open + std::max(catch_up, replay); }
+  Duration counts() const { return sealed + open + std::max(catch_up, replay); }
 };
 
 enum class Replays : std::uint8_t { no, yes };
@@ -51,7 +58,10 @@ struct StartSteps {
   double snapshot_s = 0;      // To receive and restore the snapshots of all its replicas.
   double log_share = 0;       // The time to receive the log of one second.
   bool takes_quorum = false;  // Some partition stands still without these brokers.
+  double sealed_s{};          // Until people have unsealed them, without the wait for working hours.
 
+  // Until they ask for what they have missed.
+  double until_joined_s() const { return sealed_s + open_s; }
   // The last snapshot was `age_s` old when the broker stopped, and its partitions then went on for `missed_s`.
   Start after(double age_s, double missed_s, Replays replays) const;
   // The same for a stop of `down_s` while all other brokers run.

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "models/failure/change.hpp"
@@ -15,6 +16,10 @@ namespace nines::failure {
 // Whether brokers start from their own disks after such a fault. A replica without its data gets them by the protocol, which is simulated.
 constexpr bool is_followed_by_start(Effect effect) { return traits(effect).stops && !traits(effect).damages_disks(); }
 
+// Whether processes that start sealed after this mode's faults wait for working hours at that point. Other unplanned faults have waited already, as
+// repairs by people. That gives a stop the same distribution of its length, and the solver knows how such waits overlap.
+inline bool waits_to_be_unsealed(const Mode& mode) { return traits(mode.effect).crashes() && (mode.recorded || !mode.repair.people); }
+
 // The steps of a start for each element that holds brokers.
 struct StartTable {
   static constexpr std::size_t scopes = static_cast<std::size_t>(Scope::backbone) + 1;
@@ -22,10 +27,19 @@ struct StartTable {
     StartSteps steps;
     std::vector<std::uint32_t> brokers{};
   };
-  std::array<std::vector<Entry>, scopes> entries;      // By scope and index. Empty for scopes that are no places.
+  using Entries = std::array<std::vector<Entry>, scopes>;  // By scope and index. Empty for scopes that are no places.
+  // Only where processes start sealed: then a start depends on the kind of the stop and on the hour.
+  struct Seals {
+    Entries planned;          // People are there already.
+    Entries emptied;          // The data come by the protocol, so only the seal is left.
+    Shift shift;              // Of those who hold the keys.
+    std::vector<bool> waits;  // By mode: see waits_to_be_unsealed().
+  };
+  Entries entries;
   std::vector<std::vector<std::uint32_t>> partitions;  // The brokers of each partition.
   std::vector<std::vector<std::uint32_t>> of_broker;   // Into `partitions`.
   bool begins_with_snapshot = false;                   // If false, the snapshots of each run have a random phase.
+  std::optional<Seals> seals{};
 
   // Null if no start follows a fault with this effect there.
   const Entry* find(const Element& element, Effect effect) const;
@@ -39,7 +53,7 @@ class Starting {
   Starting(std::shared_ptr<const StartTable> table, const Streams& streams, std::size_t first_scripted, std::size_t scripted);
 
   // The start of the brokers inside `element` if they alone were down from `stopped` until their processes ran again at `back`.
-  Start of(const Element& element, Instant stopped, Instant back) const;
+  Start of(const Element& element, Instant stopped, Instant back, Effect effect = Effect::stop) const;
 
   // Takes the changes of a source in order of time. Sets Change::start of a change that ends a stop, and returns true if it keeps that change for later.
   bool delays(Change& change);
@@ -55,13 +69,15 @@ class Starting {
   };
   double age_s(const StartSteps& steps, Instant at) const;
   Start after_script(const Stop& stop, const StartTable::Entry& entry, Instant back) const;
+  Duration wait_for_keys(const Change& end, const StartTable::Entry& entry) const;
   void count(const Change& change);
   std::size_t fewest_running(const StartTable::Entry& entry) const;
   bool lacks_quorum(const StartTable::Entry& entry) const;
   std::size_t running_in(std::uint32_t partition) const;
 
   std::shared_ptr<const StartTable> table_;
-  double phase_ = 0;  // A share of the period.
+  double phase_ = 0;    // A share of the period.
+  Duration monday_{0};  // The first instant, counted from the start of its week.
   std::size_t first_scripted_ = 0;
   std::vector<Stop> stops_;      // Those whose processes do not run yet.
   std::vector<Change> delayed_;  // Latest first.

@@ -62,7 +62,7 @@ raft:
   reads: {value: lease, source: "unverified: CockroachDB docs, replication layer: the leaseholder reads without a round"}
   lease: {value: 1.5s, source: "assumption: as long as voters keep to a leader, an election timeout less a tick; the range lease of 6s is another mechanism"}
   quiesceAfter: {value: 3s, source: "CockroachDB replica_raft_quiesce.go, quiesceAfterTicks: 6 ticks"}
-  hungDiskStopsHeartbeats: {value: false, source: "unverified: writes are asynchronous; a stalled disk ends the process after 20s"}
+  hungDiskStopsHeartbeats: {value: true, source: "cockroach pull request 41761: a node writes to its disk before each liveness heartbeat; issue 121942: it loses its leases, and operations recover within 10s"}
   leaderGoneAfter: {value: 2.5s, source: "CockroachDB pkg/base/config.go, defaultRangeLeaseDuration: a liveness record ends 3 to 6s after the crash, 4.5s on average, of which servicesStart is the last 2s; replica_raft_quiesce.go, maybeUnquiesceLocked: who is woken then campaigns"}
   followerFlushBeforeAck: {value: true, source: "unverified: CockroachDB syncs the log before it answers"}
   leaderFlushBeforeCommit: {value: false, source: "unverified: CockroachDB writes its log beside replication"}
@@ -89,6 +89,8 @@ service:
   idleCores: {value: 0.05, source: "assumption"}
   cpuShare: {value: 0.85, source: "assumption: beyond it queues grow faster than load"}
   variability: {value: exponential, source: "assumption"}
+footprint:
+  maxWrite: {value: 64MiB, source: "CockroachDB, the cluster setting kv.raft.command.max_size"}
 flowControl:
   requests: {value: off, source: "assumption: no limit of requests in work that clients would meet first"}
   writes: {value: off, source: "assumption: no limit of what is written"}

@@ -91,6 +91,8 @@ service:
   idleCores: {value: 0.05, source: "assumption"}
   cpuShare: {value: 0.85, source: "assumption: beyond it queues grow faster than load"}
   variability: {value: exponential, source: "assumption"}
+footprint:
+  maxWrite: {value: 512KiB, source: "unverified: Consul docs, agent configuration, limits: kv_max_value_size"}
 flowControl:
   requests: {value: off, source: "assumption: no limit of requests in work that clients would meet first"}
   writes: {value: off, source: "assumption: no limit of what is written"}

@@ -94,6 +94,7 @@ service:
   variability: {value: exponential, source: "assumption"}
 footprint:
   quota: {value: 2GiB, source: "etcd.io/docs, dev-guide/limit: the default of --quota-backend-bytes; above it the cluster only reads and deletes (etcd issue 5135)"}
+  maxWrite: {value: 1.5MiB, source: "etcd embed/config.go, DefaultMaxRequestBytes: --max-request-bytes"}
 flowControl:
   requests: {value: off, source: "assumption: no limit of requests in work that clients would meet first"}
   writes: {value: off, source: "assumption: no limit of what is written"}

@@ -81,6 +81,7 @@ service:
   processing: {value: 22.55us, source: "assumption: as etcd 3.4; nobody measured this system here"}
   leader: {value: 42us, source: "assumption: as etcd 3.4; nobody measured this system here"}
   leaderBatch: {value: 400us, source: "assumption: as etcd 3.4; nobody measured this system here"}
+  linger: {value: 25ms, source: "Kafka raft/QuorumConfig.java, DEFAULT_QUORUM_LINGER_MS: controller.quorum.append.linger.ms"}
   follower: {value: 20us, source: "assumption: as etcd 3.4; nobody measured this system here"}
   followerBatch: {value: 250us, source: "assumption: as etcd 3.4; nobody measured this system here"}
   gateway: {value: 0, source: "assumption: as etcd 3.4; nobody measured this system here"}
@@ -89,6 +90,8 @@ service:
   idleCores: {value: 0.05, source: "assumption"}
   cpuShare: {value: 0.85, source: "assumption: beyond it queues grow faster than load"}
   variability: {value: exponential, source: "assumption"}
+footprint:
+  maxWrite: {value: 8MiB, source: "Kafka raft/KafkaRaftClient.java, MAX_BATCH_SIZE_BYTES"}
 flowControl:
   requests: {value: off, source: "assumption: no limit of requests in work that clients would meet first"}
   writes: {value: off, source: "assumption: no limit of what is written"}

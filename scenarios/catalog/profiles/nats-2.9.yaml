@@ -5,7 +5,7 @@ metadata:
   name: nats-2.9
   description: >-
     NATS JetStream 2.9, one Raft group a stream. It answers before it syncs, so a power failure of a majority loses data. The groups of consumers
-    and of the cluster's metadata are not simulated.
+    are not simulated.
 product:
   name: NATS
   words: {broker: server, partition: stream, appends: messages}
@@ -14,6 +14,7 @@ product:
   placement: {value: random, source: "nats-server server/jetstream_cluster.go, selectPeerGroup: the servers with the fewest groups, in any zone"}
   zoneSetting: {value: "set 'unique_tag' and each server's 'server_tags'", source: "docs.nats.io, configuration of JetStream: unique_tag"}
   syncSetting: {value: "upgrade to 2.10 or later and set 'sync_interval: always'", source: "nats.docs, JetStream, Syncing data to disk; unverified: the option came with 2.10"}
+  metadataGroup: {value: create-stream, source: "docs.nats.io, JetStream clustering: all servers join the meta group, which creates streams and consumers; nats-server issue 4502"}
   maxReplicas: {value: 5, source: "nats-server server/stream.go, StreamMaxReplicas"}
   fixedTimers: {value: true, source: "nats-server server/raft.go: they are constants"}
   backup: {value: retained-log, source: "assumption: a backup holds all messages that the streams keep"}
@@ -94,6 +95,7 @@ service:
   variability: {value: exponential, source: "assumption"}
 footprint:
   retention: {value: 24h, source: "assumption: a stream keeps its messages until max_age or max_bytes, and has neither by default"}
+  maxWrite: {value: 1MiB, source: "nats-server server/const.go, MAX_PAYLOAD_SIZE: max_payload"}
 flowControl:
   requests: {value: off, source: "assumption: no limit of requests in work that clients would meet first"}
   writes: {value: off, source: "assumption: no limit of what is written"}

@@ -5,7 +5,7 @@ metadata:
   name: rabbitmq-4
   description: >-
     RabbitMQ 4, one Raft group a quorum queue. Followers notice a dead process at once, and a silent machine by their node's failure detector.
-    Queues send no heartbeats; those of the detector stand for them here. The group of the cluster's metadata is not simulated.
+    Queues send no heartbeats; those of the detector stand for them here. The metadata are in Khepri, as in new clusters from 4.2 on.
 product:
   name: RabbitMQ
   words: {broker: node, partition: queue, appends: messages}
@@ -13,6 +13,7 @@ product:
   capacity: {value: published, source: "fitted to one test of the RabbitMQ blog, 2020-06-21, which ran an older release; five others are in tests/reference/rabbitmq_throughput_test.cpp"}
   placement: {value: random, source: "RabbitMQ manual, Quorum Queues: the declaring client's node and random others"}
   zoneSetting: {value: "move members with 'rabbitmq-queues add_member' and 'delete_member'", source: "RabbitMQ manual, Quorum Queues: it has no rule for zones"}
+  metadataGroup: {value: create-queue, source: "RabbitMQ manual, Everyday Operations with Khepri: updates need a majority of all nodes; How to Enable Khepri: the default from 4.2.0 on"}
   sizes: {value: [{cores: 4, memory: 4GiB}], source: "unverified: RabbitMQ manual, Production Deployment Guidelines, Minimum Hardware Requirements"}
   clientWay: {value: any-member, source: "RabbitMQ manual, Clustering: a client connects to any node"}
   keepAlive: {value: 60s, source: "RabbitMQ manual, Heartbeats: the default timeout"}
@@ -98,6 +99,7 @@ service:
   variability: {value: exponential, source: "assumption"}
 footprint:
   freeForCommands: {value: 50MB, source: "unverified: RabbitMQ manual, disk_free_limit; consumers are assumed to keep up, so a backlog counts as cluster.state"}
+  maxWrite: {value: 16MiB, source: "RabbitMQ 4.0 release notes: the default of max_message_size"}
 flowControl:
   requests: {value: off, source: "assumption: no limit of requests in work that clients would meet first"}
   writes: {value: off, source: "assumption: no limit of what is written"}

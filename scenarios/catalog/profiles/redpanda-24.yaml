@@ -4,8 +4,8 @@ kind: Profile
 metadata:
   name: redpanda-24
   description: >-
-    Redpanda 24, one Raft group a partition. Its priorities fall to 4/5 of the target with each wait, so that of three replicas the second waits
-    for three timeouts and the third for six; here they wait for two and three. A consumer reads from the leader without asking anybody.
+    Redpanda 24, one Raft group a partition. Its priorities fall to (n - 1) / n of the target with each wait, so that of three replicas the
+    second waits for two timeouts and the third for four; here the third waits for three. A consumer reads from the leader without asking anybody.
     Heartbeats of an unchanged group are bare; here they name the entry before.
 product:
   name: Redpanda
@@ -18,7 +18,7 @@ product:
   oddReplicas: {value: true, source: "docs.redpanda.com, topic properties: replication.factor"}
   syncSetting: {value: "set 'write_caching_default: false'", source: "Redpanda src/v/config/configuration.cc"}
   backup: {value: retained-log, source: "assumption: a backup holds all messages that the topics keep"}
-  sizes: {value: [{cores: 2, memory: 4GiB}], source: "docs.redpanda.com, sizing use cases and requirements: 2 cores, and 2 GB for each"}
+  sizes: {value: [{physicalCores: 2, memory: 4GiB}], source: "docs.redpanda.com, Requirements and Recommendations: 2 physical cores, and 2 GB for each"}
   clientWay: {value: leader, source: "Kafka protocol guide: producers write to the leader of each partition"}
   keepAlive: {value: 30s, source: "Kafka ProducerConfig, request.timeout.ms: the producer then asks another broker for the leaders"}
 raft:
@@ -93,7 +93,8 @@ service:
   variability: {value: exponential, source: "assumption"}
 footprint:
   freeForCommands: {value: 5GiB, source: "docs.redpanda.com, Manage Disk Space and the cluster property storage_min_free_bytes: below it, producers are rejected"}
-  retention: {value: 24h, source: "docs.redpanda.com, Manage Disk Space: topics of a self-managed cluster keep 24 hours on the local disk"}
+  retention: {value: 7days, source: "Redpanda src/v/config/configuration.cc, log_retention_ms; the 24 hours of retention_local_target_ms_default apply only with tiered storage"}
+  maxWrite: {value: 1MiB, source: "Redpanda src/v/config/configuration.cc, kafka_batch_max_bytes"}
 flowControl:
   requests: {value: off, source: "assumption: no limit of requests in work that clients would meet first"}
   writes: {value: off, source: "assumption: no limit of what is written"}

@@ -105,6 +105,7 @@ footprint:
   freeForCommands: {value: 2GiB, source: "camunda-platform-helm, data.disk.freeSpace.processing: 2GB"}
   freeForReplication: {value: 1GiB, source: "camunda-platform-helm, data.disk.freeSpace.replication: 1GB"}
   memoryPerReplica: {value: 320MiB, source: "camunda-docs sizing-self-managed.md: RocksDB gets 10 % of the memory; cluster-scaling.md: it needs 32 MB for each partition"}
+  maxWrite: {value: 4MiB, source: "Zeebe NetworkCfg.java, DEFAULT_MAX_MESSAGE_SIZE: maxMessageSize"}
 flowControl:
   requests: {value: aimd, source: "Zeebe BackpressureCfg.java, LimitCfg.java: AIMD for each partition; AIMDCfg.java"}
   writes: {value: off, source: "camunda-docs configure-flow-control.md: flowControl.write is not enabled by default"}

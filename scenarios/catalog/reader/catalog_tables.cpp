@@ -87,7 +87,8 @@ MachineType speeds_in(TableReader& table, const CsvRecord& record, std::size_t s
           .source = {},
           .thread_speed = table.optional_number(record, "thread_speed"),
           .speed_high = table.optional_number(record, "speed_high"),
-          .thread_speed_high = table.optional_number(record, "thread_speed_high")};
+          .thread_speed_high = table.optional_number(record, "thread_speed_high"),
+          .threads_per_core = static_cast<int>(std::clamp(table.optional_number(record, "threads_per_core"), 0.0, 8.0))};
 }
 
 ProcessorTable processors_of(TableReader table) {

@@ -65,6 +65,7 @@ struct MachineTypeDocument {
   Written<int> cores;
   Written<std::int64_t> memory;
   Written<double> speed, network, thread_speed, speed_high, thread_speed_high;
+  Written<int> threads_per_core;
   Written<std::string> source;
 };
 struct MachinesDocument {
@@ -261,6 +262,7 @@ struct Table<MachineTypeDocument> {
         optional_field<Real<1, 1'000'000>, &D::thread_speed>("threadSpeed", "Of one thread on an idle machine, relative to an m6i. Default: speed."),
         optional_field<Real<1, 1'000'000>, &D::speed_high>("speedHigh", "The upper end of speed, if it is uncertain."),
         optional_field<Real<1, 1'000'000>, &D::thread_speed_high>("threadSpeedHigh", "The upper end of threadSpeed, if it is uncertain."),
+        optional_field<Integer<1, 8>, &D::threads_per_core>("threadsPerCore", "How many of them share a physical core. Default: 2."),
         optional_field<Bandwidth, &D::network>("network", "Each way, what may be counted on; no limit when it is not given."),
         required<Text, &D::source>("source", "Who says so."),
     };
@@ -480,7 +482,8 @@ void add_machines(const Node& root, Catalogs& catalogs, Context& context) {
                                  .source = *machine.source,
                                  .thread_speed = given_or_zero(machine.thread_speed),
                                  .speed_high = given_or_zero(machine.speed_high),
-                                 .thread_speed_high = given_or_zero(machine.thread_speed_high)});
+                                 .thread_speed_high = given_or_zero(machine.thread_speed_high),
+                                 .threads_per_core = machine.threads_per_core.given ? *machine.threads_per_core : 0});
 }
 
 void add_faults(const Node& root, Catalogs& catalogs, Context& context) {

@@ -36,7 +36,9 @@ struct MachineType {
   double speed_high{}, thread_speed_high{};
   double sustained_share{};                // The share of its vCPUs that a burstable type may use all the time; 0: all.
   double disk_iops{}, disk_bytes_per_s{};  // What it sustains to all of its network disks together; 0: no limit.
+  int threads_per_core{};                  // How many vCPUs share a physical core; 0: unknown, which counts as 2.
 
+  int physical_cores() const { return cores / (threads_per_core > 0 ? threads_per_core : 2); }
   bool is_called(std::string_view type) const { return type == name || (!type.empty() && type == older_name); }
 };
 
@@ -84,6 +86,7 @@ struct Footprint {
   Duration retention{0};                                         // The disks keep the log for so long.
   std::int64_t quota = 0;                                        // The largest state of a partition.
   std::int64_t memory_per_replica = 0;
+  std::int64_t largest_write{};  // Of one append, or of the variables of a process instance.
 };
 
 struct Product;  // See product.hpp.

@@ -16,6 +16,7 @@ constexpr auto footprint_fields() {
                                                    "How long the disks keep the log, whatever snapshots there are. 0: until the next snapshot."),
       optional_field<Wrap<Bytes>, &D::quota>("quota", "The largest state of one partition with which the product accepts writes. 0: no limit."),
       optional_field<Wrap<Bytes>, &D::memory_per_replica>("memoryPerReplica", "The memory that a broker reserves for each replica that it holds."),
+      optional_field<Wrap<Bytes>, &D::largest_write>("maxWrite", "The largest load.size or load.payload that the product accepts. 0: no limit."),
   };
 }
 
@@ -43,6 +44,7 @@ void apply(const FootprintDocument& document, Footprint& footprint) {
   lay(document.retention, footprint.retention);
   lay(document.quota, footprint.quota);
   lay(document.memory_per_replica, footprint.memory_per_replica);
+  lay(document.largest_write, footprint.largest_write);
   // Without replication nothing is committed, so that limit stops commands too.
   footprint.free_for_commands = std::max(footprint.free_for_commands, footprint.free_for_replication);
 }

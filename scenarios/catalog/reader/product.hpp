@@ -39,6 +39,7 @@ struct RecommendedSize {
   std::optional<double> up_to_per_s{};  // Absent: any load.
   int cores = 0;
   std::int64_t memory_bytes = 0;
+  int physical_cores{};
 };
 
 struct FixedTimers {
@@ -60,6 +61,9 @@ struct Product {
   BackupContent backup = BackupContent::snapshot;
   bool has_continuous_backups = false;
   bool compresses = false;  // Replication can be compressed, so the bill says what that would save.
+
+  // The capability that needs a Raft group of all brokers, which holds the cluster's metadata: "create-stream". Empty: it has no such group.
+  std::string metadata_capability{};
 
   bool is_one_group = false;
   int most_replicas = 0;  // 0: no limit.

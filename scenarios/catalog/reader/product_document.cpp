@@ -45,6 +45,7 @@ struct Table<RecommendedSizeDocument> {
     static constexpr Field<D> all[]{
         optional_field<Rate, &D::up_to>("upTo", "The highest load for this size. Default: any."),
         optional_field<Integer<1, 1024>, &D::cores>("cores", "The fewest vCPUs of a broker's machine."),
+        optional_field<Integer<1, 1024>, &D::physical_cores>("physicalCores", "The fewest physical cores. Two vCPUs of most machines share one."),
         optional_field<Bytes, &D::memory>("memory", "The least memory of a broker's machine."),
     };
     return all;
@@ -110,6 +111,7 @@ Fields<ProductDocument> Table<ProductDocument>::fields() {
       optional_field<Sourced<Enum<BackupContent>>, &D::backup>("backup", "What a backup holds. Default: snapshot."),
       optional_field<Sourced<Flag>, &D::has_continuous_backups>("continuousBackups", "Whether it has them. Default: false."),
       optional_field<Sourced<Flag>, &D::compresses>("compresses", "Whether it can compress replication. Default: false."),
+      optional_field<Sourced<Name>, &D::metadata_capability>("metadataGroup", "The capability that needs a majority of all brokers. Default: none."),
       optional_field<Sourced<Integer<1, 15>>, &D::most_replicas>("maxReplicas", "The most replicas of a partition. Default: no limit."),
       optional_field<Sourced<Flag>, &D::needs_odd_replicas>("oddReplicas", "Whether it rejects even numbers of replicas. Default: false."),
       optional_field<Sourced<Integer<1, 1000>>, &D::least_heartbeats>("minHeartbeats", "The shortest election timeout, in heartbeats."),
@@ -148,6 +150,7 @@ void lay_words(const ProductDocument& document, Product& product) {
   lay_text(document.sync_setting, product.sync_setting);
   lay_text(document.three_zones_by, product.three_zones_by);
   lay_text(document.services_of, product.services_of);
+  lay_text(document.metadata_capability, product.metadata_capability);
   lay_text(document.chart, product.chart);
 }
 
@@ -156,7 +159,7 @@ void lay_sizes(const Cited<std::vector<RecommendedSizeDocument>>& sizes, Product
     const std::optional<double> up_to = size.up_to.given ? std::optional(*size.up_to) : std::nullopt;
     if (!product.sizes.empty() && (!product.sizes.back().up_to_per_s || (up_to && up_to <= product.sizes.back().up_to_per_s)))
       context.error(size.up_to.given ? size.up_to.place : sizes.place, "sizes must be in ascending order, and only the last one may lack 'upTo'");
-    product.sizes.push_back({up_to, *size.cores, *size.memory});
+    product.sizes.push_back({up_to, *size.cores, *size.memory, *size.physical_cores});
   }
 }
 

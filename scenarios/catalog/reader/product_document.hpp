@@ -17,7 +17,7 @@ struct ProductWordsDocument {
 
 struct RecommendedSizeDocument {
   Written<double> up_to;
-  Written<int> cores;
+  Written<int> cores, physical_cores;
   Written<std::int64_t> memory;
 };
 
@@ -29,7 +29,7 @@ struct ProductDocument {
   Cited<PlacementRule> placement;
   Cited<EqualZones> equal_zones;
   Cited<BackupContent> backup;
-  Cited<std::string> zone_setting, zone_aware_since, sync_setting, three_zones_by;
+  Cited<std::string> zone_setting, zone_aware_since, sync_setting, three_zones_by, metadata_capability;
   Cited<Duration> balances_every, longest_election_timeout;
   Cited<bool> has_continuous_backups, compresses, needs_odd_replicas, has_fixed_timers, has_region_failover, resends;
   Cited<int> most_replicas, least_heartbeats;

@@ -22,6 +22,7 @@ constexpr auto service_fields(const char* fallback) {
                                         "The CPU time of one entry in the processing thread of its partition, on a core of speed 1."),
       field<Wrap<Cost>, &D::leader>("leader", fallback, "", "The CPU time of the leader outside the processing thread."),
       field<Wrap<Cost>, &D::leader_batch>("leaderBatch", fallback, "", "The CPU time of the leader for each batch that it writes, whatever its size."),
+      field<Wrap<Cost>, &D::linger>("linger", "", "", "How long the leader gathers entries, from the first of a batch on, before it writes them."),
       field<Wrap<Cost>, &D::follower>("follower", fallback, "", "The CPU time of each follower."),
       field<Wrap<Cost>, &D::follower_batch>("followerBatch", fallback, "", "The CPU time of each follower for each batch that it receives."),
       field<Wrap<Cost>, &D::gateway>("gateway", fallback, "", "The CPU time of the broker or gateway that accepts the request."),
@@ -68,6 +69,7 @@ void apply(const ServiceDocument& document, AppendCosts& costs) {
   lay_seconds(document.processing, costs.service.processing_s);
   lay_seconds(document.leader, costs.service.leader_s);
   lay_seconds(document.leader_batch, costs.service.leader_batch_s);
+  lay_seconds(document.linger, costs.service.linger_s);
   lay_seconds(document.follower, costs.service.follower_s);
   lay_seconds(document.follower_batch, costs.service.follower_batch_s);
   lay_seconds(document.gateway, costs.service.gateway_s);

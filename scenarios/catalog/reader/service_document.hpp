@@ -14,7 +14,7 @@ struct ServiceDocument {
   Cited<Duration> processing, leader, leader_batch, follower, follower_batch, gateway, exporter;
   Cited<double> exported, idle_cores, cpu_share, least_carried, most_carried;
   Cited<workload::Service::Variability> variability;
-  Cited<Duration> storage{}, optimize{};
+  Cited<Duration> storage{}, optimize{}, linger{};
 };
 
 // In a scenario, `service: {processing: 1ms}` overrides values of the profile.

@@ -30,6 +30,9 @@ constexpr auto start_fields() {
       optional_field<Wrap<Bandwidth>, &D::restore>("restore", "How fast a follower loads a received snapshot before it accepts entries again."),
       optional_field<Wrap<Flag>, &D::keeps_log>("keepsLog", "A leader deletes no log while it sends a snapshot, so a follower always catches up."),
       optional_field<Wrap<StartTime>, &D::least_interval>("minSnapshotInterval", "The least time between snapshots that are taken by entries."),
+      optional_field<Wrap<StartTime>, &D::unseal>("unseal",
+                                                  "How long people need to unseal a process that has started. 0: it does not start sealed."),
+      optional_field<Wrap<StartTime>, &D::call_out>("callOut", "How long it takes to call them together before that, unless the stop was planned."),
   };
 }
 
@@ -54,7 +57,8 @@ bool SourcedStart::read(const Node& node, StartDocument& out, Context& context) 
 std::string SourcedStart::schema(Definitions& definitions) { return schema_of(sourced_start_fields(), definitions); }
 
 void apply(const StartDocument& document, failure::StartCosts& costs) {
-  costs.is_added = costs.is_added || document.open.given || document.replay.given || document.transfer.given || document.restore.given;
+  costs.is_added =
+      costs.is_added || document.open.given || document.replay.given || document.transfer.given || document.restore.given || document.unseal.given;
   lay(document.is_added, costs.is_added);
   lay(document.process, costs.process);
   lay(document.open, costs.open_bytes_per_s);
@@ -64,6 +68,8 @@ void apply(const StartDocument& document, failure::StartCosts& costs) {
   lay(document.restore, costs.restore_bytes_per_s);
   lay(document.keeps_log, costs.keeps_log);
   lay(document.least_interval, costs.least_interval);
+  lay(document.unseal, costs.unseal);
+  lay(document.call_out, costs.call_out);
 }
 
 }  // namespace nines::scenarios

@@ -11,6 +11,7 @@
 #include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
+#include "models/world/starts.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -46,6 +47,18 @@ Failovers failovers_of(const world::Options& world, const world::RegionFailover&
   return sum;
 }
 
+// Servers that stop together are unsealed together.
+double unsealings_per_year(const world::Options& world, const failure::Site& site, std::size_t cluster) {
+  const auto starts = world::start_table_of(world, site);
+  const auto is_ours = [&](std::uint32_t broker) { return site.broker_cluster[broker] == cluster; };
+  double per_year = 0;
+  for (const failure::Mode& mode : world.modes)
+    for (const failure::Element& element : failure::elements_of(site, mode))
+      if (const auto* entry = starts->find(element, mode.effect); entry != nullptr && std::any_of(entry->brokers.begin(), entry->brokers.end(), is_ours))
+        per_year += seconds(year) / (mode.up_time.sample_mean_s() + mode.duration.sample_mean_s());
+  return per_year;
+}
+
 std::vector<Task> tasks_of(const world::Options& world) {
   std::vector<Task> tasks;
   const failure::Site site = world::site_of(world);
@@ -57,6 +70,9 @@ std::vector<Task> tasks_of(const world::Options& world) {
     }
   }
   const auto of = [&](std::uint16_t cluster) { return world.clusters.size() > 1 ? " of " + world.clusters[cluster].name : std::string(); };
+  for (std::size_t c = 0; c < world.clusters.size(); ++c)
+    if (const failure::StartCosts& costs = world.clusters[c].start.costs; costs.is_sealed())
+      tasks.push_back({"unsealing" + of(static_cast<std::uint16_t>(c)), "procedure", unsealings_per_year(world, site, c), seconds(costs.unseal), 1});
   for (const world::RegionFailover& steps : world.failovers) {
     const Failovers often = failovers_of(world, steps);
     tasks.push_back({"failover" + of(steps.cluster), "procedure", often.begun, world::failover_time(steps).work_s, 4});

@@ -57,6 +57,9 @@ void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, co
   if (written.product != nullptr) cluster.evidence = product.evidence;
   if (cluster.evidence && written.calibration) cluster.evidence->capacity = analysis::Grounds::measured;
   if (written.profile.flush.delay > 0ns) cluster.unsynced = unsynced_writes(written, world, index);
+  if (const world::StartOptions& start = world.clusters[index].start; start.costs.is_sealed())
+    cluster.unsealing = {seconds(start.costs.sealed_for(failure::Effect::planned_stop)), seconds(start.costs.sealed_for(failure::Effect::stop)),
+                         seconds(failure::mean_wait(start.key_holders))};
 }
 
 // The largest items that the bill lacks: ", without secondary storage and licence".

@@ -72,6 +72,16 @@ std::optional<std::string> exceeded_quota(const Cluster& cluster) {
                      size_said(static_cast<double>(cluster.state_bytes)), size_said(static_cast<double>(quota)), cluster.profile_name, left_out);
 }
 
+std::optional<std::string> too_large_write(const Cluster& cluster) {
+  const std::int64_t most = cluster.footprint.largest_write;
+  const std::int64_t size = cluster.load.kind == Load::Kind::process_instances ? cluster.load.payload_bytes : cluster.load.bytes;
+  if (most <= 0 || size <= most) return std::nullopt;
+  const std::string& name = product_of(cluster).words.name;
+  return fmt::format(
+      "{} accepts at most {} in one write, so it rejects this load of {} each; {}. Write less, or raise footprint.maxWrite, here and in the product.",
+      name.empty() ? cluster.profile_name : name, size_said(static_cast<double>(most)), size_said(static_cast<double>(size)), left_out);
+}
+
 // Compares what the replicas of one broker reserve with its limit, and what those of all clusters on a machine reserve with its memory.
 std::optional<std::string> too_little_memory(const Scenario& scenario, const world::Options& world, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
@@ -150,6 +160,7 @@ std::vector<analysis::Alarm> obstacles_of_cluster(const Scenario& scenario, cons
   add("disk", too_small_disk(scenario, world, cluster));
   add("disks_in_memory", disks_in_memory(scenario, scenario.clusters[cluster]));
   add("quota", exceeded_quota(scenario.clusters[cluster]));
+  add("write_size", too_large_write(scenario.clusters[cluster]));
   add("memory", too_little_memory(scenario, world, cluster));
   add("pods", unplaced_pod(scenario, world, cluster));
   add("probe", too_short_probe(scenario.clusters[cluster], world, cluster));

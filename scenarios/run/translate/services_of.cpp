@@ -7,6 +7,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "models/broker/spread.hpp"
 #include "models/platform/platform.hpp"
+#include "models/world/consequences.hpp"
 #include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "sim/base/check.hpp"
@@ -76,6 +77,18 @@ class Builder {
   void add(const std::vector<CapabilitySpec>& capabilities, std::optional<std::uint32_t> cluster, const Numbers& numbers) {
     for (const CapabilitySpec& capability : capabilities)
       made_.capabilities.push_back({capability.name, cluster, expression_of(capability.needs, numbers, cluster.value_or(0))});
+  }
+
+  // The group that holds the metadata of a cluster has a member on every broker, also on those without a replica.
+  void add_metadata_group(const Cluster& cluster, std::uint32_t index, const std::vector<BrokerId>& brokers) {
+    const std::string& capability = product_of(cluster).metadata_capability;
+    if (capability.empty()) return;
+    services::Component group{.name = cluster.name + ".metadata",
+                              .brokers = brokers,
+                              .needed = needed_of(Enough::majority, brokers.size()),
+                              .is_group = true,
+                              .waits_for_disks = world::takes_members(failure::Effect::hung_disk, cluster.profile)};
+    made_.capabilities.push_back({capability, index, append(std::move(group))});
   }
 
   // Adds the clients of a cluster whose components and capabilities were added last.
@@ -194,6 +207,7 @@ services::Services services_of(const Scenario& scenario, const world::Options& w
     std::vector<BrokerId> brokers;
     for (int b = 0; b < cluster.brokers; ++b) brokers.push_back(BrokerId{first + static_cast<std::size_t>(b)});
     first += brokers.size();
+    builder.add_metadata_group(cluster, c, brokers);
     if (!cluster.has_services) {
       builder.add_clients(cluster, c, brokers, {});
       continue;

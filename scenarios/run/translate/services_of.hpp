@@ -11,8 +11,8 @@
 
 namespace nines::scenarios {
 
-// `world` must already contain topology, brokers and clusters. `nodes` lists the nodes of each pool. Without components, there are no capabilities
-// either.
+// `world` must already contain topology, brokers and clusters. `nodes` lists the nodes of each pool. Without components, the only capability of a
+// cluster is that of its metadata group, if it has one.
 services::Services services_of(const Scenario& scenario, const world::Options& world, const std::map<std::string, std::vector<NodeId>>& nodes);
 
 }  // namespace nines::scenarios

@@ -140,6 +140,20 @@ void move_to_standby(const Scenario& scenario, world::Options& world) {
     }
 }
 
+// Only people at work can unseal a process; see failure::waits_to_be_unsealed(). The steps of a platform and recorded faults keep their own times.
+void wait_for_key_holders(const Scenario& scenario, world::Options& world) {
+  const failure::Shift shift = shift_of(scenario.operations->coverage);
+  for (std::size_t c = 0; c < world.clusters.size(); ++c) {
+    if (shift.always() || !world.clusters[c].start.costs.is_sealed()) continue;
+    world.clusters[c].start.key_holders = shift;
+    const std::vector<std::string>& pools = scenario.clusters[c].pools;
+    for (failure::Mode& mode : world.modes) {
+      const bool hits = mode.pools.empty() || std::find_first_of(mode.pools.begin(), mode.pools.end(), pools.begin(), pools.end()) != mode.pools.end();
+      if (hits && traits(mode.effect).crashes() && !mode.recorded && !mode.replacement) mode.repair.people = true;
+    }
+  }
+}
+
 // A scenario with a hot standby but without backups is restored from the standby.
 Backup backup_by(const Standby& standby) {
   Backup backup;
@@ -216,6 +230,7 @@ world::Options to_world(const Scenario& scenario) {
   if (scenario.operations)
     for (failure::Mode& mode : world.modes)
       if (mode.effect == failure::Effect::planned_stop && !mode.rollout) mode.most_unavailable = scenario.operations->max_unavailable;
+  if (scenario.operations) wait_for_key_holders(scenario, world);
   if (scenario.operations && scenario.operations->failover) {
     const RegionFailover& steps = *scenario.operations->failover;
     for (std::uint16_t c = 0; c < world.clusters.size(); ++c)

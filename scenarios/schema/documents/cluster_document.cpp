@@ -212,6 +212,11 @@ struct Table<ResourcesDocument> {
 };
 
 template <>
+struct Words<Unseal> {
+  static constexpr std::pair<const char*, Unseal> words[] = {{"by-hand", Unseal::by_hand}, {"auto", Unseal::automatic}};
+};
+
+template <>
 struct Words<Compression> {
   static constexpr std::pair<const char*, Compression> words[] = {{"none", Compression::none}, {"gzip", Compression::gzip}, {"snappy", Compression::snappy}};
 };
@@ -330,6 +335,10 @@ Fields<ClusterDocument> Table<ClusterDocument>::fields() {
           "state", "1GiB", "assumption; Camunda advises no more payload a partition (sizing-your-environment)",
           "The size of the state of one partition. A broker opens it at each start, and receives it again after a long stop."),
       optional_field<Object<StartDocument>, &ClusterDocument::start>("start", "How long a broker takes to start, and how long its probe allows."),
+      optional_field<Enum<Unseal>, &ClusterDocument::unseal>(
+          "unseal",
+          "Who unseals a process that starts sealed, as Vault does. by-hand: people enter their keys, within operations.coverage. auto: a key "
+          "service does it at once. Default: by-hand."),
       field<Enum<Compression>, &ClusterDocument::compression>(
           "compression", "none", "Camunda's default: camunda.cluster.compression-algorithm",
           "How brokers compress the log that they replicate. It lowers the traffic on the bill and on the network. Its CPU time is not modelled."),

@@ -153,6 +153,8 @@ struct ComponentDocument {
   std::optional<ResourcesDocument> resources{};
   Written<double> capacity{};
 };
+enum class Unseal : std::uint8_t { by_hand, automatic };
+
 struct ClusterDocument {
   Written<std::string> name;
   Written<std::string> profile;
@@ -172,6 +174,7 @@ struct ClusterDocument {
   Written<double> compression_ratio{};
   std::optional<StartDocument> start{};
   std::optional<FootprintDocument> footprint{};
+  Written<Unseal> unseal{};
 };
 template <>
 struct Table<ClusterDocument> {

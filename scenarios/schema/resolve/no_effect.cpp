@@ -127,7 +127,8 @@ void review_standby(const WrittenKey& written, const Standby& standby, const Sce
 }
 
 void review_operations(const WrittenKey& written, const Operations& operations, const Scenario& scenario) {
-  const bool needs_people = operations.failover || operations.backup || operations.standby || operations.last_replica ||
+  const bool needs_people = holds_for_any(scenario.clusters, [](const Cluster& one) { return one.start.costs.is_sealed(); }) || operations.failover ||
+                            operations.backup || operations.standby || operations.last_replica ||
                             holds_for_any(scenario.faults, [](const failure::Mode& mode) { return mode.repair.people; });
   if (operations.coverage != "24x7" && !needs_people)
     written["coverage"].has_no_effect("on uptime: only a failover, a backup, a standby and faults with 'repair: people' wait for these hours");
@@ -256,6 +257,8 @@ void review_start(const WrittenKey& written, const Cluster& cluster, const Scena
   const bool fills_disks = can_happen(scenario, failure::Effect::replace) || can_happen(scenario, failure::Effect::corrupt) ||
                            (scenario.operations && scenario.operations->failover);
   if (!has_probe) written["process"].has_no_effect("without start.probe");
+  if (!start.costs.is_sealed())
+    written.have_no_effect({"unseal", "callOut"}, start.costs.is_added ? "because no process waits to be unsealed by hand" : why);
   if (!is_used) written["open"].has_no_effect(why);
   if (!start.costs.is_added || !has_snapshots) written["replay"].has_no_effect(why);
   if (cluster.replication == 1 || (!fills_disks && !(is_used && has_load))) written.have_no_effect({"transfer", "transferWindow"}, why);

@@ -338,14 +338,19 @@ std::optional<NodePool> resolve_pools_of(const ClusterDocument& written, Cluster
 }
 
 // A cluster without a load and without a given state is taken to be empty, so it has nothing to open.
-void resolve_start(const ClusterDocument& written, Cluster& cluster) {
+void resolve_start(const ClusterDocument& written, Cluster& cluster, Context& context) {
   BrokerStart& start = cluster.start;
   start.is_state_given = written.state.given;
   if (written.start) {
     apply(*written.start, start.costs);
     lay(written.start->probe, start.probe);
   }
-  const bool is_asked_for = written.start && written.start->is_added.given;
+  if (written.unseal.given && !start.costs.is_sealed())
+    context.warning(written.unseal.place, "'" + cluster.path + ".unseal' has no effect: no unsealing is added to the starts of this cluster");
+  else if (!written.unseal.given && start.costs.is_sealed())
+    context.explain_default(cluster.path + ".unseal", "by-hand", "Vault docs, Seal/Unseal: without a seal in its configuration, it uses Shamir keys");
+  if (written.unseal.ok && *written.unseal == Unseal::automatic) start.costs.unseal = 0ns;
+  const bool is_asked_for = (written.start && written.start->is_added.given) || start.costs.unseal > 0ns;
   if (cluster.load.appends_per_s <= 0 && !start.is_state_given && !is_asked_for) start.costs.is_added = false;
 }
 
@@ -367,7 +372,7 @@ void resolve_cluster(const ClusterDocument& written, const std::string& name, co
   if (written.brokers.ok && written.replication.ok) check_replication(written, cluster, pool, context);
   resolve_load(written, cluster, context);
   resolve_compression(written, cluster, context);
-  resolve_start(written, cluster);
+  resolve_start(written, cluster, context);
   if (written.placement.ok && has_numbers) {
     cluster.placement = written.placement->kind;
     if (cluster.placement == Placement::round_robin) set_rule(cluster, written.placement->rule);

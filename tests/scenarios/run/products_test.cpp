@@ -254,6 +254,24 @@ TEST(Products, WarnThatAFailoverBetweenRegionsIsCamundasProcedure) {
   EXPECT_THAT(warnings_of(with("zeebe-8.9", two_regions)), Not(HasSubstr("can go on")));
 }
 
+TEST(Products, AWriteAboveTheLimitRaisesAnAlarmUntilTheLimitIsRaised) {
+  int limited = 0;
+  for (const ProfileEntry& entry : embedded_catalogs().profiles) {
+    const std::int64_t most = entry.footprint.largest_write;
+    if (most == 0) continue;
+    ++limited;
+    const auto alarms = [&](std::int64_t bytes, Settings settings) {
+      settings.push_back({entry.product->counts_instances() ? "cluster.load.payload" : "cluster.load.size", std::to_string(bytes) + 'B'});
+      return alarms_of(with(entry.profile.name, settings));
+    };
+    const auto too_large = testing::Contains(HasSubstr("in one write"));
+    EXPECT_THAT(alarms(most, {}), Not(too_large)) << entry.profile.name;
+    EXPECT_THAT(alarms(most + 1, {}), too_large) << entry.profile.name;
+    EXPECT_THAT(alarms(most + 1, {{"cluster.footprint.maxWrite", "1GiB"}}), Not(too_large)) << entry.profile.name;
+  }
+  EXPECT_GE(limited, 18);
+}
+
 TEST(Products, DoNotNameCamundaForContinuousBackups) {
   EXPECT_THAT(warnings_of(with("nats-2.14", {{"operations.backup", "{every: 1h, continuous: true}"}})), HasSubstr("NATS has no continuous backups"));
 }

@@ -13,6 +13,7 @@ namespace nines::scenarios {
 struct FootprintDocument {
   Cited<std::int64_t> free_for_commands, free_for_replication, quota, memory_per_replica;
   Cited<Duration> retention;
+  Cited<std::int64_t> largest_write{};
 };
 
 template <>

@@ -14,6 +14,7 @@ struct StartDocument {
   Cited<double> open, transfer, restore;
   Cited<std::int64_t> window;
   Cited<bool> is_added, keeps_log;
+  Cited<Duration> unseal{}, call_out{};
 };
 
 // In a scenario, `start: {open: 2GB/s}` overrides values of the profile.

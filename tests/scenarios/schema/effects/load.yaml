@@ -18,6 +18,7 @@
     cluster.service.processing: 2ms
     cluster.service.leader: 2ms
     cluster.service.leaderBatch: 2ms
+    cluster.service.linger: 20ms
     cluster.service.follower: 2ms
     cluster.service.followerBatch: 2ms
     cluster.service.gateway: 2ms
@@ -135,6 +136,7 @@
   changes:
     cluster.footprint.retention: 30days
     cluster.footprint.quota: 2GiB
+    cluster.footprint.maxWrite: 100B
     cluster.footprint.memoryPerReplica: 20GiB
     cluster.resources.memory: 256MiB
 - base: etcd

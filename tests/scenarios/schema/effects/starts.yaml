@@ -40,3 +40,14 @@
     cluster.raft.snapshotPeriod: 1min
     cluster.start.process: 1min
     cluster.start.keepsLog: true
+- base: etcd
+  figures: run
+  with:
+    simulation.years: 0.001
+    cluster.profile: vault
+    script: [{at: 1h, fault: stop, on: cluster, for: 1min}]
+  changes: {cluster.unseal: auto, cluster.start.unseal: 1min, cluster.start.callOut: 1h}
+- base: etcd
+  figures: run
+  with: {simulation.years: 0.001}
+  warns: {cluster.unseal: auto, cluster.start.callOut: 1h}
