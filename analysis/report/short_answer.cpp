@@ -169,6 +169,9 @@ class Writer {
       if (weakest == nullptr || *metric.value < *weakest->value) weakest = &metric;
     }
     if (weakest == nullptr) return;
+    // A single function, such as creating streams, gets a line only if it fails more than the writes do.
+    if (const Metric* writes = clusters_.front().find(named::uptime_all); number == 1 && !has_several() && writes != nullptr && writes->value)
+      if (*weakest->value >= *writes->value) return;
     std::string_view name = without_cluster(*weakest);
     const std::size_t prefix = weakest->name.size() - name.size();
     name.remove_prefix(std::string_view("capability.").size());

@@ -136,6 +136,9 @@ Result<Brokers> choose_brokers(const std::vector<SeenProgram>& programs, Errors&
   Brokers members, others;
   for (const SeenProgram& program : programs)
     if (has_profile(program.role) && program.replicas.value > 0) (votes(program) ? members : others).push_back(&program);
+  const auto is_next_to_others = [](const SeenProgram* program) { return is_auxiliary(program->role); };
+  std::erase_if(others, is_next_to_others);
+  if (!std::all_of(members.begin(), members.end(), is_next_to_others)) std::erase_if(members, is_next_to_others);
   if (members.empty() && !others.empty() && others.front()->role == Role::kafka)
     return fail(others.front()->replicas.place,
                 "no node of this Kafka is a KRaft controller; only controllers are simulated, and ZooKeeper has no profile");

@@ -303,9 +303,9 @@ class ComposeReader {
       const auto is_active = [&](const Node& profile) { return (',' + active + ',').find(',' + profile.text + ',') != std::string::npos; };
       return profiles_of(program).empty() || std::any_of(profiles_of(program).begin(), profiles_of(program).end(), is_active);
     };
-    const auto first = std::find_if(programs.begin(), programs.end(), [](const SeenProgram& one) { return has_profile(one.role); });
-    if (first != programs.end() &&
-        std::none_of(programs.begin(), programs.end(), [&](const SeenProgram& one) { return has_profile(one.role) && starts(one); }))
+    const auto is_broker = [](const SeenProgram& one) { return has_profile(one.role) && !is_auxiliary(one.role); };
+    const auto first = std::find_if(programs.begin(), programs.end(), is_broker);
+    if (first != programs.end() && std::none_of(programs.begin(), programs.end(), [&](const SeenProgram& one) { return is_broker(one) && starts(one); }))
       active += ',' + profiles_of(*first).front().text;
     for (const SeenProgram& program : programs)
       if (!starts(program))

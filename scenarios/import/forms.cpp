@@ -245,8 +245,8 @@ tl::unexpected<Errors> no_brokers(const SortedFiles& sorted, const Lists& lists)
                     " pods is a broker of Zeebe (label app.kubernetes.io/component: zeebe-broker): give what 'kubectl get pods -n NAMESPACE -o json' "
                     "prints, or the Helm values");
   return fail(sorted.resources.front().place,
-              "none of these resources runs a broker of Camunda, or etcd, Kafka, Redpanda, NATS JetStream, RabbitMQ, Consul, CockroachDB or TiKV. If "
-              "an operator makes the pods, "
+              "none of these resources runs a broker of Camunda, or etcd, Kafka, Redpanda, NATS JetStream, RabbitMQ, Consul, CockroachDB or TiKV, "
+              "or Nomad, or Vault with Raft storage. If an operator makes the pods, "
               "give what 'kubectl get nodes,statefulsets,pods,configmaps -o json' prints");
 }
 

@@ -27,6 +27,8 @@ constexpr KnownProduct products[] = {{Role::zeebe, "Camunda", "", "", Groups::ma
                                      {Role::cockroachdb, "CockroachDB", "cockroachdb", "", Groups::many},
                                      {Role::nats, "NATS", "nats-2.14", "2.14.", Groups::many},
                                      {Role::rabbitmq, "RabbitMQ", "rabbitmq-4", "4.", Groups::many},
+                                     {Role::vault, "Vault", "vault", "", Groups::one},
+                                     {Role::nomad, "Nomad", "nomad", "", Groups::one},
                                      {Role::tikv, "TiKV", "tikv", "", Groups::many}};
 
 // Releases that are nearer to another profile than to their product's usual one.
@@ -66,7 +68,7 @@ struct ProductSetting {
   std::string_view key{};  // Below `cluster` in a scenario.
 };
 // Sources: etcd.io/docs, "Configuration options"; kafka.apache.org, "Broker Configs"; docs.redpanda.com, "Cluster Configuration Properties";
-// developer.hashicorp.com/consul, "performance"; CockroachDB pkg/base/config.go; docs.pingcap.com, "TiKV Configuration File"; docs.nats.io,
+// developer.hashicorp.com, the configuration of Consul, Vault and Nomad; CockroachDB pkg/base/config.go; docs.pingcap.com, "TiKV Configuration File"; docs.nats.io,
 // "Configuration"; rabbitmq.com, "Configuration".
 constexpr ProductSetting product_settings[] = {{Role::etcd, "election_timeout", Unit::milliseconds, "raft.electionTimeout"},
                                                {Role::etcd, "heartbeat_interval", Unit::milliseconds, "raft.heartbeat"},
@@ -99,6 +101,14 @@ constexpr ProductSetting product_settings[] = {{Role::etcd, "election_timeout", 
                                                {Role::consul, "leave_on_terminate", Unit::flag, "raft.transferOnStop"},
                                                {Role::consul, "kv_max_value_size", Unit::bytes, "footprint.maxWrite"},
                                                {Role::consul, "read_replica", Unit::unread},
+                                               {Role::vault, "performance_multiplier", Unit::seconds, "raft.electionTimeout"},
+                                               {Role::vault, "snapshot_threshold", Unit::count, "raft.snapshotEntries"},
+                                               {Role::vault, "trailing_logs", Unit::count, "raft.snapshotKeep"},
+                                               {Role::vault, "max_entry_size", Unit::bytes, "footprint.maxWrite"},
+                                               {Role::nomad, "raft_multiplier", Unit::seconds, "raft.electionTimeout"},
+                                               {Role::nomad, "raft_snapshot_threshold", Unit::count, "raft.snapshotEntries"},
+                                               {Role::nomad, "raft_trailing_logs", Unit::count, "raft.snapshotKeep"},
+                                               {Role::nomad, "leave_on_terminate", Unit::unread},
                                                {Role::cockroachdb, "raft_tick_interval", Unit::unread},
                                                {Role::cockroachdb, "raft_election_timeout_ticks", Unit::unread},
                                                {Role::cockroachdb, "raft_heartbeat_interval_ticks", Unit::unread},
@@ -291,6 +301,36 @@ void read_settings(const SeenProgram& member, std::span<const SourceFile> files,
   }
 }
 
+// The label of a block such as `seal "awskms" {` in HCL, or `"seal": {"awskms": {` in JSON on one line. Comments do not count.
+std::optional<ProductValue> label_of_block(const SeenProgram& program, std::string_view block) {
+  std::vector<const Node*> texts;
+  for (const auto& file : program.configuration.files) texts.push_back(file.text);
+  if (const Node* inline_file = program.configuration.variable("VAULT_LOCAL_CONFIG")) texts.push_back(inline_file);
+  for (const Node* text : texts) {
+    std::string_view rest = text->text;
+    for (int number = 1; !rest.empty(); ++number) {
+      std::string_view line = rest.substr(0, rest.find('\n'));
+      rest.remove_prefix(std::min(rest.size(), line.size() + 1));
+      const std::size_t at = line.find(block);
+      if (at == std::string_view::npos || std::min(line.find('#'), line.find("//")) < at || (at > 0 && is_in_name(line[at - 1]))) continue;
+      line.remove_prefix(at + block.size());
+      const std::size_t first = line.find_first_not_of(" \t\":[{");
+      if (first == 0 || first == std::string_view::npos || line[first - 1] != '"') continue;
+      return ProductValue{std::string(block), std::string(line.substr(first, line.find('"', first) - first)), text->place, number};
+    }
+  }
+  return std::nullopt;
+}
+
+// Vault docs, "seal stanza": without one, and without VAULT_SEAL_TYPE, it uses Shamir keys.
+void read_seal(const SeenProgram& server, std::span<const SourceFile> files, Deployment& deployment) {
+  std::optional<ProductValue> seal = label_of_block(server, "seal");
+  if (const Node* type = server.configuration.variable("VAULT_SEAL_TYPE")) seal = {"VAULT_SEAL_TYPE", type->text, type->place};
+  if (!seal) return set_key(deployment, "cluster.unseal", {"by-hand", assumed("the files name no seal")});
+  const Place place = place_in_file(*seal, files);
+  set_key(deployment, "cluster.unseal", {seal->text == "shamir" ? "by-hand" : "auto", origin_of(scalar_node({}, place), seal->name), place, true});
+}
+
 // "3" for rabbitmq:3-management. Empty unless the tag names only a major release.
 std::string major_release_of(const Node& image, const Image& parts) {
   if (!image.text.starts_with(parts.repository + ':')) return {};
@@ -390,6 +430,11 @@ bool votes(const SeenProgram& program) {
       return has_word(program, "-js") || has_word(program, "--js") || has_word(program, "--jetstream") || !program.configuration.missing.empty() ||
              std::any_of(files.begin(), files.end(), has_jetstream);
     }
+    case Role::vault: {
+      const auto storage = label_of_block(program, "storage");
+      return storage && storage->text == "raft";
+    }
+    case Role::nomad: return has_word(program, "-server") || find_value(program, "bootstrap_expect");
     case Role::cockroachdb: return has_word(program, "start") || is_stateful_set;
     case Role::etcd:
       return !has_word(program, "grpc-proxy") && !has_word(program, "gateway") && !has_word(program, "sleep infinity") &&
@@ -402,15 +447,16 @@ bool votes(const SeenProgram& program) {
 void count_members(const SeenProgram& member, std::span<const SourceFile> files, Deployment& deployment) {
   const char* setting = member.role == Role::etcd ? "initial_cluster" : member.role == Role::kafka ? "controller_quorum_voters" : "bootstrap_expect";
   const auto list = find_value(member, setting);
-  const int listed = !list                         ? 0
-                     : member.role == Role::consul ? static_cast<int>(std::min<std::int64_t>(read_whole(list->text).value_or(0), 2000))
-                                                   : names_in(list->text);
+  const bool is_a_number = member.role == Role::consul || member.role == Role::nomad;
+  const int listed = !list         ? 0
+                     : is_a_number ? static_cast<int>(std::min<std::int64_t>(read_whole(list->text).value_or(0), 2000))
+                                   : names_in(list->text);
   const int started = deployment.brokers.value;
   if (started > 1 && knows_no_peer(member))
     deployment.warnings.push_back({member.replicas.place, shown_name(member.name) + " names no other member, so it may be a cluster of its own; the scenario has one cluster of all " +
                                                               std::to_string(started)});
   // Members may have joined a running cluster later, and Consul's number is only the least one.
-  if (listed <= 0 || listed == started || (listed < started && (member.role == Role::consul || !member.pods.empty()))) return;
+  if (listed <= 0 || listed == started || (listed < started && (is_a_number || !member.pods.empty()))) return;
   const Place place = place_in_file(*list, files);
   if (listed > started && member.pods.empty())
     deployment.brokers = {listed, origin_of(scalar_node({}, place), shown_name(list->name)), place, true};
@@ -425,6 +471,7 @@ Result<void> read_product(const SeenProgram& member, std::span<const SourceFile>
   const Said<int>& members = deployment.brokers;
   choose_profile(member, product, deployment);
   read_settings(member, files, deployment);
+  if (member.role == Role::vault) read_seal(member, files, deployment);
   if (const ProfileEntry* entry = catalogs.profile(deployment.profile.value))
     if (auto checked = check_timers(member.role, entry->profile, deployment); !checked) return checked;
   set_key(deployment, "cluster.load", {"{appends: 100/s, size: 1KiB}", assumed("nothing that was read says what clients do; put your own")});

@@ -77,7 +77,7 @@ Result<Deployment> read_compose(const std::vector<Node>& documents, const ReadNe
   if (brokers->empty()) {
     Errors errors{{documents.front().place,
                    "no service of this Compose file runs a broker: an image such as camunda/camunda or camunda/zeebe, or one of etcd, Kafka, "
-                   "Redpanda, NATS JetStream, RabbitMQ, Consul, CockroachDB or TiKV"}};
+                   "Redpanda, NATS JetStream, RabbitMQ, Consul, CockroachDB or TiKV, or Nomad, or Vault with Raft storage"}};
     for (const UnreadSetting& unread : deployment.unread)
       errors.push_back({unread.place, shown_name(unread.name, 100) + " is not read; " + unread.advice});
     return fail(std::move(errors));

@@ -51,6 +51,9 @@ constexpr RoleName known_images[] = {{"zeebe", Role::zeebe},
                                      {"nats", Role::nats},
                                      {"nats-server", Role::nats},
                                      {"rabbitmq", Role::rabbitmq},
+                                     {"vault", Role::vault},
+                                     {"vault-enterprise", Role::vault},
+                                     {"nomad", Role::nomad},
                                      {"tikv", Role::tikv}};
 
 Role role_named(std::span<const RoleName> table, std::string_view name) {
@@ -170,6 +173,10 @@ Role role_of(const Node& container, const Labels& labels) {
   if (by_label != Role::other && (!is_common_word || is_of_chart || name == "web-modeler" || mentions(image.repository, "camunda"))) return by_label;
   if (by_image == Role::zeebe && is_of_chart && !component.empty() && !has_variables_of_broker(container)) return Role::other;  // An importer.
   if (by_image == Role::zeebe || (by_image == Role::other && has_variables_of_broker(container))) return role_in_image_of_brokers(container, image);
+  if (by_image == Role::vault) {  // Its image also runs the agent next to other programs.
+    const auto words = command_of(container);
+    return std::any_of(words.begin(), words.end(), [](const Node* word) { return mentions(' ' + word->text, " server"); }) ? by_image : Role::other;
+  }
   if (by_image != Role::other) return by_image;
   // A pod of these products may run an image of any name. Their exporters of metrics have the same label.
   if (component == "metrics" || mentions(image.name, "exporter") || mentions(image.name, "operator")) return Role::other;

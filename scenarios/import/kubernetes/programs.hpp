@@ -43,6 +43,8 @@ enum class Role : std::uint8_t {
   cockroachdb,
   nats,
   rabbitmq,
+  vault,
+  nomad,
   tikv,
   // Components of Camunda.
   gateway,
@@ -60,6 +62,8 @@ enum class Role : std::uint8_t {
   postgresql
 };
 constexpr bool has_profile(Role role) { return role >= Role::zeebe && role <= Role::tikv; }
+// These often run next to another product, which the files are then about.
+constexpr bool is_auxiliary(Role role) { return role == Role::vault || role == Role::nomad; }
 
 // Everything that configures a program.
 struct Configuration {

@@ -48,6 +48,33 @@ spec:
           args: [agent, -config-dir=/consul/config]
           volumeMounts: [{name: config, mountPath: /consul/config}]
 """
+VAULT = """---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: vault-config}
+data:
+  extraconfig-from-values.hcl: |-
+    storage "%s" {
+      path = "/vault/data"
+      performance_multiplier = 2
+    }
+    %s
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: vault}
+spec:
+  replicas: 5
+  template:
+    spec:
+      volumes: [{name: config, configMap: {name: vault-config}}]
+      containers:
+        - name: vault
+          image: hashicorp/vault:1.17.2
+          command: [/bin/sh, -ec]
+          args: ["docker-entrypoint.sh vault server -config=/vault/config"]
+          volumeMounts: [{name: config, mountPath: /vault/config}]
+"""
 YEAR_S = 365.25 * 86400
 
 
@@ -108,9 +135,22 @@ class ProductRules(unittest.TestCase):
             failover_s[leaves] = self.figure("failover.mean", f"run {leaves}.yaml --replications 20")
         self.assertLess(failover_s["true"], failover_s["false"] / 2)
 
+    def test_the_import_reads_vault_with_its_seal_and_nomad(self):
+        def imported(text, code=0):
+            (self.folder / "in.yaml").write_text(text)
+            return self.text("import in.yaml", code=code)
+        for seal, who in (("", "by-hand"), ('# seal "gcpckms" {', "by-hand"), ('seal "awskms" {}', "auto")):
+            scenario = imported(VAULT % ("raft", seal))
+            for part in ("profile: vault", "replication: 5", "electionTimeout: 2s", f"unseal: {who}"):
+                self.assertIn(part, scenario)
+        self.assertIn("Vault with Raft storage", imported(VAULT % ("file", ""), code=3))
+        self.assertIn("profile: consul-1", imported(CONSUL % "true" + VAULT % ("raft", "")))
+        self.assertIn("profile: nomad", imported((CONSUL % "false").replace("hashicorp/consul:1.19.0", "hashicorp/nomad:1.9.0")))
+
     def test_cockroachdb_leaves_a_stalled_disk_within_ten_seconds(self):
         self.write(THREE % ("cockroachdb", 3))
-        answer = self.incident("{at: 1min, fault: stall, on: nodes-0, for: 5min}", "7min", "faults.stall={scope: node, effect: hung-disk, rate: 1/year, duration: 5min}")
+        stall = "faults.stall={scope: node, effect: hung-disk, rate: 1/year, duration: 5min}"
+        answer = self.incident("{at: 1min, fault: stall, on: nodes-0, for: 5min}", "7min", stall)
         self.assertLess(float(re.search(r"normal again after ([\d.]+) s", answer)[1]), 10)
 
     def test_half_of_all_servers_create_nothing(self):
@@ -125,6 +165,7 @@ class ProductRules(unittest.TestCase):
             for method, share in (("--method exact", 0.02), ("--replications 40", 0.06)):
                 down_h = (1 - self.figure(f"capability.{capability}.uptime", f"run s.yaml {method}", faults)) * YEAR_S / 3600
                 self.assertAlmostEqual(down_h, 100, delta=100 * share, msg=method)
+            self.assertIn(f"Functions {words}", self.text("run s.yaml --method exact", faults))
             self.assertIn(capability, self.text("explain s.yaml --full", faults))
 
     def test_a_restarted_vault_waits_for_people(self):

@@ -11,7 +11,7 @@
 #include "analysis/exact/quorum.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/fuzz/dice.hpp"
-#include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios::seals_and_metadata_test {
