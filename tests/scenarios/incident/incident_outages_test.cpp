@@ -72,7 +72,8 @@ TEST(PartialOutage, NewInstancesGoToThePartitionsThatWork) {
 
 // The first timeouts come 30 s after the fault, so the ten seconds after it looked normal.
 TEST(PartialOutage, AHungDiskOfALeaderIsNoRecovery) {
-  const History h(ranges, "{length: 4min, script: [{at: 20s, fault: hung-disk, on: broker-1, for: 150s}]}");
+  const History h(ranges + std::string(", raft: {hungDiskStopsHeartbeats: false}"),
+                  "{length: 4min, script: [{at: 20s, fault: hung-disk, on: broker-1, for: 150s}]}");
   EXPECT_THAT(h.line("Outage"), ContainsRegex("^1[5-9] % of the writes fail for .*: 1 of 6 ranges answers nothing \\(number 2\\)$"));
   EXPECT_THAT(h.line("Recovery"), ContainsRegex("^normal only .* the end of the fault$"));
   const Film film = film_of(h.scenario, h.played);

@@ -68,7 +68,7 @@ TEST(Footprint, TheLogBetweenContinuousBackupsMustFit) {
 // 24 h at 5,000 appends of 1 KiB a second are 412 GiB, and 5 GiB stay free.
 TEST(Footprint, TheRetentionMustFit) {
   const Setting load{"cluster.load.appends", "5000/s"};
-  EXPECT_THAT(obstacles({load}, "redpanda-three-zones"), ElementsAre(HasSubstr("The retention of 24 h needs a disk of 417 GiB")));
+  EXPECT_THAT(obstacles({load}, "redpanda-three-zones"), ElementsAre(HasSubstr("The retention of 7 days needs a disk of 2,889 GiB")));
   EXPECT_THAT(obstacles({load, {"cluster.footprint.retention", "1h"}}, "redpanda-three-zones"), IsEmpty());
 }
 

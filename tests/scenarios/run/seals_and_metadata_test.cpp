@@ -71,7 +71,7 @@ TEST(SealedStarts, TheSolverAgreesWithSimulatedYearsUnderEveryCoverage) {
           coverage, per_year, stop_s);
       SCOPED_TRACE(rest);
       const world::Options world = world_of(1, servers, fmt::format("profile: vault, replication: {}, start: {{callOut: 1h}}", servers), rest);
-      expect_as_simulated(without_quorum(world), coverage == "24x7" ? 0 : 0.05, world, 150, time_without_quorum);
+      expect_as_simulated(without_quorum(world), coverage == "24x7" ? 0 : 0.05, world, servers == 1 ? 150 : 800, time_without_quorum);
     }
 }
 
