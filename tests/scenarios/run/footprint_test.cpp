@@ -65,7 +65,7 @@ TEST(Footprint, TheLogBetweenContinuousBackupsMustFit) {
   EXPECT_THAT(with({{"cluster.spread", "none"}, {"operations.platform", "vm"}}), ElementsAre(HasSubstr("needs a disk of 67 GiB")));
 }
 
-// 24 h at 5,000 appends of 1 KiB a second are 412 GiB, and 5 GiB stay free.
+// 7 days at 5,000 appends of 1 KiB a second are 2,884 GiB, and 5 GiB stay free.
 TEST(Footprint, TheRetentionMustFit) {
   const Setting load{"cluster.load.appends", "5000/s"};
   EXPECT_THAT(obstacles({load}, "redpanda-three-zones"), ElementsAre(HasSubstr("The retention of 7 days needs a disk of 2,889 GiB")));
