@@ -83,9 +83,19 @@ class WorldContent : public Content<WorldContent> {
     if (is_added) add(entry_bytes, cores, write_bytes_per_s, begins_with_snapshot);
     if (costs.is_sealed()) add(unseal, call_out, key_holders);
   }
+  void put(const world::Membership& members) {
+    const auto& [learners, spares, witnesses, healing, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty] = members;
+    const auto& [replaces_after, removes_after, shift, promotes, copies, by_zones, stable] = healing;
+    add(learners, spares, witnesses, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty);
+    add(replaces_after, removes_after, shift, promotes, copies, by_zones, stable);
+  }
+  void put(const world::MemberStep& step) {
+    const auto& [at, cluster, what, broker] = step;
+    add(at, cluster, what, broker);
+  }
   void put(const world::Cluster& cluster) {
-    const auto& [name, profile, load, state_bytes, partitions, rebalancing, start] = cluster;
-    add(name, profile, load, state_bytes, partitions, rebalancing.after_work, rebalancing.every, start);
+    const auto& [name, profile, load, state_bytes, partitions, rebalancing, start, members] = cluster;
+    add(name, profile, load, state_bytes, partitions, rebalancing.after_work, rebalancing.every, start, members);
   }
   void put(const world::RegionFailover& failover) {
     const auto& [cluster, shift, detection, decision, reroute, removal, redeploy, restore] = failover;
@@ -206,13 +216,14 @@ Canonical canonical(const std::vector<failure::Mode>& modes, const std::vector<f
 
 std::string content_of(const world::Options& options, const std::vector<failure::Mode>& modes) {
   const auto& [topology, brokers, clusters, own_modes, script, trace, failovers, restores, services, horizon, fidelity, keeps_links, last_replicas,
-               starts_balanced] = options;
+               starts_balanced, member_steps] = options;
   static_cast<void>(own_modes);  // The others stand for them.
   WorldContent content;
   // Services move nothing in the world. Only this rule changes what its record says of an outage.
   for (const services::Clients& clients : services.clients) content.add(clients.rules.resends);
   content.add(topology, brokers, clusters, modes, script, trace != nullptr, failovers, restores, horizon, fidelity, keeps_links, starts_balanced);
   if (!last_replicas.empty()) content.add(last_replicas);
+  if (!member_steps.empty()) content.add(member_steps);
   if (trace) content.add(trace->faults(), trace->length(), trace->rotation());
   return content.take();
 }

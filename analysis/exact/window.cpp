@@ -215,6 +215,8 @@ std::shared_ptr<const Windows> windows_of(const world::Plan& plan, const std::ve
   constexpr std::size_t own_partitions = 6, zones = 3;  // Of a window. It has a multiple of `zones` nodes, as far as the cluster allows.
   constexpr double least_gain = 4;                      // The cluster has so many times the partitions of a window.
   if (plan.options.clusters.size() != 1 || plan.groups.empty() || narrow_faults_spread(plan)) return nullptr;
+  const world::Membership& members = plan.options.clusters.front().members;
+  if (!members.learners.empty() || !members.spares.empty() || !members.witnesses.empty()) return nullptr;
   const Numbers nodes = nodes_in_order(plan);
   const auto partitions = static_cast<double>(plan.groups.size());
   const std::size_t size = zones * static_cast<std::size_t>(std::ceil(static_cast<double>(own_partitions * nodes.size()) / partitions / zones));

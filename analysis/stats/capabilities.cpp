@@ -45,7 +45,7 @@ CapabilitySums::CapabilitySums(const world::Options& options) : horizon_(options
     one.cluster = capability.cluster;
     one.name = name_of(options, capability, "capability.");
     one.by_cause.resize(causes_.size());
-    if (!options.script.empty()) one.down.set_scheduled();
+    if (world::has_script(options)) one.down.set_scheduled();
   }
 }
 

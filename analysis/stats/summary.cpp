@@ -74,7 +74,7 @@ Summary::Summary(const world::Options& options, const std::vector<double>& level
       capabilities_(options),
       procedures_(options, reducer_.layout()),
       modes_(reducer_.layout().modes),
-      scripted_(!options.script.empty()) {
+      scripted_(world::has_script(options)) {
   const Layout& layout = reducer_.layout();
   const RepairTimes& repairs = reducer_.repairs();
   mode_mean_s_.assign(layout.modes.size(), 0);

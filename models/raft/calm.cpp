@@ -10,7 +10,7 @@ namespace nines::raft {
 
 bool Core::leads_calmly(Instant now, std::uint16_t live, bool loaded) const {
   if (!committed_in_term() || transferee_ != nobody || quiescent_ || reads_waiting_ > 0) return false;
-  if (configuration_.joint() || log_.changes().back().index > commit_) return false;
+  if (configuration_.joint() || log_.changes().back().index > applied_) return false;
   const Index last = log_.last_index();
   if (!loaded && (commit_ != last || (durable_index_ != last && !disk_hangs_))) return false;
   for (Member member = 0; member < identity_.members; ++member) {
@@ -78,6 +78,7 @@ bool Core::follows_calmly(const Core& leader, Instant next_contact) const {
   if (role_ != Role::follower || quiescent_ || leader_ != leader.identity_.self || term_ != leader.term_) return false;
   if (durable_term_ != term_ || deadline_ <= next_contact) return false;
   if (log_.last_term() != term_ || log_.last_index() > leader.log_.last_index()) return false;
+  if (applied_ < leader.log_.changes().back().index) return false;  // A jump brings no change of members.
   // Where one of the logs begins with a snapshot, it is enough that what is missing is of the kind that is proposed.
   const std::vector<Run>& theirs = leader.log_.runs();
   if (log_.base() != leader.log_.base()) return log_.last_index() >= (theirs.empty() ? leader.log_.last_index() : theirs.back().first);
@@ -165,6 +166,7 @@ void Core::jump_as_follower(const Core& leader, const Jump& jump) {
 void Core::jump_as_listener(const Jump& jump) {
   const Instant heard = jump.edge == Edge::earliest ? std::max(last_contact_, jump.contact) : jump.to;
   heard_leader_ = heard;
+  is_needed_ = false;
   contact(heard, {term_, 0, 0});
 }
 

@@ -73,7 +73,7 @@ void Core::restart(Instant now, Duration phase, Output& out, Disk disk) {
   if (profile_->configuration_counts == ConfigurationCounts::appended) configured_at_ = log_.base();
   commit_ = applied_ = std::max(snapshot_.index, std::min(configured_at_, log_.last_index()));
   committed_in_term_ = false;
-  quiescent_ = false;
+  quiescent_ = is_needed_ = false;
   votes_tried_ = 0;
   heard_leader_ = long_ago;
   receiving_ = 0;
@@ -96,6 +96,11 @@ void Core::readmit(Instant now, Member member) {
   p.next = std::max<Index>(log_.last_index(), 1);
   p.probing = true;
   p.last_ack = now;
+}
+
+void Core::set_priority(int priority, int target) {
+  identity_.priority = priority;
+  identity_.target_priority = target;
 }
 
 void Core::restore_from(const Core& survivor) {
@@ -282,6 +287,7 @@ void Core::add_to(Hash& hash) const {
   hash.add(deadline_);
   hash.add(attempt_);
   if (role_ != Role::leader) {
+    if (is_needed_) hash.add(is_needed_);
     hash.add(last_contact_);
     hash.add(leader_ == nobody ? long_ago : heard_leader_);
     hash.add(static_cast<std::uint64_t>(timeout_ticks_));

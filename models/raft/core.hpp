@@ -45,6 +45,8 @@ struct Identity {
   int target_priority = 1;   // Where the target starts: the highest priority of the group.
   Stream timeouts{0, 0, 0, Purpose::election_timeout};
   std::optional<Configuration> configuration;  // The group's first one, as this replica knows it; none: everybody votes.
+  // As a witness it campaigns once it has refused a candidate for a shorter log, so that its entries reach the others. It must then hand over.
+  bool stands_in = false;
 };
 
 // What a replica's disk holds after a loss.
@@ -70,6 +72,7 @@ class Core {
   void lose_after(Index index);
   // Another machine has taken that member's place, with an empty disk: a leader forgets what it knew of it (etcd confchange.go initProgress).
   void readmit(Instant now, Member member);
+  void set_priority(int priority, int target);  // From its next wait for a leader on.
   // The disk finishes no write from now on, or it does again.
   void hang_disk(bool hangs) { disk_hangs_ = hangs; }
   // A stopped replica's disk becomes a copy of another's, as an operator restores a group from what has survived.
@@ -82,6 +85,7 @@ class Core {
 
   Role role() const { return role_; }
   Term term() const { return term_; }
+  int priority() const { return identity_.priority; }
   Member leader() const { return leader_; }
   Member voted_for() const { return voted_for_; }
   MemberSet granted() const { return role_ == Role::follower ? MemberSet{} : granted_; }  // The votes that it has won in its present campaign.
@@ -328,6 +332,7 @@ class Core {
 
   // Waiting for a leader.
   bool fetched_again_ = false;  // pull: since the leader was last heard.
+  bool is_needed_ = false;      // A witness: nobody else can be elected, as far as it knows.
   MemberSet granted_, refused_;
   int target_priority_ = 0;
   int votes_tried_ = 0;            // Real candidacies in a row.

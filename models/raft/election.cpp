@@ -78,7 +78,7 @@ void Core::contact(Instant now, const Slot& draw) {
 // Only a voter that holds data and knows its configuration may lead. One that has yet to apply a committed configuration would count with
 // the old one (etcd issue 7280); one whose removal is not known to be committed may be the only one that can still bring it about (thesis 4.2.2).
 bool Core::electable() const {
-  if (quorum::contains(configuration_.witnesses, identity_.self)) return false;
+  if (quorum::contains(configuration_.witnesses, identity_.self) && !is_needed_) return false;
   const bool applied = profile_->configuration_counts == ConfigurationCounts::applied;
   if (!quorum::contains(configuration_.voters(), identity_.self)) {
     const std::vector<Change>& changes = log_.changes();
@@ -189,6 +189,7 @@ void Core::on_vote(Instant now, const Message& m, Output& out) {
   Message answer = reply(m, Kind::vote_reply);
   answer.pre = m.pre;
   const bool current = log_.up_to_date(m.index, m.log_term);
+  if (!current && identity_.stands_in && role_ != Role::leader) is_needed_ = true;
   if (m.pre) {
     const bool may_grant = role_ != Role::leader || profile_->leader_grants_pre_votes;
     const bool fresh = profile_->pre_vote == PreVote::freshness && trusts_leader(now);
@@ -232,6 +233,7 @@ void Core::count_votes(Instant now, bool pre, Output& out) {
 void Core::become_leader(Instant now, Output& out) {
   role_ = Role::leader;
   leader_ = identity_.self;
+  is_needed_ = false;
   term_start_ = log_.last_index() + 1;
   committed_in_term_ = false;
   votes_tried_ = 0;

@@ -15,7 +15,7 @@ void Core::follow(Instant now, const Message& m, Output& out) {
     leader_ = m.from;
     out.changed = true;
   }
-  quiescent_ = false;
+  quiescent_ = is_needed_ = false;
   heard_leader_ = now;
   contact(now, {m.term, m.slot, static_cast<std::uint32_t>(m.kind)});
 }

@@ -44,12 +44,15 @@ Duration delayed_in(const Outage& outage, const Plan& plan, Instant horizon) {
   return clients::Rules{.timeout = plan.profile(group).client_timeout}.delayed({outage.end - outage.start, holds && outage.end < horizon});
 }
 
-void add_voter_changes(const Group& group, const GroupPlan& plan, std::vector<VoterChange>& out) {
-  MemberSet before = all_of(plan.members);
-  for (const Voters& voters : group.voters()) {
-    for (raft::Member m = 0; m < plan.members; ++m)
-      if (has(before, m) != has(voters.members, m)) out.push_back({voters.from, plan.partition, plan.brokers[m], has(voters.members, m)});
-    before = voters.members;
+void add_member_changes(const Group& group, const GroupPlan& plan, Record& record) {
+  Voters before{.from = {}, .members = plan.first.voters, .learners = plan.first.members - plan.first.voters};
+  for (const Voters& now : group.voters()) {
+    for (raft::Member m = 0; m < plan.members; ++m) {
+      if (has(before.members, m) != has(now.members, m)) record.voter_changes.push_back({now.from, plan.partition, plan.brokers[m], has(now.members, m)});
+      if (has(before.learners, m) != has(now.learners, m))
+        record.learner_changes.push_back({now.from, plan.partition, plan.brokers[m], has(now.learners, m)});
+    }
+    before = now;
   }
 }
 
@@ -101,7 +104,7 @@ Record World::finish(Instant horizon, std::uint64_t faults) {
     record.data_losses.insert(record.data_losses.end(), group.data_losses().begin(), group.data_losses().end());
     for (const Group::Tenure& tenure : group.tenures())
       record.leaderships.push_back({PartitionId{g}, tenure.from, plan_->groups[g].brokers[tenure.leader]});
-    add_voter_changes(group, plan_->groups[g], record.voter_changes);
+    add_member_changes(group, plan_->groups[g], record);
     record.majorities_lost += group.majorities_lost();
   }
   for (std::uint32_t zone = 0; zone < plan_->options.topology.zones.size(); ++zone)

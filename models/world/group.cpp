@@ -24,6 +24,11 @@ Group::Group(const Plan& plan, const GroupPlan& group, const Streams& streams, A
   channels_.resize(static_cast<std::size_t>(group.members) * group.members);
   if (profile.leader_gone_after > 0ns) news_.resize(group.members);
   loop_.reserve(32);
+  roster_.intended = roster_.wanted = group.first;
+  roster_.configuration = configuration_of(group, group.first);
+  roster_.outside = all_of(group.members) - group.first.members;
+  roster_.ready = around_.running();
+  around_ = without_outsiders(std::move(around_));
   for (raft::Member member = 0; member < group.members; ++member) {
     raft::Identity identity;
     identity.self = member;
@@ -31,6 +36,8 @@ Group::Group(const Plan& plan, const GroupPlan& group, const Streams& streams, A
     identity.priority = group.priorities[member];
     identity.target_priority = group.top_priority;
     identity.timeouts = streams_.of(key_ + member, Purpose::election_timeout);
+    identity.configuration = roster_.configuration;
+    identity.stands_in = has(group.witnesses, member);
     cores_.emplace_back(profile, identity, tick_phase(c, member));
   }
   work_out_quiet(c);
@@ -52,24 +59,26 @@ Group::Group(const Plan& plan, const GroupPlan& group, const Streams& streams, A
   // Who leads at the start: the first choice, and then as many losses of a random member as there were since the last rebalancing, of which each
   // lets the best of the others take over. Without rebalancing that is the stationary law of the leader map where members are alike.
   const Stream start = streams_.of(key_, Purpose::initial_state);
+  const MemberSet everybody = group.first.voters - group.witnesses;
   const auto draw_member = [&](std::uint64_t index) {
-    return static_cast<raft::Member>(start.uniform({0, index}) * static_cast<double>(group.members));
+    auto left = static_cast<int>(start.uniform({0, index}) * static_cast<double>(count(everybody)));
+    raft::Member drawn = 0;
+    while (!has(everybody, drawn) || left-- > 0) ++drawn;
+    return drawn;
   };
   const auto is_lost = [&](std::uint64_t round) { return start.uniform({2, round}) < group.drift; };
-  const MemberSet everybody = all_of(group.members);
   // A single partition is balanced whoever leads it.
   const bool is_balanced = plan.options.starts_balanced && plan.options.clusters[group.cluster].partitions.size() > 1;
   const bool has_first_choice = profile.priority_election || is_balanced || (profile.rebalance != raft::Rebalance::none && !is_lost(0));
   raft::Member leader = has_first_choice ? best_but(raft::nobody, everybody) : draw_member(0);
-  if (profile.priority_election && group.members > 1)
+  if (profile.priority_election && count(everybody) > 1)
     for (std::uint64_t round = 1; round <= 16 && is_lost(round); ++round)
       if (draw_member(round) == leader) leader = best_but(leader, everybody);
   const auto can_lead = [&](raft::Member m) {
-    if (!has(around_.running(), m)) return false;
-    int reached = 0;
+    MemberSet reached;
     for (raft::Member other = 0; other < group.members; ++other)
-      if (has(around_.running(), other) && around_.both_ways(m, other)) ++reached;
-    return reached >= static_cast<int>(group.members / 2 + 1);
+      if (has(around_.running(), other) && around_.both_ways(m, other)) reached.insert(other);
+    return has(everybody & around_.running(), m) && quorum::has_quorum(reached, roster_.configuration);
   };
   if (!can_lead(leader)) {
     MemberSet able;
@@ -267,9 +276,10 @@ void Group::arm(raft::Member member, Instant deadline) {
 }
 
 raft::Member Group::proposer() const {
+  const MemberSet able = MemberSet(around_.running()) - roster_.configuration.witnesses;
   raft::Member best = raft::nobody;
   for (raft::Member m = 0; m < cores_.size(); ++m)
-    if (has(around_.running(), m) && cores_[m].committed_in_term() && (best == raft::nobody || cores_[m].term() > cores_[best].term())) best = m;
+    if (has(able, m) && cores_[m].committed_in_term() && (best == raft::nobody || cores_[m].term() > cores_[best].term())) best = m;
   return best;
 }
 
@@ -300,10 +310,7 @@ void Group::step(const Context& c, raft::Member member, const raft::Input& input
   carry_out(c, member);
   if (watches_disks(c)) look_at_disks(c, member, before);
   if (!std::holds_alternative<raft::TimedOut>(input)) return;
-  if (forced_.on && cores_[member].role() == raft::Role::leader) {
-    see_configuration();
-    if (forced_.on) let_removed_in(c, member);
-  }
+  if (cores_[member].role() == raft::Role::leader) change_members(c, member);
   if (disks_.waiting != 0) let_newcomers_in(c, member);
 }
 
@@ -411,8 +418,14 @@ void Group::resume(const Context& c, raft::Member member) {
   arm(member, cores_[member].deadline());
 }
 
-void Group::change(const Plan& plan, Instant t, const Around& next, std::uint16_t cause, raft::Output& scratch) {
+void Group::change(const Plan& plan, Instant t, const Around& given, std::uint16_t cause, raft::Output& scratch) {
   const Context c = context(plan, scratch);
+  if (roster_.moves) advance(plan, t, scratch);  // Who is outside may change until then.
+  const MemberSet was_ready = std::exchange(roster_.ready, given.running());
+  roster_.intact -= MemberSet(given.lost) | given.corrupt | given.dark;
+  const std::optional<Around> inside = roster_.outside == 0 ? std::nullopt : std::optional(without_outsiders(given));
+  const Around& next = inside ? *inside : given;
+  if (inside && has_around(next) && (!roster_.moves || was_ready == given.running())) return;
   if (sleeps_ && absorb(c, t, next, cause)) return;
   tell(c);
   run_until(c, t);
@@ -456,7 +469,7 @@ void Group::surround(const Context& c, Instant t, const Around& given, std::uint
   if (before.hung != 0) unhang(c, MemberSet(before.hung) - next.hung);
   look(c);
   write_to_hung_disks(c, MemberSet(next.hung) - before.hung);
-  if (disks_.waiting != 0) ask_the_silent(c);
+  if (disks_.waiting != 0 || roster_.moves) ask_the_silent(c);
   for (raft::Member m = 0; m < news_.size(); ++m) expect_news(c, m);
 }
 

@@ -1,13 +1,14 @@
 // One Raft group in its surroundings: the only code that knows both the core and the schedule. A group lags behind the world and is brought
 // up to date when something around it changes; calm stretches are jumped over (group_calm.cpp), changes that no rule can feel wait untold
 // (group_absorb.cpp), who hears that its leader is gone is in group_gossip.cpp, how connections survive cuts in group_links.cpp, how leadership goes back to
-// the first choice in rebalancing.cpp, how disks fail in group_disk.cpp, how members are removed by force and
-// let in again in group_forced.cpp, what clients see in group_view.cpp.
+// the first choice in rebalancing.cpp, how disks fail in group_disk.cpp, how members are removed by force in group_forced.cpp,
+// how they come and go in group_members.cpp, what clients see in group_view.cpp.
 #pragma once
 
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "models/raft/core.hpp"
@@ -53,8 +54,19 @@ class Group {
   // Is it not yet whole after force()? As of now().
   bool forced() const { return forced_.on; }
   Instant whole_at() const { return forced_.whole_at; }  // When it last became whole again; never if it never did.
-  // Who votes, as its newest leader counts; everybody in a group that is not forced.
-  quorum::Configuration configuration() const;
+  // From `t` on, whoever leads changes the members step by step until they are these.
+  void want(const Plan& plan, Instant t, Lineup wanted, raft::Output& scratch);
+  // What people mean the members to be, while all are well. It changes nothing by itself, but a group that begins anew begins so.
+  void intend(Lineup intended) { roster_.intended = intended; }
+  void prioritize(const Plan& plan, Instant t, std::span<const int> priorities, raft::Output& scratch);  // One for each member.
+  Lineup wanted() const { return roster_.wanted; }
+  Lineup intended() const { return roster_.intended; }
+  bool changes_members() const { return roster_.moves; }  // They are not yet as wanted, as of now().
+  // Who votes, as its newest leader counts.
+  quorum::Configuration configuration() const { return roster_.configuration; }
+  // After advance(), while somebody can write: whose process runs and is connected with the leader, and who of these is a member that has caught up.
+  MemberSet within_reach() const;
+  MemberSet in_service() const;
   MemberSet voters_with_data() const;  // After advance(). They need not run.
   // Drops what has been noted, but not what is open.
   void forget_books() { ledger_.forget(); }
@@ -238,11 +250,21 @@ class Group {
 
   // group_forced.cpp
   void tell_forced(const Context& c, raft::Member member);
-  void let_removed_in(const Context& c, raft::Member leader);
-  void begin_outside(const Context& c, raft::Member member);
+  bool is_removed(raft::Member member) const { return forced_.on && !quorum::contains(roster_.configuration.voters(), member); }
+
+  // group_members.cpp
+  static quorum::Configuration configuration_of(const GroupPlan& group, Lineup lineup);
+  Around without_outsiders(Around around) const;
+  bool has_around(const Around& next) const;
+  bool has_all_seats_voting() const { return roster_.configuration == quorum::Configuration{.incoming = all_of(cores_.size())}; }
+  raft::Member next_to_leave(const Context& c, const quorum::Configuration& present) const;
+  quorum::Configuration next_configuration(const Context& c) const;
+  void change_members(const Context& c, raft::Member leader);
+  void take_in(const Context& c, raft::Member member);
+  void put_outside(const Context& c, raft::Member member);
+  void begin_as_intended(const Context& c);
   void see_configuration();
-  bool settled_in() const;
-  bool is_removed(raft::Member member) const { return forced_.on && !quorum::contains(forced_.configuration.voters(), member); }
+  bool settled_in(const Context& c) const;
 
   // group_links.cpp
   void links_changed(const Context& c, const Around& before);
@@ -342,10 +364,18 @@ class Group {
   struct Forced {
     bool on = false;
     Instant whole_at = never;
+    MemberSet untold;  // They did not run when it was forced.
+  } forced_;
+
+  struct Roster {
     quorum::Configuration configuration;  // What counts, as the newest leader has it.
     raft::Term term = 0;                  // That leader's.
-    MemberSet untold;                     // They did not run when it was forced.
-  } forced_;
+    Lineup intended, wanted;
+    bool moves = false;  // The members may not be as wanted.
+    MemberSet outside;   // Their processes take no part, whether their brokers run or not. They are not alive in `around_`.
+    MemberSet intact;    // Of these: who still has the data with which it left.
+    MemberSet ready;     // Whose brokers run and do not stand still.
+  } roster_;
 
   // Calm.
   bool sleeps_ = false;   // By fidelity.

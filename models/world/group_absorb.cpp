@@ -41,10 +41,10 @@ bool Group::find_calm(const Context& c, Instant t) {
 // Could the leader of the calm still write?
 bool Group::serves(const Around& around) const {
   if (!has(around.running(), calm_by_)) return false;
-  std::size_t reached = 0;
+  MemberSet reached;
   for (raft::Member m = 0; m < cores_.size(); ++m)
-    if (has(around.running(), m) && around.both_ways(calm_by_, m)) ++reached;
-  return reached >= cores_.size() / 2 + 1;
+    if (has(around.running(), m) && around.both_ways(calm_by_, m)) reached.insert(m);
+  return quorum::has_quorum(reached, roster_.configuration);
 }
 
 // How long until everybody follows again and the window has forgotten that a member was away or stood still for `lasted`.
@@ -98,7 +98,7 @@ Instant Group::forgotten_after(const Context& c, Instant t, const Around& next) 
 
 bool Group::absorb(const Context& c, Instant t, const Around& next, std::uint16_t cause) {
   if (c.profile.replication == raft::Replication::pull) return false;  // A fetch that was lost is sent again much later.
-  if (forced_.on) return false;                                        // Its majorities are others.
+  if (roster_.moves) return false;                                     // Any change may let a member join or leave.
   if (flushes_late(c)) return false;                                   // When what was proposed has to be known, one by one.
   if (t < cuts_forgotten_at_) return false;                            // A member that stops would forget the cuts.
   if (forgotten_by(t)) forget(c);

@@ -38,7 +38,7 @@ bool Group::stands_apart(const Context& c, raft::Member member, raft::Member lea
     if (back && cores_[other].term() != core.term()) return false;  // Its answer may carry this other term.
     if (there && back && !refuses(c, other, member, leader)) may_grant.insert(other);
   }
-  return count(may_grant) <= c.group.members / 2;
+  return !quorum::has_quorum(may_grant, cores_[member].configuration());
 }
 
 // Returns the answers that `member` has, or will get from messages that are already under way. They count even if the voter is gone by now.
@@ -74,7 +74,7 @@ bool Group::campaigns_in_vain(const Context& c, raft::Member member, raft::Membe
     if (has(around_.paused, other) || c.profile.vote_lease != raft::VoteLease::ignore) return false;
     if (cores_[other].leader() != leader || cores_[other].term() > cores_[member].term()) return false;
   }
-  return count(may_grant) <= c.group.members / 2;
+  return !quorum::has_quorum(may_grant, cores_[member].configuration());
 }
 
 // Returns whether `voter` refuses every vote for `member`: because `member` lacks log entries, or because `voter` still follows its leader.
@@ -93,7 +93,7 @@ Duration Group::round_of(const Context& c, raft::Member member, raft::Member lea
     if (other != member && has(around_.running(), other) && around_.both_ways(member, other) && refuses(c, other, member, leader))
       refusing.insert(other);
   // A poll ends early once enough members have refused. That depends on the delay of their answers, so such polls do not repeat in a fixed rhythm.
-  return count(refusing) > c.group.members - (c.group.members / 2 + 1) ? 0ns : cores_[member].polls_every();
+  return quorum::vote_result(0, refusing, cores_[member].configuration()) == quorum::Vote::lost ? 0ns : cores_[member].polls_every();
 }
 
 // Moves members that are apart forward by whole rounds. Each arrives at a different instant, early enough to poll once more before `to` and to get

@@ -60,7 +60,7 @@ raft::Member Group::present_leader() const { return writer_ != raft::nobody ? wr
 // A leader that never steps down may also be calm without a quorum: it appends what is proposed, and commits nothing.
 raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
   const raft::Member leader = present_leader();
-  if (leader == raft::nobody || !disks_settled() || !settled_in()) return raft::nobody;
+  if (leader == raft::nobody || !disks_settled() || !settled_in(c)) return raft::nobody;
   if (writer_ == raft::nobody ? c.profile.check_quorum.window > 0ns || forced_.on || lossy_ : !ledger_.writable()) return raft::nobody;
   const raft::Core& lead = cores_[leader];
   const bool loaded = c.group.arrival_interval > 0ns;

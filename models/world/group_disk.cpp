@@ -14,12 +14,6 @@
 
 namespace nines::world {
 
-namespace {
-
-std::size_t majority(std::size_t members) { return members / 2 + 1; }
-
-}  // namespace
-
 // --- Slow and hung disks ---
 
 bool Group::disks_settled() const { return disks_.waiting == 0 && (disks_.behind & around_.alive) == 0 && now() >= disks_.settled_at; }
@@ -87,7 +81,9 @@ void Group::lose_unflushed(const Context& c, raft::Member member) {
 
 // --- Members without their data ---
 
-bool Group::surrounded_by(const Around& next) const {
+bool Group::surrounded_by(const Around& next) const { return roster_.outside == 0 && has_around(next); }
+
+bool Group::has_around(const Around& next) const {
   if (disks_.waiting == 0 || !untold_.empty()) return next == around();
   Around told = around_;
   told.alive = told.alive | disks_.waiting;
@@ -119,7 +115,7 @@ void Group::disks_changed(const Context& c, const Around& before, MemberSet runn
   for (raft::Member m = 0; m < c.group.members; ++m)
     if (has(around_.dark, m) && !has(before.dark, m)) lose_unflushed(c, m);
   const MemberSet voters = configuration().voters();
-  const auto gone = [&](const Around& around) { return voters & (without_data(c, around) | disks_.waiting | disks_.emptied); };
+  const auto gone = [&](const Around& around) { return voters & (without_data(c, around) | disks_.waiting | disks_.emptied | roster_.outside); };
   const MemberSet were_gone = gone(before), are_gone = gone(around_);
   if (quorum::has_quorum(voters - were_gone, voters) && !quorum::has_quorum(voters - are_gone, voters)) ++disks_.majorities_lost;
   if (!quorum::has_quorum(were_gone, voters) && quorum::has_quorum(are_gone, voters)) ++disks_.quorums_emptied;
@@ -130,10 +126,13 @@ void Group::disks_changed(const Context& c, const Around& before, MemberSet runn
 void Group::come_back_without(const Context& c, raft::Member member) {
   disks_.failed = true;
   if (c.profile.match_may_fall && !is_removed(member)) {
-    if (!forced_.on) return begin_empty(c, member);
-    begin_outside(c, member);  // The others' configuration says who decides, not the one that it began with long ago.
-    if (forced_.configuration.voters() - disks_.emptied == 0) forced_.term = 0;  // Nobody is left who knows the terms so far.
+    begin_empty(c, member);
+    if (roster_.configuration.voters() - disks_.emptied == 0) roster_.term = 0;  // Nobody is left who knows the terms so far.
     return;
+  }
+  if (!c.plan.membership(c.group).replaces_empty && !is_removed(member)) {
+    disks_.contradict.insert(member);
+    return put_outside(c, member);
   }
   disks_.contradict.erase(member);
   disks_.waiting.insert(member);
@@ -174,6 +173,8 @@ void Group::begin_empty(const Context& c, raft::Member member) {
   disks_.emptied.insert(member);
   around_.alive = around_.alive | only(member);
   cores_[member].restart(now(), tick_phase(c, member), c.out, raft::Disk::empty);
+  // The others' configuration says who decides, not the one that it began with long ago.
+  if (cores_[member].configuration() != roster_.configuration) cores_[member].begin_with_snapshot(0, 0, roster_.configuration);
   arm(member, c.out.deadline);
   note_role(member);
   // A newcomer has a new member ID, so late messages from the old member must not count for it.
@@ -207,7 +208,7 @@ void Group::send_snapshot(const Context& c, const raft::Message& message, std::s
 void Group::let_newcomers_in(const Context& c, raft::Member leader) {
   Removal& removal = disks_.removal;
   const raft::Core& core = cores_[leader];
-  const auto who = disks_.waiting & configuration().voters();
+  const auto who = disks_.waiting & configuration().members();
   if (core.role() != raft::Role::leader || who == 0) return;
   if (removal.by != leader || removal.term != core.term() || who - removal.who != 0) {
     const raft::Index last = core.log().last_index();
@@ -226,7 +227,7 @@ void Group::let_newcomers_in(const Context& c, raft::Member leader) {
 void Group::ask_the_silent(const Context& c) {
   for (raft::Member m = 0; m < c.group.members; ++m)
     if (has(around_.running(), m) && cores_[m].role() == raft::Role::leader && cores_[m].quiescent()) {
-      if (forced_.on && writer_ == m) let_removed_in(c, m);  // Without a quorum it could not complete the change.
+      change_members(c, m);
       let_newcomers_in(c, m);
     }
 }
@@ -235,24 +236,24 @@ void Group::ask_the_silent(const Context& c) {
 void Group::restore_a_lost_majority(const Context& c) {
   if (forced_.on) {
     const MemberSet left = voters_with_data();
-    if (c.profile.match_may_fall || quorum::has_quorum(left, forced_.configuration)) return;
+    if (c.profile.match_may_fall || quorum::has_quorum(left, roster_.configuration)) return;
     if (left != 0) {
-      if ((disks_.waiting & forced_.configuration.voters()) == 0) return;  // People act when a lost voter is back.
+      if ((disks_.waiting & roster_.configuration.voters()) == 0) return;  // People act when a lost voter is back.
       disks_.removal = Removal{};
-      forced_ = {.on = true, .configuration = {.incoming = left}, .untold = left};
+      forced_ = {.on = true, .untold = left};
+      roster_.configuration = configuration_of(c.group, {left, left});
+      roster_.term = 0;
       for (raft::Member m = 0; m < c.group.members; ++m)
         if (has(left & around_.alive, m)) tell_forced(c, m);
       return;
     }
-    if (static_cast<std::size_t>(count(disks_.there)) < majority(c.group.members)) return;
-    forced_ = Forced{};
+    if (!quorum::has_quorum(roster_.ready, roster_.intended.voters)) return;
+    begin_as_intended(c);
     for (raft::Member m = 0; m < c.group.members; ++m)
       if (!has(disks_.waiting, m)) empty(c, m);
   }
-  const MemberSet everybody = all_of(c.group.members);
-  const auto whole = everybody - (without_data(c, around_) | disks_.waiting);
-  if (static_cast<std::size_t>(count(whole)) >= majority(c.group.members)) return;
-  if (static_cast<std::size_t>(count(disks_.there)) < majority(c.group.members)) return;
+  const auto whole = configuration().voters() - (without_data(c, around_) | disks_.waiting | roster_.outside);
+  if (quorum::has_quorum(whole, configuration()) || !quorum::has_quorum(disks_.there, configuration())) return;
   raft::Member best = raft::nobody;
   const auto survivors = whole - disks_.emptied;
   if (survivors != 0 && (survivors & around_.running()) == 0) return;  // Whoever still holds data is waited for.
@@ -286,11 +287,12 @@ void Group::restore_backup(const Plan& plan, Instant t, Duration since_backup, s
   const raft::Index lost = std::min(disks_.committed, std::max<raft::Index>(1, since));  // Without load a leader's own entry.
   count_loss(lost);
   disks_.wiped = false;
-  forced_ = Forced{};
+  begin_as_intended(c);
   disks_.committed -= lost;
   disks_.committed_term = 0;
   disks_.removal = Removal{};
   for (raft::Member m = 0; m < c.group.members; ++m) {
+    if (has(roster_.outside, m)) continue;
     if (has(disks_.waiting, m)) begin_empty(c, m);
     disks_.emptied.erase(m);
     disks_.behind.erase(m);
@@ -337,17 +339,20 @@ void Group::look_at_disks(const Context& c, raft::Member stepped, Office before)
 // --- What was committed and is lost ---
 
 void Group::note_committed(raft::Member member) {
-  if (has(disks_.waiting | disks_.contradict, member) || cores_[member].commit() <= disks_.committed) return;
+  if (has(disks_.waiting | disks_.contradict | roster_.outside, member) || cores_[member].commit() <= disks_.committed) return;
   disks_.committed = cores_[member].commit();
   disks_.committed_term = cores_[member].log().term_at(disks_.committed);
 }
 
 void Group::count_loss(std::uint64_t entries) {
-  if (entries != 0) ledger_.note_data_loss(now(), cause_, entries);
+  if (entries == 0) return;
+  ledger_.note_data_loss(now(), cause_, entries);
+  roster_.intact = {};
 }
 
 // Its process ends where it stands: what it holds has been decided otherwise (etcd log.go, maybeAppend: panics), and its operator empties its disk.
 void Group::empty(const Context& c, raft::Member member) {
+  if (has(roster_.outside, member)) return;
   if (!has(around_.alive, member)) {
     disks_.contradict.insert(member);
     return;
@@ -426,10 +431,11 @@ void Group::add_disks_to(Hash& hash) const {
     hash.add(static_cast<std::uint64_t>(disks_.waiting) << 32 | static_cast<std::uint64_t>(disks_.behind) << 16 | disks_.contradict);
     hash.add(ledger_.data_losses().size());
   }
-  if (forced_.on) {
-    const quorum::Configuration& present = forced_.configuration;
+  if (roster_.moves || !has_all_seats_voting()) {
+    const quorum::Configuration& present = roster_.configuration;
     hash.add(static_cast<std::uint64_t>(present.incoming) << 32 | static_cast<std::uint64_t>(present.outgoing) << 16 | present.learners);
-    hash.add(forced_.untold);
+    hash.add(static_cast<std::uint64_t>(roster_.outside) << 32 | static_cast<std::uint64_t>(roster_.intact) << 16 | forced_.untold);
+    hash.add(roster_.moves);
   }
   for (const auto& stuck : disks_.stuck) hash.add(stuck.size());
   for (const Instant arrival : disks_.snapshot_arrival) hash.add(arrival >= now() ? arrival : long_ago);

@@ -15,7 +15,7 @@ raft::Member Group::find_writer() const {
   const auto able = running - (stuck | disks_.behind);  // A member that has yet to be sent what it lost acknowledges nothing either.
   const bool needs_its_disk = cores_.front().profile().flush.leader_before_commit || cores_.front().profile().hung_disk_stops_heartbeats;
   for (raft::Member m = 0; m < cores_.size(); ++m) {
-    if (!has(running, m) || !cores_[m].committed_in_term()) continue;
+    if (!has(running - roster_.configuration.witnesses, m) || !cores_[m].committed_in_term()) continue;
     if (has(stuck, m) && needs_its_disk) continue;
     MemberSet accepting;
     for (raft::Member voter = 0; voter < cores_.size(); ++voter)
@@ -33,8 +33,7 @@ void Group::look(const Context& c) {
     if (next_arrival_ < now()) next_arrival_ += (now() - next_arrival_ + interval - 1ns) / interval * interval;
     push(next_arrival_, sim::Class::arrival, 15, 15, Event::proposal, 0);
   }
-  if (forced_.on) see_configuration();
-  if (forced_.on || !ledger_.voters().empty()) ledger_.note_voters(now(), configuration().voters());
+  if (roster_.moves) see_configuration();
   note_quorum();
   raft::Member writer = find_writer();
   if (writer != raft::nobody) {
@@ -54,7 +53,7 @@ void Group::look(const Context& c) {
 
 void Group::note_quorum() {
   const auto reached = [&](MemberSet voters) {
-    return forced_.on ? quorum_among(around_, voters, forced_.configuration) : quorum_among(around_, voters, cores_.size());
+    return has_all_seats_voting() ? quorum_among(around_, voters, cores_.size()) : quorum_among(around_, voters, roster_.configuration);
   };
   Ledger::Quorum quorum = Ledger::Quorum::complete;
   if (!reached(around_.alive)) {

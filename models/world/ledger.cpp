@@ -101,8 +101,8 @@ void Ledger::close(Instant horizon) {
   if (!has_quorum_ && horizon > quorum_lost_at_) quorum_losses_.push_back(QuorumLoss{partition_, quorum_lost_at_, horizon, quorum_lost_by_});
 }
 
-void Ledger::note_voters(Instant now, Members voters) {
-  if (voters_.empty() || MemberSet(voters_.back().members) != MemberSet(voters)) voters_.push_back({now, voters});
+void Ledger::note_voters(Instant now, Members voters, Members learners) {
+  if (voters_.empty() || voters_.back().members != voters || voters_.back().learners != learners) voters_.push_back({now, voters, learners});
 }
 
 void Ledger::forget() {

@@ -35,10 +35,11 @@ struct Tenure {
   raft::Member leader;
 };
 
-// The voters of a group from an instant on. Before the first such entry, all members vote.
+// The voters of a group from an instant on. Before the first such entry, the group is as planned.
 struct Voters {
   Instant from;
   Members members{};
+  Members learners{};
 };
 
 // Call everything in the order of time; `cause` is the fault mode.
@@ -56,7 +57,7 @@ class Ledger {
   void note_access(Instant now, raft::Member writer, const std::vector<Members>& clients);
   void note_role(const RoleChange& change, raft::Role before, raft::Term term_before);
   void note_data_loss(Instant now, std::uint16_t cause, std::uint64_t entries);
-  void note_voters(Instant now, Members voters);
+  void note_voters(Instant now, Members voters, Members learners = 0);
   // Closes what is open at the horizon.
   void close(Instant horizon);
   // Drops what has been noted, but not what is open.

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,7 @@
 #include "models/raft/profile.hpp"
 #include "models/services/services.hpp"
 #include "models/topology/topology.hpp"
+#include "models/world/detail/member_step.hpp"
 #include "sim/base/id.hpp"
 #include "sim/base/law.hpp"
 #include "sim/base/time.hpp"
@@ -52,6 +54,34 @@ struct StartOptions {
   failure::Shift key_holders{};       // When people are there to unseal a process.
 };
 
+// What a cluster does about a member that stays away (procedures/procedure_healing.cpp).
+struct Healing {
+  std::optional<Law> replaces_after;  // Until a learner or a spare takes its vote; absent: none does.
+  std::optional<Law> removes_after;   // Until it is removed even if nobody takes its place; absent: it stays.
+  failure::Shift shift;               // Replacements begin only while somebody of it is at work.
+  bool promotes = false;              // Learners may take a vote.
+  bool copies = false;                // So may spares. A voter that was replaced loses its replica.
+  bool by_zones = false;              // Voters stay where they are unless a zone has none. If false, the first voters get their votes back.
+  Duration stable{0};                 // A member that is back may vote only after this time.
+
+  bool acts() const { return replaces_after || removes_after; }
+};
+
+// Who belongs to the groups of a cluster besides the voters of Cluster::partitions, and the product's rules for changing that.
+struct Membership {
+  // Each is empty, or has one list for each partition. A partition has at most 15 voters, learners and spares together.
+  std::vector<std::vector<Replica>> learners;  // They are sent the log, and do not vote.
+  std::vector<std::vector<Replica>> spares;    // They hold nothing until they are added.
+  std::vector<BrokerId> witnesses;             // Their replicas vote, and serve no client.
+  Healing healing;
+  int least_voters = 1;         // No voter is removed below this number.
+  int most_learners = 14;       // A step that adds one more is refused.
+  bool joins_as_voter = false;  // A new voter counts for the quorum before it has caught up.
+  bool checks_health = false;   // A step that adds a member is refused while a voter is away.
+  bool keeps_data = false;      // A member that was removed joins again with what its disk holds.
+  bool replaces_empty = true;   // If false, a member that has lost its disk stays out until steps remove and add it.
+};
+
 struct Cluster {
   std::string name;
   raft::Profile profile;
@@ -60,6 +90,7 @@ struct Cluster {
   std::vector<std::vector<Replica>> partitions;      // Per partition its replicas, at most 15.
   Rebalancing rebalancing{};
   StartOptions start{};
+  Membership members{};
 };
 
 // How people bring a cluster back that has lost its quorums with a region, and the region afterwards (models/world/procedures/operators.hpp). Steps come one
@@ -125,7 +156,19 @@ struct Options {
   bool keeps_links = false;                  // Record::link_changes: every pair of brokers is looked at after every change.
   std::vector<LastReplica> last_replicas{};  // At most one a cluster.
   bool starts_balanced{};                    // The run begins as if leaders had just been rebalanced, not in the stationary state.
+  std::vector<MemberStep> member_steps{};    // In the order of time.
 };
+
+// Whether something happens at times that the scenario names.
+inline bool has_script(const Options& options) { return !options.script.empty() || !options.member_steps.empty(); }
+
+// The voters of a partition, then its learners, then its spares. These are the members of its group, in this order.
+inline std::vector<Replica> seats_of(const Cluster& cluster, std::size_t partition) {
+  std::vector<Replica> seats = cluster.partitions[partition];
+  for (const auto* more : {&cluster.members.learners, &cluster.members.spares})
+    if (!more->empty()) seats.insert(seats.end(), (*more)[partition].begin(), (*more)[partition].end());
+  return seats;
+}
 
 // Where a broker stands.
 inline RegionId region_of(const Options& options, BrokerId broker) {

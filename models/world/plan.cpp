@@ -109,6 +109,19 @@ void plan_load(const Plan& plan, const Cluster& cluster, GroupPlan& group) {
   group.arrival_phase = Duration{static_cast<std::int64_t>(phase * static_cast<double>(group.arrival_interval.count()))};
 }
 
+void plan_lineup(const Cluster& cluster, std::size_t partition, GroupPlan& group) {
+  const std::vector<Replica>& voters = cluster.partitions[partition];
+  const std::vector<BrokerId>& witnesses = cluster.members.witnesses;
+  const std::size_t learners = cluster.members.learners.empty() ? 0 : cluster.members.learners[partition].size();
+  group.first = {quorum::first_members(static_cast<int>(voters.size() + learners)), quorum::first_members(static_cast<int>(voters.size()))};
+  group.top_priority = voters.front().priority;
+  for (std::size_t m = 0; m < voters.size(); ++m) {
+    group.top_priority = std::max(group.top_priority, voters[m].priority);
+    if (std::find(witnesses.begin(), witnesses.end(), voters[m].broker) != witnesses.end()) group.witnesses.insert(m);
+  }
+  SIM_CHECK(group.first.voters - group.witnesses != 0, "a partition has only witnesses");
+}
+
 }  // namespace
 
 BrokersOf::BrokersOf(const Options& options)
@@ -129,8 +142,8 @@ BrokersOf::BrokersOf(const Options& options)
     region[options.topology.zones[machine.zone.index()].region.index()].push_back(b);
   }
   for (std::size_t c = 0; c < options.clusters.size(); ++c) {
-    for (const auto& partition : options.clusters[c].partitions)
-      for (const Replica& replica : partition) cluster[c].push_back(replica.broker.value);
+    for (std::size_t p = 0; p < options.clusters[c].partitions.size(); ++p)
+      for (const Replica& replica : seats_of(options.clusters[c], p)) cluster[c].push_back(replica.broker.value);
     std::sort(cluster[c].begin(), cluster[c].end());
     cluster[c].erase(std::unique(cluster[c].begin(), cluster[c].end()), cluster[c].end());
   }
@@ -203,14 +216,13 @@ Plan::Plan(Options given) : options(std::move(given)), brokers_of(options), site
       group.partition = PartitionId{groups.size()};
       group.cluster = static_cast<std::uint16_t>(c);
       group.key = stream_key("group", cluster.name, p);
-      const std::vector<Replica>& replicas = cluster.partitions[p];
-      SIM_CHECK(!replicas.empty() && replicas.size() <= raft::max_members, "a partition has between 1 and 15 replicas");
+      const std::vector<Replica> replicas = seats_of(cluster, p);
+      SIM_CHECK(!cluster.partitions[p].empty() && replicas.size() <= raft::max_members, "a partition has between 1 and 15 replicas");
       group.members = static_cast<std::uint8_t>(replicas.size());
-      group.top_priority = replicas.front().priority;
+      plan_lineup(cluster, p, group);
       for (const Replica& replica : replicas) {
         group.brokers.push_back(replica.broker);
         group.priorities.push_back(replica.priority);
-        group.top_priority = std::max(group.top_priority, replica.priority);
         group.flushes.push_back(flush_index(options.brokers[replica.broker.index()].flush));
         groups_of_broker[replica.broker.index()].push_back(static_cast<std::uint32_t>(groups.size()));
       }

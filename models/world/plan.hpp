@@ -62,6 +62,12 @@ inline int exchanges(const raft::Profile& profile) {
   return profile.replication == raft::Replication::pull ? 3 : answers_bring_appends(profile) ? 2 : 1;
 }
 
+// Who shall belong to a group, and who of these shall vote.
+struct Lineup {
+  quorum::MemberSet members, voters;
+  bool operator==(const Lineup& other) const { return members == quorum::Members{other.members} && voters == quorum::Members{other.voters}; }
+};
+
 struct GroupPlan {
   PartitionId partition;
   std::uint16_t cluster = 0;
@@ -77,6 +83,8 @@ struct GroupPlan {
   std::uint32_t arrival_entries = 1;
   std::int64_t arrival_bytes = 0;  // Of each entry.
   double drift = 1;  // The chance that the last thing to move leadership was the loss of a member, not a rebalancing; see rebalancing.cpp.
+  Lineup first{};    // At the start. The other members are spares.
+  quorum::MemberSet witnesses{};
 };
 
 // The numbers of the brokers in each place.
@@ -112,6 +120,7 @@ struct Plan {
   // What a fault of this scope hits; of a pair, its first side.
   const std::vector<std::uint32_t>& brokers_at(failure::Scope scope, std::uint32_t index) const;
   const raft::Profile& profile(const GroupPlan& group) const { return options.clusters[group.cluster].profile; }
+  const Membership& membership(const GroupPlan& group) const { return options.clusters[group.cluster].members; }
   const Link& link(const GroupPlan& group, raft::Member from, raft::Member to) const {
     return links[group.links[static_cast<std::size_t>(from) * group.members + to]];
   }

@@ -142,6 +142,32 @@ struct VoterChange {
   bool votes = false;
 };
 
+// A replica became a learner of its partition, or ceased to be one.
+struct LearnerChange {
+  Instant at;
+  PartitionId partition;
+  BrokerId broker;
+  bool learns = false;
+};
+
+// What became of one of Options::member_steps.
+struct StepOutcome {
+  enum class Refusal : std::uint8_t {
+    none,
+    no_quorum,  // Nobody could write.
+    no_member,
+    is_member,
+    no_learner,
+    is_down,  // The broker that was to be added or promoted.
+    is_behind,
+    voter_away,  // See Membership::checks_health.
+    too_many_learners,
+    too_few_voters,  // Those that would remain are no working quorum.
+  };
+  std::uint32_t step = 0;
+  Refusal refusal = Refusal::none;
+};
+
 // One step of a procedure. scenarios/incident/step_words.cpp has the words for each.
 struct Step {
   enum class Of : std::uint8_t { failover, restore, last_replica };
@@ -223,6 +249,8 @@ struct Record {
   std::vector<VoterChange> voter_changes{};       // By partition, then by instant.
   std::vector<Step> steps{};                      // Those of one run of a procedure follow each other, and begin with `lost`.
   std::vector<FailedCommands> failed_commands{};  // By cluster, then by start.
+  std::vector<LearnerChange> learner_changes{};   // By partition, then by instant.
+  std::vector<StepOutcome> step_outcomes{};       // Of the steps before the horizon; by cluster, then by instant.
 };
 
 }  // namespace nines::world

@@ -13,8 +13,8 @@ failure::Site site_of(const Options& options) {
   }
   site.broker_cluster.assign(options.brokers.size(), failure::Site::nowhere);
   for (std::uint32_t c = 0; c < options.clusters.size(); ++c)
-    for (const auto& partition : options.clusters[c].partitions)
-      for (const Replica& replica : partition) site.broker_cluster[replica.broker.index()] = c;
+    for (std::size_t p = 0; p < options.clusters[c].partitions.size(); ++p)
+      for (const Replica& replica : seats_of(options.clusters[c], p)) site.broker_cluster[replica.broker.index()] = c;
   std::map<std::string, std::uint32_t> pool_zones;
   for (const auto& node : options.topology.nodes) {
     site.nodes.push_back(node.name);

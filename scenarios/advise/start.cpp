@@ -83,7 +83,7 @@ void take_pools(const Scenario& scenario, const Cluster& cluster, Start& start) 
       if (!has(start.occupied, zone)) start.occupied.push_back(zone);
     for (const Cluster& other : scenario.clusters) is_shared = is_shared || (&other != &cluster && has(other.pools, pool.name));
   }
-  const bool names_places = scenario.trace || !scenario.script.empty();
+  const bool names_places = scenario.trace || !scenario.script.empty() || !scenario.member_steps.empty();
   const auto is_elsewhere = [&](const std::string& zone) { return region_name(zone) != region_name(start.occupied.front()); };
   if (is_shared || names_places || std::any_of(start.occupied.begin(), start.occupied.end(), is_elsewhere)) start.keeps = Start::Keeps::zones;
   if (cluster.pools.size() > 1 || cluster.placement == Placement::zone_aware) start.keeps = Start::Keeps::brokers;

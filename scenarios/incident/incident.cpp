@@ -11,6 +11,7 @@
 #include "scenarios/incident/incident_programs.hpp"
 #include "scenarios/incident/incident_script.hpp"
 #include "scenarios/run/translate/disks.hpp"
+#include "scenarios/run/translate/membership_of.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/client_rules.hpp"
 #include "sim/base/check.hpp"
@@ -213,6 +214,7 @@ Incident default_incident(const Scenario& scenario, std::uint64_t seed, Duration
 world::Options world_of(const Scenario& scenario, const Incident& incident) {
   world::Options world = to_world(scenario);
   world.script = incident.script;
+  put_member_steps(incident.member_steps, world);
   if (scenario.operations)
     for (failure::ScriptedFault& fault : world.script) fault.most_unavailable = scenario.operations->max_unavailable;
   world.trace = nullptr;

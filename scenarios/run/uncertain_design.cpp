@@ -141,7 +141,7 @@ UncertainDesign::UncertainDesign(const world::Options& world, std::size_t cluste
   solver_.prepare_for_many();
   const std::string prefix = metric_prefix(world, cluster);
   const double minutes = analysis::find(metrics, prefix + analysis::named::downtime)->value.value_or(0);
-  const double random = world.script.empty() && !world.trace ? minutes : minutes * random_share(world, prefix, metrics);
+  const double random = !world::has_script(world) && !world.trace ? minutes : minutes * random_share(world, prefix, metrics);
   if (gaps_.empty()) gaps_ = gaps_from_shares(metrics, prefix, minutes / minutes_a_year);
   const double solved = downtime().under(1, [](std::uint64_t, std::size_t) { return analysis::Offsets{}; }).front();
   to_minutes_ = solved > 0 ? random / solved : 0;

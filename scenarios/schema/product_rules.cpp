@@ -33,6 +33,29 @@ void reject_replicas(const Cluster& cluster, const Product& product, std::vector
     all.push_back({"replicas", {"replication"}, fmt::format("{} accepts only odd numbers of replicas, not {}", words.name, cluster.replication)});
 }
 
+void reject_members(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
+  const analysis::ProductWords& words = product.words;
+  if (const int most = product.members.most_learners; cluster.learners > most)
+    all.push_back({"learners",
+                   {"learners"},
+                   most == 0 ? fmt::format("{} has no {}s without a vote, so these figures describe no real cluster", words.name, words.broker)
+                             : fmt::format("this release of {} allows at most {} without a vote, not {}", words.name,
+                                           most == 1 ? "one " + words.broker : fmt::format("{} {}s", most, words.broker), cluster.learners)});
+  if (cluster.witnesses > 0 && !product.members.has_witnesses)
+    all.push_back({"witness",
+                   {"witness"},
+                   fmt::format("{} has no witness: any {} that votes can become the leader, so it needs a machine like the others", words.name, words.broker)});
+}
+
+// Whether a script adds members to the cluster, which must be among its brokers from the start.
+bool adds_members(const Scenario& scenario, std::size_t cluster) {
+  const auto adds = [&](const std::vector<world::MemberStep>& steps) {
+    return std::any_of(steps.begin(), steps.end(), [&](const world::MemberStep& step) { return step.cluster == cluster; });
+  };
+  return adds(scenario.member_steps) ||
+         std::any_of(scenario.incidents.begin(), scenario.incidents.end(), [&](const Incident& incident) { return adds(incident.member_steps); });
+}
+
 void reject_timers(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
   const Duration heartbeat = cluster.profile.heartbeat, timeout = cluster.profile.election_timeout;
   const auto add = [&](const std::string& text) {
@@ -90,6 +113,7 @@ std::vector<Rejection> rejections_of(const Cluster& cluster) {
   const Product& product = product_of(cluster);
   reject_groups(cluster, product, all);
   reject_replicas(cluster, product, all);
+  reject_members(cluster, product, all);
   reject_timers(cluster, product, all);
   return all;
 }
@@ -99,10 +123,12 @@ void warn_of_product_rules(const Scenario& scenario, Context& context) {
     const Cluster& cluster = scenario.clusters[c];
     const Product& product = product_of(cluster);
     for (const Rejection& rejection : rejections_of(cluster)) context.warning(written_place(scenario, cluster, rejection.keys), rejection.text);
-    if (product.is_one_group && cluster.partitions == 1 && cluster.brokers > cluster.replication)
+    const int members = cluster.replication + cluster.learners, others = cluster.brokers - cluster.replication;
+    if (product.is_one_group && cluster.partitions == 1 && cluster.brokers > members && !adds_members(scenario, c))
       context.warning(written_place(scenario, cluster, {"replication"}),
-                      fmt::format("every {} of {} has a replica, but here only {} of {} do; write 'replication: {}'", product.words.broker,
-                                  product.words.name, cluster.replication, cluster.brokers, cluster.brokers));
+                      fmt::format("every {} of {} has a replica, but here only {} of {} do; write 'replication: {}'{}", product.words.broker,
+                                  product.words.name, members, cluster.brokers, cluster.brokers - cluster.learners,
+                                  others <= product.members.most_learners ? fmt::format(", or 'learners: {}' if they do not vote", others) : ""));
     if (const std::string caveat = placement_caveat(scenario, c); !caveat.empty())
       context.warning(written_place(scenario, cluster, {"placement"}), caveat);
   }

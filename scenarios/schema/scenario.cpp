@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "scenarios/schema/layout.hpp"
+#include "scenarios/schema/resolve/members.hpp"
 #include "scenarios/schema/resolve/no_effect.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
@@ -86,6 +87,7 @@ void resolve(const Document& document, const Catalogs& catalogs, Scenario& scena
   resolve_services(document, catalogs, scenario, context);
   resolve_storage(document, catalogs, scenario, context);
   resolve_script(document.script, catalogs, scenario.script, scenario, context);
+  scenario.member_steps = resolve_member_steps(document.script, scenario, context);
   resolve_incidents(document.incidents, catalogs, scenario, context);
   resolve_expectations(document.expect, scenario, context);
   if (document.sweep) resolve_sweep(*document.sweep, scenario, context);

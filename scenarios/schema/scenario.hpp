@@ -18,6 +18,7 @@
 #include "models/topology/topology.hpp"
 #include "models/workload/deployment.hpp"
 #include "models/workload/pipeline.hpp"
+#include "models/world/detail/member_step.hpp"
 #include "scenarios/catalog/reader/catalogs.hpp"
 #include "scenarios/schema/costs.hpp"
 #include "scenarios/schema/logs/incidents.hpp"
@@ -203,6 +204,8 @@ struct Cluster {
   bool is_state_assumed{};                   // The scenario does not give the size of the state.
   Resources request{};                       // What the pod of each broker requests.
   std::shared_ptr<const Product> product{};  // The profile's.
+  int learners{};  // Of each partition, in addition to `replication`.
+  int witnesses{};  // Brokers whose replicas vote and never lead.
 
   bool exports() const;  // Whether brokers export records to a secondary storage.
 };
@@ -357,6 +360,7 @@ struct Incident {
     std::optional<int> cut_from{};  // A gateway loses only its link to the broker with this number.
   };
   std::vector<ComponentStop> component_stops{};
+  std::vector<world::MemberStep> member_steps{};  // In the order of time.
 };
 
 struct Expectation {
@@ -422,6 +426,7 @@ struct Scenario {
   std::vector<Explanation> explanations;  // Every value and its source, in the order of the file format.
   Errors warnings;                        // Input that is valid but probably a mistake, or has no effect.
   std::string file;
+  std::vector<world::MemberStep> member_steps{};  // Those of `script`, in the order of time.
   Place place_of(std::string_view path) const;  // The place where the user wrote the value. For a default, it is the file without a line.
 };
 

@@ -184,6 +184,24 @@ TEST(Sleep, SilenceAndWhatEndsItAreTheSameForTheSleeper) {
   RecordProperty("calm_share", std::to_string(seconds(sums.calm) / seconds(sums.all)));
 }
 
+RandomWorld with_changing_members(std::uint64_t seed) {
+  RandomWorld random = seed % 8 == 2 ? silent_world(seed) : seed % 8 == 3 ? seeded::detecting_world(seed) : random_world(seed);
+  if (seed % 4 == 1) testing_worlds::let_disks_fail(random, seed);
+  if (seed % 8 == 6) testing_worlds::cut_one_way(random, seed);
+  if (seed % 8 == 7) random = far_apart(random);
+  testing_worlds::let_members_change(random, seed);
+  return random;
+}
+
+TEST(Sleep, MembersThatComeAndGoAreTheSameForTheSleeper) {
+  Sums sums;
+  const std::uint64_t count = seeds(200);
+  for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) expect_equal_digests(with_changing_members(seed), seed, sums);
+  EXPECT_GT(seconds(sums.calm), 0.2 * seconds(sums.all));
+  EXPECT_GT(sums.absorbed, 0U);
+  RecordProperty("calm_share", std::to_string(seconds(sums.calm) / seconds(sums.all)));
+}
+
 // Failure detectors, closed connections, short waits and timers that other members restart: with all kinds of faults, and with long quiet times.
 RandomWorld with_detection(std::uint64_t seed) {
   RandomWorld random = seeded::detecting_world(seed);

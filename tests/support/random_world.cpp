@@ -197,4 +197,40 @@ RandomWorld random_world(std::uint64_t seed, std::span<const raft::Profile> othe
   return world;
 }
 
+void let_members_change(RandomWorld& world, std::uint64_t seed) {
+  Dice dice(seed, 68);
+  const auto below = [&](std::size_t end) { return static_cast<std::size_t>(dice.uniform() * static_cast<double>(end)); };
+  world::Options& options = world.options;
+  world::Cluster& cluster = options.clusters.front();
+  world::Membership& members = cluster.members;
+  const std::size_t voters = cluster.partitions.front().size(), learners = below(3), spares = below(4);
+  for (const std::vector<world::Replica>& replicas : cluster.partitions) {
+    std::vector<world::Replica>&learning = members.learners.emplace_back(), &spare = members.spares.emplace_back();
+    for (std::size_t i = 0, first = below(options.brokers.size()); i < options.brokers.size() && spare.size() < spares; ++i) {
+      const BrokerId broker{(first + i) % options.brokers.size()};
+      if (std::none_of(replicas.begin(), replicas.end(), [&](const world::Replica& one) { return one.broker == broker; }))
+        (learning.size() < learners ? learning : spare).push_back({broker});
+    }
+  }
+  if (voters >= 3 && dice.chance(0.3)) members.witnesses = {cluster.partitions.front().back().broker};
+  if (dice.chance(0.5)) members.healing.removes_after = Law::uniform(2s, 10s);
+  if (dice.chance(0.6)) members.healing.replaces_after = Law::uniform(2s, 10s);
+  members.healing.promotes = members.healing.replaces_after && dice.chance(0.7);
+  members.healing.copies = members.healing.replaces_after && !members.healing.removes_after && dice.chance(0.7);
+  members.healing.by_zones = !members.healing.copies && dice.chance(0.5);
+  members.healing.stable = dice.chance(0.5) ? 3s : 0s;
+  members.least_voters = dice.chance(0.3) ? 3 : 1;
+  members.joins_as_voter = dice.chance(0.3);
+  members.checks_health = dice.chance(0.3);
+  members.keeps_data = dice.chance(0.5);
+  members.replaces_empty = dice.chance(0.8);
+  cluster.state_bytes = 10'000'000;
+  if (cluster.profile.membership == raft::Membership::fixed) cluster.profile.membership = raft::Membership::single;
+  if (dice.chance(0.5))
+    for (Duration at = 5s; at < options.horizon; at += from_seconds(40 * dice.uniform()))
+      options.member_steps.push_back({at, 0, static_cast<world::MemberStep::What>(below(4)), BrokerId{below(options.brokers.size())}});
+  options.modes.push_back(exponential_mode("stays away", failure::Scope::node, failure::Effect::stop, 300s, 30s));
+  world.text += ", members that change";
+}
+
 }  // namespace nines::testing_worlds

@@ -27,4 +27,7 @@ void cut_one_way(RandomWorld& world, std::uint64_t seed);
 // The same world with disks that fail too: lost with their machine, unreadable at the end, slow, hung; and at times flushes that nobody waits for.
 void let_disks_fail(RandomWorld& world, std::uint64_t seed);
 
+// The same world with members that come and go: learners, spares, a witness, each kind of healing with short times, and steps of people.
+void let_members_change(RandomWorld& world, std::uint64_t seed);
+
 }  // namespace nines::testing_worlds

@@ -14,7 +14,9 @@ namespace {
 void remove_mechanism(Mechanism what, world::Options& world) {
   switch (what) {
     case Mechanism::empty_wait: return;  // It never needs a simulation.
-    case Mechanism::script: return world.script.clear();
+    case Mechanism::script:
+      world.member_steps.clear();
+      return world.script.clear();
     case Mechanism::failover: return world.failovers.clear();
     case Mechanism::restore: return world.restores.clear();
     case Mechanism::last_replica: return world.last_replicas.clear();
@@ -74,7 +76,7 @@ std::optional<Omitted> first_obstacle(const world::Options& world) {
 
 std::optional<Omitted> obstacle_in_faults(const world::Options& world) {
   const auto because = [](Mechanism what, std::string why) { return Omitted{what, Omitted::How::needs_simulation, std::move(why)}; };
-  if (!world.script.empty())
+  if (world::has_script(world))
     return because(Mechanism::script, "scripted faults come at their own times, and the exact method knows only what comes at random");
   if (world.trace) return because(Mechanism::trace, "a recorded trace happens as it happened, and the exact method knows only what comes at random");
   if (auto why = unsolved_repair(world.modes, world::site_of(world))) return because(Mechanism::waiting_repairs, std::move(*why));

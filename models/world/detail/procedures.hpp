@@ -10,6 +10,7 @@
 namespace nines::world {
 
 class Controls;
+struct GroupPlan;
 
 // What one procedure tells the others of its cluster.
 enum class Notice : std::uint8_t {
@@ -29,6 +30,9 @@ class Procedures {
   Instant due() const;
   void observe(Controls& world, const failure::Change& change);
   void act(Controls& world, Instant at);
+  // A cluster that heals also sees the brokers that procedures keep down, and the members that they intend.
+  void observe_fence(const Controls& world, const failure::Change& change);
+  void review_members(Controls& world, const GroupPlan& group, Instant at);
 
   // Recoveries are the procedures that end an outage. They read the groups, and they come to an end.
   bool has_recoveries() const;

@@ -24,6 +24,7 @@ void Controls::fence(std::uint32_t broker, Instant at, failure::Stage stage, std
   const failure::Change change{.at = at, .element = {failure::Scope::broker, broker, 0}, .effect = failure::Effect::replace, .stage = stage, .mode = mode};
   world_.fences_.push_back(change);
   world_.take_effect(change);
+  world_.procedures_.observe_fence(*this, change);
 }
 
 std::uint64_t Controls::quorums_emptied(std::uint16_t cluster) const {
@@ -34,6 +35,17 @@ std::uint64_t Controls::quorums_emptied(std::uint16_t cluster) const {
 
 void Controls::advance(const GroupPlan& group, Instant at) { world_.group(group.partition).advance(plan(), at, world_.scratch()); }
 
+void Controls::intend(const GroupPlan& group, Instant at, Lineup intended) {
+  world_.group(group.partition).intend(intended);
+  world_.procedures_.review_members(*this, group, at);
+}
+
+void Controls::want(const GroupPlan& group, Instant at, Lineup wanted) { world_.group(group.partition).want(plan(), at, wanted, world_.scratch()); }
+
+void Controls::prioritize(const GroupPlan& group, Instant at, std::span<const int> priorities) {
+  world_.group(group.partition).prioritize(plan(), at, priorities, world_.scratch());
+}
+
 void Controls::force(const GroupPlan& group, Instant at, MemberSet kept, std::uint16_t mode) {
   world_.group(group.partition).force(plan(), at, kept, mode, world_.scratch());
 }
@@ -43,9 +55,12 @@ void Controls::restore_backup(const GroupPlan& group, Instant at, Duration since
 }
 
 void Controls::rebalance(const GroupPlan& group, Instant at) {
-  for (const BrokerId from : group.brokers) {
-    if (const World::BrokerState& broker = world_.brokers_[from.index()]; broker.stopped > 0 || broker.paused > 0) return;
-    if (world_.cuts_ > 0 && !std::all_of(group.brokers.begin(), group.brokers.end(), [&](BrokerId to) { return world_.passes(from, to); })) return;
+  const MemberSet members = state_of(group).wanted().members;
+  for (raft::Member from = 0; from < group.members; ++from) {
+    if (!has(members, from)) continue;
+    if (const World::BrokerState& broker = world_.brokers_[group.brokers[from].index()]; broker.stopped > 0 || broker.paused > 0) return;
+    for (raft::Member to = 0; to < group.members && world_.cuts_ > 0; ++to)
+      if (has(members, to) && !world_.passes(group.brokers[from], group.brokers[to])) return;
   }
   if (world_.waiting_.empty()) return world_.group(group.partition).rebalance(plan(), at, world_.scratch());
   std::vector<World::Waiting>& waiting = world_.waiting_[group.partition.index()];

@@ -41,7 +41,12 @@ class Controls {
   const Group& state_of(const GroupPlan& group) const { return world_.group(group.partition); }
   std::uint64_t quorums_emptied(std::uint16_t cluster) const;  // The sum over its groups.
   void advance(const GroupPlan& group, Instant at);
+  Around around(const GroupPlan& group) const { return world_.around(group); }  // Of all its seats.
+  // Changes whom people mean the group to have. The cluster's healing passes it on at once.
+  void intend(const GroupPlan& group, Instant at, Lineup intended);
   // See the functions of Group with these names.
+  void want(const GroupPlan& group, Instant at, Lineup wanted);
+  void prioritize(const GroupPlan& group, Instant at, std::span<const int> priorities);
   void force(const GroupPlan& group, Instant at, MemberSet kept, std::uint16_t mode);
   void restore_backup(const GroupPlan& group, Instant at, Duration since_backup, std::uint16_t mode);
   void rebalance(const GroupPlan& group, Instant at);  // Does nothing unless all members run and reach each other.

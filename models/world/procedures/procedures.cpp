@@ -6,7 +6,9 @@
 #include "models/failure/procedure.hpp"
 #include "models/world/procedures/controls.hpp"
 #include "models/world/procedures/procedure_failover.hpp"
+#include "models/world/procedures/procedure_healing.hpp"
 #include "models/world/procedures/procedure_last_replica.hpp"
+#include "models/world/procedures/procedure_member_steps.hpp"
 #include "models/world/procedures/procedure_rebalance.hpp"
 #include "models/world/procedures/procedure_restore.hpp"
 
@@ -39,7 +41,7 @@ void each_recovery(All& all, const Call& call) {
 }  // namespace
 
 struct Procedures::Any {
-  OneProcedureOf<FailoverProcedure, LastReplicaProcedure, RestoreProcedure, RebalanceProcedure> procedure;
+  OneProcedureOf<FailoverProcedure, LastReplicaProcedure, RestoreProcedure, MemberStepsProcedure, HealingProcedure, RebalanceProcedure> procedure;
 };
 
 // Procedures observe and act in this order, so the first recovery that can deal with a loss gets it.
@@ -47,6 +49,11 @@ Procedures::Procedures(const Options& options) {
   for (std::size_t i = 0; i < options.failovers.size(); ++i) all_.push_back({FailoverProcedure(options, i)});
   for (std::size_t i = 0; i < options.last_replicas.size(); ++i) all_.push_back({LastReplicaProcedure(options, i)});
   for (std::size_t i = 0; i < options.restores.size(); ++i) all_.push_back({RestoreProcedure(options, i)});
+  for (std::uint16_t c = 0; c < static_cast<std::uint16_t>(options.clusters.size()); ++c) {
+    const bool has_steps = std::any_of(options.member_steps.begin(), options.member_steps.end(), [&](const MemberStep& step) { return step.cluster == c; });
+    if (has_steps) all_.push_back({MemberStepsProcedure(options, c)});
+    if (has_steps || options.clusters[c].members.healing.acts()) all_.push_back({HealingProcedure(options, c)});
+  }
   for (std::size_t c = 0; c < options.clusters.size(); ++c) all_.push_back({RebalanceProcedure(options, static_cast<std::uint16_t>(c))});
 }
 
@@ -70,6 +77,17 @@ void Procedures::act(Controls& world, Instant at) {
   each_procedure(all_, [&](auto& procedure) {
     if (procedure.due() == at) procedure.act(world, at);
   });
+}
+
+void Procedures::observe_fence(const Controls& world, const failure::Change& change) {
+  for (Any& any : all_)
+    if (auto* healing = std::get_if<HealingProcedure>(&any.procedure)) healing->observe(world, change);
+}
+
+void Procedures::review_members(Controls& world, const GroupPlan& group, Instant at) {
+  for (Any& any : all_)
+    if (auto* healing = std::get_if<HealingProcedure>(&any.procedure); healing != nullptr && healing->cluster() == group.cluster)
+      healing->review(world, group, at);
 }
 
 bool Procedures::has_recoveries() const {

@@ -55,7 +55,7 @@ void plan_drift(Plan& plan) {
   for (GroupPlan& group : plan.groups) {
     const Rebalancing& rebalancing = options.clusters[group.cluster].rebalancing;
     double losses = 0, rounds = rebalancing.every > 0ns ? 1 / seconds(rebalancing.every) : 0;
-    for (const BrokerId broker : group.brokers) {
+    for (const BrokerId broker : std::span(group.brokers).first(static_cast<std::size_t>(count(group.first.voters)))) {
       losses += lost[broker.index()];
       rounds += worked[broker.index()];
     }
@@ -68,7 +68,7 @@ void plan_drift(Plan& plan) {
 
 void Group::rebalance(const Plan& plan, Instant t, raft::Output& scratch) {
   const Context c = context(plan, scratch);
-  const auto is_first_choice = [&](raft::Member m) { return c.group.priorities[m] == c.group.top_priority; };
+  const auto is_first_choice = [&](raft::Member m) { return cores_[m].priority() == c.group.top_priority && has(roster_.wanted.voters, m); };
   if (c.profile.rebalance == raft::Rebalance::none) return;
   if (forgotten_by(t)) forget(c);
   if (sleeps_ && untold_.empty()) {

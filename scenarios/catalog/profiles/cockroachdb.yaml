@@ -18,6 +18,13 @@ product:
   balancesEvery: {value: 10min, source: "unverified: CockroachDB moves leases by itself; its scanner visits each range in 10 min"}
   clientWay: {value: any-member, source: "CockroachDB: every node takes requests"}
   keepAlive: {value: 40s, source: "assumption: as the API server of Kubernetes with etcd"}
+  members:
+    promotion: {value: redundancy-zones, source: "unverified: CockroachDB docs, Replication Layer: a non-voting replica can take the place of a voter"}
+    promotesAfter: {value: 5min, source: "CockroachDB docs, Cluster Settings: server.time_until_store_dead"}
+    witness: {value: false, source: "CockroachDB docs, Replication Layer: a replica is voting or non-voting"}
+    healing: {value: copies, source: "CockroachDB docs, Fault Tolerance & Recovery"}
+    healsAfter: {value: 5min, source: "CockroachDB docs, Cluster Settings: server.time_until_store_dead"}
+    stableAfter: {value: 10min, source: "assumption: replicas move back within one round of the replica scanner"}
 raft:
   heartbeat: {value: 1s, source: "CockroachDB pkg/base/config.go: defaultRaftTickInterval 500ms, defaultRaftHeartbeatIntervalTicks 2"}
   heartbeatOnlyWhenIdle: {value: false, source: "CockroachDB pkg/raft/raft.go, tickHeartbeat: sent whatever else is (as etcd)"}

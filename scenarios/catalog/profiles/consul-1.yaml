@@ -16,6 +16,14 @@ product:
   maxElectionTimeout: {value: 10s, source: "Consul agent/consul/config.go, MaxRaftMultiplier"}
   clientWay: {value: any-member, source: "Consul: an agent talks to one server, which forwards to the leader"}
   keepAlive: {value: 40s, source: "assumption: as the API server of Kubernetes with etcd"}
+  members:
+    promotion: {value: redundancy-zones, source: "Consul docs, Redundancy zones; they need Consul Enterprise"}
+    promotesAfter: {value: 10s, source: "assumption: as soon as a dead server is removed"}
+    witness: {value: false, source: "Consul docs, Consensus: a server is a voter or a non-voter"}
+    healing: {value: removes, source: "Consul docs, Autopilot: cleanup_dead_servers is on"}
+    healsAfter: {value: 10s, source: "measured with Consul 1.7.3: a killed server is removed after 10 to 20 s"}
+    looksEvery: {value: 10s, source: "hashicorp/raft-autopilot autopilot.go, DefaultReconcileInterval"}
+    stableAfter: {value: 10s, source: "Consul docs, Autopilot: server_stabilization_time"}
 raft:
   heartbeat: {value: 75ms, source: "hashicorp/raft replication.go, replicate: an empty append after CommitTimeout, 50 ms and up to twice that, is contact too; the mean"}
   heartbeatOnlyWhenIdle: {value: false, source: "hashicorp/raft replication.go: heartbeats have a goroutine of their own"}

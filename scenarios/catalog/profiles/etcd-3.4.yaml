@@ -17,6 +17,11 @@ product:
     source: "etcd op-guide/hardware.md, example configurations, with the memory of its smaller machines; they also serve reads and watches"
   clientWay: {value: any-member, source: "etcd docs, Client design: a client uses all members in turn"}
   keepAlive: {value: 40s, source: "Kubernetes storagebackend/factory/etcd3.go: its API server pings after 30s and waits 10s; a client without pings waits 15 to 20 min (kubernetes#66312)"}
+  members:
+    maxLearners: {value: 1, source: "etcd docs, Learner: one in a cluster"}
+    witness: {value: false, source: "etcd docs, Runtime reconfiguration: a member is a voter or a learner"}
+    joinsAsVoter: {value: true, source: "etcd docs, Runtime reconfiguration: member add changes the quorum at once"}
+    checksHealth: {value: true, source: "etcd server/etcdserver/server.go, mayAddMember; strict-reconfig-check is on"}
 raft:
   heartbeat: {value: 100ms, source: "etcd embed/config.go, --heartbeat-interval"}
   heartbeatOnlyWhenIdle: {value: false, source: "etcd raft.go, tickHeartbeat: sent whatever else is"}

@@ -17,6 +17,9 @@ product:
   sizes: {value: [{memory: 5GiB}], source: "apache/kafka docs, operations, KRaft: 5 GB of memory and 5 GB of disk for a controller"}
   clientWay: {value: leader, source: "KIP-590: brokers send their requests to the active controller"}
   keepAlive: {value: 30s, source: "Kafka broker configuration, request.timeout.ms"}
+  members:
+    promotion: {value: by-hand, source: "Kafka docs, KRaft: an observer becomes a voter with add-controller"}
+    witness: {value: false, source: "Kafka docs, KRaft: every voter can become the active controller"}
 raft:
   heartbeat: {value: 500ms, source: "Kafka raft/KafkaRaftClient.java, MAX_FETCH_WAIT_MS"}
   heartbeatOnlyWhenIdle: {value: true, source: "Kafka raft/KafkaRaftClient.java: a fetch is answered when there is something, or after the wait"}

@@ -20,6 +20,10 @@ product:
   backup: {value: retained-log, source: "assumption: a backup holds all messages that the streams keep"}
   clientWay: {value: any-member, source: "nats.go: a client connects to one server of the cluster"}
   keepAlive: {value: {min: 4min, max: 6min}, source: "nats.go, DefaultPingInterval and DefaultMaxPingOut: a ping every 2 min, and 2 may be open"}
+  members:
+    maxLearners: {value: 0, source: "NATS docs, JetStream clustering: every replica of a stream votes"}
+    witness: {value: false, source: "NATS docs, JetStream clustering: every replica can lead"}
+    joinsAsVoter: {value: true, source: "unverified: nats-server server/raft.go, ProposeAddPeer"}
 raft:
   heartbeat: {value: 1s, source: "nats-server server/raft.go, hbIntervalDefault"}
   heartbeatOnlyWhenIdle: {value: true, source: "nats-server server/raft.go, runAsLeader: a heartbeat is sent only if notActive"}

@@ -12,6 +12,8 @@ product:
   words: {broker: server}
   elections: {value: assumed, source: "the rules follow the source code; no cluster was measured"}
   capacity: {value: assumed, source: "the costs are those of etcd 3.4"}
+  members:
+    witness: {value: true, source: "NuRaft docs, leader_election_priority.md: a server of priority 0 does not lead"}
 raft:
   heartbeat: {value: 125ms, source: "NuRaft raft_params.hxx, heart_beat_interval_"}
   heartbeatOnlyWhenIdle: {value: true, source: "unverified: NuRaft handle_timeout.cxx: a busy peer is not asked again"}

@@ -18,6 +18,9 @@ product:
   clientWay: {value: any-member, source: "RabbitMQ manual, Clustering: a client connects to any node"}
   keepAlive: {value: 60s, source: "RabbitMQ manual, Heartbeats: the default timeout"}
   resends: {value: true, source: "RabbitMQ rabbit_fifo_client.erl, resend_all_pending: a channel sends its unconfirmed messages to the new leader"}
+  members:
+    maxLearners: {value: 0, source: "RabbitMQ docs, Quorum Queues: a member lacks its vote only while it catches up"}
+    witness: {value: false, source: "RabbitMQ docs, Quorum Queues: every member can lead"}
 raft:
   heartbeat: {value: 100ms, source: "aten aten_emitter.erl, INTERVAL"}
   heartbeatOnlyWhenIdle: {value: false, source: "aten aten_emitter.erl: sent whatever the queues do"}

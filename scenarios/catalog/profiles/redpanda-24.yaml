@@ -21,6 +21,13 @@ product:
   sizes: {value: [{physicalCores: 2, memory: 4GiB}], source: "docs.redpanda.com, Requirements and Recommendations: 2 physical cores, and 2 GB for each"}
   clientWay: {value: leader, source: "Kafka protocol guide: producers write to the leader of each partition"}
   keepAlive: {value: 30s, source: "Kafka ProducerConfig, request.timeout.ms: the producer then asks another broker for the leaders"}
+  members:
+    maxLearners: {value: 0, source: "Redpanda docs, Architecture: every replica of a partition votes"}
+    witness: {value: false, source: "Redpanda docs, Architecture: every replica can lead"}
+    healing: {value: copies, source: "Redpanda docs, Continuous Data Balancing"}
+    healsByDefault: {value: false, source: "Redpanda docs, Continuous Data Balancing: it needs an enterprise licence"}
+    healsAfter: {value: 15min, source: "Redpanda docs, partition_autobalancing_node_availability_timeout_sec"}
+    stableAfter: {value: 10min, source: "assumption: as CockroachDB"}
 raft:
   heartbeat: {value: 150ms, source: "Redpanda src/v/config/configuration.cc, raft_heartbeat_interval_ms"}
   heartbeatOnlyWhenIdle: {value: true, source: "Redpanda src/v/raft/consensus.cc, suppress_heartbeats: none to a follower with an append in flight"}

@@ -17,6 +17,11 @@ product:
   balancesEvery: {value: 1min, source: "unverified: PD balance-leader-scheduler runs all the time; the interval is an assumption"}
   clientWay: {value: leader, source: "TiKV: clients send to the store that leads the region"}
   keepAlive: {value: 13s, source: "unverified: client-go, grpc-keepalive-time 10s and grpc-keepalive-timeout 3s"}
+  members:
+    witness: {value: true, source: "TiDB docs, Use Witness Replicas to Save Costs; experimental"}
+    healing: {value: copies, source: "TiDB docs, Scheduling: replicas of a store that is down are made again"}
+    healsAfter: {value: 30min, source: "tikv/pd, defaultMaxStoreDownTime"}
+    stableAfter: {value: 10min, source: "assumption: as CockroachDB"}
 raft:
   heartbeat: {value: 2s, source: "TiKV raftstore/store/config.rs: raft_base_tick_interval 1s, raft_heartbeat_ticks 2"}
   heartbeatOnlyWhenIdle: {value: false, source: "raft-rs raft.rs, tick_heartbeat: sent whatever else is"}

@@ -24,6 +24,10 @@ product:
   threeZonesBy: {value: "Camunda's reference architecture", source: "camunda-docs, reference-architecture/kubernetes.md"}
   clientWay: {value: gateway, source: "camunda-docs, architecture: clients talk to a gateway"}
   keepAlive: {value: 65s, source: "camunda-docs, setting-up-a-cluster.md: a ping after 45s without an answer; grpc-java GrpcUtil, DEFAULT_KEEPALIVE_TIMEOUT_NANOS: 20s"}
+  members:
+    maxLearners: {value: 0, source: "camunda-docs, cluster scaling: every replica of a partition votes"}
+    witness: {value: false, source: "camunda-docs, priority election: a replica of the lowest priority can lead"}
+    joinsAsVoter: {value: true, source: "zeebe-chaos 2023-12-19: a replica joins through a joint configuration"}
 raft:
   heartbeat: {value: 250ms, source: "Zeebe RaftPartitionConfig.java; camunda-docs _cluster.md, raft.heartbeat-interval"}
   heartbeatOnlyWhenIdle: {value: true, source: "Zeebe RaftMemberContext.canAppend, LeaderAppender: an empty append only with nothing in flight"}

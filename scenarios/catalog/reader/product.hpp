@@ -46,6 +46,33 @@ struct FixedTimers {
   Duration heartbeat{0}, election_timeout{0};
 };
 
+// Who gives a learner the vote of a member that stays away.
+enum class Promotion : std::uint8_t {
+  by_hand,
+  by_zones,  // The product, so that each zone has a voter.
+  never,
+};
+
+// What a product does by itself about a member that stays away.
+enum class SelfHealing : std::uint8_t { none, removes, copies };
+
+// How members come and go. The defaults allow everything, since nothing is known of such a product.
+struct MemberRules {
+  int most_learners = 14;  // Of one partition.
+  bool has_witnesses = true;
+  bool joins_as_voter = false;  // See world::Membership for these two.
+  bool checks_health = false;
+  SelfHealing healing = SelfHealing::none;
+  Duration promotes_after{0};  // With Promotion::by_zones.
+  Duration looks_every{0};     // The product acts up to this much later than its times say.
+  Duration stable{0};          // A member that is back may vote only after this time.
+  // In a Cluster, the scenario's choices replace these.
+  Promotion promotion = Promotion::by_hand;
+  bool is_healing_on = true;
+  Duration heals_after{0};
+  int least_voters = 1;
+};
+
 struct Product {
   analysis::ProductWords words{};
   analysis::ProductEvidence evidence{};
@@ -84,6 +111,8 @@ struct Product {
   std::optional<clients::KeepAlive> keep_alive{};  // Absent: as long as the timeout of a command.
   bool resends = false;                            // See clients::Rules.
   Duration token_lifetime = 300s;                  // Keycloak's DEFAULT_ACCESS_TOKEN_LIFESPAN. 0: commands carry no token.
+
+  MemberRules members{};
 
   bool counts_instances() const { return load == LoadUnit::process_instances; }
 };

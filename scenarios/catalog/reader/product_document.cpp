@@ -24,6 +24,37 @@ struct Words<BackupContent> {
 };
 
 template <>
+struct Words<SelfHealing> {
+  using enum SelfHealing;
+  static constexpr std::pair<const char*, SelfHealing> words[] = {{"none", none}, {"removes", removes}, {"copies", copies}};
+};
+
+template <>
+struct Table<MemberRulesDocument> {
+  static const char* name() { return "memberRules"; }
+  static Fields<MemberRulesDocument> fields() {
+    using D = MemberRulesDocument;
+    using Wait = Sourced<HealingTime>;
+    static constexpr Field<D> all[]{
+        optional_field<Sourced<Integer<0, 14>>, &D::most_learners>("maxLearners", "The most members without a vote in a partition. Default: no limit."),
+        optional_field<Sourced<Enum<Promotion>>, &D::promotion>("promotion", "The default of cluster.promotion. Default: by-hand."),
+        optional_field<Wait, &D::promotes_after>("promotesAfter", "How long a voter is away before redundancy zones replace it. Default: 0s."),
+        optional_field<Sourced<Flag>, &D::has_witnesses>("witness", "Whether it has voters that never lead. Default: true."),
+        optional_field<Sourced<Flag>, &D::joins_as_voter>("joinsAsVoter", "Whether a new voter counts before it has caught up. Default: false."),
+        optional_field<Sourced<Flag>, &D::checks_health>("checksHealth", "Whether it adds no member while a voter is away. Default: false."),
+        optional_field<Sourced<Enum<SelfHealing>>, &D::healing>(
+            "healing", "Whether it removes a member that stays away, or copies its replicas to other brokers. Default: none."),
+        optional_field<Sourced<Flag>, &D::is_healing_on>("healsByDefault", "Whether it does so without cluster.selfHealing. Default: true."),
+        optional_field<Wait, &D::heals_after>("healsAfter", "The default of cluster.selfHealing.after. Default: 0s."),
+        optional_field<Sourced<Integer<1, 15>>, &D::least_voters>("minQuorum", "The default of cluster.selfHealing.minQuorum. Default: 1."),
+        optional_field<Wait, &D::looks_every>("looksEvery", "The interval at which it looks for such members. Default: 0s."),
+        optional_field<Wait, &D::stable>("stableAfter", "How long a member is back before it may vote again. Default: 0s."),
+    };
+    return all;
+  }
+};
+
+template <>
 struct Table<ProductWordsDocument> {
   static const char* name() { return "productWords"; }
   static Fields<ProductWordsDocument> fields() {
@@ -125,6 +156,7 @@ Fields<ProductDocument> Table<ProductDocument>::fields() {
       optional_field<Sourced<Enum<clients::Way>>, &D::client_way>("clientWay", "The default of cluster.client.way. Default: gateway."),
       optional_field<Sourced<KeepAliveText>, &D::keep_alive>("keepAlive", "The default of cluster.client.keepAlive. Default: raft.clientTimeout."),
       optional_field<Sourced<Flag>, &D::resends>("resends", "Whether a server keeps its clients' commands during an election. Default: false."),
+      optional_field<Object<MemberRulesDocument>, &D::members>("members", "How members come and go."),
   };
   return all;
 }
@@ -154,6 +186,21 @@ void lay_words(const ProductDocument& document, Product& product) {
   lay_text(document.chart, product.chart);
 }
 
+void lay_members(const MemberRulesDocument& document, MemberRules& rules) {
+  lay(document.most_learners, rules.most_learners);
+  lay(document.promotion, rules.promotion);
+  lay(document.promotes_after, rules.promotes_after);
+  lay(document.has_witnesses, rules.has_witnesses);
+  lay(document.joins_as_voter, rules.joins_as_voter);
+  lay(document.checks_health, rules.checks_health);
+  lay(document.healing, rules.healing);
+  lay(document.is_healing_on, rules.is_healing_on);
+  lay(document.heals_after, rules.heals_after);
+  lay(document.least_voters, rules.least_voters);
+  lay(document.looks_every, rules.looks_every);
+  lay(document.stable, rules.stable);
+}
+
 void lay_sizes(const Cited<std::vector<RecommendedSizeDocument>>& sizes, Product& product, Context& context) {
   for (const RecommendedSizeDocument& size : *sizes) {
     const std::optional<double> up_to = size.up_to.given ? std::optional(*size.up_to) : std::nullopt;
@@ -175,6 +222,7 @@ Product to_product(const std::optional<ProductDocument>& document, const Profile
   product.is_one_group = !entry.has_partitions;
   if (!document) return product;
   lay_words(*document, product);
+  lay_members(document->members, product.members);
   lay(document->elections, product.evidence.elections);
   lay(document->capacity, product.evidence.capacity);
   lay(document->load, product.load);

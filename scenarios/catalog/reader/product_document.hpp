@@ -21,9 +21,18 @@ struct RecommendedSizeDocument {
   Written<std::int64_t> memory;
 };
 
+struct MemberRulesDocument {
+  Cited<int> most_learners, least_voters;
+  Cited<bool> has_witnesses, joins_as_voter, checks_health, is_healing_on;
+  Cited<Promotion> promotion;
+  Cited<SelfHealing> healing;
+  Cited<Duration> heals_after, promotes_after, looks_every, stable;
+};
+
 struct ProductDocument {
   Written<std::string> name, scope, services_of, chart;
   ProductWordsDocument words;
+  MemberRulesDocument members;
   Cited<analysis::Grounds> elections, capacity;
   Cited<LoadUnit> load;
   Cited<PlacementRule> placement;
@@ -49,6 +58,15 @@ struct Words<PlacementRule> {
   using enum PlacementRule;
   static constexpr std::pair<const char*, PlacementRule> words[] = {{"round-robin", round_robin}, {"across-zones", across_zones}, {"random", random}};
 };
+
+template <>
+struct Words<Promotion> {
+  using enum Promotion;
+  static constexpr std::pair<const char*, Promotion> words[] = {{"by-hand", by_hand}, {"redundancy-zones", by_zones}, {"never", never}};
+};
+
+// The times of healing: up to a year.
+using HealingTime = Time<0, 31'557'600'000'000'000>;
 
 template <>
 struct Words<clients::Way> {

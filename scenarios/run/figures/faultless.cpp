@@ -10,7 +10,7 @@
 namespace nines::scenarios {
 
 bool is_faultless(const world::Options& world, std::uint64_t seed) {
-  return world.modes.empty() && world.script.empty() && world.trace == nullptr && is_at_rest(world, seed).has_value();
+  return world.modes.empty() && !world::has_script(world) && world.trace == nullptr && is_at_rest(world, seed).has_value();
 }
 
 void clear_unfounded_bounds(analysis::Report& report) {

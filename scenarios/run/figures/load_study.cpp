@@ -137,6 +137,7 @@ std::vector<LoadStudy::Size> LoadStudy::sizes() const {
     wider.clusters[index_].partitions *= factor;
     wider.trace.reset();
     wider.script.clear();
+    wider.member_steps.clear();
     add(std::to_string(factor) + " x the brokers and nodes", deployment_of(wider, to_world(wider), index_));
   }
   return sizes;

@@ -198,9 +198,9 @@ void put_usual_recoveries(const world::Options& world, analysis::Metrics& simula
 
 std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, const world::Options& world, std::size_t cluster) {
   const bool flushes_late = world.clusters[cluster].profile.flush.delay > Duration{0};
-  if (replays_lost_disks(world) || (flushes_late && (!world.script.empty() || world.trace != nullptr))) return std::nullopt;
+  if (replays_lost_disks(world) || (flushes_late && (world::has_script(world) || world.trace != nullptr))) return std::nullopt;
   const bool failover_loses = world::failover_of(world, cluster) != nullptr && world::removal_may_lose(world, cluster);
-  if (failover_loses && (!world.script.empty() || world.trace != nullptr)) return std::nullopt;
+  if (failover_loses && (world::has_script(world) || world.trace != nullptr)) return std::nullopt;
   auto loss = analysis::data_loss_of(world, cluster);
   if (!loss || (loss->modes.empty() && !flushes_late) || loss->lost.unexamined > 0) return std::nullopt;
   if (flushes_late) add_power_losses(world, cluster, *loss);

@@ -13,6 +13,7 @@
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/run/translate/disks.hpp"
+#include "scenarios/run/translate/membership_of.hpp"
 #include "scenarios/run/translate/services_of.hpp"
 #include "scenarios/schema/backup.hpp"
 #include "scenarios/schema/layout.hpp"
@@ -211,6 +212,7 @@ world::Options clusters_in_place(const Scenario& scenario) {
         replicas.push_back({.broker = BrokerId{first + static_cast<std::size_t>(here.broker)}, .priority = here.priority});
     }
     target.start = start_options_of(cluster, target, pools);
+    put_membership(scenario, world.clusters.size() - 1, scenario.operations ? shift_of(scenario.operations->coverage) : failure::Shift{}, world);
   }
   return world;
 }
@@ -258,6 +260,7 @@ world::Options to_world(const Scenario& scenario) {
   }
   world.trace = trace_of(scenario, world);
   world.script = scenario.script;
+  put_member_steps(scenario.member_steps, world);
   if (scenario.operations)
     for (failure::ScriptedFault& fault : world.script) fault.most_unavailable = scenario.operations->max_unavailable;
   world.horizon = Duration{std::llround(scenario.simulation.years * static_cast<double>(year.count()))};

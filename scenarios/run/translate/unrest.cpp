@@ -68,6 +68,7 @@ std::optional<Unrest> unrest_of(const world::Options& world, std::uint64_t seed)
   world::Options calm = world;
   calm.modes.clear();
   calm.script.clear();
+  calm.member_steps.clear();
   calm.trace = nullptr;
   calm.services = {};
   calm.horizon = 10min;

@@ -108,7 +108,7 @@ struct Table<Document> {
         optional_field<Object<OperationsDocument>, &Document::operations>("operations", "People, platform, backups and failover procedures."),
         field<Object<CostsDocument>, &Document::costs>("costs", "{}", "", "Items of the bill that do not follow from the rest of the scenario."),
         optional_field<FaultsText, &Document::faults>("faults", "Changes to the catalogue of failure modes, by name."),
-        optional_field<List<Object<ScriptDocument>>, &Document::script>("script", "Faults that occur in every run at given times."),
+        optional_field<List<ScriptText>, &Document::script>("script", "Faults and changes of members that occur in every run at given times."),
         field<Object<SimulationDocument>, &Document::simulation>("simulation", "{}", "", "How much is simulated."),
         optional_field<Named<IncidentText>, &Document::incidents>("incidents", "Incidents for 'nines incident', by name."),
         optional_field<List<Sited<Text>, 1, Single::allowed>, &Document::expect>("expect",

@@ -155,6 +155,12 @@ struct ComponentDocument {
 };
 enum class Unseal : std::uint8_t { by_hand, automatic };
 
+struct SelfHealingDocument {
+  Written<bool> off;
+  Written<Duration> after;
+  Written<int> least_voters;
+};
+enum class Promotion : std::uint8_t;
 struct ClusterDocument {
   Written<std::string> name;
   Written<std::string> profile;
@@ -175,6 +181,9 @@ struct ClusterDocument {
   std::optional<StartDocument> start{};
   std::optional<FootprintDocument> footprint{};
   Written<Unseal> unseal{};
+  Written<int> learners{}, witnesses{};
+  Written<Promotion> promotion{};
+  std::optional<SelfHealingDocument> self_healing{};
 };
 template <>
 struct Table<ClusterDocument> {

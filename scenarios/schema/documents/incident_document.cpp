@@ -11,8 +11,10 @@ struct Words<workload::Load::Kind> {
 Fields<ScriptDocument> Table<ScriptDocument>::fields() {
   static constexpr Field<ScriptDocument> all[]{
       required<AnyTime, &ScriptDocument::at>("at", "When the fault begins, counted from the start of the run."),
-      required<Name, &ScriptDocument::fault>(
+      optional_field<Name, &ScriptDocument::fault>(
           "fault", "A failure mode, or an effect: stop, planned-stop, pause, cut, cut-out, cut-one-way, cut-clients, export-stop."),
+      optional_field<Enum<world::MemberStep::What>, &ScriptDocument::step>(
+          "do", "In place of 'fault': how people change the members, with the broker under 'on'. The product may refuse it."),
       required<List<Sited<PlaceName>, 1, Single::allowed>, &ScriptDocument::on>(
           "on",
           "What the fault hits: a broker 'broker-0' ('orders/0' if there are several clusters), a node 'pool-0', a zone, a region, or two of them "
@@ -23,6 +25,17 @@ Fields<ScriptDocument> Table<ScriptDocument>::fields() {
       optional_field<PositiveTime, &ScriptDocument::lasts>("for", "How long the fault lasts. Default: for good."),
   };
   return all;
+}
+
+bool ScriptText::read(const Node& node, ScriptDocument& out, Context& context) {
+  const bool is_good = Object<ScriptDocument>::read(node, out, context);
+  if (node.kind != Node::Kind::map) return is_good;
+  const bool is_step = node.find("do") != nullptr;
+  if (!is_step && node.find("fault") == nullptr) return context.error(node.place, "'fault' is missing; or write 'do' for a change of members");
+  for (const char* key : {"fault", "for"})
+    if (const Node* other = node.find(key); is_step && other != nullptr)
+      return context.error(other->place, std::string("'") + key + "' belongs to a fault, and 'do' to a change of members; write two entries");
+  return is_good;
 }
 
 template <>
@@ -104,7 +117,7 @@ Fields<IncidentDocument> Table<IncidentDocument>::fields() {
       optional_field<Object<IncidentLoadDocument>, &D::load>(
           "load", "The commands of clients. Give one of rate, steps, trace and closed. Default: the load of the cluster."),
       optional_field<Object<IncidentClientsDocument>, &D::clients>("clients", "The behaviour of clients."),
-      required<List<Object<ScriptDocument>, 1>, &D::script>("script", "What happens. A list of faults."),
+      required<List<ScriptText, 1>, &D::script>("script", "What happens. A list of faults."),
   };
   return all;
 }
@@ -129,7 +142,7 @@ bool check_load(const IncidentLoadDocument& load, const Place& place, Context& c
 }  // namespace
 
 bool IncidentText::read(const Node& node, IncidentDocument& out, Context& context) {
-  if (node.kind == Node::Kind::list) return List<Object<ScriptDocument>, 1>::read(node, out.script, context);
+  if (node.kind == Node::Kind::list) return List<ScriptText, 1>::read(node, out.script, context);
   if (node.kind != Node::Kind::map)
     return context.error(node.place, "expected a list of faults, '[{at, fault, on, for}]', or a map '{length, load, clients, script: [...]}'");
   if (!Object<IncidentDocument>::read(node, out, context)) return false;
@@ -137,7 +150,7 @@ bool IncidentText::read(const Node& node, IncidentDocument& out, Context& contex
 }
 
 std::string IncidentText::schema(Definitions& definitions) {
-  return any_of({List<Object<ScriptDocument>, 1>::schema(definitions), Object<IncidentDocument>::schema(definitions)});
+  return any_of({List<ScriptText, 1>::schema(definitions), Object<IncidentDocument>::schema(definitions)});
 }
 
 }  // namespace nines::scenarios

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "models/workload/pipeline.hpp"
+#include "models/world/detail/member_step.hpp"
 #include "scenarios/text/decode.hpp"
 
 namespace nines::scenarios {
@@ -15,15 +16,29 @@ struct Words<workload::Routing> {
   using enum workload::Routing;
   static constexpr std::pair<const char*, workload::Routing> words[] = {{"free", free}, {"even", even}};
 };
+template <>
+struct Words<world::MemberStep::What> {
+  using enum world::MemberStep::What;
+  static constexpr std::pair<const char*, world::MemberStep::What> words[] = {
+      {"remove", remove}, {"add", add}, {"add-learner", add_learner}, {"promote", promote}};
+};
 struct ScriptDocument {
   Written<Duration> at, lasts;
   Written<std::string> fault;
   Written<std::vector<Written<std::string>>> on;
+  Written<world::MemberStep::What> step{};
 };
 template <>
 struct Table<ScriptDocument> {
   static const char* name() { return "scriptedFault"; }
   static Fields<ScriptDocument> fields();
+};
+
+// Reads an entry of a script, which is a fault or a step of people.
+struct ScriptText {
+  using Value = ScriptDocument;
+  static bool read(const Node& node, ScriptDocument& out, Context& context);
+  static std::string schema(Definitions& definitions) { return Object<ScriptDocument>::schema(definitions); }
 };
 
 struct RateStepDocument {

@@ -8,6 +8,7 @@
 #include "scenarios/catalog/reader/profile_names.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/schema/resolve/members.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
 #include "scenarios/schema/writes.hpp"
 
@@ -370,6 +371,7 @@ void resolve_cluster(const ClusterDocument& written, const std::string& name, co
   if (written.state.ok) cluster.state_bytes = *written.state;
   cluster.is_state_assumed = !written.state.given;
   if (written.brokers.ok && written.replication.ok) check_replication(written, cluster, pool, context);
+  if (has_numbers) resolve_members(written, cluster, context);
   resolve_load(written, cluster, context);
   resolve_compression(written, cluster, context);
   resolve_start(written, cluster, context);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "scenarios/schema/resolve/members.hpp"
 #include "scenarios/text/csv.hpp"
 #include "scenarios/schema/resolve/incident_components.hpp"
 #include "scenarios/schema/resolve/platform_procedures.hpp"
@@ -97,6 +98,7 @@ Duration default_length(const Incident& incident) {
   include(incident.script);
   include(incident.export_stops);
   include(incident.component_stops);
+  for (const world::MemberStep& step : incident.member_steps) end = std::max(end, step.at);
   const Duration longer = end + end / 3;
   return std::max<Duration>(10min, longer + (1s - longer % 1s) % 1s);
 }
@@ -126,6 +128,7 @@ void resolve_incidents(const std::vector<IncidentDocument>& document, const Cata
         incident.cluster = static_cast<std::size_t>(found - known.begin());
     }
     resolve_script(take_component_faults(written.script, catalogs, scenario, incident, context), catalogs, incident.script, scenario, context);
+    incident.member_steps = resolve_member_steps(written.script, scenario, context);
     incident.load = default_load(scenario.clusters[incident.cluster]);
     resolve_load(written, incident);
     resolve_retries(written, incident, context);

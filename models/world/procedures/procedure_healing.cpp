@@ -1,0 +1,132 @@
+// A member is away while it does not run, stands still, or is cut off from the largest part of its group. What follows is the product's rule:
+// * Consul, Nomad and Vault remove a dead voter, and let it vote again when it has been back for a while (hashicorp/raft-autopilot, reconcile.go).
+// * With redundancy zones a learner takes its vote, from the same zone if there is one. People do the same by hand, and undo it afterwards.
+// * CockroachDB, TiKV and Redpanda make its replicas again on other brokers, and move replicas back when it has returned.
+// Each change is a write, so nothing heals without a quorum. This procedure only says whom a group needs; its leader does the rest.
+#include "models/world/procedures/procedure_healing.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+namespace nines::world {
+namespace {
+
+// Assumption: people attend planned work, and see to it that no member is given up during a stop of the usual length.
+constexpr Duration attended = 15min;
+
+// The members that run and are connected with the one that reaches most voters.
+MemberSet members_together(const Around& around, MemberSet voters, std::size_t seats) {
+  MemberSet most;
+  for (raft::Member center = 0; center < seats; ++center) {
+    MemberSet reached;
+    for (raft::Member m = 0; m < seats && has(around.running(), center); ++m)
+      if (has(around.running(), m) && around.both_ways(center, m)) reached.insert(m);
+    if (std::pair(count(reached & voters), count(reached)) > std::pair(count(most & voters), count(most))) most = reached;
+  }
+  return most;
+}
+
+}  // namespace
+
+Lineup healed(const Healing& healing, Lineup intended, MemberSet present, const Health& health, std::span<const ZoneId> zones) {
+  const MemberSet spares = healing.copies ? all_of(zones.size()) - intended.members : MemberSet{};
+  const MemberSet may_vote = (healing.promotes ? intended.members : intended.voters) | spares;
+  MemberSet left = (may_vote & (present | health.stable)) - health.to_remove, voters;
+  const auto rank = [&](raft::Member m) {
+    int beside = 0;
+    for (raft::Member other = 0; other < zones.size(); ++other) beside += has(voters, other) && zones[other] == zones[m] ? 1 : 0;
+    const bool is_other = !has(intended.voters, m);
+    return std::tuple(has(health.to_replace, m), is_other && !healing.by_zones, beside, !has(present, m), is_other, has(spares, m));
+  };
+  while (left != 0 && count(voters) < count(intended.voters)) {
+    raft::Member best = raft::nobody;
+    for (raft::Member m = 0; m < zones.size(); ++m)
+      if (has(left, m) && (best == raft::nobody || rank(m) < rank(best))) best = m;
+    voters.insert(best);
+    left.erase(best);
+  }
+  const MemberSet learners = intended.members - health.to_remove - (healing.copies ? intended.voters : MemberSet{});
+  return {voters | learners, voters};
+}
+
+HealingProcedure::Watched& HealingProcedure::watched(const Controls& world, const GroupPlan& group) {
+  Watched& one = groups_[group.partition.index() - world.groups_of(cluster_).front().partition.index()];
+  one.seats.resize(group.members);
+  return one;
+}
+
+void HealingProcedure::observe(const Controls& world, const failure::Change& change) {
+  const Plan& plan = world.plan();
+  if (!plan.options.clusters[cluster_].members.healing.acts()) return;
+  if (!std::exchange(has_begun_, true)) {  // Any faults may be under way at the start.
+    for (const GroupPlan& group : world.groups_of(cluster_)) watch(world, group, change);
+    return;
+  }
+  if (!traits(change.effect).takes_brokers() || traits(change.effect).of_disks) return;
+  for (const std::uint32_t b : plan.brokers_at(change.element.scope, change.element.a))
+    for (const std::uint32_t g : plan.groups_of_broker[b])
+      if (plan.groups[g].cluster == cluster_) watch(world, plan.groups[g], change);
+}
+
+void HealingProcedure::watch(const Controls& world, const GroupPlan& group, const failure::Change& change) {
+  const MemberSet together = members_together(world.around(group), world.state_of(group).wanted().voters, group.members);
+  Watched& one = watched(world, group);
+  bool has_changed = false;
+  for (raft::Member m = 0; m < group.members; ++m) {
+    Seat& seat = one.seats[m];
+    if (has(together, m) == (seat.stable != never)) continue;
+    seat = has(together, m) ? Seat{.stable = after(change.at, world.plan().membership(group).healing.stable)} : away_since(world, group.brokers[m], change);
+    has_changed = true;
+  }
+  if (has_changed) one.is_displaced ? set_due(one, group.partition, change.at) : schedule(one, group.partition, change.at);
+}
+
+// All groups of a broker give it up at the same instant.
+HealingProcedure::Seat HealingProcedure::away_since(const Controls& world, BrokerId broker, const failure::Change& change) const {
+  const Healing& healing = world.options().clusters[cluster_].members.healing;
+  const double u = world.stream("healing", cluster_).uniform({broker.value, static_cast<std::uint64_t>(count_ns(change.at))});
+  const Instant earliest = after(change.at, traits(change.effect).planned ? attended : 0ns);
+  Seat seat{.stable = never};
+  if (healing.replaces_after) seat.to_replace = std::max(earliest, after(world.staffed(healing.shift, change.at), healing.replaces_after->sample(u)));
+  if (healing.removes_after) seat.to_remove = std::max(earliest, after(change.at, healing.removes_after->sample(u)));
+  return seat;
+}
+
+// The next review is when the health of a member changes, from `from` on. Who becomes stable matters only to a group that lacks somebody.
+void HealingProcedure::schedule(Watched& group, PartitionId partition, Instant from) {
+  Instant due = never;
+  for (const Seat& seat : group.seats)
+    for (const Instant at : {seat.to_replace, seat.to_remove, group.is_displaced ? seat.stable : never})
+      if (at >= from) due = std::min(due, at);
+  set_due(group, partition, due);
+}
+
+void HealingProcedure::set_due(Watched& group, PartitionId partition, Instant due) {
+  dues_.erase({std::exchange(group.due, due), partition.value});
+  if (due != never) dues_.emplace(due, partition.value);
+}
+
+void HealingProcedure::act(Controls& world, Instant at) {
+  while (due() == at) review(world, world.plan().groups[dues_.begin()->second], at);
+}
+
+void HealingProcedure::review(Controls& world, const GroupPlan& group, Instant at) {
+  Watched& one = watched(world, group);
+  Health health;
+  std::vector<ZoneId> zones;
+  for (raft::Member m = 0; m < group.members; ++m) {
+    if (one.seats[m].to_replace <= at) health.to_replace.insert(m);
+    if (one.seats[m].to_remove <= at) health.to_remove.insert(m);
+    if (one.seats[m].stable <= at) health.stable.insert(m);
+    zones.push_back(world.options().topology.nodes[world.options().brokers[group.brokers[m].index()].node.index()].zone);
+  }
+  world.advance(group, at);
+  const Group& state = world.state_of(group);
+  const Lineup intended = state.intended();
+  const Lineup wanted = healed(world.plan().membership(group).healing, intended, state.configuration().incoming, health, zones);
+  if (wanted != state.wanted()) world.want(group, at, wanted);
+  one.is_displaced = wanted != intended || ((health.to_replace | health.to_remove) & intended.members) != 0;
+  schedule(one, group.partition, at + 1ns);
+}
+
+}  // namespace nines::world

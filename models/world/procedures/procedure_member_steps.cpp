@@ -1,0 +1,71 @@
+// A step is tried once, as a command of the product would be. If any partition refuses it, nothing changes. The checks are those of etcd
+// (server/etcdserver/server.go: mayAddMember, mayRemoveMember, mayPromoteMember); other products have all but that of Membership::checks_health.
+#include "models/world/procedures/procedure_member_steps.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace nines::world {
+namespace {
+
+using What = MemberStep::What;
+using Refusal = StepOutcome::Refusal;
+
+Refusal refusal_to_add(const Group& group, const Membership& rules, What what, raft::Member member) {
+  const quorum::Configuration present = group.configuration();
+  if (has(present.members(), member)) return Refusal::is_member;
+  if (rules.checks_health && present.voters() - group.in_service() != 0) return Refusal::voter_away;
+  if (what == What::add_learner && count(present.learners) >= rules.most_learners) return Refusal::too_many_learners;
+  return has(group.within_reach(), member) ? Refusal::none : Refusal::is_down;
+}
+
+Refusal refusal_of(const Group& group, const Membership& rules, What what, raft::Member member) {
+  const quorum::Configuration present = group.configuration();
+  if (group.writer() == raft::nobody) return Refusal::no_quorum;
+  if (what == What::add || what == What::add_learner) return refusal_to_add(group, rules, what, member);
+  if (!has(present.members() | group.intended().members, member)) return Refusal::no_member;
+  if (what == What::promote) {
+    if (!has(present.learners, member)) return Refusal::no_learner;
+    return !has(group.within_reach(), member) ? Refusal::is_down : has(group.in_service(), member) ? Refusal::none : Refusal::is_behind;
+  }
+  const MemberSet rest = present.voters() - only(member);
+  const bool remains = count(rest) >= rules.least_voters && rest - present.witnesses != 0 && quorum::has_quorum(group.in_service(), rest);
+  return remains || !has(present.voters(), member) ? Refusal::none : Refusal::too_few_voters;
+}
+
+Lineup after_step(Lineup lineup, What what, raft::Member member) {
+  what == What::remove ? lineup.members.erase(member) : lineup.members.insert(member);
+  what == What::add || what == What::promote ? lineup.voters.insert(member) : lineup.voters.erase(member);
+  return lineup;
+}
+
+}  // namespace
+
+void MemberStepsProcedure::find_next(const Options& options) {
+  while (next_ < options.member_steps.size() && options.member_steps[next_].cluster != cluster_) ++next_;
+  due_ = next_ < options.member_steps.size() ? Instant{} + options.member_steps[next_].at : never;
+}
+
+void MemberStepsProcedure::act(Controls& world, Instant at) {
+  const MemberStep& step = world.options().member_steps[next_];
+  std::vector<std::pair<const GroupPlan*, raft::Member>> seats;
+  for (const std::uint32_t g : world.plan().groups_of_broker[step.broker.index()]) {
+    const GroupPlan& group = world.plan().groups[g];
+    seats.emplace_back(&group, std::find(group.brokers.begin(), group.brokers.end(), step.broker) - group.brokers.begin());
+  }
+  Refusal refusal = seats.empty() ? Refusal::no_member : Refusal::none;
+  for (const auto& [group, member] : seats) {
+    world.advance(*group, at);
+    if (refusal == Refusal::none) refusal = refusal_of(world.state_of(*group), world.plan().membership(*group), step.what, member);
+  }
+  for (const auto& [group, member] : seats)
+    if (refusal == Refusal::none) world.intend(*group, at, after_step(world.state_of(*group).intended(), step.what, member));
+  outcomes_.push_back({next_++, refusal});
+  find_next(world.options());
+}
+
+void MemberStepsProcedure::report(const Controls& /*world*/, Record& record) const {
+  record.step_outcomes.insert(record.step_outcomes.end(), outcomes_.begin(), outcomes_.end());
+}
+
+}  // namespace nines::world

@@ -1,0 +1,18 @@
+// Translates the learners, witnesses and healing of a cluster, and the steps that change its members.
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "models/world/options.hpp"
+#include "scenarios/schema/scenario.hpp"
+
+namespace nines::scenarios {
+
+// Sets the membership of a cluster whose brokers and voters `world` has. Its witnesses get the lowest priorities. People work in `shift`.
+void put_membership(const Scenario& scenario, std::size_t cluster, const failure::Shift& shift, world::Options& world);
+
+// Replaces the world's steps, and gives each broker that they name a place in the partitions of its cluster.
+void put_member_steps(std::vector<world::MemberStep> steps, world::Options& world);
+
+}  // namespace nines::scenarios

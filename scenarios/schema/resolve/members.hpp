@@ -1,0 +1,18 @@
+// Resolves who belongs to a cluster's partitions besides their voters, and the steps of scripts that change it.
+#pragma once
+
+#include <vector>
+
+#include "scenarios/schema/documents/document.hpp"
+#include "scenarios/schema/documents/incident_document.hpp"
+#include "scenarios/schema/scenario.hpp"
+
+namespace nines::scenarios {
+
+// The cluster must have its profile and its numbers.
+void resolve_members(const ClusterDocument& written, Cluster& cluster, Context& context);
+
+// The entries of a script that have `do`, in the order of time.
+std::vector<world::MemberStep> resolve_member_steps(const std::vector<ScriptDocument>& script, const Scenario& scenario, Context& context);
+
+}  // namespace nines::scenarios
