@@ -147,7 +147,6 @@ function(nines_script name)
                        ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1;NINES=${PROJECT_BINARY_DIR}/nines;NINES_SOURCE_DIR=${PROJECT_SOURCE_DIR};NINES_BINARY_DIR=${PROJECT_BINARY_DIR}")
 endfunction()
 file(GLOB_RECURSE scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.py *_test.sh)
-list(REMOVE_ITEM scripts real/members/recorded_test.py)   # It needs steps that change members, which scenarios lack.
 foreach(script ${scripts})
   string(REGEX REPLACE "_test\\.(py|sh)$" "" name ${script})
   string(REPLACE "/" "." name ${name})

@@ -72,6 +72,16 @@ double share_of_absences(const std::vector<Absence>& absences, double longer_s =
   return std::min(1.0, sum);
 }
 
+// The share of time in which one fault stops all replicas of a partition: a lower bound of its time without a quorum.
+double share_all_stopped(const world::Options& options, std::size_t cluster) {
+  const ReplicaPlaces places(options, cluster);
+  double share = 0;
+  for (const failure::Mode& mode : options.modes)
+    if (traits(mode.effect).stops && places.holds_all(mode.scope))
+      share += mode.duration.sample_mean_s() / (mode.up_time.sample_mean_s() + mode.duration.sample_mean_s());
+  return share;
+}
+
 // Sums over modes, from which follows how often a lost disk and another fault meet in one partition.
 struct Exposure {
   double away = 0, empty = 0;  // Shares of time.
@@ -99,19 +109,35 @@ bool empty_wait_matters(const world::Options& options, std::size_t cluster) {
   if (of.profile.match_may_fall || of.partitions.front().size() < 3 || std::none_of(options.modes.begin(), options.modes.end(), damages))
     return false;
   constexpr double longest_residual = 20;  // Means. The residual of a heavy tail may have no mean.
-  const ReplicaPlaces places(options, cluster);
   const std::vector<Absence> absences = absences_of(options, cluster, RepairTimes(options));
-  double emptied_per_s = 0, wait_s = 0, least = 0;
+  double emptied_per_s = 0, wait_s = 0;
   for (std::size_t m = 0; m < absences.size(); ++m) {
     const failure::Mode& mode = options.modes[m];
-    if (traits(mode.effect).stops && places.holds_all(mode.scope))
-      least += mode.duration.sample_mean_s() / (mode.up_time.sample_mean_s() + mode.duration.sample_mean_s());
     if (absences[m].per_s <= 0) continue;
     emptied_per_s += damages(mode) ? absences[m].per_s : 0;
     const double spread = mode.duration.mean_square_s2() / 2 / mode.duration.sample_mean_s() / mode.duration.sample_mean_s();
     wait_s += absences[m].per_s * absences[m].mean_s * absences[m].mean_s * std::clamp(spread, 1.0, longest_residual);
   }
-  return static_cast<double>(std::min(of.partitions.size(), options.brokers.size())) * emptied_per_s * wait_s > 0.005 * least;
+  return static_cast<double>(std::min(of.partitions.size(), options.brokers.size())) * emptied_per_s * wait_s > 0.005 * share_all_stopped(options, cluster);
+}
+
+bool improvising_matters(const world::Options& options, const world::LastReplica& steps) {
+  const world::Cluster& of = options.clusters[steps.cluster];
+  const auto empties = [&](const failure::Mode& mode) { return world::empties_disks(mode.effect, of.profile); };
+  if (!steps.is_improvised || std::none_of(options.modes.begin(), options.modes.end(), empties)) return false;
+  const world::Consequences consequences(options, steps.cluster);
+  const std::vector<Absence> absences = absences_of(options, steps.cluster, RepairTimes(options));
+  double per_s = 0, empty = 0;
+  for (std::size_t m = 0; m < absences.size(); ++m) {
+    if (!empties(options.modes[m])) continue;
+    for (const world::Consequence& hit : consequences.of(options.modes[m]))
+      if (hit.empties_majority() && !hit.empties_all()) return true;
+    per_s += absences[m].per_s;
+    empty += absences[m].per_s * absences[m].mean_s;
+  }
+  // Two disks that are empty together cost the steps of people in place of the rest of their repairs.
+  const double changed = empty * (per_s * world::forcing_time(steps).total_s() + empty);
+  return static_cast<double>(std::min(of.partitions.size(), options.brokers.size())) * changed > 0.005 * share_all_stopped(options, steps.cluster);
 }
 
 MemberAway::MemberAway(const world::Options& options, std::size_t cluster) {

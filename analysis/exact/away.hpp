@@ -14,6 +14,9 @@ double share_with_member_away(const world::Options& options, std::size_t cluster
 // Whether new members that wait for a quorum (procedures/empty_wait.hpp) may add more than 0.5 % to the cluster's time without one.
 bool empty_wait_matters(const world::Options& options, std::size_t cluster);
 
+// Whether the procedure is improvised, and may change the cluster's time without a quorum by more than 0.5 %.
+bool improvising_matters(const world::Options& options, const world::LastReplica& steps);
+
 class MemberAway {
  public:
   MemberAway(const world::Options& options, std::size_t cluster);

@@ -41,6 +41,23 @@ Instant follow_to_rest(world::World& world, Instant from) {
   return from + settled_in(world);
 }
 
+// Replicas that are made again and moved back cost no time without a leader, but simulating them takes long.
+std::shared_ptr<const world::Plan> without_copies(std::shared_ptr<const world::Plan> plan) {
+  const auto only_copies = [](const world::Cluster& cluster) { return cluster.members.healing.copies && cluster.members.learners.empty(); };
+  if (std::none_of(plan->options.clusters.begin(), plan->options.clusters.end(), only_copies)) return plan;
+  world::Options options = plan->options;
+  for (world::Cluster& cluster : options.clusters) {
+    if (!only_copies(cluster)) continue;
+    // Brokers without a replica would no longer belong to the cluster.
+    if (cluster.partitions.size() * cluster.partitions.front().size() < options.brokers.size()) return plan;
+    cluster.members.healing = {};
+    cluster.members.spares.clear();
+  }
+  auto lighter = std::make_shared<world::Plan>(std::move(options));
+  lighter->stopped = plan->stopped;
+  return lighter;
+}
+
 // A pause that is shorter starts no election in a healthy cluster.
 Duration harmless_pause(const world::Plan& plan) {
   Duration shortest = Duration::max();
@@ -86,7 +103,7 @@ world::Record inject_update(world::World& world, Instant at, std::size_t index, 
 
 bool comes_regularly(const failure::Mode& mode) { return mode.up_time.kind == Law::Kind::fixed && mode.up_time.mean_s() < seconds(year); }
 
-GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t seed, Extent extent) : plan_(std::move(plan)), seed_(seed) {
+GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t seed, Extent extent) : plan_(without_copies(std::move(plan))), seed_(seed) {
   for (const failure::Mode& mode : plan_->options.modes) elements_.push_back(failure::elements_of(plan_->site, mode));
   before_ = plan_->options.modes;
   for (failure::Mode& mode : before_)

@@ -84,14 +84,22 @@ class WorldContent : public Content<WorldContent> {
     if (costs.is_sealed()) add(unseal, call_out, key_holders);
   }
   void put(const world::Membership& members) {
-    const auto& [learners, spares, witnesses, healing, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty] = members;
+    const auto& [learners, spares, witnesses, healing, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty, log_copy] = members;
     const auto& [replaces_after, removes_after, shift, promotes, copies, by_zones, stable] = healing;
-    add(learners, spares, witnesses, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty);
+    add(learners, spares, witnesses, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty, log_copy);
     add(replaces_after, removes_after, shift, promotes, copies, by_zones, stable);
   }
   void put(const world::MemberStep& step) {
-    const auto& [at, cluster, what, broker] = step;
-    add(at, cluster, what, broker);
+    const auto& [at, cluster, what, broker, from, to, placement] = step;
+    add(at, cluster, what, broker, from, to, placement);
+  }
+  void put(const world::MemberStep::Place& place) {
+    const auto& [broker, priority] = place;
+    add(broker, priority);
+  }
+  void put(const world::MemberReplacement& steps) {
+    const auto& [cluster, by, shift, takes, copy] = steps;
+    add(cluster, by, shift, takes, copy);
   }
   void put(const world::Cluster& cluster) {
     const auto& [name, profile, load, state_bytes, partitions, rebalancing, start, members] = cluster;
@@ -107,8 +115,8 @@ class WorldContent : public Content<WorldContent> {
     if (standby) add(standby->behind.value_or(Duration{-1}), standby->start);
   }
   void put(const world::LastReplica& steps) {
-    const auto& [cluster, shift, detection, decision, force] = steps;
-    add(cluster, shift, detection, decision, force);
+    const auto& [cluster, shift, detection, decision, force, is_improvised] = steps;
+    add(cluster, shift, detection, decision, force, is_improvised);
   }
   void put(const failure::Shift& shift) {
     const auto& [days, from_hour, to_hour] = shift;
@@ -216,14 +224,14 @@ Canonical canonical(const std::vector<failure::Mode>& modes, const std::vector<f
 
 std::string content_of(const world::Options& options, const std::vector<failure::Mode>& modes) {
   const auto& [topology, brokers, clusters, own_modes, script, trace, failovers, restores, services, horizon, fidelity, keeps_links, last_replicas,
-               starts_balanced, member_steps] = options;
+               starts_balanced, member_steps, member_replacements] = options;
   static_cast<void>(own_modes);  // The others stand for them.
   WorldContent content;
   // Services move nothing in the world. Only this rule changes what its record says of an outage.
   for (const services::Clients& clients : services.clients) content.add(clients.rules.resends);
   content.add(topology, brokers, clusters, modes, script, trace != nullptr, failovers, restores, horizon, fidelity, keeps_links, starts_balanced);
   if (!last_replicas.empty()) content.add(last_replicas);
-  if (!member_steps.empty()) content.add(member_steps);
+  content.add(member_steps, member_replacements);
   if (trace) content.add(trace->faults(), trace->length(), trace->rotation());
   return content.take();
 }

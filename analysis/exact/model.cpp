@@ -47,6 +47,8 @@ class MeanStart {
     if (entry == nullptr) return 0;
     if (entry->steps != steps_) mean_s_ = (steps_ = entry->steps).mean_s(mode_.duration);
     const bool waits = steps_.sealed_s > 0 && failure::waits_to_be_unsealed(mode_);
+    // Of pauses, only the long ones are atoms.
+    if (stands_still(mode_.effect)) return mean_s_ / failure::standstills_of(mode_).share;
     return mean_s_ + (waits ? seconds(failure::mean_wait(table_->seals->shift)) : 0);
   }
 
@@ -55,6 +57,26 @@ class MeanStart {
   const failure::Mode& mode_;
   failure::StartSteps steps_;
   double mean_s_ = 0;
+};
+
+// The mean time to replace the members whose disks a fault empties. If it empties a majority, other procedures bring them back.
+class MeanReplacement {
+ public:
+  explicit MeanReplacement(const world::Options& options) {
+    for (const world::MemberReplacement& steps : options.member_replacements)
+      clusters_.emplace_back(world::Consequences(options, steps.cluster), world::mean_replacement_s(options, steps.cluster));
+  }
+
+  double after(const failure::Element& element, failure::Effect effect) const {
+    double longest_s = 0;
+    for (std::size_t c = 0; c < clusters_.size() && traits(effect).damages_disks(); ++c)
+      if (const world::Consequence hit = clusters_[c].first.of(element, effect); hit.empties && hit.by == world::RecoveryBy::election)
+        longest_s = std::max(longest_s, clusters_[c].second);
+    return longest_s;
+  }
+
+ private:
+  std::vector<std::pair<world::Consequences, double>> clusters_;
 };
 
 AtomLaw law_of(const Atom& atom, const ModeMeans& mode, double start_s) {
@@ -117,6 +139,7 @@ Result<Model> faults_of(const world::Options& options) {
   }
   model.crews = crews_of(options.modes, site);
   model.starts = world::start_table_of(options, site);
+  const MeanReplacement replacement(options);
   for (std::size_t m = 0; m < options.modes.size(); ++m) {
     const failure::Mode& mode = options.modes[m];
     const auto crew = crew_of(model.crews, mode);
@@ -135,7 +158,7 @@ Result<Model> faults_of(const world::Options& options) {
     const double wait_s = waits_alone(mode) ? seconds(failure::mean_wait(mode.repair.shift)) : 0;
     MeanStart start(model, mode);
     const auto add = [&](const failure::Element& element, double grows, bool grown) {
-      const double start_s = start.on(element);
+      const double replacement_s = replacement.after(element, mode.effect), start_s = start.on(element) + replacement_s;
       const AtomLaw law = law_of(means.up_s, means.down_s + wait_s, grows, grown, start_s);
       model.atoms.push_back({.mode = static_cast<std::uint16_t>(m),
                              .element = element,
@@ -148,7 +171,8 @@ Result<Model> faults_of(const world::Options& options) {
                              .kind = kind,
                              .wait_s = wait_s,
                              .off = wait_s > 0 ? wait_off(mode) : 0,
-                             .start_s = start_s});
+                             .start_s = start_s,
+                             .replacement_s = replacement_s});
       if (wait_s > 0) model.clusters[element.a].waiting.push_back(static_cast<std::uint32_t>(model.atoms.size() - 1));
     };
     for (const failure::Element& element : failure::elements_of(site, mode)) {
@@ -202,7 +226,7 @@ void fault_laws(const Model& model, const std::vector<failure::Mode>& modes, std
     MeanStart start(model, modes[m]);
     for (std::size_t a = 0; a < model.atoms.size(); ++a)
       if (const Atom& atom = model.atoms[a]; atom.mode == m && atom.role == Atom::Role::fault)
-        laws[a] = law_of(atom, means[m], start.on(atom.element));
+        laws[a] = law_of(atom, means[m], start.on(atom.element) + atom.replacement_s);
   }
 }
 

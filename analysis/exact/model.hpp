@@ -41,6 +41,7 @@ struct Atom {
     shortened,  // The part of the fault `source` before a failover ends the outage.
     added,      // Further time without a quorum that is charged to the mode, such as a restore.
     margin,     // Stops nothing. Its law is how far the approximation may be off.
+    healed,     // It stands for the tolerated fault `source` in a cluster that heals: with its law, independent faults overlap as those do.
   };
   Role role = Role::fault;
   std::uint32_t cluster = 0, source = 0;
@@ -48,6 +49,7 @@ struct Atom {
   // Of a fault that waits_alone(): the mean wait, which its law includes, and by what share the law may be off.
   double wait_s = 0, off = 0;
   double start_s = 0;  // The mean start of its brokers, which its law includes. The next fault does not come later for it.
+  double replacement_s = 0;  // The part of it in which somebody replaces members that have lost their disks.
 };
 
 constexpr bool is_cut(Atom::Effect effect) { return effect == Atom::Effect::cuts; }

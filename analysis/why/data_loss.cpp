@@ -11,10 +11,6 @@
 namespace nines::analysis {
 namespace {
 
-// An empty majority that returns together can elect one of its members before it hears from the survivor. In simulations of three partitions in two
-// zones, that happened in three of four cases.
-constexpr double share_that_elects_itself = 0.75;
-
 double share_of_time(const failure::Mode& mode) {
   const double down_s = world::mean_repair_s(mode);
   return down_s / (down_s + mode.up_time.sample_mean_s());
@@ -52,7 +48,7 @@ double slow_reseed_allowance(const world::Options& options, std::size_t cluster,
     per_s += 1 / mode.up_time.sample_mean_s();
     empty += share_of_time(mode);
   }
-  const double reseeding = per_s * world::refill_s(options, cluster);
+  const double reseeding = per_s * (world::refill_s(options, cluster) - world::mean_replacement_s(options, cluster));
   if (reseeding <= 0) return 0;
   const double longer = (world::spans_regions(options, cluster) ? 5 : 0.2) * reseeding / (empty + reseeding);
   return std::pow(1 + longer, static_cast<double>(disks - 1)) - 1;
@@ -233,6 +229,10 @@ Result<DataLoss> data_loss_of(const world::Options& options, std::size_t cluster
   result.lost.per_s = losses->rate.value;
   result.low_per_s = losses->rate.low;
   result.high_per_s = losses->rate.high;
+  if (world::last_replica_of(options, cluster) != nullptr) {
+    const AtOnce at_once = emptied_at_once(with_damaged_logs_as_empty(options), cluster);
+    result.last_writes_per_s = std::min(at_once.majority_per_s - at_once.all_per_s, result.high_per_s - result.lost.per_s);
+  }
   result.lost.per_s_off = std::max(result.high_per_s - result.lost.per_s, result.lost.per_s - result.low_per_s);
   return result;
 }

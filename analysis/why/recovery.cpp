@@ -193,6 +193,7 @@ std::optional<Recovery> Recoveries::after(const failure::Mode& mode) const {
   const auto harm = [&](const world::Consequence& hit) { return std::make_tuple(hit.by, hit.lost, hit.partitions.priorities_lost); };
   const world::Consequence& worst = *std::max_element(hits.begin(), hits.end(), [&](const auto& a, const auto& b) { return harm(a) < harm(b); });
   Recovery recovery{.by = worst.by, .loss = worst.lost};
+  if (recovery.by == Recovery::By::last_replica && recovery.loss == Recovery::Loss::nothing) return Recovery{.by = recovery.by, .time = forcing()->time};
   if (recovery.by == Recovery::By::last_replica) return forcing();
   if (recovery.loss == Recovery::Loss::last_writes) recovery.lost = last_writes();
   if (recovery.by == Recovery::By::election) {
@@ -224,6 +225,36 @@ std::optional<Recovery> Recoveries::forcing() const {
                   .time = summary_of_cases(world::forcing_cases(*steps), {election(0).value, 0, election(others).high}),
                   .loss = Recovery::Loss::last_writes,
                   .lost = last_writes()};
+}
+
+// Each single fault loses what its consequence says. The rest of the rate is due to faults that coincide and leave no replica.
+TimeRange Recoveries::lost_work(const RateRange& losses) const {
+  const double all_s = seconds(year);
+  const auto copy_s = [&](world::RestoreFrom from) { return std::min(all_s, world::lost_work(*restore_, from).mean_s); };
+  const TimeRange last = last_writes();
+  TimeRange sum;
+  RateRange single;
+  const auto add = [&](double per_s, const RateRange& share, const TimeRange& amount) {
+    sum = sum + TimeRange{per_s * share.value * amount.value, per_s * share.low * amount.low, per_s * share.high * amount.high};
+    single = {single.value + per_s * share.value, single.low + per_s * share.low, single.high + per_s * share.high};
+  };
+  for (const failure::Mode& mode : options_.modes) {
+    if (!traits(mode.effect).damages_disks() && profile_.flush.delay == 0ns && world::failover_of(options_, cluster_) == nullptr) continue;
+    for (const world::Consequence& hit : consequences_.of(mode)) {
+      const double amount_s = hit.lost == Recovery::Loss::since_copy ? copy_s(hit.from) : all_s;
+      if (hit.lost == Recovery::Loss::last_writes)
+        sum = sum + TimeRange{hit.per_s * last.value, 0, hit.per_s * last.high};
+      else if (hit.lost == Recovery::Loss::perhaps_all)
+        add(hit.per_s, {share_that_elects_itself, 0, 1}, {all_s, all_s, all_s});
+      else if (hit.lost == Recovery::Loss::since_copy || hit.lost == Recovery::Loss::all)
+        add(hit.per_s, {1, 1, 1}, {amount_s, amount_s, amount_s});
+    }
+  }
+  const double each_s = restore_ != nullptr ? copy_s(world::RestoreFrom::backup) : all_s;
+  const double low_factor = single.low > 0 ? std::min(1.0, losses.low / single.low) : 1;  // Faults that follow each other closely are one loss.
+  return TimeRange{sum.value, sum.low * low_factor, sum.high} + TimeRange{each_s * std::max(0.0, losses.value - single.value),
+                                                                          each_s * std::max(0.0, losses.low - single.high),
+                                                                          each_s * std::max({0.0, losses.value - single.value, losses.high - single.high})};
 }
 
 std::optional<RecoveryTime> Recoveries::restore() const {

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 
+#include "analysis/why/empty_disks.hpp"
 #include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
 
@@ -45,6 +46,8 @@ class Recoveries {
   std::optional<RecoveryTime> restore() const;
   // From the loss of a majority in one instant until the survivors accept writes. Absent unless people force the last replica.
   std::optional<Recovery> forcing() const;
+  // The expected amount of acknowledged work that is lost, in seconds of it for each second. All data count as a year. `losses` is the rate of events.
+  TimeRange lost_work(const RateRange& losses) const;
 
  private:
   TimeRange last_writes() const;

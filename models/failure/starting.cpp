@@ -15,8 +15,9 @@ constexpr std::uint64_t phase_of_snapshots = 0x736e617073686f74;
 }  // namespace
 
 const StartTable::Entry* StartTable::find(const Element& element, Effect effect) const {
-  if (!is_followed_by_start(effect) && !(seals && traits(effect).stops)) return nullptr;
-  const Entries& of_kind = !seals ? entries : traits(effect).planned ? seals->planned : traits(effect).damages_disks() ? seals->emptied : entries;
+  if (!is_followed_by_start(effect) && !is_followed_by_snapshot(effect) && !(seals && traits(effect).stops)) return nullptr;
+  const Entries& after_stop = !seals ? entries : traits(effect).planned ? seals->planned : traits(effect).damages_disks() ? seals->emptied : entries;
+  const Entries& of_kind = traits(effect).stops ? after_stop : behind;
   const std::vector<Entry>& all = of_kind[static_cast<std::size_t>(element.scope)];
   return element.a < all.size() && !all[element.a].brokers.empty() ? &all[element.a] : nullptr;
 }
@@ -98,6 +99,7 @@ bool Starting::delays(Change& change) {
   change.start = change.mode >= first_scripted_ ? after_script(*stop, *entry, back) : of(change.element, stop->since, back, change.effect);
   change.start.sealed += wait;
   stops_.erase(stop);
+  if (!traits(change.effect).stops && change.start.counts() == 0ns) return false;
   Change end = change;
   end.at = after(change.at, change.start.counts());
   delayed_.insert(std::partition_point(delayed_.begin(), delayed_.end(), [&](const Change& other) { return other.at > end.at; }), end);

@@ -134,7 +134,7 @@ void Core::jump_as_leader(const Jump& jump) {
   writing_since_ = never;
   if (profile_->flush.leader_before_commit) flushing_to_ = known;
   for (Member member = 0; member < identity_.members; ++member) {
-    if (member == identity_.self) continue;
+    if (!quorum::contains(peers(), member)) continue;
     Progress& p = progress_[member];
     if ((jump.live >> member & 1) != 0) {
       p.fetching = pulls();
@@ -178,7 +178,7 @@ void Core::rejoin(const Core& leader, Instant now, Duration phase, Output& out) 
 
 Duration Core::polls_every() const {
   if (role_ == Role::leader) return beats_in_vain() ? profile_->heartbeat : 0ns;
-  if (profile_->pre_vote == PreVote::off || leader_ != nobody) return 0ns;
+  if (profile_->pre_vote == PreVote::off || leader_ != nobody || !electable()) return 0ns;
   const bool polls = role_ == Role::pre_candidate;
   if (polls && profile_->priority_election && identity_.priority < target_priority_) return 0ns;  // It was told to poll before its turn, this once.
   // A process that stood still is late once; only a wait that began on time will begin so again.

@@ -18,7 +18,7 @@ double least_in(const Deployment& deployment, const State& state, double too_lit
     if (state.up[broker] == 0) continue;
     State moved = state;
     for (std::size_t p = 0; p < deployment.partitions.size(); ++p) {
-      const std::vector<std::uint16_t>& members = deployment.partitions[p].brokers;
+      const std::span<const std::uint16_t> members = deployment.partitions[p].leaders();
       if (moved.leader[p] >= 0 && std::find(members.begin(), members.end(), broker) != members.end())
         moved.leader[p] = static_cast<std::int16_t>(broker);
     }

@@ -19,7 +19,7 @@ State without(const Deployment& deployment, const std::vector<std::uint16_t>& do
   for (const std::uint16_t broker : down) state.up[broker] = 0;
   for (const Partition& partition : deployment.partitions) {
     const auto runs = [&](std::uint16_t broker) { return state.up[broker] != 0; };
-    const auto running = std::count_if(partition.brokers.begin(), partition.brokers.end(), runs);
+    const auto running = std::count_if(partition.voters().begin(), partition.voters().end(), runs);
     const auto first = std::find_if(partition.brokers.begin(), partition.brokers.end(), runs);
     state.leader.push_back(running >= partition.quorum() ? static_cast<std::int16_t>(*first) : std::int16_t{-1});
   }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -104,7 +105,11 @@ struct Admission {
 
 struct Partition {
   std::vector<std::uint16_t> brokers;  // The primary first, then in the order in which they take over.
-  int quorum() const { return static_cast<int>(brokers.size()) / 2 + 1; }
+  std::size_t witnesses{}, learners{};  // So many of the last of them never lead, and so many after these do not vote either.
+  std::vector<std::uint16_t> spares{};  // They hold nothing until a change gives them a replica.
+  std::span<const std::uint16_t> voters() const { return std::span(brokers).first(brokers.size() - learners); }
+  std::span<const std::uint16_t> leaders() const { return std::span(brokers).first(brokers.size() - learners - witnesses); }
+  int quorum() const { return static_cast<int>(voters().size()) / 2 + 1; }
   bool operator==(const Partition&) const = default;
 };
 

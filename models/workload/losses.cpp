@@ -75,6 +75,8 @@ Deployment after_failover(Deployment deployment, int region) {
   bool is_needed = false;
   for (Partition& partition : remaining) {
     const int quorum = partition.quorum();
+    partition.brokers.resize(partition.voters().size());
+    partition.learners = partition.witnesses = 0;
     std::erase_if(partition.brokers, [&](std::uint16_t broker) { return deployment.region_of[broker] == region; });
     if (partition.brokers.empty()) return deployment;
     is_needed = is_needed || static_cast<int>(partition.brokers.size()) < quorum;

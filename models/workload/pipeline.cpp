@@ -83,13 +83,17 @@ Pipeline::Flow::Flow(const Deployment& deployment, const PipelineOptions& option
   for (std::size_t p = 0; p < deployment.partitions.size(); ++p) {
     Group& group = groups_.emplace_back();
     group.first = static_cast<std::uint32_t>(replicas_.size());
-    group.count = static_cast<std::uint32_t>(deployment.partitions[p].brokers.size());
+    const Partition& partition = deployment.partitions[p];
+    group.count = static_cast<std::uint32_t>(partition.brokers.size() + partition.spares.size());
     SIM_CHECK(group.count <= 16, "a partition has more than 16 replicas");
-    for (const std::uint16_t broker : deployment.partitions[p].brokers) {
+    for (std::size_t r = 0; r < group.count; ++r) {
+      const std::uint16_t broker = r < partition.brokers.size() ? partition.brokers[r] : partition.spares[r - partition.brokers.size()];
       brokers_[broker].replicas.push_back(static_cast<std::uint32_t>(replicas_.size()));
       Replica& replica = replicas_.emplace_back();
       replica.partition = static_cast<std::uint32_t>(p);
       replica.broker = broker;
+      replica.votes = r < partition.voters().size();
+      replica.is_member = r < partition.brokers.size();
     }
     lead(static_cast<std::uint32_t>(p), deployment.partitions[p].brokers.front());
   }

@@ -100,6 +100,8 @@ struct Change {
     gateway_pauses,    // The standalone gateway with the number `broker` stands still for `extra_delay`.
     gateway_link_cut,  // Between that gateway and the broker `to`.
     gateway_link_heals,
+    replica_learns,  // That of `partition` on `broker` is sent the log from now on, if it was not.
+    replica_leaves,  // It is sent nothing any more.
   };
   Instant at{};
   Kind kind = Kind::broker_stops;

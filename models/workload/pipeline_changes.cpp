@@ -16,6 +16,8 @@ const char* name(Change::Kind kind) {
     case Change::Kind::leader_lost: return "leader lost";
     case Change::Kind::replica_removed: return "replica removed";
     case Change::Kind::replica_joins: return "replica joins";
+    case Change::Kind::replica_learns: return "replica learns";
+    case Change::Kind::replica_leaves: return "replica leaves";
     case Change::Kind::link_cut: return "link cut";
     case Change::Kind::link_heals: return "link heals";
     case Change::Kind::broker_pauses: return "broker pauses";
@@ -62,12 +64,9 @@ void Pipeline::Flow::apply(const Change& change) {
       groups_[change.partition].leader = -1;
       return;
     case Change::Kind::replica_removed:
-    case Change::Kind::replica_joins: {
-      Group& group = groups_[change.partition];
-      for (std::uint32_t r = group.first; r < group.first + group.count; ++r)
-        if (replicas_[r].broker == change.broker) replicas_[r].votes = change.kind == Change::Kind::replica_joins;
-      return advance(group);
-    }
+    case Change::Kind::replica_joins:
+    case Change::Kind::replica_learns:
+    case Change::Kind::replica_leaves: return change_member(change);
     case Change::Kind::link_cut:
     case Change::Kind::link_heals: {
       std::uint8_t& there = cut_[change.broker * brokers_.size() + change.to];
@@ -102,6 +101,22 @@ void Pipeline::Flow::apply(const Change& change) {
     case Change::Kind::access_returns: return barrier_.reset();
     case Change::Kind::storage_speed: storage_share_ = 1 - change.loss; return;
   }
+}
+
+// A new member begins at the end of the log. The time for its snapshot is part of the history of members, and takes no capacity.
+void Pipeline::Flow::change_member(const Change& change) {
+  Group& group = groups_[change.partition];
+  for (std::uint32_t r = group.first; r < group.first + group.count; ++r) {
+    Replica& replica = replicas_[r];
+    if (replica.broker != change.broker) continue;
+    replica.votes = change.kind == Change::Kind::replica_joins;
+    if (change.kind == Change::Kind::replica_removed) continue;
+    if (std::exchange(replica.is_member, change.kind != Change::Kind::replica_leaves) || !replica.is_member || leads(r)) continue;
+    replica.durable = group.commit;
+    forget_flight(r);
+    if (group.serving) send_entries(group, r);
+  }
+  advance(group);
 }
 
 void Pipeline::Flow::stop(std::uint16_t index, bool told) {
@@ -275,9 +290,10 @@ std::int64_t Pipeline::Flow::log_bytes(std::size_t machine) const {
   std::int64_t bytes = 0;
   for (const std::uint16_t b : nodes_[machine].brokers) {
     const Broker& broker = brokers_[b];
-    bytes += options_.log.state_bytes + options_.log.replica_state_bytes * std::ssize(broker.replicas);
+    bytes += options_.log.state_bytes;
     for (const std::uint32_t r : broker.replicas) {
-      bytes += std::max<std::int64_t>(0, replicas_[r].written * entry_bytes_ - groups_[replicas_[r].partition].compacted_bytes);
+      if (!replicas_[r].is_member) continue;
+      bytes += options_.log.replica_state_bytes + std::max<std::int64_t>(0, replicas_[r].written * entry_bytes_ - groups_[replicas_[r].partition].compacted_bytes);
     }
   }
   return bytes;

@@ -150,7 +150,7 @@ class Pipeline::Flow {
   struct Replica {
     std::uint32_t partition = 0;
     std::uint16_t broker = 0;
-    bool votes = true;
+    bool votes = true, is_member = true;
     std::uint32_t epoch = 0;
     std::int64_t sent = 0, match = 0;  // As its leader knows.
     std::int64_t written = 0, durable = 0, flush_to = 0, wanted = 0;
@@ -295,6 +295,7 @@ class Pipeline::Flow {
   void begin_flush(std::uint32_t replica);
   void on_flush(std::uint32_t replica, Pending event);
   void advance(Group& group);
+  void change_member(const Change& change);
   bool votes_alone(const Group& group) const;
   void commit_to(Group& group, std::int64_t index);
   void leader_changed_its_mind(std::uint32_t index);  // A command met a leader that leads no more.

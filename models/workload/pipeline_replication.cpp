@@ -135,7 +135,7 @@ std::int64_t Pipeline::Flow::sent_bytes(const Batch& batch) const {
 void Pipeline::Flow::send_entries(Group& group, std::uint32_t index) {
   Replica& replica = replicas_[index];
   const Replica& leader = replicas_[group.lead];
-  while (replica.in_flight < deployment_.replication.window && replica.sent < group.last) {
+  while (replica.is_member && replica.in_flight < deployment_.replication.window && replica.sent < group.last) {
     const Broker& broker = brokers_[replica.broker];
     if (!group.serving || !broker.running || cut(leader.broker, replica.broker) || nodes_[broker.machine].refuses) return;
     const std::uint32_t b = batches_.take();

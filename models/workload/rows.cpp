@@ -173,7 +173,10 @@ double Rows::most_per_s(const Copy& copy, std::uint16_t leader) {
 void Rows::complete_quorum(Row& row, std::uint16_t leader, std::uint32_t needed) {
   const Deployment& d = *deployment_;
   order_.clear();
-  for (std::uint32_t c = row.first; c < row.first + row.copies; ++c) order_.push_back(c);
+  const std::span<const std::uint16_t> voters = d.partitions[static_cast<std::size_t>(row.partition)].voters();
+  const bool all_vote = d.partitions[static_cast<std::size_t>(row.partition)].learners == 0;
+  for (std::uint32_t c = row.first; c < row.first + row.copies; ++c)  // A learner counts only in place of a missing voter, as if promoted.
+    if (all_vote || order_.size() < needed || std::find(voters.begin(), voters.end(), copies_[c].broker) != voters.end()) order_.push_back(c);
   std::sort(order_.begin(), order_.end(), [&](std::uint32_t a, std::uint32_t b) {
     return copies_[a].most_per_s != copies_[b].most_per_s ? copies_[a].most_per_s > copies_[b].most_per_s : a < b;
   });

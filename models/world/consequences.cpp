@@ -149,7 +149,7 @@ RecoveryBy Consequences::way_back(const Consequence& fault) const {
 DataLost Consequences::loss_by(const Consequence& fault, failure::Effect effect) const {
   using enum DataLost;
   if (fault.by == RecoveryBy::restore) return since_copy;
-  if (fault.by == RecoveryBy::last_replica) return last_writes;
+  if (fault.by == RecoveryBy::last_replica) return fault.partitions.majority_inside > 0 ? last_writes : nothing;
   if (fault.by == RecoveryBy::failover) return removal_may_lose(options_, cluster_) ? last_writes : nothing;
   if (fault.partitions.majority_inside == 0 || !traits(effect).stops) return nothing;
   if (fault.empties) return fault.empties_all() ? all : profile_.match_may_fall ? perhaps_all : last_writes;
@@ -163,6 +163,7 @@ Consequence Consequences::of(const failure::Element& element, failure::Effect ef
   fault.brokers = inside(element.scope, element.a);
   fault.partitions = traits(effect).cuts ? cut_off(fault) : takes_members(effect, profile_) ? without(fault.brokers) : slowed(fault.brokers);
   fault.empties = empties_disks(effect, profile_);
+  fault.half_is_majority = half_is_majority(options_, cluster_);
   if (failover_of(options_, cluster_) != nullptr) fault.lost_region = lost_region(fault, effect);
   if (const BackupRestore* restore = restore_of(options_, cluster_)) fault.from = restore_from(options_, *restore, element.scope);
   fault.by = way_back(fault);

@@ -41,9 +41,11 @@ struct Consequence {
   std::optional<RegionId> lost_region{};  // The region that people take for lost. Only set if the cluster has a failover.
   RestoreFrom from = RestoreFrom::nothing;
   DataLost lost = DataLost::nothing;
+  bool half_is_majority{};  // See half_is_majority().
 
   bool loses_quorum() const { return partitions.no_quorum > 0; }
-  bool empties_majority() const { return empties && partitions.majority_inside > 0; }
+  std::uint32_t majorities_emptied() const { return !empties ? 0 : half_is_majority ? partitions.no_quorum : partitions.majority_inside; }
+  bool empties_majority() const { return majorities_emptied() > 0; }
   bool empties_all() const { return empties && partitions.all_inside > 0; }
   // The region that people remove if the fault lasts until they have failed over.
   std::optional<RegionId> given_up() const { return by == RecoveryBy::failover ? lost_region : std::nullopt; }
@@ -87,6 +89,11 @@ class Consequences {
 // remains of a damaged log.
 inline bool empties_disks(failure::Effect effect, const raft::Profile& profile) {
   return traits(effect).disk == failure::DiskDamage::all || (traits(effect).damages_disks() && !profile.match_may_fall);
+}
+
+// Whether people force the survivors when half of the disks are empty. A new member is added by a quorum, and the other half is none.
+inline bool half_is_majority(const Options& options, std::size_t cluster) {
+  return !options.clusters[cluster].profile.match_may_fall && last_replica_of(options, cluster) != nullptr;
 }
 
 // Whether a long fault takes its brokers away from their quorums. A hung disk does only if followers write before they answer.

@@ -5,8 +5,8 @@
 // back under its old name, votes at once, and may vote a second time. Everywhere else it is a newcomer (etcd, op-guide/runtime-configuration:
 // the old member is removed and a new one added; Raft thesis 4): a leader must first have committed that without it, so it waits here until a
 // leader knows that a majority of the others holds everything that is committed. Removal and addition come together, when the new machine is
-// ready. Where the data of a quorum is gone nobody can let it in: an operator restores the group from the best disk that is left (etcd,
-// op-guide/recovery), as soon as a majority of machines runs.
+// ready. Where the data of a quorum is gone nobody can let it in, and the procedures of people take over. If the world has none, or no replica is
+// left, the group begins again from the best disk that there is, as soon as a majority of machines runs.
 #include <algorithm>
 #include <utility>
 
@@ -125,14 +125,14 @@ void Group::disks_changed(const Context& c, const Around& before, MemberSet runn
 
 void Group::come_back_without(const Context& c, raft::Member member) {
   disks_.failed = true;
+  if (!c.plan.membership(c.group).replaces_empty && !is_removed(member)) {
+    disks_.contradict.insert(member);
+    return put_outside(c, member);
+  }
   if (c.profile.match_may_fall && !is_removed(member)) {
     begin_empty(c, member);
     if (roster_.configuration.voters() - disks_.emptied == 0) roster_.term = 0;  // Nobody is left who knows the terms so far.
     return;
-  }
-  if (!c.plan.membership(c.group).replaces_empty && !is_removed(member)) {
-    disks_.contradict.insert(member);
-    return put_outside(c, member);
   }
   disks_.contradict.erase(member);
   disks_.waiting.insert(member);

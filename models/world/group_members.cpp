@@ -71,6 +71,7 @@ raft::Member Group::next_to_leave(const Context& c, const Configuration& present
   if (count(voters) <= std::max({1, c.plan.membership(c.group).least_voters, count(roster_.wanted.voters)})) return raft::nobody;
   for (const MemberSet some : {unwanted - serving, unwanted - only(writer_), unwanted}) {
     if (some == 0) continue;
+    if ((some & serving) != 0 && (roster_.wanted.voters & disks_.behind) != 0) return raft::nobody;  // Its successor has yet to catch up.
     const MemberSet rest = voters - only(first_of(some));
     return quorum::has_quorum(serving, rest) && (serving & rest) - present.witnesses != 0 ? first_of(some) : raft::nobody;
   }

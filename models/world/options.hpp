@@ -80,6 +80,7 @@ struct Membership {
   bool checks_health = false;   // A step that adds a member is refused while a voter is away.
   bool keeps_data = false;      // A member that was removed joins again with what its disk holds.
   bool replaces_empty = true;   // If false, a member that has lost its disk stays out until steps remove and add it.
+  Duration log_copy{0};         // A new replica needs so long for the log that the product retains, in addition to its state.
 };
 
 struct Cluster {
@@ -137,6 +138,17 @@ struct LastReplica {
   Law detection;  // Somebody knows that the disks are gone for good.
   Law decision;   // Somebody who may has accepted that the last writes can be lost.
   Law force;      // The survivors run as the only voters.
+  bool is_improvised{};  // Nobody has prepared it, so the times are assumptions of ours.
+};
+
+// How a member that has lost its disk comes back while the others keep their quorum (procedures/procedure_replace_member.cpp).
+struct MemberReplacement {
+  enum class By : std::uint8_t { product, operator_program, people };
+  std::uint16_t cluster = 0;
+  By by = By::product;
+  failure::Shift shift;  // Of the people.
+  Law takes;             // From the return of its machine until the old member is removed and the new one is added.
+  Duration copy{0};      // Until it has received the log that the product retains.
 };
 
 enum class Fidelity : std::uint8_t { sleep, full };
@@ -157,16 +169,23 @@ struct Options {
   std::vector<LastReplica> last_replicas{};  // At most one a cluster.
   bool starts_balanced{};                    // The run begins as if leaders had just been rebalanced, not in the stationary state.
   std::vector<MemberStep> member_steps{};    // In the order of time.
+  std::vector<MemberReplacement> member_replacements{};  // At most one a cluster.
 };
 
 // Whether something happens at times that the scenario names.
 inline bool has_script(const Options& options) { return !options.script.empty() || !options.member_steps.empty(); }
 
-// The voters of a partition, then its learners, then its spares. These are the members of its group, in this order.
+// The voters of a partition, then its learners.
+inline std::vector<Replica> holders_of(const Cluster& cluster, std::size_t partition) {
+  std::vector<Replica> holders = cluster.partitions[partition];
+  if (const auto& learners = cluster.members.learners; !learners.empty()) holders.insert(holders.end(), learners[partition].begin(), learners[partition].end());
+  return holders;
+}
+
+// The same, and then its spares. These are the members of its group, in this order.
 inline std::vector<Replica> seats_of(const Cluster& cluster, std::size_t partition) {
-  std::vector<Replica> seats = cluster.partitions[partition];
-  for (const auto* more : {&cluster.members.learners, &cluster.members.spares})
-    if (!more->empty()) seats.insert(seats.end(), (*more)[partition].begin(), (*more)[partition].end());
+  std::vector<Replica> seats = holders_of(cluster, partition);
+  if (const auto& spares = cluster.members.spares; !spares.empty()) seats.insert(seats.end(), spares[partition].begin(), spares[partition].end());
   return seats;
 }
 

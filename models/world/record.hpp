@@ -170,7 +170,7 @@ struct StepOutcome {
 
 // One step of a procedure. scenarios/incident/step_words.cpp has the words for each.
 struct Step {
-  enum class Of : std::uint8_t { failover, restore, last_replica };
+  enum class Of : std::uint8_t { failover, restore, last_replica, replacement, scale };
   enum class What : std::uint8_t {
     lost,
     detected,
@@ -193,7 +193,8 @@ struct Step {
   What what = What::lost;
   RegionId region{};             // The one that a failover gives up.
   Duration backup_age{0};        // Of the backup that is restored, at the loss.
-  std::uint32_t partitions = 0;  // How many are forced.
+  std::uint32_t partitions = 0;  // How many are forced, or how many replicas a scaling has moved.
+  int broker = 0;  // The one that is replaced; or the number of brokers after a scaling.
 };
 
 // Whether messages get from one broker to another.

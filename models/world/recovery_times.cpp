@@ -67,6 +67,13 @@ const RegionFailover* failover_of(const Options& options, std::size_t cluster) {
 const BackupRestore* restore_of(const Options& options, std::size_t cluster) { return steps_of_cluster(options.restores, cluster); }
 const LastReplica* last_replica_of(const Options& options, std::size_t cluster) { return steps_of_cluster(options.last_replicas, cluster); }
 
+const MemberReplacement* replacement_of(const Options& options, std::size_t cluster) { return steps_of_cluster(options.member_replacements, cluster); }
+
+double mean_replacement_s(const Options& options, std::size_t cluster) {
+  const MemberReplacement* steps = replacement_of(options, cluster);
+  return steps == nullptr ? 0 : time_of_steps(steps->shift, {&steps->takes}).total_s() + seconds(steps->copy);
+}
+
 bool spans_regions(const Options& options, std::size_t cluster) {
   const auto& partitions = options.clusters[cluster].partitions;
   for (const auto& replicas : partitions)
@@ -119,7 +126,7 @@ double reseed_s(const Options& options, std::size_t cluster) {
 }
 
 double refill_s(const Options& options, std::size_t cluster) {
-  return seconds(options.clusters[cluster].start.costs.sealed_for(failure::Effect::replace)) + reseed_s(options, cluster);
+  return seconds(options.clusters[cluster].start.costs.sealed_for(failure::Effect::replace)) + mean_replacement_s(options, cluster) + reseed_s(options, cluster);
 }
 
 Cases start_cases(const failure::StartSteps& steps) {

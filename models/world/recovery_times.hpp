@@ -14,6 +14,7 @@ namespace nines::world {
 const RegionFailover* failover_of(const Options& options, std::size_t cluster);
 const BackupRestore* restore_of(const Options& options, std::size_t cluster);
 const LastReplica* last_replica_of(const Options& options, std::size_t cluster);
+const MemberReplacement* replacement_of(const Options& options, std::size_t cluster);
 bool spans_regions(const Options& options, std::size_t cluster);
 
 // Where the data come from after a fault of this scope has destroyed them.
@@ -40,6 +41,8 @@ double mean_loading_s(const BackupRestore& restore, RestoreFrom from);  // The s
 double mean_repair_s(const failure::Mode& mode);                        // Without waiting for a crew or for parts.
 // The time to send a partition's state to an empty replica, over the slowest link.
 double reseed_s(const Options& options, std::size_t cluster);
+// The mean time before that, from the return of its machine: somebody replaces the member, and it receives the retained log.
+double mean_replacement_s(const Options& options, std::size_t cluster);
 // How long a disk stays empty after its repair: its broker is unsealed, if it must be, and then receives the state.
 double refill_s(const Options& options, std::size_t cluster);
 

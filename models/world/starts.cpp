@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "models/failure/standstill.hpp"
+
 namespace nines::world {
 namespace {
 
@@ -93,6 +95,17 @@ failure::StartTable::Entries entries_of(const failure::Site& site, const std::ve
   return entries;
 }
 
+// `entries` are those after a crash. The log that a follower missed comes while it works on, and a short pause misses too little for a snapshot.
+failure::StartTable::Entries only_snapshots(failure::StartTable::Entries entries) {
+  for (std::vector<failure::StartTable::Entry>& of_scope : entries)
+    for (failure::StartTable::Entry& entry : of_scope) {
+      const failure::StartSteps& all = entry.steps;
+      if (all.takes_quorum || all.period_s <= 0) entry.brokers.clear();
+      entry.steps = {.period_s = all.period_s, .kept_s = std::max(all.kept_s, seconds(failure::longest_pause)), .snapshot_s = all.snapshot_s};
+    }
+  return entries;
+}
+
 // `steps` are those after a crash, by broker.
 std::optional<failure::StartTable::Seals> seals_of(const Options& options, const failure::Site& site, std::vector<failure::StartSteps> steps,
                                                    const failure::StartTable& table) {
@@ -129,6 +142,7 @@ std::shared_ptr<const failure::StartTable> start_table_of(const Options& options
   }
   if (table.partitions.empty()) return nullptr;
   table.entries = entries_of(site, steps, table);
+  table.behind = only_snapshots(table.entries);
   table.seals = seals_of(options, site, std::move(steps), table);
   return std::make_shared<const failure::StartTable>(std::move(table));
 }

@@ -324,6 +324,7 @@ void World::touch(const std::vector<std::uint32_t>& brokers) {
 void World::apply(const Change& change) {
   if (change.effect == Effect::export_stop) return;
   operate_before(change.at);
+  if (may_defer_) defer_unless(traits(change.effect).damages_disks() || procedures_.has_recoveries());
   take_effect(change);
   if (change.stage == Stage::announce || change.effect == Effect::cut_clients) return;
   Controls controls(*this);
@@ -380,7 +381,13 @@ void World::surround(std::uint32_t group, Instant at, Around next, std::uint16_t
 
 void World::defer_changes() {
   constexpr std::size_t fit_a_cache = 300;  // About 2 MB.
-  if (groups_.size() > fit_a_cache && !procedures_.has_recoveries()) waiting_.resize(groups_.size());
+  may_defer_ = groups_.size() > fit_a_cache;
+  if (may_defer_) defer_unless(procedures_.has_recoveries());
+}
+
+void World::defer_unless(bool groups_are_read) {
+  for (std::uint32_t g = 0; g < waiting_.size() && groups_are_read; ++g) catch_up(g);
+  waiting_.resize(groups_are_read ? 0 : groups_.size());
 }
 
 void World::catch_up(std::uint32_t group) {

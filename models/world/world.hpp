@@ -106,6 +106,7 @@ class World {
   void take_effect(const failure::Change& change);
   void surround(std::uint32_t group, Instant at, Around next, std::uint16_t mode);
   void catch_up(std::uint32_t group);
+  void defer_unless(bool groups_are_read);
   void operate_before(Instant t);
 
   std::shared_ptr<const Plan> plan_;
@@ -131,6 +132,7 @@ class World {
     bool rebalances = false;  // Leadership goes back to the first choice; nothing around the group changes.
   };
   std::vector<std::vector<Waiting>> waiting_;  // Per group; empty where changes do not wait.
+  bool may_defer_ = false;
   Scratch scratch_;
   Procedures procedures_;
   std::vector<failure::Change> fences_;  // What procedures did to brokers.

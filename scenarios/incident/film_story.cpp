@@ -31,7 +31,7 @@ FilmStory::FilmStory(const world::Plan& plan, const world::GroupPlan& group, int
     : profile_(&plan.profile(group)),
       group_(&group),
       number_(partition),
-      voters_(group.members),
+      voters_(world::count(group.first.voters)),
       names_(std::move(broker_names)),
       timeouts_(group.members),
       heard_(group.members, long_ago),

@@ -5,6 +5,7 @@
 
 #include "analysis/stats/text.hpp"
 #include "models/world/simulate.hpp"
+#include "scenarios/incident/incident_members.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/incident/incident_changes.hpp"
 #include "scenarios/incident/incident_picture.hpp"
@@ -162,6 +163,11 @@ std::vector<IncidentPhase> phases_of(const Played& played) {
     add(fault.from);
     add(fault.to);
   }
+  const std::vector<Scaling> scalings = scalings_of(played);
+  for (const Scaling& scaling : scalings) {
+    add(scaling.begun);
+    add(scaling.done);
+  }
   for (const auto& [from, to] : down) {
     add(from);
     add(to);
@@ -171,9 +177,11 @@ std::vector<IncidentPhase> phases_of(const Played& played) {
     IncidentPhase phase{.name = {}, .from = *at, .to = *std::next(at), .of = {}, .state = {}};
     for (const IncidentFault& fault : played.faults)
       if (fault.from < phase.to && fault.to > phase.from) phase.name += (phase.name.empty() ? "" : ", ") + fault.label;
+    for (const Scaling& scaling : scalings)
+      if (scaling.begun < phase.to && scaling.done > phase.from) phase.name += phase.name.empty() ? "scaling" : ", scaling";
     const bool has_outage = std::any_of(down.begin(), down.end(), [&](const auto& one) { return one.first < phase.to && one.second > phase.from; });
     phase.is_quiet = phase.name.empty() && !has_outage;
-    if (phase.name.empty()) phase.name = played.faults.empty() ? "all the time" : phases.empty() ? "before" : "after";
+    if (phase.name.empty()) phase.name = played.faults.empty() && cuts.size() == 2 ? "all the time" : phases.empty() ? "before" : "after";
     if (has_outage) phase.name += ", a partition cannot be written";
     phases.push_back(std::move(phase));
   }
@@ -214,7 +222,7 @@ Incident default_incident(const Scenario& scenario, std::uint64_t seed, Duration
 world::Options world_of(const Scenario& scenario, const Incident& incident) {
   world::Options world = to_world(scenario);
   world.script = incident.script;
-  put_member_steps(incident.member_steps, world);
+  put_member_steps(incident.member_steps, scenario, world);
   if (scenario.operations)
     for (failure::ScriptedFault& fault : world.script) fault.most_unavailable = scenario.operations->max_unavailable;
   world.trace = nullptr;

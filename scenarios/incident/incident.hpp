@@ -78,6 +78,7 @@ struct NotPlayed {
 // empty text.
 std::string too_much(const workload::Load& load, Duration length);
 
+// If the incident scales the cluster, the scenario must have room for that: see with_room_for().
 // Equal arguments give equal histories. `interrupted` is called once per simulated second; if it returns true, the simulation stops.
 tl::expected<Played, NotPlayed> play(const Scenario& scenario, const Incident& incident, std::uint64_t seed, const std::function<bool()>& interrupted = {});
 

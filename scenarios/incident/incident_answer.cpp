@@ -6,6 +6,7 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/incident/incident_members.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -59,7 +60,7 @@ void add_latency(const Played& played, const std::vector<OutageStatement>& outag
   const std::optional<Duration> usual = usual_latency(played);
   answer.lines.push_back({"Latency", "p99 " + analysis::time_said(seconds(timeline.latency.quantile(0.99))) +
                                          (usual ? "; " + analysis::time_said(seconds(*usual)) + " before the fault" : std::string())});
-  if (usual) answer.lines.push_back({"Recovery", recovery_words(played, played.faults[deciding_fault(played, outages)], outages)});
+  if (usual && !played.faults.empty()) answer.lines.push_back({"Recovery", recovery_words(played, played.faults[deciding_fault(played, outages)], outages)});
 }
 
 std::string outage_words(const std::vector<OutageStatement>& outages) {
@@ -158,6 +159,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
   if (const auto alarm = unpinned_alarm(scenario, played.world, played.incident.cluster)) answer.alarms.push_back(alarm->text);
   if (played.delayed > 0)
     answer.sentences.push_back("The disruption budget (operations.maxUnavailable) delays " + analysis::counted(played.delayed, "planned stops") + '.');
+  for (const std::string& line : member_step_lines(played)) answer.sentences.push_back(line);
   for (const std::string& line : procedure_lines(played)) answer.sentences.push_back(line);
   if (all.offered == 0) {
     answer.sentences.emplace_back("Nobody sends a command.");
@@ -176,6 +178,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
     answer.alarms.emplace_back("Nothing is completed.");
   else
     answer.lines.push_back({"Outage", outage_words(outages)});
+  if (auto members = member_words(played)) answer.lines.push_back({"Members", std::move(*members)});
   if (auto start = longest_start_words(played)) answer.lines.push_back({"Start", std::move(*start)});
   add_lost_data(played, answer);
   add_latency(played, outages, answer);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "scenarios/incident/incident_members.hpp"
 #include "scenarios/incident/incident_programs.hpp"
 #include "scenarios/incident/incident_slowdowns.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -25,10 +26,11 @@ class Translation {
   // At the same instant, changes of brokers, links and disks come before changes of leaders.
   std::vector<Change> all() {
     brokers();
+    scalings();
     links();
     add(slowdown_changes(world_, record_, first_, static_cast<std::uint16_t>(cluster_.brokers)));
     add(program_changes(scenario_, incident_, world_, record_));
-    voters();
+    members();
     for (std::size_t p = 0; p < world_.clusters[incident_.cluster].partitions.size(); ++p) leaders(p);
     const Instant end = Instant{} + record_.horizon;
     std::erase_if(changes_, [&](const Change& change) { return change.at >= end; });
@@ -70,10 +72,42 @@ class Translation {
     }
   }
 
-  void voters() {
-    for (const world::VoterChange& change : record_.voter_changes)
-      if (is_ours(change.broker))
-        add(change.at, change.votes ? ChangeKind::replica_joins : ChangeKind::replica_removed, ours(change.broker), 0, change.partition.index() - first_partition_);
+  // A replica that people removed by force is down, so only its vote matters.
+  void members() {
+    const world::Membership& planned = world_.clusters[incident_.cluster].members;
+    const bool only_votes = planned.learners.empty() && planned.spares.empty();
+    const std::vector<MembersFrom> all = members_of(world_, incident_.cluster, record_);
+    for (std::size_t i = 1; i < all.size(); ++i) {
+      const MembersFrom &before = all[i - 1], &now = all[i];
+      if (before.partition != now.partition) continue;
+      for (const std::uint16_t broker : now.voters)
+        if (!before.voters.contains(broker)) add(now.at, ChangeKind::replica_joins, broker, 0, now.partition);
+      for (const std::uint16_t broker : now.learners)
+        if (!before.learners.contains(broker) && !only_votes) add(now.at, ChangeKind::replica_learns, broker, 0, now.partition);
+      for (const auto* some : {&before.voters, &before.learners})
+        for (const std::uint16_t broker : *some) {
+          if (now.voters.contains(broker) || (only_votes ? some != &before.voters : now.learners.contains(broker))) continue;
+          add(now.at, only_votes ? ChangeKind::replica_removed : ChangeKind::replica_leaves, broker, 0, now.partition);
+        }
+    }
+  }
+
+  // Brokers take clients only from when a scaling has started them until one has emptied them.
+  void scalings() {
+    const std::vector<Scaling> all = scalings_of(world_, incident_.cluster, record_);
+    if (all.empty()) return;
+    const auto size_at = [&](Instant at) {
+      int size = all.front().from;
+      for (const Scaling& one : all) size = (one.to > one.from ? one.ready : one.done) <= at ? one.to : size;
+      return size;
+    };
+    std::erase_if(changes_, [&](const Change& change) { return change.broker >= size_at(change.at); });
+    for (int b = all.front().from; b < cluster_.brokers; ++b) add(Instant{}, ChangeKind::broker_stops, static_cast<std::size_t>(b));
+    for (const Scaling& one : all) {
+      for (int b = one.to; b < one.from; ++b) add(one.done, ChangeKind::broker_stops, static_cast<std::size_t>(b));
+      for (auto b = static_cast<std::size_t>(one.from); b < static_cast<std::size_t>(one.to); ++b)
+        if (!absence(BrokerId{first_ + b}, one.ready, one.ready)) add(one.ready, ChangeKind::broker_returns, b);
+    }
   }
 
   struct Absence {

@@ -9,6 +9,7 @@
 #include "analysis/stats/provenance.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/incident/incident_members.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/incident/incident_answer.hpp"
 #include "scenarios/incident/incident_events.hpp"
@@ -328,7 +329,7 @@ struct LawRow {
 std::vector<LawRow> law_of(const Played& played) {
   const workload::Routing routing = played.incident.load.routing;
   std::vector<LawRow> rows{{"primaries lead", workload::capacity(played.deployment, workload::healthy(played.deployment), routing)}};
-  for (const IncidentPhase& phase : played.phases) rows.push_back({phase.name, workload::capacity(played.deployment, phase.state, routing)});
+  for (const IncidentPhase& phase : played.phases) rows.push_back({phase.name, workload::capacity(deployment_before(played, phase.to), phase.state, routing)});
   return rows;
 }
 
@@ -387,6 +388,7 @@ analysis::Book book_of(const Played& played, const Scenario& scenario, Readers r
   if (played.faults.size() > most_told) book.headline.push_back("And " + counted(played.faults.size() - most_told, "faults") + " more.");
   if (played.too_late > 0) book.headline.push_back(counted(played.too_late, "faults") + " of the script would begin after the end.");
   for (std::string& line : start_lines(played)) book.headline.push_back(std::move(line));
+  for (std::string& line : member_step_lines(played)) book.headline.push_back(std::move(line));
   for (std::string& line : people_lines(played)) book.headline.push_back(std::move(line));
   book.headline.push_back(commands_line(played, commands));
   book.headline.push_back(gap_line(played));
@@ -405,6 +407,9 @@ analysis::Book book_of(const Played& played, const Scenario& scenario, Readers r
                                        requests_sheet(played, scenario.clusters[played.incident.cluster], method_of(played))})
     if (!sheet.rows.empty() || readers == Readers::programs) book.sheets.push_back(sheet);
   if (!played.lost_capabilities.empty()) book.sheets.push_back(capability_sheet(played, method_of(played)));
+  const bool has_changes = !played.record.voter_changes.empty() || !played.record.learner_changes.empty();
+  if (has_changes || readers == Readers::programs) book.sheets.push_back(members_sheet(played, method_of(played)));
+  if (!played.record.step_outcomes.empty() || readers == Readers::programs) book.sheets.push_back(member_steps_sheet(played, method_of(played)));
   if (auto steps = steps_sheet(played)) book.sheets.push_back(std::move(*steps));
   if (readers == Readers::programs) book.sheets.push_back(timeline_sheet(played));
 

@@ -90,6 +90,10 @@ world::Record shifted(const world::Record& record, Instant from, std::size_t clu
     change.at = moved(change.at);
     out.voter_changes.push_back(change);
   }
+  for (world::LearnerChange change : record.learner_changes) {
+    change.at = moved(change.at);
+    out.learner_changes.push_back(change);
+  }
   for (const ProcedureRun run : runs_of(record, cluster)) {
     if (std::any_of(run.begin(), run.end(), [&](const world::Step& step) { return step.at <= from && words_of(step).is_last; })) continue;
     for (const world::Step& step : run) out.steps.emplace_back(step).at = moved(step.at);

@@ -5,11 +5,33 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
+#include "models/world/recovery_times.hpp"
 #include "scenarios/incident/incident_picture.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
+
+namespace {
+
+// "about 3 h without a prepared procedure (assumed)"
+std::string forcing_words(const world::LastReplica* steps) {
+  if (steps == nullptr) return {};
+  return "about " + analysis::time_said(world::forcing_time(*steps).total_s()) + (steps->is_improvised ? " without a prepared procedure (assumed)" : "");
+}
+
+// "People are assumed to remove and add it 30 min after its machine is back."
+std::string replacing_words(const world::MemberReplacement* steps) {
+  if (steps == nullptr) return {};
+  const std::string copy = analysis::time_said(seconds(steps->copy));
+  if (steps->by == world::MemberReplacement::By::product) return "Receiving the retained log takes " + copy + '.';
+  return fmt::format("{} assumed to remove and add it {} after its machine is back{}{}.", steps->by == world::MemberReplacement::By::people ? "People are" : "An operator program is",
+                     analysis::time_said(steps->takes.sample_mean_s()), steps->shift.always() ? "" : ", within working hours",
+                     steps->copy > 0ns ? "; the retained log then takes " + copy : "");
+}
+
+}  // namespace
 
 const StepWords& words_of(const world::Step& step) {
   using enum world::Step::Of;
@@ -48,16 +70,29 @@ const StepWords& words_of(const world::Step& step) {
       StepWords{restore, writable, all_writable},
 
       StepWords{last_replica, lost, "a partition has lost the disks of a majority, and a replica survives",
-                "A majority has lost its disks, and people do not force the last replica before the end."},
+                "A majority has lost its disks. Nothing is written until people force the last replica, which takes {forcing}."},
       StepWords{last_replica, detected, "somebody knows that the disks are lost for good", nullptr,
                 "Operators know that a majority has lost its disks.", "Every partition still has a replica with data."},
       StepWords{last_replica, decided, "somebody has decided to continue with the surviving replicas", nullptr,
                 "Operators decide to continue with the surviving replicas.", "The empty brokers stay stopped until then."},
       StepWords{last_replica, abandoned, "a partition has lost its last replica; people give up", "", nullptr, "", "", true},
       StepWords{last_replica, forced, "the survivors become the only voters of {partitions}",
-                "People force the last replica back into service at {at}, {written}.", "The survivors become the only voters.",
+                "People force the last replica back into service at {at}{unprepared}, {written}.", "The survivors become the only voters.",
                 "Commands that only the lost replicas had are gone.", "last replica forced", true},
       StepWords{last_replica, writable, all_writable},
+
+      StepWords{replacement, lost, "broker {broker} has lost its disk", "Broker {broker} has lost its disk, and is no member again before the end. {replacing}"},
+      StepWords{replacement, returned, "the machine of broker {broker} runs, with an empty disk"},
+      StepWords{replacement, rejoined, "broker {broker} is removed and added again", "Broker {broker} is added again at {at}. {replacing}",
+                "Broker {broker} is removed and added as a new member.", "It counts for the quorum when it has received the data."},
+      StepWords{replacement, whole, "broker {broker} has received the retained log", "Broker {broker} has the retained log again at {at}. {replacing}",
+                nullptr, "", "", true},
+
+      StepWords{scale, lost, "people scale the cluster to {size}", "Scaling to {size} begins at {at}, and is not complete before the end.",
+                "Operators scale the cluster to {size}.", "Replicas move one at a time: the new one joins, then the old one leaves.", "scaling"},
+      StepWords{scale, ready, "all of its brokers run"},
+      StepWords{scale, whole, "{moves} have moved", "Scaling to {size} begins at {begun} and takes {taken}: {moves} move one by one.",
+                "All replicas have moved.", "The cluster has {size}.", "scaled", true},
   };
   const auto* found =
       std::find_if(table.begin(), table.end(), [&](const StepWords& row) { return row.procedure == step.procedure && row.what == step.what; });
@@ -77,7 +112,14 @@ std::vector<ProcedureRun> runs_of(const world::Record& record, std::size_t clust
 
 std::string said_of(const char* text, const world::Step& step, ProcedureRun run, const Played& played) {
   const auto writable = std::find_if(run.begin(), run.end(), [](const world::Step& one) { return one.what == world::Step::What::writable; });
-  return fmt::format(fmt::runtime(text), fmt::arg("region", step.region.exists() ? played.world.topology.regions[step.region.index()].name : ""),
+  const world::LastReplica* forcing = world::last_replica_of(played.world, step.cluster);
+  const std::string broker = step.procedure == world::Step::Of::replacement ? played.world.brokers[static_cast<std::size_t>(step.broker)].name : "";
+  return fmt::format(fmt::runtime(text), fmt::arg("forcing", forcing_words(forcing)),
+                     fmt::arg("unprepared", forcing != nullptr && forcing->is_improvised ? " (improvised; the time is assumed)" : ""),
+                     fmt::arg("replacing", replacing_words(world::replacement_of(played.world, step.cluster))),
+                     fmt::arg("broker", broker.substr(broker.rfind('/') + 1)), fmt::arg("size", analysis::counted(static_cast<std::uint64_t>(step.broker), "brokers")),
+                     fmt::arg("moves", analysis::counted(step.partitions, "replicas")), fmt::arg("begun", clock_text(run.front().at)),
+                     fmt::arg("taken", analysis::time_said(seconds(step.at - run.front().at))), fmt::arg("region", step.region.exists() ? played.world.topology.regions[step.region.index()].name : ""),
                      fmt::arg("age", analysis::human_time(seconds(step.backup_age), 3)),
                      fmt::arg("partitions", analysis::counted(step.partitions, "partitions")), fmt::arg("at", clock_text(step.at)),
                      fmt::arg("written", writable == run.end() ? "not written again before the end" : "all written again at " + clock_text(writable->at)));

@@ -9,7 +9,7 @@
 
 namespace nines::scenarios {
 
-// Each text may have the fields {region}, {age}, {partitions}, {at} and {written}; see said_of().
+// Each text may have fields such as {at} and {region}; said_of() has them all.
 struct StepWords {
   world::Step::Of procedure{};
   world::Step::What what{};

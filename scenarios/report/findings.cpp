@@ -10,6 +10,7 @@
 #include "scenarios/run/bill/bill_sheets.hpp"
 #include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/figures/expect.hpp"
+#include "scenarios/schema/scaling.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -50,7 +51,7 @@ Findings with_bill(const Evaluation& evaluation) {
 std::optional<Incident> shown_incident(const Scenario& scenario) {
   if (!scenario.incidents.empty()) {
     const Incident& first = scenario.incidents.front();
-    const bool is_short = first.arrivals.empty() && commands_of(first) > 0 && commands_of(first) <= most_commands;
+    const bool is_short = first.arrivals.empty() && !scales(first.member_steps) && commands_of(first) > 0 && commands_of(first) <= most_commands;
     return is_short ? std::optional(first) : std::nullopt;
   }
   for (const Duration length : {longest, shortest}) {

@@ -78,6 +78,7 @@ analysis::Metrics durability_of(const world::Options& world) {
     if (const services::Exporter* exporter = world::exporter_of(world, c)) metrics.push_back(time_to_fill(prefix, *exporter));
     if (auto full = analysis::full_disk_metric(world, c, prefix)) metrics.push_back(std::move(*full));
     if (auto loss = solved_data_loss(prefix, world, c)) metrics.push_back(std::move(*loss));
+    if (auto work = solved_lost_work(prefix, world, c)) metrics.push_back(std::move(*work));
     for (analysis::Metric& metric : recovery_metrics(world, c, prefix)) metrics.push_back(std::move(metric));
     analysis::set_cluster(std::span(metrics).subspan(first), prefix);
   }

@@ -166,8 +166,8 @@ class LoadContent : public analysis::Content<LoadContent> {
     for (const auto& [host, zone, region] : nodes) add(host, zone, region);
   }
   void put(const workload::Partition& partition) {
-    const auto& [brokers] = partition;
-    add(brokers);
+    const auto& [brokers, witnesses, learners, spares] = partition;
+    add(brokers, witnesses, learners, spares);
   }
   void put(const workload::Deployment& deployment) {
     const auto& [service, replication, machines, machine_of, zone_of, region_of, partitions, links, client_link, storage, entrance, workers_per_s,

@@ -69,15 +69,19 @@ void add_uptime(const std::string& at, const RareEstimate& estimate, const analy
   put_downtime(at, down, method, out);
 }
 
-// What neither the search nor single faults see: the wait of new members, and the margin for elections while a member is away.
-analysis::Gap overlaps_of(const world::Options& world, std::size_t cluster, const analysis::GapSum& sum) {
-  const analysis::Gap margin = analysis::MemberAway(world, cluster).margin_of(sum.some().value);
-  if (!analysis::empty_wait_matters(world, cluster)) return margin;
+// The search knows only independent faults. Adds what the solver calculates for changes of members and improvised recoveries, with its margin.
+RareEstimate with_procedures(RareEstimate estimate, const analysis::Model& faults, const world::Options& world, std::size_t cluster) {
+  if (analysis::approximations_of(world).empty() || !estimate.value || !estimate.low || !estimate.high) return estimate;
   const analysis::Model model = analysis::model_of(world).value();
-  double wait = 0, off = 0;
-  for (const std::uint32_t atom : model.clusters[cluster].added) wait += model.atoms[atom].unavailability;
-  for (const std::uint32_t atom : model.clusters[cluster].margins) off += model.atoms[atom].unavailability;
-  return margin + analysis::Gap{wait, std::max(0.0, wait - off), wait + off};
+  const analysis::Recurring with = analysis::QuorumSolver(model, cluster).some_lost(analysis::laws_of(model));
+  const analysis::Recurring without = analysis::QuorumSolver(faults, cluster).some_lost(analysis::laws_of(faults));
+  if (without.fraction <= 0 || without.per_s <= 0) return estimate;
+  estimate.value = *estimate.value * with.fraction / without.fraction;
+  estimate.low = *estimate.low * std::max(0.0, with.fraction - with.off) / without.fraction;
+  estimate.high = *estimate.high * (with.fraction + with.off) / without.fraction;
+  estimate.per_s *= with.per_s / without.per_s;
+  if (with.per_s > 0) estimate.per_s_error += std::log1p(with.per_s_off / with.per_s);
+  return estimate;
 }
 
 // Compares the estimate with the exact solution. The two methods have only the model in common.
@@ -128,25 +132,26 @@ SolvedWorld estimate_rare(const Question& question, WallTime start, Outcome& out
   std::uint64_t paths = 0;
   double worst = 0;
   for (std::size_t c = 0; c < clusters; ++c) {
-    const RareEstimate estimate = estimate_of(analysis::System(model, question.world, c), options);
+    const RareEstimate found = estimate_of(analysis::System(model, question.world, c), options);
+    const RareEstimate estimate = with_procedures(found, model, question.world, c);
     const std::string at = metric_prefix(question.world, c);
     const std::size_t first = answer.report.metrics.size();
     if (has_gaps && estimate.refused.empty()) {
-      add_uptime(at, estimate, lives.of(c), gaps, analysis::full_disk_shares(question.world, c).some, overlaps_of(question.world, c, lives.of(c)),
+      add_uptime(at, estimate, lives.of(c), gaps, analysis::full_disk_shares(question.world, c).some, 
+                 analysis::MemberAway(question.world, c).margin_of(lives.of(c).some().value),
                  answer.report.metrics);
       put_band(question.world, c, gaps_by_mode(lives.of(c), question.world), options.seed, at, answer.report.metrics);
     }
     add_metrics(at, estimate, answer.report.metrics);
     analysis::set_cluster(std::span(answer.report.metrics).subspan(first), at);
-    if (analysis::empty_wait_matters(question.world, c))
-      answer.report.warnings.push_back(question.world.clusters[c].name +
-                                       ": the downtime includes the calculated wait of new members for a quorum, but the quorum losses do not.");
-    answer.report.self_checks.push_back(check(model, c, estimate));
+    answer.report.self_checks.push_back(check(model, c, found));
     paths += estimate.diagnostics.paths;
     worst = std::max(worst, estimate.relative_error);
     if (estimate.diagnostics.paths > 0) answer.report.warnings.push_back(question.world.clusters[c].name + ": " + estimate.diagnostics.text() + '.');
     if (!estimate.refused.empty()) answer.report.warnings.push_back(question.world.clusters[c].name + ": " + estimate.refused + '.');
   }
+  for (const analysis::Omitted& one : analysis::approximations_of(question.world))
+    answer.report.warnings.push_back(std::string("The effect of ") + analysis::name_of(one.what) + " is calculated, not searched; the intervals allow for that.");
   set_origins(answer.report.metrics, analysis::Origin::simulated);
   outcome.add(lives.stop(), lives.broken);
   if (has_gaps) answer.keep_gaps(lives);

@@ -23,6 +23,9 @@ std::vector<Rejection> rejections_of(const Cluster& cluster);
 // Adds the rejections as warnings, for commands that raise no alarms. Also warns of what the figures assume about the product's settings.
 void warn_of_product_rules(const Scenario& scenario, Context& context);
 
+// Whether the cluster heals itself or has learners, or a script changes its members.
+bool changes_members(const Scenario& scenario, const Cluster& cluster);
+
 // The end of an answer's title if some profile covers only a part of its product; see analysis::scope_said().
 std::string scope_of(const Scenario& scenario);
 

@@ -12,6 +12,7 @@
 #include "scenarios/schema/resolve/resolve.hpp"
 #include "scenarios/schema/resolve/sites.hpp"
 #include "scenarios/schema/resolve/storage_size.hpp"
+#include "scenarios/schema/scaling.hpp"
 
 namespace nines::scenarios {
 
@@ -86,8 +87,13 @@ void resolve(const Document& document, const Catalogs& catalogs, Scenario& scena
   resolve_rest(document, scenario, context);
   resolve_services(document, catalogs, scenario, context);
   resolve_storage(document, catalogs, scenario, context);
+  scenario.member_steps = resolve_member_steps(document.script, scenario, scenario.script, context);
+  if (scales(scenario.member_steps) && context.error_count() == 0) {
+    scenario = with_room_for(scenario.member_steps, scenario);
+    const auto first = std::find_if(document.script.begin(), document.script.end(), [](const ScriptDocument& entry) { return entry.brokers.ok; });
+    context.warning(first->step.place, "the bill counts the brokers that this script adds, and the throughput is that of the first placement");
+  }
   resolve_script(document.script, catalogs, scenario.script, scenario, context);
-  scenario.member_steps = resolve_member_steps(document.script, scenario, context);
   resolve_incidents(document.incidents, catalogs, scenario, context);
   resolve_expectations(document.expect, scenario, context);
   if (document.sweep) resolve_sweep(*document.sweep, scenario, context);

@@ -252,6 +252,9 @@ struct LastReplica {
   Law detection, decision, force;
 };
 
+// Who removes a member that has lost its disk, and adds it again.
+enum class ReplacedBy : std::uint8_t { product, operator_program, people, nobody };
+
 // Upgrades and the replacement of nodes are part of Scenario::faults: see Mode::rollout and Mode::replacement.
 struct Operations {
   std::string platform = "kubernetes";
@@ -266,6 +269,8 @@ struct Operations {
   // What each node keeps back from pods, in cores and in bytes. Absent: as the provider's Kubernetes does.
   std::optional<double> reserved_cpu{};
   std::optional<std::int64_t> reserved_memory_bytes{};
+  std::optional<ReplacedBy> replaced_by{};  // Absent: as each product needs it.
+  std::optional<Law> replacing_takes{};
 };
 
 // Bytes a second that a load writes to the logs of a cluster, without counting replicas.

@@ -36,7 +36,7 @@ std::vector<Impact> impacts_on(const Model& model, const world::Options& options
     const failure::Effect effect = options.modes[model.atoms[a].mode].effect;
     world::Consequence fault = consequences.of(model.atoms[a].element, effect);
     if (fault.brokers.empty()) continue;
-    const double stopped = fault.partitions.no_quorum / partitions, emptied = fault.empties ? fault.partitions.majority_inside / partitions : 0;
+    const double stopped = fault.partitions.no_quorum / partitions, emptied = fault.majorities_emptied() / partitions;
     impacts.push_back({std::move(fault), a, stopped, emptied, traits(effect).stops});
   }
   return impacts;
@@ -72,9 +72,9 @@ void replace_fault(Model& model, std::size_t cluster, std::uint32_t atom) {
   replaced.insert(std::lower_bound(replaced.begin(), replaced.end(), atom), atom);
 }
 
-std::uint32_t shorten_fault(Model& model, std::size_t cluster, std::uint32_t fault) {
+std::uint32_t shorten_fault(Model& model, std::size_t cluster, std::uint32_t fault, Atom::Role role) {
   const Atom source = model.atoms[fault];
-  const std::uint32_t shortened = append_atom(model, cluster, source.mode, Atom::Role::shortened);
+  const std::uint32_t shortened = append_atom(model, cluster, source.mode, role);
   model.atoms[shortened].element = source.element;
   model.atoms[shortened].effect = source.effect;
   model.atoms[shortened].source = fault;

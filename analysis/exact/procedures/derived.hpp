@@ -47,8 +47,8 @@ struct Derivation {
 std::uint32_t append_atom(Model& model, std::size_t cluster, std::uint16_t mode, Atom::Role role);
 // Hides a fault from the cluster's quorums, because derived atoms stand for it.
 void replace_fault(Model& model, std::size_t cluster, std::uint32_t atom);
-// Replaces a fault by an atom of the role `shortened`, and returns its index.
-std::uint32_t shorten_fault(Model& model, std::size_t cluster, std::uint32_t fault);
+// Replaces a fault by an atom on the same element, and returns its index.
+std::uint32_t shorten_fault(Model& model, std::size_t cluster, std::uint32_t fault, Atom::Role role = Atom::Role::shortened);
 
 // Some faults of a model, acting on the given partitions.
 class Submodel {

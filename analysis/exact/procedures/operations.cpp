@@ -43,7 +43,7 @@ Result<Model> unchecked_model_of(const world::Options& options) { return uncheck
 
 Result<Model> unchecked_model_of(const world::Options& options, const std::vector<std::size_t>& empty_waits) {
   auto model = faults_of(options);
-  if (model && !model->atoms.empty() && (!empty_waits.empty() || has_operations(options)))
+  if (model && !model->atoms.empty() && (!empty_waits.empty() || !approximations_of(options).empty()))
     model->operations = std::make_shared<const SolvedOperations>(*model, options, empty_waits);
   return model;
 }
@@ -90,8 +90,8 @@ void SolvedOperations::add_cluster(Model& model, const world::Options& options, 
     if (failover.cluster == cluster)
       add(Mechanism::failover, [&](std::uint32_t margin) { return SolvedFailover(model, options, failover, impacts, margin); });
   for (const world::LastReplica& steps : options.last_replicas)
-    if (steps.cluster == cluster)
-      add(Mechanism::last_replica, [&](std::uint32_t margin) { return SolvedLastReplica(model, options, steps, impacts, margin); });
+    if (steps.cluster == cluster && (!steps.is_improvised || improvising_matters(options, steps)))
+      add(steps.is_improvised ? Mechanism::improvised : Mechanism::last_replica, [&](std::uint32_t margin) { return SolvedLastReplica(model, options, steps, impacts, margin); });
   for (const world::BackupRestore& restore : options.restores)
     if (restore.cluster == cluster)
       add(Mechanism::restore, [&](std::uint32_t margin) { return SolvedRestore(model, options, restore, impacts, margin); });
@@ -106,6 +106,8 @@ void SolvedOperations::add_cluster(Model& model, const world::Options& options, 
   }
   if (std::binary_search(empty_waits.begin(), empty_waits.end(), cluster))
     add(Mechanism::empty_wait, [&](std::uint32_t margin) { return SolvedEmptyWait(model, options, cluster, impacts, margin); });
+  if (options.clusters[cluster].members.healing.acts())  // Last, because it leaves the faults to the others that they have replaced.
+    add(Mechanism::healing, [&](std::uint32_t margin) { return SolvedHealing(model, options, cluster, impacts, margin); });
   double& least = least_.emplace_back(0);
   for (const Impact& impact : impacts)
     if (impact.stopped > 0 && acts_on(model, impact.atom, cluster)) least += (1 - least) * model.atoms[impact.atom].unavailability;
@@ -136,7 +138,7 @@ std::optional<Mechanism> SolvedOperations::too_rough(const Model& model) const {
     double sum = 0, widest = 0;
     std::optional<Mechanism> worst;
     for (const Entry& entry : entries_) {
-      const double margin = entry.cluster == c && entry.what != Mechanism::empty_wait ? model.atoms[entry.margin].unavailability : 0;
+      const double margin = entry.cluster == c && may_be_too_rough(entry.what) ? model.atoms[entry.margin].unavailability : 0;
       sum += margin;
       if (margin <= widest) continue;
       widest = margin;

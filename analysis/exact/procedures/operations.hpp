@@ -10,6 +10,7 @@
 #include "analysis/exact/procedures/budget.hpp"
 #include "analysis/exact/procedures/empty_wait.hpp"
 #include "analysis/exact/procedures/failover.hpp"
+#include "analysis/exact/procedures/healing.hpp"
 #include "analysis/exact/procedures/last_replica.hpp"
 #include "analysis/exact/procedures/reduce.hpp"
 #include "analysis/exact/procedures/replacement.hpp"
@@ -34,12 +35,12 @@ class SolvedOperations {
   const std::vector<Law>& durations() const { return durations_; }  // Those that the model was made with.
 
   std::vector<HandledOutage> outages(const Model& model, std::size_t cluster) const;
-  // If the margins of a cluster are too wide, the mechanism with the widest one. Damaged logs and the wait of new members widen the margins but never
-  // count here, because earlier releases answered for such designs.
+  // If the margins of a cluster are too wide, the mechanism with the widest one. Damaged logs widen the margins but never
+  // count here, because earlier releases answered for such designs; see also may_be_too_rough().
   std::optional<Mechanism> too_rough(const Model& model) const;
 
  private:
-  using Solved = std::variant<SolvedFailover, SolvedLastReplica, SolvedRestore, SolvedBudget, SolvedUpgrade, SolvedReplacement, SolvedEmptyWait>;
+  using Solved = std::variant<SolvedFailover, SolvedLastReplica, SolvedRestore, SolvedBudget, SolvedUpgrade, SolvedReplacement, SolvedEmptyWait, SolvedHealing>;
   struct Entry {
     Mechanism what;
     std::size_t cluster;

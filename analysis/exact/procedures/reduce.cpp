@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/exact/away.hpp"
 #include "analysis/exact/procedures/operations.hpp"
 #include "analysis/exact/repairs.hpp"
 #include "analysis/stats/text.hpp"
@@ -13,13 +14,20 @@ namespace {
 
 void remove_mechanism(Mechanism what, world::Options& world) {
   switch (what) {
-    case Mechanism::empty_wait: return;  // It never needs a simulation.
+    case Mechanism::empty_wait:
+    case Mechanism::improvised:
+    case Mechanism::healing: return;  // They never need a simulation.
+    case Mechanism::no_replacement:
+      for (world::Cluster& cluster : world.clusters) cluster.members.replaces_empty = true;
+      return;
     case Mechanism::script:
       world.member_steps.clear();
       return world.script.clear();
     case Mechanism::failover: return world.failovers.clear();
     case Mechanism::restore: return world.restores.clear();
-    case Mechanism::last_replica: return world.last_replicas.clear();
+    case Mechanism::last_replica:
+      for (world::LastReplica& steps : world.last_replicas) steps.is_improvised = true;
+      return;
     case Mechanism::trace:  // Its modes become random faults, with the laws that sum up the trace.
       world.trace = nullptr;
       for (failure::Mode& mode : world.modes) mode.recorded = false;
@@ -64,10 +72,15 @@ const char* name_of(Mechanism what) {
     case Mechanism::upgrade: return "rolling updates";
     case Mechanism::replacement: return "replacements of nodes";
     case Mechanism::empty_wait: return "the wait of new members";
+    case Mechanism::improvised: return "improvised recoveries";
+    case Mechanism::healing: return "changes of members";
+    case Mechanism::no_replacement: return "members that nobody replaces";
     case Mechanism::disruption_budget: break;
   }
   return "the disruption budget";
 }
+
+bool may_be_too_rough(Mechanism what) { return what != Mechanism::empty_wait && what != Mechanism::improvised && what != Mechanism::healing; }
 
 std::optional<Omitted> first_obstacle(const world::Options& world) {
   if (auto obstacle = obstacle_in_faults(world)) return obstacle;
@@ -79,6 +92,9 @@ std::optional<Omitted> obstacle_in_faults(const world::Options& world) {
   if (world::has_script(world))
     return because(Mechanism::script, "scripted faults come at their own times, and the exact method knows only what comes at random");
   if (world.trace) return because(Mechanism::trace, "a recorded trace happens as it happened, and the exact method knows only what comes at random");
+  if (std::any_of(world.clusters.begin(), world.clusters.end(), [](const world::Cluster& cluster) { return !cluster.members.replaces_empty; }) &&
+      std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return traits(mode.effect).damages_disks(); }))
+    return because(Mechanism::no_replacement, "members that nobody replaces (operations.memberReplacement) make each year worse than the last");
   if (auto why = unsolved_repair(world.modes, world::site_of(world))) return because(Mechanism::waiting_repairs, std::move(*why));
   return std::nullopt;
 }
@@ -99,7 +115,7 @@ std::vector<Omitted> procedures_of(const world::Options& world) {
   if (!world.failovers.empty())
     add(Mechanism::failover, "failovers are approximated: only a single fault starts one, and the remaining replicas serve until the failback");
   if (!world.restores.empty()) add(Mechanism::restore, "restores are approximated: each loss of data adds the mean time to decide and to restore");
-  if (!world.last_replicas.empty())
+  if (std::any_of(world.last_replicas.begin(), world.last_replicas.end(), [](const world::LastReplica& steps) { return !steps.is_improvised; }))
     add(Mechanism::last_replica, "forcing the last replica is approximated: each loss of a majority costs the mean time to decide and to force");
   if (std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return mode.rollout.has_value(); }))
     add(Mechanism::upgrade, "rolling updates are approximated: each costs what an undisturbed one does, plus the faults during its steps");
@@ -113,6 +129,12 @@ std::vector<Omitted> approximations_of(const world::Options& world) {
   if (!clusters_with_empty_waits(world).empty())
     all.push_back({Mechanism::empty_wait, Omitted::How::approximated,
                    "the wait of new members is approximated: a broker that has lost its disk votes again only when the others have a quorum"});
+  if (std::any_of(world.last_replicas.begin(), world.last_replicas.end(), [&](const world::LastReplica& steps) { return improvising_matters(world, steps); }))
+    all.push_back({Mechanism::improvised, Omitted::How::approximated,
+                   "a majority that has lost its disks costs the assumed time in which people improvise a recovery (see operations.lastReplica)"});
+  if (std::any_of(world.clusters.begin(), world.clusters.end(), [](const world::Cluster& cluster) { return cluster.members.healing.acts(); }))
+    all.push_back({Mechanism::healing, Omitted::How::approximated,
+                   "the removal or replacement of members that stay away is approximated, from what it does to pairs of faults"});
   return all;
 }
 

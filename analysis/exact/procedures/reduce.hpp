@@ -22,10 +22,16 @@ enum class Mechanism : std::uint8_t {
   last_replica,
   upgrade,
   replacement,
-  empty_wait
+  empty_wait,
+  improvised,  // Forcing the last replica without a prepared procedure.
+  healing,
+  no_replacement
 };
 // Its name in a sentence: "failovers".
 const char* name_of(Mechanism what);
+
+// Whether its margin may make the solver refuse a design. These others need no key in a scenario, and earlier releases answered without them.
+bool may_be_too_rough(Mechanism what);
 
 // A mechanism that independent faults cannot express.
 struct Omitted {

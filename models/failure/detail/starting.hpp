@@ -16,6 +16,9 @@ namespace nines::failure {
 // Whether brokers start from their own disks after such a fault. A replica without its data gets them by the protocol, which is simulated.
 constexpr bool is_followed_by_start(Effect effect) { return traits(effect).stops && !traits(effect).damages_disks(); }
 
+// Whether brokers run on during such a fault, and miss what their partitions write.
+constexpr bool is_followed_by_snapshot(Effect effect) { return effect == Effect::cut || effect == Effect::cut_out || effect == Effect::pause; }
+
 // Whether processes that start sealed after this mode's faults wait for working hours at that point. Other unplanned faults have waited already, as
 // repairs by people. That gives a stop the same distribution of its length, and the solver knows how such waits overlap.
 inline bool waits_to_be_unsealed(const Mode& mode) { return traits(mode.effect).crashes() && (mode.recorded || !mode.repair.people); }
@@ -40,6 +43,7 @@ struct StartTable {
   std::vector<std::vector<std::uint32_t>> of_broker;   // Into `partitions`.
   bool begins_with_snapshot = false;                   // If false, the snapshots of each run have a random phase.
   std::optional<Seals> seals{};
+  Entries behind{};  // After a cut or a pause, only a snapshot takes time. An element that takes a quorum has no brokers here.
 
   // Null if no start follows a fault with this effect there.
   const Entry* find(const Element& element, Effect effect) const;

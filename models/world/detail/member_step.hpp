@@ -1,7 +1,8 @@
-// A change of members that a script asks for, in every partition that has a place for the broker (procedures/procedure_member_steps.cpp).
+// A change of members that a script asks for (procedures/procedure_member_steps.cpp, procedure_scale.cpp).
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "sim/base/id.hpp"
 #include "sim/base/time.hpp"
@@ -9,11 +10,18 @@
 namespace nines::world {
 
 struct MemberStep {
-  enum class What : std::uint8_t { remove, add, add_learner, promote };
+  enum class What : std::uint8_t { remove, add, add_learner, promote, scale };
+  struct Place {
+    BrokerId broker;
+    int priority = 1;
+  };
   Duration at{0};
   std::uint16_t cluster = 0;
   What what = What::remove;
-  BrokerId broker;  // Counted over all clusters.
+  BrokerId broker{};  // The step applies to every partition that has a place for it. A scenario counts within the cluster, a world over all.
+  // Only for `scale`: the number of brokers before and after, and in a world the voters that each partition shall have.
+  int from = 0, to = 0;
+  std::vector<std::vector<Place>> placement{};
 };
 
 }  // namespace nines::world

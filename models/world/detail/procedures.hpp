@@ -35,7 +35,7 @@ class Procedures {
   void review_members(Controls& world, const GroupPlan& group, Instant at);
 
   // Recoveries are the procedures that end an outage. They read the groups, and they come to an end.
-  bool has_recoveries() const;
+  bool has_recoveries() const;  // Except those that are idle until disks are lost.
   Instant recovery_due() const;
   bool is_recovering(std::uint16_t cluster) const;
   void tell(Controls& world, std::uint16_t cluster, Notice notice, Instant at);

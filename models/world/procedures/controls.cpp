@@ -33,6 +33,12 @@ std::uint64_t Controls::quorums_emptied(std::uint16_t cluster) const {
   return sum;
 }
 
+std::uint64_t Controls::majorities_lost(std::uint16_t cluster) const {
+  std::uint64_t sum = 0;
+  for (const GroupPlan& group : groups_of(cluster)) sum += state_of(group).majorities_lost();
+  return sum;
+}
+
 void Controls::advance(const GroupPlan& group, Instant at) { world_.group(group.partition).advance(plan(), at, world_.scratch()); }
 
 void Controls::intend(const GroupPlan& group, Instant at, Lineup intended) {

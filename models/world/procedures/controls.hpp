@@ -40,6 +40,7 @@ class Controls {
   // Groups. One that no change has touched may lag behind; advance() brings it to `at`.
   const Group& state_of(const GroupPlan& group) const { return world_.group(group.partition); }
   std::uint64_t quorums_emptied(std::uint16_t cluster) const;  // The sum over its groups.
+  std::uint64_t majorities_lost(std::uint16_t cluster) const;  // The same.
   void advance(const GroupPlan& group, Instant at);
   Around around(const GroupPlan& group) const { return world_.around(group); }  // Of all its seats.
   // Changes whom people mean the group to have. The cluster's healing passes it on at once.

@@ -74,6 +74,8 @@ Duration FailoverProcedure::time_of(const Controls& world, Draw step) const {
 
 void FailoverProcedure::watch(Controls& world, Instant at, std::uint16_t mode) {
   using enum Operators::State;
+  for (const GroupPlan& group : world.groups_of(cluster_))
+    if (world.state_of(group).changes_members() && !world.state_of(group).forced()) world.advance(group, at);
   switch (team_.state) {
     case reacting:
       if (region_to_give_up(world, cluster_) == team_.procedures.back().region) return;

@@ -11,9 +11,6 @@
 namespace nines::world {
 namespace {
 
-// Assumption: people attend planned work, and see to it that no member is given up during a stop of the usual length.
-constexpr Duration attended = 15min;
-
 // The members that run and are connected with the one that reaches most voters.
 MemberSet members_together(const Around& around, MemberSet voters, std::size_t seats) {
   MemberSet most;
@@ -85,9 +82,12 @@ void HealingProcedure::watch(const Controls& world, const GroupPlan& group, cons
 HealingProcedure::Seat HealingProcedure::away_since(const Controls& world, BrokerId broker, const failure::Change& change) const {
   const Healing& healing = world.options().clusters[cluster_].members.healing;
   const double u = world.stream("healing", cluster_).uniform({broker.value, static_cast<std::uint64_t>(count_ns(change.at))});
-  const Instant earliest = after(change.at, traits(change.effect).planned ? attended : 0ns);
+  const Instant earliest = after(change.at, traits(change.effect).planned ? attended_stop : 0ns);
   Seat seat{.stable = never};
-  if (healing.replaces_after) seat.to_replace = std::max(earliest, after(world.staffed(healing.shift, change.at), healing.replaces_after->sample(u)));
+  // The new replica counts only when it has the retained log.
+  const Duration copy = healing.copies ? world.options().clusters[cluster_].members.log_copy : 0ns;
+  if (healing.replaces_after)
+    seat.to_replace = after(std::max(earliest, after(world.staffed(healing.shift, change.at), healing.replaces_after->sample(u))), copy);
   if (healing.removes_after) seat.to_remove = std::max(earliest, after(change.at, healing.removes_after->sample(u)));
   return seat;
 }

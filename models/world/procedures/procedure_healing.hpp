@@ -10,6 +10,9 @@
 
 namespace nines::world {
 
+// Assumption: people attend planned work, and see to it that no member is given up during a stop of the usual length.
+inline constexpr Duration attended_stop = 15min;
+
 // How the members of one group are, by how long they have been away or back.
 struct Health {
   MemberSet to_replace, to_remove;

@@ -7,6 +7,9 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
+
+#include "models/world/consequences.hpp"
 
 namespace nines::world {
 namespace {
@@ -21,7 +24,7 @@ MemberSet survivors_of(const Controls& world, const GroupPlan& group, const std:
 
 bool has_lost_majority(const Controls& world, const GroupPlan& group, MemberSet survivors) {
   const MemberSet voters = world.state_of(group).configuration().voters();
-  return quorum::has_quorum(voters - survivors, voters);
+  return half_is_majority(world.options(), group.cluster) ? !quorum::has_quorum(survivors, voters) : quorum::has_quorum(voters - survivors, voters);
 }
 
 // Extends `brokers` by all that have to be removed. A removed broker loses its other replicas too, which can cost further majorities. Absent if some
@@ -33,8 +36,9 @@ std::optional<std::vector<std::uint32_t>> brokers_to_remove(const Controls& worl
       const MemberSet survivors = survivors_of(world, group, brokers);
       if (survivors == 0) return std::nullopt;
       if (!has_lost_majority(world, group, survivors)) continue;
+      const MemberSet lost = world.state_of(group).configuration().voters() - survivors;
       for (raft::Member m = 0; m < group.members; ++m) {
-        if (has(survivors, m) || std::find(brokers.begin(), brokers.end(), group.brokers[m].value) != brokers.end()) continue;
+        if (!has(lost, m) || std::find(brokers.begin(), brokers.end(), group.brokers[m].value) != brokers.end()) continue;
         brokers.push_back(group.brokers[m].value);
         has_grown = true;
       }
@@ -45,9 +49,15 @@ std::optional<std::vector<std::uint32_t>> brokers_to_remove(const Controls& worl
 
 }  // namespace
 
+std::uint64_t LastReplicaProcedure::losses(const Controls& world) const {
+  return half_is_majority(world.options(), cluster_) ? world.majorities_lost(cluster_) : world.quorums_emptied(cluster_);
+}
+
 void LastReplicaProcedure::observe(Controls& world, const failure::Change& change) {
-  if (!is_reacting_ && (world.quorums_emptied(cluster_) == losses_seen_ || world.is_recovering(cluster_))) return;
-  losses_seen_ = world.quorums_emptied(cluster_);
+  has_news_ = has_news_ || traits(change.effect).damages_disks();
+  if (!is_reacting_ && (!has_news_ || world.is_recovering(cluster_))) return;
+  has_news_ = false;
+  if (std::exchange(losses_seen_, losses(world)) == losses(world) && !is_reacting_) return;
   for (const GroupPlan& group : world.groups_of(cluster_)) world.advance(group, change.at);
   const auto removed = brokers_to_remove(world, cluster_, held_);
   if (!removed && is_reacting_) {
@@ -84,7 +94,7 @@ void LastReplicaProcedure::act(Controls& world, Instant at) {
     }
     rescue.forced = at;
     is_reacting_ = false;
-    losses_seen_ = world.quorums_emptied(cluster_);
+    losses_seen_ = losses(world);
     world.tell(cluster_, Notice::members_removed, at);
   }
   release_brokers(world, at);
@@ -99,6 +109,7 @@ void LastReplicaProcedure::release_brokers(Controls& world, Instant at) {
 
 void LastReplicaProcedure::hear(Controls& world, Notice notice, Instant at) {
   if (notice == Notice::restore_begins) release_brokers(world, at);
+  has_news_ = true;  // The brokers that another procedure keeps down lose their disks.
 }
 
 void LastReplicaProcedure::report(const Controls& world, Record& record) const {

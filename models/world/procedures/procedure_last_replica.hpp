@@ -19,18 +19,21 @@ class LastReplicaProcedure {
 
   std::uint16_t cluster() const { return cluster_; }
   bool is_in_charge() const { return is_reacting_; }
+  bool is_idle() const { return !is_reacting_ && !has_news_ && due_ == never; }
   void hear(Controls& world, Notice notice, Instant at);
   void report(const Controls& world, Record& record) const;
 
  private:
   void begin(const Controls& world, const failure::Change& change);
+  std::uint64_t losses(const Controls& world) const;
   void release_brokers(Controls& world, Instant at);
 
   std::size_t index_;
   std::uint16_t cluster_;
   bool is_reacting_ = false;
+  bool has_news_ = false;  // Disks were lost since people last looked.
   Instant due_ = never;
-  std::uint64_t losses_seen_ = 0;    // Controls::quorums_emptied() when people last looked.
+  std::uint64_t losses_seen_ = 0;    // losses() when people last looked.
   std::vector<std::uint32_t> held_;  // Brokers that are kept down.
   std::vector<Rescue> rescues_;
 };

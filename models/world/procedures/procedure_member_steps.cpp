@@ -42,7 +42,8 @@ Lineup after_step(Lineup lineup, What what, raft::Member member) {
 }  // namespace
 
 void MemberStepsProcedure::find_next(const Options& options) {
-  while (next_ < options.member_steps.size() && options.member_steps[next_].cluster != cluster_) ++next_;
+  const auto is_ours = [&](const MemberStep& step) { return step.cluster == cluster_ && step.what != What::scale; };
+  while (next_ < options.member_steps.size() && !is_ours(options.member_steps[next_])) ++next_;
   due_ = next_ < options.member_steps.size() ? Instant{} + options.member_steps[next_].at : never;
 }
 

@@ -10,7 +10,9 @@
 #include "models/world/procedures/procedure_last_replica.hpp"
 #include "models/world/procedures/procedure_member_steps.hpp"
 #include "models/world/procedures/procedure_rebalance.hpp"
+#include "models/world/procedures/procedure_replace_member.hpp"
 #include "models/world/procedures/procedure_restore.hpp"
+#include "models/world/procedures/procedure_scale.hpp"
 
 namespace nines::world {
 namespace {
@@ -41,7 +43,7 @@ void each_recovery(All& all, const Call& call) {
 }  // namespace
 
 struct Procedures::Any {
-  OneProcedureOf<FailoverProcedure, LastReplicaProcedure, RestoreProcedure, MemberStepsProcedure, HealingProcedure, RebalanceProcedure> procedure;
+  OneProcedureOf<FailoverProcedure, LastReplicaProcedure, RestoreProcedure, ReplaceMemberProcedure, MemberStepsProcedure, ScaleProcedure, HealingProcedure, RebalanceProcedure> procedure;
 };
 
 // Procedures observe and act in this order, so the first recovery that can deal with a loss gets it.
@@ -49,9 +51,10 @@ Procedures::Procedures(const Options& options) {
   for (std::size_t i = 0; i < options.failovers.size(); ++i) all_.push_back({FailoverProcedure(options, i)});
   for (std::size_t i = 0; i < options.last_replicas.size(); ++i) all_.push_back({LastReplicaProcedure(options, i)});
   for (std::size_t i = 0; i < options.restores.size(); ++i) all_.push_back({RestoreProcedure(options, i)});
+  for (std::size_t i = 0; i < options.member_replacements.size(); ++i) all_.push_back({ReplaceMemberProcedure(options, i)});
   for (std::uint16_t c = 0; c < static_cast<std::uint16_t>(options.clusters.size()); ++c) {
     const bool has_steps = std::any_of(options.member_steps.begin(), options.member_steps.end(), [&](const MemberStep& step) { return step.cluster == c; });
-    if (has_steps) all_.push_back({MemberStepsProcedure(options, c)});
+    if (has_steps) all_.insert(all_.end(), {{MemberStepsProcedure(options, c)}, {ScaleProcedure(options, c)}});
     if (has_steps || options.clusters[c].members.healing.acts()) all_.push_back({HealingProcedure(options, c)});
   }
   for (std::size_t c = 0; c < options.clusters.size(); ++c) all_.push_back({RebalanceProcedure(options, static_cast<std::uint16_t>(c))});
@@ -92,7 +95,12 @@ void Procedures::review_members(Controls& world, const GroupPlan& group, Instant
 
 bool Procedures::has_recoveries() const {
   bool found = false;
-  each_recovery(all_, [&](const auto&) { found = true; });
+  each_recovery(all_, [&](const auto& procedure) {
+    if constexpr (requires { procedure.is_idle(); })
+      found = found || !procedure.is_idle();
+    else
+      found = true;
+  });
   return found;
 }
 

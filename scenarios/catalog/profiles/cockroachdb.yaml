@@ -81,7 +81,7 @@ raft:
   linkHeartbeat: {value: 0, source: "assumption: one connection, and nothing but the messages themselves"}
 start:
   process: {value: 2s, source: "assumption: a native program"}
-  transfer: {value: 50MB/s, source: "assumption: as measured with Zeebe, camunda issue 938"}
+  transfer: {value: 32MiB/s, source: "unverified: CockroachDB docs, Cluster Settings: kv.snapshot_rebalance.max_rate"}
   transferWindow: {value: 4MiB, source: "assumption: one TCP connection with the largest send buffer of Linux, tcp_wmem"}
   keepsLog: {value: true, source: "assumption: the log is not truncated while a snapshot is in flight"}
 service:

@@ -18,6 +18,7 @@ product:
   clientWay: {value: any-member, source: "etcd docs, Client design: a client uses all members in turn"}
   keepAlive: {value: 40s, source: "Kubernetes storagebackend/factory/etcd3.go: its API server pings after 30s and waits 10s; a client without pings waits 15 to 20 min (kubernetes#66312)"}
   members:
+    needsReplacing: {value: true, source: "etcd docs, Runtime reconfiguration: replace a failed machine; etcd issues 10254 and 11410"}
     maxLearners: {value: 1, source: "etcd docs, Learner: one in a cluster"}
     witness: {value: false, source: "etcd docs, Runtime reconfiguration: a member is a voter or a learner"}
     joinsAsVoter: {value: true, source: "etcd docs, Runtime reconfiguration: member add changes the quorum at once"}

@@ -18,6 +18,7 @@ product:
   clientWay: {value: leader, source: "KIP-590: brokers send their requests to the active controller"}
   keepAlive: {value: 30s, source: "Kafka broker configuration, request.timeout.ms"}
   members:
+    needsReplacing: {value: true, source: "Kafka docs, KRaft: remove-controller and add-controller replace a controller whose disk has failed"}
     promotion: {value: by-hand, source: "Kafka docs, KRaft: an observer becomes a voter with add-controller"}
     witness: {value: false, source: "Kafka docs, KRaft: every voter can become the active controller"}
 raft:

@@ -17,6 +17,14 @@ product:
   sizes: {value: [{cores: 4, memory: 16GB}], source: "unverified: Nomad docs, Installation requirements: 4 to 8 cores and 16 to 32 GB"}
   clientWay: {value: any-member, source: "unverified: Nomad docs, Architecture: a client talks to one server, which forwards to the leader"}
   keepAlive: {value: 40s, source: "unverified: hashicorp/yamux, DefaultConfig: a ping every 30 s, and 10 s for its answer"}
+  members:
+    promotion: {value: redundancy-zones, source: "Nomad docs, Autopilot: redundancy zones; they need Nomad Enterprise"}
+    promotesAfter: {value: 10s, source: "assumption: as Consul"}
+    witness: {value: false, source: "Nomad docs, Autopilot: a server is a voter or a non-voter"}
+    healing: {value: removes, source: "Nomad docs, Autopilot: cleanup_dead_servers"}
+    healsAfter: {value: 10s, source: "assumption: as measured with Consul"}
+    looksEvery: {value: 10s, source: "hashicorp/raft-autopilot autopilot.go, DefaultReconcileInterval"}
+    stableAfter: {value: 10s, source: "Nomad docs, Autopilot: server_stabilization_time"}
 raft:
   heartbeat: {value: 75ms, source: "hashicorp/raft replication.go, replicate: an empty append after CommitTimeout, 50 ms and up to twice that, is contact too; the mean"}
   heartbeatOnlyWhenIdle: {value: false, source: "hashicorp/raft replication.go: heartbeats have a goroutine of their own"}

@@ -19,6 +19,7 @@ product:
   keepAlive: {value: 60s, source: "RabbitMQ manual, Heartbeats: the default timeout"}
   resends: {value: true, source: "RabbitMQ rabbit_fifo_client.erl, resend_all_pending: a channel sends its unconfirmed messages to the new leader"}
   members:
+    needsReplacing: {value: true, source: "RabbitMQ docs, Quorum Queues: a failure does not start the reconciliation of members"}
     maxLearners: {value: 0, source: "RabbitMQ docs, Quorum Queues: a member lacks its vote only while it catches up"}
     witness: {value: false, source: "RabbitMQ docs, Quorum Queues: every member can lead"}
 raft:

@@ -22,6 +22,7 @@ product:
   clientWay: {value: leader, source: "Kafka protocol guide: producers write to the leader of each partition"}
   keepAlive: {value: 30s, source: "Kafka ProducerConfig, request.timeout.ms: the producer then asks another broker for the leaders"}
   members:
+    needsReplacing: {value: true, source: "Redpanda docs, Decommission Brokers: an emptied broker has a new node ID, and the old one is decommissioned"}
     maxLearners: {value: 0, source: "Redpanda docs, Architecture: every replica of a partition votes"}
     witness: {value: false, source: "Redpanda docs, Architecture: every replica can lead"}
     healing: {value: copies, source: "Redpanda docs, Continuous Data Balancing"}
@@ -84,7 +85,7 @@ raft:
   linkHeartbeat: {value: 0, source: "assumption: one connection, and nothing but the messages themselves"}
 start:
   process: {value: 2s, source: "assumption: a native program"}
-  transfer: {value: 50MB/s, source: "assumption: as measured with Zeebe, camunda issue 938"}
+  transfer: {value: 100MiB/s, source: "Redpanda docs, raft_learner_recovery_rate: for each sending broker"}
   transferWindow: {value: 4MiB, source: "assumption: one TCP connection with the largest send buffer of Linux, tcp_wmem"}
 service:
   processing: {value: 22.55us, source: "assumption: as etcd 3.4; nobody measured this system here"}

@@ -16,6 +16,16 @@ product:
   sizes: {value: [{cores: 2, memory: 8GB}], source: "HashiCorp, Vault with integrated storage reference architecture: a small cluster has 2 to 4 cores and 8 to 16 GB"}
   clientWay: {value: any-member, source: "unverified: Vault docs, High availability: a standby forwards requests to the active server"}
   keepAlive: {value: 60s, source: "unverified: Vault api/client.go, DefaultConfig: a request times out after 60 s"}
+  members:
+    promotion: {value: redundancy-zones, source: "Vault docs, Autopilot: redundancy zones; they need Vault Enterprise"}
+    promotesAfter: {value: 10s, source: "Vault docs, Autopilot: last_contact_threshold"}
+    witness: {value: false, source: "Vault docs, Autopilot: a server is a voter or a non-voter"}
+    healing: {value: removes, source: "Vault docs, Autopilot: cleanup_dead_servers"}
+    healsByDefault: {value: false, source: "Vault docs, Autopilot: cleanup_dead_servers is off"}
+    healsAfter: {value: 24h, source: "Vault docs, Autopilot: dead_server_last_contact_threshold"}
+    minQuorum: {value: 3, source: "Vault docs, Autopilot: min_quorum must be 3 or more"}
+    looksEvery: {value: 10s, source: "hashicorp/raft-autopilot autopilot.go, DefaultReconcileInterval"}
+    stableAfter: {value: 10s, source: "Vault docs, Autopilot: server_stabilization_time"}
 raft:
   heartbeat: {value: 75ms, source: "hashicorp/raft replication.go, replicate: an empty append after CommitTimeout, 50 ms and up to twice that, is contact too; the mean"}
   heartbeatOnlyWhenIdle: {value: false, source: "hashicorp/raft replication.go: heartbeats have a goroutine of their own"}

@@ -62,6 +62,7 @@ struct MemberRules {
   bool has_witnesses = true;
   bool joins_as_voter = false;  // See world::Membership for these two.
   bool checks_health = false;
+  bool needs_replacing = false;  // A broker with an empty disk cannot join until somebody has removed the old member.
   SelfHealing healing = SelfHealing::none;
   Duration promotes_after{0};  // With Promotion::by_zones.
   Duration looks_every{0};     // The product acts up to this much later than its times say.

@@ -42,6 +42,7 @@ struct Table<MemberRulesDocument> {
         optional_field<Sourced<Flag>, &D::has_witnesses>("witness", "Whether it has voters that never lead. Default: true."),
         optional_field<Sourced<Flag>, &D::joins_as_voter>("joinsAsVoter", "Whether a new voter counts before it has caught up. Default: false."),
         optional_field<Sourced<Flag>, &D::checks_health>("checksHealth", "Whether it adds no member while a voter is away. Default: false."),
+        optional_field<Sourced<Flag>, &D::needs_replacing>("needsReplacing", "Whether people replace a member with an empty disk. Default: false."),
         optional_field<Sourced<Enum<SelfHealing>>, &D::healing>(
             "healing", "Whether it removes a member that stays away, or copies its replicas to other brokers. Default: none."),
         optional_field<Sourced<Flag>, &D::is_healing_on>("healsByDefault", "Whether it does so without cluster.selfHealing. Default: true."),
@@ -193,6 +194,7 @@ void lay_members(const MemberRulesDocument& document, MemberRules& rules) {
   lay(document.has_witnesses, rules.has_witnesses);
   lay(document.joins_as_voter, rules.joins_as_voter);
   lay(document.checks_health, rules.checks_health);
+  lay(document.needs_replacing, rules.needs_replacing);
   lay(document.healing, rules.healing);
   lay(document.is_healing_on, rules.is_healing_on);
   lay(document.heals_after, rules.heals_after);

@@ -23,7 +23,7 @@ struct RecommendedSizeDocument {
 
 struct MemberRulesDocument {
   Cited<int> most_learners, least_voters;
-  Cited<bool> has_witnesses, joins_as_voter, checks_health, is_healing_on;
+  Cited<bool> has_witnesses, joins_as_voter, checks_health, needs_replacing, is_healing_on;
   Cited<Promotion> promotion;
   Cited<SelfHealing> healing;
   Cited<Duration> heals_after, promotes_after, looks_every, stable;

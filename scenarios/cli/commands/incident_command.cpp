@@ -15,6 +15,7 @@
 #include "scenarios/incident/film.hpp"
 #include "scenarios/incident/incident.hpp"
 #include "scenarios/incident/incident_report.hpp"
+#include "scenarios/schema/scaling.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -63,6 +64,7 @@ Exit incident(const Arguments& arguments) {
     log_error("an incident needs a load: add --rate 100/s or --clients 200, or 'load' in the scenario");
     return Exit::scenario_invalid;
   }
+  if (scales(incident->member_steps)) scenario = with_room_for(incident->member_steps, scenario);
   listen_to_signals();
   auto out = AnswerWriter::open(arguments);
   auto timeline_files = out ? create_timeline_files(arguments) : fail(out.error());

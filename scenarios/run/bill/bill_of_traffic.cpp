@@ -142,7 +142,8 @@ void add_log_traffic(Draft& draft) {
   cost::Traffic traffic;
   for (std::size_t c = 0; c < draft.world.clusters.size(); ++c) {
     std::map<std::vector<ZoneId>, int> alike;  // How many partitions have their replicas in these zones, the leader first.
-    for (const auto& replicas : draft.world.clusters[c].partitions) {
+    for (std::size_t p = 0; p < draft.world.clusters[c].partitions.size(); ++p) {
+      const std::vector<world::Replica> replicas = world::holders_of(draft.world.clusters[c], p);
       std::vector<ZoneId> places;
       places.reserve(replicas.size());
       for (const world::Replica& replica : replicas) places.push_back(zone_of(draft, replica));

@@ -54,9 +54,19 @@ double unsealings_per_year(const world::Options& world, const failure::Site& sit
   double per_year = 0;
   for (const failure::Mode& mode : world.modes)
     for (const failure::Element& element : failure::elements_of(site, mode))
-      if (const auto* entry = starts->find(element, mode.effect); entry != nullptr && std::any_of(entry->brokers.begin(), entry->brokers.end(), is_ours))
+      if (const auto* entry = starts->find(element, mode.effect); entry != nullptr && entry->steps.sealed_s > 0 && std::any_of(entry->brokers.begin(), entry->brokers.end(), is_ours))
         per_year += seconds(year) / (mode.up_time.sample_mean_s() + mode.duration.sample_mean_s());
   return per_year;
+}
+
+double replacements_per_year(const world::Options& world, std::size_t cluster) {
+  const world::Consequences consequences(world, cluster);
+  double per_s = 0;
+  for (const failure::Mode& mode : world.modes)
+    if (traits(mode.effect).damages_disks())
+      for (const world::Consequence& hit : consequences.of(mode))
+        per_s += hit.empties && hit.by == world::RecoveryBy::election ? hit.per_s * static_cast<double>(hit.brokers.size()) : 0;
+  return per_s * seconds(year);
 }
 
 std::vector<Task> tasks_of(const world::Options& world) {
@@ -84,9 +94,13 @@ std::vector<Task> tasks_of(const world::Options& world) {
   }
   for (const world::LastReplica& steps : world.last_replicas) {
     if (const auto loss = analysis::data_loss_of(world, steps.cluster))
-      tasks.push_back({"force the last replica" + of(steps.cluster), "procedure",
+      tasks.push_back({"force the last replica" + of(steps.cluster), steps.is_improvised ? "improvised" : "procedure",
                        std::max(0.0, loss->majority_per_s - loss->lost.per_s) * seconds(year), world::forcing_time(steps).work_s, 3});
   }
+  for (const world::MemberReplacement& steps : world.member_replacements)
+    if (const double per_year = replacements_per_year(world, steps.cluster); per_year > 0 && steps.by == world::MemberReplacement::By::people)
+      tasks.push_back({"replace a member" + of(steps.cluster), "procedure", per_year, steps.takes.sample_mean_s(), 2});
+  std::erase_if(tasks, [](const Task& task) { return task.kind == "improvised" && task.per_year <= 0; });
   std::stable_sort(tasks.begin(), tasks.end(), [](const Task& a, const Task& b) { return a.per_year > b.per_year; });
   return tasks;
 }

@@ -24,12 +24,14 @@ analysis::Metric recovery_metric(std::string name, const analysis::TimeRange& ti
           .origin = is_exact ? analysis::Origin::calculated : analysis::Origin::approximated};
 }
 
-const char* way_back_text(analysis::Recovery::By by) {
+const char* way_back_text(analysis::Recovery::By by, const world::LastReplica* steps) {
   switch (by) {
     case analysis::Recovery::By::nothing: return "the fault does not affect this cluster";
     case analysis::Recovery::By::election: return "the quorum remains and elects a leader";
     case analysis::Recovery::By::failover: return "people fail over, unless the fault ends first";
-    case analysis::Recovery::By::last_replica: return "people force the surviving replicas back into service";
+    case analysis::Recovery::By::last_replica: 
+      return steps->is_improvised ? "people improvise a way to force the surviving replicas back into service; its times are assumed"
+                                  : "people force the surviving replicas back into service";
     case analysis::Recovery::By::repair: return "the cluster waits for the end of the fault";
     case analysis::Recovery::By::restore: break;
   }
@@ -63,7 +65,7 @@ bool is_of_zones_or_regions(const failure::Mode& mode) {
   return mode.scope == zone || mode.scope == region || mode.scope == zone_pair || mode.scope == region_pair || mode.scope == backbone;
 }
 
-void add_fault_recovery(const world::Options& world, const failure::Mode& mode, const analysis::Recoveries& recoveries, const std::string& prefix,
+void add_fault_recovery(const world::Options& world, std::size_t cluster, const failure::Mode& mode, const analysis::Recoveries& recoveries, const std::string& prefix,
                         RecoveryRows rows, analysis::Metrics& out) {
   if (analysis::is_name_of_recovery(mode.name)) return;
   if (rows == RecoveryRows::main && !is_of_zones_or_regions(mode) && !recoveries.is_disaster(mode)) return;
@@ -75,8 +77,8 @@ void add_fault_recovery(const world::Options& world, const failure::Mode& mode, 
   const bool is_measured = fails_over && (mode.recorded || std::any_of(world.script.begin(), world.script.end(), names_mode));
   if (recovery->time && !is_measured) {
     const std::string rto = prefix + "rto." + mode.name;
-    out.push_back(recovery_metric(rto, recovery->time->mean, way_back_text(recovery->by)));
-    out.push_back(recovery_metric(rto + ".p95", recovery->time->p95, way_back_text(recovery->by)));
+    out.push_back(recovery_metric(rto, recovery->time->mean, way_back_text(recovery->by, world::last_replica_of(world, cluster))));
+    out.push_back(recovery_metric(rto + ".p95", recovery->time->p95, way_back_text(recovery->by, world::last_replica_of(world, cluster))));
     if (recovery->failback)
       out.push_back(recovery_metric(rto + ".failback", *recovery->failback, "people redeploy the region, and it is sent the data"));
   }
@@ -171,12 +173,14 @@ analysis::Metrics recovery_metrics(const world::Options& world, std::size_t clus
   } else if (rows == RecoveryRows::all) {
     for (const char* name : {"rpo.backup", "rpo.backup.max"}) out.push_back(all_data_lost(prefix + name));
   }
-  if (const auto forcing = recoveries.forcing()) {
-    out.push_back(recovery_metric(prefix + "rto.last-replica", forcing->time->mean, way_back_text(forcing->by)));
-    out.push_back(recovery_metric(prefix + "rto.last-replica.p95", forcing->time->p95, way_back_text(forcing->by)));
+  // An improvised recovery is listed only with the faults that need it.
+  const world::LastReplica* steps = world::last_replica_of(world, cluster);
+  if (const auto forcing = recoveries.forcing(); forcing && (!steps->is_improvised || rows == RecoveryRows::all)) {
+    out.push_back(recovery_metric(prefix + "rto.last-replica", forcing->time->mean, way_back_text(forcing->by, steps)));
+    out.push_back(recovery_metric(prefix + "rto.last-replica.p95", forcing->time->p95, way_back_text(forcing->by, steps)));
     add_rpo(prefix + "rpo.last-replica", *forcing, out);
   }
-  for (const failure::Mode& mode : world.modes) add_fault_recovery(world, mode, recoveries, prefix, rows, out);
+  for (const failure::Mode& mode : world.modes) add_fault_recovery(world, cluster, mode, recoveries, prefix, rows, out);
   analysis::set_cluster(out, prefix);
   return out;
 }
@@ -190,10 +194,21 @@ void put_usual_recoveries(const world::Options& world, analysis::Metrics& simula
     for (const failure::Mode& mode : world.modes)
       if (const analysis::Metric* seen = analysis::find(simulated, prefix + "rto." + mode.name);
           seen != nullptr && (has_figure(*seen) || mode.scope == failure::Scope::region) && !consequences.causes_failovers(mode))
-        add_fault_recovery(world, mode, recoveries, prefix, RecoveryRows::all, usual);
+        add_fault_recovery(world, failover.cluster, mode, recoveries, prefix, RecoveryRows::all, usual);
   }
   for (analysis::Metric& metric : simulated)
     if (const analysis::Metric* calculated = analysis::find(usual, metric.name)) metric = *calculated;
+}
+
+std::optional<analysis::Metric> solved_lost_work(const std::string& prefix, const world::Options& world, std::size_t cluster) {
+  const auto loss = replays_lost_disks(world) ? std::nullopt : std::optional(analysis::data_loss_of(world, cluster));
+  if (!loss || !*loss || (*loss)->lost.unexamined > 0) return std::nullopt;
+  const analysis::DataLoss& of = **loss;
+  const analysis::TimeRange share = analysis::Recoveries(world, cluster).lost_work({of.lost.per_s, of.low_per_s, of.high_per_s - of.last_writes_per_s});
+  if (share.high <= 0) return std::nullopt;
+  const double a_year = seconds(year);
+  return recovery_metric(prefix + "data_loss.work_per_year", {a_year * share.value, a_year * share.low, a_year * share.high},
+                         "the rate of each kind of loss times what it loses; all data count as a year");
 }
 
 std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, const world::Options& world, std::size_t cluster) {

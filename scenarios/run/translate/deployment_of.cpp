@@ -53,12 +53,26 @@ const NodePool& pool_of(const Scenario& scenario, const topology::Node& node) {
 
 std::vector<workload::BrokerRole> roles_of(const Cluster& cluster, const world::Cluster& placed, std::size_t first) {
   std::vector<workload::BrokerRole> roles(static_cast<std::size_t>(cluster.brokers), {.gateway = 1.0 / cluster.brokers, .replication = cluster.replication});
-  for (const auto& replicas : placed.partitions) {
+  for (std::size_t p = 0; p < placed.partitions.size(); ++p) {
+    const std::vector<world::Replica> replicas = world::holders_of(placed, p);
     const auto primary = std::max_element(replicas.begin(), replicas.end(), [](const auto& a, const auto& b) { return a.priority < b.priority; });
     roles[primary->broker.index() - first].led += 1.0 / cluster.partitions;
     for (const world::Replica& replica : replicas) roles[replica.broker.index() - first].held += 1.0 / cluster.partitions;
   }
   return roles;
+}
+
+workload::Partition partition_of(const world::Cluster& cluster, std::size_t number, std::size_t first) {
+  std::vector<world::Replica> seats = world::seats_of(cluster, number);
+  const std::size_t voters = cluster.partitions[number].size(), learners = cluster.members.learners.empty() ? 0 : cluster.members.learners[number].size();
+  std::stable_sort(seats.begin(), seats.begin() + static_cast<std::ptrdiff_t>(voters), [](const auto& a, const auto& b) { return a.priority > b.priority; });
+  const std::vector<BrokerId>& witnesses = cluster.members.witnesses;
+  workload::Partition partition{.brokers = {}, .learners = learners};
+  for (std::size_t s = 0; s < seats.size(); ++s) {
+    (s < voters + learners ? partition.brokers : partition.spares).push_back(static_cast<std::uint16_t>(seats[s].broker.index() - first));
+    if (s < voters) partition.witnesses += static_cast<std::size_t>(std::count(witnesses.begin(), witnesses.end(), seats[s].broker));
+  }
+  return partition;
 }
 
 // What the brokers of one cluster, and those of all others, use of a node. CPU counts in cores of speed 1.
@@ -198,12 +212,7 @@ workload::Deployment deployment_at(SpeedEnd end, const Scenario& scenario, const
     to.name = limit > 0 ? broker.name : node.name;
     to.flush = broker.flush;
   }
-  for (const auto& replicas : world.clusters[index].partitions) {
-    std::vector<world::Replica> by_priority = replicas;
-    std::stable_sort(by_priority.begin(), by_priority.end(), [](const world::Replica& a, const world::Replica& b) { return a.priority > b.priority; });
-    workload::Partition& partition = deployment.partitions.emplace_back();
-    for (const world::Replica& replica : by_priority) partition.brokers.push_back(static_cast<std::uint16_t>(replica.broker.index() - first));
-  }
+  for (std::size_t p = 0; p < world.clusters[index].partitions.size(); ++p) deployment.partitions.push_back(partition_of(world.clusters[index], p, first));
   for (std::size_t from = 0; from < brokers; ++from)
     for (std::size_t to = 0; to < brokers; ++to)
       deployment.links.push_back(world.topology.link(world.brokers[first + from].node, world.brokers[first + to].node));

@@ -20,8 +20,8 @@ workload::StoppedExports stopped_exports(const Cluster& cluster) { return {expor
 std::map<std::size_t, int> replicas_by_disk(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   const bool has_volumes = has_volume_per_broker(scenario);
   std::map<std::size_t, int> replicas;
-  for (const auto& partition : world.clusters[cluster].partitions)
-    for (const world::Replica& replica : partition)
+  for (std::size_t p = 0; p < world.clusters[cluster].partitions.size(); ++p)
+    for (const world::Replica& replica : world::holders_of(world.clusters[cluster], p))
       ++replicas[has_volumes ? replica.broker.index() : world.brokers[replica.broker.index()].node.index()];
   return replicas;
 }

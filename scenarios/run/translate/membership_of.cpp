@@ -7,8 +7,12 @@
 #include <utility>
 
 #include "models/raft/types.hpp"
+#include "models/world/recovery_times.hpp"
+#include "models/world/starts.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "sim/base/check.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -85,13 +89,57 @@ void put_last(const std::vector<BrokerId>& witnesses, Replicas& replicas) {
   for (std::size_t r = 0; r < replicas.size(); ++r) replicas[r].priority = ranked[r].priority;
 }
 
-world::Healing healing_of(const Cluster& cluster, const failure::Shift& shift) {
+// Assumptions: people notice it and follow their manual; a program looks every minute.
+Law replacing_takes(const Scenario& scenario, ReplacedBy by) {
+  if (scenario.operations && scenario.operations->replacing_takes) return *scenario.operations->replacing_takes;
+  return Law::fixed(by == ReplacedBy::people ? 30min : by == ReplacedBy::operator_program ? 1min : 0min);
+}
+
+ReplacedBy replaced_by(const Scenario& scenario, const Cluster& cluster) {
+  if (scenario.operations && scenario.operations->replaced_by) return *scenario.operations->replaced_by;
+  return product_of(cluster).members.needs_replacing ? ReplacedBy::people : ReplacedBy::product;
+}
+
+// The time to receive the retained log of so many replicas at once. Each other broker sends at the product's rate.
+Duration log_copy_of(const Cluster& cluster, const world::Options& world, std::size_t index, int replicas) {
+  const double bytes = replicas * log_bytes_per_s(cluster.load) / cluster.partitions * seconds(cluster.footprint.retention);
+  if (bytes <= 0 || cluster.replication < 2) return 0ns;
+  const double sent = std::min(replicas, cluster.brokers - 1) * world::slowest_transfer_rate(world, index);
+  const double written = world.clusters[index].start.write_bytes_per_s;
+  return from_seconds(std::min(seconds(year), bytes / (written > 0 ? std::min(sent, written) : sent)));
+}
+
+int most_replicas_on_a_broker(const world::Cluster& cluster) {
+  std::map<BrokerId, int> held;
+  int most = 0;
+  for (const Replicas& replicas : cluster.partitions)
+    for (const world::Replica& replica : replicas) most = std::max(most, ++held[replica.broker]);
+  return most;
+}
+
+// Where the product puts the replicas if it has only the first `brokers` of the cluster.
+std::vector<std::vector<world::MemberStep::Place>> placement_with(Cluster cluster, int brokers, std::size_t first, const world::Options& world) {
+  SIM_CHECK(brokers <= cluster.brokers, "a scenario is scaled without room for it");
+  cluster.brokers = brokers;
+  cluster.placement = Placement::round_robin;
+  std::vector<NodeId> where;
+  for (std::size_t b = first; b < first + static_cast<std::size_t>(brokers); ++b) where.push_back(world.brokers[b].node);
+  std::vector<std::vector<world::MemberStep::Place>> placement;
+  for (const broker::Partition& partition : placement_of(cluster, world.topology, where)) {
+    placement.emplace_back();
+    for (const broker::Assignment& one : partition) placement.back().push_back({BrokerId{first + static_cast<std::size_t>(one.broker)}, one.priority});
+  }
+  return placement;
+}
+
+world::Healing healing_of(const Scenario& scenario, const Cluster& cluster, const failure::Shift& shift) {
   const MemberRules& rules = product_of(cluster).members;
   const auto noticed = [&](Duration after) { return rules.looks_every > 0ns ? Law::uniform(after, after + rules.looks_every) : Law::fixed(after); };
   world::Healing healing;
   if (cluster.profile.membership == raft::Membership::fixed) return healing;
   const SelfHealing kind = rules.is_healing_on ? rules.healing : SelfHealing::none;
-  healing.promotes = cluster.learners > 0 && rules.promotion != Promotion::never;
+  const bool is_left_to_scripts = rules.promotion == Promotion::by_hand && replaced_by(scenario, cluster) == ReplacedBy::nobody;
+  healing.promotes = cluster.learners > 0 && rules.promotion != Promotion::never && !is_left_to_scripts;
   healing.copies = kind == SelfHealing::copies && cluster.brokers > cluster.replication + cluster.learners;
   if (kind == SelfHealing::removes) healing.removes_after = noticed(rules.heals_after);
   if (healing.copies) {
@@ -100,8 +148,9 @@ world::Healing healing_of(const Cluster& cluster, const failure::Shift& shift) {
     healing.replaces_after = noticed(rules.promotes_after);
     healing.by_zones = true;
   } else if (healing.promotes) {
-    healing.replaces_after = Law::lognormal(30min, 0.8);  // Assumption.
-    healing.shift = shift;
+    const bool is_by_people = replaced_by(scenario, cluster) != ReplacedBy::operator_program;
+    healing.replaces_after = replacing_takes(scenario, is_by_people ? ReplacedBy::people : ReplacedBy::operator_program);
+    if (is_by_people) healing.shift = shift;
   }
   if (healing.acts()) healing.stable = rules.stable;
   return healing;
@@ -114,7 +163,9 @@ void put_membership(const Scenario& scenario, std::size_t cluster, const failure
   const MemberRules& rules = product_of(from).members;
   world::Cluster& placed = world.clusters[cluster];
   world::Membership& members = placed.members;
-  members.healing = healing_of(from, shift);
+  members.healing = healing_of(scenario, from, shift);
+  members.replaces_empty = replaced_by(scenario, from) != ReplacedBy::nobody;
+  members.log_copy = log_copy_of(from, world, cluster, 1);
   members.least_voters = members.healing.removes_after ? rules.least_voters : 1;
   members.most_learners = std::max(rules.most_learners, from.learners);
   members.joins_as_voter = rules.joins_as_voter;
@@ -135,16 +186,43 @@ void put_membership(const Scenario& scenario, std::size_t cluster, const failure
   }
 }
 
-void put_member_steps(std::vector<world::MemberStep> steps, world::Options& world) {
-  for (const world::MemberStep& step : steps) {
+void put_member_steps(std::vector<world::MemberStep> steps, const Scenario& scenario, world::Options& world) {
+  for (world::MemberStep& step : steps) {
     world::Cluster& cluster = world.clusters[step.cluster];
-    for (std::size_t p = 0; p < cluster.partitions.size(); ++p) {
-      if (has_broker(world::seats_of(cluster, p), step.broker)) continue;
-      cluster.members.spares.resize(cluster.partitions.size());
-      cluster.members.spares[p].push_back({.broker = step.broker});
-    }
+    const std::size_t first = first_broker(scenario, step.cluster);
+    if (step.what == world::MemberStep::What::scale)
+      step.placement = placement_with(scenario.clusters[step.cluster], step.to, first, world);
+    else
+      step.broker = BrokerId{first + step.broker.index()};
+    cluster.members.spares.resize(cluster.partitions.size());
+    for (std::size_t p = 0; p < cluster.partitions.size(); ++p)
+      for (const world::MemberStep::Place& place : step.placement.empty() ? std::vector{world::MemberStep::Place{step.broker}} : step.placement[p])
+        if (!has_broker(world::seats_of(cluster, p), place.broker)) cluster.members.spares[p].push_back({place.broker, place.priority});
   }
   world.member_steps = std::move(steps);
+}
+
+void put_member_procedures(const Scenario& scenario, const failure::Shift& shift, world::Options& world) {
+  // Assumption: without a procedure, people need longer to understand what has happened, to find a way, and to get it right.
+  const LastReplica improvised{.detection = Law::fixed(15min), .decision = Law::fixed(1h), .force = Law::fixed(105min)};
+  const bool is_prepared = scenario.operations && scenario.operations->last_replica;
+  const LastReplica& steps = is_prepared ? *scenario.operations->last_replica : improvised;
+  for (std::uint16_t c = 0; c < static_cast<std::uint16_t>(world.clusters.size()); ++c) {
+    const Cluster& cluster = scenario.clusters[c];
+    // Where empty brokers vote, they are filled by themselves, or elect one of them. People who have a backup watch for that, and lose less by forcing.
+    const bool refills = cluster.profile.match_may_fall, can_be_forced = cluster.profile.membership != raft::Membership::fixed;
+    if (can_be_forced && cluster.replication > (refills ? 2 : 1) && (is_prepared || !refills || world::restore_of(world, c) != nullptr))
+      world.last_replicas.push_back({c, shift, steps.detection, steps.decision, steps.force, !is_prepared});
+    const ReplacedBy by = replaced_by(scenario, cluster);
+    const Duration copy = log_copy_of(cluster, world, c, most_replicas_on_a_broker(world.clusters[c]));
+    if (by == ReplacedBy::nobody || (by == ReplacedBy::product && copy == 0ns) || cluster.replication < 3) continue;
+    using By = world::MemberReplacement::By;
+    world.member_replacements.push_back({.cluster = c,
+                                         .by = by == ReplacedBy::people ? By::people : by == ReplacedBy::product ? By::product : By::operator_program,
+                                         .shift = by == ReplacedBy::people ? shift : failure::Shift{},
+                                         .takes = replacing_takes(scenario, by),
+                                         .copy = copy});
+  }
 }
 
 }  // namespace nines::scenarios

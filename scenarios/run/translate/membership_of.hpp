@@ -13,6 +13,10 @@ namespace nines::scenarios {
 void put_membership(const Scenario& scenario, std::size_t cluster, const failure::Shift& shift, world::Options& world);
 
 // Replaces the world's steps, and gives each broker that they name a place in the partitions of its cluster.
-void put_member_steps(std::vector<world::MemberStep> steps, world::Options& world);
+// The scenario must have room for them, see with_room_for().
+void put_member_steps(std::vector<world::MemberStep> steps, const Scenario& scenario, world::Options& world);
+
+// Adds how people get each cluster back whose members have lost their disks. The world must have its restores.
+void put_member_procedures(const Scenario& scenario, const failure::Shift& shift, world::Options& world);
 
 }  // namespace nines::scenarios

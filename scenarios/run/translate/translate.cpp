@@ -64,6 +64,8 @@ failure::Shift shift_of(const std::string& coverage) {
   return {};
 }
 
+failure::Shift shift_of(const Scenario& scenario) { return scenario.operations ? shift_of(scenario.operations->coverage) : failure::Shift{}; }
+
 // Planned work consists of upgrades and patches. After it, people are assumed to need 5 minutes to see that the restarted brokers are healthy.
 world::Rebalancing rebalancing_of(RebalanceWhen when, const Cluster& cluster) {
   const Duration by_itself = product_of(cluster).balances_every;
@@ -135,7 +137,8 @@ void move_to_standby(const Scenario& scenario, world::Options& world) {
   const double takes_s = scenario.operations->standby->takes_s(std::any_of(scenario.clusters.begin(), scenario.clusters.end(), exports));
   for (failure::Mode& mode : world.modes)
     if (loses(mode, failure::Scope::region) || loses(mode, failure::Scope::cluster) || (loses(mode, failure::Scope::zone) && can_cost_a_quorum(world, mode))) {
-      if (is_left_to_failovers(world, mode)) continue;
+      // Nobody moves if the machines are back sooner.
+      if (is_left_to_failovers(world, mode) || world::mean_repair_s(mode) <= takes_s + seconds(failure::mean_wait(mode.repair.shift))) continue;
       mode.duration = Law::fixed(from_seconds(takes_s));
       mode.repair.people = mode.repair.people || !mode.repair.shift.always();  // The decision waits for working hours.
     }
@@ -212,7 +215,7 @@ world::Options clusters_in_place(const Scenario& scenario) {
         replicas.push_back({.broker = BrokerId{first + static_cast<std::size_t>(here.broker)}, .priority = here.priority});
     }
     target.start = start_options_of(cluster, target, pools);
-    put_membership(scenario, world.clusters.size() - 1, scenario.operations ? shift_of(scenario.operations->coverage) : failure::Shift{}, world);
+    put_membership(scenario, world.clusters.size() - 1, shift_of(scenario), world);
   }
   return world;
 }
@@ -246,25 +249,20 @@ world::Options to_world(const Scenario& scenario) {
                                    .redeploy = steps.redeploy,
                                    .restore = steps.restore});
   }
-  if (scenario.operations && scenario.operations->last_replica) {
-    const LastReplica& steps = *scenario.operations->last_replica;
-    for (std::uint16_t c = 0; c < world.clusters.size(); ++c)
-      if (scenario.clusters[c].replication > 2)
-        world.last_replicas.push_back({c, shift_of(scenario.operations->coverage), steps.detection, steps.decision, steps.force});
-  }
   if (scenario.operations && scenario.operations->standby) move_to_standby(scenario, world);
   if (scenario.operations) {
     for (std::uint16_t c = 0; c < world.clusters.size(); ++c) {
       if (auto restore = restore_of(scenario, c)) world.restores.push_back(std::move(*restore));
     }
   }
+  put_member_procedures(scenario, shift_of(scenario), world);
   world.trace = trace_of(scenario, world);
   world.script = scenario.script;
-  put_member_steps(scenario.member_steps, world);
+  put_member_steps(scenario.member_steps, scenario, world);
   if (scenario.operations)
     for (failure::ScriptedFault& fault : world.script) fault.most_unavailable = scenario.operations->max_unavailable;
   world.horizon = Duration{std::llround(scenario.simulation.years * static_cast<double>(year.count()))};
-  add_exporters(scenario, scenario.operations ? shift_of(scenario.operations->coverage) : failure::Shift{}, world);
+  add_exporters(scenario, shift_of(scenario), world);
   world.fidelity = scenario.simulation.fidelity == Fidelity::full ? world::Fidelity::full : world::Fidelity::sleep;
   return world;
 }

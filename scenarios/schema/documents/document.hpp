@@ -222,6 +222,10 @@ struct NodeReplacementDocument {
 struct LastReplicaDocument {
   Written<Law> detection, decision, force;
 };
+struct MemberReplacementDocument {
+  Written<ReplacedBy> by;
+  Written<Law> takes;
+};
 struct OperationsDocument {
   Written<std::string> platform, coverage;
   Written<RebalanceWhen> rebalance;
@@ -234,6 +238,7 @@ struct OperationsDocument {
   std::optional<NodeReplacementDocument> node_replacement{};
   Written<LastReplicaDocument> last_replica{};
   RequestsDocument reserved{};
+  MemberReplacementDocument member_replacement{};
 };
 template <>
 struct Table<OperationsDocument> {

@@ -14,8 +14,11 @@ Fields<ScriptDocument> Table<ScriptDocument>::fields() {
       optional_field<Name, &ScriptDocument::fault>(
           "fault", "A failure mode, or an effect: stop, planned-stop, pause, cut, cut-out, cut-one-way, cut-clients, export-stop."),
       optional_field<Enum<world::MemberStep::What>, &ScriptDocument::step>(
-          "do", "In place of 'fault': how people change the members, with the broker under 'on'. The product may refuse it."),
-      required<List<Sited<PlaceName>, 1, Single::allowed>, &ScriptDocument::on>(
+          "do", "In place of 'fault': how people change the members. 'on' names the broker, or for 'scale' one of several clusters."),
+      optional_field<Integer<1, 2000>, &ScriptDocument::brokers>("brokers", "Only for 'do: scale': the number of brokers afterwards."),
+      optional_field<Flag, &ScriptDocument::moves_partitions>(
+          "movePartitions", "Only for 'do: scale': if false, the brokers that go are just stopped, as when a StatefulSet shrinks. Default: true."),
+      optional_field<List<Sited<PlaceName>, 1, Single::allowed>, &ScriptDocument::on>(
           "on",
           "What the fault hits: a broker 'broker-0' ('orders/0' if there are several clusters), a node 'pool-0', a zone, a region, or two of them "
           "for the link between them; 'backbone' for all links between regions. Incidents can also stop a component 'gateway', one of its "
@@ -35,6 +38,11 @@ bool ScriptText::read(const Node& node, ScriptDocument& out, Context& context) {
   for (const char* key : {"fault", "for"})
     if (const Node* other = node.find(key); is_step && other != nullptr)
       return context.error(other->place, std::string("'") + key + "' belongs to a fault, and 'do' to a change of members; write two entries");
+  const bool scales = out.step.ok && *out.step == world::MemberStep::What::scale;
+  if (is_step && !out.step.ok) return false;
+  if (const char* needed = scales ? "brokers" : "on"; node.find(needed) == nullptr) return context.error(node.place, std::string("'") + needed + "' is missing");
+  for (const char* key : {"brokers", "movePartitions"})
+    if (const Node* other = node.find(key); !scales && other != nullptr) return context.error(other->place, std::string("'") + key + "' belongs to 'do: scale'");
   return is_good;
 }
 

@@ -20,13 +20,15 @@ template <>
 struct Words<world::MemberStep::What> {
   using enum world::MemberStep::What;
   static constexpr std::pair<const char*, world::MemberStep::What> words[] = {
-      {"remove", remove}, {"add", add}, {"add-learner", add_learner}, {"promote", promote}};
+      {"remove", remove}, {"add", add}, {"add-learner", add_learner}, {"promote", promote}, {"scale", scale}};
 };
 struct ScriptDocument {
   Written<Duration> at, lasts;
   Written<std::string> fault;
   Written<std::vector<Written<std::string>>> on;
   Written<world::MemberStep::What> step{};
+  Written<int> brokers{};
+  Written<bool> moves_partitions{};
 };
 template <>
 struct Table<ScriptDocument> {

@@ -199,6 +199,29 @@ struct Table<LastReplicaDocument> {
 };
 
 template <>
+struct Words<ReplacedBy> {
+  using enum ReplacedBy;
+  static constexpr std::pair<const char*, ReplacedBy> words[] = {{"people", people}, {"operator", operator_program}, {"nobody", nobody}};
+};
+
+template <>
+struct Table<MemberReplacementDocument> {
+  static const char* name() { return "memberReplacement"; }
+  static Fields<MemberReplacementDocument> fields() {
+    using D = MemberReplacementDocument;
+    static constexpr Field<D> all[]{
+        optional_field<Enum<ReplacedBy>, &D::by>("by",
+                                                 "people: within the hours of 'operations.coverage'. operator: a program, at any hour. nobody: only the "
+                                                 "steps of a script. Default: people, unless the product needs nobody for it."),
+        optional_field<LawText, &D::takes>("takes",
+                                           "The time from the return of its machine until the old member is removed and the new one is added. Default, "
+                                           "an assumption: 30min for people, 1min for an operator."),
+    };
+    return all;
+  }
+};
+
+template <>
 struct Words<RebalanceWhen> {
   static constexpr std::pair<const char*, RebalanceWhen> words[] = {
       {"after-upgrades", RebalanceWhen::after_upgrades}, {"daily", RebalanceWhen::daily}, {"never", RebalanceWhen::never}};
@@ -234,8 +257,10 @@ Fields<OperationsDocument> Table<OperationsDocument>::fields() {
           "does."),
       optional_field<Object<LastReplicaDocument>, &OperationsDocument::last_replica>(
           "lastReplica",
-          "How people force the surviving replicas back into service when a majority has lost its disks; '{}' takes all defaults. Default: nobody "
-          "does."),
+          "How people force the surviving replicas back into service when a majority has lost its disks; '{}' takes all defaults. Default: they "
+          "improvise it, which is assumed to take 3 h. Zeebe and NATS fill empty brokers by themselves, unless there is a backup."),
+      optional_field<Object<MemberReplacementDocument>, &OperationsDocument::member_replacement>(
+          "memberReplacement", "Who removes a member that has lost its disk and adds it again, while the others keep their quorum."),
       optional_field<Object<UpgradesDocument>, &OperationsDocument::upgrades>(
           "upgrades",
           "How often and in which steps the brokers are upgraded. Default: the failure mode 'rolling-upgrade' stops each broker independently."),

@@ -146,7 +146,7 @@ std::vector<ScriptDocument> take_component_faults(const std::vector<ScriptDocume
   ComponentFaults faults(catalogs, scenario, incident, context);
   std::vector<ScriptDocument> others;
   for (const ScriptDocument& fault : script)
-    if (fault.step.given || !faults.take(fault)) others.push_back(fault);
+    if (fault.step.given || !fault.fault.ok || !fault.on.ok || !faults.take(fault)) others.push_back(fault);
   return others;
 }
 

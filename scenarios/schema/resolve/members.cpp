@@ -8,6 +8,7 @@
 
 #include "models/raft/types.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/schema/script_terms.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -46,13 +47,11 @@ void resolve_healing(const SelfHealingDocument& written, const Place& place, con
     context.warning(written.least_voters.place, "'minQuorum' has no effect: " + product + " removes a voter only when another has taken its place");
 }
 
-// The cluster of the broker that a step names, and the broker's number among all.
 std::optional<world::MemberStep> step_on(const std::string& name, const Scenario& scenario) {
-  std::size_t number = 0;
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
-    for (int b = 0; b < scenario.clusters[c].brokers; ++b, ++number)
+    for (std::size_t b = 0; b < static_cast<std::size_t>(scenario.clusters[c].brokers); ++b)
       if (name == fmt::format("{}/{}", scenario.clusters[c].name, b) || (scenario.clusters.size() == 1 && name == fmt::format("broker-{}", b)))
-        return world::MemberStep{.cluster = static_cast<std::uint16_t>(c), .broker = BrokerId{number}};
+        return world::MemberStep{.cluster = static_cast<std::uint16_t>(c), .broker = BrokerId{b}};
   return std::nullopt;
 }
 
@@ -60,11 +59,80 @@ std::optional<world::MemberStep> step_on(const std::string& name, const Scenario
 std::string obstacle_to(world::MemberStep::What what, const Cluster& cluster) {
   const Product& product = product_of(cluster);
   if (cluster.partitions > 1 || cluster.brokers > most_members)
-    return fmt::format("single members can be changed in a cluster with one partition and at most {} brokers", most_members);
+    return fmt::format("single members can be changed in a cluster with one partition and at most {} brokers; write 'do: scale' for others", most_members);
   if (cluster.profile.membership == raft::Membership::fixed) return "the members are fixed; set raft.membership to single or joint";
   const bool needs_learners = what == world::MemberStep::What::add_learner || what == world::MemberStep::What::promote;
   return needs_learners && product.members.most_learners == 0 && cluster.learners == 0 ? product.words.name + " has no members without a vote" : "";
 }
+
+// Empty if the cluster can be scaled to `brokers`, after `earlier` such steps.
+std::string obstacle_to_scaling(const Cluster& cluster, int brokers, int earlier) {
+  const Product& product = product_of(cluster);
+  if (product.is_one_group) return fmt::format("every {} of {} has a replica; write 'do: add' or 'do: remove' for each", product.words.broker, product.words.name);
+  if (cluster.profile.membership == raft::Membership::fixed) return "the members are fixed; set raft.membership to single or joint";
+  if (cluster.placement != Placement::round_robin) return "scaling needs a placement that follows from the number of brokers, such as round-robin";
+  if (cluster.learners + cluster.witnesses > 0) return "a cluster with learners or a witness cannot be scaled";
+  if (brokers < cluster.replication) return fmt::format("a replication of {} needs as many brokers", cluster.replication);
+  const int placements = earlier + (product.members.healing == SelfHealing::copies && product.members.is_healing_on ? 3 : 2);
+  if (std::max(brokers, cluster.brokers) > most_members && placements * cluster.replication > most_members)
+    return fmt::format("the replicas of a partition may visit at most {} brokers; scale in fewer steps", most_members);
+  return {};
+}
+
+// Follows the size of each cluster through a script.
+class StepReader {
+ public:
+  StepReader(const Scenario& scenario, std::vector<failure::ScriptedFault>& faults, Context& context) : scenario_(scenario), faults_(faults), context_(context) {
+    for (const Cluster& cluster : scenario.clusters) sizes_.push_back(cluster.brokers);
+  }
+
+  void read_change(const ScriptDocument& written) {
+    std::optional<world::MemberStep> step = written.on->size() == 1 ? step_on(*written.on->front(), scenario_) : std::nullopt;
+    const Cluster& cluster = scenario_.clusters[step ? step->cluster : 0];
+    const std::string prefix = scenario_.clusters.size() == 1 ? "broker-" : cluster.name + '/';
+    if (!step) {
+      context_.error(written.on.place, fmt::format("expected one broker, '{0}0' to '{0}{1}'; 'brokers' counts those that join later too", prefix, cluster.brokers - 1));
+    } else if (const std::string obstacle = obstacle_to(*written.step, cluster); !obstacle.empty()) {
+      context_.error(written.step.place, obstacle);
+    } else {
+      steps.push_back({.at = *written.at, .cluster = step->cluster, .what = *written.step, .broker = step->broker});
+    }
+  }
+
+  void read_scaling(const ScriptDocument& written) {
+    const auto is_named = [&](const Cluster& one) { return written.on.ok ? written.on->size() == 1 && *written.on->front() == one.name : sizes_.size() == 1; };
+    const auto cluster = std::find_if(scenario_.clusters.begin(), scenario_.clusters.end(), is_named);
+    if (cluster == scenario_.clusters.end()) {
+      context_.error(written.on.ok ? written.on.place : written.step.place, "expected the name of a cluster: 'on: " + scenario_.clusters.front().name + "'");
+      return;
+    }
+    const auto c = static_cast<std::uint16_t>(cluster - scenario_.clusters.begin());
+    if (*written.brokers == sizes_[c]) return context_.warning(written.brokers.place, "the cluster has so many brokers already");
+    if (written.moves_partitions.ok && !*written.moves_partitions) return stop_brokers(written, *cluster, sizes_[c]);
+    const auto earlier = std::count_if(steps.begin(), steps.end(), [&](const world::MemberStep& step) { return step.cluster == c; });
+    if (const std::string obstacle = obstacle_to_scaling(*cluster, *written.brokers, static_cast<int>(earlier)); !obstacle.empty()) {
+      context_.error(written.step.place, obstacle);
+      return;
+    }
+    if (cluster->spread == Spread::scheduler) context_.warning(written.step.place, "a cluster that is scaled is assumed to be pinned, as with 'spread: zone'");
+    steps.push_back({.at = *written.at, .cluster = c, .what = world::MemberStep::What::scale, .from = sizes_[c], .to = *written.brokers});
+    sizes_[c] = *written.brokers;
+  }
+
+  std::vector<world::MemberStep> steps;
+
+ private:
+  void stop_brokers(const ScriptDocument& written, const Cluster& cluster, int& size) {
+    if (*written.brokers > size) context_.warning(written.brokers.place, "new brokers have no effect unless partitions move to them");
+    for (; size > *written.brokers; --size)
+      faults_.push_back({.at = *written.at, .mode = "stop", .on = {fmt::format("{}/{}", cluster.name, size - 1)}, .duration = end_of_all_runs - *written.at});
+  }
+
+  const Scenario& scenario_;
+  std::vector<failure::ScriptedFault>& faults_;
+  Context& context_;
+  std::vector<int> sizes_;
+};
 
 }  // namespace
 
@@ -85,25 +153,19 @@ void resolve_members(const ClusterDocument& written, Cluster& cluster, Context& 
   cluster.product = std::make_shared<const Product>(std::move(product));
 }
 
-std::vector<world::MemberStep> resolve_member_steps(const std::vector<ScriptDocument>& script, const Scenario& scenario, Context& context) {
-  std::vector<world::MemberStep> steps;
-  for (const ScriptDocument& written : script) {
-    if (!written.step.ok || !written.on.ok || !written.at.ok || scenario.clusters.empty()) continue;
-    std::optional<world::MemberStep> step = written.on->size() == 1 ? step_on(*written.on->front(), scenario) : std::nullopt;
-    if (!step) {
-      const Cluster& first = scenario.clusters.front();
-      const std::string prefix = scenario.clusters.size() == 1 ? "broker-" : first.name + '/';
-      context.error(written.on.place, fmt::format("expected one broker, '{0}0' to '{0}{1}'; 'brokers' counts those that join later too", prefix, first.brokers - 1));
-    } else if (const std::string obstacle = obstacle_to(*written.step, scenario.clusters[step->cluster]); !obstacle.empty()) {
-      context.error(written.step.place, obstacle);
-    } else {
-      step->at = *written.at;
-      step->what = *written.step;
-      steps.push_back(*step);
-    }
+std::vector<world::MemberStep> resolve_member_steps(const std::vector<ScriptDocument>& script, const Scenario& scenario,
+                                                    std::vector<failure::ScriptedFault>& faults, Context& context) {
+  std::vector<const ScriptDocument*> in_order;
+  for (const ScriptDocument& written : script)
+    if (written.step.ok && written.at.ok && !scenario.clusters.empty()) in_order.push_back(&written);
+  std::stable_sort(in_order.begin(), in_order.end(), [](const ScriptDocument* a, const ScriptDocument* b) { return *a->at < *b->at; });
+  StepReader reader(scenario, faults, context);
+  for (const ScriptDocument* written : in_order) {
+    const bool is_scaling = *written->step == world::MemberStep::What::scale;
+    if (is_scaling && written->brokers.ok) reader.read_scaling(*written);
+    if (!is_scaling && written->on.ok) reader.read_change(*written);
   }
-  std::stable_sort(steps.begin(), steps.end(), [](const world::MemberStep& a, const world::MemberStep& b) { return a.at < b.at; });
-  return steps;
+  return std::move(reader.steps);
 }
 
 }  // namespace nines::scenarios

@@ -193,8 +193,11 @@ void review_raft(const WrittenKey& raft, const Cluster& cluster, const Scenario&
   if (!corrupts && !catches_up)
     raft.have_no_effect({"snapshotPeriod", "snapshotEntries"}, "unless starts under a load are added to faults, or a fault has the effect corrupt");
   if (scenario.operations && (scenario.operations->failover || scenario.operations->last_replica)) return;
-  raft.have_no_effect({"membership", "configurationCounts"}, "without operations.failover or operations.lastReplica, which change members");
-  if (corrupts || can_happen(scenario, failure::Effect::replace)) return;
+  if (changes_members(scenario, cluster)) return;
+  const bool loses_disks = corrupts || can_happen(scenario, failure::Effect::replace);
+  if (!loses_disks || (profile.match_may_fall && !(scenario.operations && (scenario.operations->backup || scenario.operations->standby))))
+    raft.have_no_effect({"membership", "configurationCounts"}, "while nothing changes the members, as operations.failover or operations.lastReplica do");
+  if (loses_disks) return;
   raft.have_no_effect({"snapshotOnDemand", "snapshotChunk", "snapshotTimeout"},
                       "because the messages of a snapshot are simulated only after a lost disk or a failover");
   if (!catches_up) raft.have_no_effect({"snapshotKeep", "snapshotPrefer"}, "because snapshots are sent only after a lost disk or a failover");

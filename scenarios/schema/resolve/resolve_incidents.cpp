@@ -1,8 +1,10 @@
 // Resolves the script, load and length of each incident, and reads the arrivals of a recorded load.
 #include <algorithm>
 #include <map>
+#include <optional>
 
 #include "scenarios/schema/resolve/members.hpp"
+#include "scenarios/schema/scaling.hpp"
 #include "scenarios/text/csv.hpp"
 #include "scenarios/schema/resolve/incident_components.hpp"
 #include "scenarios/schema/resolve/platform_procedures.hpp"
@@ -98,7 +100,7 @@ Duration default_length(const Incident& incident) {
   include(incident.script);
   include(incident.export_stops);
   include(incident.component_stops);
-  for (const world::MemberStep& step : incident.member_steps) end = std::max(end, step.at);
+  for (const world::MemberStep& step : incident.member_steps) end = std::max(end, step.at + (step.what == world::MemberStep::What::scale ? 10min : 1min));
   const Duration longer = end + end / 3;
   return std::max<Duration>(10min, longer + (1s - longer % 1s) % 1s);
 }
@@ -127,8 +129,10 @@ void resolve_incidents(const std::vector<IncidentDocument>& document, const Cata
       else
         incident.cluster = static_cast<std::size_t>(found - known.begin());
     }
-    resolve_script(take_component_faults(written.script, catalogs, scenario, incident, context), catalogs, incident.script, scenario, context);
-    incident.member_steps = resolve_member_steps(written.script, scenario, context);
+    incident.member_steps = resolve_member_steps(written.script, scenario, incident.script, context);
+    std::optional<Scenario> grown;  // Faults may hit the brokers that are added.
+    if (scales(incident.member_steps) && context.error_count() == 0) grown = with_room_for(incident.member_steps, scenario);
+    resolve_script(take_component_faults(written.script, catalogs, scenario, incident, context), catalogs, incident.script, grown ? *grown : scenario, context);
     incident.load = default_load(scenario.clusters[incident.cluster]);
     resolve_load(written, incident);
     resolve_retries(written, incident, context);

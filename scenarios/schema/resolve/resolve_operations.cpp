@@ -51,6 +51,12 @@ void resolve_last_replica(const Written<LastReplicaDocument>& written, Operation
       context.error(written.place, cluster.name + " cannot change its members (raft.membership is fixed); leave lastReplica out");
 }
 
+void resolve_member_replacement(const MemberReplacementDocument& written, Operations& operations, Context& context) {
+  if (written.takes.ok) operations.replacing_takes = *written.takes;
+  if (written.by.ok || written.takes.ok) operations.replaced_by = written.by.ok ? *written.by : ReplacedBy::people;
+  if (written.takes.given && operations.replaced_by == ReplacedBy::nobody) context.warning(written.takes.place, "'takes' has no effect if nobody does it");
+}
+
 void resolve_backup(const BackupDocument& written, Operations& operations) {
   if (!written.every.ok) return;
   operations.backup = Backup{
@@ -113,6 +119,7 @@ void resolve_operations(const Document& document, Scenario& scenario, Context& c
   if (written.reserved.memory.ok) operations.reserved_memory_bytes = *written.reserved.memory;
   if (written.failover.ok) resolve_failover(*written.failover, written.failover.place, operations, scenario, context);
   if (written.last_replica.ok) resolve_last_replica(written.last_replica, operations, scenario, context);
+  resolve_member_replacement(written.member_replacement, operations, context);
   if (written.backup) resolve_backup(*written.backup, operations);
   if (written.standby) resolve_standby(*written.standby, operations, context);
   if (written.downtime_cost.ok) operations.downtime_cost_per_h = converted(scenario.costs, *written.downtime_cost);

@@ -61,12 +61,13 @@ def simulate(nines: str, text: str) -> Any:
 def simulated(answer: Any, row: Row) -> State:
     """The simulated state just before the next step."""
     begin, end = row.step * STEP_S, (row.step + 1) * STEP_S
-    members = [change for change in answer["members"] if change["at_s"] < end - 0.001][-1]
-    steps = [step for step in answer["member_steps"] if round(step["at_s"]) == begin and (step["do"], str(step["broker"])) == (row.do, row.machine)]
+    members = [change for change in answer["members"]["rows"] if change["at"] < end - 0.001][-1]
+    steps = [step for step in answer["member_steps"]["rows"] if round(step["at"]) == begin and (step["do"], str(int(step["broker"]))) == (row.do, row.machine)]
     intervals = [one for one in answer["timeline"]["rows"] if end - JUDGED_S <= one["from"] and one["to"] <= end]
     if not intervals or (not steps and row.do in ("remove", "add", "add-learner", "promote")):
         raise ValueError(f"the answer says nothing about {row}")
-    return State(any(step["refused"] for step in steps), sorted(members["voters"]), sorted(members["learners"]), any(one["completed"] for one in intervals))
+    return State(any(step["refused"] for step in steps), machines(members["voters"] or ""), machines(members["learners"] or ""),
+                 any(one["completed"] for one in intervals))
 
 
 def deviation(row: Row, model: State) -> str:

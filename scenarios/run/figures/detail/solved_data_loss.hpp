@@ -13,4 +13,7 @@ namespace nines::scenarios {
 // The metric's name starts with `prefix`. Absent if nothing can be lost, or if scripted or recorded faults can lose data.
 std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, const world::Options& world, std::size_t cluster);
 
+// data_loss.work_per_year. Absent if nothing can be lost, or if the rate of lost disks cannot be calculated.
+std::optional<analysis::Metric> solved_lost_work(const std::string& prefix, const world::Options& world, std::size_t cluster);
+
 }  // namespace nines::scenarios

@@ -1,0 +1,192 @@
+#include "scenarios/incident/incident_members.hpp"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/report/words.hpp"
+#include "analysis/stats/text.hpp"
+#include "scenarios/incident/incident_picture.hpp"
+#include "scenarios/incident/step_words.hpp"
+#include "scenarios/schema/documents/incident_document.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+constexpr std::size_t most_changes_told = 3;
+
+const char* refusal_words(world::StepOutcome::Refusal refusal) {
+  using enum world::StepOutcome::Refusal;
+  switch (refusal) {
+    case none: break;
+    case no_quorum: return "there is no leader with a quorum";
+    case no_member: return "it is no member";
+    case is_member: return "it is a member already";
+    case no_learner: return "it is no learner";
+    case is_down: return "it does not run, or is cut off";
+    case is_behind: return "it has not caught up";
+    case voter_away: return "a voter is away";
+    case too_many_learners: return "the product allows no further learner";
+    case too_few_voters: return "the other voters would be no quorum";
+  }
+  return "";
+}
+
+// The outcomes of the steps in the incident's cluster.
+std::vector<std::pair<const world::MemberStep*, world::StepOutcome::Refusal>> outcomes_of(const Played& played) {
+  std::vector<std::pair<const world::MemberStep*, world::StepOutcome::Refusal>> outcomes;
+  for (const world::StepOutcome& outcome : played.record.step_outcomes)
+    if (const world::MemberStep& step = played.world.member_steps[outcome.step]; step.cluster == played.incident.cluster)
+      outcomes.emplace_back(&step, outcome.refusal);
+  return outcomes;
+}
+
+std::size_t first_broker_of(const world::Options& world, std::size_t cluster) {
+  const auto is_first = [&](const world::Broker& broker) { return broker.name == world.clusters[cluster].name + "/0"; };
+  return static_cast<std::size_t>(std::find_if(world.brokers.begin(), world.brokers.end(), is_first) - world.brokers.begin());
+}
+
+std::string numbers_text(const std::set<std::uint16_t>& brokers) { return fmt::format("{}", fmt::join(brokers, " ")); }
+
+// "broker 4 loses its vote at 1:14"
+std::vector<std::string> vote_events(const std::vector<MembersFrom>& history) {
+  std::vector<std::string> events;
+  for (std::size_t i = 1; i < history.size(); ++i)
+    for (const auto& [from, to, verb] : {std::tuple(i, i - 1, "gets a"), std::tuple(i - 1, i, "loses its")})
+      for (const std::uint16_t broker : history[from].voters)
+        if (!history[to].voters.contains(broker)) events.push_back(fmt::format("broker {} {} vote at {}", broker, verb, clock_text(history[i].at)));
+  return events;
+}
+
+}  // namespace
+
+std::vector<MembersFrom> members_of(const world::Options& world, std::size_t cluster, const world::Record& record) {
+  const world::Cluster& of = world.clusters[cluster];
+  const std::size_t first = first_broker_of(world, cluster);
+  std::size_t first_partition = 0;
+  for (std::size_t c = 0; c < cluster; ++c) first_partition += world.clusters[c].partitions.size();
+  const auto own = [&](BrokerId broker) { return static_cast<std::uint16_t>(broker.index() - first); };
+  using Set = std::set<std::uint16_t> MembersFrom::*;
+  std::multimap<std::pair<std::size_t, Instant>, std::tuple<Set, BrokerId, bool>> changes;
+  for (const world::VoterChange& one : record.voter_changes) changes.insert({{one.partition.index(), one.at}, {&MembersFrom::voters, one.broker, one.votes}});
+  for (const world::LearnerChange& one : record.learner_changes)
+    changes.insert({{one.partition.index(), one.at}, {&MembersFrom::learners, one.broker, one.learns}});
+  std::vector<MembersFrom> all;
+  for (std::size_t p = 0; p < of.partitions.size(); ++p) {
+    const std::size_t planned = all.size();
+    all.push_back({.partition = p, .voters = {}, .learners = {}});
+    const std::vector<world::Replica> holders = world::holders_of(of, p);
+    for (std::size_t h = 0; h < holders.size(); ++h) (h < of.partitions[p].size() ? all.back().voters : all.back().learners).insert(own(holders[h].broker));
+    for (auto change = changes.lower_bound({first_partition + p, long_ago}); change != changes.end() && change->first.first == first_partition + p; ++change) {
+      if (all.size() == planned + 1 || all.back().at != change->first.second) all.emplace_back(MembersFrom(all.back())).at = change->first.second;
+      const auto& [set, broker, is_in] = change->second;
+      if (is_in) (all.back().*set).insert(own(broker));
+      if (!is_in) (all.back().*set).erase(own(broker));
+    }
+  }
+  return all;
+}
+
+std::vector<Scaling> scalings_of(const world::Options& world, std::size_t cluster, const world::Record& record) {
+  const auto first = std::find_if(world.member_steps.begin(), world.member_steps.end(),
+                                  [&](const world::MemberStep& step) { return step.cluster == cluster && step.what == world::MemberStep::What::scale; });
+  if (first == world.member_steps.end()) return {};
+  std::vector<Scaling> all;
+  for (const ProcedureRun run : runs_of(record, cluster)) {
+    if (run.front().procedure != world::Step::Of::scale) continue;
+    all.push_back({.begun = run.front().at, .from = all.empty() ? first->from : all.back().to, .to = run.front().broker});
+    for (const world::Step& step : run.subspan(1)) (step.what == world::Step::What::ready ? all.back().ready : all.back().done) = step.at;
+  }
+  if (all.empty()) all.push_back({.begun = never, .from = first->from, .to = first->to});  // It would begin after the end.
+  return all;
+}
+
+workload::Deployment deployment_before(const Played& played, Instant at) {
+  workload::Deployment deployment = played.deployment;
+  if (played.world.clusters[played.incident.cluster].members.spares.empty()) return deployment;
+  for (const MembersFrom& members : members_of(played.world, played.incident.cluster, played.record)) {
+    if (members.at >= at || members.at == Instant{}) continue;
+    workload::Partition& partition = deployment.partitions[members.partition];
+    partition = {.brokers = {members.voters.begin(), members.voters.end()}, .learners = members.learners.size()};
+    partition.brokers.insert(partition.brokers.end(), members.learners.begin(), members.learners.end());
+  }
+  return deployment;
+}
+
+std::optional<std::string> member_words(const Played& played) {
+  const auto says_it = [&](const world::Step& step) { return step.cluster == played.incident.cluster && step.procedure != world::Step::Of::replacement; };
+  if (std::any_of(played.record.steps.begin(), played.record.steps.end(), says_it)) return std::nullopt;
+  const std::vector<MembersFrom> all = members_of(played.world, played.incident.cluster, played.record);
+  if (played.deployment.partitions.size() == 1) {
+    std::vector<std::string> events = vote_events(all);
+    if (events.empty()) return std::nullopt;
+    if (events.size() > most_changes_told) events = {fmt::format("{} changes from {} to {}", events.size(), clock_text(all[1].at), clock_text(all.back().at))};
+    return fmt::format("{}; voters at the end: {}", fmt::join(events, ", "), fmt::join(all.back().voters, ", "));
+  }
+  std::vector<Instant> joined;
+  for (std::size_t i = 1; i < all.size(); ++i)
+    for (const std::uint16_t broker : all[i].voters)
+      if (all[i].partition == all[i - 1].partition && !all[i - 1].voters.contains(broker)) joined.push_back(all[i].at);
+  if (joined.empty()) return std::nullopt;
+  const auto [first, last] = std::minmax_element(joined.begin(), joined.end());
+  return fmt::format("{} to other brokers, from {} to {}", analysis::number_of(joined.size(), "vote moves", "votes move"), clock_text(*first), clock_text(*last));
+}
+
+std::vector<std::string> member_step_lines(const Played& played) {
+  using What = world::MemberStep::What;
+  const std::size_t first = first_broker_of(played.world, played.incident.cluster);
+  auto outcomes = outcomes_of(played);
+  const std::size_t all = outcomes.size();
+  if (all > most_changes_told) std::erase_if(outcomes, [](const auto& outcome) { return outcome.second == world::StepOutcome::Refusal::none; });
+  std::vector<std::string> lines;
+  for (std::size_t i = 0; i < std::min(most_changes_told, outcomes.size()); ++i) {
+    const auto& [step, refusal] = outcomes[i];
+    const std::string what = fmt::format("{} broker {}{}", step->what == What::remove ? "remove" : step->what == What::promote ? "promote" : "add",
+                                         step->broker.index() - first, step->what == What::add_learner ? " as a learner" : "");
+    lines.push_back(refusal == world::StepOutcome::Refusal::none
+                        ? fmt::format("At {} people {}.", clock_text(Instant{step->at}), what)
+                        : fmt::format("At {} people cannot {}: {}.", clock_text(Instant{step->at}), what, refusal_words(refusal)));
+  }
+  if (all > lines.size()) lines.push_back(fmt::format("People take {} in all; see --section member_steps.", analysis::counted(all, "steps")));
+  return lines;
+}
+
+analysis::Sheet members_sheet(const Played& played, const std::string& method) {
+  analysis::Sheet sheet{.key = "members",
+                        .title = "Who votes",
+                        .method = method,
+                        .columns = {{"at", "from", "s"}, {"partition", "partition", "1"}, {"voters", "voters", ""}, {"learners", "learners", ""}},
+                        .rows = {},
+                        .shown = 20,
+                        .notes = {}};
+  std::vector<MembersFrom> all = members_of(played.world, played.incident.cluster, played.record);
+  std::stable_sort(all.begin(), all.end(), [](const MembersFrom& a, const MembersFrom& b) { return a.at < b.at; });
+  for (const MembersFrom& one : all)
+    sheet.rows.push_back({{clock_text(one.at), seconds(one.at - Instant{})},
+                          {std::to_string(one.partition + 1), static_cast<double>(one.partition + 1)},
+                          {numbers_text(one.voters), {}},
+                          {numbers_text(one.learners), {}}});
+  return sheet;
+}
+
+analysis::Sheet member_steps_sheet(const Played& played, const std::string& method) {
+  analysis::Sheet sheet{.key = "member_steps",
+                        .title = "Changes of members that people ask for",
+                        .method = method,
+                        .columns = {{"at", "at", "s"}, {"do", "step", ""}, {"broker", "broker", "1"}, {"refused", "refused, because", ""}},
+                        .rows = {},
+                        .shown = 20,
+                        .notes = {}};
+  const std::size_t first = first_broker_of(played.world, played.incident.cluster);
+  for (const auto& [step, refusal] : outcomes_of(played))
+    sheet.rows.push_back({{clock_text(Instant{step->at}), seconds(step->at)},
+                          {Enum<world::MemberStep::What>::word(step->what), {}},
+                          {std::to_string(step->broker.index() - first), static_cast<double>(step->broker.index() - first)},
+                          {refusal_words(refusal), {}}});
+  return sheet;
+}
+
+}  // namespace nines::scenarios
