@@ -103,7 +103,8 @@ world::Record inject_update(world::World& world, Instant at, std::size_t index, 
 
 bool comes_regularly(const failure::Mode& mode) { return mode.up_time.kind == Law::Kind::fixed && mode.up_time.mean_s() < seconds(year); }
 
-GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t seed, Extent extent) : plan_(without_copies(std::move(plan))), seed_(seed) {
+GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t seed, Extent extent)
+    : plan_(without_copies(std::move(plan))), seed_(seed) {
   for (const failure::Mode& mode : plan_->options.modes) elements_.push_back(failure::elements_of(plan_->site, mode));
   before_ = plan_->options.modes;
   for (failure::Mode& mode : before_)

@@ -48,7 +48,7 @@ struct Atom {
   double of_mean = 1, of_every = 1;  // Role::added: factors on its law for one partition, and for all partitions at once.
   // Of a fault that waits_alone(): the mean wait, which its law includes, and by what share the law may be off.
   double wait_s = 0, off = 0;
-  double start_s = 0;  // The mean start of its brokers, which its law includes. The next fault does not come later for it.
+  double start_s = 0;        // The mean start of its brokers, which its law includes. The next fault does not come later for it.
   double replacement_s = 0;  // The part of it in which somebody replaces members that have lost their disks.
 };
 

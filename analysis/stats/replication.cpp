@@ -48,7 +48,8 @@ Duration election_allowance(const world::Options& options) {
 // A member that has lost its disk is back in office when it has been sent what the others hold.
 Duration catch_up(const world::Options& options) {
   double longest_s = 0;
-  for (std::size_t c = 0; c < options.clusters.size(); ++c) longest_s = std::max(longest_s, world::reseed_s(options, c) + world::mean_replacement_s(options, c));
+  for (std::size_t c = 0; c < options.clusters.size(); ++c)
+    longest_s = std::max(longest_s, world::reseed_s(options, c) + world::mean_replacement_s(options, c));
   return from_seconds(longest_s);
 }
 
@@ -118,7 +119,8 @@ RepairTimes::RepairTimes(const world::Options& options) : election_(election_all
   }
   const auto add = [&](const std::string& name, Duration mean, failure::Effect effect) {
     const Duration catching_up = traits(effect).damages_disks() ? reseed : 0ns;
-    if (failure::is_followed_by_start(effect) || failure::is_followed_by_snapshot(effect)) mean = after(Instant{} + mean, start_at_most(starts, mean)) - Instant{};
+    if (failure::is_followed_by_start(effect) || failure::is_followed_by_snapshot(effect))
+      mean = after(Instant{} + mean, start_at_most(starts, mean)) - Instant{};
     if (traits(effect).crashes()) mean = after(Instant{} + mean, until_staffed + (traits(effect).damages_disks() ? sealed : 0ns)) - Instant{};
     means_.push_back(std::min(mean, Duration::max() - election_ - catching_up) + election_ + catching_up);
     recovery_ = std::max(recovery_, election_ + catching_up);

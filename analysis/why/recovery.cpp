@@ -193,7 +193,8 @@ std::optional<Recovery> Recoveries::after(const failure::Mode& mode) const {
   const auto harm = [&](const world::Consequence& hit) { return std::make_tuple(hit.by, hit.lost, hit.partitions.priorities_lost); };
   const world::Consequence& worst = *std::max_element(hits.begin(), hits.end(), [&](const auto& a, const auto& b) { return harm(a) < harm(b); });
   Recovery recovery{.by = worst.by, .loss = worst.lost};
-  if (recovery.by == Recovery::By::last_replica && recovery.loss == Recovery::Loss::nothing) return Recovery{.by = recovery.by, .time = forcing()->time};
+  if (recovery.by == Recovery::By::last_replica && recovery.loss == Recovery::Loss::nothing)
+    return Recovery{.by = recovery.by, .time = forcing()->time};
   if (recovery.by == Recovery::By::last_replica) return forcing();
   if (recovery.loss == Recovery::Loss::last_writes) recovery.lost = last_writes();
   if (recovery.by == Recovery::By::election) {
@@ -252,9 +253,9 @@ TimeRange Recoveries::lost_work(const RateRange& losses) const {
   }
   const double each_s = restore_ != nullptr ? copy_s(world::RestoreFrom::backup) : all_s;
   const double low_factor = single.low > 0 ? std::min(1.0, losses.low / single.low) : 1;  // Faults that follow each other closely are one loss.
-  return TimeRange{sum.value, sum.low * low_factor, sum.high} + TimeRange{each_s * std::max(0.0, losses.value - single.value),
-                                                                          each_s * std::max(0.0, losses.low - single.high),
-                                                                          each_s * std::max({0.0, losses.value - single.value, losses.high - single.high})};
+  return TimeRange{sum.value, sum.low * low_factor, sum.high} +
+         TimeRange{each_s * std::max(0.0, losses.value - single.value), each_s * std::max(0.0, losses.low - single.high),
+                   each_s * std::max({0.0, losses.value - single.value, losses.high - single.high})};
 }
 
 std::optional<RecoveryTime> Recoveries::restore() const {

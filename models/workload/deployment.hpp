@@ -104,7 +104,7 @@ struct Admission {
 };
 
 struct Partition {
-  std::vector<std::uint16_t> brokers;  // The primary first, then in the order in which they take over.
+  std::vector<std::uint16_t> brokers;   // The primary first, then in the order in which they take over.
   std::size_t witnesses{}, learners{};  // So many of the last of them never lead, and so many after these do not vote either.
   std::vector<std::uint16_t> spares{};  // They hold nothing until a change gives them a replica.
   std::span<const std::uint16_t> voters() const { return std::span(brokers).first(brokers.size() - learners); }

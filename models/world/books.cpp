@@ -48,7 +48,8 @@ void add_member_changes(const Group& group, const GroupPlan& plan, Record& recor
   Voters before{.from = {}, .members = plan.first.voters, .learners = plan.first.members - plan.first.voters};
   for (const Voters& now : group.voters()) {
     for (raft::Member m = 0; m < plan.members; ++m) {
-      if (has(before.members, m) != has(now.members, m)) record.voter_changes.push_back({now.from, plan.partition, plan.brokers[m], has(now.members, m)});
+      if (has(before.members, m) != has(now.members, m))
+        record.voter_changes.push_back({now.from, plan.partition, plan.brokers[m], has(now.members, m)});
       if (has(before.learners, m) != has(now.learners, m))
         record.learner_changes.push_back({now.from, plan.partition, plan.brokers[m], has(now.learners, m)});
     }

@@ -40,7 +40,8 @@ Configuration Group::configuration_of(const GroupPlan& group, Lineup lineup) {
 }
 
 Around Group::without_outsiders(Around around) const {
-  for (Members* members : {&around.alive, &around.paused, &around.lost, &around.corrupt, &around.dark, &around.closed}) *members = *members - roster_.outside;
+  for (Members* members : {&around.alive, &around.paused, &around.lost, &around.corrupt, &around.dark, &around.closed})
+    *members = *members - roster_.outside;
   return around;
 }
 
@@ -63,7 +64,9 @@ MemberSet Group::within_reach() const {
   return reached;
 }
 
-MemberSet Group::in_service() const { return (within_reach() & around_.running() & configuration().members()) - (disks_.behind | waiting_for_disks()); }
+MemberSet Group::in_service() const {
+  return (within_reach() & around_.running() & configuration().members()) - (disks_.behind | waiting_for_disks());
+}
 
 // Of the voters that are not wanted, those that are away leave first and the leader last.
 raft::Member Group::next_to_leave(const Context& c, const Configuration& present) const {
@@ -85,7 +88,8 @@ Configuration Group::next_configuration(const Context& c) const {
   Configuration next = cores_[writer_].configuration();
   if (next.joint() || c.profile.membership == raft::Membership::fixed) return next;
   const auto changed = [&](quorum::Change::Kind kind, MemberSet who) { return with_voters_changed(next, kind, who, c.group, c.profile); };
-  if (const raft::Member leaves = next_to_leave(c, next); leaves != raft::nobody) return changed(has(wanted.members, leaves) ? learner : remove, only(leaves));
+  if (const raft::Member leaves = next_to_leave(c, next); leaves != raft::nobody)
+    return changed(has(wanted.members, leaves) ? learner : remove, only(leaves));
   const MemberSet joining = (wanted.members & within_reach()) - next.members();
   if (c.plan.membership(c.group).joins_as_voter && !forced_.on && (joining & wanted.voters) != 0)
     return changed(voter, only(first_of(joining & wanted.voters)));

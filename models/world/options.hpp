@@ -135,9 +135,9 @@ struct LastReplica {
   std::uint16_t cluster = 0;
   failure::Shift shift;  // When somebody is there who may decide.
   // From the loss of the majority, one after the other:
-  Law detection;  // Somebody knows that the disks are gone for good.
-  Law decision;   // Somebody who may has accepted that the last writes can be lost.
-  Law force;      // The survivors run as the only voters.
+  Law detection;         // Somebody knows that the disks are gone for good.
+  Law decision;          // Somebody who may has accepted that the last writes can be lost.
+  Law force;             // The survivors run as the only voters.
   bool is_improvised{};  // Nobody has prepared it, so the times are assumptions of ours.
 };
 
@@ -165,10 +165,10 @@ struct Options {
   services::Services services;                  // What runs beside the brokers. It moves nothing in them.
   Duration horizon = year;
   Fidelity fidelity = Fidelity::sleep;
-  bool keeps_links = false;                  // Record::link_changes: every pair of brokers is looked at after every change.
-  std::vector<LastReplica> last_replicas{};  // At most one a cluster.
-  bool starts_balanced{};                    // The run begins as if leaders had just been rebalanced, not in the stationary state.
-  std::vector<MemberStep> member_steps{};    // In the order of time.
+  bool keeps_links = false;                              // Record::link_changes: every pair of brokers is looked at after every change.
+  std::vector<LastReplica> last_replicas{};              // At most one a cluster.
+  bool starts_balanced{};                                // The run begins as if leaders had just been rebalanced, not in the stationary state.
+  std::vector<MemberStep> member_steps{};                // In the order of time.
   std::vector<MemberReplacement> member_replacements{};  // At most one a cluster.
 };
 
@@ -178,7 +178,8 @@ inline bool has_script(const Options& options) { return !options.script.empty() 
 // The voters of a partition, then its learners.
 inline std::vector<Replica> holders_of(const Cluster& cluster, std::size_t partition) {
   std::vector<Replica> holders = cluster.partitions[partition];
-  if (const auto& learners = cluster.members.learners; !learners.empty()) holders.insert(holders.end(), learners[partition].begin(), learners[partition].end());
+  if (const auto& learners = cluster.members.learners; !learners.empty())
+    holders.insert(holders.end(), learners[partition].begin(), learners[partition].end());
   return holders;
 }
 

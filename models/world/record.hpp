@@ -194,7 +194,7 @@ struct Step {
   RegionId region{};             // The one that a failover gives up.
   Duration backup_age{0};        // Of the backup that is restored, at the loss.
   std::uint32_t partitions = 0;  // How many are forced, or how many replicas a scaling has moved.
-  int broker = 0;  // The one that is replaced; or the number of brokers after a scaling.
+  int broker = 0;                // The one that is replaced; or the number of brokers after a scaling.
 };
 
 // Whether messages get from one broker to another.

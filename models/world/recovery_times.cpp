@@ -67,7 +67,9 @@ const RegionFailover* failover_of(const Options& options, std::size_t cluster) {
 const BackupRestore* restore_of(const Options& options, std::size_t cluster) { return steps_of_cluster(options.restores, cluster); }
 const LastReplica* last_replica_of(const Options& options, std::size_t cluster) { return steps_of_cluster(options.last_replicas, cluster); }
 
-const MemberReplacement* replacement_of(const Options& options, std::size_t cluster) { return steps_of_cluster(options.member_replacements, cluster); }
+const MemberReplacement* replacement_of(const Options& options, std::size_t cluster) {
+  return steps_of_cluster(options.member_replacements, cluster);
+}
 
 double mean_replacement_s(const Options& options, std::size_t cluster) {
   const MemberReplacement* steps = replacement_of(options, cluster);

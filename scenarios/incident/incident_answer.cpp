@@ -60,7 +60,8 @@ void add_latency(const Played& played, const std::vector<OutageStatement>& outag
   const std::optional<Duration> usual = usual_latency(played);
   answer.lines.push_back({"Latency", "p99 " + analysis::time_said(seconds(timeline.latency.quantile(0.99))) +
                                          (usual ? "; " + analysis::time_said(seconds(*usual)) + " before the fault" : std::string())});
-  if (usual && !played.faults.empty()) answer.lines.push_back({"Recovery", recovery_words(played, played.faults[deciding_fault(played, outages)], outages)});
+  if (usual && !played.faults.empty())
+    answer.lines.push_back({"Recovery", recovery_words(played, played.faults[deciding_fault(played, outages)], outages)});
 }
 
 std::string outage_words(const std::vector<OutageStatement>& outages) {

@@ -33,7 +33,8 @@ analysis::Sheet change_sheet(const Played& played, const std::string& method) {
   using enum workload::Change::Kind;
   for (const workload::Change& change : played.options.changes) {
     const auto is = [&](auto... kinds) { return ((change.kind == kinds) || ...); };
-    const bool of_partition = is(leader_serves, leader_lost, replica_removed, replica_joins, replica_learns, replica_leaves), of_link = is(link_cut, link_heals, link_quality);
+    const bool of_partition = is(leader_serves, leader_lost, replica_removed, replica_joins, replica_learns, replica_leaves),
+               of_link = is(link_cut, link_heals, link_quality);
     const bool of_broker =
         !is(leader_lost, export_stops, export_resumes, gateway_stops, gateway_vanishes, gateway_returns, access_lost, access_returns, storage_speed);
     const std::string to = !of_link ? "" : change.to == change.broker ? "its clients" : std::to_string(change.to);

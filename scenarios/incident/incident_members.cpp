@@ -71,7 +71,8 @@ std::vector<MembersFrom> members_of(const world::Options& world, std::size_t clu
   const auto own = [&](BrokerId broker) { return static_cast<std::uint16_t>(broker.index() - first); };
   using Set = std::set<std::uint16_t> MembersFrom::*;
   std::multimap<std::pair<std::size_t, Instant>, std::tuple<Set, BrokerId, bool>> changes;
-  for (const world::VoterChange& one : record.voter_changes) changes.insert({{one.partition.index(), one.at}, {&MembersFrom::voters, one.broker, one.votes}});
+  for (const world::VoterChange& one : record.voter_changes)
+    changes.insert({{one.partition.index(), one.at}, {&MembersFrom::voters, one.broker, one.votes}});
   for (const world::LearnerChange& one : record.learner_changes)
     changes.insert({{one.partition.index(), one.at}, {&MembersFrom::learners, one.broker, one.learns}});
   std::vector<MembersFrom> all;
@@ -79,7 +80,8 @@ std::vector<MembersFrom> members_of(const world::Options& world, std::size_t clu
     const std::size_t planned = all.size();
     all.push_back({.partition = p, .voters = {}, .learners = {}});
     const std::vector<world::Replica> holders = world::holders_of(of, p);
-    for (std::size_t h = 0; h < holders.size(); ++h) (h < of.partitions[p].size() ? all.back().voters : all.back().learners).insert(own(holders[h].broker));
+    for (std::size_t h = 0; h < holders.size(); ++h)
+      (h < of.partitions[p].size() ? all.back().voters : all.back().learners).insert(own(holders[h].broker));
     for (auto change = changes.lower_bound({first_partition + p, long_ago}); change != changes.end() && change->first.first == first_partition + p; ++change) {
       if (all.size() == planned + 1 || all.back().at != change->first.second) all.emplace_back(MembersFrom(all.back())).at = change->first.second;
       const auto& [set, broker, is_in] = change->second;
@@ -117,13 +119,16 @@ workload::Deployment deployment_before(const Played& played, Instant at) {
 }
 
 std::optional<std::string> member_words(const Played& played) {
-  const auto says_it = [&](const world::Step& step) { return step.cluster == played.incident.cluster && step.procedure != world::Step::Of::replacement; };
+  const auto says_it = [&](const world::Step& step) {
+    return step.cluster == played.incident.cluster && step.procedure != world::Step::Of::replacement;
+  };
   if (std::any_of(played.record.steps.begin(), played.record.steps.end(), says_it)) return std::nullopt;
   const std::vector<MembersFrom> all = members_of(played.world, played.incident.cluster, played.record);
   if (played.deployment.partitions.size() == 1) {
     std::vector<std::string> events = vote_events(all);
     if (events.empty()) return std::nullopt;
-    if (events.size() > most_changes_told) events = {fmt::format("{} changes from {} to {}", events.size(), clock_text(all[1].at), clock_text(all.back().at))};
+    if (events.size() > most_changes_told)
+      events = {fmt::format("{} changes from {} to {}", events.size(), clock_text(all[1].at), clock_text(all.back().at))};
     return fmt::format("{}; voters at the end: {}", fmt::join(events, ", "), fmt::join(all.back().voters, ", "));
   }
   std::vector<Instant> joined;
@@ -144,7 +149,10 @@ std::vector<std::string> member_step_lines(const Played& played) {
   std::vector<std::string> lines;
   for (std::size_t i = 0; i < std::min(most_changes_told, outcomes.size()); ++i) {
     const auto& [step, refusal] = outcomes[i];
-    const std::string what = fmt::format("{} broker {}{}", step->what == What::remove ? "remove" : step->what == What::promote ? "promote" : "add",
+    const std::string what = fmt::format("{} broker {}{}",
+                                         step->what == What::remove    ? "remove"
+                                         : step->what == What::promote ? "promote"
+                                                                       : "add",
                                          step->broker.index() - first, step->what == What::add_learner ? " as a learner" : "");
     lines.push_back(refusal == world::StepOutcome::Refusal::none
                         ? fmt::format("At {} people {}.", clock_text(Instant{step->at}), what)

@@ -329,7 +329,8 @@ struct LawRow {
 std::vector<LawRow> law_of(const Played& played) {
   const workload::Routing routing = played.incident.load.routing;
   std::vector<LawRow> rows{{"primaries lead", workload::capacity(played.deployment, workload::healthy(played.deployment), routing)}};
-  for (const IncidentPhase& phase : played.phases) rows.push_back({phase.name, workload::capacity(deployment_before(played, phase.to), phase.state, routing)});
+  for (const IncidentPhase& phase : played.phases)
+    rows.push_back({phase.name, workload::capacity(deployment_before(played, phase.to), phase.state, routing)});
   return rows;
 }
 

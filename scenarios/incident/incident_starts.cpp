@@ -51,7 +51,8 @@ std::vector<std::string> start_lines(const Played& played) {
   const std::vector<PlayedStart> starts = played_starts(played, 1s);
   std::vector<std::string> lines;
   for (std::size_t i = 0; i < std::min(starts.size(), most_told_starts); ++i)
-    lines.push_back((starts[i].start.open + starts[i].start.sealed > 0ns ? "The start after the stop of " : "The return of ") + starts[i].where + " takes " + start_words(starts[i]) + '.');
+    lines.push_back((starts[i].start.open + starts[i].start.sealed > 0ns ? "The start after the stop of " : "The return of ") + starts[i].where +
+                    " takes " + start_words(starts[i]) + '.');
   if (starts.size() > most_told_starts) lines.push_back("And " + analysis::counted(starts.size() - most_told_starts, "starts") + " more.");
   return lines;
 }

@@ -26,7 +26,8 @@ std::string replacing_words(const world::MemberReplacement* steps) {
   if (steps == nullptr) return {};
   const std::string copy = analysis::time_said(seconds(steps->copy));
   if (steps->by == world::MemberReplacement::By::product) return "Receiving the retained log takes " + copy + '.';
-  return fmt::format("{} assumed to remove and add it {} after its machine is back{}{}.", steps->by == world::MemberReplacement::By::people ? "People are" : "An operator program is",
+  return fmt::format("{} assumed to remove and add it {} after its machine is back{}{}.",
+                     steps->by == world::MemberReplacement::By::people ? "People are" : "An operator program is",
                      analysis::time_said(steps->takes.sample_mean_s()), steps->shift.always() ? "" : ", within working hours",
                      steps->copy > 0ns ? "; the retained log then takes " + copy : "");
 }
@@ -81,12 +82,13 @@ const StepWords& words_of(const world::Step& step) {
                 "Commands that only the lost replicas had are gone.", "last replica forced", true},
       StepWords{last_replica, writable, all_writable},
 
-      StepWords{replacement, lost, "broker {broker} has lost its disk", "Broker {broker} has lost its disk, and is no member again before the end. {replacing}"},
+      StepWords{replacement, lost, "broker {broker} has lost its disk",
+                "Broker {broker} has lost its disk, and is no member again before the end. {replacing}"},
       StepWords{replacement, returned, "the machine of broker {broker} runs, with an empty disk"},
       StepWords{replacement, rejoined, "broker {broker} is removed and added again", "Broker {broker} is added again at {at}. {replacing}",
                 "Broker {broker} is removed and added as a new member.", "It counts for the quorum when it has received the data."},
-      StepWords{replacement, whole, "broker {broker} has received the retained log", "Broker {broker} has the retained log again at {at}. {replacing}",
-                nullptr, "", "", true},
+      StepWords{replacement, whole, "broker {broker} has received the retained log",
+                "Broker {broker} has the retained log again at {at}. {replacing}", nullptr, "", "", true},
 
       StepWords{scale, lost, "people scale the cluster to {size}", "Scaling to {size} begins at {at}, and is not complete before the end.",
                 "Operators scale the cluster to {size}.", "Replicas move one at a time: the new one joins, then the old one leaves.", "scaling"},
@@ -117,9 +119,11 @@ std::string said_of(const char* text, const world::Step& step, ProcedureRun run,
   return fmt::format(fmt::runtime(text), fmt::arg("forcing", forcing_words(forcing)),
                      fmt::arg("unprepared", forcing != nullptr && forcing->is_improvised ? " (improvised; the time is assumed)" : ""),
                      fmt::arg("replacing", replacing_words(world::replacement_of(played.world, step.cluster))),
-                     fmt::arg("broker", broker.substr(broker.rfind('/') + 1)), fmt::arg("size", analysis::counted(static_cast<std::uint64_t>(step.broker), "brokers")),
+                     fmt::arg("broker", broker.substr(broker.rfind('/') + 1)),
+                     fmt::arg("size", analysis::counted(static_cast<std::uint64_t>(step.broker), "brokers")),
                      fmt::arg("moves", analysis::counted(step.partitions, "replicas")), fmt::arg("begun", clock_text(run.front().at)),
-                     fmt::arg("taken", analysis::time_said(seconds(step.at - run.front().at))), fmt::arg("region", step.region.exists() ? played.world.topology.regions[step.region.index()].name : ""),
+                     fmt::arg("taken", analysis::time_said(seconds(step.at - run.front().at))),
+                     fmt::arg("region", step.region.exists() ? played.world.topology.regions[step.region.index()].name : ""),
                      fmt::arg("age", analysis::human_time(seconds(step.backup_age), 3)),
                      fmt::arg("partitions", analysis::counted(step.partitions, "partitions")), fmt::arg("at", clock_text(step.at)),
                      fmt::arg("written", writable == run.end() ? "not written again before the end" : "all written again at " + clock_text(writable->at)));

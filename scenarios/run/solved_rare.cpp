@@ -137,9 +137,8 @@ SolvedWorld estimate_rare(const Question& question, WallTime start, Outcome& out
     const std::string at = metric_prefix(question.world, c);
     const std::size_t first = answer.report.metrics.size();
     if (has_gaps && estimate.refused.empty()) {
-      add_uptime(at, estimate, lives.of(c), gaps, analysis::full_disk_shares(question.world, c).some, 
-                 analysis::MemberAway(question.world, c).margin_of(lives.of(c).some().value),
-                 answer.report.metrics);
+      add_uptime(at, estimate, lives.of(c), gaps, analysis::full_disk_shares(question.world, c).some,
+                 analysis::MemberAway(question.world, c).margin_of(lives.of(c).some().value), answer.report.metrics);
       put_band(question.world, c, gaps_by_mode(lives.of(c), question.world), options.seed, at, answer.report.metrics);
     }
     add_metrics(at, estimate, answer.report.metrics);
@@ -151,7 +150,8 @@ SolvedWorld estimate_rare(const Question& question, WallTime start, Outcome& out
     if (!estimate.refused.empty()) answer.report.warnings.push_back(question.world.clusters[c].name + ": " + estimate.refused + '.');
   }
   for (const analysis::Omitted& one : analysis::approximations_of(question.world))
-    answer.report.warnings.push_back(std::string("The effect of ") + analysis::name_of(one.what) + " is calculated, not searched; the intervals allow for that.");
+    answer.report.warnings.push_back(std::string("The effect of ") + analysis::name_of(one.what) +
+                                     " is calculated, not searched; the intervals allow for that.");
   set_origins(answer.report.metrics, analysis::Origin::simulated);
   outcome.add(lives.stop(), lives.broken);
   if (has_gaps) answer.keep_gaps(lives);

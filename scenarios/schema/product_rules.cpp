@@ -136,7 +136,8 @@ void warn_of_product_rules(const Scenario& scenario, Context& context) {
 
 bool changes_members(const Scenario& scenario, const Cluster& cluster) {
   const MemberRules& rules = product_of(cluster).members;
-  const bool heals = rules.is_healing_on && (rules.healing == SelfHealing::removes || (rules.healing == SelfHealing::copies && cluster.brokers > cluster.replication));
+  const bool heals =
+      rules.is_healing_on && (rules.healing == SelfHealing::removes || (rules.healing == SelfHealing::copies && cluster.brokers > cluster.replication));
   return heals || cluster.learners > 0 || adds_members(scenario, static_cast<std::size_t>(&cluster - scenario.clusters.data()));
 }
 

@@ -204,8 +204,8 @@ struct Cluster {
   bool is_state_assumed{};                   // The scenario does not give the size of the state.
   Resources request{};                       // What the pod of each broker requests.
   std::shared_ptr<const Product> product{};  // The profile's.
-  int learners{};  // Of each partition, in addition to `replication`.
-  int witnesses{};  // Brokers whose replicas vote and never lead.
+  int learners{};                            // Of each partition, in addition to `replication`.
+  int witnesses{};                           // Brokers whose replicas vote and never lead.
 
   bool exports() const;  // Whether brokers export records to a secondary storage.
 };
@@ -432,7 +432,7 @@ struct Scenario {
   Errors warnings;                        // Input that is valid but probably a mistake, or has no effect.
   std::string file;
   std::vector<world::MemberStep> member_steps{};  // Those of `script`, in the order of time.
-  Place place_of(std::string_view path) const;  // The place where the user wrote the value. For a default, it is the file without a line.
+  Place place_of(std::string_view path) const;    // The place where the user wrote the value. For a default, it is the file without a line.
 };
 
 // Whether the mode's random faults are left out, because they only lock out clients from outside and the scenario has none.

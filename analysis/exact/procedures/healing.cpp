@@ -58,7 +58,8 @@ class FaultPairs {
   FaultPairs(const Model& model, const world::Options& options, std::size_t cluster, const std::vector<std::uint32_t>& faults) {
     constexpr std::size_t most_partitions = 24;
     const world::Cluster& of = options.clusters[cluster];
-    for (const std::uint32_t a : faults) ages_.try_emplace(model.atoms[a].mode, options, cluster, options.modes[model.atoms[a].mode], model.atoms[a].start_s);
+    for (const std::uint32_t a : faults)
+      ages_.try_emplace(model.atoms[a].mode, options, cluster, options.modes[model.atoms[a].mode], model.atoms[a].start_s);
     const std::size_t count = std::min(most_partitions, of.partitions.size());
     for (std::size_t p = 0; p < count; ++p) add_partition(model, of, p, faults);
     for (double* sum : {&fixed, &healed}) *sum /= static_cast<double>(count);
@@ -126,7 +127,7 @@ class FaultPairs {
     }
   }
 
-  std::map<std::uint16_t, Ages> ages_;                                       // By mode.
+  std::map<std::uint16_t, Ages> ages_;                                         // By mode.
   std::map<std::tuple<std::uint16_t, std::uint16_t, double>, double> orders_;  // Ages::follows(), by the two modes and the gap.
   world::Lineup first_;
   std::vector<ZoneId> zones_;

@@ -60,7 +60,8 @@ void SolvedLastReplica::add_trigger(Model& model, const world::Options& options,
   const auto is_hit = [&](std::uint32_t b) { return std::binary_search(impact.brokers.begin(), impact.brokers.end(), b); };
   std::vector<std::vector<std::uint32_t>> partitions = model.clusters[cluster_].partitions;
   for (std::vector<std::uint32_t>& voters : partitions)
-    if (2 * std::count_if(voters.begin(), voters.end(), is_hit) + (impact.half_is_majority ? 1 : 0) > std::ssize(voters)) std::erase_if(voters, is_hit);
+    if (2 * std::count_if(voters.begin(), voters.end(), is_hit) + (impact.half_is_majority ? 1 : 0) > std::ssize(voters))
+      std::erase_if(voters, is_hit);
   tolerated.insert(std::lower_bound(tolerated.begin(), tolerated.end(), impact.atom), impact.atom);
   trigger.rest.emplace(model, cluster_, std::move(partitions), std::move(tolerated), Submodel::Repairs::begin_at_once);
 }

@@ -91,7 +91,8 @@ void SolvedOperations::add_cluster(Model& model, const world::Options& options, 
       add(Mechanism::failover, [&](std::uint32_t margin) { return SolvedFailover(model, options, failover, impacts, margin); });
   for (const world::LastReplica& steps : options.last_replicas)
     if (steps.cluster == cluster && (!steps.is_improvised || improvising_matters(options, steps)))
-      add(steps.is_improvised ? Mechanism::improvised : Mechanism::last_replica, [&](std::uint32_t margin) { return SolvedLastReplica(model, options, steps, impacts, margin); });
+      add(steps.is_improvised ? Mechanism::improvised : Mechanism::last_replica,
+          [&](std::uint32_t margin) { return SolvedLastReplica(model, options, steps, impacts, margin); });
   for (const world::BackupRestore& restore : options.restores)
     if (restore.cluster == cluster)
       add(Mechanism::restore, [&](std::uint32_t margin) { return SolvedRestore(model, options, restore, impacts, margin); });

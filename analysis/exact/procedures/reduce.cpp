@@ -20,9 +20,7 @@ void remove_mechanism(Mechanism what, world::Options& world) {
     case Mechanism::no_replacement:
       for (world::Cluster& cluster : world.clusters) cluster.members.replaces_empty = true;
       return;
-    case Mechanism::script:
-      world.member_steps.clear();
-      return world.script.clear();
+    case Mechanism::script: world.member_steps.clear(); return world.script.clear();
     case Mechanism::failover: return world.failovers.clear();
     case Mechanism::restore: return world.restores.clear();
     case Mechanism::last_replica:
@@ -129,7 +127,8 @@ std::vector<Omitted> approximations_of(const world::Options& world) {
   if (!clusters_with_empty_waits(world).empty())
     all.push_back({Mechanism::empty_wait, Omitted::How::approximated,
                    "the wait of new members is approximated: a broker that has lost its disk votes again only when the others have a quorum"});
-  if (std::any_of(world.last_replicas.begin(), world.last_replicas.end(), [&](const world::LastReplica& steps) { return improvising_matters(world, steps); }))
+  if (std::any_of(world.last_replicas.begin(), world.last_replicas.end(),
+                  [&](const world::LastReplica& steps) { return improvising_matters(world, steps); }))
     all.push_back({Mechanism::improvised, Omitted::How::approximated,
                    "a majority that has lost its disks costs the assumed time in which people improvise a recovery (see operations.lastReplica)"});
   if (std::any_of(world.clusters.begin(), world.clusters.end(), [](const world::Cluster& cluster) { return cluster.members.healing.acts(); }))

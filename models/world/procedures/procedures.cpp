@@ -53,7 +53,8 @@ Procedures::Procedures(const Options& options) {
   for (std::size_t i = 0; i < options.restores.size(); ++i) all_.push_back({RestoreProcedure(options, i)});
   for (std::size_t i = 0; i < options.member_replacements.size(); ++i) all_.push_back({ReplaceMemberProcedure(options, i)});
   for (std::uint16_t c = 0; c < static_cast<std::uint16_t>(options.clusters.size()); ++c) {
-    const bool has_steps = std::any_of(options.member_steps.begin(), options.member_steps.end(), [&](const MemberStep& step) { return step.cluster == c; });
+    const bool has_steps =
+        std::any_of(options.member_steps.begin(), options.member_steps.end(), [&](const MemberStep& step) { return step.cluster == c; });
     if (has_steps) all_.insert(all_.end(), {{MemberStepsProcedure(options, c)}, {ScaleProcedure(options, c)}});
     if (has_steps || options.clusters[c].members.healing.acts()) all_.push_back({HealingProcedure(options, c)});
   }

@@ -36,7 +36,8 @@ struct Table<MemberRulesDocument> {
     using D = MemberRulesDocument;
     using Wait = Sourced<HealingTime>;
     static constexpr Field<D> all[]{
-        optional_field<Sourced<Integer<0, 14>>, &D::most_learners>("maxLearners", "The most members without a vote in a partition. Default: no limit."),
+        optional_field<Sourced<Integer<0, 14>>, &D::most_learners>("maxLearners",
+                                                                   "The most members without a vote in a partition. Default: no limit."),
         optional_field<Sourced<Enum<Promotion>>, &D::promotion>("promotion", "The default of cluster.promotion. Default: by-hand."),
         optional_field<Wait, &D::promotes_after>("promotesAfter", "How long a voter is away before redundancy zones replace it. Default: 0s."),
         optional_field<Sourced<Flag>, &D::has_witnesses>("witness", "Whether it has voters that never lead. Default: true."),

@@ -54,7 +54,8 @@ double unsealings_per_year(const world::Options& world, const failure::Site& sit
   double per_year = 0;
   for (const failure::Mode& mode : world.modes)
     for (const failure::Element& element : failure::elements_of(site, mode))
-      if (const auto* entry = starts->find(element, mode.effect); entry != nullptr && entry->steps.sealed_s > 0 && std::any_of(entry->brokers.begin(), entry->brokers.end(), is_ours))
+      if (const auto* entry = starts->find(element, mode.effect);
+          entry != nullptr && entry->steps.sealed_s > 0 && std::any_of(entry->brokers.begin(), entry->brokers.end(), is_ours))
         per_year += seconds(year) / (mode.up_time.sample_mean_s() + mode.duration.sample_mean_s());
   return per_year;
 }

@@ -29,7 +29,7 @@ const char* way_back_text(analysis::Recovery::By by, const world::LastReplica* s
     case analysis::Recovery::By::nothing: return "the fault does not affect this cluster";
     case analysis::Recovery::By::election: return "the quorum remains and elects a leader";
     case analysis::Recovery::By::failover: return "people fail over, unless the fault ends first";
-    case analysis::Recovery::By::last_replica: 
+    case analysis::Recovery::By::last_replica:
       return steps->is_improvised ? "people improvise a way to force the surviving replicas back into service; its times are assumed"
                                   : "people force the surviving replicas back into service";
     case analysis::Recovery::By::repair: return "the cluster waits for the end of the fault";
@@ -65,8 +65,8 @@ bool is_of_zones_or_regions(const failure::Mode& mode) {
   return mode.scope == zone || mode.scope == region || mode.scope == zone_pair || mode.scope == region_pair || mode.scope == backbone;
 }
 
-void add_fault_recovery(const world::Options& world, std::size_t cluster, const failure::Mode& mode, const analysis::Recoveries& recoveries, const std::string& prefix,
-                        RecoveryRows rows, analysis::Metrics& out) {
+void add_fault_recovery(const world::Options& world, std::size_t cluster, const failure::Mode& mode, const analysis::Recoveries& recoveries,
+                        const std::string& prefix, RecoveryRows rows, analysis::Metrics& out) {
   if (analysis::is_name_of_recovery(mode.name)) return;
   if (rows == RecoveryRows::main && !is_of_zones_or_regions(mode) && !recoveries.is_disaster(mode)) return;
   const std::optional<analysis::Recovery> recovery = recoveries.after(mode);

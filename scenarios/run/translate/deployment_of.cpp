@@ -65,7 +65,8 @@ std::vector<workload::BrokerRole> roles_of(const Cluster& cluster, const world::
 workload::Partition partition_of(const world::Cluster& cluster, std::size_t number, std::size_t first) {
   std::vector<world::Replica> seats = world::seats_of(cluster, number);
   const std::size_t voters = cluster.partitions[number].size(), learners = cluster.members.learners.empty() ? 0 : cluster.members.learners[number].size();
-  std::stable_sort(seats.begin(), seats.begin() + static_cast<std::ptrdiff_t>(voters), [](const auto& a, const auto& b) { return a.priority > b.priority; });
+  std::stable_sort(seats.begin(), seats.begin() + static_cast<std::ptrdiff_t>(voters),
+                   [](const auto& a, const auto& b) { return a.priority > b.priority; });
   const std::vector<BrokerId>& witnesses = cluster.members.witnesses;
   workload::Partition partition{.brokers = {}, .learners = learners};
   for (std::size_t s = 0; s < seats.size(); ++s) {
@@ -212,7 +213,8 @@ workload::Deployment deployment_at(SpeedEnd end, const Scenario& scenario, const
     to.name = limit > 0 ? broker.name : node.name;
     to.flush = broker.flush;
   }
-  for (std::size_t p = 0; p < world.clusters[index].partitions.size(); ++p) deployment.partitions.push_back(partition_of(world.clusters[index], p, first));
+  for (std::size_t p = 0; p < world.clusters[index].partitions.size(); ++p)
+    deployment.partitions.push_back(partition_of(world.clusters[index], p, first));
   for (std::size_t from = 0; from < brokers; ++from)
     for (std::size_t to = 0; to < brokers; ++to)
       deployment.links.push_back(world.topology.link(world.brokers[first + from].node, world.brokers[first + to].node));

@@ -23,13 +23,16 @@ bool has_broker(const Replicas& replicas, BrokerId broker) {
   return std::any_of(replicas.begin(), replicas.end(), [&](const world::Replica& replica) { return replica.broker == broker; });
 }
 
-const topology::Node& node_of(const world::Options& world, BrokerId broker) { return world.topology.nodes[world.brokers[broker.index()].node.index()]; }
+const topology::Node& node_of(const world::Options& world, BrokerId broker) {
+  return world.topology.nodes[world.brokers[broker.index()].node.index()];
+}
 
 // Hands out further places in partitions: in the zone that has the fewest of them, on the broker that has got the fewest so far.
 class SeatDealer {
  public:
   SeatDealer(const world::Options& world, std::size_t first, int brokers) {
-    for (std::size_t b = first; b < first + static_cast<std::size_t>(brokers); ++b) by_zone_[node_of(world, BrokerId{b}).zone].emplace(0, BrokerId{b});
+    for (std::size_t b = first; b < first + static_cast<std::size_t>(brokers); ++b)
+      by_zone_[node_of(world, BrokerId{b}).zone].emplace(0, BrokerId{b});
   }
 
   // Fewer than `wanted` if no broker is left that is not among `taken`.
@@ -40,7 +43,8 @@ class SeatDealer {
       std::set<std::tuple<int, Use, ZoneId>> choices;
       for (const auto& [zone, brokers] : by_zone_) {
         const auto is_free = [&](const Use& use) { return !has_broker(taken, use.second) && !has_broker(dealt, use.second); };
-        if (const auto free = std::find_if(brokers.begin(), brokers.end(), is_free); free != brokers.end()) choices.emplace(in_zone[zone], *free, zone);
+        if (const auto free = std::find_if(brokers.begin(), brokers.end(), is_free); free != brokers.end())
+          choices.emplace(in_zone[zone], *free, zone);
       }
       if (choices.empty()) break;
       const auto& [beside, use, zone] = *choices.begin();
@@ -70,7 +74,8 @@ std::vector<BrokerId> witnesses_of(const Scenario& scenario, const world::Option
   }
   const auto size_at = [&](BrokerId broker) {
     const topology::Node& node = node_of(world, broker);
-    const auto pool = std::find_if(scenario.topology.pools.begin(), scenario.topology.pools.end(), [&](const NodePool& one) { return one.name == node.pool; });
+    const auto pool =
+        std::find_if(scenario.topology.pools.begin(), scenario.topology.pools.end(), [&](const NodePool& one) { return one.name == node.pool; });
     return std::tuple(pool->machine.cores, pool->machine.memory_bytes, in_region[world::region_of(world, broker)], in_zone[node.zone]);
   };
   std::vector<BrokerId> witnesses(voting.rbegin(), voting.rend());
@@ -127,7 +132,8 @@ std::vector<std::vector<world::MemberStep::Place>> placement_with(Cluster cluste
   std::vector<std::vector<world::MemberStep::Place>> placement;
   for (const broker::Partition& partition : placement_of(cluster, world.topology, where)) {
     placement.emplace_back();
-    for (const broker::Assignment& one : partition) placement.back().push_back({BrokerId{first + static_cast<std::size_t>(one.broker)}, one.priority});
+    for (const broker::Assignment& one : partition)
+      placement.back().push_back({BrokerId{first + static_cast<std::size_t>(one.broker)}, one.priority});
   }
   return placement;
 }
@@ -182,7 +188,8 @@ void put_membership(const Scenario& scenario, std::size_t cluster, const failure
       const Replicas& dealt = members.learners.emplace_back(learners.deal(taken, static_cast<std::size_t>(from.learners)));
       taken.insert(taken.end(), dealt.begin(), dealt.end());
     }
-    if (members.healing.copies) members.spares.push_back(spares.deal(taken, std::min<std::size_t>(static_cast<std::size_t>(from.replication), raft::max_members - taken.size())));
+    if (members.healing.copies)
+      members.spares.push_back(spares.deal(taken, std::min<std::size_t>(static_cast<std::size_t>(from.replication), raft::max_members - taken.size())));
   }
 }
 
@@ -218,7 +225,9 @@ void put_member_procedures(const Scenario& scenario, const failure::Shift& shift
     if (by == ReplacedBy::nobody || (by == ReplacedBy::product && copy == 0ns) || cluster.replication < 3) continue;
     using By = world::MemberReplacement::By;
     world.member_replacements.push_back({.cluster = c,
-                                         .by = by == ReplacedBy::people ? By::people : by == ReplacedBy::product ? By::product : By::operator_program,
+                                         .by = by == ReplacedBy::people    ? By::people
+                                               : by == ReplacedBy::product ? By::product
+                                                                           : By::operator_program,
                                          .shift = by == ReplacedBy::people ? shift : failure::Shift{},
                                          .takes = replacing_takes(scenario, by),
                                          .copy = copy});

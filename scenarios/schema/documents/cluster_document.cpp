@@ -313,8 +313,10 @@ struct Table<SelfHealingDocument> {
   static const char* name() { return "selfHealing"; }
   static Fields<SelfHealingDocument> fields() {
     static constexpr Field<SelfHealingDocument> all[]{
-        optional_field<HealingTime, &SelfHealingDocument::after>("after", "How long a broker is away before the product acts. Default: the profile's."),
-        optional_field<Integer<1, 15>, &SelfHealingDocument::least_voters>("minQuorum", "No voter is removed below this number. Default: the profile's."),
+        optional_field<HealingTime, &SelfHealingDocument::after>("after",
+                                                                 "How long a broker is away before the product acts. Default: the profile's."),
+        optional_field<Integer<1, 15>, &SelfHealingDocument::least_voters>("minQuorum",
+                                                                           "No voter is removed below this number. Default: the profile's."),
     };
     return all;
   }
@@ -332,7 +334,8 @@ Fields<ClusterDocument> Table<ClusterDocument>::fields() {
                                                               "The number of Raft groups: partitions, streams or quorum queues."),
       required<Integer<1, 15>, &ClusterDocument::replication>("replication", "Replicas of each partition that vote."),
       optional_field<Integer<0, 14>, &ClusterDocument::learners>(
-          "learners", "Further replicas of each partition without a vote, also called non-voters or observers. They run on some of 'brokers'. Default: 0."),
+          "learners",
+          "Further replicas of each partition without a vote, also called non-voters or observers. They run on some of 'brokers'. Default: 0."),
       optional_field<Enum<Promotion>, &ClusterDocument::promotion>(
           "promotion",
           "Who gives a learner the vote of a broker that stays away. by-hand: people. redundancy-zones: the product, so that each zone has a voter. "
@@ -341,7 +344,8 @@ Fields<ClusterDocument> Table<ClusterDocument>::fields() {
           "witness", "How many of the voting brokers never lead: those on the smallest machines, then those in the smallest site. Default: 0."),
       optional_field<OrOff<Object<SelfHealingDocument>>, &ClusterDocument::self_healing>(
           "selfHealing",
-          "Whether the product removes a broker that stays away, or makes its replicas again elsewhere; '{}' switches that on. Default: the profile's."),
+          "Whether the product removes a broker that stays away, or makes its replicas again elsewhere; '{}' switches that on. Default: the "
+          "profile's."),
       field<Enum<Spread>, &ClusterDocument::spread>(
           "spread", "zone", "Camunda's reference architecture: three zones",
           "zone: brokers with consecutive numbers run in different zones; on Kubernetes, they must be pinned for that. "

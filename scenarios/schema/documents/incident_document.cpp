@@ -40,9 +40,11 @@ bool ScriptText::read(const Node& node, ScriptDocument& out, Context& context) {
       return context.error(other->place, std::string("'") + key + "' belongs to a fault, and 'do' to a change of members; write two entries");
   const bool scales = out.step.ok && *out.step == world::MemberStep::What::scale;
   if (is_step && !out.step.ok) return false;
-  if (const char* needed = scales ? "brokers" : "on"; node.find(needed) == nullptr) return context.error(node.place, std::string("'") + needed + "' is missing");
+  if (const char* needed = scales ? "brokers" : "on"; node.find(needed) == nullptr)
+    return context.error(node.place, std::string("'") + needed + "' is missing");
   for (const char* key : {"brokers", "movePartitions"})
-    if (const Node* other = node.find(key); !scales && other != nullptr) return context.error(other->place, std::string("'") + key + "' belongs to 'do: scale'");
+    if (const Node* other = node.find(key); !scales && other != nullptr)
+      return context.error(other->place, std::string("'") + key + "' belongs to 'do: scale'");
   return is_good;
 }
 

@@ -210,12 +210,14 @@ struct Table<MemberReplacementDocument> {
   static Fields<MemberReplacementDocument> fields() {
     using D = MemberReplacementDocument;
     static constexpr Field<D> all[]{
-        optional_field<Enum<ReplacedBy>, &D::by>("by",
-                                                 "people: within the hours of 'operations.coverage'. operator: a program, at any hour. nobody: only the "
-                                                 "steps of a script. Default: people, unless the product needs nobody for it."),
-        optional_field<LawText, &D::takes>("takes",
-                                           "The time from the return of its machine until the old member is removed and the new one is added. Default, "
-                                           "an assumption: 30min for people, 1min for an operator."),
+        optional_field<Enum<ReplacedBy>, &D::by>(
+            "by",
+            "people: within the hours of 'operations.coverage'. operator: a program, at any hour. nobody: only the "
+            "steps of a script. Default: people, unless the product needs nobody for it."),
+        optional_field<LawText, &D::takes>(
+            "takes",
+            "The time from the return of its machine until the old member is removed and the new one is added. Default, "
+            "an assumption: 30min for people, 1min for an operator."),
     };
     return all;
   }

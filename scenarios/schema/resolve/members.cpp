@@ -21,9 +21,10 @@ void resolve_learners(const ClusterDocument& written, Cluster& cluster, Context&
   if (members > most_members)
     context.error(written.learners.place, fmt::format("a partition has at most {} voters and learners together, not {}", most_members, members));
   else if (members > cluster.brokers && *written.learners > 0)
-    context.error(written.learners.place, fmt::format("'brokers' counts the learners too: with {} that vote, write 'brokers: {}' and give the node pool as "
-                                                      "many nodes",
-                                                      cluster.replication, members));
+    context.error(written.learners.place,
+                  fmt::format("'brokers' counts the learners too: with {} that vote, write 'brokers: {}' and give the node pool as "
+                              "many nodes",
+                              cluster.replication, members));
   else
     cluster.learners = *written.learners;
 }
@@ -33,8 +34,8 @@ void resolve_witnesses(const ClusterDocument& written, Cluster& cluster, Context
   if (2 * *written.witnesses < cluster.replication)
     cluster.witnesses = *written.witnesses;
   else
-    context.error(written.witnesses.place, fmt::format("witnesses count among the voters, and must be a minority of them: write 'replication: {}' or more",
-                                                       2 * *written.witnesses + 1));
+    context.error(written.witnesses.place,
+                  fmt::format("witnesses count among the voters, and must be a minority of them: write 'replication: {}' or more", 2 * *written.witnesses + 1));
 }
 
 void resolve_healing(const SelfHealingDocument& written, const Place& place, const std::string& product, MemberRules& rules, Context& context) {
@@ -68,7 +69,8 @@ std::string obstacle_to(world::MemberStep::What what, const Cluster& cluster) {
 // Empty if the cluster can be scaled to `brokers`, after `earlier` such steps.
 std::string obstacle_to_scaling(const Cluster& cluster, int brokers, int earlier) {
   const Product& product = product_of(cluster);
-  if (product.is_one_group) return fmt::format("every {} of {} has a replica; write 'do: add' or 'do: remove' for each", product.words.broker, product.words.name);
+  if (product.is_one_group)
+    return fmt::format("every {} of {} has a replica; write 'do: add' or 'do: remove' for each", product.words.broker, product.words.name);
   if (cluster.profile.membership == raft::Membership::fixed) return "the members are fixed; set raft.membership to single or joint";
   if (cluster.placement != Placement::round_robin) return "scaling needs a placement that follows from the number of brokers, such as round-robin";
   if (cluster.learners + cluster.witnesses > 0) return "a cluster with learners or a witness cannot be scaled";
@@ -82,7 +84,8 @@ std::string obstacle_to_scaling(const Cluster& cluster, int brokers, int earlier
 // Follows the size of each cluster through a script.
 class StepReader {
  public:
-  StepReader(const Scenario& scenario, std::vector<failure::ScriptedFault>& faults, Context& context) : scenario_(scenario), faults_(faults), context_(context) {
+  StepReader(const Scenario& scenario, std::vector<failure::ScriptedFault>& faults, Context& context)
+      : scenario_(scenario), faults_(faults), context_(context) {
     for (const Cluster& cluster : scenario.clusters) sizes_.push_back(cluster.brokers);
   }
 
@@ -91,7 +94,8 @@ class StepReader {
     const Cluster& cluster = scenario_.clusters[step ? step->cluster : 0];
     const std::string prefix = scenario_.clusters.size() == 1 ? "broker-" : cluster.name + '/';
     if (!step) {
-      context_.error(written.on.place, fmt::format("expected one broker, '{0}0' to '{0}{1}'; 'brokers' counts those that join later too", prefix, cluster.brokers - 1));
+      context_.error(written.on.place,
+                     fmt::format("expected one broker, '{0}0' to '{0}{1}'; 'brokers' counts those that join later too", prefix, cluster.brokers - 1));
     } else if (const std::string obstacle = obstacle_to(*written.step, cluster); !obstacle.empty()) {
       context_.error(written.step.place, obstacle);
     } else {
@@ -100,10 +104,13 @@ class StepReader {
   }
 
   void read_scaling(const ScriptDocument& written) {
-    const auto is_named = [&](const Cluster& one) { return written.on.ok ? written.on->size() == 1 && *written.on->front() == one.name : sizes_.size() == 1; };
+    const auto is_named = [&](const Cluster& one) {
+      return written.on.ok ? written.on->size() == 1 && *written.on->front() == one.name : sizes_.size() == 1;
+    };
     const auto cluster = std::find_if(scenario_.clusters.begin(), scenario_.clusters.end(), is_named);
     if (cluster == scenario_.clusters.end()) {
-      context_.error(written.on.ok ? written.on.place : written.step.place, "expected the name of a cluster: 'on: " + scenario_.clusters.front().name + "'");
+      context_.error(written.on.ok ? written.on.place : written.step.place,
+                     "expected the name of a cluster: 'on: " + scenario_.clusters.front().name + "'");
       return;
     }
     const auto c = static_cast<std::uint16_t>(cluster - scenario_.clusters.begin());
@@ -114,7 +121,8 @@ class StepReader {
       context_.error(written.step.place, obstacle);
       return;
     }
-    if (cluster->spread == Spread::scheduler) context_.warning(written.step.place, "a cluster that is scaled is assumed to be pinned, as with 'spread: zone'");
+    if (cluster->spread == Spread::scheduler)
+      context_.warning(written.step.place, "a cluster that is scaled is assumed to be pinned, as with 'spread: zone'");
     steps.push_back({.at = *written.at, .cluster = c, .what = world::MemberStep::What::scale, .from = sizes_[c], .to = *written.brokers});
     sizes_[c] = *written.brokers;
   }
@@ -125,7 +133,8 @@ class StepReader {
   void stop_brokers(const ScriptDocument& written, const Cluster& cluster, int& size) {
     if (*written.brokers > size) context_.warning(written.brokers.place, "new brokers have no effect unless partitions move to them");
     for (; size > *written.brokers; --size)
-      faults_.push_back({.at = *written.at, .mode = "stop", .on = {fmt::format("{}/{}", cluster.name, size - 1)}, .duration = end_of_all_runs - *written.at});
+      faults_.push_back(
+          {.at = *written.at, .mode = "stop", .on = {fmt::format("{}/{}", cluster.name, size - 1)}, .duration = end_of_all_runs - *written.at});
   }
 
   const Scenario& scenario_;
@@ -143,7 +152,8 @@ void resolve_members(const ClusterDocument& written, Cluster& cluster, Context& 
   Product product = product_of(cluster);
   if (written.promotion.ok) {
     if (*written.promotion == Promotion::by_zones && product.members.promotion != Promotion::by_zones)
-      context.warning(written.promotion.place, product.words.name + " has no redundancy zones; the figures assume a program of your own that promotes at once");
+      context.warning(written.promotion.place,
+                      product.words.name + " has no redundancy zones; the figures assume a program of your own that promotes at once");
     else if (cluster.learners == 0)
       context.warning(written.promotion.place, "'promotion' has no effect without 'learners'");
     product.members.promotion = *written.promotion;

@@ -196,7 +196,8 @@ void review_raft(const WrittenKey& raft, const Cluster& cluster, const Scenario&
   if (changes_members(scenario, cluster)) return;
   const bool loses_disks = corrupts || can_happen(scenario, failure::Effect::replace);
   if (!loses_disks || (profile.match_may_fall && !(scenario.operations && (scenario.operations->backup || scenario.operations->standby))))
-    raft.have_no_effect({"membership", "configurationCounts"}, "while nothing changes the members, as operations.failover or operations.lastReplica do");
+    raft.have_no_effect({"membership", "configurationCounts"},
+                        "while nothing changes the members, as operations.failover or operations.lastReplica do");
   if (loses_disks) return;
   raft.have_no_effect({"snapshotOnDemand", "snapshotChunk", "snapshotTimeout"},
                       "because the messages of a snapshot are simulated only after a lost disk or a failover");

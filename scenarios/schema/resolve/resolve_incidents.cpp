@@ -100,7 +100,8 @@ Duration default_length(const Incident& incident) {
   include(incident.script);
   include(incident.export_stops);
   include(incident.component_stops);
-  for (const world::MemberStep& step : incident.member_steps) end = std::max(end, step.at + (step.what == world::MemberStep::What::scale ? 10min : 1min));
+  for (const world::MemberStep& step : incident.member_steps)
+    end = std::max(end, step.at + (step.what == world::MemberStep::What::scale ? 10min : 1min));
   const Duration longer = end + end / 3;
   return std::max<Duration>(10min, longer + (1s - longer % 1s) % 1s);
 }

@@ -54,7 +54,8 @@ void resolve_last_replica(const Written<LastReplicaDocument>& written, Operation
 void resolve_member_replacement(const MemberReplacementDocument& written, Operations& operations, Context& context) {
   if (written.takes.ok) operations.replacing_takes = *written.takes;
   if (written.by.ok || written.takes.ok) operations.replaced_by = written.by.ok ? *written.by : ReplacedBy::people;
-  if (written.takes.given && operations.replaced_by == ReplacedBy::nobody) context.warning(written.takes.place, "'takes' has no effect if nobody does it");
+  if (written.takes.given && operations.replaced_by == ReplacedBy::nobody)
+    context.warning(written.takes.place, "'takes' has no effect if nobody does it");
 }
 
 void resolve_backup(const BackupDocument& written, Operations& operations) {
