@@ -190,7 +190,7 @@ std::vector<Group::Traffic> Group::lossy_traffic(const Context& c, raft::Member 
 // followed side by side, for twice as long each time: what one of them finds soon, the others need not look beyond.
 Instant Group::first_too_late(const Context& c, const std::vector<Traffic>& traffic, Instant before) const {
   // With so many followers late at once a leader misses its quorum.
-  const auto missed = static_cast<std::size_t>(count(around_.alive)) - c.group.members / 2u;
+  const auto missed = static_cast<std::size_t>(quorum::losses_to_stop(around_.alive, roster_.configuration.voters()));
   const bool quorum_at_risk = traffic.size() >= missed;
   const Duration answer = quorum_at_risk ? std::min(quiet_.late_answer, quiet_.late_for_quorum) : quiet_.late_answer;
   // What waits for an answer is late with it, and may be late by itself.

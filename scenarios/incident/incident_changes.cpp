@@ -133,17 +133,22 @@ class Translation {
     return paused;
   }
 
-  // Returns when other processes learn that the leader of an outage beginning at `start` no longer leads. `never`: they learn it only from the next
+  // Returns when other processes learn that the leader of an outage no longer leads. `never`: they learn it only from the next
   // leader.
-  Instant given_up(BrokerId leader, Instant start, Instant end) const {
+  Instant given_up(BrokerId leader, const world::Outage& outage) const {
     const raft::Profile& profile = cluster_.profile;
-    if (const auto gone = absence(leader, start, end)) {
-      if (gone->told) return gone->from;
-      return profile.leader_gone_after > 0ns ? std::max(start, gone->from + profile.leader_gone_after) : never;
-    }
-    if (is_paused(leader, start)) return profile.leader_gone_after > 0ns ? start + profile.leader_gone_after : never;
-    if (profile.check_quorum.window <= 0ns) return never;
-    return start + profile.check_quorum.window;
+    const Instant start = outage.start;
+    const auto gone = absence(leader, start, outage.end);
+    Instant missed = never;
+    if (gone) missed = gone->told ? gone->from : profile.leader_gone_after > 0ns ? std::max(start, gone->from + profile.leader_gone_after) : never;
+    if (gone && gone->from <= start) return missed;
+    if (is_paused(leader, start)) return gone ? missed : profile.leader_gone_after > 0ns ? start + profile.leader_gone_after : never;
+    // The simulation of commands takes a broker that runs with an empty disk for a working one.
+    const auto damages = [&](const failure::ScriptedFault& fault) { return traits(failure::effect_of(fault, world_.modes)).damages_disks(); };
+    const bool may_need_empty = outage.phase == world::Phase::quorum && std::any_of(incident_.script.begin(), incident_.script.end(), damages);
+    if (profile.check_quorum.window <= 0ns) return may_need_empty ? start : missed;
+    const Instant steps_down = start + profile.check_quorum.window;
+    return gone && gone->from <= steps_down ? missed : steps_down;
   }
 
   void leaders(std::size_t p) {
@@ -173,7 +178,7 @@ class Translation {
     for (const world::Outage& outage : outages) {
       until(outage.start);
       // To clients that are locked out, the partition is as if it had no leader.
-      const Instant lost = outage.phase == world::Phase::access ? outage.start : given_up(leader, outage.start, outage.end);
+      const Instant lost = outage.phase == world::Phase::access ? outage.start : given_up(leader, outage);
       if (lost < outage.end) {
         add(lost, ChangeKind::leader_lost, 0, 0, p);
         leads_on = false;

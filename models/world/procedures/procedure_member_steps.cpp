@@ -1,5 +1,8 @@
 // A step is tried once, as a command of the product would be. If any partition refuses it, nothing changes. The checks are those of etcd
 // (server/etcdserver/server.go: mayAddMember, mayRemoveMember, mayPromoteMember); other products have all but that of Membership::checks_health.
+//
+// Where a leader removes dead servers, people only start and stop servers, so nothing is refused: a new one waits until there is a leader, and one that
+// leaves ends its process even if nobody can remove it (seen with Consul 1.7.3).
 #include "models/world/procedures/procedure_member_steps.hpp"
 
 #include <algorithm>
@@ -33,6 +36,11 @@ Refusal refusal_of(const Group& group, const Membership& rules, What what, raft:
   return remains || !has(present.voters(), member) ? Refusal::none : Refusal::too_few_voters;
 }
 
+Refusal refusal_by_autopilot(const Group& group, What what, raft::Member member) {
+  const bool is_member = has(group.intended().members, member);
+  return what == What::remove ? (is_member ? Refusal::none : Refusal::no_member) : is_member ? Refusal::is_member : Refusal::none;
+}
+
 Lineup after_step(Lineup lineup, What what, raft::Member member) {
   what == What::remove ? lineup.members.erase(member) : lineup.members.insert(member);
   what == What::add || what == What::promote ? lineup.voters.insert(member) : lineup.voters.erase(member);
@@ -54,13 +62,20 @@ void MemberStepsProcedure::act(Controls& world, Instant at) {
     const GroupPlan& group = world.plan().groups[g];
     seats.emplace_back(&group, std::find(group.brokers.begin(), group.brokers.end(), step.broker) - group.brokers.begin());
   }
-  Refusal refusal = seats.empty() ? Refusal::no_member : Refusal::none;
+  const Membership& rules = world.options().clusters[cluster_].members;
+  const bool has_autopilot = rules.healing.removes_after && (step.what == What::remove || step.what == What::add);
+  Refusal refusal = seats.empty() ? Refusal::no_member : Refusal::none, by_leader = Refusal::none;
   for (const auto& [group, member] : seats) {
     world.advance(*group, at);
-    if (refusal == Refusal::none) refusal = refusal_of(world.state_of(*group), world.plan().membership(*group), step.what, member);
+    if (by_leader == Refusal::none) by_leader = refusal_of(world.state_of(*group), rules, step.what, member);
+    if (refusal == Refusal::none) refusal = has_autopilot ? refusal_by_autopilot(world.state_of(*group), step.what, member) : by_leader;
   }
-  for (const auto& [group, member] : seats)
-    if (refusal == Refusal::none) world.intend(*group, at, after_step(world.state_of(*group).intended(), step.what, member));
+  if (refusal == Refusal::none) {
+    for (const auto& [group, member] : seats)
+      if (const Lineup next = after_step(world.state_of(*group).intended(), step.what, member); next.voters != 0) world.intend(*group, at, next);
+    if (step.what == What::remove && by_leader != Refusal::none && stopped_.insert(step.broker.value).second) world.hold(step.broker.value, at, no_mode);
+    if (step.what != What::remove && stopped_.erase(step.broker.value) > 0) world.release(step.broker.value, at, no_mode);
+  }
   outcomes_.push_back({next_++, refusal});
   find_next(world.options());
 }

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <vector>
 
 #include "models/world/procedures/controls.hpp"
@@ -28,6 +29,7 @@ class MemberStepsProcedure {
   std::uint16_t cluster_;
   std::uint32_t next_ = 0;
   Instant due_ = never;
+  std::set<std::uint32_t> stopped_;  // Brokers that have left although nobody could remove them.
   std::vector<StepOutcome> outcomes_;
 };
 
