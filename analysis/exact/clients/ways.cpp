@@ -17,15 +17,15 @@ using failure::Element;
 using world::Server;
 using world::Symptom;
 
-// The mean of a function of a fault's length that is 0 at first and constant from `most` on.
+// The mean of a function of a fault's length that is 0 at first and constant from `most` on. Each fault is longer by `later`.
 template <class Function>
-double mean_of(const Law& lasts, Duration most, const Function& function) {
+double mean_of(const Law& lasts, Duration later, Duration most, const Function& function) {
   constexpr int steps = 240;
   double sum = 0, before = 0;
   for (int i = 1; i <= steps; ++i) {
-    const Duration to = i == steps ? most : most / steps * i, middle = to - most / (2 * steps);
+    const Duration to = i == steps ? most : most / steps * i, middle = to - most / (2 * steps) - later;
     const double value = function(to);
-    sum += (value - before) * (middle < lasts.minimum ? 1 : middle >= lasts.maximum ? 0 : lasts.survival(seconds(middle)));
+    sum += (value - before) * (middle < std::max<Duration>(lasts.minimum, 0ns) ? 1 : middle >= lasts.maximum ? 0 : lasts.survival(seconds(middle)));
     before = value;
   }
   return sum;
@@ -53,7 +53,8 @@ class Ways {
     const bool cuts = traits(mode.effect).cuts, grows = mode.escalation && mode.escalation->probability > 0;
     if (mode.recorded || (!cuts && !grows && symptom != Symptom::silence && symptom != Symptom::standstill)) return 0;
     const clients::Rules& rules = clients_.rules;
-    const double waited_s = mean_of(mode.duration, rules.keep_alive.most, [&](Duration length) {
+    const Duration sealed = traits(mode.effect).stops ? cluster_.start.costs.sealed_for(mode.effect) : 0ns;
+    const double waited_s = mean_of(mode.duration, sealed, rules.keep_alive.most, [&](Duration length) {
       if (rules.way != clients::Way::leader) return rules.lost_s({length, symptom == Symptom::standstill});
       return rules.keep_alive.stayed_s(length) - rules.keep_alive.stayed_s(std::min(length, from_seconds(failover_s)));
     });
