@@ -38,6 +38,7 @@ Arena::Arena(const Plan& plan, std::string* story)
     identity.target_priority = top;
     identity.configuration = (plan.configuration.members() >> m & 1) != 0 ? plan.configuration : raft::Configuration{};
     identity.timeouts = Stream(plan.seed, 0, m, Purpose::election_timeout);
+    identity.stands_in = plan.witnesses_stand_in;
     cores_.emplace_back(plan.profile, identity, tick_phase(m));
     Process& p = processes_[m];
     p.clock_showed = Instant{Duration{share_of(3600s, misc_.uniform({1, m}))}};
@@ -193,6 +194,7 @@ void Arena::alarm(raft::Member member, Instant at) {
 }
 
 void Arena::step(raft::Member member, const raft::Input& input) {
+  if (withholds(member, input)) return;
   ++coverage_.events;
   raft::Core& core = cores_[member];
   const Glance before = glance(core);
@@ -207,6 +209,7 @@ void Arena::step(raft::Member member, const raft::Input& input) {
   if (!processes_[member].reads.empty()) serve_reads(member);
   if (story_ != nullptr) tell_step(member, input, before);
   carry_out(member);
+  if (std::holds_alternative<raft::TimedOut>(input)) relieve_witness(member);
 }
 
 void Arena::carry_out(raft::Member member) {
@@ -288,6 +291,7 @@ void Arena::notice(raft::Member member, const raft::Input& input, const Glance& 
     if (is == Role::candidate) coverage_.took(was == Role::candidate ? Turn::stands_again : Turn::stands_for_election);
     if (is == Role::leader && was != Role::leader) {
       coverage_.took(Turn::wins_election);
+      if (leads_as_witness(member)) coverage_.took(Turn::witness_stands_in);
       for (raft::Member to = 0; to < plan_.members; ++to) {
         link(member, to).term = core.term();
         link(member, to).probing = core.progress(to).probing;
@@ -401,7 +405,7 @@ std::uint32_t Arena::new_parcel(const raft::Message& message) {
   }
   parcels_[parcel].message = message;
   parcels_[parcel].epoch = processes_[message.to].epoch;
-  parcels_[parcel].has_come = false;
+  parcels_[parcel].has_come = parcels_[parcel].is_void = false;
   parcels_[parcel].hostile = !whole_;
   parcels_[parcel].next = none;
   return parcel;
@@ -413,6 +417,7 @@ void Arena::drop(std::uint32_t parcel) {
 }
 
 void Arena::send(const raft::Message& message) {
+  if (is_for_predecessor(message)) return;
   const bool acknowledges = (message.kind == raft::Kind::append_ack || message.kind == raft::Kind::heartbeat_ack) && !message.reject;
   if (acknowledges) safety_.acknowledged(message.from, message.term, message.index);
   Link& l = link(message.from, message.to);
@@ -455,6 +460,7 @@ void Arena::arrive(std::uint32_t parcel) {
   const std::uint32_t epoch = parcels_[parcel].epoch;
   const bool has_come = parcels_[parcel].has_come, hostile = parcels_[parcel].hostile;
   drop(parcel);
+  if (parcels_[parcel].is_void) return;
   // The message may announce a membership change that was not known when heal() determined the members of the group.
   if (whole_ && hostile && message.change.index != 0) return;
   if (plan_.wire.cut == Cut::loses_in_flight && !has_come && link(message.from, message.to).cut != 0) return;
@@ -532,7 +538,7 @@ void Arena::written(std::uint32_t number) {
     const raft::Message message = parcels_[waiting].message;
     const std::uint32_t next = parcels_[waiting].next;
     drop(waiting);
-    send(message);
+    if (!parcels_[waiting].is_void) send(message);
     waiting = next;
   }
   safety_.wrote(member, durable.index, durable.log_term);

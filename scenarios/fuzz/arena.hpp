@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "models/quorum/change.hpp"
 #include "models/raft/core.hpp"
 #include "scenarios/fuzz/clients.hpp"
 #include "scenarios/fuzz/coverage.hpp"
@@ -53,6 +54,7 @@ class Arena {
     std::uint32_t epoch = 0;  // How often the receiver had crashed when the message was sent.
     bool has_come = false;    // The message has arrived and waits because the receiver is paused.
     bool hostile = false;     // The message was sent in the safety phase.
+    bool is_void = false;     // Its sender or its receiver has been replaced since.
     std::uint32_t next = none;
   };
   struct Write {
@@ -74,7 +76,11 @@ class Arena {
     std::uint64_t word = 0;             // The random bits from which `grip` was selected.
     Instant due;                        // When the fault ends or enters its next stage. An instant in the past means that this element is unused.
     std::uint32_t next = none;
+    raft::Member leaves = raft::nobody, joins = raft::nobody;  // The members of a procedure.
+    Instant gives_up;                                          // When an unfinished procedure ends.
   };
+  enum class Step : std::uint8_t;
+  struct Procedure;
   struct Link {
     std::uint16_t cut = 0, clogged = 0;
     double loss = 0, duplicates = 0;
@@ -113,6 +119,7 @@ class Arena {
     raft::Term reads_term = 0;          // The term of the leader that accepted these reads.
     Doom doom = Doom::none;
     std::uint32_t doom_by = 0;
+    raft::Index removed_at = 0;  // The entry that removed this member before its disk was last emptied.
   };
 
   bool runs(raft::Member m) const { return processes_[m].down == 0; }
@@ -165,6 +172,7 @@ class Arena {
   void request(const Request& request);
   raft::Member server_of(const Action& action, raft::Member last) const;
   bool ask_for_change(raft::Member leader, std::uint64_t word);
+  bool reconfigure(raft::Member leader, const quorum::ChangeRequest& request);
   void wish_for_change(raft::Member leader);
   void wish(raft::Member leader);
   bool counts(raft::Member member) const;
@@ -187,8 +195,20 @@ class Arena {
   void heal();
   void probe();
   bool converged() const;
-  bool held_up_by_rules() const;
+  bool held_up_by_rules();
   void replay(std::uint64_t word, std::size_t messages, Duration over);
+
+  // Functions for members that come and go (arena_members.cpp).
+  Procedure procedure_of(const Held& held) const;
+  bool begin_procedure(Held& held);
+  void go_on(Held held);
+  bool take_step(Held& held, Step next);
+  bool empty_disk(raft::Member member, raft::Member leader);
+  bool means_predecessor(raft::Member member, raft::Member other);
+  bool is_for_predecessor(const raft::Message& message);
+  bool withholds(raft::Member member, const raft::Input& input);
+  bool leads_as_witness(raft::Member member) const;
+  void relieve_witness(raft::Member member);
 
   void found(std::string_view property, std::string what);
   void tell(const std::string& line);

@@ -99,7 +99,12 @@ bool Arena::ask_for_change(raft::Member leader, std::uint64_t word) {
     request.add({kinds[kind], static_cast<std::uint8_t>((draw >> 50) % plan_.members)});
   }
   if (now.joint()) request.transition = quorum::Transition::automatic;
-  const quorum::Changed next = quorum::apply(now, request);
+  return reconfigure(leader, request);
+}
+
+// Returns false if the request makes no sense for the leader's configuration.
+bool Arena::reconfigure(raft::Member leader, const quorum::ChangeRequest& request) {
+  const quorum::Changed next = quorum::apply(cores_[leader].configuration(), request);
   // Each half of the new configuration needs a member that can lead. Witnesses cannot.
   const auto data = [&](MemberSet half) { return half == 0 || (half - next.configuration.witnesses) != 0; };
   if (!next.granted() || !data(next.configuration.incoming) || !data(next.configuration.outgoing)) return false;

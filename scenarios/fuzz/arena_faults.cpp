@@ -69,6 +69,11 @@ bool Arena::hold(Held& held) {
     case Hold::call_index:
     case Hold::call_all:
     case Hold::call_change: return false;
+    case Hold::replace_as_learner:
+    case Hold::replace_as_voter:
+    case Hold::remove_dead:
+    case Hold::promote_for_dead:
+    case Hold::move: return begin_procedure(held);
     case Hold::snapshot:
     case Hold::step_down:
     case Hold::campaign:
@@ -192,6 +197,7 @@ void Arena::let_go(std::uint32_t place) {
   free_holds_ = place;
   if (whole_) return;
   const Action& action = plan_.actions[held.action];
+  if (action.kind >= first_procedure) return go_on(held);
   const Fault& fault = faults()[action.kind];
   const Duration timeout = plan_.profile.election_timeout;
   if (story_ != nullptr) tell("*   " + std::string(fault.name) + (fault.hold == Hold::stop_in_order && held.stage == 0 ? " stops it" : " ends"));
@@ -269,6 +275,11 @@ void Arena::let_go(std::uint32_t place) {
     case Hold::stop_for_good:
     case Hold::hand_over:
     case Hold::jump:
+    case Hold::replace_as_learner:
+    case Hold::replace_as_voter:
+    case Hold::remove_dead:
+    case Hold::promote_for_dead:
+    case Hold::move:
     case Hold::replay: break;
   }
 }
@@ -384,7 +395,7 @@ void Arena::unclog(raft::Member from, raft::Member to) {
   for (const std::uint32_t parcel : held) {
     const raft::Message message = parcels_[parcel].message;
     drop(parcel);
-    transmit(message, plan_.wire.least);
+    if (!parcels_[parcel].is_void) transmit(message, plan_.wire.least);
   }
 }
 

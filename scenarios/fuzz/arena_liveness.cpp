@@ -55,7 +55,8 @@ bool Arena::counts(raft::Member member) const {
 
 // Whether the rules themselves can prevent an election forever, although all members run and are connected. Such a run is no finding. There are four
 // cases:
-// 1. The newest log belongs to a witness, which cannot lead. It stored entries that the leader's disk then lost.
+// 1. The newest log belongs to a witness, which cannot lead. It stored entries that the leader's disk then lost. If witnesses stand
+//    in, this applies only while nobody asks for its vote: the leader has removed itself, and its successor has not learned that it is a voter.
 // 2. The newest log belongs to a removed leader. It has applied its own removal, but the members that need its vote have not. This is possible only
 //    if configurations take effect when they are applied.
 // 3. A removed member does not know of its removal and requests votes repeatedly, earlier than the members that could win (Raft paper 6: disruptive
@@ -64,15 +65,23 @@ bool Arena::counts(raft::Member member) const {
 // 4. Like etcd without pre-votes, the profile does not answer candidates of an older term. A voter with an older configuration requests votes only
 //    from the members of that configuration, and its term rises as fast as that of the candidate that could win. This candidate needs its vote, but
 //    never receives an answer or a request from it. An answer does not help if candidates try again sooner than followers time out.
-bool Arena::held_up_by_rules() const {
+bool Arena::held_up_by_rules() {
   const auto older = [&](raft::Member a, raft::Member b) {
     const raft::Log &x = cores_[a].log(), &y = cores_[b].log();
     return x.last_term() != y.last_term() ? x.last_term() < y.last_term() : x.last_index() < y.last_index();
   };
+  const auto stands_in = [&](raft::Member witness) {
+    for (raft::Member m = 0; m < plan_.members && plan_.witnesses_stand_in; ++m) {
+      const raft::Configuration& c = cores_[m].configuration();
+      const bool campaigns = runs(m) && has(c.voters(), m) && !has(c.witnesses, m) && !means_predecessor(m, m);
+      if (campaigns && has(c.voters(), witness) && !means_predecessor(m, witness)) return true;
+    }
+    return false;
+  };
   const auto barred = [&](raft::Member m) {
     const raft::Configuration& c = cores_[m].configuration();
     const bool removed = !has(c.voters(), m) && plan_.profile.configuration_counts == raft::ConfigurationCounts::applied;
-    return removed || has(c.witnesses, m);
+    return removed || (has(c.witnesses, m) && !stands_in(m));
   };
   raft::Member newest = raft::nobody;
   for (raft::Member m = 0; m < plan_.members; ++m)
@@ -107,8 +116,10 @@ bool Arena::held_up_by_rules() const {
 
 bool Arena::converged() const {
   if (probe_index_ == 0) return false;
-  for (raft::Member m = 0; m < plan_.members; ++m)
-    if (!processes_[m].lost && counts(m) && (cores_[m].commit() < probe_index_ || cores_[m].log().last_index() < probe_index_)) return false;
+  for (raft::Member m = 0; m < plan_.members; ++m) {
+    if (processes_[m].lost || !counts(m)) continue;
+    if (cores_[m].commit() < probe_index_ || cores_[m].log().last_index() < probe_index_ || leads_as_witness(m)) return false;
+  }
   return true;
 }
 

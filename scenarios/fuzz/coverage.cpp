@@ -55,6 +55,14 @@ const char* name_of(Turn turn) {
     case Turn::close_noticed: return "closed connection shortens the wait";
     case Turn::refusal_moves_timer: return "refused vote moves the timer";
     case Turn::stale_leader_moves_timer: return "old leader restarts the timer";
+    case Turn::replaced_as_learner: return "emptied member learns, then votes";
+    case Turn::replaced_as_voter: return "emptied member votes at once";
+    case Turn::removed_voter_returns: return "removed voter returns with its data";
+    case Turn::learner_takes_over: return "learner takes the vote of a dead voter";
+    case Turn::replica_moved: return "follower moved by joint configurations";
+    case Turn::leader_moved: return "leader moved by joint configurations";
+    case Turn::witness_stands_in: return "witness stands in";
+    case Turn::witness_hands_over: return "witness hands over";
     case Turn::count_: break;
   }
   return "";

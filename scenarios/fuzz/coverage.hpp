@@ -62,6 +62,14 @@ enum class Turn : std::uint8_t {
   close_noticed,
   refusal_moves_timer,
   stale_leader_moves_timer,
+  replaced_as_learner,
+  replaced_as_voter,
+  removed_voter_returns,
+  learner_takes_over,
+  replica_moved,
+  leader_moved,
+  witness_stands_in,
+  witness_hands_over,
   count_,
 };
 inline constexpr std::size_t turns = static_cast<std::size_t>(Turn::count_);

@@ -76,8 +76,16 @@ constexpr std::array table{
     Fault{"slow-disks", Hold::slow_disk, Whom::everybody, 0.5, 6, 0.01, 1},
     Fault{"hung-disk", Hold::hang_disk, Whom::one, 0.1, 8},
     Fault{"hung-disk-leader", Hold::hang_disk, Whom::leader, 0.1, 8},
+
+    Fault{"replace-as-learner", Hold::replace_as_learner, Whom::nobody, 5, 60, 0.02, 1},
+    Fault{"replace-as-voter", Hold::replace_as_voter, Whom::nobody, 5, 60, 0.02, 1},
+    Fault{"remove-dead-voter", Hold::remove_dead, Whom::nobody, 5, 60, 0.02, 1},
+    Fault{"promote-for-dead-voter", Hold::promote_for_dead, Whom::nobody, 5, 60, 0.02, 1},
+    Fault{"move-follower", Hold::move, Whom::nobody, 5, 60, 0.02, 1},
+    Fault{"move-leader", Hold::move, Whom::leader, 5, 60, 0.02, 1},
 };
 static_assert(table.size() <= max_kinds);
+static_assert(table[first_procedure].hold == Hold::replace_as_learner);
 
 constexpr MemberSet only(unsigned m) { return quorum::member(static_cast<int>(m)); }
 

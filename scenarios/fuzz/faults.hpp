@@ -44,6 +44,12 @@ enum class Hold : std::uint8_t {
   step_down,      // The leader gives up its leadership.
   campaign,       // The member learns that its leader has failed.
   unreachable,    // The leader learns that it cannot reach a certain member.
+  // Procedures. The next step is tried every `strength` election timeouts, and they are given up at the end of their duration.
+  replace_as_learner,  // A voter is removed and its disk is emptied. It is added as a learner, and promoted when it has caught up.
+  replace_as_voter,    // The same, but it is added as a voter at once.
+  remove_dead,         // A voter stops and is removed. It returns with its old data, as a learner first.
+  promote_for_dead,    // A voter stops. A learner is promoted, and the voter is removed.
+  move,                // Another member takes the place of a voter, through joint configurations.
 };
 
 // The members or links that a fault affects.
@@ -79,7 +85,8 @@ struct Fault {
 };
 
 std::span<const Fault> faults();
-inline constexpr std::uint8_t client_kinds = 5;  // The first rows are calls of clients and operators.
+inline constexpr std::uint8_t client_kinds = 5;      // The first rows are calls of clients and operators.
+inline constexpr std::uint8_t first_procedure = 66;  // The rows from here on are procedures that change the members.
 
 // The members and links that an active fault affects.
 struct Grip {

@@ -77,10 +77,11 @@ struct Plan {
   Disk disk;
   std::vector<Action> actions;  // Sorted by time.
   Demand demand;
-  Duration hostile{0};   // The duration of the safety phase, in which all actions happen.
-  MemberSet core;        // The members that run and are connected in the liveness phase. The others are stopped for good.
-  Duration patience{0};  // The largest duration of the liveness phase.
-  std::string text;      // A summary of the generated plan in one line.
+  Duration hostile{0};        // The duration of the safety phase, in which all actions happen.
+  MemberSet core;             // The members that run and are connected in the liveness phase. The others are stopped for good.
+  Duration patience{0};       // The largest duration of the liveness phase.
+  std::string text;           // A summary of the generated plan in one line.
+  bool witnesses_stand_in{};  // See raft::Identity::stands_in.
 };
 
 }  // namespace nines::fuzz

@@ -166,6 +166,8 @@ void Safety::check_new_leader(const View& view, const Seen& before, const Seen& 
   quorum::MemberSet votes;
   for (raft::Member m = 0; m < views_.size(); ++m)
     if (views_[m].durable_term > after.term || (views_[m].durable_term == after.term && views_[m].durable_vote == member)) votes.insert(m);
+  for (const auto& [m, old] : replaced_)
+    if (old.durable_term > after.term || (old.durable_term == after.term && old.durable_vote == member)) votes.insert(m);
   if (!has_quorum(votes, view)) wrong(member, votes_on_disk, "leads term " + number(after.term) + " with too few votes on disks");
 }
 
@@ -197,6 +199,12 @@ void Safety::wrote(raft::Member member, raft::Index index, raft::Term term) {
   disk = {index, term};
 }
 
+void Safety::replaced(raft::Member member) {
+  replaced_.emplace_back(member, std::exchange(seen_[member], {}));
+  acknowledgements_[member] = {};
+  if (!written_.empty()) written_[member] = {};
+}
+
 void Safety::acknowledged(raft::Member member, raft::Term term, raft::Index index) {
   const Seen& follower = seen_[member];
   if (follower.term != term) return;  // The answer waited for the disk, and a later leader may have changed the log since.
@@ -224,6 +232,8 @@ void Safety::check_disks() {
   quorum::MemberSet holding;
   for (raft::Member m = 0; m < views_.size(); ++m)
     if (term_in(seen_[m].disk, committed_.index) == committed_.term) holding.insert(m);
+  for (const auto& [m, old] : replaced_)
+    if (term_in(old.disk, committed_.index) == committed_.term) holding.insert(m);
   View voters;
   voters.incoming = committed_incoming_;
   voters.outgoing = committed_outgoing_;

@@ -6,6 +6,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "models/raft/log.hpp"
@@ -62,6 +63,8 @@ class Safety {
   void led(raft::Term term, raft::Member member);
   // Reports that a fault has destroyed or truncated the disk. The replica may then lose entries without a violation.
   void disk_was_lost(raft::Member member) { seen_[member].known = false; }
+  // Reports that a new member with an empty disk takes this number. The votes and entries of the old one still count for what it took part in.
+  void replaced(raft::Member member);
 
   bool holds() const { return violations_.empty(); }
   const std::vector<Violation>& violations() const { return violations_; }
@@ -147,6 +150,7 @@ class Safety {
   std::vector<Violation> violations_;
   std::uint64_t looks_ = 0;
   std::uint64_t elections_ = 0;
+  std::vector<std::pair<raft::Member, Seen>> replaced_;  // The last state of each member that was replaced.
 };
 
 }  // namespace nines::fuzz

@@ -122,7 +122,7 @@ void draw_actions(Dice& dice, Plan& plan, Focus focus) {
   const Duration timeout = plan.profile.election_timeout;
   const double share = focus == Focus::none ? dice.magnitude(0.05, 0.8) : dice.magnitude(0.01, 0.3);
   std::vector<std::uint8_t> on;
-  for (std::uint8_t kind = client_kinds; kind < faults().size(); ++kind)
+  for (std::uint8_t kind = client_kinds; kind < first_procedure; ++kind)
     if (dice.chance(about(focus, faults()[kind]) ? 0.5 : share)) on.push_back(kind);
   const double calm = dice.magnitude(0.2, 8.0);
   const auto exponential = [&](double mean) { return from_seconds(seconds(timeout) * mean * 2 * dice.uniform()); };
@@ -161,7 +161,26 @@ void draw_actions(Dice& dice, Plan& plan, Focus focus) {
       plan.actions.push_back(drawn(dice, plan, 4, at));
   }
   plan.text += ", " + std::to_string(plan.actions.size() - faults_drawn) + " calls";
-  std::stable_sort(plan.actions.begin(), plan.actions.end(), [](const Action& a, const Action& b) { return a.at < b.at; });
+}
+
+// Some groups whose members can change get procedures, and some a witness that stands in. These have dice of their own.
+void draw_procedures(Plan& plan) {
+  if (plan.profile.membership == raft::Membership::fixed) return;
+  Dice dice(plan.seed, 68);
+  if (dice.chance(0.2)) {
+    plan.witnesses_stand_in = true;
+    const int voters = quorum::count(plan.configuration.incoming);
+    if (voters >= 3) plan.configuration.witnesses = quorum::member(voters - 1);
+    plan.text += ", witnesses stand in";
+  }
+  if (!dice.chance(0.3)) return;
+  const Duration between = part_of(plan.profile.election_timeout, dice.magnitude(2.0, 30.0));
+  const std::size_t others = plan.actions.size();
+  for (Instant at = Instant{} + part_of(between, dice.uniform()); at < Instant{plan.hostile}; at += part_of(between, 2 * dice.uniform())) {
+    const auto kind = static_cast<std::uint8_t>(dice.between(first_procedure, static_cast<int>(faults().size()) - 1));
+    plan.actions.push_back(drawn(dice, plan, kind, at));
+  }
+  plan.text += ", " + std::to_string(plan.actions.size() - others) + " procedures";
 }
 
 }  // namespace
@@ -195,6 +214,8 @@ Plan draw_plan(std::uint64_t seed, std::span<const raft::Profile> profiles, Rule
   draw_surroundings(dice, plan, focus);
   draw_core(dice, plan);
   draw_actions(dice, plan, focus);
+  draw_procedures(plan);
+  std::stable_sort(plan.actions.begin(), plan.actions.end(), [](const Action& a, const Action& b) { return a.at < b.at; });
   return plan;
 }
 

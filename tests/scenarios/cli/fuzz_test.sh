@@ -6,6 +6,8 @@ expect 0 "a short run" "$NINES" fuzz --seeds 50
 says out "50 seeds"
 says out "crash-leader"
 says out "election won"
+says out "replace-as-learner"
+says out "witness stands in"
 expect 0 "without a word" "$NINES" fuzz --seeds 5 -q
 silent err
 expect 0 "by time" "$NINES" fuzz --seconds 0.3 --profile etcd-3.5

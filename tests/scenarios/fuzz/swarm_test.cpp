@@ -1,8 +1,12 @@
 // The swarm: a run follows from its seed, everything that can be done is done, the core stands it, and a finding is made small.
+#include <algorithm>
+#include <array>
 #include <set>
+#include <string_view>
 
 #include <gtest/gtest.h>
 
+#include "scenarios/fuzz/dice.hpp"
 #include "scenarios/fuzz/faults.hpp"
 #include "scenarios/fuzz/shrink.hpp"
 #include "tests/scenarios/fuzz/swarm.hpp"
@@ -57,6 +61,59 @@ TEST(Shrinking, EndsWhenItIsToldTo) {
   const Plan smaller = shrink(plan, *outcome.finding, 500, [&] { return ++asked > 4; });
   EXPECT_FALSE(smaller.actions.empty());
   EXPECT_LT(smaller.actions.size(), plan.actions.size());
+}
+
+// Three voters and a spare without faults.
+Plan quiet_plan() {
+  Plan plan;
+  plan.profile = testing_worlds::raft_paper();
+  plan.profile.membership = raft::Membership::joint;
+  plan.members = 4;
+  plan.configuration.incoming = quorum::first_members(3);
+  plan.core = quorum::first_members(4);
+  plan.hostile = 20s;
+  plan.patience = patience_for(plan.profile, plan.members);
+  return plan;
+}
+
+std::uint64_t times(const Outcome& outcome, Turn turn) { return outcome.coverage.taken[static_cast<std::size_t>(turn)]; }
+
+TEST(Procedures, EachEndsInAGroupWithoutFaults) {
+  constexpr std::array ends{Turn::replaced_as_learner, Turn::replaced_as_voter, Turn::removed_voter_returns,
+                            Turn::learner_takes_over,  Turn::replica_moved,     Turn::leader_moved};
+  ASSERT_EQ(first_procedure + ends.size(), faults().size());
+  for (std::uint64_t seed = 0; seed < 16 * ends.size(); ++seed) {
+    Plan plan = quiet_plan();
+    plan.seed = seed;
+    const auto kind = static_cast<std::uint8_t>(first_procedure + seed % ends.size());
+    plan.actions.push_back({.at = Instant{2s}, .kind = kind, .word = Dice(seed, 0).word(), .lasts = 15s, .strength = 0.2});
+    const Outcome outcome = run_plan(plan);
+    ASSERT_FALSE(outcome.finding) << "seed " << seed << ": " << outcome.finding->what;
+    ASSERT_EQ(times(outcome, ends[seed % ends.size()]), 1u) << story_of(plan, 60);
+    const bool empties = faults()[kind].hold == Hold::replace_as_learner || faults()[kind].hold == Hold::replace_as_voter;
+    EXPECT_EQ(story_of(plan, 60).find("is emptied") != std::string::npos, empties);
+  }
+}
+
+// The leader's disk hangs, so only the witness has its last entry on disk. Then the leader crashes.
+TEST(Procedures, AWitnessWithTheNewestLogHoldsUpTheGroupUnlessItStandsIn) {
+  Plan plan = quiet_plan();
+  plan.members = 2;
+  plan.core = plan.configuration.incoming = quorum::first_members(2);
+  plan.configuration.witnesses = quorum::member(1);
+  const auto row = [](std::string_view name) {
+    return static_cast<std::uint8_t>(std::find_if(faults().begin(), faults().end(), [&](const Fault& one) { return one.name == name; }) - faults().begin());
+  };
+  plan.demand.informed = 1;
+  plan.actions = {{.at = Instant{2s}, .kind = row("hung-disk-leader"), .lasts = 100ms},
+                  {.at = Instant{2010ms}, .kind = row("client-write")},
+                  {.at = Instant{2050ms}, .kind = row("crash-leader"), .lasts = 100ms}};
+  EXPECT_EQ(times(run_plan(plan), Turn::held_up), 1u);
+  plan.witnesses_stand_in = true;
+  const Outcome outcome = run_plan(plan);
+  EXPECT_EQ(times(outcome, Turn::converged), 1u);
+  EXPECT_EQ(times(outcome, Turn::witness_stands_in), 1u);
+  EXPECT_EQ(times(outcome, Turn::witness_hands_over), 1u);
 }
 
 TEST(Faults, AGripHoldsOnlyMembersOfTheGroup) {
