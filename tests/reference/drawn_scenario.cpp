@@ -64,12 +64,15 @@ class ScenarioDrawer {
     has_load_ = dice_.chance(0.6);
     const char* load = !has_load_ ? "none" : is_zeebe_ ? "{processInstances: 5/s}" : "{appends: 5/s}";
     const std::string state = word({"1MiB", "100MiB", "1GiB"});
+    const std::string product = sibling_of(profile);
+    const Members members = members_of(product, replicas);
+    const int all_brokers = brokers + members.learners;
     return fmt::format(
         "topology:\n  regions: [{}]\n  clients: {}\n  nodePools: {{main: {{zones: [{}], nodes: {}, type: m6i.xlarge, disk: {{type: gp3, size: "
         "32Gi}}}}}}\n"
         "cluster: {{profile: {}, brokers: {}, partitions: {}, replication: {}, spread: {}, state: {}, load: {}, {}}}\n",
-        fmt::join(regions, ", "), has_outside_clients_ ? "outside" : "inside", fmt::join(all, ", "), std::max(brokers, regions_ * zones_),
-        sibling_of(profile), brokers, partitions, replicas, (brokers + partitions) % 2 == 0 ? "zone" : "scheduler", state, load, clients());
+        fmt::join(regions, ", "), has_outside_clients_ ? "outside" : "inside", fmt::join(all, ", "), std::max(all_brokers, regions_ * zones_),
+        product + members.keys, all_brokers, partitions, replicas, (brokers + partitions) % 2 == 0 ? "zone" : "scheduler", state, load, clients());
   }
 
   // Vault and Nomad take some of Consul's draws. The result may include further keys of the cluster.
@@ -79,6 +82,43 @@ class ScenarioDrawer {
     if (dice.chance(0.25)) return dice.chance(0.5) ? "nomad" : "vault, unseal: auto";
     const double unseal_s = dice.magnitude(30.0, 600.0);
     return fmt::format("vault, start: {{unseal: {:.0f}s, callOut: {:.0f}s}}", unseal_s, dice.magnitude(60.0, 3600.0));
+  }
+
+  struct Members {
+    int learners = 0;
+    std::string keys;  // Each begins with a comma.
+  };
+
+  // Learners, a witness and healing, mostly for the products that have them.
+  Members members_of(const std::string& product, int replicas) const {
+    fuzz::Dice dice(seed_, 69);
+    const auto is_among = [&](std::initializer_list<const char*> names) {
+      return std::any_of(names.begin(), names.end(), [&](const char* name) { return product.starts_with(name); });
+    };
+    const bool removes = is_among({"consul", "vault", "nomad"}), copies = is_among({"tikv", "cockroachdb", "redpanda"});
+    Members members;
+    if ((removes || is_among({"etcd", "kafka", "tikv", "cockroachdb"})) && dice.chance(0.3)) {
+      members.learners = product == "etcd-3.5" ? 1 : dice.between(1, 3);
+      members.keys = fmt::format(", learners: {}", members.learners);
+      if (dice.chance(0.6))
+        members.keys += dice.chance(0.5) ? ", promotion: redundancy-zones" : dice.chance(0.7) ? ", promotion: by-hand" : ", promotion: never";
+    }
+    if (replicas >= 3 && dice.chance(product == "tikv" ? 0.4 : 0.05))
+      members.keys += fmt::format(", witness: {}", dice.between(1, (replicas - 1) / 2));
+    if (!(removes || copies) || dice.chance(0.4)) return members;
+    const double after_s = dice.magnitude(10.0, 20'000.0);
+    const std::string least = removes && dice.chance(0.5) ? fmt::format(", minQuorum: {}", dice.between(1, replicas)) : "";
+    members.keys += dice.chance(0.2) ? ", selfHealing: off" : fmt::format(", selfHealing: {{after: {:.0f}s{}}}", after_s, least);
+    return members;
+  }
+
+  std::string member_replacement() const {
+    fuzz::Dice dice(seed_, 70);
+    if (dice.chance(0.75)) return {};
+    if (dice.chance(0.15)) return "  memberReplacement: {by: nobody}\n";
+    const char* by = dice.chance(0.5) ? "people" : "operator";
+    const std::string takes = dice.chance(0.6) ? fmt::format(", takes: {:.0f}s", dice.magnitude(30.0, 30'000.0)) : "";
+    return fmt::format("  memberReplacement: {{by: {}{}}}\n", by, takes);
   }
 
   // These have dice of their own, so that the cluster and its faults do not depend on them.
@@ -119,7 +159,7 @@ class ScenarioDrawer {
     }
     replaces_nodes_ = dice_.chance(0.15);
     if (replaces_nodes_) text += "  nodeReplacement: {spareNodes: " + word({"0", "1"}) + "}\n";
-    return text;
+    return text + member_replacement();
   }
 
   std::string place(bool may_be_cluster) {
