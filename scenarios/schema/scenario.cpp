@@ -89,9 +89,12 @@ void resolve(const Document& document, const Catalogs& catalogs, Scenario& scena
   resolve_storage(document, catalogs, scenario, context);
   scenario.member_steps = resolve_member_steps(document.script, scenario, scenario.script, context);
   if (scales(scenario.member_steps) && context.error_count() == 0) {
+    const bool grows = std::any_of(scenario.member_steps.begin(), scenario.member_steps.end(),
+                                   [&](const world::MemberStep& step) { return step.to > scenario.clusters[step.cluster].brokers; });
     scenario = with_room_for(scenario.member_steps, scenario);
     const auto first = std::find_if(document.script.begin(), document.script.end(), [](const ScriptDocument& entry) { return entry.brokers.ok; });
-    context.warning(first->step.place, "the bill counts the brokers that this script adds, and the throughput is that of the first placement");
+    context.warning(first->step.place, grows ? "the bill counts the brokers that this script adds, and the throughput is that of the first placement"
+                                             : "the bill and the throughput are those of the cluster before this script scales it");
   }
   resolve_script(document.script, catalogs, scenario.script, scenario, context);
   resolve_incidents(document.incidents, catalogs, scenario, context);
