@@ -32,6 +32,10 @@ def cluster(**changes):
     return {"profile": "camunda-8.9", "brokers": 3, "partitions": 1, "replication": 3, "load": {"processInstances": "2/s"}, **changes}
 
 
+def log(profile, **changes):
+    return cluster(profile=profile, load={"appends": "2/s"}, **changes)
+
+
 def topology(regions, zones, **pool):
     nodes = {"zones": [f"{region}/*" for region in regions], "nodes": len(regions) * len(zones), "type": "m6i.xlarge", **pool}
     return {"regions": [{"name": region, "zones": list(zones)} for region in regions], "nodePools": {"brokers": nodes}}
@@ -52,6 +56,7 @@ PLAIN = {
 TWO_REGIONS = {"topology": topology(["eu-west-1", "eu-central-1"], "ab"), "cluster": cluster(brokers=4, replication=4),
                "faults": {**FAULTS, "crash": fault("node", "stop", 1, "10min")}}
 SMALL_DISKS = topology(["eu-west-1"], "abc", disk={"size": "6Gi"})  # They are full after 19 hours without exports.
+LOST_DISKS = {**FAULTS, "disk": fault("node", "replace", 4, "1h")}
 TRACE = """start,end,element,cause
 2026-01-01T00:00:00Z,2026-01-03T00:00:00Z,brokers-0,power
 2026-01-02T00:00:00Z,2026-01-04T00:00:00Z,brokers-1,power
@@ -122,6 +127,17 @@ FEATURES = {
         {"topology": {**PLAIN["topology"], "machines": {"m6i.xlarge": {"cores": 6, "memory": "24GiB", "price": "120 EUR/month"}}},
          "costs": {"disks": {"gp3": {"perGiB": "0.2 EUR/month"}}, "traffic": {"meanLoad": "25%"}}}),
     "two-clusters": Feature({"cluster": None, "clusters": {"orders": cluster(), "billing": cluster(replication=1)}}),
+    "learners": Feature({"topology": topology(["eu-west-1"], "abc", nodes=6),
+                         "cluster": log("consul-1", brokers=6, learners=3, promotion="redundancy-zones")}),
+    "learner-by-hand": Feature({"topology": topology(["eu-west-1"], "abc", nodes=4), "cluster": log("etcd-3.6", brokers=4, learners=1)}),
+    "witness": Feature({"cluster": log("tikv", witness=1)}),
+    "dead-voters-removed": Feature({"topology": topology(["eu-west-1"], "abc", nodes=5),
+                                    "cluster": log("consul-1", brokers=5, replication=5, selfHealing={"after": "1min", "minQuorum": 3})}),
+    "replicas-made-again": Feature({"topology": topology(["eu-west-1"], "abc", nodes=6), "cluster": log("cockroachdb", brokers=6)}),
+    "member-replacement": Feature(
+        {"cluster": log("etcd-3.6"), "faults": LOST_DISKS, "operations": {"memberReplacement": {"by": "operator", "takes": "24h"}}}),
+    "member-steps": Feature({"cluster": log("etcd-3.6"), "script": [{"at": "1day", "do": "remove", "on": "broker-2"}]}, SOLVERS, "script"),
+    "scaling": Feature({"cluster": cluster(partitions=2), "script": [{"at": "1day", "do": "scale", "brokers": 4}]}, SOLVERS, "script"),
 }
 
 

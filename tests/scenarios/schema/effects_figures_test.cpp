@@ -58,7 +58,7 @@ const Node& common(const char* section) {
   return at(all, section);
 }
 
-const std::vector<std::string> subjects{"costs", "load", "faults", "operations", "raft", "components", "incidents", "sweeps", "starts"};
+const std::vector<std::string> subjects{"costs", "load", "faults", "operations", "raft", "components", "incidents", "sweeps", "starts", "members"};
 
 // --- The keys of the schema. A key is named after the definition that holds it: "backup.every". ---
 
