@@ -63,7 +63,7 @@ void MemberStepsProcedure::act(Controls& world, Instant at) {
     seats.emplace_back(&group, std::find(group.brokers.begin(), group.brokers.end(), step.broker) - group.brokers.begin());
   }
   const Membership& rules = world.options().clusters[cluster_].members;
-  const bool has_autopilot = rules.healing.removes_after && (step.what == What::remove || step.what == What::add);
+  const bool has_autopilot = rules.healing.removes_after && (step.what == What::add || (step.what == What::remove && world.runs(step.broker.value)));
   Refusal refusal = seats.empty() ? Refusal::no_member : Refusal::none, by_leader = Refusal::none;
   for (const auto& [group, member] : seats) {
     world.advance(*group, at);

@@ -133,6 +133,14 @@ std::optional<analysis::Sheet> people_sheet(const Scenario& scenario, const worl
                           {analysis::human_time(task.takes_s, 3), task.takes_s},
                           number(task.per_year * task.takes_s / 3600),
                           {std::to_string(task.steps), static_cast<double>(task.steps)}});
+  const auto is_by = [&](world::MemberReplacement::By by) {
+    return std::any_of(world.member_replacements.begin(), world.member_replacements.end(), [&](const auto& steps) { return steps.by == by; });
+  };
+  if (is_by(world::MemberReplacement::By::people) || is_by(world::MemberReplacement::By::operator_program))
+    sheet.notes.push_back(std::string(is_by(world::MemberReplacement::By::people) ? "People are" : "An operator program is") +
+                          " assumed to replace a member that has lost its disk; see operations.memberReplacement.");
+  if (std::any_of(tasks.begin(), tasks.end(), [](const Task& task) { return task.kind == "improvised"; }))
+    sheet.notes.emplace_back("The time of an improvised recovery is an assumption; operations.lastReplica describes a prepared one.");
   if (!world.failovers.empty())
     sheet.notes.emplace_back("Failovers count when they begin. People stop if the region returns; only the others need a failback.");
   if (scenario.operations)

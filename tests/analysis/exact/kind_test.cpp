@@ -107,8 +107,8 @@ class Fields {
 // Structured bindings name every field: one more does not compile here before somebody has said how to change it.
 TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   Fields fields;
-  auto& [topology, brokers, clusters, modes, script, trace, failovers, restores, services, horizon, fidelity, keeps_links, last_replicas, starts_balanced] =
-      fields.world;
+  auto& [topology, brokers, clusters, modes, script, trace, failovers, restores, services, horizon, fidelity, keeps_links, last_replicas, starts_balanced,
+         member_steps, member_replacements] = fields.world;
   static_cast<void>(services);  // It moves nothing in the world: tests/models/services.
   fields.each(horizon, fidelity, keeps_links, starts_balanced);
   fields.by(script, [](auto& faults) { faults.push_back({.at = 1h, .mode = "stop", .on = {"cluster/0"}, .duration = 1h}); });
@@ -118,6 +118,8 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   fields.by(failovers, [](auto& list) { list.push_back({}); });
   fields.by(restores, [](auto& list) { list.push_back({}); });
   fields.by(last_replicas, [](auto& list) { list.push_back({}); });
+  fields.by(member_steps, [](auto& list) { list.push_back({}); });
+  fields.by(member_replacements, [](auto& list) { list.push_back({}); });
 
   auto& [regions, zones, racks, nodes, same_node, same_zone, same_region, other_region, between] = topology;
   fields.each(regions[0].name, zones[1].name, zones[1].region, racks[1].name, racks[1].zone, nodes[1].name, nodes[1].zone, nodes[1].rack, nodes[1].pool);
@@ -130,7 +132,14 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   fields.each(broker_name, node);
   fields.law(flush);
 
-  auto& [name, profile, load, state_bytes, partitions, rebalancing, start] = clusters[0];
+  auto& [name, profile, load, state_bytes, partitions, rebalancing, start, members] = clusters[0];
+  auto& [learners, spares, witnesses, healing, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty, log_copy] = members;
+  fields.each(least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty, log_copy);
+  for (auto* seats : {&learners, &spares}) fields.by(*seats, [](auto& lists) { lists.resize(2); });
+  fields.by(witnesses, [](auto& list) { list.emplace_back(0U); });
+  auto& [replaces_after, removes_after, shift, promotes, copies, by_zones, stable] = healing;
+  fields.each(shift.days, promotes, copies, by_zones, stable);
+  for (auto* time : {&replaces_after, &removes_after}) fields.by(*time, [](auto& law) { law = Law::fixed(1min); });
   fields.each(name, load.appends_per_second, load.bytes, load.together, state_bytes, partitions[1][0].broker, partitions[1][0].priority);
   fields.each(rebalancing.after_work, rebalancing.every);
   {

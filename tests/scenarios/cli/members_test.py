@@ -1,0 +1,127 @@
+"""Members that come and go, as users see it: lost disks, healing, learners, a witness, scaling, and the questions of the library."""
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+
+def scenario(profile, brokers=3, partitions=1, replication=3, script=(), length="20min", zones="a, b, c", load="{appends: 20/s}", more=""):
+    incident = f"incidents:\n  it:\n    length: {length}\n    script: [{', '.join(script)}]\n" if script else ""
+    return f"""apiVersion: nines/v1
+kind: Scenario
+metadata: {{name: s}}
+topology:
+  regions: [{{name: us-east-1, zones: [{zones}]}}]
+  nodePools: {{nodes: {{zones: us-east-1/*, nodes: {brokers}, disk: {{size: 4Ti}}}}}}
+cluster: {{profile: {profile}, brokers: {brokers}, partitions: {partitions}, replication: {replication}, load: {load}, state: 50MiB}}
+{incident}{more}
+"""
+
+
+def fault(minute, effect, broker, lasts=""):
+    return f"{{at: {minute}min, fault: {effect}, on: broker-{broker}" + (f", for: {lasts}}}" if lasts else "}")
+
+
+class Members(unittest.TestCase):
+    def nines(self, command, text, *options):
+        with tempfile.TemporaryDirectory() as folder:
+            operand = text
+            if "\n" in text:
+                operand = pathlib.Path(folder, "s.yaml")
+                operand.write_text(text)
+            done = subprocess.run([os.environ["NINES"], command, operand, "--quiet", *options], capture_output=True, text=True)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stdout
+
+    def words(self, *arguments):
+        return " ".join(self.nines(*arguments).split())
+
+    def answer(self, *arguments):
+        return json.loads(self.nines(*arguments, "--format", "json"))
+
+    def longest_outage_s(self, text, *options):
+        return max((row["length"] for row in self.answer("incident", text, *options)["outages"]["rows"]), default=0)
+
+    def solved(self, text, *options, method="exact"):
+        return self.answer("run", text, "--method", method, *options)["metrics"]
+
+    def test_a_lost_majority_stays_lost_except_where_empty_brokers_vote(self):
+        wiped = [fault(1, "replace", 1, "1min"), fault(1, "replace", 2, "1min")]
+        for profile in ("etcd-3.6", "rabbitmq-4", "consul-1", "kafka-kraft-4", "redpanda-24"):
+            with self.subTest(profile):
+                self.assertEqual(self.longest_outage_s(scenario(profile, script=wiped)), 19 * 60)
+        self.assertIn("without a prepared procedure (assumed)", self.words("incident", scenario("etcd-3.6", script=wiped)))
+        self.assertLess(self.longest_outage_s(scenario("camunda-8.9", script=wiped)), 90)
+
+    def test_a_prepared_recovery_is_faster_by_both_methods(self):
+        text = scenario("etcd-3.6", zones="a, b", more="faults: {recreated: {scope: zone, effect: replace, rate: 1/year, duration: 5min}}")
+        improvised, rare = (self.solved(text, method=method)["downtime.minutes_per_year"] for method in ("exact", "rare"))
+        self.assertLess(max(improvised["low"], rare["low"]), min(improvised["high"], rare["high"]))
+        prepared = self.solved(text + "operations: {lastReplica: {}, backup: {every: 1h}}")
+        self.assertAlmostEqual(improvised["value"] - prepared["downtime.minutes_per_year"]["value"], 180 - 45, delta=10)
+        self.assertLess(prepared["data_loss.work_per_year"]["value"], self.solved(text)["data_loss.work_per_year"]["value"] / 1000)
+
+    def test_an_emptied_member_waits_for_whoever_replaces_it(self):
+        text = scenario("etcd-3.6", script=[fault(1, "replace", 2, "10s"), fault(3, "stop", 1, "4min")], length="8min")
+        self.assertGreaterEqual(self.longest_outage_s(text), 240)
+        self.assertIn("People are assumed to remove and add it", self.words("incident", text))
+        self.assertLess(self.longest_outage_s(text, "--set", "operations.memberReplacement.by=operator"), 5)
+        self.assertIn("replace a member", self.words("run", text, "--method", "exact", "--section", "people"))
+
+    def test_a_new_replica_needs_the_retained_log(self):
+        text = scenario("redpanda-24", partitions=3, load="{appends: 5/s, size: 1000KiB}", script=[fault(1, "replace", 2, "10s"), fault(30, "stop", 1)],
+                        length="32min", more="operations: {memberReplacement: {by: operator}}")
+        self.assertEqual(self.longest_outage_s(text, "--set", "cluster.footprint.retention=24h"), 120)
+        self.assertLess(self.longest_outage_s(text, "--set", "cluster.footprint.retention=1h"), 10)
+
+    def test_a_follower_needs_a_snapshot_after_a_long_cut(self):
+        text = scenario("camunda-8.9", load="{processInstances: 5/s}", script=[fault(1, "cut", 2, "6min"), "{at: 425s, fault: stop, on: broker-1}"],
+                        length="10min").replace("50MiB", "2GiB")
+        self.assertGreater(self.longest_outage_s(text), 30)
+        self.assertLess(self.longest_outage_s(text.replace("for: 6min", "for: 10s")), 10)
+
+    def test_consul_removes_dead_servers_and_vault_only_if_asked(self):
+        deaths = [fault(1, "stop", 4), fault(6, "stop", 3), fault(11, "stop", 2)]
+        for profile in ("consul-1", "nomad"):
+            self.assertLess(self.longest_outage_s(scenario(profile, 5, replication=5, script=deaths)), 40)
+        vault = scenario("vault", 5, replication=5, script=deaths)
+        self.assertEqual(self.longest_outage_s(vault), 9 * 60)
+        self.assertLess(self.longest_outage_s(vault, "--set", "cluster.selfHealing={after: 1min}"), 40)
+
+    def test_cockroachdb_makes_replicas_again(self):
+        text = scenario("cockroachdb", 6, 24, script=[fault(1, "stop", 0), fault(11, "stop", 1)], length="13min")
+        self.assertLess(self.longest_outage_s(text), 15)
+        self.assertEqual(self.longest_outage_s(text, "--set", "cluster.selfHealing=off"), 120)
+
+    def test_a_product_without_learners_or_witnesses_says_so(self):
+        text = scenario("camunda-8.9", 4)
+        self.assertIn("Camunda has no brokers without a vote", self.words("run", text, "--method", "exact", "--set", "cluster.learners=1"))
+        self.assertIn("Camunda has no witness", self.words("run", text, "--method", "exact", "--set", "cluster.witness=1"))
+
+    def test_brokers_that_go_without_their_partitions_take_their_quorums(self):
+        text = scenario("camunda-8.9", 6, 6, load="{processInstances: 5/s}", script=["{at: 1min, do: scale, brokers: 3}"], length="5min")
+        self.assertLess(self.longest_outage_s(text), 15)
+        self.assertEqual({row["voters"] for row in self.last_members(text)}, {"0 1 2"})
+        stopped = self.answer("incident", text.replace("brokers: 3}", "brokers: 3, movePartitions: false}"))["outages"]["rows"]
+        self.assertEqual(sum(row["length"] == 240 for row in stopped), 3)
+
+    def last_members(self, text):
+        return {row["partition"]: row for row in self.answer("incident", text)["members"]["rows"]}.values()
+
+    def test_a_zone_that_fails_while_zeebe_grows_stops_the_moving_partition(self):
+        lengths = sorted(row["length"] for row in self.answer("incident", "camunda-grows", "--rate", "5/s")["outages"]["rows"])
+        self.assertGreater(lengths[-1], 300)
+        self.assertLess(lengths[-2], 15)
+        self.assertLess(self.longest_outage_s("camunda-grows", "--incident", "undisturbed", "--rate", "5/s"), 15)
+
+    def test_learners_and_a_witness_keep_the_quorum(self):
+        self.assertLess(self.longest_outage_s("consul-redundancy-zones"), 40)
+        self.assertEqual(self.longest_outage_s("consul-redundancy-zones", "--set", "cluster.promotion=never"), 240)
+        self.assertGreater(self.longest_outage_s("nuraft-two-sites"), 240)
+        self.assertLess(self.longest_outage_s("nuraft-two-sites-witness"), 10)
+
+
+if __name__ == "__main__":
+    unittest.main()
