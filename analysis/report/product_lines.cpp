@@ -43,8 +43,15 @@ const char* key_of(Grounds grounds) {
 }
 
 std::string groups_said(const Subject::Cluster& cluster) {
-  if (cluster.is_one_group && cluster.partitions == 1 && cluster.copies == cluster.brokers) return {};
-  return cluster.words.partitions(cluster.partitions) + ", " + number_of(cluster.copies, "replica", "replicas");
+  const bool is_all = cluster.is_one_group && cluster.partitions == 1 && cluster.copies + cluster.learners == cluster.brokers;
+  const bool are_alike = cluster.learners == 0 && cluster.witnesses == 0;
+  if (is_all && are_alike) return {};
+  const std::string groups = is_all ? "" : cluster.words.partitions(cluster.partitions) + ", ";
+  if (are_alike) return groups + number_of(cluster.copies, "replica", "replicas");
+  std::vector<std::string> members{number_of(cluster.copies - cluster.witnesses, "voter", "voters")};
+  if (cluster.witnesses > 0) members.push_back(number_of(cluster.witnesses, "witness", "witnesses"));
+  if (cluster.learners > 0) members.push_back(number_of(cluster.learners, "learner", "learners"));
+  return groups + listed(members);
 }
 
 std::string scope_said(std::span<const ProductWords> products) {

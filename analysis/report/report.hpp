@@ -61,6 +61,8 @@ struct Subject {
       one_of_many,  // One random placement of the replicas.
     } layout = Layout::certain;
     std::optional<Unsealing> unsealing{};  // Absent unless people unseal its processes.
+    std::size_t learners = 0;              // Of each partition, in addition to `copies`.
+    std::size_t witnesses = 0;             // They are among `copies`.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

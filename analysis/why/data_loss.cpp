@@ -87,8 +87,8 @@ RateRange losses_without_backups(const world::Options& options, std::size_t clus
 }
 
 // With backups. Disks that are lost during a restore belong to the same event.
-RateRange losses_by_restores(const world::BackupRestore& restore, const Recurring& majority) {
-  const double loading_s = world::mean_loading_s(restore, world::RestoreFrom::backup);
+RateRange losses_by_restores(const world::Options& options, const world::BackupRestore& restore, const Recurring& majority) {
+  const double loading_s = world::mean_loading_s(restore, world::restore_from(options, restore, failure::Scope::node));
   const double beyond_repair_s = std::max(loading_s, world::restore_time(restore).total_s() - majority.mean_s());
   const double busy = majority.fraction + majority.per_s * beyond_repair_s;
   RateRange rate;
@@ -133,7 +133,7 @@ Result<DiskLosses> disk_losses(const world::Options& options, std::size_t cluste
   if (const world::LastReplica* steps = world::last_replica_of(options, cluster); steps != nullptr && options.clusters[cluster].partitions.front().size() > 2)
     return DiskLosses{*majority, losses_with_last_replica(damaged, *steps, *majority)};
   if (restore == nullptr) return DiskLosses{*majority, losses_without_backups(damaged, cluster, *majority)};
-  RateRange rate = losses_by_restores(*restore, *majority);
+  RateRange rate = losses_by_restores(options, *restore, *majority);
   // After a restore all disks are full, whereas the solver goes on with those that were empty. That matters only where faults have to coincide.
   const double coinciding = std::max(0.0, majority->per_s - emptied_at_once(damaged, cluster).majority_per_s);
   double empty = 0;

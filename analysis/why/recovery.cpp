@@ -251,7 +251,7 @@ TimeRange Recoveries::lost_work(const RateRange& losses) const {
         add(hit.per_s, {1, 1, 1}, {amount_s, amount_s, amount_s});
     }
   }
-  const double each_s = restore_ != nullptr ? copy_s(world::RestoreFrom::backup) : all_s;
+  const double each_s = restore_ != nullptr ? copy_s(world::restore_from(options_, *restore_, failure::Scope::node)) : all_s;
   const double low_factor = single.low > 0 ? std::min(1.0, losses.low / single.low) : 1;  // Faults that follow each other closely are one loss.
   return TimeRange{sum.value, sum.low * low_factor, sum.high} +
          TimeRange{each_s * std::max(0.0, losses.value - single.value), each_s * std::max(0.0, losses.low - single.high),
@@ -263,6 +263,7 @@ std::optional<RecoveryTime> Recoveries::restore() const {
   const auto loss = data_loss_of(options_, cluster_);
   if (!loss) return std::nullopt;
   const auto empty_s = [&](const failure::Mode& mode) { return world::mean_repair_s(mode) + loss->reseed_s; };
+  const world::RestoreFrom usual = world::restore_from(options_, *restore_, failure::Scope::node);
   RestoreMix mix;
   std::vector<std::pair<const failure::Mode*, double>> partial;                  // The rates of faults that need others to empty a majority.
   const bool needs_all = world::last_replica_of(options_, cluster_) != nullptr;  // Only the loss of all replicas causes a restore.
@@ -288,7 +289,7 @@ std::optional<RecoveryTime> Recoveries::restore() const {
   for (const auto& [first, first_per_s] : partial) {
     const world::Cases remaining = world::remaining_cases(*first, earlier);
     for (const auto& [last, last_per_s] : partial)
-      mix.add(by_restore(world::longer_of(world::repair_cases(*last), remaining), world::RestoreFrom::backup),
+      mix.add(by_restore(world::longer_of(world::repair_cases(*last), remaining), usual),
               coinciding_per_s * last_per_s / partial_per_s * first_per_s * empty_s(*first) / partial_share,
               is_simple      ? 1.1
               : earlier == 1 ? 1.5
@@ -296,7 +297,7 @@ std::optional<RecoveryTime> Recoveries::restore() const {
   }
   // If no fault of the model leads to a restore, only the steps remain.
   if (auto total = mix.total()) return total;
-  return by_restore(world::decision_cases(*restore_), world::RestoreFrom::backup);
+  return by_restore(world::decision_cases(*restore_), usual);
 }
 
 }  // namespace nines::analysis

@@ -86,7 +86,7 @@ bool spans_regions(const Options& options, std::size_t cluster) {
 
 RestoreFrom restore_from(const Options& options, const BackupRestore& restore, failure::Scope scope) {
   const bool takes_regions = scope == failure::Scope::region || (scope == failure::Scope::cluster && spans_regions(options, restore.cluster));
-  if (restore.standby && (takes_regions || scope == failure::Scope::zone)) return RestoreFrom::standby;
+  if (restore.standby && (restore.standby->behind || takes_regions || scope == failure::Scope::zone)) return RestoreFrom::standby;
   return restore.is_lost_with_region && takes_regions ? RestoreFrom::nothing : RestoreFrom::backup;
 }
 

@@ -90,7 +90,9 @@ std::string cell_text(const Metric& metric) {
   if (metric.value && metric.unit == "1/s") return analysis::rate_said(*metric.value);
   if (const auto least = metric.value ? metric.value : metric.low; least && metric.unit.ends_with("/month"))
     return (metric.value ? "" : "≥ ") + analysis::money_said(*least, metric.unit.substr(0, metric.unit.find('/')));
-  return is_data_loss(metric) && metric.value == 0 ? "never" : value_text(metric);
+  constexpr double once_in_a_billion_years = 1e-9;
+  if (is_data_loss(metric) && metric.value && *metric.value <= once_in_a_billion_years) return *metric.value == 0 ? "never" : "almost never";
+  return value_text(metric);
 }
 
 // "downtime rises from 116 to 178 min a year". `least` is the smallest worsening that the interval allows.

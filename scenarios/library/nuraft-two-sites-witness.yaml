@@ -9,12 +9,12 @@ metadata:
 catalogs: {prices: aws}
 topology:
   regions:
-    - {name: us-east-1, zones: [a, b]}
-    - {name: us-east-2, zones: [a, b]}
-    - {name: ca-central-1, zones: [a]}
+    - {name: eu-central-1, zones: [a, b]}
+    - {name: eu-west-3, zones: [a, b]}
+    - {name: eu-west-2, zones: [a]}
   nodePools:
-    servers: {zones: [us-east-1/*, us-east-2/*], nodes: 4, type: m6i.xlarge, disk: {type: gp3, size: 32Gi}}
-    witness: {zones: ca-central-1/a, nodes: 1, type: m6i.large, disk: {type: gp3, size: 32Gi}}
+    servers: {zones: [eu-central-1/*, eu-west-3/*], nodes: 4, type: m6i.xlarge, disk: {type: gp3, size: 32Gi}}
+    witness: {zones: eu-west-2/a, nodes: 1, type: m6i.large, disk: {type: gp3, size: 32Gi}}
 cluster:
   profile: nuraft
   nodePool: [servers, witness]
@@ -25,5 +25,5 @@ cluster:
 incidents:
   site-fails:
     length: 6min
-    script: [{at: 1min, fault: region-outage, on: us-east-1, for: 4min}]
+    script: [{at: 1min, fault: region-outage, on: eu-central-1, for: 4min}]
 simulation: {replications: 30}   # Enough for elections; the quorum is solved.

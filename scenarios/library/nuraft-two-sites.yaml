@@ -8,10 +8,10 @@ metadata:
 catalogs: {prices: aws}
 topology:
   regions:
-    - {name: us-east-1, zones: [a, b]}
-    - {name: us-east-2, zones: [a, b]}
+    - {name: eu-central-1, zones: [a, b]}
+    - {name: eu-west-3, zones: [a, b]}
   nodePools:
-    servers: {zones: [us-east-1/*, us-east-2/*], nodes: 4, type: m6i.xlarge, disk: {type: gp3, size: 32Gi}}
+    servers: {zones: [eu-central-1/*, eu-west-3/*], nodes: 4, type: m6i.xlarge, disk: {type: gp3, size: 32Gi}}
 cluster:
   profile: nuraft
   brokers: 4
@@ -20,5 +20,5 @@ cluster:
 incidents:
   site-fails:
     length: 6min
-    script: [{at: 1min, fault: region-outage, on: us-east-1, for: 4min}]
+    script: [{at: 1min, fault: region-outage, on: eu-central-1, for: 4min}]
 simulation: {replications: 30}   # Enough for elections; the quorum is solved.

@@ -183,7 +183,10 @@ TEST(PlantedOmission, OfFailoversIsNoticed) {
 // The solver takes an empty member to vote at once, as in Zeebe.
 TEST(PlantedOmission, OfTheWaitOfNewMembersIsNoticed) {
   EXPECT_TRUE(is_noticed([](world::Options& world) {
-    return world.restores.empty() && world.last_replicas.empty() && !std::exchange(world.clusters.front().profile.match_may_fall, true);
+    const auto is_improvised = [](const world::LastReplica& steps) { return steps.is_improvised; };
+    if (!world.restores.empty() || !std::all_of(world.last_replicas.begin(), world.last_replicas.end(), is_improvised)) return false;
+    world.last_replicas.clear();
+    return !std::exchange(world.clusters.front().profile.match_may_fall, true);
   }));
 }
 

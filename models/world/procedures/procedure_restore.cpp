@@ -6,7 +6,7 @@
 //
 // Backups begin at equal intervals from a moment that is drawn once per replication, whether the cluster is up or not. Only the loss of their region
 // reaches them, where they are kept in the cluster's own; then it starts anew from nothing, as without any. A standby elsewhere that holds the data
-// already takes over when they are lost with a region or a zone.
+// already takes over when they are lost with a region or a zone. A hot one takes over after any loss, because it lacks least.
 #include "models/world/procedures/procedure_restore.hpp"
 
 #include <algorithm>

@@ -11,3 +11,5 @@ axes:
   servers:
     zip: {cluster.brokers: [3, 5, 6], cluster.replication: [3, 5, 3], cluster.learners: [0, 0, 3], topology.nodePools.servers.nodes: [3, 5, 6]}
     labels: [3 voters, 5 voters, 3 voters and 3 learners]
+  cluster.selfHealing: [off, {}]
+  operations.coverage: [24x7, 8x5]

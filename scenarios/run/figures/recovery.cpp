@@ -118,7 +118,7 @@ void add_backup_recovery(const world::Options& world, const world::BackupRestore
     add("rto.backup", time->mean, how);
     add("rto.backup.p95", time->p95, how);
   }
-  const world::LostWork lost = world::lost_work(restore, world::RestoreFrom::backup);
+  const world::LostWork lost = world::lost_work(restore, world::restore_from(world, restore, failure::Scope::node));
   add("rpo.backup", {lost.mean_s, lost.mean_s, lost.mean_s}, "data are lost at any moment between two backups");
   add("rpo.backup.max", {lost.most_s, lost.most_s, lost.most_s}, "data are lost just before a backup is complete");
   if (destroyer == nullptr) return;

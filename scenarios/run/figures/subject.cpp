@@ -54,6 +54,8 @@ void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, co
   analysis::keep_names(world.modes, cluster.words);
   for (const world::Cluster& named : world.clusters) analysis::keep_name(named.name, cluster.words);
   cluster.is_one_group = product.is_one_group;
+  cluster.learners = static_cast<std::size_t>(written.learners);
+  cluster.witnesses = static_cast<std::size_t>(written.witnesses);
   if (written.product != nullptr) cluster.evidence = product.evidence;
   if (cluster.evidence && written.calibration) cluster.evidence->capacity = analysis::Grounds::measured;
   if (written.profile.flush.delay > 0ns) cluster.unsynced = unsynced_writes(written, world, index);

@@ -162,6 +162,7 @@ void wait_for_key_holders(const Scenario& scenario, world::Options& world) {
 Backup backup_by(const Standby& standby) {
   Backup backup;
   backup.every = std::max(standby.behind, Duration{1s});
+  backup.takes = standby.behind;
   backup.detection = backup.decision = Law::fixed(5min);
   return backup;
 }

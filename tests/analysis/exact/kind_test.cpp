@@ -143,10 +143,12 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   fields.each(name, load.appends_per_second, load.bytes, load.together, state_bytes, partitions[1][0].broker, partitions[1][0].priority);
   fields.each(rebalancing.after_work, rebalancing.every);
   {
-    auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot] = start;
-    auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval] = costs;
+    auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders] = start;
+    auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, call_out] = costs;
     fields.each(entry_bytes, cores, write_bytes_per_s, begins_with_snapshot);
-    fields.each(is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval);
+    fields.each(is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal);
+    static_cast<void>(call_out);  // These two count only where a process is sealed; see the next test.
+    static_cast<void>(key_holders);
   }
   fields.by(partitions, [](auto& list) { list.push_back(list.back()); });
   {
@@ -198,6 +200,18 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
 
   fields.by(modes, [](auto& list) { list.push_back(list.back()); });
   EXPECT_EQ(fields.without_effect, 8);
+}
+
+TEST(Kind, TheWaitForKeyHoldersMakesAnotherKind) {
+  world::Options world = three_brokers();
+  world::StartOptions& start = world.clusters[0].start;
+  start.costs.unseal = 1min;
+  const std::string sealed = content_of(world, world.modes);
+  start.costs.call_out += 1min;
+  const std::string later = content_of(world, world.modes);
+  EXPECT_NE(later, sealed);
+  change(start.key_holders.days);
+  EXPECT_NE(content_of(world, world.modes), later);
 }
 
 failure::Mode with(const std::string& name, const Law& up_time) {

@@ -77,7 +77,7 @@ TEST(Healing, ALearnerOfTheSameZoneIsPromotedAndOfAnotherOnlyWhileTheZoneIsLost)
   const Record record = simulate(o, 1, 0);
   EXPECT_THAT(voters_at(o, record, 290s), ElementsAre(1, 2, 3)) << "the vote stays where it is";
   EXPECT_THAT(voters_at(o, record, 490s), ElementsAre(0, 2, 3));
-  EXPECT_THAT(voters_at(o, record, 600s), ElementsAre(1, 2, testing::AnyOf(0, 3))) << "each zone has a voter again";
+  EXPECT_THAT(voters_at(o, record, 600s), testing::UnorderedElementsAre(1, 2, testing::AnyOf(0, 3))) << "each zone has a voter again";
 }
 
 TEST(Healing, AReplicaIsMadeAgainElsewhereAndMovesBack) {

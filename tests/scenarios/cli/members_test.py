@@ -41,8 +41,11 @@ class Members(unittest.TestCase):
     def answer(self, *arguments):
         return json.loads(self.nines(*arguments, "--format", "json"))
 
+    def outages_s(self, text, *options):
+        return sorted(round(row["length"], 3) for row in self.answer("incident", text, *options)["outages"]["rows"])
+
     def longest_outage_s(self, text, *options):
-        return max((row["length"] for row in self.answer("incident", text, *options)["outages"]["rows"]), default=0)
+        return max(self.outages_s(text, *options), default=0)
 
     def solved(self, text, *options, method="exact"):
         return self.answer("run", text, "--method", method, *options)["metrics"]
@@ -68,7 +71,7 @@ class Members(unittest.TestCase):
         self.assertGreaterEqual(self.longest_outage_s(text), 240)
         self.assertIn("People are assumed to remove and add it", self.words("incident", text))
         self.assertLess(self.longest_outage_s(text, "--set", "operations.memberReplacement.by=operator"), 5)
-        self.assertIn("replace a member", self.words("run", text, "--method", "exact", "--section", "people"))
+        self.assertIn("replace a member", self.words("explain", text, "--section", "people"))
 
     def test_a_new_replica_needs_the_retained_log(self):
         text = scenario("redpanda-24", partitions=3, load="{appends: 5/s, size: 1000KiB}", script=[fault(1, "replace", 2, "10s"), fault(30, "stop", 1)],
@@ -104,14 +107,13 @@ class Members(unittest.TestCase):
         text = scenario("camunda-8.9", 6, 6, load="{processInstances: 5/s}", script=["{at: 1min, do: scale, brokers: 3}"], length="5min")
         self.assertLess(self.longest_outage_s(text), 15)
         self.assertEqual({row["voters"] for row in self.last_members(text)}, {"0 1 2"})
-        stopped = self.answer("incident", text.replace("brokers: 3}", "brokers: 3, movePartitions: false}"))["outages"]["rows"]
-        self.assertEqual(sum(row["length"] == 240 for row in stopped), 3)
+        self.assertEqual(self.outages_s(text.replace("brokers: 3}", "brokers: 3, movePartitions: false}")).count(240), 3)
 
     def last_members(self, text):
         return {row["partition"]: row for row in self.answer("incident", text)["members"]["rows"]}.values()
 
     def test_a_zone_that_fails_while_zeebe_grows_stops_the_moving_partition(self):
-        lengths = sorted(row["length"] for row in self.answer("incident", "camunda-grows", "--rate", "5/s")["outages"]["rows"])
+        lengths = self.outages_s("camunda-grows", "--rate", "5/s")
         self.assertGreater(lengths[-1], 300)
         self.assertLess(lengths[-2], 15)
         self.assertLess(self.longest_outage_s("camunda-grows", "--incident", "undisturbed", "--rate", "5/s"), 15)

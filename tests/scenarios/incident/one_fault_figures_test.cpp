@@ -49,6 +49,7 @@ world::Options only(const world::Options& world, failure::Mode mode, Duration la
   mode.most_unavailable = 0;
   world::Options options = world;
   options.modes = {mode};
+  options.member_replacements.clear();  // While people replace a member, the next fault would overlap.
   return options;
 }
 

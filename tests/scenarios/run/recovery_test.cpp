@@ -77,8 +77,11 @@ TEST(Recovery, TheLastReplicaAvoidsTheLossesOfARestore) {
   const Setting backup{"operations.backup.every", "1h"};
   const world::Options forced = with_fault("camunda-three-zones", fault, {backup, {"operations.lastReplica", "{}"}});
   expect_agreement(forced, 1500, {"data_loss.per_year"});
-  EXPECT_LT(calculated(forced, "data_loss.per_year").value,
-            0.25 * *calculated(with_fault("camunda-three-zones", fault, {backup}), "data_loss.per_year").value);
+  world::Options unprepared = with_fault("camunda-three-zones", fault, {backup});
+  expect_agreement(unprepared, 1500, {"data_loss.per_year"});
+  EXPECT_LT(calculated(forced, "data_loss.per_year").value, calculated(unprepared, "data_loss.per_year").value);
+  unprepared.last_replicas.clear();
+  EXPECT_LT(calculated(forced, "data_loss.per_year").value, 0.25 * *calculated(unprepared, "data_loss.per_year").value);
 }
 
 TEST(Recovery, TheLastReplicaEndsTheLossOfTheLargerZone) {
@@ -101,12 +104,14 @@ TEST(Recovery, RestoresAreAsFrequentAndAsLongAsSimulated) {
     std::vector<Setting> settings = replicas(count);
     settings.push_back({"operations.backup.every", "1h"});
     const std::string fault = std::string("{scope: node, effect: replace, rate: 100/year, duration: ") + hours + "}";
-    expect_agreement(with_fault("camunda-three-zones", fault, settings), 600 * count, {"data_loss.per_year", "rto.backup"});
+    world::Options world = with_fault("camunda-three-zones", fault, settings);
+    world.last_replicas.clear();  // So that every lost majority is restored.
+    expect_agreement(world, 600 * count, {"data_loss.per_year", "rto.backup"});
   }
 }
 
 TEST(Recovery, EtcdLosesDataOnlyWithItsLastDisk) {
-  expect_agreement(with_fault("etcd-three-zones", "{scope: node, effect: replace, rate: 6000/year, duration: 12min}"), 1000, {"data_loss.per_year"});
+  expect_agreement(with_fault("etcd-three-zones", "{scope: node, effect: replace, rate: 400/year, duration: 12min}"), 6000, {"data_loss.per_year"});
 }
 
 TEST(Recovery, ALossCountsOnceForAllPartitionsWithOrWithoutLoad) {

@@ -248,7 +248,7 @@ TEST(Space, OfEverySweepOfTheLibraryHasOnlyValidPoints) {
     EXPECT_LE(left, 70u) << name;
     ++sweeps;
   }
-  EXPECT_EQ(sweeps, 5);
+  EXPECT_EQ(sweeps, 6);
 }
 
 TEST(Space, RefusesMorePointsThanAnybodyCanWaitFor) {
