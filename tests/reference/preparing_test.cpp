@@ -81,7 +81,7 @@ TEST(Preparing, NeverHarms) {
       for (const unsigned more : {1U, 2U, 4U}) {
         const std::optional<Harm>&before = harms[has], &after = harms[has | more];
         if ((has & more) != 0 || !before || !after) continue;
-        SCOPED_TRACE(testing::Message() << "seed " << seed << ": precaution " << more << " in addition to " << has);
+        SCOPED_TRACE(testing::Message() << "seed " << seed << ": precaution " << more << " in addition to " << has << '\n' << text);
         ++compared;
         saved += expect_no_harm(*before, *after) ? 1 : 0;
       }

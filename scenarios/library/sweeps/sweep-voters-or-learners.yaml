@@ -10,6 +10,8 @@ method: exact
 axes:
   servers:
     zip: {cluster.brokers: [3, 5, 6], cluster.replication: [3, 5, 3], cluster.learners: [0, 0, 3], topology.nodePools.servers.nodes: [3, 5, 6]}
-    labels: [3 voters, 5 voters, 3 voters and 3 learners]
-  cluster.selfHealing: [off, {}]
+    labels: [3 voters, 5 voters, 3 and 3 learners]
+  dead servers:
+    zip: {cluster.selfHealing: [off, {}]}
+    labels: [stay, removed]
   operations.coverage: [24x7, 8x5]
