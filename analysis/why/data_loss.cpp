@@ -108,7 +108,9 @@ RateRange losses_with_last_replica(const world::Options& options, const world::L
   // Empty brokers are kept down until people have forced the survivor, so its disk is the only one for longer.
   double disks_per_s = 0;
   for (const failure::Mode& mode : options.modes) disks_per_s += mode.effect == failure::Effect::replace ? 1 / mode.up_time.sample_mean_s() : 0;
-  const double forcings = std::max(0.0, majority.per_s - all_at_once), steps_s = world::forcing_time(steps).total_s();
+  // Where they vote, the first that returns alone is filled at once.
+  const bool refills = options.clusters[steps.cluster].profile.match_may_fall;
+  const double forcings = std::max(0.0, (refills ? at_once : majority.per_s) - all_at_once), steps_s = world::forcing_time(steps).total_s();
   const double lost_meanwhile = forcings * -std::expm1(-disks_per_s * steps_s);
   if (replicas < 5) rate.value += lost_meanwhile * steps_s / (steps_s + majority.mean_s());
   rate.high += lost_meanwhile + (at_once - all_at_once) + std::max(0.0, majority.per_s - at_once) * unreachable_share(options);

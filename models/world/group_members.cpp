@@ -137,7 +137,10 @@ void Group::take_in(const Context& c, raft::Member member) {
   roster_.outside.erase(member);
   roster_.intact.erase(member);
   disks_.there.insert(member);
-  if (!has_data) return begin_empty(c, member);
+  if (!has_data) {
+    disks_.waiting.insert(member);  // So what it held as an earlier member does not count as committed.
+    return begin_empty(c, member);
+  }
   disks_.failed = true;  // So leaders look whether it has caught up.
   disks_.behind.insert(member);
   around_.alive = around_.alive | only(member);

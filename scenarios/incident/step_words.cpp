@@ -76,6 +76,8 @@ const StepWords& words_of(const world::Step& step) {
                 "Operators know that a majority has lost its disks.", "Every partition still has a replica with data."},
       StepWords{last_replica, decided, "somebody has decided to continue with the surviving replicas", nullptr,
                 "Operators decide to continue with the surviving replicas.", "The empty brokers stay stopped until then."},
+      StepWords{last_replica, stood_down, "an empty broker is back, and is filled from the survivors; nobody is removed",
+                "People began to force the last replica, and stopped at {at}: an empty broker was back and could be filled.", nullptr, "", "", true},
       StepWords{last_replica, abandoned, "a partition has lost its last replica; people give up", "", nullptr, "", "", true},
       StepWords{last_replica, forced, "the survivors become the only voters of {partitions}",
                 "People force the last replica back into service at {at}{unprepared}, {written}.", "The survivors become the only voters.",

@@ -15,6 +15,7 @@ SolvedLastReplica::SolvedLastReplica(Model& model, const world::Options& options
       margin_(margin),
       reseed_s_(world::reseed_s(options, steps.cluster)),
       voters_(model.clusters[steps.cluster].partitions.front().size()),
+      refills_(options.clusters[steps.cluster].profile.match_may_fall),
       steps_(time_of_steps(steps.shift, {&steps.detection, &steps.decision, &steps.force})) {
   std::vector<std::uint32_t> tolerated, disks;
   for (const Impact& impact : impacts) {
@@ -115,13 +116,17 @@ void SolvedLastReplica::derive_coinciding(const Derivation& derivation) const {
   for (Dual& law : laws) law.value = std::min(1.0, law.value + law.slope * reseed_s_);
   const QuorumAnswer empty = disks_->solve(laws, derivation);
 
-  const double steps_s = average_of(steps_), forcing = empty.some.per_s * steps_s;
+  // Where people stand down for the first broker that returns, they only cut the end off each outage. Its length is taken to be exponential.
+  double cut_off = refills_ ? 0 : 1;
+  for (const double s : steps_)
+    if (refills_ && down.some.fraction > 0) cut_off += std::exp(-s / down.some.mean_s()) / static_cast<double>(steps_.size());
+  const double steps_s = refills_ ? 0 : average_of(steps_), forcing = empty.some.per_s * steps_s + (1 - cut_off) * down.some.fraction;
   const std::size_t survivors = (voters_ - 1) / 2;
   const double exposed = static_cast<double>(survivors) * derivation.sum_of(of_one_broker_).unavailability;
   const auto cost = [&](Recurring QuorumAnswer::*what) {
-    return (with.*what).fraction - (without.*what).fraction - (1 - exposed) * (down.*what).fraction + (empty.*what).per_s * steps_s;
+    return (with.*what).fraction - (without.*what).fraction - (1 - exposed) * cut_off * (down.*what).fraction + (empty.*what).per_s * steps_s;
   };
-  const double some = cost(&QuorumAnswer::some), unnoticed_per_s = std::max(0.0, empty.some.per_s - down.some.per_s);
+  const double some = cost(&QuorumAnswer::some), unnoticed_per_s = refills_ ? 0 : std::max(0.0, empty.some.per_s - down.some.per_s);
   const double per_s = std::max(0.0, with.some.per_s - without.some.per_s) + unnoticed_per_s;
   double all = 0;
   for (const Partial& one : partial_) all += derivation.sum_of(one.faults).unavailability;
@@ -129,10 +134,10 @@ void SolvedLastReplica::derive_coinciding(const Derivation& derivation) const {
     const double share = all > 0 ? derivation.sum_of(one.faults).unavailability / all : 0;
     derivation.laws[one.added] = {share * std::clamp(some, 0.0, 1.0), share * per_s};
     derivation.put_reach(one.added, some, std::max(0.0, cost(&QuorumAnswer::mean)), std::max(0.0, cost(&QuorumAnswer::every)));
-    add_outages(one.mode, share * empty.some.per_s, derivation);
+    add_outages(one.mode, share * forcing / average_of(steps_), derivation);
   }
   // With an even number of voters, forcing also ends the time in which only half of them are down.
-  const double unsolved = (voters_ % 2 == 0 ? 1 : exposed) * down.some.fraction + std::max(0.0, -some) + with.some.unexamined + with.some.off;
+  const double unsolved = (voters_ % 2 == 0 ? 1 : exposed + std::sqrt(cut_off) - cut_off) * down.some.fraction + std::max(0.0, -some) + with.some.unexamined + with.some.off;
   derivation.allow(margin_, (0.05 + exposed) * forcing + unsolved, (0.05 + 2 * exposed) * empty.some.per_s + unnoticed_per_s);
 }
 

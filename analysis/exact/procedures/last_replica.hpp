@@ -43,6 +43,7 @@ class SolvedLastReplica {
   std::uint32_t margin_;
   double reseed_s_;
   std::size_t voters_;
+  bool refills_;  // Empty brokers vote, so one that returns ends the outage.
   Quantiles steps_;
   std::vector<Trigger> triggers_;
   std::vector<Partial> partial_;

@@ -1,6 +1,7 @@
 // This is etcd's --force-new-cluster, the peers.json of Consul and Nomad, and Zeebe's forced removal of brokers. People begin when the disks of a
 // majority of some partition are empty and every partition still has a replica with data. They keep the empty brokers down, because an empty majority
 // could elect a leader. When they have decided, the survivors become the only voters. The other brokers join again as soon as their machines run.
+// Where an empty broker votes, as in Zeebe, they stand down if one returns that can be filled from the survivors and cannot outvote them.
 //
 // A survivor may lack the last acknowledged writes: the lost majority did not need it to commit them. The group counts what is missing.
 #include "models/world/procedures/procedure_last_replica.hpp"
@@ -47,6 +48,20 @@ std::optional<std::vector<std::uint32_t>> brokers_to_remove(const Controls& worl
   return brokers;
 }
 
+// Whether the brokers among `lost` whose machines run give each partition a quorum together with its survivors, and none without them.
+bool can_be_filled(const Controls& world, std::uint16_t cluster, const std::vector<std::uint32_t>& lost, const std::vector<std::uint32_t>& held) {
+  if (!world.options().clusters[cluster].profile.match_may_fall) return false;
+  const std::span<const GroupPlan> groups = world.groups_of(cluster);
+  return std::all_of(groups.begin(), groups.end(), [&](const GroupPlan& group) {
+    const MemberSet survivors = survivors_of(world, group, lost), voters = world.state_of(group).configuration().voters();
+    if (!has_lost_majority(world, group, survivors)) return true;
+    MemberSet back;
+    for (raft::Member m = 0; m < group.members; ++m)
+      if (const std::uint32_t b = group.brokers[m].value; world.stops(b) == std::count(held.begin(), held.end(), b)) back.insert(m);
+    return (back & survivors) != 0 && quorum::has_quorum(back, voters) && !quorum::has_quorum(back - survivors, voters);
+  });
+}
+
 }  // namespace
 
 std::uint64_t LastReplicaProcedure::losses(const Controls& world) const {
@@ -66,9 +81,17 @@ void LastReplicaProcedure::observe(Controls& world, const failure::Change& chang
     rescues_.back().abandoned = due_ = change.at;
   }
   if (!removed || removed->empty()) return;
+  if (can_be_filled(world, cluster_, *removed, held_)) return stand_down(world, change.at);
   if (!is_reacting_) begin(world, change);
   for (std::size_t i = held_.size(); i < removed->size(); ++i) world.hold((*removed)[i], change.at, rescues_.back().mode);
   held_ = *removed;
+}
+
+void LastReplicaProcedure::stand_down(Controls& world, Instant at) {
+  world.tell(cluster_, Notice::members_removed, at);
+  if (!std::exchange(is_reacting_, false)) return;
+  rescues_.back().abandoned = due_ = at;
+  stood_down_.insert(rescues_.size() - 1);
 }
 
 void LastReplicaProcedure::begin(const Controls& world, const failure::Change& change) {
@@ -114,7 +137,8 @@ void LastReplicaProcedure::hear(Controls& world, Notice notice, Instant at) {
 
 void LastReplicaProcedure::report(const Controls& world, Record& record) const {
   const Instant horizon = Instant{} + record.horizon;
-  for (Rescue rescue : rescues_) {
+  for (std::size_t r = 0; r < rescues_.size(); ++r) {
+    Rescue rescue = rescues_[r];
     for (Instant* step : {&rescue.detected, &rescue.decided})
       if (*step >= std::min(horizon, rescue.abandoned)) *step = never;
     const Instant last = std::max(rescue.forced, end_of_outages(world.plan(), record, cluster_, rescue.lost, rescue.forced));
@@ -128,7 +152,7 @@ void LastReplicaProcedure::report(const Controls& world, Record& record) const {
               {{lost, rescue.lost},
                {detected, rescue.detected},
                {decided, rescue.decided},
-               {abandoned, rescue.abandoned},
+               {stood_down_.contains(r) ? stood_down : abandoned, rescue.abandoned},
                {forced, rescue.forced},
                {writable, rescue.writable}},
               record);

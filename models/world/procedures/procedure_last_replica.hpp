@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <vector>
 
 #include "models/world/procedures/controls.hpp"
@@ -25,6 +26,7 @@ class LastReplicaProcedure {
 
  private:
   void begin(const Controls& world, const failure::Change& change);
+  void stand_down(Controls& world, Instant at);
   std::uint64_t losses(const Controls& world) const;
   void release_brokers(Controls& world, Instant at);
 
@@ -36,6 +38,7 @@ class LastReplicaProcedure {
   std::uint64_t losses_seen_ = 0;    // losses() when people last looked.
   std::vector<std::uint32_t> held_;  // Brokers that are kept down.
   std::vector<Rescue> rescues_;
+  std::set<std::size_t> stood_down_;  // The rescues that were abandoned because they were no longer needed.
 };
 
 }  // namespace nines::world

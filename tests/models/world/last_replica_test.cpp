@@ -72,6 +72,19 @@ TEST(LastReplica, KeepsAnEmptyMajorityFromElectingALeader) {
   EXPECT_LT(record.rescues.at(0).writable, at(215s));
 }
 
+TEST(LastReplica, PeopleStandDownForABrokerThatZeebeCanFill) {
+  for (const raft::Profile& profile : profiles()) {
+    SCOPED_TRACE(profile.name);
+    Options o = with_backups(forcing(profile));
+    o.script = {scripted(50s, "replace", {"b0"}, 70s), scripted(100s, "replace", {"b1"}, 300s)};
+    const Record record = simulate(o, 1, 0);
+    EXPECT_EQ(record.rescues.at(0).abandoned, profile.match_may_fall ? at(120s) : never);
+    EXPECT_EQ(record.outages.back().end < at(140s), profile.match_may_fall);
+    EXPECT_TRUE(record.restorations.empty());
+    EXPECT_TRUE(record.data_losses.empty());
+  }
+}
+
 TEST(LastReplica, LeavesItToTheRestoreWhenNoneSurvives) {
   for (const Duration third : {100s, 120s, 200s}) {
     Options o = with_backups(forcing());

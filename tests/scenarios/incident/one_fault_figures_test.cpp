@@ -50,6 +50,7 @@ world::Options only(const world::Options& world, failure::Mode mode, Duration la
   world::Options options = world;
   options.modes = {mode};
   options.member_replacements.clear();  // While people replace a member, the next fault would overlap.
+  options.last_replicas.clear();        // And the hours of a lost majority would outweigh how rare an overlap is.
   return options;
 }
 
