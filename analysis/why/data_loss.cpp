@@ -101,20 +101,35 @@ RateRange losses_by_restores(const world::Options& options, const world::BackupR
 // People force the last replica. Writes are gone if no replica survives, or if the survivor was behind. It can be behind whenever one fault takes the
 // majority. After several faults it was needed for the last commits, so it is behind only if it was unreachable.
 RateRange losses_with_last_replica(const world::Options& options, const world::LastReplica& steps, const Recurring& majority) {
-  RateRange rate = all_empty(options, steps.cluster);
   const auto [at_once, all_at_once] = emptied_at_once(options, steps.cluster);
+  RateRange rate = all_empty(options, steps.cluster);
   const std::size_t replicas = options.clusters[steps.cluster].partitions.front().size();
   rate.high += std::max(0.0, rate.high - all_at_once) * slow_reseed_allowance(options, steps.cluster, replicas);
+  // Where they vote, the first empty broker that returns alone is filled at once.
+  const bool refills = options.clusters[steps.cluster].profile.match_may_fall;
+  // Forcing brings back the brokers that were waiting to be replaced. So their wait makes it more frequent, but the last disk is not alone for longer.
+  Recurring of_repairs = majority;
+  if (!refills && at_once <= all_at_once && world::mean_replacement_s(options, steps.cluster) > 0) {
+    world::Options prompt = options;
+    prompt.member_replacements.clear();
+    const RateRange without_waits = all_empty(prompt, steps.cluster);
+    rate = {without_waits.value, without_waits.low, rate.high};
+    of_repairs = majority_empty(prompt, steps.cluster).value_or(majority);
+  }
   // Empty brokers are kept down until people have forced the survivor, so its disk is the only one for longer.
   double disks_per_s = 0;
   for (const failure::Mode& mode : options.modes) disks_per_s += mode.effect == failure::Effect::replace ? 1 / mode.up_time.sample_mean_s() : 0;
-  // Where they vote, the first that returns alone is filled at once.
-  const bool refills = options.clusters[steps.cluster].profile.match_may_fall;
   const double forcings = std::max(0.0, (refills ? at_once : majority.per_s) - all_at_once), steps_s = world::forcing_time(steps).total_s();
-  const double lost_meanwhile = forcings * -std::expm1(-disks_per_s * steps_s);
-  if (replicas < 5) rate.value += lost_meanwhile * steps_s / (steps_s + majority.mean_s());
-  rate.high += lost_meanwhile + (at_once - all_at_once) + std::max(0.0, majority.per_s - at_once) * unreachable_share(options);
+  const double after_waits = std::clamp(majority.per_s - of_repairs.per_s, 0.0, forcings), is_lost = -std::expm1(-disks_per_s * steps_s);
+  if (replicas < 5) rate.value += is_lost * (after_waits + (forcings - after_waits) * steps_s / (steps_s + of_repairs.mean_s()));
+  rate.high += is_lost * forcings + (at_once - all_at_once) + std::max(0.0, majority.per_s - at_once) * unreachable_share(options);
   return rate;
+}
+
+// A restore does not keep brokers with damaged logs down. If they serve again before it, it loses their new writes too.
+double second_losses_per_s(world::Options options, std::size_t cluster) {
+  std::erase_if(options.modes, [](const failure::Mode& mode) { return mode.effect != failure::Effect::corrupt; });
+  return emptied_at_once(options, cluster).all_per_s;
 }
 
 struct DiskLosses {
@@ -132,8 +147,11 @@ Result<DiskLosses> disk_losses(const world::Options& options, std::size_t cluste
       std::any_of(options.modes.begin(), options.modes.end(), [](const auto& mode) { return mode.effect == failure::Effect::corrupt; });
   const auto majority = majority_empty(keeps_damaged_logs ? options : damaged, cluster);
   if (!majority) return fail(majority.error());
-  if (const world::LastReplica* steps = world::last_replica_of(options, cluster); steps != nullptr && options.clusters[cluster].partitions.front().size() > 2)
-    return DiskLosses{*majority, losses_with_last_replica(damaged, *steps, *majority)};
+  if (const world::LastReplica* steps = world::last_replica_of(options, cluster); steps != nullptr && options.clusters[cluster].partitions.front().size() > 2) {
+    RateRange rate = losses_with_last_replica(damaged, *steps, *majority);
+    if (restore != nullptr) rate.high += second_losses_per_s(options, cluster);
+    return DiskLosses{*majority, rate};
+  }
   if (restore == nullptr) return DiskLosses{*majority, losses_without_backups(damaged, cluster, *majority)};
   RateRange rate = losses_by_restores(options, *restore, *majority);
   // After a restore all disks are full, whereas the solver goes on with those that were empty. That matters only where faults have to coincide.
@@ -144,11 +162,10 @@ Result<DiskLosses> disk_losses(const world::Options& options, std::size_t cluste
   const double overlap = empty * static_cast<double>(replicas);
   rate.low = std::max(0.0, rate.low - coinciding * overlap / (1 + overlap));
   rate.high += coinciding * (overlap + slow_reseed_allowance(damaged, cluster, replicas / 2 + 1));
-  // A restore does not keep brokers with damaged logs down. If they serve again before it, it loses their new writes too.
+  rate.high += second_losses_per_s(options, cluster);
+  if (!keeps_damaged_logs) return DiskLosses{*majority, rate};
   world::Options only_damaged = options;
   std::erase_if(only_damaged.modes, [](const failure::Mode& mode) { return mode.effect != failure::Effect::corrupt; });
-  rate.high += emptied_at_once(only_damaged, cluster).all_per_s;
-  if (!keeps_damaged_logs) return DiskLosses{*majority, rate};
   rate.add(std::max(0.0, all_empty(damaged, cluster).value - all_empty(options, cluster).value), 0.5, 2);
   const AtOnce logs = emptied_at_once(with_damaged_logs_as_empty(only_damaged), cluster);
   rate.add(share_that_elects_itself * (logs.majority_per_s - logs.all_per_s), 0, 1 / share_that_elects_itself);

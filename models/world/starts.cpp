@@ -26,15 +26,20 @@ std::map<std::uint32_t, HeldReplicas> replicas_by_broker(const Options& options,
     const topology::LinkLaw link = options.topology.link(from, to);
     return known->second = cluster.start.costs.transfer_rate(2 * seconds(link.minimum + link.jitter_median), link.bandwidth_bytes_per_s);
   };
-  for (const std::vector<Replica>& replicas : cluster.partitions)
-    for (const Replica& to : replicas) {
-      HeldReplicas& own = held[to.broker.value];
-      ++own.count;
-      for (const Replica& from : replicas)
-        if (from.broker != to.broker)
-          own.transfer_bytes_per_s =
-              std::min(own.transfer_bytes_per_s, rate_between(options.brokers[from.broker.index()].node, options.brokers[to.broker.index()].node));
-    }
+  const auto add = [&](std::size_t partition, BrokerId to, HeldReplicas& own) {
+    ++own.count;
+    for (const Replica& from : cluster.partitions[partition])
+      if (from.broker != to)
+        own.transfer_bytes_per_s =
+            std::min(own.transfer_bytes_per_s, rate_between(options.brokers[from.broker.index()].node, options.brokers[to.index()].node));
+  };
+  std::map<std::uint32_t, HeldReplicas> later;
+  for (std::size_t p = 0; p < cluster.partitions.size(); ++p) {
+    for (const Replica& to : holders_of(cluster, p)) add(p, to.broker, held[to.broker.value]);
+    if (p >= cluster.members.spares.size()) continue;
+    for (const Replica& to : cluster.members.spares[p]) add(p, to.broker, later[to.broker.value]);
+  }
+  held.merge(later);  // A broker that holds nothing at first starts as if it held all that it may get.
   return held;
 }
 
@@ -132,13 +137,15 @@ std::shared_ptr<const failure::StartTable> start_table_of(const Options& options
     if (!cluster.start.costs.is_added) continue;
     table.begins_with_snapshot = table.begins_with_snapshot || cluster.start.begins_with_snapshot;
     for (const auto& [broker, held] : replicas_by_broker(options, cluster)) steps[broker] = steps_for(cluster, held);
-    for (const std::vector<Replica>& replicas : cluster.partitions) {
-      std::vector<std::uint32_t>& brokers = table.partitions.emplace_back();
-      for (const Replica& replica : replicas) {
-        brokers.push_back(replica.broker.value);
-        table.of_broker[replica.broker.index()].push_back(static_cast<std::uint32_t>(table.partitions.size() - 1));
-      }
+    const auto first = static_cast<std::uint32_t>(table.partitions.size());
+    for (std::uint32_t p = 0; p < cluster.partitions.size(); ++p) {
+      std::vector<std::uint32_t>& voters = table.partitions.emplace_back();
+      for (const Replica& replica : cluster.partitions[p]) voters.push_back(replica.broker.value);
+      for (const Replica& replica : holders_of(cluster, p)) table.of_broker[replica.broker.index()].push_back(first + p);
     }
+    for (std::uint32_t p = 0; p < cluster.members.spares.size(); ++p)
+      for (const Replica& spare : cluster.members.spares[p])
+        if (std::vector<std::uint32_t>& own = table.of_broker[spare.broker.index()]; own.empty()) own.push_back(first + p);
   }
   if (table.partitions.empty()) return nullptr;
   table.entries = entries_of(site, steps, table);

@@ -15,6 +15,7 @@
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/resolve/machines.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/schema/scaling.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -128,6 +129,8 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
   const auto index = needs.cluster.empty() ? 0 : static_cast<std::size_t>(std::find(names.begin(), names.end(), needs.cluster) - names.begin());
   if (index == names.size())
     return fail(scenario.place_of("clusters"), fmt::format("there is no cluster '{:.80}'{}", needs.cluster, did_you_mean(needs.cluster, names)));
+  if (scales(scenario.member_steps))
+    return fail(scenario.place_of("script"), "an advice is for one size, and this script scales the cluster; move it below 'incidents'");
   const Cluster& cluster = scenario.clusters[index];
   Start start{.text = text,
               .file = scenario.file,

@@ -81,7 +81,7 @@ void add_lost_data(const Played& played, analysis::ShortAnswer& answer) {
   if (restores) return;
   std::uint64_t entries = 0;
   for (const world::DataLoss& loss : played.record.data_losses) entries += loss.entries;
-  if (entries > 0) answer.lines.push_back({"Data loss", analysis::counted(entries, "acknowledged records")});
+  if (entries > 0) answer.lines.push_back({"Data loss", empty_start_words(played).value_or(analysis::counted(entries, "acknowledged records"))});
 }
 
 // "457 by back pressure", and how many of them were rejected while the cluster answered nothing.

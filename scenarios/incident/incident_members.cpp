@@ -49,6 +49,11 @@ std::size_t first_broker_of(const world::Options& world, std::size_t cluster) {
   return static_cast<std::size_t>(std::find_if(world.brokers.begin(), world.brokers.end(), is_first) - world.brokers.begin());
 }
 
+bool loses_disks(const world::Options& world) {
+  return std::any_of(world.script.begin(), world.script.end(),
+                     [&](const failure::ScriptedFault& fault) { return failure::effect_of(fault, world.modes) == failure::Effect::replace; });
+}
+
 std::string numbers_text(const std::set<std::uint16_t>& brokers) { return fmt::format("{}", fmt::join(brokers, " ")); }
 
 // "broker 4 loses its vote at 1:14"
@@ -140,6 +145,23 @@ std::optional<std::string> member_words(const Played& played) {
   return fmt::format("{} to other brokers, from {} to {}", analysis::number_of(joined.size(), "vote moves", "votes move"), clock_text(*first), clock_text(*last));
 }
 
+std::optional<std::string> empty_start_words(const Played& played) {
+  const auto loses_last_writes = [&](const failure::ScriptedFault& fault) {
+    const failure::Effect effect = failure::effect_of(fault, played.world.modes);
+    return effect == failure::Effect::corrupt || played.world.clusters[played.incident.cluster].profile.flush.delay > 0ns;
+  };
+  if (std::any_of(played.world.script.begin(), played.world.script.end(), loses_last_writes)) return std::nullopt;
+  const auto keeps_survivors = [](const world::Step& step) { return step.what == world::Step::What::forced; };
+  if (!loses_disks(played.world) || std::any_of(played.record.steps.begin(), played.record.steps.end(), keeps_survivors)) return std::nullopt;
+  std::set<PartitionId> partitions;
+  for (const world::DataLoss& loss : played.record.data_losses) partitions.insert(loss.partition);
+  const bool has_learners = !played.world.clusters[played.incident.cluster].members.learners.empty();
+  return (partitions.size() == played.deployment.partitions.size()
+              ? "all data: the cluster starts empty"
+              : "all data of " + analysis::number_of(partitions.size(), "partition, which starts", "partitions, which start") + " empty") +
+         (has_learners ? "; the copies of learners are not counted" : "");
+}
+
 std::vector<std::string> member_step_lines(const Played& played) {
   using What = world::MemberStep::What;
   const std::size_t first = first_broker_of(played.world, played.incident.cluster);
@@ -158,6 +180,8 @@ std::vector<std::string> member_step_lines(const Played& played) {
                         ? fmt::format("At {} people {}.", clock_text(Instant{step->at}), what)
                         : fmt::format("At {} people cannot {}: {}.", clock_text(Instant{step->at}), what, refusal_words(refusal)));
   }
+  if (all == 0 && !played.world.clusters[played.incident.cluster].members.replaces_empty && loses_disks(played.world))
+    return {"Nobody replaces a broker that has lost its disks (operations.memberReplacement), so it stays out."};
   if (all > lines.size()) lines.push_back(fmt::format("People take {} in all; see --section member_steps.", analysis::counted(all, "steps")));
   return lines;
 }

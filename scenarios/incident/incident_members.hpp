@@ -34,6 +34,8 @@ workload::Deployment deployment_before(const Played& played, Instant at);
 
 // "broker 4 loses its vote at 1:14; voters at the end: 0, 1, 2, 3". Absent if no vote moves, or if the lines of a procedure say it.
 std::optional<std::string> member_words(const Played& played);
+// "all data: the cluster starts empty". For an incident that has lost data; absent if it may have lost only the last writes.
+std::optional<std::string> empty_start_words(const Played& played);
 // One sentence for each step of the script, up to a few.
 std::vector<std::string> member_step_lines(const Played& played);
 

@@ -95,7 +95,7 @@ const StepWords& words_of(const world::Step& step) {
       StepWords{scale, lost, "people scale the cluster to {size}", "Scaling to {size} begins at {at}, and is not complete before the end.",
                 "Operators scale the cluster to {size}.", "Replicas move one at a time: the new one joins, then the old one leaves.", "scaling"},
       StepWords{scale, ready, "all of its brokers run"},
-      StepWords{scale, whole, "{moves} have moved", "Scaling to {size} begins at {begun} and takes {taken}: {moves} move one by one.",
+      StepWords{scale, whole, "{moves} have moved", "Scaling to {size} begins at {begun} and takes {taken}, for {moves}, one at a time.",
                 "All replicas have moved.", "The cluster has {size}.", "scaled", true},
   };
   const auto* found =

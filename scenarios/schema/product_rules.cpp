@@ -134,6 +134,9 @@ void warn_of_product_rules(const Scenario& scenario, Context& context) {
   }
 }
 
+// People notice it and follow their manual; a program looks every minute.
+Duration usual_replacing_time(ReplacedBy by) { return by == ReplacedBy::people ? 30min : by == ReplacedBy::operator_program ? 1min : 0min; }
+
 bool changes_members(const Scenario& scenario, const Cluster& cluster) {
   const MemberRules& rules = product_of(cluster).members;
   const bool heals =

@@ -26,6 +26,9 @@ void warn_of_product_rules(const Scenario& scenario, Context& context);
 // Whether the cluster heals itself or has learners, or a script changes its members.
 bool changes_members(const Scenario& scenario, const Cluster& cluster);
 
+// From the return of an emptied machine until its member is replaced, unless the scenario says it. An assumption.
+Duration usual_replacing_time(ReplacedBy by);
+
 // The end of an answer's title if some profile covers only a part of its product; see analysis::scope_said().
 std::string scope_of(const Scenario& scenario);
 

@@ -27,10 +27,12 @@ struct Design {
 std::ostream& operator<<(std::ostream& out, const Design& design) { return out << design.name; }
 
 constexpr const char* dying_nodes = "dies: {scope: node, effect: stop, rate: 20/year, duration: {exponential: {mean: 3h}}}";
-constexpr const char* nodes_and_zones = "dies: {scope: node, effect: stop, rate: 10/year, duration: {lognormal: {median: 40min, sigma: 1}}}, "
-                                        "dark: {scope: zone, effect: stop, rate: 10/year, duration: {exponential: {mean: 4h}}}";
-constexpr const char* lost_disks = "wiped: {scope: node, effect: replace, rate: 10/year, duration: 10min}, "
-                                   "dies: {scope: node, effect: stop, rate: 40/year, duration: 20min}";
+constexpr const char* nodes_and_zones =
+    "dies: {scope: node, effect: stop, rate: 10/year, duration: {lognormal: {median: 40min, sigma: 1}}}, "
+    "dark: {scope: zone, effect: stop, rate: 10/year, duration: {exponential: {mean: 4h}}}";
+constexpr const char* lost_disks =
+    "wiped: {scope: node, effect: replace, rate: 10/year, duration: 10min}, "
+    "dies: {scope: node, effect: stop, rate: 40/year, duration: 20min}";
 
 world::Options world_of(const Design& design) {
   const std::string text = fmt::format(
@@ -70,22 +72,24 @@ TEST_P(MembersAgainstYears, AgreeWithinTheMargin) {
   world.member_replacements.clear();
   world.last_replicas.clear();
   const double without = solved(world).fraction;
-  std::cout << fmt::format("solved {:.3g} +- {:.2g}, simulated {:.3g} +- {:.2g} in {} years; without the mechanism {:.3g}\n", with.fraction, with.off, mean,
-                           error, years, without);
+  std::cout << fmt::format("solved {:.3g} +- {:.2g}, simulated {:.3g} +- {:.2g} in {} years; without the mechanism {:.3g}\n", with.fraction, with.off,
+                           mean, error, years, without);
   EXPECT_NEAR(with.fraction, mean, 4 * error + with.off);
   EXPECT_GT(std::abs(std::log(without / with.fraction)), std::log(GetParam().effect));
   EXPECT_GT(std::abs(without - mean), 2 * error) << "too few years to tell the two apart";
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Designs, MembersAgainstYears,
-    testing::Values(Design{"three_voters_removed", 3, "profile: consul-1, replication: 3", dying_nodes},
-                    Design{"five_voters_removed", 5, "profile: consul-1, replication: 5", "dies: {scope: node, effect: stop, rate: 30/year, duration: 8h}"},
-                    Design{"redundancy_zones", 6, "profile: consul-1, replication: 3, learners: 3", nodes_and_zones},
-                    Design{"promoted_by_hand", 4, "profile: etcd-3.6, replication: 3, learners: 1", dying_nodes},
-                    Design{"copies", 6, "profile: tikv, replication: 3, partitions: 2", dying_nodes},
-                    Design{"replaced_by_people", 3, "profile: etcd-3.6, replication: 3", lost_disks, "memberReplacement: {takes: 2h}"},
-                    Design{"improvised", 4, "profile: etcd-3.6, replication: 4", "wiped: {scope: zone, effect: replace, rate: 2/year, duration: 5min}"}),
-    testing::PrintToStringParamName());
+INSTANTIATE_TEST_SUITE_P(Designs, MembersAgainstYears,
+                         testing::Values(Design{"three_voters_removed", 3, "profile: consul-1, replication: 3", dying_nodes},
+                                         Design{"five_voters_removed", 5, "profile: consul-1, replication: 5",
+                                                "dies: {scope: node, effect: stop, rate: 30/year, duration: 8h}"},
+                                         Design{"redundancy_zones", 6, "profile: consul-1, replication: 3, learners: 3", nodes_and_zones},
+                                         Design{"promoted_by_hand", 4, "profile: etcd-3.6, replication: 3, learners: 1", dying_nodes},
+                                         Design{"copies", 6, "profile: tikv, replication: 3, partitions: 2", dying_nodes},
+                                         Design{"replaced_by_people", 3, "profile: etcd-3.6, replication: 3", lost_disks,
+                                                "memberReplacement: {takes: 2h}"},
+                                         Design{"improvised", 4, "profile: etcd-3.6, replication: 4",
+                                                "wiped: {scope: zone, effect: replace, rate: 2/year, duration: 5min}"}),
+                         testing::PrintToStringParamName());
 
 }  // namespace nines::scenarios::members_against_years_test

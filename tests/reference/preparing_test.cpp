@@ -42,7 +42,8 @@ std::optional<Harm> harm_of(const Scenario& scenario) {
 // Operations with the defaults of each precaution.
 Operations defaults_with(const std::string& standby) {
   const std::string text =
-      "apiVersion: nines/v1\nkind: Scenario\nmetadata: {name: s}\ntopology: {regions: [{name: us-east-1, zones: [a]}], nodePools: {n: {zones: us-east-1/a, "
+      "apiVersion: nines/v1\nkind: Scenario\nmetadata: {name: s}\ntopology: {regions: [{name: us-east-1, zones: [a]}], nodePools: {n: {zones: "
+      "us-east-1/a, "
       "nodes: 3}}}\ncluster: {profile: etcd-3.6, brokers: 3, replication: 3}\noperations: {lastReplica: {}, backup: {every: 1h}, standby: {kind: " +
       standby + "}}\n";
   return read_scenario(text, "s.yaml", embedded_catalogs()).value().operations.value_or(Operations{});
@@ -62,7 +63,7 @@ Scenario prepared(Scenario scenario, const Operations& defaults, unsigned has) {
 bool expect_no_harm(const Harm& before, const Harm& after) {
   EXPECT_LE(after.lost_low_s, before.lost_high_s * (1 + 1e-9));
   EXPECT_LE(after.lost_s, std::max(before.lost_s * 1.001, before.lost_high_s)) << "before: " << before.lost_s;
-  const bool saves_work = after.lost_s < before.lost_s;
+  const bool saves_work = after.lost_s < 0.99 * before.lost_s;
   if (!saves_work) {
     EXPECT_LE(after.down.fraction - after.down.off, (before.down.fraction + before.down.off) * 1.005);
   }

@@ -14,6 +14,7 @@ SolvedLastReplica::SolvedLastReplica(Model& model, const world::Options& options
     : cluster_(steps.cluster),
       margin_(margin),
       reseed_s_(world::reseed_s(options, steps.cluster)),
+      replacement_s_(world::mean_replacement_s(options, steps.cluster)),
       voters_(model.clusters[steps.cluster].partitions.front().size()),
       refills_(options.clusters[steps.cluster].profile.match_may_fall),
       steps_(time_of_steps(steps.shift, {&steps.detection, &steps.decision, &steps.force})) {
@@ -122,23 +123,28 @@ void SolvedLastReplica::derive_coinciding(const Derivation& derivation) const {
     if (refills_ && down.some.fraction > 0) cut_off += std::exp(-s / down.some.mean_s()) / static_cast<double>(steps_.size());
   const double steps_s = refills_ ? 0 : average_of(steps_), forcing = empty.some.per_s * steps_s + (1 - cut_off) * down.some.fraction;
   const std::size_t survivors = (voters_ - 1) / 2;
-  const double exposed = static_cast<double>(survivors) * derivation.sum_of(of_one_broker_).unavailability;
+  const double survivor_down = static_cast<double>(survivors) * derivation.sum_of(of_one_broker_).unavailability;
+  // A broker that was only waiting to be replaced joins right after the forcing, and the survivors are no longer alone.
+  AtomLaw disks;
+  for (const Partial& one : partial_)
+    disks = {disks.unavailability + derivation.sum_of(one.faults).unavailability, disks.per_s + derivation.sum_of(one.faults).per_s};
+  const double in_repair = disks.unavailability > 0 ? std::clamp(1 - disks.per_s * replacement_s_ / disks.unavailability, 0.0, 1.0) : 1;
+  const double exposed = survivor_down * in_repair;
   const auto cost = [&](Recurring QuorumAnswer::*what) {
     return (with.*what).fraction - (without.*what).fraction - (1 - exposed) * cut_off * (down.*what).fraction + (empty.*what).per_s * steps_s;
   };
   const double some = cost(&QuorumAnswer::some), unnoticed_per_s = refills_ ? 0 : std::max(0.0, empty.some.per_s - down.some.per_s);
   const double per_s = std::max(0.0, with.some.per_s - without.some.per_s) + unnoticed_per_s;
-  double all = 0;
-  for (const Partial& one : partial_) all += derivation.sum_of(one.faults).unavailability;
   for (const Partial& one : partial_) {
-    const double share = all > 0 ? derivation.sum_of(one.faults).unavailability / all : 0;
+    const double share = disks.unavailability > 0 ? derivation.sum_of(one.faults).unavailability / disks.unavailability : 0;
     derivation.laws[one.added] = {share * std::clamp(some, 0.0, 1.0), share * per_s};
     derivation.put_reach(one.added, some, std::max(0.0, cost(&QuorumAnswer::mean)), std::max(0.0, cost(&QuorumAnswer::every)));
     add_outages(one.mode, share * forcing / average_of(steps_), derivation);
   }
   // With an even number of voters, forcing also ends the time in which only half of them are down.
-  const double unsolved = (voters_ % 2 == 0 ? 1 : exposed + std::sqrt(cut_off) - cut_off) * down.some.fraction + std::max(0.0, -some) + with.some.unexamined + with.some.off;
-  derivation.allow(margin_, (0.05 + exposed) * forcing + unsolved, (0.05 + 2 * exposed) * empty.some.per_s + unnoticed_per_s);
+  const double unsolved =
+      (voters_ % 2 == 0 ? 1 : exposed + std::sqrt(cut_off) - cut_off) * down.some.fraction + std::max(0.0, -some) + with.some.unexamined + with.some.off;
+  derivation.allow(margin_, (0.05 + 2 * survivor_down - exposed) * forcing + unsolved, (0.05 + 2 * survivor_down) * empty.some.per_s + unnoticed_per_s);
 }
 
 void SolvedLastReplica::derive_overlaps(const Derivation& derivation) const {

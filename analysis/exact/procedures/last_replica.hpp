@@ -41,7 +41,7 @@ class SolvedLastReplica {
 
   std::size_t cluster_;
   std::uint32_t margin_;
-  double reseed_s_;
+  double reseed_s_, replacement_s_;
   std::size_t voters_;
   bool refills_;  // Empty brokers vote, so one that returns ends the outage.
   Quantiles steps_;

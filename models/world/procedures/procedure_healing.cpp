@@ -8,6 +8,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "models/world/procedures/procedure_scale.hpp"
+
 namespace nines::world {
 namespace {
 
@@ -114,10 +116,12 @@ void HealingProcedure::review(Controls& world, const GroupPlan& group, Instant a
   Watched& one = watched(world, group);
   Health health;
   std::vector<ZoneId> zones;
+  const std::uint32_t first_absent = world.brokers_of(cluster_).front() + static_cast<std::uint32_t>(brokers_at(world.options(), cluster_, at));
   for (raft::Member m = 0; m < group.members; ++m) {
     if (one.seats[m].to_replace <= at) health.to_replace.insert(m);
     if (one.seats[m].to_remove <= at) health.to_remove.insert(m);
-    if (one.seats[m].stable <= at) health.stable.insert(m);
+    const bool exists = group.brokers[m].value < first_absent || has(world.state_of(group).intended().members, m);
+    if (one.seats[m].stable <= at && exists) health.stable.insert(m);
     zones.push_back(world.options().topology.nodes[world.options().brokers[group.brokers[m].index()].node.index()].zone);
   }
   world.advance(group, at);

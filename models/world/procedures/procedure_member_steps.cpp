@@ -18,7 +18,8 @@ Refusal refusal_to_add(const Group& group, const Membership& rules, What what, r
   const quorum::Configuration present = group.configuration();
   if (has(present.members(), member)) return Refusal::is_member;
   if (rules.checks_health && present.voters() - group.in_service() != 0) return Refusal::voter_away;
-  if (what == What::add_learner && count(present.learners) >= rules.most_learners) return Refusal::too_many_learners;
+  if (what == What::add_learner && count(present.learners | (group.wanted().members - group.wanted().voters)) >= rules.most_learners)
+    return Refusal::too_many_learners;
   return has(group.within_reach(), member) ? Refusal::none : Refusal::is_down;
 }
 
@@ -31,7 +32,7 @@ Refusal refusal_of(const Group& group, const Membership& rules, What what, raft:
     if (!has(present.learners, member)) return Refusal::no_learner;
     return !has(group.within_reach(), member) ? Refusal::is_down : has(group.in_service(), member) ? Refusal::none : Refusal::is_behind;
   }
-  const MemberSet rest = present.voters() - only(member);
+  const MemberSet rest = (present.voters() & (group.intended().members | group.wanted().members)) - only(member);  // Without those just removed.
   const bool remains = count(rest) >= rules.least_voters && rest - present.witnesses != 0 && quorum::has_quorum(group.in_service(), rest);
   return remains || !has(present.voters(), member) ? Refusal::none : Refusal::too_few_voters;
 }
@@ -73,8 +74,10 @@ void MemberStepsProcedure::act(Controls& world, Instant at) {
   if (refusal == Refusal::none) {
     for (const auto& [group, member] : seats)
       if (const Lineup next = after_step(world.state_of(*group).intended(), step.what, member); next.voters != 0) world.intend(*group, at, next);
-    if (step.what == What::remove && by_leader != Refusal::none && stopped_.insert(step.broker.value).second) world.hold(step.broker.value, at, no_mode);
+    if (step.what == What::remove && by_leader != Refusal::none && stopped_.insert(step.broker.value).second)
+      world.hold(step.broker.value, at, no_mode);
     if (step.what != What::remove && stopped_.erase(step.broker.value) > 0) world.release(step.broker.value, at, no_mode);
+    if (step.what == What::remove) world.review(at, no_mode);
   }
   outcomes_.push_back({next_++, refusal});
   find_next(world.options());

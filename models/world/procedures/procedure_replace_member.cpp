@@ -22,6 +22,16 @@ bool keeps_its_quorums_data(Controls& world, std::uint32_t broker, Instant at) {
   });
 }
 
+// A broker that a script has removed is left to that script.
+bool is_member(const Controls& world, std::uint32_t broker) {
+  const std::vector<std::uint32_t>& groups = world.plan().groups_of_broker[broker];
+  return std::any_of(groups.begin(), groups.end(), [&](std::uint32_t g) {
+    const GroupPlan& group = world.plan().groups[g];
+    const auto seat = static_cast<raft::Member>(std::find(group.brokers.begin(), group.brokers.end(), BrokerId{broker}) - group.brokers.begin());
+    return has(world.state_of(group).intended().members | world.state_of(group).wanted().members, seat);
+  });
+}
+
 bool can_be_sent_the_log(const Controls& world, std::uint32_t broker) {
   const std::vector<std::uint32_t>& groups = world.plan().groups_of_broker[broker];
   return world.stops(broker) == 1 && std::all_of(groups.begin(), groups.end(), [&](std::uint32_t g) {
@@ -44,13 +54,18 @@ void ReplaceMemberProcedure::observe(Controls& world, const failure::Change& cha
   if (open_.empty() && !empties) return;
   std::vector<std::uint32_t> emptied;
   if (empties) emptied = world.plan().brokers_at(change.element.scope, change.element.a);
-  std::erase_if(emptied, [&](std::uint32_t broker) { return world.plan().site.broker_cluster[broker] != cluster_; });
+  std::erase_if(emptied, [&](std::uint32_t broker) { return world.plan().site.broker_cluster[broker] != cluster_ || !is_member(world, broker); });
   const auto keeps_data = [&](std::uint32_t broker) { return keeps_its_quorums_data(world, broker, change.at); };
   if (world.is_recovering(cluster_) || !std::all_of(emptied.begin(), emptied.end(), keeps_data)) {
     for (const Case& one : std::exchange(open_, {})) world.release(one.broker, change.at, one.mode);
     return;
   }
   for (const std::uint32_t broker : emptied) begin(world, broker, change);
+  for (const Case& one : std::exchange(open_, {}))
+    if (is_member(world, one.broker))
+      open_.push_back(one);
+    else
+      world.release(one.broker, change.at, one.mode);
   for (Case& one : open_) go_on(world, one, change.at);
 }
 

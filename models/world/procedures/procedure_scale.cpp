@@ -31,7 +31,28 @@ std::optional<Lineup> after_move(const Options& options, const GroupPlan& group,
   return next;
 }
 
+// While replicas move, those that stay rank as they will at the end, and before those that leave. Equal priorities would split the vote.
+std::vector<int> priorities_of(const GroupPlan& group, MemberSet voters, const std::vector<MemberStep::Place>& target) {
+  std::vector<int> priorities(group.members, 0);
+  for (const MemberStep::Place& place : target) priorities[seat_of(group, place.broker)] = place.priority;
+  std::vector<raft::Member> ranked;
+  for (raft::Member m = 0; m < group.members; ++m)
+    if (has(voters, m)) ranked.push_back(m);
+  std::stable_sort(ranked.begin(), ranked.end(), [&](raft::Member a, raft::Member b) { return priorities[a] > priorities[b]; });
+  int next = group.top_priority;
+  for (const raft::Member m : ranked) priorities[m] = std::max(0, next--);
+  return priorities;
+}
+
 }  // namespace
+
+int brokers_at(const Options& options, std::uint16_t cluster, Instant at) {
+  std::optional<int> brokers;
+  for (const MemberStep& step : options.member_steps)
+    if (step.cluster == cluster && step.what == MemberStep::What::scale)
+      brokers = Instant{step.at} + (step.to > step.from ? brokers_start : 0ns) <= at ? step.to : brokers.value_or(step.from);
+  return brokers.value_or(static_cast<int>(options.brokers.size()));
+}
 
 void ScaleProcedure::find_next(const Options& options, Instant from) {
   const std::vector<MemberStep>& steps = options.member_steps;
@@ -46,21 +67,21 @@ void ScaleProcedure::observe(const Controls& /*world*/, const failure::Change& c
 }
 
 void ScaleProcedure::act(Controls& world, Instant at) {
-  const MemberStep& step = world.options().member_steps[step_];
   switch (phase_) {
-    case Phase::waiting:
+    case Phase::waiting: {
+      const MemberStep& step = world.options().member_steps[step_];
       runs_.push_back({.brokers = step.to, .begun = at});
       partition_ = 0;
       phase_ = Phase::starting;
       due_ = after(at, step.to > step.from ? brokers_start : 0ns);
       return;
+    }
     case Phase::starting: runs_.back().ready = at; return move_on(world, at);
     case Phase::copying:
     case Phase::moving: return move_on(world, at);
     case Phase::rebalancing:
       if (const Rebalancing& when = world.options().clusters[cluster_].rebalancing; when.after_work > 0ns || when.every > 0ns)
         for (const GroupPlan& group : world.groups_of(cluster_)) world.rebalance(group, at);
-      ++step_;
       return find_next(world.options(), at);
   }
 }
@@ -79,6 +100,7 @@ void ScaleProcedure::move_on(Controls& world, Instant at) {
       return;
     }
     if (next && !is_busy) {
+      world.prioritize(group, at, priorities_of(group, world.state_of(group).intended().voters | next->voters, target));
       world.intend(group, at, *next);
       ++runs_.back().moves;
       last_news_ = at;
@@ -93,8 +115,12 @@ void ScaleProcedure::move_on(Controls& world, Instant at) {
     world.prioritize(group, at, priorities);
   }
   runs_.back().done = at;
-  phase_ = Phase::rebalancing;
-  due_ = after(at, cluster.rebalancing.after_work);
+  ++step_;
+  find_next(world.options(), at);
+  if (const Instant settled = after(at, cluster.rebalancing.after_work); settled < due_) {  // Else the next scaling rebalances for both.
+    phase_ = Phase::rebalancing;
+    due_ = settled;
+  }
 }
 
 void ScaleProcedure::report(const Controls& /*world*/, Record& record) const {

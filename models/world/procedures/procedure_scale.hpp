@@ -9,6 +9,9 @@
 
 namespace nines::world {
 
+// The cluster has only so many of its brokers at `at`, by its script. Without a step that scales, that is at least all of them.
+int brokers_at(const Options& options, std::uint16_t cluster, Instant at);
+
 class ScaleProcedure {
  public:
   ScaleProcedure(const Options& options, std::uint16_t cluster) : cluster_(cluster) { find_next(options, Instant{}); }

@@ -66,7 +66,7 @@ struct Words<Promotion> {
 };
 
 // The times of healing: up to a year.
-using HealingTime = Time<0, 31'557'600'000'000'000>;
+using HealingTime = Time<0, 31'536'000'000'000'000>;  // 365 days.
 
 template <>
 struct Words<clients::Way> {

@@ -94,10 +94,9 @@ void put_last(const std::vector<BrokerId>& witnesses, Replicas& replicas) {
   for (std::size_t r = 0; r < replicas.size(); ++r) replicas[r].priority = ranked[r].priority;
 }
 
-// Assumptions: people notice it and follow their manual; a program looks every minute.
 Law replacing_takes(const Scenario& scenario, ReplacedBy by) {
   if (scenario.operations && scenario.operations->replacing_takes) return *scenario.operations->replacing_takes;
-  return Law::fixed(by == ReplacedBy::people ? 30min : by == ReplacedBy::operator_program ? 1min : 0min);
+  return Law::fixed(usual_replacing_time(by));
 }
 
 ReplacedBy replaced_by(const Scenario& scenario, const Cluster& cluster) {

@@ -1,6 +1,7 @@
 #include "scenarios/schema/resolve/members.hpp"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <optional>
 
@@ -48,6 +49,18 @@ void resolve_healing(const SelfHealingDocument& written, const Place& place, con
     context.warning(written.least_voters.place, "'minQuorum' has no effect: " + product + " removes a voter only when another has taken its place");
 }
 
+// What the profile does where the scenario says nothing.
+void explain_rules(const ClusterDocument& written, const Cluster& cluster, Context& context) {
+  const MemberRules& rules = product_of(cluster).members;
+  const auto explain = [&](const char* key, const std::string& value) { context.explain_default(cluster.path + key, value, "the profile"); };
+  if (cluster.learners > 0 && !written.promotion.given) explain(".promotion", Enum<Promotion>::word(rules.promotion));
+  if (rules.healing == SelfHealing::none || (written.self_healing && written.self_healing->off.given)) return;
+  if (!written.self_healing && !rules.is_healing_on) return explain(".selfHealing", "off");
+  if (!written.self_healing || !written.self_healing->after.given) explain(".selfHealing.after", fmt::format("{}s", seconds(rules.heals_after)));
+  if (rules.healing == SelfHealing::removes && (!written.self_healing || !written.self_healing->least_voters.given))
+    explain(".selfHealing.minQuorum", std::to_string(rules.least_voters));
+}
+
 std::optional<world::MemberStep> step_on(const std::string& name, const Scenario& scenario) {
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
     for (std::size_t b = 0; b < static_cast<std::size_t>(scenario.clusters[c].brokers); ++b)
@@ -85,7 +98,7 @@ std::string obstacle_to_scaling(const Cluster& cluster, int brokers, int earlier
 class StepReader {
  public:
   StepReader(const Scenario& scenario, std::vector<failure::ScriptedFault>& faults, Context& context)
-      : scenario_(scenario), faults_(faults), context_(context) {
+      : scenario_(scenario), faults_(faults), context_(context), stopped_(scenario.clusters.size()) {
     for (const Cluster& cluster : scenario.clusters) sizes_.push_back(cluster.brokers);
   }
 
@@ -114,8 +127,11 @@ class StepReader {
       return;
     }
     const auto c = static_cast<std::uint16_t>(cluster - scenario_.clusters.begin());
-    if (*written.brokers == sizes_[c]) return context_.warning(written.brokers.place, "the cluster has so many brokers already");
-    if (written.moves_partitions.ok && !*written.moves_partitions) return stop_brokers(written, *cluster, sizes_[c]);
+    if (*written.brokers == sizes_[c] && stopped_[c].empty())
+      return context_.warning(written.brokers.place, "the cluster has so many brokers already");
+    restart_brokers(written, c);
+    if (written.moves_partitions.ok && !*written.moves_partitions) return stop_brokers(written, c);
+    if (*written.brokers == sizes_[c]) return;
     const auto earlier = std::count_if(steps.begin(), steps.end(), [&](const world::MemberStep& step) { return step.cluster == c; });
     if (const std::string obstacle = obstacle_to_scaling(*cluster, *written.brokers, static_cast<int>(earlier)); !obstacle.empty()) {
       context_.error(written.step.place, obstacle);
@@ -130,17 +146,30 @@ class StepReader {
   std::vector<world::MemberStep> steps;
 
  private:
-  void stop_brokers(const ScriptDocument& written, const Cluster& cluster, int& size) {
-    if (*written.brokers > size) context_.warning(written.brokers.place, "new brokers have no effect unless partitions move to them");
-    for (; size > *written.brokers; --size)
-      faults_.push_back(
-          {.at = *written.at, .mode = "stop", .on = {fmt::format("{}/{}", cluster.name, size - 1)}, .duration = end_of_all_runs - *written.at});
+  void stop_brokers(const ScriptDocument& written, std::uint16_t cluster) {
+    if (*written.brokers > sizes_[cluster]) context_.warning(written.brokers.place, "new brokers have no effect unless partitions move to them");
+    for (int broker = sizes_[cluster] - 1; broker >= *written.brokers; --broker)
+      if (stopped_[cluster].try_emplace(broker, faults_.size()).second)
+        faults_.push_back({.at = *written.at,
+                           .mode = "stop",
+                           .on = {fmt::format("{}/{}", scenario_.clusters[cluster].name, broker)},
+                           .duration = end_of_all_runs - *written.at});
+  }
+
+  // Brokers that were removed without their partitions return with their volumes.
+  void restart_brokers(const ScriptDocument& written, std::uint16_t cluster) {
+    std::map<int, std::size_t>& stopped = stopped_[cluster];
+    for (; !stopped.empty() && stopped.begin()->first < *written.brokers; stopped.erase(stopped.begin())) {
+      failure::ScriptedFault& stop = faults_[stopped.begin()->second];
+      stop.duration = std::max<Duration>(1s, *written.at - stop.at);
+    }
   }
 
   const Scenario& scenario_;
   std::vector<failure::ScriptedFault>& faults_;
   Context& context_;
-  std::vector<int> sizes_;
+  std::vector<int> sizes_;                           // The brokers that have replicas.
+  std::vector<std::map<int, std::size_t>> stopped_;  // Those of them that were removed, each with its place in `faults_`.
 };
 
 }  // namespace
@@ -148,6 +177,7 @@ class StepReader {
 void resolve_members(const ClusterDocument& written, Cluster& cluster, Context& context) {
   resolve_learners(written, cluster, context);
   resolve_witnesses(written, cluster, context);
+  explain_rules(written, cluster, context);
   if (!written.promotion.ok && !written.self_healing) return;
   Product product = product_of(cluster);
   if (written.promotion.ok) {
@@ -160,6 +190,8 @@ void resolve_members(const ClusterDocument& written, Cluster& cluster, Context& 
   }
   if (const auto& healing = written.self_healing)
     resolve_healing(*healing, healing->after.given ? healing->after.place : written.profile.place, product.words.name, product.members, context);
+  if (written.self_healing && written.self_healing->least_voters.ok && *written.self_healing->least_voters > cluster.replication)
+    context.warning(written.self_healing->least_voters.place, fmt::format("no voter is ever removed, because there are only {}", cluster.replication));
   cluster.product = std::make_shared<const Product>(std::move(product));
 }
 

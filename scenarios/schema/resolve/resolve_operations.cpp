@@ -51,11 +51,24 @@ void resolve_last_replica(const Written<LastReplicaDocument>& written, Operation
       context.error(written.place, cluster.name + " cannot change its members (raft.membership is fixed); leave lastReplica out");
 }
 
-void resolve_member_replacement(const MemberReplacementDocument& written, Operations& operations, Context& context) {
+void resolve_member_replacement(const MemberReplacementDocument& written, Operations& operations, const Scenario& scenario, Context& context) {
   if (written.takes.ok) operations.replacing_takes = *written.takes;
   if (written.by.ok || written.takes.ok) operations.replaced_by = written.by.ok ? *written.by : ReplacedBy::people;
   if (written.takes.given && operations.replaced_by == ReplacedBy::nobody)
     context.warning(written.takes.place, "'takes' has no effect if nobody does it");
+  const auto tolerates_a_loss = [](const Cluster& cluster) { return cluster.replication > 2; };
+  if (operations.replaced_by && operations.replaced_by != ReplacedBy::nobody && std::none_of(scenario.clusters.begin(), scenario.clusters.end(), tolerates_a_loss))
+    context.warning(written.by.ok ? written.by.place : written.takes.place,
+                    "'memberReplacement' has no effect on lost disks: with fewer than 3 replicas, one of them costs the quorum");
+}
+
+void explain_member_replacement(const Document& document, const Scenario& scenario, Context& context) {
+  const auto needs_it = [](const Cluster& cluster) { return cluster.replication > 2 && product_of(cluster).members.needs_replacing; };
+  const MemberReplacementDocument written = document.operations ? document.operations->member_replacement : MemberReplacementDocument{};
+  if (!written.by.given && !written.takes.given && std::none_of(scenario.clusters.begin(), scenario.clusters.end(), needs_it)) return;
+  if (!written.by.given) context.explain_default("operations.memberReplacement.by", "people", "assumption: no program does it");
+  if (const ReplacedBy by = written.by.ok ? *written.by : ReplacedBy::people; !written.takes.given && by != ReplacedBy::nobody)
+    context.explain_default("operations.memberReplacement.takes", fmt::format("{}min", usual_replacing_time(by) / 1min), "assumption");
 }
 
 void resolve_backup(const BackupDocument& written, Operations& operations) {
@@ -111,6 +124,7 @@ void explain_backup(const Scenario& scenario, Context& context) {
 }  // namespace
 
 void resolve_operations(const Document& document, Scenario& scenario, Context& context) {
+  explain_member_replacement(document, scenario, context);
   if (!document.operations) return;
   const OperationsDocument& written = *document.operations;
   Operations operations{.platform = *written.platform, .coverage = *written.coverage, .backup = {}, .standby = {}, .failover = {}, .downtime_cost_per_h = {}};
@@ -120,7 +134,7 @@ void resolve_operations(const Document& document, Scenario& scenario, Context& c
   if (written.reserved.memory.ok) operations.reserved_memory_bytes = *written.reserved.memory;
   if (written.failover.ok) resolve_failover(*written.failover, written.failover.place, operations, scenario, context);
   if (written.last_replica.ok) resolve_last_replica(written.last_replica, operations, scenario, context);
-  resolve_member_replacement(written.member_replacement, operations, context);
+  resolve_member_replacement(written.member_replacement, operations, scenario, context);
   if (written.backup) resolve_backup(*written.backup, operations);
   if (written.standby) resolve_standby(*written.standby, operations, context);
   if (written.downtime_cost.ok) operations.downtime_cost_per_h = converted(scenario.costs, *written.downtime_cost);

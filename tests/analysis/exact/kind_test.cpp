@@ -107,8 +107,8 @@ class Fields {
 // Structured bindings name every field: one more does not compile here before somebody has said how to change it.
 TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   Fields fields;
-  auto& [topology, brokers, clusters, modes, script, trace, failovers, restores, services, horizon, fidelity, keeps_links, last_replicas, starts_balanced,
-         member_steps, member_replacements] = fields.world;
+  auto& [topology, brokers, clusters, modes, script, trace, failovers, restores, services, horizon, fidelity, keeps_links, last_replicas,
+         starts_balanced, member_steps, member_replacements] = fields.world;
   static_cast<void>(services);  // It moves nothing in the world: tests/models/services.
   fields.each(horizon, fidelity, keeps_links, starts_balanced);
   fields.by(script, [](auto& faults) { faults.push_back({.at = 1h, .mode = "stop", .on = {"cluster/0"}, .duration = 1h}); });

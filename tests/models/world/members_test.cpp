@@ -25,7 +25,8 @@ Options group_of(std::size_t brokers, std::size_t voters, std::size_t learners =
   cluster.state_bytes = 50'000'000;
   cluster.members.learners.resize(1);
   cluster.members.spares.resize(1);
-  for (std::size_t b = voters; b < brokers; ++b) (b < voters + learners ? cluster.members.learners : cluster.members.spares)[0].push_back({BrokerId{b}});
+  for (std::size_t b = voters; b < brokers; ++b)
+    (b < voters + learners ? cluster.members.learners : cluster.members.spares)[0].push_back({BrokerId{b}});
   o.horizon = 1000s;
   return o;
 }
@@ -90,12 +91,21 @@ TEST(Healing, AReplicaIsMadeAgainElsewhereAndMovesBack) {
   EXPECT_THAT(voters_at(o, record, 600s), ElementsAre(0, 1, 2));
 }
 
+TEST(Healing, AnEarlierReplicaDoesNotCountTheSameLossAgain) {
+  Options o = group_of(6, 3);
+  o.clusters[0].members.healing = {.replaces_after = Law::fixed(20s), .removes_after = {}, .shift = {}, .copies = true, .stable = 10s};
+  o.script = {stop(200s, 0, 60s), scripted(400s, "replace", {"r"}, 10s), stop(450s, 0, 60s), stop(600s, 1, 10s), stop(700s, 2, 10s),
+              stop(800s, 0, 10s)};
+  EXPECT_EQ(simulate(o, 1, 0).data_losses.size(), 1U);
+}
+
 // For every state of health: who is wanted belongs to the group's seats, and a healthy cluster wants what people intend.
 TEST(Healing, NeverWantsMoreVotersThanIntendedNorAMemberThatItRemoves) {
   const std::vector<ZoneId> zones{ZoneId{0U}, ZoneId{1U}, ZoneId{2U}, ZoneId{0U}, ZoneId{1U}};
   const Lineup intended{all_of(4), all_of(3)};
   for (unsigned rules = 0; rules < 8; ++rules) {
-    const Healing healing{.replaces_after = {}, .removes_after = {}, .shift = {}, .promotes = (rules & 1U) != 0, .copies = (rules & 2U) != 0, .by_zones = (rules & 4U) != 0};
+    const Healing healing{
+        .replaces_after = {}, .removes_after = {}, .shift = {}, .promotes = (rules & 1U) != 0, .copies = (rules & 2U) != 0, .by_zones = (rules & 4U) != 0};
     EXPECT_EQ(healed(healing, intended, intended.voters, {.to_replace = {}, .to_remove = {}, .stable = all_of(5)}, zones), intended);
     for (Members away = 0; away < 32; ++away)
       for (Members present = 1; present < 32; ++present) {
@@ -135,10 +145,12 @@ TEST(MemberSteps, AreRefusedByTheProductsChecks) {
   rules.most_learners = 1;
   o.script = {stop(100s, 2), stop(800s, 0), stop(800s, 1)};
   const std::vector<std::tuple<What, unsigned, Refusal>> steps{
-      {What::add, 3, Refusal::voter_away},  {What::remove, 1, Refusal::too_few_voters},         {What::remove, 4, Refusal::no_member},
-      {What::remove, 2, Refusal::none},     {What::add, 2, Refusal::is_down},                   {What::add, 1, Refusal::is_member},
-      {What::add_learner, 3, Refusal::none}, {What::add_learner, 4, Refusal::too_many_learners}, {What::promote, 1, Refusal::no_learner},
-      {What::promote, 3, Refusal::none},    {What::add, 5, Refusal::none},                      {What::add, 4, Refusal::no_quorum}};
+      {What::add, 3, Refusal::voter_away},     {What::remove, 1, Refusal::too_few_voters},
+      {What::remove, 4, Refusal::no_member},   {What::remove, 2, Refusal::none},
+      {What::add, 2, Refusal::is_down},        {What::add, 1, Refusal::is_member},
+      {What::add_learner, 3, Refusal::none},   {What::add_learner, 4, Refusal::too_many_learners},
+      {What::promote, 1, Refusal::no_learner}, {What::promote, 3, Refusal::none},
+      {What::add, 5, Refusal::none},           {What::add, 4, Refusal::no_quorum}};
   for (const auto& [what, broker, refusal] : steps) o.member_steps.push_back({160s + 60s * std::ssize(o.member_steps), 0, what, BrokerId{broker}});
   const Record record = simulate(o, 1, 0);
   ASSERT_EQ(record.step_outcomes.size(), steps.size());

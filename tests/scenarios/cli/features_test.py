@@ -137,7 +137,7 @@ FEATURES = {
     "member-replacement": Feature(
         {"cluster": log("etcd-3.6"), "faults": LOST_DISKS, "operations": {"memberReplacement": {"by": "operator", "takes": "24h"}}}),
     "member-steps": Feature({"cluster": log("etcd-3.6"), "script": [{"at": "1day", "do": "remove", "on": "broker-2"}]}, SOLVERS, "script"),
-    "scaling": Feature({"cluster": cluster(partitions=2), "script": [{"at": "1day", "do": "scale", "brokers": 4}]}, SOLVERS, "script"),
+    "scaling": Feature({"cluster": cluster(partitions=2), "script": [{"at": "1day", "do": "scale", "brokers": 4}]}, (*SOLVERS, "advise"), "script"),
 }
 
 
@@ -266,6 +266,8 @@ class Row:
         first = self.scenario.get("cluster") or next(iter(self.scenario["clusters"].values()))
         only = ["--only", f"brokers={first['brokers']}", "--only", f"partitions={first.get('partitions', 1)}", "--only", f"copies={first['replication']}"]
         words = ("advise", "design.yaml", "--machine", "m6i.xlarge", *only, "--write", "new.yaml")
+        if "advise" in self.feature.refused_by:
+            return self.check(re.search(self.feature.reason, self.call(*words, exits=(2, 3)).stderr), "advise refuses without the reason")
         exits = (0, 4, 7) if self.feature.alarms else (0,)
         advised = self.json(*words, exits=exits)["evaluations"][0]
         self.agrees("advise", advised, self.json("run", "new.yaml", exits=exits))

@@ -109,6 +109,36 @@ class Members(unittest.TestCase):
         self.assertEqual({row["voters"] for row in self.last_members(text)}, {"0 1 2"})
         self.assertEqual(self.outages_s(text.replace("brokers: 3}", "brokers: 3, movePartitions: false}")).count(240), 3)
 
+    def test_they_return_with_their_volumes(self):
+        steps = ["{at: 1min, do: scale, brokers: 3, movePartitions: false}", "{at: 2min, do: scale, brokers: 6}"]
+        self.assertAlmostEqual(self.longest_outage_s(scenario("camunda-8.9", 6, 6, script=steps, length="4min")), 70, delta=10)
+
+    def test_a_leader_that_is_moved_away_costs_an_election(self):
+        text = scenario("camunda-8.9", 6, 6, 4, script=["{at: 1min, do: scale, brokers: 5}"], length="4min", load="{processInstances: 1/s}")
+        for seed in "123":
+            self.assertLess(self.longest_outage_s(text, "--seed", seed), 10)
+
+    def test_no_replica_is_made_on_a_broker_that_is_not_there(self):
+        deaths = [fault(4, "stop", 0), fault(12, "stop", 1)]
+        for brokers, step in ((3, "{at: 13min, do: scale, brokers: 6}"), (6, "{at: 1s, do: scale, brokers: 3}")):
+            self.assertEqual(self.longest_outage_s(scenario("cockroachdb", brokers, 2, script=[*deaths, step], length="14min")), 120)
+
+    def test_a_script_replaces_a_member_sooner_than_people_would(self):
+        steps = [f"{{at: {minute}min, do: {step}, on: broker-2}}" for minute, step in ((2, "remove"), (3, "add-learner"), (4, "promote"))]
+        text = scenario("etcd-3.6", script=[fault(1, "replace", 2, "10s"), *steps, fault(5, "stop", 1)], length="6min")
+        self.assertLess(self.longest_outage_s(text), 5)
+
+    def test_the_answer_says_what_is_lost_and_who_stays_out(self):
+        wiped = [fault(1, "replace", broker, "10s") for broker in range(3)]
+        self.assertIn("all data: the cluster starts empty", self.words("incident", scenario("etcd-3.6", script=wiped, length="3min")))
+        text = scenario("camunda-8.9", script=wiped[:1], length="3min", more="operations: {memberReplacement: {by: nobody}}")
+        self.assertIn("Nobody replaces a broker", self.words("incident", text))
+
+    def test_a_promoted_learner_has_to_be_unsealed_too(self):
+        text = scenario("vault", 4, script=[fault(1, "stop", 0), fault(9, "stop", 1), fault(10, "stop", 3, "10s")], load="{appends: 1/s}")
+        settings = ("start.unseal=5min", "start.callOut=0s", "learners=1", "promotion=redundancy-zones")
+        self.assertAlmostEqual(self.longest_outage_s(text, *(f"--set=cluster.{setting}" for setting in settings)), 320, delta=15)
+
     def last_members(self, text):
         return {row["partition"]: row for row in self.answer("incident", text)["members"]["rows"]}.values()
 
