@@ -104,6 +104,24 @@ void SolvedLastReplica::derive_survivors(const Trigger& trigger, const Derivatio
   derivation.allow(margin_, alone * (off * rest.some.fraction + rest.some.unexamined), off * alone * rest.some.per_s);
 }
 
+// Of the time in which so many of the faults in partial_ coincide, the share in which all have lasted longer than the steps of people.
+double SolvedLastReplica::share_after_steps(const Derivation& derivation, std::size_t faults) const {
+  double share = 0;
+  for (const double s : steps_) {
+    double all = 0, older = 0;
+    for (const Partial& one : partial_) {
+      const AtomLaw law = derivation.sum_of(one.faults);
+      if (law.per_s <= 0) continue;
+      const Law& duration = derivation.durations[one.mode];
+      const double later_s = std::max(0.0, law.unavailability / law.per_s - duration.sample_mean_s());
+      all += law.unavailability;
+      older += std::max(0.0, law.unavailability - law.per_s * capped_with_start_s(duration, later_s, s));
+    }
+    if (all > 0) share += std::pow(older / all, static_cast<double>(faults)) / static_cast<double>(steps_.size());
+  }
+  return share;
+}
+
 // The cluster is solved without the faults that destroy a minority. This adds what they cost, with the steps of people in place of the time in which
 // they destroy a majority together.
 void SolvedLastReplica::derive_coinciding(const Derivation& derivation) const {
@@ -117,10 +135,9 @@ void SolvedLastReplica::derive_coinciding(const Derivation& derivation) const {
   for (Dual& law : laws) law.value = std::min(1.0, law.value + law.slope * reseed_s_);
   const QuorumAnswer empty = disks_->solve(laws, derivation);
 
-  // Where people stand down for the first broker that returns, they only cut the end off each outage. Its length is taken to be exponential.
-  double cut_off = refills_ ? 0 : 1;
-  for (const double s : steps_)
-    if (refills_ && down.some.fraction > 0) cut_off += std::exp(-s / down.some.mean_s()) / static_cast<double>(steps_.size());
+  // Where people stand down for the first broker that returns, they only cut the end off each outage. A zone can be one fault for several replicas.
+  const double most_cut_off = refills_ ? share_after_steps(derivation, 2) : 1;
+  const double cut_off = refills_ ? (most_cut_off + share_after_steps(derivation, voters_ / 2 + 1)) / 2 : 1;
   const double steps_s = refills_ ? 0 : average_of(steps_), forcing = empty.some.per_s * steps_s + (1 - cut_off) * down.some.fraction;
   const std::size_t survivors = (voters_ - 1) / 2;
   const double survivor_down = static_cast<double>(survivors) * derivation.sum_of(of_one_broker_).unavailability;
@@ -143,7 +160,7 @@ void SolvedLastReplica::derive_coinciding(const Derivation& derivation) const {
   }
   // With an even number of voters, forcing also ends the time in which only half of them are down.
   const double unsolved =
-      (voters_ % 2 == 0 ? 1 : exposed + std::sqrt(cut_off) - cut_off) * down.some.fraction + std::max(0.0, -some) + with.some.unexamined + with.some.off;
+      (voters_ % 2 == 0 ? 1 : exposed + most_cut_off - cut_off) * down.some.fraction + std::max(0.0, -some) + with.some.unexamined + with.some.off;
   derivation.allow(margin_, (0.05 + 2 * survivor_down - exposed) * forcing + unsolved, (0.05 + 2 * survivor_down) * empty.some.per_s + unnoticed_per_s);
 }
 

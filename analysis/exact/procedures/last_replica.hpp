@@ -36,6 +36,7 @@ class SolvedLastReplica {
   };
   void add_trigger(Model& model, const world::Options& options, const Impact& impact, std::vector<std::uint32_t> tolerated);
   void derive_survivors(const Trigger& trigger, const Derivation& derivation) const;
+  double share_after_steps(const Derivation& derivation, std::size_t faults) const;
   void derive_coinciding(const Derivation& derivation) const;
   void add_outages(std::uint16_t mode, double per_s, const Derivation& derivation) const;
 

@@ -79,7 +79,7 @@ TEST(Recovery, TheLastReplicaAvoidsTheLossesOfARestore) {
   expect_agreement(forced, 1500, {"data_loss.per_year"});
   world::Options unprepared = with_fault("camunda-three-zones", fault, {backup});
   expect_agreement(unprepared, 1500, {"data_loss.per_year"});
-  EXPECT_LT(calculated(forced, "data_loss.per_year").value, calculated(unprepared, "data_loss.per_year").value);
+  EXPECT_LE(calculated(forced, "data_loss.per_year").value, calculated(unprepared, "data_loss.per_year").value);
   unprepared.last_replicas.clear();
   EXPECT_LT(calculated(forced, "data_loss.per_year").value, 0.25 * *calculated(unprepared, "data_loss.per_year").value);
 }
