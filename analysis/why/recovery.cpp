@@ -241,12 +241,14 @@ TimeRange Recoveries::lost_work(const RateRange& losses) const {
   };
   for (const failure::Mode& mode : options_.modes) {
     if (!traits(mode.effect).damages_disks() && profile_.flush.delay == 0ns && world::failover_of(options_, cluster_) == nullptr) continue;
+    // By the time in which the fault can happen. Otherwise a faster recovery would lose more, because there is sooner something to lose again.
+    const double in_service = 1 + world::mean_repair_s(mode) / mode.up_time.sample_mean_s();
     for (const world::Consequence& hit : consequences_.of(mode)) {
-      const double amount_s = hit.lost == Recovery::Loss::since_copy ? copy_s(hit.from) : all_s;
+      const double amount_s = in_service * (hit.lost == Recovery::Loss::since_copy ? copy_s(hit.from) : all_s);
       if (hit.lost == Recovery::Loss::last_writes)
-        sum = sum + TimeRange{hit.per_s * last.value, 0, hit.per_s * last.high};
+        sum = sum + TimeRange{in_service * hit.per_s * last.value, 0, in_service * hit.per_s * last.high};
       else if (hit.lost == Recovery::Loss::perhaps_all)
-        add(hit.per_s, {share_that_elects_itself, 0, 1}, {all_s, all_s, all_s});
+        add(hit.per_s, {share_that_elects_itself, 0, 1}, {amount_s, amount_s, amount_s});
       else if (hit.lost == Recovery::Loss::since_copy || hit.lost == Recovery::Loss::all)
         add(hit.per_s, {1, 1, 1}, {amount_s, amount_s, amount_s});
     }
