@@ -106,7 +106,8 @@ std::span<const KnownMetric> known_metrics() {
       {"data_loss.per_year", "data", per_year, lower, "committed data lost",
        "How often acknowledged commands are lost, in one partition or in several.", In::durability, Of::data},
       {"data_loss.work_per_year", "data", duration, lower, "work lost",
-       "The expected amount of acknowledged work that is lost in a year of service, as the time in which it was done. A loss of all data counts as a year.",
+       "The expected amount of acknowledged work that is lost in a year of service, as the time in which it was done. A loss of all data counts as a "
+       "year.",
        In::durability, Of::data},
       {"budget.exhausted_month", "budget", chance, lower, "30 days over budget",
        "The probability that a month has more downtime than the service level allows.", In::causes},

@@ -315,7 +315,10 @@ void Group::look_at_disks(const Context& c, raft::Member stepped, Office before)
   const bool newest = std::all_of(cores_.begin(), cores_.end(), [&](const raft::Core& other) {
     return other.term() <= core.term() || !has(around_.alive, static_cast<raft::Member>(&other - cores_.data()));
   });
-  if (!before.committed && core.committed_in_term() && newest) look_for_loss(c, stepped);
+  if (!before.committed && core.committed_in_term() && newest) {
+    look_for_loss(c, stepped);
+    if (core.configuration() != roster_.configuration) roster_.moves = true;  // Changes of members can be among what is lost.
+  }
   if (!before.led) {
     // A new leader proposes the removal again, because term numbers repeat after all disks were lost.
     if (disks_.removal.by == stepped) disks_.removal = Removal{};

@@ -179,7 +179,7 @@ void Group::see_configuration() {
   for (raft::Member m = 0; m < cores_.size(); ++m) {
     const raft::Core& core = cores_[m];
     // Terms begin anew where disks were lost, so whoever can write is the newest leader whatever its term.
-    if (!has(around_.alive, m) || !core.committed_in_term() || (core.term() < roster_.term && m != find_writer())) continue;
+    if (!has(around_.alive - forced_.untold, m) || !core.committed_in_term() || (core.term() < roster_.term && m != find_writer())) continue;
     roster_.term = core.term();
     const Configuration& present = roster_.configuration = core.configuration();
     forced_.untold = 0;

@@ -85,6 +85,27 @@ TEST(LastReplica, PeopleStandDownForABrokerThatZeebeCanFill) {
   }
 }
 
+TEST(LastReplica, TheOthersJoinAgainWhicheverSurvivorLed) {
+  raft::Profile profile = profiles()[1];
+  profile.check_quorum = {};  // So the old leader is still one when it is forced.
+  Options o = testing_worlds::cluster(4, 3, 1, 4, profile);
+  o.last_replicas = forcing().last_replicas;
+  o.horizon = 700s;
+  o.script = {scripted(100s, "replace", {"b0"}, 100s), scripted(100s, "replace", {"b2"}, 100s), scripted(500s, "stop", {"b1"}, 1h)};
+  for (const raft::Member leader : {raft::Member{1}, raft::Member{3}})
+    EXPECT_LT(simulate(o, testing_worlds::seed_led_by(o, leader), 0).outages.back().end, at(520s));
+}
+
+TEST(LastReplica, AMemberJoinsAgainIfDamagedLogsHaveLostItsJoining) {
+  Options o = forcing(profiles()[0]);
+  o.clusters[0].load = {};
+  o.horizon = 24h;
+  o.script = {scripted(100s, "replace", {"b0"}, 100s), scripted(100s, "replace", {"b1"}, 100s), scripted(400s, "corrupt", {"b1"}, 10s),
+              scripted(400s, "corrupt", {"b2"}, 10s)};
+  for (std::uint64_t seed = 1; seed <= 30; ++seed)
+    EXPECT_LT(simulate(o, seed, 0).events, 50'000U) << "the group does not come to rest; seed " << seed;
+}
+
 TEST(LastReplica, LeavesItToTheRestoreWhenNoneSurvives) {
   for (const Duration third : {100s, 120s, 200s}) {
     Options o = with_backups(forcing());
