@@ -110,7 +110,8 @@ class FaultPairs {
     away_ += (away & first_.voters) != 0 ? share : 0;
     unhealed_ += (away & first_.voters) != 0 ? share * (sooner == quorum::Members{first_.voters} ? 1 : ages.below(heals_s)) : 0;
     for (const auto& [second, second_share] : shares) {
-      const auto is_lost = [&, &taken = second.first](MemberSet voters) { return !quorum::has_quorum(voters - away - taken, voters); };
+      const quorum::Members taken = second.first;
+      const auto is_lost = [&](MemberSet voters) { return !quorum::has_quorum(voters - away - taken, voters); };
       const auto order = [&, mode = second.second](double gap_s) {
         const auto [known, is_new] = orders_.try_emplace({earlier.second, mode, gap_s});
         return is_new ? known->second = ages_.at(mode).follows(ages, gap_s) : known->second;
@@ -120,7 +121,7 @@ class FaultPairs {
       // If the first fault's brokers no longer vote, their return does not end the loss.
       const auto cost = [&](MemberSet voters, double part) {
         if (!is_lost(voters) || part <= 0) return 0.0;
-        return quorum::has_quorum(voters - second.first, voters) ? (is_first - too_soon) * part / (partly + fully) : part;
+        return quorum::has_quorum(voters - taken, voters) ? (is_first - too_soon) * part / (partly + fully) : part;
       };
       fixed += both * is_first;
       healed += both * (too_soon + cost(sooner, partly) + cost(later, fully));

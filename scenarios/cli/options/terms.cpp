@@ -18,6 +18,8 @@ constexpr Term rows[] = {
     {"replication", "how many replicas each partition has: with 3, one of them can fail"},
     {"leader", "the replica that accepts writes and sends them to the others, its followers"},
     {"quorum", "the majority of replicas that must store a write before it counts: 2 of 3"},
+    {"learner", "a replica that gets the log and does not vote; also called non-voter"},
+    {"witness", "a replica that votes and never leads"},
     {"Raft", "the protocol that elects leaders and keeps replicas equal"},
     {"process instance", "one run of a process in Camunda, from its start to its end"},
     {"secondary storage", "the database that Camunda exports to, such as Elasticsearch"},
