@@ -180,12 +180,11 @@ TEST(PlantedOmission, OfFailoversIsNoticed) {
   EXPECT_TRUE(is_noticed([](world::Options& world) { return !std::exchange(world.failovers, {}).empty(); }));
 }
 
-// The solver takes an empty member to vote at once, as in Zeebe.
+// The solver takes an empty member to vote at once, as in Zeebe. So nobody has to replace it, or to improvise after a lost majority.
 TEST(PlantedOmission, OfTheWaitOfNewMembersIsNoticed) {
   EXPECT_TRUE(is_noticed([](world::Options& world) {
-    const auto is_improvised = [](const world::LastReplica& steps) { return steps.is_improvised; };
-    if (!world.restores.empty() || !std::all_of(world.last_replicas.begin(), world.last_replicas.end(), is_improvised)) return false;
-    world.last_replicas.clear();
+    world.member_replacements.clear();
+    std::erase_if(world.last_replicas, [](const world::LastReplica& steps) { return steps.is_improvised; });
     return !std::exchange(world.clusters.front().profile.match_may_fall, true);
   }));
 }

@@ -110,7 +110,8 @@ int check_all_elements(const Scenario& scenario) {
     incident.script = {{.at = 1min, .mode = "long", .on = {names[element.a]}, .duration = lasts}};
     if (failure::is_pair(element.scope)) incident.script.front().on.push_back(names[element.b]);
     SCOPED_TRACE(fmt::format("on {}", fmt::join(incident.script.front().on, " and ")));
-    const world::Options scripted = world_of(scenario, incident);
+    world::Options scripted = world_of(scenario, incident);
+    if (consequences.of(element, mode->effect).by == world::RecoveryBy::last_replica) scripted.horizon += 3h;  // People may have to improvise.
     const world::Record record = world::simulate(scripted, 1, 0);
     const world::Consequence predicted = consequences.of(element, mode->effect);
     expect_as_predicted(predicted, record, Instant{} + 1min + (traits(mode->effect).planned ? failure::notice : 0s));
