@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "models/raft/types.hpp"
+#include "scenarios/catalog/reader/product_document.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/script_terms.hpp"
 

@@ -68,7 +68,7 @@ void explain_member_replacement(const Document& document, const Scenario& scenar
   if (!written.by.given && !written.takes.given && std::none_of(scenario.clusters.begin(), scenario.clusters.end(), needs_it)) return;
   if (!written.by.given) context.explain_default("operations.memberReplacement.by", "people", "assumption: no program does it");
   if (const ReplacedBy by = written.by.ok ? *written.by : ReplacedBy::people; !written.takes.given && by != ReplacedBy::nobody)
-    context.explain_default("operations.memberReplacement.takes", fmt::format("{}min", usual_replacing_time(by) / 1min), "assumption");
+    context.explain_default("operations.memberReplacement.takes", std::to_string(usual_replacing_time(by) / 1min) + "min", "assumption");
 }
 
 void resolve_backup(const BackupDocument& written, Operations& operations) {
