@@ -82,6 +82,7 @@ class Consequences(unittest.TestCase):
     def test_an_empty_member_waits_for_a_quorum(self):
         self.write("""catalogs: {faults: none}
 cluster: {profile: etcd-3.6, brokers: 3, replication: 3, load: none}
+operations: {memberReplacement: {by: operator, takes: 1s}}
 faults:
   repair: {scope: node, effect: stop, rate: 4/year, duration: 8h}
   new-disk: {scope: node, effect: replace, rate: 6/year, duration: 20s}
