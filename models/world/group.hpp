@@ -54,7 +54,7 @@ class Group {
   // Is it not yet whole after force()? As of now().
   bool forced() const { return forced_.on; }
   Instant whole_at() const { return forced_.whole_at; }  // When it last became whole again; never if it never did.
-  // From `t` on, whoever leads changes the members step by step until they are these.
+  // From `t` on, the leader changes the members step by step until they match `wanted`.
   void want(const Plan& plan, Instant t, Lineup wanted, raft::Output& scratch);
   // What people mean the members to be, while all are well. It changes nothing by itself, but a group that begins anew begins so.
   void intend(Lineup intended) { roster_.intended = intended; }

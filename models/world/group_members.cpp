@@ -3,7 +3,7 @@
 // A new member joins as a learner and votes when it holds what is committed, unless the product lets it vote at once. A voter leaves only when its
 // successor votes, and only if those that remain are a working quorum. Systems with joint configurations use one for each change of voters.
 //
-// Whoever is no member is outside: to the group its process does not run. So a spare costs nothing, and a member that was removed disturbs nobody.
+// The group treats a seat that is not a member as stopped. So a spare costs nothing to simulate, and a removed member sends no messages.
 #include <algorithm>
 #include <utility>
 
@@ -131,7 +131,7 @@ void Group::change_members(const Context& c, raft::Member leader) {
   if ((joining & disks_.emptied) != 0) take_snapshot(c, leader);
 }
 
-// It runs, and follows whoever speaks to it, but is no member yet.
+// Starts the replica. It accepts messages from a leader, but is not yet in the configuration.
 void Group::take_in(const Context& c, raft::Member member) {
   const bool has_data = has(roster_.intact, member);
   roster_.outside.erase(member);
@@ -178,7 +178,7 @@ void Group::begin_as_intended(const Context& c) {
 void Group::see_configuration() {
   for (raft::Member m = 0; m < cores_.size(); ++m) {
     const raft::Core& core = cores_[m];
-    // Terms begin anew where disks were lost, so whoever can write is the newest leader whatever its term.
+    // Terms start again after disks are lost, so a leader that can write is the newest even with a lower term.
     if (!has(around_.alive - forced_.untold, m) || !core.committed_in_term() || (core.term() < roster_.term && m != find_writer())) continue;
     roster_.term = core.term();
     const Configuration& present = roster_.configuration = core.configuration();

@@ -73,7 +73,7 @@ raft:
   hungDiskStopsHeartbeats: {value: false, source: "hashicorp/raft issue 503: heartbeats go on while the disk hangs"}
   leaderGoneAfter: {value: 0, source: "Vault has no gossip"}
   followerFlushBeforeAck: {value: true, source: "hashicorp/raft raft.go, appendEntries: StoreLogs before the answer"}
-  leaderFlushBeforeCommit: {value: true, source: "hashicorp/raft raft.go, dispatchLogs: StoreLogs before the replicators are told; as long, in another order"}
+  leaderFlushBeforeCommit: {value: true, source: "hashicorp/raft raft.go, dispatchLogs: the leader stores entries before it sends them, which takes as long as flushing before the commit"}
   flushDelay: {value: 0, source: "hashicorp/raft raft.go, StoreLogs is synchronous"}
   afterPause: {value: messages-first, source: "assumption"}
   gateway: {value: embedded, source: "unverified: Vault docs, High availability: every unsealed server takes requests"}
