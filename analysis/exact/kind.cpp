@@ -110,8 +110,8 @@ class WorldContent : public Content<WorldContent> {
     add(cluster, shift, detection, decision, reroute, removal, redeploy, restore);
   }
   void put(const world::BackupRestore& restore) {
-    const auto& [cluster, shift, every, takes, detection, decision, download, start, is_lost_with_region, standby] = restore;
-    add(cluster, shift, every, takes, detection, decision, download, start, is_lost_with_region, standby.has_value());
+    const auto& [cluster, shift, every, takes, detection, decision, download, start, is_lost_with_region, standby, history, has_backups] = restore;
+    add(cluster, shift, every, takes, detection, decision, download, start, is_lost_with_region, standby.has_value(), history, has_backups);
     if (standby) add(standby->behind.value_or(Duration{-1}), standby->start);
   }
   void put(const world::LastReplica& steps) {
@@ -137,7 +137,7 @@ class WorldContent : public Content<WorldContent> {
   }
   void put(const failure::Mode& mode) {
     const auto& [name, scope, pools, components, effect, up_time, duration, rate_per_year, duration_factor, escalation, repair, extra_delay, loss,
-                 most_unavailable, within, recorded, source, evidence, rollout, replacement] = mode;
+                 most_unavailable, within, recorded, source, evidence, rollout, replacement, deletes] = mode;
     static_cast<void>(rate_per_year);  // Bounds and words of the catalogue's.
     static_cast<void>(duration_factor);
     static_cast<void>(source);
@@ -145,6 +145,7 @@ class WorldContent : public Content<WorldContent> {
     static_cast<void>(within);  // Who is not, has no such mode.
     add(name, scope, pools, components, effect, up_time, duration, escalation, repair, extra_delay, loss, most_unavailable, recorded);
     if (rollout || replacement) add(rollout, replacement);
+    if (deletes) add(deletes);
   }
   void put(const failure::Rollout& rollout) {
     const auto& [by, wait_for, pause] = rollout;

@@ -210,6 +210,34 @@ AnswerLine site_loss_line(const ClusterFigures& figures) {
           .words = (cluster.regions.size() > 1 && cluster.site_losses_per_year > 0 ? plain(cluster.site) + ", " : "") + data_lost_with(cluster)};
 }
 
+std::string lost_work_said(double seconds) {
+  return seconds <= 0 ? "no data lost" : std::isfinite(seconds) ? "up to " + time_said(seconds) + " of data lost" : "all data lost";
+}
+
+std::string objectives_said(const Disaster& disaster) {
+  const std::string lost = !std::isfinite(disaster.loses_s) ? "all data lost" : disaster.loses_s > 0 ? "RPO " + time_said(disaster.loses_s) : "RPO 0";
+  return (disaster.takes_s ? "RTO " + time_said(*disaster.takes_s) : "RTO not known") + ", " + lost;
+}
+
+AnswerLine recovery_line(const ClusterFigures& figures, const char* zone, const char* region) {
+  const auto& [destruction, outage, deletion] = figures.cluster.disasters;
+  if (!destruction) return {};
+  const auto place = [&](const Disaster& one) { return std::string("a ") + (one.is_region ? region : zone); };
+  std::string words = objectives_said(*destruction) + " if " + place(*destruction) + " is destroyed";
+  std::vector<std::string> others;
+  if (outage && outage->takes_s) others.push_back("an outage of " + place(*outage) + " takes " + time_said(*outage->takes_s));
+  if (deletion && deletion->takes_s) others.push_back("data destroyed by mistake take " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s));
+  if (!others.empty()) words += "; not covered: " + others.front() + (others.size() > 1 ? "; " + others.back() : "");
+  if (figures.cluster.is_history_unknown) words += "; a large history takes longer to restore: give 'history'";
+  return {.figure = "Recovery", .words = words};
+}
+
+bool requires_recovery(const std::vector<Expectation>& requirements) {
+  return std::any_of(requirements.begin(), requirements.end(), [](const Expectation& line) {
+    return line.metric == named::rto || line.metric == named::rpo || line.metric.starts_with("rto.site-loss") || line.metric.starts_with("rpo.site-loss");
+  });
+}
+
 AnswerLine data_loss_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Data loss", .words = {}};
   const Metric* lost = figures.find(named::data_loss);

@@ -35,6 +35,13 @@ AnswerLine throughput_line(const ClusterFigures& figures, const char* zone, cons
 AnswerLine latency_line(const ClusterFigures& figures);                                           // "p99 51 ms"
 AnswerLine extrapolation_line(const ClusterFigures& figures);
 AnswerLine site_loss_line(const ClusterFigures& figures);  // "once in 500 years: all data lost (no backup), 4 days to recover"
+// "RTO 38 min and RPO 5 min if a region is destroyed; not covered: ...", with these words for places.
+AnswerLine recovery_line(const ClusterFigures& figures, const char* zone = "zone", const char* region = "region");
+std::string objectives_said(const Disaster& disaster);  // "RTO 38 min, RPO 5 min"
+std::string lost_work_said(double seconds);             // "up to 5 min of data lost"; infinite: "all data lost".
+// Whether the requirements name an RTO or an RPO. Answers then have recovery_line() in place of site_loss_line().
+bool requires_recovery(const std::vector<Expectation>& requirements);
+
 // Losses of acknowledged writes. If the whole site can be lost, the line has words only if other losses are more frequent.
 AnswerLine data_loss_line(const ClusterFigures& figures);
 AnswerLine causes_line(const ClusterFigures& figures, std::size_t most_causes);  // "major operator errors 23 %, lost regions 21 %"

@@ -22,6 +22,16 @@ const char* word(Verdict verdict) {
   return "undecided";
 }
 
+Json verdict_json(const DesignVerdict& verdict) {
+  Json missed = Json::array();
+  for (const Expectation& line : verdict.missed) {
+    Json& one = missed.emplace_back(Json{{"text", line.text}, {"verdict", word(line.verdict)}});
+    if (line.metric.empty()) continue;
+    one.update(Json{{"metric", line.metric}, {"limit", line.limit}, {"value", json_number<Json>(line.value)}});
+  }
+  return {{"kind", key_of(verdict.kind)}, {"text", verdict_said(verdict)}, {"missed", missed}, {"obstacles", json_of<Json>(verdict.obstacles)}};
+}
+
 Json table_json(const AnswerTable& table) {
   Json headings = Json::array();
   for (const AnswerTable::Heading& heading : table.headings)
@@ -72,6 +82,7 @@ std::string json(const Report& report) {
   for (const Expectation& expectation : report.expectations) {
     out["expect"].push_back({{"text", expectation.text}, {"verdict", word(expectation.verdict)}, {"because", expectation.because}});
   }
+  out["design_verdict"] = verdict_json(verdict_of(report));
   // Names come from the user's file: what is not UTF-8 in them is replaced, not thrown.
   return out.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
@@ -92,8 +103,10 @@ std::string json(const Book& book) {
     for (const AnswerLine& line : book.answer.lines) parts["lines"].push_back({{"figure", line.figure}, {"words", line.words}});
     if (!book.answer.table.rows.empty()) parts["table"] = table_json(book.answer.table);
   }
-  for (const Book::Design& design : book.designs)
+  for (const Book::Design& design : book.designs) {
     all["evaluations"].push_back({{"name", design.name}, {"alarms", json_of<Json>(design.alarms)}, {"metrics", json_of<Json>(design.metrics)}});
+    if (design.verdict) all["evaluations"].back()["design_verdict"] = verdict_json(*design.verdict);
+  }
   for (const Sheet& sheet : book.sheets) {
     Json units = Json::object(), rows = Json::array();
     for (const Column& column : sheet.columns)

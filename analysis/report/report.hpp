@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/report/detail/disasters.hpp"
 #include "analysis/report/detail/product_facts.hpp"
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/detail/alarm.hpp"
@@ -24,6 +25,10 @@ struct Expectation {
   std::string because;  // "the whole interval lies above"
   Place place{};        // Where the line stands.
   std::string guess{};  // "99.91 to 99.998 %": what is plausible, where it passed and the catalogue's ranges reach beyond the bound.
+  // These three are not known for the points of a sweep.
+  std::string metric{};            // Without the name of its cluster.
+  double limit{};                  // In the metric's unit.
+  std::optional<double> value{};  // Absent if the metric has only a bound.
   bool operator==(const Expectation& other) const {
     return text == other.text && verdict == other.verdict && because == other.because && place.file == other.place.file &&
            place.line == other.place.line && place.column == other.place.column;
@@ -63,6 +68,8 @@ struct Subject {
     std::optional<Unsealing> unsealing{};  // Absent unless people unseal its processes.
     std::size_t learners = 0;              // Of each partition, in addition to `copies`.
     std::size_t witnesses = 0;             // They are among `copies`.
+    Disasters disasters{};
+    bool is_history_unknown = false;  // A restore begins with a secondary storage whose size the scenario does not give.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

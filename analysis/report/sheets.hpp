@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/short_answer.hpp"
 
 namespace nines::analysis {
@@ -42,6 +43,7 @@ struct Book {
     std::string name;
     Metrics metrics;
     std::vector<Alarm> alarms;
+    std::optional<DesignVerdict> verdict{};
   };
   std::vector<Design> designs{};
   std::string version{}, build{};  // Of the program that calculated them. Set only in books that `nines report` reads back.

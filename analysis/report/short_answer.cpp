@@ -8,6 +8,7 @@
 
 #include "analysis/report/alarms.hpp"
 #include "analysis/report/cluster_lines.hpp"
+#include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/product_lines.hpp"
@@ -58,7 +59,8 @@ class Writer {
     if (!subject_.nothing_fails) add_each(quorum_loss_line);
     for (const auto line : {failover_line, throughput_line, latency_line}) add_each(line);
     if (!subject_.price.empty()) answer_.lines.push_back({"Cost", plain(subject_.price + ' ' + subject_.price_of)});
-    for (const auto line : {site_loss_line, data_loss_line, power_loss_line}) add_each(line);
+    add_each([&](const ClusterFigures& figures) { return requires_recovery(report_.expectations) ? recovery_line(figures) : site_loss_line(figures); });
+    for (const auto line : {data_loss_line, power_loss_line}) add_each(line);
     add_weakest_function();
     const std::size_t before_design = answer_.lines.size();
     for (const auto line : {layout_line, unsealing_line}) add_each(line);
@@ -106,9 +108,7 @@ class Writer {
 
   void add_failed() {
     for (const Expectation& expected : report_.expectations) {
-      if (expected.verdict == Verdict::failed) answer_.alarms.push_back("Not met: " + plain(expected.text) + " (" + plain(expected.because) + ")");
-      if (expected.verdict == Verdict::undecided)
-        answer_.alarms.push_back("Undecided: " + plain(expected.text) + " (" + plain(expected.because) + ")");
+      if (expected.verdict != Verdict::passed) answer_.alarms.push_back(miss_said(expected));
       if (expected.verdict == Verdict::passed && !expected.guess.empty())
         answer_.alarms.push_back("Whether " + plain(expected.text) + " holds depends on how often failures really happen: " + expected.guess +
                                  " is plausible.");

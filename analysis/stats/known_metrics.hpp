@@ -31,6 +31,11 @@ inline constexpr const char* missed_year = "budget.exhausted_year";
 inline constexpr const char* quorum_fraction = "quorum_loss.cluster.fraction";
 inline constexpr const char* quorum_per_year = "quorum_loss.cluster.per_year";
 inline constexpr const char* survives_zone = "layout.survives_zone";
+inline constexpr const char* zones = "layout.zones";
+inline constexpr const char* recommended_size = "machine.recommended";
+inline constexpr const char* rto = "rto";
+inline constexpr const char* rpo = "rpo";
+inline constexpr const char* rpo_backup = "rpo.backup";
 inline constexpr const char* failover_per_year = "failover.per_year";
 inline constexpr const char* failover_mean = "failover.mean";
 inline constexpr const char* failover_p99 = "failover.p99";
@@ -61,6 +66,7 @@ enum class Quantity : std::uint8_t {
   minutes_per_year,  //
   rate,              // Commands a second.
   money,             // In the bill's currency, a month.
+  count,             // A whole number.
 };
 
 enum class Better : std::uint8_t { lower, neither, higher };

@@ -154,7 +154,8 @@ TimeRange Recoveries::interruptions(double loading_s) const {
 
 // People decide while the machines are repaired.
 RecoveryTime Recoveries::by_restore(const world::Cases& machines, world::RestoreFrom from) const {
-  const double loading_s = world::mean_loading_s(*restore_, from);
+  const double history_s = from == world::RestoreFrom::standby ? 0 : seconds(restore_->history);  // No broker's fault interrupts it.
+  const double loading_s = world::mean_loading_s(*restore_, from) - history_s;
   const TimeRange again = interruptions(loading_s);
   RecoveryTime time = summary_of_cases(world::longer_of(world::decision_cases(*restore_), machines) + world::loading_cases(*restore_, from),
                                        again + TimeRange{election(0).value, 0, election(0).high});

@@ -128,6 +128,7 @@ struct Mode {
   Evidence evidence = Evidence::assumed;
   std::optional<Rollout> rollout{};          // Only for planned stops of brokers, without a budget.
   std::optional<Replacement> replacement{};  // Only for nodes that stop, without escalation and without a repair that waits.
+  bool deletes{};  // Effect::replace: people or software delete the data. Machines and backups remain, and a hot standby repeats the deletion.
 };
 
 // Does every element of the scope stand on the nodes of one pool?
@@ -139,7 +140,7 @@ bool is_pair(Scope scope);
 bool is_link(Scope scope);
 
 // Does it take a whole region, or zone, with all that the disks there hold?
-inline bool loses(const Mode& mode, Scope place) { return mode.effect == Effect::replace && mode.scope == place; }
+inline bool loses(const Mode& mode, Scope place) { return mode.effect == Effect::replace && mode.scope == place && !mode.deletes; }
 
 // What its random numbers are keyed by: the name without the pool. A node draws the same whether a mode of that name is its pool's own or everybody's,
 // so that a pool that is given faults of its own is compared with itself.

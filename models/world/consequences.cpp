@@ -171,13 +171,23 @@ Consequence Consequences::of(const failure::Element& element, failure::Effect ef
   return fault;
 }
 
+Consequence Consequences::of(const failure::Element& element, const failure::Mode& mode) const {
+  Consequence fault = of(element, mode.effect);
+  const BackupRestore* restore = restore_of(options_, cluster_);
+  if (!mode.deletes || restore == nullptr) return fault;
+  fault.from = restore_from(options_, *restore, element.scope, mode);
+  fault.by = way_back(fault);
+  fault.lost = loss_by(fault, mode.effect);
+  return fault;
+}
+
 std::vector<Consequence> Consequences::of(const failure::Mode& mode) const {
   std::vector<Consequence> all;
   const double per_s = 1 / (mode.up_time.sample_mean_s() + mean_repair_s(mode));
   for (const failure::Element& origin : failure::elements_of(site_, mode)) {
     const auto add = [&](const failure::Element& element, double share) {
       if (share <= 0) return;
-      Consequence fault = of(element, mode.effect);
+      Consequence fault = of(element, mode);
       if (fault.by == RecoveryBy::nothing) return;
       fault.per_s = per_s * share;
       fault.is_grown = element != origin && share < 1;  // A fault that always grows is a fault of the larger element.

@@ -59,6 +59,7 @@ class Consequences {
   // One for each element on which the mode affects a partition of the cluster.
   std::vector<Consequence> of(const failure::Mode& mode) const;
   Consequence of(const failure::Element& element, failure::Effect effect) const;
+  Consequence of(const failure::Element& element, const failure::Mode& mode) const;
   // While these brokers are down. They must be ascending.
   PartitionCounts without(std::span<const std::uint32_t> brokers) const;
 

@@ -128,6 +128,9 @@ struct BackupRestore {
     Law start;                       // In place of both above.
   };
   std::optional<Standby> standby;  // Machines elsewhere that hold the data.
+
+  Duration history{0};      // The restore of the secondary storage, which comes before the download. A standby needs none.
+  bool has_backups = true;  // If false, the hot standby is the only copy.
 };
 
 // How people force the surviving replicas back into service when a majority has lost its disks (models/world/procedures/procedure_last_replica.cpp).

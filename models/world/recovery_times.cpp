@@ -90,6 +90,11 @@ RestoreFrom restore_from(const Options& options, const BackupRestore& restore, f
   return restore.is_lost_with_region && takes_regions ? RestoreFrom::nothing : RestoreFrom::backup;
 }
 
+RestoreFrom restore_from(const Options& options, const BackupRestore& restore, failure::Scope scope, const failure::Mode& mode) {
+  if (!mode.deletes) return restore_from(options, restore, scope);
+  return restore.has_backups ? RestoreFrom::backup : RestoreFrom::nothing;
+}
+
 // The age of the last complete backup is uniform between `takes` and `takes + every`. People use the standby's copy if that is newer.
 LostWork lost_work(const BackupRestore& restore, RestoreFrom from) {
   const auto exactly = [](Duration time) { return static_cast<double>(time.count()) / 1e9; };
@@ -112,11 +117,14 @@ ProcedureTime failback_time(const RegionFailover& failover) { return time_of_ste
 ProcedureTime forcing_time(const LastReplica& steps) { return time_of_steps(steps.shift, {&steps.detection, &steps.decision, &steps.force}); }
 
 ProcedureTime restore_time(const BackupRestore& restore) {
-  return time_of_steps(restore.shift, {&restore.detection, &restore.decision, &restore.download, &restore.start});
+  ProcedureTime time = time_of_steps(restore.shift, {&restore.detection, &restore.decision, &restore.download, &restore.start});
+  time.work_s += seconds(restore.history);
+  return time;
 }
 
 double mean_loading_s(const BackupRestore& restore, RestoreFrom from) {
-  return from == RestoreFrom::standby ? restore.standby->start.sample_mean_s() : restore.download.sample_mean_s() + restore.start.sample_mean_s();
+  if (from == RestoreFrom::standby) return restore.standby->start.sample_mean_s();
+  return seconds(restore.history) + restore.download.sample_mean_s() + restore.start.sample_mean_s();
 }
 
 double mean_repair_s(const failure::Mode& mode) {
@@ -151,7 +159,7 @@ Cases decision_cases(const BackupRestore& restore) { return until_decided(restor
 
 Cases loading_cases(const BackupRestore& restore, RestoreFrom from) {
   if (from == RestoreFrom::standby) return cases_of(restore.standby->start, Axis::first_step);
-  return cases_of(restore.download, Axis::first_step) + cases_of(restore.start, Axis::second_step);
+  return cases_of(restore.download, Axis::first_step) + cases_of(restore.start, Axis::second_step) + seconds(restore.history);
 }
 
 // The remaining time is at most x with probability E[min(duration, x)] / E[duration]. This inverts that function along the sorted durations.

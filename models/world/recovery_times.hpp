@@ -20,6 +20,7 @@ bool spans_regions(const Options& options, std::size_t cluster);
 // Where the data come from after a fault of this scope has destroyed them.
 enum class RestoreFrom : std::uint8_t { nothing, backup, standby };
 RestoreFrom restore_from(const Options& options, const BackupRestore& restore, failure::Scope scope);
+RestoreFrom restore_from(const Options& options, const BackupRestore& restore, failure::Scope scope, const failure::Mode& mode);
 
 // How much of the latest work the restored data lack. `from` must not be `nothing`.
 struct LostWork {

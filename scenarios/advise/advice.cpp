@@ -15,9 +15,11 @@
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/price_list.hpp"
+#include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/advise/reasons.hpp"
 #include "scenarios/catalog/reader/region_trip.hpp"
+#include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/figures/load_study.hpp"
 #include "scenarios/run/figures/parts.hpp"
@@ -26,12 +28,6 @@
 namespace nines::scenarios {
 
 namespace {
-
-bool is_site_allowed(const Site& site, const Needs& needs) {
-  if (site.zones() < static_cast<std::size_t>(needs.least_zones()) || !site.unsupported.empty()) return false;
-  if (site.regions.size() > 1 && !needs.start && !needs.allows_more_regions()) return false;
-  return needs.may_lose() > Duration{0} || site.regions.size() > 1;
-}
 
 // Fails if --only and --without leave no design.
 Result<void> check_matches(const Needs& needs, const Choices& choices) {
@@ -117,7 +113,16 @@ Adviser::Adviser(const Catalogs& catalogs, Needs needs, Offer offer, Choices cho
       space_(std::move(space)),
       prices_(std::move(prices)),
       judge_(choices_, space_, prices_, std::move(solutions), options.jobs, options.interrupted),
-      jobs_(options.jobs) {}
+      jobs_(options.jobs) {
+  // A scenario to improve, or --only, may leave no design without a warning.
+  std::optional<std::size_t> fewest;
+  for (std::uint64_t design = 0; design < choices_.designs() && fewest != 0U; ++design) {
+    if (!is_site_allowed(choices_.site_of(design), needs_) || !is_included(design)) continue;
+    const std::size_t own = warnings_of(choices_.layout_index(design));
+    fewest = std::min(own, fewest.value_or(own));
+  }
+  fewest_warnings_ = fewest.value_or(0);
+}
 
 Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& needs, const Catalogs& catalogs, int jobs, Detail detail,
                                              const std::vector<std::optional<analysis::SweepRow>>& points) {
@@ -133,6 +138,8 @@ Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& given, const Catalogs&
   settle_load(needs);
   if (needs.budget) needs.budget->currency = offer->currency;
   if (const ProfileEntry* profile = catalogs.profile(needs.profile); profile != nullptr && !needs.start) needs.low_end = profile->costs.least_carried;
+  if (needs.no_margin) needs.low_end = 1;
+  needs.least_size = least_size_on_offer(*offer, needs);
   auto choices = choices_for(needs, *offer, catalogs);
   if (!choices) return fail(std::move(choices.error()));
   if (options.detail == Detail::choice) choices->keep([&](const Arrangement& layout) { return is_site_allowed(choices->sites[layout.site], needs); });
@@ -168,15 +175,46 @@ std::string Adviser::text_with(const std::vector<Setting>& paths) const {
 Aim Adviser::aim() const {
   Aim aim{.per_s = needs_.load(), .peak_per_s = needs_.least_capacity(), .uptime = needs_.asked_uptime(), .promise = needs_.promise.value_or(0)};
   if (needs_.budget && offer_.has_prices) aim.cost = cost::value_of(needs_.budget->micros);
-  aim.excludes_obstacles = has_margin_;
+  aim.excludes_obstacles = true;
   aim.lines = written_lines(needs_, offer_);
-  std::erase_if(aim.lines, [&](const Expectation& line) { return requirement_of(line, cluster_of(needs_)) != Requirement::other; });
+  std::erase_if(aim.lines, [&](const Expectation& line) { return requirement_of(line, cluster_of(needs_)) != Requirement::other || is_met_by_listing(line, needs_); });
   return aim;
 }
 
 bool Adviser::is_allowed(std::uint64_t design) const {
   const bool fills_zones = choices_.layout_of(design).brokers >= needs_.least_zones();  // Else some zones stay empty.
-  return fills_zones && is_included(design) && is_site_allowed(choices_.site_of(design), needs_);
+  return fills_zones && is_included(design) && is_site_allowed(choices_.site_of(design), needs_) && is_sound(design);
+}
+
+bool Adviser::is_sound(std::uint64_t design) const { return warnings_of(choices_.layout_index(design)) <= fewest_warnings_; }
+
+std::size_t Adviser::warnings_of(std::size_t layout) const {
+  const auto [known, is_new] = warnings_.try_emplace(layout);
+  if (!is_new) return known->second;
+  const std::uint64_t each = choices_.machines.size() * choices_.disks.size();
+  std::uint64_t design = layout * each;
+  while (!choices_.has_enough_memory(design) && design + 1 < (layout + 1) * each) ++design;
+  if (const auto scenario = scenario_of(needs_, offer_, choices_.design(design), *catalogs_)) known->second = scenario->warnings.size();
+  return known->second;
+}
+
+std::vector<Expectation> Adviser::all_lines() const {
+  std::vector<Expectation> lines = written_lines(needs_, offer_);
+  for (Expectation& line : required_lines(needs_, offer_)) {
+    const auto is_same = [&](const Expectation& own) { return own.metric == line.metric && std::fabs(own.value - line.value) < 1e-12; };
+    if (std::none_of(lines.begin(), lines.end(), is_same)) lines.push_back(std::move(line));
+  }
+  return lines;
+}
+
+analysis::DesignVerdict Adviser::verdict_at(std::uint64_t design) {
+  if (confirmations_.contains(design)) return confirmed(design).verdict;
+  const Evaluation own = judge_.rank(judge_.scenario(design));
+  std::vector<analysis::Expectation> judged;
+  for (const Expectation& line : all_lines())
+    if (name_of(line).own() != analysis::named::demand_met)
+      judged.push_back((is_calculated(line) ? own : judge_.of_layout(design)).check({line}).front());
+  return analysis::verdict_of(judged, alarms_of_design(own.scenario(), own.world()));
 }
 
 bool Adviser::is_included(std::uint64_t design) const {
@@ -216,16 +254,18 @@ const Adviser::Confirmation& Adviser::confirm(std::uint64_t design) {
   constexpr int to_decide = 100, to_estimate = 16;  // A design that is too small fails whatever its uptime is.
   written.replications = bounded_replications(evaluation, written, prices_->of(design).healthy >= needs_.peak() ? to_decide : to_estimate);
   if (written.replications > 0) evaluation = judge_.in_full(source_of(needs_, offer_, written, *catalogs_));
-  std::vector<Expectation> lines = evaluation.scenario().expect;
-  for (Expectation& line : required_lines(needs_, offer_)) {
-    const auto is_same = [&](const Expectation& own) { return own.metric == line.metric && std::fabs(own.value - line.value) < 1e-12; };
-    if (std::none_of(lines.begin(), lines.end(), is_same)) lines.push_back(std::move(line));
-  }
+  std::vector<Expectation> lines = all_lines();
+  std::copy(evaluation.scenario().expect.begin(), evaluation.scenario().expect.end(), lines.begin());  // With the bill's currency.
   Confirmation found{.evaluation = evaluation, .candidate = candidate(design, evaluation, judge_.availability_of(evaluation))};
   found.candidate.design = written;
   const std::vector<analysis::Expectation> verdicts = evaluation.check(lines);
   found.fits = is_allowed(design) && found.candidate.figures.healthy >= needs_.least_capacity() && !(found.candidate.figures.cost > aim().cost);
   if (const auto& all = written.installation; all != nullptr && all->is_too_small()) found.fits = false;
+  found.candidate.verdict = analysis::verdict_of(verdicts, evaluation.report().raised);
+  // Other clusters are sized by an advice of their own.
+  for (const analysis::Alarm& alarm : found.candidate.verdict.obstacles)
+    if (alarm.cluster.empty() || alarm.cluster == evaluation.scenario().clusters[choices_.cluster].name) found.fits = false;
+  if (evaluation.scenario().warnings.size() > fewest_warnings_) found.fits = false;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (verdicts[i].verdict != analysis::Verdict::passed) found.open.emplace_back(lines[i], verdicts[i]);
     found.fits = found.fits && is_met(lines[i], verdicts[i].verdict);
@@ -234,13 +274,6 @@ const Adviser::Confirmation& Adviser::confirm(std::uint64_t design) {
 }
 
 Candidate Adviser::confirmed(std::uint64_t design) { return confirm(design).candidate; }
-
-bool Adviser::meets_further_lines(std::uint64_t design) {
-  const auto& open = confirm(design).open;
-  return std::all_of(open.begin(), open.end(), [&](const auto& one) {
-    return requirement_of(one.first, cluster_of(needs_)) != Requirement::other || is_met(one.first, one.second.verdict);
-  });
-}
 
 bool Adviser::needs_longer_simulation(std::uint64_t design) {
   const Confirmation& found = confirm(design);
@@ -272,21 +305,23 @@ std::optional<std::uint64_t> Adviser::search() {
     const Confirmation& found = confirm(*design);
     if (found.fits) return design;
     refuted_.insert(*design);
+    if (found.candidate.always_carried < aim.per_s && refuted_.size() > most_refuted / 2) aim.carries = Aim::Carries::always;
     for (const auto& [line, judged] : found.open) {
       const std::string_view metric = name_of(line).own();
-      if (metric == analysis::named::demand_met && found.candidate.always_carried < aim.per_s) {
-        if (refuted_.size() > most_refuted / 2) aim.carries = Aim::Carries::always;
-      } else if (!metric.starts_with("cost.") && !metric.starts_with("throughput.")) {
-        unavailable.push_back(choices_.layout_of(*design));
-      }
+      const bool is_overloaded = metric == analysis::named::demand_met && found.candidate.always_carried < aim.per_s;
+      if (!is_overloaded && !metric.starts_with("cost.") && !metric.starts_with("throughput.")) unavailable.push_back(choices_.layout_of(*design));
     }
   }
   return std::nullopt;
 }
 
-// Calls that cover only the brokers have always accepted a design that carries its load by the estimate. They still do if no other one fits.
-std::optional<std::uint64_t> Adviser::search_without_margin() {
-  has_margin_ = false;
+// For brokers alone, the estimate of the capacity is enough if no design on offer has a margin. No other requirement decides that, so a weaker one
+// never leads to a dearer design.
+std::optional<std::uint64_t> Adviser::choose() {
+  if (const auto found = search()) return found;
+  if (needs_.low_end == 1 || needs_.business.covers_whole() || needs_.has_own_sites()) return std::nullopt;
+  const auto allowed = [&](std::uint64_t design) { return is_allowed(design); };
+  if (prices_->find({.per_s = needs_.least_capacity()}, allowed, allowed)) return std::nullopt;
   needs_.low_end = 1;
   confirmations_.clear();
   return search();
@@ -296,7 +331,10 @@ std::vector<std::string> Adviser::missed_by(const Confirmation& found) const {
   const Candidate& choice = found.candidate;
   std::vector<std::string> missed;
   const Aim aim = this->aim();
-  if (choice.figures.healthy < aim.peak_per_s)
+  const auto allowed = [&](std::uint64_t design) { return is_allowed(design); };
+  if (choice.figures.healthy < aim.peak_per_s && prices_->find({.per_s = aim.peak_per_s}, allowed, allowed))
+    missed.push_back(fmt::format("This design carries {}, and the load needs {} with its margin.", analysis::rate_said(choice.figures.healthy), analysis::rate_said(aim.peak_per_s)));
+  else if (choice.figures.healthy < aim.peak_per_s)
     missed.push_back("No design on offer carries " + (aim.peak_per_s > needs_.peak() ? "the load with its margin, " : std::string("peaks of ")) +
                      analysis::rate_said(aim.peak_per_s) + ". This one comes closest, with " + analysis::rate_said(choice.figures.healthy) +
                      ": divide the load among several clusters" +
@@ -317,16 +355,17 @@ std::vector<std::string> Adviser::missed_by(const Confirmation& found) const {
                      analysis::level_text(std::max(aim.uptime, aim.promise)) + ". 'nines explain' shows what takes the rest.");
   for (const auto& [line, judged] : found.open) {
     const Requirement stated = requirement_of(line, cluster_of(needs_));
-    const bool is_said = stated == Requirement::budget ? choice.figures.cost > aim.cost : stated != Requirement::other && is_down_too_long;
-    if (!is_said)
-      missed.push_back(fmt::format("{}: {} ({})", judged.verdict == analysis::Verdict::failed ? "Not met" : "Undecided", judged.text, judged.because));
+    const bool is_on_uptime = stated == Requirement::uptime || stated == Requirement::promise;
+    const bool is_said = stated == Requirement::budget                         ? choice.figures.cost > aim.cost
+                         : judged.metric == analysis::named::throughput_healthy ? choice.figures.healthy < aim.peak_per_s
+                                                                                : is_on_uptime && is_down_too_long;
+    if (!is_said) missed.push_back(analysis::miss_said(judged));
   }
   return missed;
 }
 
 Advice Adviser::advise(Detail detail) {
-  choice_ = search();
-  if (!choice_ && has_margin_ && !needs_.business.covers_whole() && !needs_.has_own_sites()) choice_ = search_without_margin();
+  choice_ = choose();
   Advice advice;
   advice.needs = needs_;
   advice.place = advised_place(needs_, offer_);
@@ -363,6 +402,7 @@ Advice Adviser::advise(Detail detail) {
     add_whole(advice);
   }
   add_warnings(advice);
+  add_recovery_warnings(advice);
   shown_ = advice.choice->index;
   report_ = advice.report;
   judge_.stop_if_interrupted();

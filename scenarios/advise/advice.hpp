@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "analysis/export/sweep_shape.hpp"
+#include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/report.hpp"
 #include "scenarios/advise/choices.hpp"
 #include "scenarios/advise/figures.hpp"
@@ -37,6 +38,7 @@ struct Candidate {
   std::shared_ptr<const Evaluation> evaluation{};  // The one from which `down_minutes` come.
   // The commands that fail in a year, as minutes of the whole load, and half the width of their interval. They decide which design is better.
   double failed_minutes = 0, failed_error = 0;
+  analysis::DesignVerdict verdict{};  // Only of the choice and of the alternatives.
   bool operator==(const Candidate& other) const { return index == other.index; }
 };
 
@@ -44,6 +46,8 @@ struct Candidate {
 struct Reason {
   std::string subject;
   std::string words;
+  std::string options{};        // With these, `nines advise` gives the design that the words describe. May be empty.
+  std::optional<double> cost{};  // Of that design, for a month.
 };
 
 // A design at one of the locations that the advice weighed.
@@ -52,6 +56,7 @@ struct Alternative {
   Candidate candidate;    // Its evaluation is that of its own scenario.
   std::string scenario;   // Its file.
   std::string objection;  // A sentence that says why it is out of the question; empty if it meets all requirements.
+  std::string options{};  // As in Reason.
 };
 
 struct Advice {
@@ -126,6 +131,11 @@ class Adviser {
   bool is_included(std::uint64_t design) const;  // See --only and --without.
   // Whether a design meets the requirements that depend on its site only.
   bool is_allowed(std::uint64_t design) const;
+  // Whether the file of its layout has no warning that another design would avoid.
+  bool is_sound(std::uint64_t design) const;
+  std::size_t warnings_of(std::size_t layout) const;
+  std::vector<Expectation> all_lines() const;  // Those of the file, and the requirements that it leaves out.
+  analysis::DesignVerdict verdict_at(std::uint64_t design);  // For a design that always carries its load. It needs no full evaluation.
   Candidate option(std::uint64_t design);
   Candidate candidate(std::uint64_t design, const Evaluation& evaluation, const Availability& available) const;
   Candidate variant(std::uint64_t design, const Needs& needs) const;  // The design as it would be written for other needs.
@@ -134,16 +144,16 @@ class Adviser {
   struct Confirmation;
   const Confirmation& confirm(std::uint64_t design);
   Candidate confirmed(std::uint64_t design);
-  bool meets_further_lines(std::uint64_t design);      // See Aim::lines.
   bool needs_longer_simulation(std::uint64_t design);  // No requirement failed, but the simulation left some undecided.
   std::optional<std::uint64_t> search();
-  std::optional<std::uint64_t> search_without_margin();
+  std::optional<std::uint64_t> choose();
   // Implemented in advice_whole.cpp.
   void add_whole(Advice& advice);
   // The programs of the installation that need a second replica for their capabilities to reach the target.
   std::vector<std::string> programs_to_double(const Design& whole, const Evaluation& evaluation) const;
   std::vector<std::string> programs_to_double();  // The same for the cheapest design that carries the load.
   void add_warnings(Advice& advice);
+  void add_recovery_warnings(Advice& advice) const;
   std::optional<double> cost_with_usual_tasks(const Design& choice) const;
   std::vector<std::string> missed_by(const Confirmation& found) const;
   static constexpr std::size_t most_refuted = 5;  // Designs that their full evaluation may refute before the search ends.
@@ -160,7 +170,8 @@ class Adviser {
   std::optional<std::uint64_t> shown_;  // The choice or the nearest miss.
   analysis::Report report_;             // Of that design.
   std::set<std::uint64_t> refuted_;
-  bool has_margin_ = true;  // See search_without_margin().
+  mutable std::map<std::size_t, std::size_t> warnings_;  // By layout.
+  std::size_t fewest_warnings_ = 0;
   int jobs_ = 1;
   std::map<std::uint64_t, std::shared_ptr<const Confirmation>> confirmations_;
 };

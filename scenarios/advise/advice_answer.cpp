@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -15,6 +16,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/lines.hpp"
+#include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/catalog/reader/product.hpp"
@@ -36,12 +38,15 @@ std::string recommendation(const Advice& advice) {
                        : start->keeps >= Start::Keeps::brokers ? start->least_nodes
                                                                : std::max(design.brokers, start->least_nodes);
   const std::string cluster = analysis::plain(cluster_of(advice.needs));
-  std::string words = (cluster.empty() ? "Take " : fmt::format("For the cluster {}, take ", cluster)) + words_of(design, advice.needs);
+  const char* verb = advice.fits ? "take " : "the closest design has ";
+  std::string words = (cluster.empty() ? analysis::capitalized(verb) : fmt::format("For the cluster {}, {}", cluster, verb)) + words_of(design, advice.needs);
   const Product& product = product_of(advice.needs);
   if (design.partitions > 1) words += ", with " + product.words.partitions(static_cast<std::size_t>(design.partitions));
   if (design.copies > 1 && !(product.is_one_group && design.copies == design.brokers))
     words += (design.partitions > 1 ? " and " : ", with ") + std::to_string(design.copies) + " replicas of " + (design.partitions > 1 ? "each" : "the data");
-  return words + ", on " + analysis::number_of(static_cast<std::size_t>(machines), "machine", "machines") + " of type " + design.machine + '.';
+  words += ", on " + analysis::number_of(static_cast<std::size_t>(machines), "machine", "machines") + " of type " + design.machine + '.';
+  const int all = machines_of(*advice.choice);
+  return all > machines && !start ? fmt::format("{} In all, it needs {} machines.", words, all) : words;
 }
 
 std::string uptime_words(const Advice& advice) {
@@ -87,17 +92,88 @@ void add_throughput(const Needs& needs, analysis::ClusterFigures figures, std::v
     lines.push_back({"Margin", analysis::rate_said(*healthy->band_low) + " at the low end of the throughput's range"});
 }
 
-void add_site_loss(const Needs& needs, const analysis::ClusterFigures& figures, std::vector<AnswerLine>& lines) {
-  AnswerLine lost = analysis::site_loss_line(figures);
-  const auto recovery = figures.value(recovery_metric);
-  if (lost.words.empty() && recovery && figures.value("rpo.site-loss") == 0.0)
-    lost = {"Region lost", "no data lost, " + analysis::recovery_words(*recovery)};
-  if (needs.has_own_sites()) lost.figure = "Site lost";
-  analysis::add_line(std::move(lost), lines);
-  if (needs.recovery && recovery)
-    lines.push_back({"Recovery", fmt::format("{} on average after a {} is lost; {} allowed", analysis::time_said(*recovery),
-                                             needs.has_own_sites() ? "site" : "region", analysis::time_said(seconds(*needs.recovery)))});
+void add_site_loss(const Needs& needs, const analysis::ClusterFigures& figures, const analysis::Report& report, std::vector<AnswerLine>& lines) {
+  const bool is_own = needs.has_own_sites();
+  AnswerLine line = analysis::site_loss_line(figures);
+  if (is_own) line.figure = "Site lost";
+  if (analysis::requires_recovery(report.expectations) || line.words.empty()) line = analysis::recovery_line(figures, is_own ? "hall" : "zone", is_own ? "site" : "region");
+  analysis::add_line(std::move(line), lines);
 }
+
+// What keeps the other sites from meeting the requirements, if they would otherwise.
+void add_obstacles(const Advice& advice, std::vector<std::string>& alarms) {
+  for (const Alternative& one : advice.alternatives) {
+    const Site& site = one.candidate.design.site;
+    const bool is_unsupported = !site.unsupported.empty() && one.candidate.verdict.missed.empty() && &one != &advice.alternatives.front();
+    if (is_unsupported) alarms.push_back(one.title + " would meet them. " + site.unsupported + '.');
+    if (site.is_own && site.regions.size() == 2 && !site.has_failover && advice.needs.premises.sites.size() == 2 && !one.objection.empty())
+      alarms.emplace_back("Two sites cannot keep a majority after either fails. Add a third.");
+  }
+}
+
+// The ways to meet an RTO or an RPO, from the simplest to the largest.
+std::vector<const Alternative*> strategies_of(const Advice& advice) {
+  std::vector<const Alternative*> all;
+  for (const Alternative& one : advice.alternatives)
+    if (is_strategy(one.candidate.design.site, advice.needs)) all.push_back(&one);
+  const auto size = [](const Alternative* one) {
+    const Site& site = one->candidate.design.site;
+    return std::tuple(site.regions.size(), site.has_standby(), site.fallback, site.zones());
+  };
+  std::stable_sort(all.begin(), all.end(), [&](const Alternative* a, const Alternative* b) { return size(a) < size(b); });
+  return all;
+}
+
+analysis::Sheet strategies_sheet(const Advice& advice) {
+  analysis::Sheet sheet{.key = "strategies",
+                        .title = "Ways to recover from the permanent loss of a zone or region",
+                        .method = "the cheapest design of each kind that meets the requirements, or most of them",
+                        .columns = {{"strategy", "Option", ""},
+                                    {"cost", "A month", advice.currency + "/month"},
+                                    {"downtime", "Down a year", "min/year"},
+                                    {"rto", "RTO", "s"},
+                                    {"rpo", "RPO", "s"},
+                                    {"verdict", "Verdict", ""},
+                                    {"options", "", ""}},
+                        .rows = {},
+                        .notes = {}};
+  for (const Alternative* one : strategies_of(advice)) {
+    const Candidate& design = one->candidate;
+    const auto time = [&](const char* name) {
+      const auto metric = design.evaluation->metric(0, name);
+      if (!metric || !metric->value) return analysis::Cell{metric ? "all data" : "-", {}};
+      return analysis::Cell{*metric->value == 0 ? "0" : analysis::time_said(*metric->value), metric->value};
+    };
+    std::string verdict(analysis::key_of(design.verdict.kind));
+    std::replace(verdict.begin(), verdict.end(), '_', ' ');
+    if (design.verdict.is_met() && !one->objection.empty()) verdict = "warned of";
+    const std::string site = design.design.site.regions.size() == 1 && design.design.site.zones() != 3 && !design.design.site.is_own
+                                 ? ", " + analysis::number_of(design.design.site.zones(), "zone", "zones")
+                                 : "";
+    sheet.rows.push_back({{one->title + site},
+                          std::isfinite(design.figures.cost) ? analysis::Cell{analysis::money_said(design.figures.cost, advice.currency), design.figures.cost} : analysis::Cell{"-"},
+                          {analysis::time_said(60 * design.down_minutes), design.down_minutes},
+                          time(analysis::named::rto),
+                          time(analysis::named::rpo),
+                          {verdict},
+                          {one->options.empty() ? "" : one->options.substr(1)}});
+  }
+  return sheet;
+}
+
+analysis::AnswerTable table_of(const analysis::Sheet& sheet) {
+  using enum analysis::AnswerTable::Align;
+  analysis::AnswerTable table;
+  for (const analysis::Column& column : sheet.columns)
+    if (!column.title.empty()) table.headings.push_back({column.title, "", column.unit.empty() ? left : right});
+  for (const std::vector<analysis::Cell>& row : sheet.rows) {
+    std::vector<std::string>& cells = table.rows.emplace_back();
+    for (std::size_t c = 0; c < table.headings.size(); ++c) cells.push_back(row[c].text);
+  }
+  return table;
+}
+
+std::string with_options(const Reason& reason) { return analysis::plain(reason.words + (reason.options.empty() ? "" : " To get it, add" + reason.options + '.')); }
 
 void add_costs(const Advice& advice, std::vector<AnswerLine>& lines) {
   const Candidate& choice = *advice.choice;
@@ -115,7 +191,7 @@ void add_costs(const Advice& advice, std::vector<AnswerLine>& lines) {
 }
 
 void add_lines(const std::vector<Reason>& reasons, std::vector<AnswerLine>& lines) {
-  for (const Reason& reason : reasons) lines.push_back({reason.subject, analysis::plain(reason.words)});
+  for (const Reason& reason : reasons) lines.push_back({reason.subject, with_options(reason)});
 }
 
 void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
@@ -131,7 +207,7 @@ void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
     if (needs.business.latency) line.words += "; " + analysis::time_said(seconds(*needs.business.latency)) + " allowed";
     lines.push_back(std::move(line));
   }
-  add_site_loss(needs, figures, lines);
+  add_site_loss(needs, figures, advice.report, lines);
   analysis::add_line(analysis::power_loss_line(figures), lines);
   analysis::add_line(analysis::unsealing_line(figures), lines);
   add_costs(advice, lines);
@@ -144,9 +220,9 @@ void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
     lines.push_back({"Estimated", "from the distance, not measured: the round trip from " + analysis::listed(advice.estimated_trips)});
 }
 
-analysis::Sheet sheet_of(const std::string& key, const std::string& title, const std::vector<Reason>& reasons) {
-  analysis::Sheet sheet{.key = key, .title = title, .method = "", .columns = {{"subject", "", ""}, {"words", "", ""}}, .rows = {}, .shown = 20, .notes = {}};
-  for (const Reason& reason : reasons) sheet.rows.push_back({{analysis::plain(reason.subject), {}}, {analysis::plain(reason.words), {}}});
+analysis::Sheet sheet_of(const std::string& key, const std::string& title, const std::vector<Reason>& reasons, const std::string& currency) {
+  analysis::Sheet sheet{.key = key, .title = title, .method = "", .columns = {{"subject", "", ""}, {"words", "", ""}, {"options", "", ""}, {"cost", "", currency + "/month"}}, .rows = {}, .shown = 20, .notes = {}};
+  for (const Reason& reason : reasons) sheet.rows.push_back({{analysis::plain(reason.subject), {}}, {with_options(reason), {}}, {reason.options.empty() ? "" : analysis::plain(reason.options.substr(1))}, {"", reason.cost}});
   return sheet;
 }
 
@@ -203,8 +279,9 @@ analysis::Book book_of(const Advice& advice) {
   if (!fits) answer.alarms.emplace_back("No design meets all of your requirements. The cluster below comes closest.");
   for (const std::string& missed : advice.missed) answer.alarms.push_back(analysis::plain(missed));
   for (const analysis::Alarm& alarm : advice.report.raised) answer.alarms.push_back(alarm.text);
+  if (!fits) add_obstacles(advice, answer.alarms);
   answer.alarms.insert(answer.alarms.end(), advice.warnings.begin(), advice.warnings.end());
-  book.designs.push_back({.name = advice.report.provenance.scenario, .metrics = advice.report.metrics, .alarms = advice.report.raised});
+  book.designs.push_back({.name = advice.report.provenance.scenario, .metrics = advice.report.metrics, .alarms = advice.report.raised, .verdict = advice.choice->verdict});
   answer.sentences.push_back(recommendation(advice));
   if (!cluster_of(advice.needs).empty())
     answer.sentences.emplace_back("The other clusters keep their size, and the price includes them. To size another one, add --cluster NAME.");
@@ -221,7 +298,8 @@ analysis::Book book_of(const Advice& advice) {
   if (advice.simulated_years > 0)
     book.notes.push_back(fmt::format("The exact method cannot answer this design, so it was simulated for {} years.", analysis::said(advice.simulated_years)));
   book.sheets.push_back(design_sheet(advice));
-  book.sheets.push_back(sheet_of(fits ? "reasons" : "ways_out", fits ? "Reasons" : "Ways out", fits ? advice.reasons : advice.ways_out));
+  book.sheets.push_back(sheet_of(fits ? "reasons" : "ways_out", fits ? "Reasons" : "Ways out", fits ? advice.reasons : advice.ways_out, advice.currency));
+  if (advice.needs.plans_recovery() && !advice.needs.start && !advice.alternatives.empty()) answer.table = table_of(book.sheets.emplace_back(strategies_sheet(advice)));
   if (!advice.rankings.empty()) book.sheets.push_back(ranking_sheet(advice.rankings));
   if (!advice.whole) return book;
   book.sheets.push_back(installation_sheet(*advice.whole, advice.needs));

@@ -6,9 +6,11 @@
 #include "analysis/report/format.hpp"
 #include "analysis/report/product_lines.hpp"
 #include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/run/evaluation.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -68,13 +70,12 @@ std::string recommended_scenario(const Advice& advice, const Offer& offer) {
   if (design.partitions > 1)
     remarks.partitions = std::to_string(design.partitions / design.brokers) + (design.partitions > design.brokers ? " leaders" : " leader") +
                          product.words.say(" on each {broker}.");
-  remarks.copies = design.site.zones() >= 3 && design.copies >= 3 ? "One zone can fail."
-                   : design.copies >= 3                           ? product.words.say("One {broker} can fail.")
-                                                                  : "";
+  const auto survives = advice.choice->evaluation ? advice.choice->evaluation->metric(needs.start ? needs.start->index : 0, analysis::named::survives_zone) : std::nullopt;
+  remarks.copies = survives && survives->value == 1.0 ? "One zone can fail." : design.copies >= 3 ? product.words.say("One {broker} can fail.") : "";
   remarks.load = product.counts_instances() ? "With one task each, which is assumed: set tasksPerInstance." : "Assumed. Put your own.";
-  remarks.backup = design.site.regions.size() > 1 ? "Replicas do not undo a mistake."
-                   : needs.lost_data              ? "At most their sum is lost with a region."
-                                                  : "Assumed. About this much is lost with a region.";
+  remarks.backup = design.backup_every > 0s                                ? "With the time that a backup takes, this keeps the RPO."
+                   : design.site.regions.size() > 1 || needs.lost_data ? "Replicas do not undo a mistake."
+                                                                           : "Assumed. About this much is lost with a region.";
   remarks.uptime = needs.uptime ? "The load is carried." : "The load is carried. Assumed.";
   return scenario_text(needs, offer, design, remarks);
 }

@@ -16,6 +16,7 @@
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/reading.hpp"
+#include "scenarios/advise/site_plans.hpp"
 #include "scenarios/catalog/reader/hardware.hpp"
 #include "scenarios/catalog/reader/profile_names.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -61,10 +62,10 @@ class Probe {
     return evaluator_.evaluate(std::move(*scenario), {.effort = Request::Effort::ranking});
   }
 
-  // How long the smallest cluster at this site is down when a region is lost for good.
+  // How long the smallest cluster at this site is down when a zone or region is lost for good.
   Duration recovery(const Site& site) const {
     const auto evaluation = evaluate(smallest(site));
-    const auto metric = evaluation ? evaluation->metric(choices_.cluster, recovery_metric) : std::nullopt;
+    const auto metric = evaluation ? evaluation->metric(choices_.cluster, analysis::named::rto) : std::nullopt;
     return Duration{metric ? std::llround(metric->value.value_or(0) * 1e9) : 0};
   }
 
@@ -245,7 +246,8 @@ Design Choices::design(std::uint64_t index) const {
           .installation = layout.installation ? installations[*layout.installation] : nullptr,
           .resources = layout.resources,
           .state_bytes = layout.state_bytes,
-          .stored_bytes = layout.stored_bytes};
+          .stored_bytes = layout.stored_bytes,
+.backup_every = layout.backup_every};
 }
 
 Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {
@@ -276,11 +278,16 @@ Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalo
   find_unsupported_disks(needs, profile->support, catalogs, choices);
   if (needs.start)
     if (auto kept = keep_valid_layouts(probe, choices); !kept) return fail(std::move(kept.error()));
-  if (needs.start && !needs.business.covers_whole()) return choices;
+  if (needs.start && !needs.business.covers_whole()) {
+    check_sites(needs, offer, catalogs, choices);
+    return choices;
+  }
   const auto scenario = probe.scenario(needs.start ? choices.design(0) : probe.smallest(choices.sites.front()));
   if (!scenario) return fail(scenario.error());
   const InstallationSizer sizer(needs, offer, catalogs, *scenario);
   if (needs.business.covers_whole()) add_installations(needs, sizer, profile->support, choices);
+  check_sites(needs, offer, catalogs, choices);
+  if (!needs.start && needs.plans_recovery()) plan_recovery(needs, offer, catalogs, sizer, choices);
   if (!needs.start) find_small_machines(sizer, types, choices);
   return choices;
 }

@@ -30,6 +30,7 @@ struct Arrangement {
   Resources resources{};
   std::int64_t state_bytes{};
   double stored_bytes{};
+  Duration backup_every{0};
 };
 
 struct Choices {

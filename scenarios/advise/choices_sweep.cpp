@@ -1,4 +1,5 @@
 // Writes the design space as a sweep. Each point is the same scenario as the file of its design.
+#include <algorithm>
 #include <functional>
 #include <string>
 #include <vector>
@@ -31,15 +32,15 @@ std::string axis(const std::string& indent, const std::string& path, std::size_t
 }
 
 // The settings that turn any design into this one.
-std::vector<Setting> settings_of_point(const Needs& needs, const Offer& offer, const Design& design) {
+std::vector<Setting> settings_of_point(const Needs& needs, const Offer& offer, const Choices& choices, const Design& design) {
   if (needs.start) return all_settings_of(needs, design);
   std::vector<Setting> all = settings_of(Start{.text = {}, .file = {}, .cluster = "cluster", .pool = "topology.nodePools.brokers", .zones = {}}, design);
   all.insert(all.begin(), {"topology.regions", regions_value(design.site)});
-  // A cluster that fails over has no backups.
   const auto file = parse_yaml(scenario_text(needs, offer, design), "design.yaml");
   SIM_CHECK(file.has_value(), "the file of a design is YAML");
   // These sections come first, so that the single values above remain values of the sweep.
-  if (design.installation != nullptr || design.site.is_own || design.state_bytes > 0) {
+  const bool has_timeouts = std::any_of(choices.sites.begin(), choices.sites.end(), [](const Site& site) { return site.election_timeout > 0s; });
+  if (design.installation != nullptr || design.site.is_own || design.state_bytes > 0 || has_timeouts) {
     const Node& topology = *file->find("topology");
     const Node* distances = topology.find("distances");
     all.insert(all.begin(), {{"topology.nodePools", topology.find("nodePools")->written()}, {"cluster", file->find("cluster")->written()}});
@@ -67,7 +68,7 @@ std::string layout_label(const Choices& choices, const Arrangement& layout) {
 std::string sweep_text(const Needs& needs, const Offer& offer, const Choices& choices) {
   std::vector<std::vector<Setting>> by_layout;
   for (std::uint64_t design = 0; design < choices.designs(); design += choices.machines.size() * choices.disks.size())
-    by_layout.push_back(settings_of_point(needs, offer, choices.design(design)));
+    by_layout.push_back(settings_of_point(needs, offer, choices, choices.design(design)));
   const std::string indent(8, ' ');
   const Design first = choices.design(0);
   std::string layouts, machines, disks;

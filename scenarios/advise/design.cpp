@@ -7,6 +7,8 @@
 
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/advise/file_keys.hpp"
+#include "scenarios/advise/installation.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 
 namespace nines::scenarios {
@@ -39,14 +41,13 @@ std::size_t Site::zones() const {
 }
 
 std::string Site::words() const {
-  if (is_own && regions.size() == 1) {
-    const char* what = fallback == Fallback::warm_standby ? ", with a standby in " : ", with backups in ";
-    return regions.front().name + (fallback_site.empty() ? "" : what + fallback_site);
-  }
+  const std::string standby = fallback == Fallback::hot_standby ? ", with a hot standby" : ", with a warm standby";
+  const std::string there = fallback_site.empty() ? "" : " in " + fallback_site;
+  if (is_own && regions.size() == 1) return regions.front().name + (there.empty() ? "" : (has_standby() ? standby : ", with backups") + there);
   if (has_small_third) return regions[0].name + " and " + regions[1].name + ", with a small third site in " + regions[2].name;
   if (regions.size() == 1) {
     const std::size_t zones = regions.front().zones.size();
-    return (zones == 1 ? "one zone" : std::to_string(zones) + " zones") + " of " + regions.front().name;
+    return (zones == 1 ? "one zone" : std::to_string(zones) + " zones") + " of " + regions.front().name + (has_standby() ? standby + there : "");
   }
   std::vector<std::string> names;
   names.reserve(regions.size());
@@ -60,12 +61,13 @@ std::string words_of(const Design& design, const Needs& needs) {
 
 namespace {
 
-constexpr std::array<std::string_view, 9> properties{"zones", "regions", "sites", "standby", "brokers", "partitions", "copies", "machine", "disk"};
+constexpr std::array<std::string_view, 10> properties{"zones", "regions", "sites", "standby", "brokers", "partitions", "copies", "machine", "disk", "disk-size"};
 
 std::string value_of(const Design& design, std::string_view property) {
   if (property == "zones") return std::to_string(design.site.zones());
   if (property == "regions" || property == "sites") return std::to_string(design.site.regions.size());
-  if (property == "standby") return design.site.fallback == Site::Fallback::warm_standby ? "yes" : "no";
+  if (property == "standby") return !design.site.has_standby() ? "no" : design.site.fallback == Site::Fallback::hot_standby ? "hot" : "warm";
+  if (property == "disk-size") return std::to_string(design.disk_gib);
   if (property == "brokers") return std::to_string(design.brokers);
   if (property == "partitions") return std::to_string(design.partitions);
   if (property == "copies") return std::to_string(design.copies);
@@ -75,6 +77,7 @@ std::string value_of(const Design& design, std::string_view property) {
 }  // namespace
 
 bool matches(const Design& design, std::string_view property) {
+  if (property == "standby=yes") return design.site.has_standby();
   const std::size_t equals = property.find('=');
   return value_of(design, property.substr(0, equals)) == property.substr(equals + 1);
 }
@@ -94,12 +97,18 @@ Result<void> check_restrictions(const Needs& needs) {
       const std::string name = one.substr(0, one.find('='));
       if (one.find('=') != std::string::npos && std::find(properties.begin(), properties.end(), name) != properties.end()) continue;
       return fail(Place{},
-                  "--only and --without need PROPERTY=VALUE with one of zones, regions, sites, standby, brokers, partitions, copies, machine and "
-                  "disk, not '" +
+                  "--only and --without need PROPERTY=VALUE with one of zones, regions, sites, standby, brokers, partitions, copies, machine, "
+                  "disk and disk-size, not '" +
                       one.substr(0, 80) + "'");
     }
   }
   return {};
+}
+
+Site occupied_site(const Design& design) {
+  Site site = design.site;
+  site.has_small_third = false;
+  return std::cmp_less(design.brokers, site.zones()) ? pool_site(site, design.brokers) : site;
 }
 
 std::string regions_value(const Site& site) {
@@ -108,12 +117,15 @@ std::string regions_value(const Site& site) {
   return list_of(regions);
 }
 
+std::string listed_zones_value(const Site& site) {
+  std::vector<std::string> zones;
+  for (const Site::Region& region : site.regions)
+    for (const std::string& zone : region.zones) zones.push_back(region.name + '/' + zone);
+  return list_of(zones);
+}
+
 std::string zones_value(const Site& site) {
-  if (site.regions.size() == 1) {
-    std::vector<std::string> zones;
-    for (const std::string& zone : site.regions.front().zones) zones.push_back(site.regions.front().name + '/' + zone);
-    return list_of(zones);
-  }
+  if (site.regions.size() == 1) return listed_zones_value(site);
   std::vector<std::string> regions;
   for (const Site::Region& region : site.regions) regions.push_back(region.name + "/*");
   return list_of(regions);

@@ -32,16 +32,22 @@ struct Site {
     cold_standby,   // Backups in another region, and a plan to start machines there.
     local_backups,  // There is no other place for them.
     backups,        // At another own site, where no machines wait.
-    warm_standby,   // Machines at another own site hold the last backup.
+    warm_standby,   // Machines elsewhere hold the last backup.
+    hot_standby,    // Machines elsewhere follow the cluster.
   } fallback{};
-  std::string fallback_site{};  // The other own site.
+  std::string fallback_site{};  // The other region or own site; may be empty.
   bool is_own{};                // Its regions are own sites, and their zones are halls.
-  bool has_small_third{};       // The last of three regions has one broker of five.
+  bool has_small_third{};       // The last of three regions has only one broker.
+  bool has_failover = true;     // The product can go on in one of two regions.
+  Duration election_timeout{0};  // If the profile's is too short for the distances.
+  bool misses_objectives{};      // No design here can meet the RTO and the RPO.
+  std::vector<std::string> unsupported_subjects{};  // Of `unsupported`, as in its alarm.
 
   std::size_t zones() const;
   std::string words() const;  // "3 zones of eu-central-1", "eu-central-1 and eu-west-3"
   // If one of two regions is lost, people move the cluster to the other one: see operations.failover.
-  bool fails_over() const { return regions.size() == 2; }
+  bool fails_over() const { return regions.size() == 2 && has_failover; }
+  bool has_standby() const { return fallback == Fallback::warm_standby || fallback == Fallback::hot_standby; }
   bool operator==(const Site&) const = default;
 };
 
@@ -62,12 +68,13 @@ struct Design {
   Resources resources{};
   std::int64_t state_bytes{};  // Of a partition; 0: the default.
   double stored_bytes{};       // What that state takes of a disk, with its snapshots.
+  Duration backup_every{0};    // 0: a day.
 };
 
 std::string words_of(const Design& design, const Needs& needs);  // "3 brokers in 3 zones of eu-central-1"
 
 // Whether the design has a property: "zones=3", "regions=2", "brokers=6", "partitions=12", "copies=5", "machine=m7i.xlarge", "disk=gp3",
-// and on own sites "sites=2" or "standby=yes".
+// "disk-size=128" in GiB, "sites=2", and "standby=" with no, yes, warm or hot.
 bool matches(const Design& design, std::string_view property);
 // Whether the restrictions in `needs` include the design.
 bool is_included(const Design& design, const Needs& needs);
@@ -85,6 +92,9 @@ std::string scenario_text(const Needs& needs, const Offer& offer, const Design& 
 
 std::string regions_value(const Site& site);  // The value of topology.regions: "[{name: eu-central-1, zones: [a, b, c]}]"
 std::string zones_value(const Site& site);    // The value of the node pool's zones: "[eu-central-1/a, eu-central-1/b]"
+
+// The zones that hold brokers. They are fewer than those of the site if there are too few brokers.
+Site occupied_site(const Design& design);
 
 std::string rate_text(double per_s);        // A rate as a scenario writes it: "200/s", "1000000/day".
 std::string percent_text(double fraction);  // "99.95%"

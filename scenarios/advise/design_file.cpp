@@ -1,5 +1,6 @@
 // Writes the scenario of a design.
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <cmath>
 #include <utility>
@@ -96,7 +97,7 @@ void write_topology(const Needs& needs, const Offer& offer, const Design& design
   write_distances(needs.premises, design.site, page);
   if (needs.has_own_sites()) page.keys({{.name = "machines", .below = machine_keys(needs.premises)}}, "  ");
   std::vector<FileKey> pools{{.name = "brokers",
-                              .below = {{"zones", pool_zones_value(design.site)},
+                              .below = {{"zones", broker_zones_value(design)},
                                         {"nodes", std::to_string(design.brokers), remarks.nodes},
                                         {"type", design.machine, remarks.type},
                                         {"disk", fmt::format("{{type: {}, size: {}Gi}}", design.disk, design.disk_gib), remarks.disk}}}};
@@ -108,11 +109,16 @@ void write_topology(const Needs& needs, const Offer& offer, const Design& design
 std::vector<FileKey> load_keys(const Needs& needs, const Remarks& remarks) {
   const Business& business = needs.business;
   const auto size = [&](const char* usual) { return business.payload_bytes ? size_value(*business.payload_bytes) : usual; };
-  if (!product_of(needs).counts_instances())
-    return {{"appends", rate_text(needs.load())}, {"size", size("1KiB"), business.payload_bytes ? "" : remarks.load}};
   const LoadProfile profile = profile_of(needs);
-  const std::string rate_remark = profile.hours < 24 ? "In the busy hours." : "";
-  std::vector<FileKey> keys{{"processInstances", rate_text(needs.load()), business.describes_process() ? rate_remark : remarks.load}};
+  const bool counts_instances = product_of(needs).counts_instances();
+  std::vector<FileKey> keys{{counts_instances ? "processInstances" : "appends", load_value(needs.load(), profile.hours),
+                             counts_instances && !business.describes_process() ? remarks.load : ""}};
+  if (profile.hours < 24) keys.push_back({"busyHours", analysis::shortest(profile.hours), "The load arrives in these hours of a day."});
+  if (profile.days < 365) keys.push_back({"workingDays", analysis::shortest(profile.days)});
+  if (!counts_instances) {
+    keys.push_back({"size", size("1KiB"), business.payload_bytes ? "" : remarks.load});
+    return keys;
+  }
   const auto rounded = [](double number) { return analysis::shortest(std::round(number * 100) / 100); };
   if (business.describes_process()) keys.push_back({"tasksPerInstance", rounded(business.tasks_each())});
   if (business.process) {
@@ -135,14 +141,16 @@ std::vector<FileKey> cluster_keys(const Needs& needs, const Design& design, cons
   keys.push_back({"replication", std::to_string(design.copies), remarks.copies});
   if (const std::vector<Site::Region>& sites = design.site.regions; design.site.has_small_third)
     keys.push_back(
-        {"placement", fmt::format("{{zoneAware: [{{zone: {}, replicas: 2, priority: 1000}}, {{zone: {}, replicas: 2, priority: 500}}, {{zone: {}, "
+        {"placement", fmt::format("{{zoneAware: [{{zone: {0}, replicas: {3}, priority: 1000}}, {{zone: {1}, replicas: {3}, priority: 500}}, {{zone: {2}, "
                                   "replicas: 1, priority: 10}}]}}",
-                                  sites[0].name, sites[1].name, sites[2].name)});
+                                  sites[0].name, sites[1].name, sites[2].name, design.copies / 2)});
   else if (!product.zone_setting.empty())
     keys.push_back({"placement", "across-zones", design.brokers > design.copies ? "In " + product.words.name + ", " + product.zone_setting + '.' : ""});
   if (design.installation != nullptr && design.site.regions.size() > 1)
     keys.push_back(
         {"raft", fmt::format("{{snapshotTimeout: {}}}", duration_value(snapshot_timeout_across_regions)), "Camunda's setting for several regions."});
+  else if (design.site.election_timeout > 0s)
+    keys.push_back({"raft", fmt::format("{{electionTimeout: {}}}", duration_value(design.site.election_timeout)), "Long enough for the round trips."});
   if (needs.log_retention) keys.push_back({"footprint", fmt::format("{{retention: {}}}", duration_value(*needs.log_retention))});
   if (design.state_bytes > 0) keys.push_back({"state", size_value(design.state_bytes), "Of the running instances in one partition."});
   if (design.resources.memory_bytes > 0) keys.push_back({"resources", resources_value(design.resources)});
@@ -169,17 +177,23 @@ std::string changed(const Needs& needs, const Offer& offer, const Design& design
   return std::move(*text);
 }
 
-// A region that is lost just before a backup is complete takes the interval and the duration of that backup with it.
-std::string backup_value(const Needs& needs, const Site& site) {
-  const char* place = site.fallback == Site::Fallback::local_backups ? ", place: same-region" : "";
-  if (!needs.lost_data || needs.may_lose() == 0s) return fmt::format("{{every: {}{}}}", duration_value(Needs::usual_lost_data), place);
-  const Duration takes = std::min<Duration>(1min, *needs.lost_data / 2);  // An assumption, as in the default of operations.backup.takes.
-  return fmt::format("{{every: {}, takes: {}{}}}", duration_value(*needs.lost_data - takes), duration_value(takes), place);
+std::string backup_value(const Design& design) {
+  return fmt::format("{{every: {}{}}}", duration_value(design.backup_every > 0s ? design.backup_every : Needs::usual_lost_data),
+                     design.site.fallback == Site::Fallback::local_backups ? ", place: same-region" : "");
 }
 
-// A whole installation always has backups, because replicas do not undo a mistake.
-bool has_backups(const Needs& needs, const Design& design) {
-  return design.installation != nullptr || design.site.is_own || (needs.may_lose() > Duration{0} && !design.site.fails_over());
+const char* remark_on(const Expectation& line, const Remarks& remarks) {
+  namespace named = analysis::named;
+  const std::array<std::pair<std::string_view, const char*>, 8> all{{{named::uptime_all, "Every partition accepts writes."},
+                                                                     {named::demand_met, remarks.uptime.c_str()},
+                                                                     {named::cost_month, remarks.budget.c_str()},
+                                                                     {named::throughput_healthy, "The peak load, with a margin."},
+                                                                     {named::recommended_size, "Of the size that the vendor recommends."},
+                                                                     {named::rto, "After the permanent loss of any one zone or region."},
+                                                                     {named::rpo, "The most that such a loss takes."},
+                                                                     {named::rpo_backup, "There are backups."}}};
+  const auto* found = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.first == line.metric; });
+  return found == all.end() ? "" : found->second;
 }
 
 std::vector<FileKey> operation_keys(const Needs& needs, const Design& design, const Remarks& remarks) {
@@ -189,23 +203,24 @@ std::vector<FileKey> operation_keys(const Needs& needs, const Design& design, co
   if (needs.runs_on() == Platform::openshift) keys.push_back({"reserved", "{cpu: 1, memory: 3Gi}", "Of each node, for OpenShift. Assumed."});
   if (!needs.coverage.empty()) keys.push_back({"coverage", needs.coverage});
   if (design.installation != nullptr && design.copies > 2) keys.push_back({"maxUnavailable", "1", "The disruption budget."});
-  if (has_backups(needs, design)) keys.push_back({"backup", backup_value(needs, site), remarks.backup});
+  keys.push_back({"backup", backup_value(design), remarks.backup});
   if (site.fails_over())
     keys.push_back({"failover", "{}"});
-  else if (site.fallback == warm_standby)
-    keys.push_back({"standby", "{kind: warm}", "In " + site.fallback_site + '.'});
-  else if (site.fallback == cold_standby && needs.may_lose() > Duration{0})
+  else if (site.has_standby())
+    keys.push_back({"standby", site.fallback == hot_standby ? "{kind: hot}" : "{kind: warm}"});
+  else if (site.fallback == cold_standby)
     keys.push_back({"standby", "{}"});
+  if (!site.fallback_site.empty()) keys.push_back({"recoveryRegion", site.fallback_site});
   return keys;
 }
 
-std::vector<FileKey> cost_keys(const Needs& needs, const Offer& offer, const Design& design) {
+std::vector<FileKey> cost_keys(const Needs& needs, const Offer& offer) {
   std::vector<FileKey> keys;
   if (offer.has_prices && (offer.is_own || offer.currency != "USD")) keys.push_back({"currency", offer.currency});
   if (offer.is_own && needs.has_pods()) keys.push_back({"kubernetesFee", "false"});
   if (needs.premises.disk_price)
     keys.push_back({"disks", fmt::format("{{{}: {{perGiB: {}}}}}", offer.disk, price_value(*needs.premises.disk_price))});
-  if (has_backups(needs, design)) keys.push_back({"backups", "{kept: 7}"});
+  keys.push_back({"backups", "{kept: 7}"});
   if (const double share = profile_of(needs).mean_per_s() / needs.load(); share < 0.99)
     keys.push_back({"traffic", fmt::format("{{meanLoad: {}%}}", std::ceil(100 * share)), "The load is not constant."});
   return keys;
@@ -231,7 +246,13 @@ std::string commented_text(const std::vector<std::string>& head, const std::vect
   return page.take();
 }
 
-std::string pool_zones_value(const Site& site) { return site.regions.size() == 1 ? site.regions.front().name + "/*" : zones_value(site); }
+std::string broker_zones_value(const Design& design) {
+  const Site& site = design.site;
+  if (std::cmp_less(design.brokers, site.zones())) return listed_zones_value(occupied_site(design));
+  return site.regions.size() == 1 ? site.regions.front().name + "/*" : zones_value(site);
+}
+
+std::string load_value(double per_s, double busy_hours) { return busy_hours < 24 ? fmt::format("{:.10g}/day", per_s * busy_hours * 3600) : rate_text(per_s); }
 
 std::string size_value(std::int64_t bytes) {
   for (const auto& [unit, shift] : {std::pair{"Gi", 30}, {"Mi", 20}, {"Ki", 10}})
@@ -268,25 +289,19 @@ std::string scenario_text(const Needs& needs, const Offer& offer, const Design& 
   page.line("  question: \"Does this cluster carry " + rate_text(needs.load()) + " all the time, and how available is it?\"");
   page.line("");
   write_topology(needs, offer, design, remarks, more, page);
-  std::vector<FileKey> cluster = cluster_keys(needs, design, remarks), costs = cost_keys(needs, offer, design);
+  std::vector<FileKey> cluster = cluster_keys(needs, design, remarks), costs = cost_keys(needs, offer);
   append(cluster, more.cluster);
   append(costs, more.costs);
   page.section("cluster", cluster);
   page.section("management", more.management);
   page.section("operations", operation_keys(needs, design, remarks));
   page.section("costs", costs);
-  if (!needs.has_pods() && !offer.is_own)
-    page.section("faults", {{"node-replacement", "{effect: stop}", "Its network disk is attached to the next machine."}});
   if (design.replications > 0) {
     page.line(fmt::format("simulation: {{replications: {}}}", design.replications), "More narrow the intervals, and take longer.");
     page.line("");
   }
   page.line("expect:");
-  for (const Expectation& line : written_lines(needs, offer))
-    page.line("  - " + line.text, line.metric == analysis::named::uptime_all   ? "Every partition accepts writes."
-                                  : line.metric == analysis::named::demand_met ? remarks.uptime
-                                  : line.metric == analysis::named::cost_month ? remarks.budget
-                                                                               : "");
+  for (const Expectation& line : written_lines(needs, offer)) page.line("  - " + line.text, remark_on(line, remarks));
   return page.take();
 }
 

@@ -31,7 +31,10 @@ InstallationKeys keys_of(const Installation& installation, const Needs& needs, c
 // The settings that turn the scenario to improve into this design, with its installation.
 std::vector<Setting> all_settings_of(const Needs& needs, const Design& design);
 
-std::string pool_zones_value(const Site& site);  // "eu-central-1/*"
+std::string broker_zones_value(const Design& design);  // "eu-central-1/*"
+std::string listed_zones_value(const Site& site);      // "[eu-central-1/a, eu-west-3/a]"
+// The load of a cluster as the scenario writes it: "10/s", or "300000/day" if it has busy hours.
+std::string load_value(double per_s, double busy_hours);
 std::string size_value(std::int64_t bytes);      // "6Gi"
 
 }  // namespace nines::scenarios

@@ -1,8 +1,10 @@
 #include "scenarios/advise/installation.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <limits>
+#include <span>
 #include <utility>
 
 #include <fmt/format.h>
@@ -10,23 +12,13 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/catalog/reader/hardware.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
+#include "scenarios/schema/history.hpp"
 
 namespace nines::scenarios {
 namespace {
 
 constexpr double gibibyte = 0x1p30;
 
-// The history of one instance in one copy, from its records and its payload. The sources differ by a factor of three, and these figures are near
-// their upper end. For 101 records and 0.5 KB they give 41 and 16 KiB, where camunda-docs (sizing-your-environment.md@01130ec) has 57 and 21. For 135
-// records and 11 KB they give 65 and 42 KiB, where zeebe-chaos (2026-07-09) measured 24 and 39. No figure was found for a relational database, so
-// the same is assumed.
-struct HistoryRule {
-  double bytes_per_record, payloads;
-  double of(const Load& load) const { return bytes_per_record * load.records_per_instance + payloads * static_cast<double>(load.payload_bytes); }
-};
-constexpr HistoryRule operate_history{0.4 * 1024, 1}, optimize_history{0.15 * 1024, 2};
-
-constexpr double fullest_disk = 0.7;  // camunda-docs, sizing-self-managed.md@011ed0d
 // A node of Elasticsearch has a GiB of memory for so many GiB of disk. It is an assumption between the 32 of Camunda's load tests and the 160 of
 // Elastic's warm tier.
 constexpr double disk_per_memory = 50;
@@ -35,7 +27,6 @@ constexpr int store_disk_step = 16, least_store_disk = 32;
 constexpr double most_disk_bytes = 16'384 * gibibyte;
 constexpr int least_store_nodes = 3, most_store_nodes = 300, most_managed_vcpus = 64;
 constexpr double effort_of_a_node = 0.01;  // At about the same price, fewer nodes are better.
-constexpr int managed_gib_per_vcpu = 4;
 
 int disk_gib_for(double bytes) {
   return static_cast<int>(std::clamp(store_disk_step * std::ceil(bytes / gibibyte / store_disk_step), 1.0 * least_store_disk, 1e6));
@@ -43,10 +34,6 @@ int disk_gib_for(double bytes) {
 
 // A cluster in two regions has a complete storage in each of them.
 int storage_copies(const Site& site) { return site.regions.size() == 2 ? 2 : 1; }
-
-const std::vector<std::string>& storages_at(const VendorSupport& support, const Site& site) {
-  return site.regions.size() == 1 ? support.storages : site.regions.size() == 2 ? support.two_region_storages : support.more_region_storages;
-}
 
 bool is_listed(const std::vector<std::string>& storages, StorageKind kind) {
   return std::find(storages.begin(), storages.end(), Enum<StorageKind>::word(kind)) != storages.end();
@@ -72,11 +59,12 @@ struct InstallationSizer::Demand {
   StorageKind kind = StorageKind::elasticsearch;
   double cores = 0, iops = 0;  // Cores of speed 1.
   double data_bytes = 0;
+  double restore_s = 0;  // The most that a restore may take; 0: any time.
 
   bool is_relational() const { return kind == StorageKind::rdbms; }
   // Every server of a relational database has all data and takes all writes. Nodes of Elasticsearch share two copies.
   double share(int nodes) const { return is_relational() ? 1 : 1.0 / nodes; }
-  double disk_bytes(int nodes) const { return data_bytes * (is_relational() ? 1 : 2) / fullest_disk * share(nodes); }
+  double disk_bytes(int nodes) const { return history_disk_bytes(data_bytes, is_relational() ? 1 : 2) * share(nodes); }
   int memory_gib(int nodes) const {
     return is_relational() ? least_database_gib : std::max(least_store_gib, static_cast<int>(std::ceil(disk_gib_for(disk_bytes(nodes)) / disk_per_memory)));
   }
@@ -101,16 +89,6 @@ StorageKind storage_for(const Needs& needs, const VendorSupport& support, const 
   if (needs.business.storage) return *needs.business.storage;
   const bool needs_database = site.regions.size() > 2 && is_listed(support.storages, StorageKind::rdbms);
   return needs_database ? StorageKind::rdbms : StorageKind::elasticsearch;
-}
-
-std::optional<std::string> unsupported_installation(const Needs& needs, const VendorSupport& support, const Site& site) {
-  const std::string where = analysis::number_of(site.regions.size(), site.is_own ? "site" : "region", site.is_own ? "sites" : "regions");
-  const std::vector<std::string>& supported = storages_at(support, site);
-  if (const StorageKind kind = storage_for(needs, support, site); !is_listed(supported, kind) && !supported.empty())
-    return fmt::format("In {}, the release {} supports only {}, not {}", where, needs.profile, analysis::listed(supported), Enum<StorageKind>::word(kind));
-  // camunda-docs, dual-region.md@089a450
-  if (site.regions.size() > 1 && needs.business.has("optimize")) return "Camunda does not support Optimize in " + where;
-  return std::nullopt;
 }
 
 Result<void> check_business(const Needs& needs, const Offer& offer, const ProfileEntry& profile) {
@@ -142,13 +120,12 @@ InstallationSizer::Demand InstallationSizer::demand_on(StorageKind kind, bool se
   const double records_per_s = rounding * needs_.least_capacity() * cluster.load.appends_per_instance * cluster.costs.service.exported;
   const Business& business = needs_.business;
   const double per_day = profile_of(needs_).per_day;
-  const auto kept = [&](const HistoryRule& rule, Duration time) { return per_day * seconds(time) / seconds(24h) * rule.of(cluster.load); };
-  const double running = running_instances(business, profile_of(needs_)) * operate_history.of(cluster.load);
+  const double running = running_instances(business, profile_of(needs_));
   return {.kind = kind,
           .cores = records_per_s * storage_cpu_s(cluster),
           .iops = records_per_s * storage_operations(cluster.storage),
-          .data_bytes = (serves_operate ? running + kept(operate_history, business.kept()) : 0) +
-                        (serves_optimize ? kept(optimize_history, business.kept_in_optimize()) : 0)};
+          .data_bytes = (serves_operate ? operate_bytes(cluster.load, per_day, business.kept(), running) : 0) +
+ (serves_optimize ? optimize_bytes(cluster.load, per_day, business.kept_in_optimize()) : 0)};
 }
 
 double InstallationSizer::largest_disk(const std::string& machine) const {
@@ -168,10 +145,12 @@ Store InstallationSizer::own_store(const Demand& demand, const Site& site) const
     const auto room_gib = static_cast<double>(room_on(machine, scenario_).memory_bytes) / gibibyte;
     for (int nodes = least_store_nodes; nodes <= (demand.is_relational() ? least_store_nodes : most_store_nodes); nodes += least_store_nodes) {
       Store store = demand.store(Hosting::own, nodes, machine.cores);
-      const double of_disk = disk == catalogs_.disks.end() ? 0 : limits_of(*disk, std::int64_t{store.disk_gib} << 30).iops;
-      const double iops = lower_limit(of_disk, machine.disk_iops);
+      const auto of_disk = limits_of(disk == catalogs_.disks.end() ? DiskType{} : *disk, std::int64_t{store.disk_gib} << 30);
+      const double iops = lower_limit(of_disk.iops, machine.disk_iops);
+      const double restore_s = demand.data_bytes * demand.share(nodes) / storage_copy_rate({.is_relational = demand.is_relational()}, of_disk.bytes_per_s);
       const double use = std::max({1.0, demand.cores * demand.share(nodes) / processor.work(processor.vcpus()), store.memory_gib / std::max(0.1, room_gib),
-                                   iops > 0 ? demand.iops * demand.share(nodes) / iops : 0, store.disk_gib * gibibyte / largest_disk(machine.name)});
+                                   iops > 0 ? demand.iops * demand.share(nodes) / iops : 0, store.disk_gib * gibibyte / largest_disk(machine.name),
+ demand.restore_s > 0 ? restore_s / demand.restore_s : 0});
       store.machine = machine.name;
       if (const std::pair rank(use, nodes * offer_.prices[m] * (1 + effort_of_a_node * nodes)); rank < least) {
         least = rank;
@@ -185,23 +164,31 @@ Store InstallationSizer::own_store(const Demand& demand, const Site& site) const
   return best;
 }
 
-// Sizes double. A relational database has a standby in another zone, or a server in each of three regions.
+// The cheapest servers that do it. A relational database has a standby in another zone, or a server in each of three regions.
 Store InstallationSizer::managed_store(const Demand& demand, const Site& site) const {
-  for (int nodes = least_store_nodes;; nodes += least_store_nodes) {
-    int vcpus = 2;
-    const auto is_enough = [&] {
-      return vcpus * busy_vcpu_speed() >= demand.cores * demand.share(nodes) && vcpus * managed_gib_per_vcpu >= demand.memory_gib(nodes);
-    };
-    while (!is_enough() && vcpus < most_managed_vcpus) vcpus *= 2;
-    const bool holds = is_enough() && (demand.is_relational() ? demand.disk_bytes(nodes) <= 4 * most_disk_bytes : demand.disk_bytes(nodes) <= most_disk_bytes);
-    if (!holds && !demand.is_relational() && nodes < most_store_nodes) continue;
-    Store store = demand.store(Hosting::managed, nodes, vcpus);
-    if (demand.is_relational() && site.regions.size() < 3) store.nodes = 2;
-    store.nodes *= storage_copies(site);
-    store.memory_gib = vcpus * managed_gib_per_vcpu;
-    store.is_too_small = !holds;
-    return store;
+  // OpenSearch also comes with twice the memory, for a third more (AWS's r7i against m7i).
+  constexpr std::array<std::pair<int, double>, 2> kinds{{{managed_gib_per_vcpu, 1}, {2 * managed_gib_per_vcpu, 1.32}}};
+  const bool is_relational = demand.is_relational();
+  const int most_nodes = is_relational ? least_store_nodes : most_store_nodes;
+  Store best = demand.store(Hosting::managed, most_nodes, most_managed_vcpus);
+  best.memory_gib = most_managed_vcpus * managed_gib_per_vcpu;
+  double least = std::numeric_limits<double>::infinity();
+  for (int nodes = least_store_nodes; nodes <= most_nodes; nodes += least_store_nodes) {
+    const double restore_s = demand.data_bytes * demand.share(nodes) / storage_copy_rate({.is_relational = is_relational}, 0);
+    if (demand.disk_bytes(nodes) > (is_relational ? 4 : 1) * most_disk_bytes || (demand.restore_s > 0 && restore_s > demand.restore_s)) continue;
+    for (const auto& [gib_per_vcpu, factor] : std::span(kinds).first(is_relational ? 1 : 2))
+      for (int vcpus = 2; vcpus <= most_managed_vcpus; vcpus *= 2) {
+        const double price = nodes * vcpus * factor * (1 + effort_of_a_node * nodes);
+        if (price >= least || vcpus * busy_vcpu_speed() < demand.cores * demand.share(nodes) || vcpus * gib_per_vcpu < demand.memory_gib(nodes)) continue;
+        least = price;
+        best = demand.store(Hosting::managed, nodes, vcpus);
+        best.memory_gib = vcpus * gib_per_vcpu;
+      }
   }
+  if (is_relational && site.regions.size() < 3) best.nodes = 2;
+  best.nodes *= storage_copies(site);
+  best.is_too_small = std::isinf(least);
+  return best;
 }
 
 // The programs with the requests of the release's chart. Kubernetes moves a lost pod; elsewhere, and in several regions, a second process stands by.
@@ -227,7 +214,9 @@ Installation InstallationSizer::without_nodes(const Site& site) const {
   constexpr int database_servers = 2;  // One is a standby.
   for (const ComponentSpec& spec : catalog->components) {
     const bool is_doubled = std::find(needs_.doubled_programs.begin(), needs_.doubled_programs.end(), spec.name) != needs_.doubled_programs.end();
-    const int least = spec.single ? 1 : is_doubled ? 2 : spec.stateless ? copies : database_servers;
+    // These run in only one of several regions (camunda-docs of 8.9, dual-region.md, Management plane).
+    const bool is_in_one_region = site.regions.size() > 1 && (spec.name == "optimize" || spec.name == "webModeler" || spec.name == "console");
+    const int least = spec.single || is_in_one_region ? 1 : is_doubled ? 2 : spec.stateless ? copies : database_servers;
     if (is_wanted(spec)) installation.programs.push_back({spec.name, std::max(least, spec.replicas), spec.request, spec.stateless});
   }
   return installation;
@@ -260,12 +249,13 @@ void InstallationSizer::place_programs(const Site& site, Installation& installat
   }
 }
 
-Installation InstallationSizer::on_own_nodes(const Site& site) const {
+Installation InstallationSizer::on_own_nodes(const Site& site, std::optional<Duration> restores_in) const {
   Installation installation = without_nodes(site);
   if (!installation.storage) return installation;
   const StorageKind kind = installation.storage->kind;
   const bool has_optimize = needs_.business.has("optimize"), is_relational = kind == StorageKind::rdbms;
-  const Demand demand = demand_on(kind, true, has_optimize && !is_relational);
+  Demand demand = demand_on(kind, true, has_optimize && !is_relational);
+  demand.restore_s = seconds(restores_in.value_or(0s));
   const bool is_managed = is_sold_managed(kind, offer_) && needs_.business.hosting != Hosting::own;
   installation.storage = is_managed ? managed_store(demand, site) : own_store(demand, site);
   if (has_optimize && is_relational) installation.reports = own_store(demand_on(StorageKind::elasticsearch, false, true), site);

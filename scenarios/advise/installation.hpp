@@ -12,6 +12,8 @@
 
 namespace nines::scenarios {
 
+inline constexpr int managed_gib_per_vcpu = 4;  // Of a general-purpose server.
+
 // Elasticsearch, OpenSearch or a relational database.
 struct Store {
   StorageKind kind = StorageKind::elasticsearch;
@@ -52,8 +54,6 @@ Site pool_site(Site site, int nodes);
 
 // The kind of storage for a location: the one that the user asked for, or else the first that the release supports there.
 StorageKind storage_for(const Needs& needs, const VendorSupport& support, const Site& site);
-// A sentence without its full stop if the release does not support the installation at this location.
-std::optional<std::string> unsupported_installation(const Needs& needs, const VendorSupport& support, const Site& site);
 // Fails if the requirements contradict each other or the product, wherever it runs.
 Result<void> check_business(const Needs& needs, const Offer& offer, const ProfileEntry& profile);
 
@@ -63,7 +63,8 @@ class InstallationSizer {
   InstallationSizer(const Needs& needs, const Offer& offer, const Catalogs& catalogs, const Scenario& scenario);
 
   // With node pools of their own for the storage and for the programs.
-  Installation on_own_nodes(const Site& site) const;
+  // With `restores_in`, the storage gets enough nodes to restore its history in that time, if it can.
+  Installation on_own_nodes(const Site& site, std::optional<Duration> restores_in = {}) const;
   // With all pods on the machines of the brokers. Absent if the storage cannot be spread over so many.
   std::optional<Installation> next_to_brokers(const Site& site, int brokers) const;
   // Whether the brokers of a design, and the pods that share their machines, fit on this type.

@@ -7,6 +7,7 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/file_keys.hpp"
 #include "scenarios/advise/installation.hpp"
+#include "scenarios/advise/lines.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -21,12 +22,9 @@ const Program* program_named(const Installation& installation, std::string_view 
 }
 
 FileKey pool_key(const char* name, const Site& site, int nodes, const std::string& machine, const std::string& disk, int disk_gib, std::string remark) {
-  std::vector<std::string> zones;
-  for (const Site::Region& region : pool_site(site, nodes).regions)
-    for (const std::string& zone : region.zones) zones.push_back(region.name + '/' + zone);
   return {.name = name,
           .remark = std::move(remark),
-          .below = {{"zones", fmt::format("[{}]", fmt::join(zones, ", "))},
+          .below = {{"zones", listed_zones_value(pool_site(site, nodes))},
                     {"nodes", std::to_string(nodes)},
                     {"type", machine},
                     {"disk", fmt::format("{{type: {}, size: {}Gi}}", disk, disk_gib)}}};
@@ -97,24 +95,36 @@ void add_components(const Installation& installation, const std::string& brokers
   if (!managed.empty()) keys.management.push_back({.name = "components", .below = managed});
 }
 
-std::vector<FileKey> storage_services(const Installation& installation) {
+FileKey history_key(const Store& store, const Needs& needs) {
+  const Business& business = needs.business;
+  const LoadProfile profile = profile_of(needs);
+  FileKey key{.name = "history", .below = {{"retention", duration_value(business.kept())}}};
+  if (business.has("optimize") && (!business.retention || business.optimize_retention))
+    key.below.push_back({"optimizeRetention", duration_value(business.kept_in_optimize())});
+  if (needs.start || business.busiest_day) key.below.push_back({"instancesPerDay", fmt::format("{:.10g}", profile.per_day)});
+  if (const double running = running_instances(business, profile); running > 0) key.below.push_back({"running", fmt::format("{:.0f}", std::floor(running))});
+  if (store.hosting == Hosting::managed) key.below.push_back({"disk", fmt::format("{}Gi", store.disk_gib), "Of each node."});
+  return key;
+}
+
+// A standby has its own managed storage, so `installations` is then 2.
+std::vector<FileKey> storage_services(const Installation& installation, int installations) {
   const Store& store = installation.storage.value();
-  const auto vcpus = static_cast<int>(store.vcpus) * store.nodes;
-  const std::string disks = std::to_string(std::int64_t{store.disk_gib} * store.nodes), servers = fmt::format("{} x {:g} vCPUs", store.nodes, store.vcpus);
-  const double history_gib = std::ceil((store.data_bytes + (installation.reports ? installation.reports->data_bytes : 0)) / 0x1p30);
-  std::vector<FileKey> keys{{"object-storage", fmt::format("{:.0f}", history_gib), "GiB of incremental backups of the history."}};
+  const auto vcpus = static_cast<int>(store.vcpus) * store.nodes * installations;
+  const std::string disks = std::to_string(std::int64_t{store.disk_gib} * store.nodes * installations), servers = fmt::format("{} x {:g} vCPUs", store.nodes * installations, store.vcpus);
+  std::vector<FileKey> keys;
   const bool is_managed = store.hosting == Hosting::managed;
   if (is_managed && store.kind == StorageKind::rdbms) {
     keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(vcpus), servers + ", also for log-ins."}, {"postgres-storage", disks}});
     return keys;
   }
   if (is_managed)
-    keys.insert(keys.end(), {{"opensearch-vcpu", std::to_string(vcpus), servers + '.'},
-                             {"opensearch.m5.large", std::to_string(opensearch_masters), "Dedicated masters."},
+    keys.insert(keys.end(), {{store.memory_gib > store.vcpus * managed_gib_per_vcpu ? "opensearch-memory-vcpu" : "opensearch-vcpu", std::to_string(vcpus), servers + '.'},
+                             {"opensearch.m5.large", std::to_string(opensearch_masters * installations), "Dedicated masters."},
                              {"opensearch-gp3", disks}});
   if (!installation.has_own_database)
-    keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(identity_database_vcpus), "The database for log-ins."},
-                             {"postgres-storage", std::to_string(identity_database_gib)}});
+    keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(identity_database_vcpus * installations), "The database for log-ins."},
+                             {"postgres-storage", std::to_string(identity_database_gib * installations)}});
   return keys;
 }
 
@@ -130,15 +140,17 @@ void keep_own_services(const std::vector<ServiceCount>& own, std::vector<FileKey
 
 InstallationKeys keys_of(const Installation& installation, const Needs& needs, const Site& site, const std::string& pool) {
   InstallationKeys keys{.pools = pool_keys(installation, site)};
-  const bool has_standby = site.fallback == Site::Fallback::warm_standby;
+  const bool has_standby = site.has_standby();
+  const std::size_t installations = has_standby ? 2 : 1;
   std::vector<FileKey> services{{"load-balancer", std::to_string(site.regions.size() - (site.has_small_third ? 1 : 0) + (has_standby ? 1 : 0))}};
   // A NAT gateway of Google serves a whole region.
-  if (installation.is_in_cloud) services.push_back({"nat-gateway", std::to_string(needs.cloud == "gcp" ? site.regions.size() : site.zones())});
+  if (installation.is_in_cloud) services.push_back({"nat-gateway", std::to_string(installations * (needs.cloud == "gcp" ? site.regions.size() : site.zones()))});
   if (installation.storage) {
     const Store& store = *installation.storage;
     const std::string path = needs.start ? needs.start->cluster : "cluster";
     add_components(installation, pool, path.substr(path.find('.') + 1), keys);
-    const std::vector<FileKey> more = storage_services(installation);
+    keys.cluster.push_back(history_key(store, needs));
+    const std::vector<FileKey> more = storage_services(installation, static_cast<int>(installations));
     services.insert(services.end(), more.begin(), more.end());
     if (installation.shares_machines())
       keys.costs.push_back({"secondaryStorage", fmt::format("{{nodes: {}, disk: {{type: {}, size: {}Gi}}}}",

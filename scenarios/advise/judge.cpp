@@ -15,16 +15,13 @@
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/figures/parts.hpp"
+#include "scenarios/run/translate/support.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
 namespace {
 
 namespace named = analysis::named;
-
-// `nines run` simulates the design that is chosen. Its answer may differ from the solution by a few percent of the downtime, and must not miss the
-// requirement for that reason.
-constexpr double margin = 1.02;
 
 // Small clusters may miss their load in rare states, which only a simulation can find. For larger ones that takes too long, so they must always carry it.
 constexpr int most_simulated_partitions = 12;
@@ -36,6 +33,7 @@ enum class Ground : std::uint8_t { machines, procedures, layout, leaders };
 
 Ground ground_of(const Expectation& line) {
   if (name_of(line).own() == named::throughput_long_run) return Ground::leaders;
+  if (name_of(line).own() == named::recommended_size) return Ground::machines;
   const Part part = part_of(name_of(line));
   return part <= Part::capacity ? Ground::machines : part == Part::durability ? Ground::procedures : Ground::layout;
 }
@@ -47,6 +45,13 @@ std::vector<Expectation> lines_on(Ground ground, const Aim& aim) {
 }
 
 PriceList::Limits limits_of(const Aim& aim) { return {.cost = aim.cost, .per_s = std::max(aim.per_s, aim.peak_per_s)}; }
+
+// What the release does not support at the whole site does not count: such sites are shown for comparison.
+bool has_obstacle(const Evaluation& design, std::size_t cluster, const Site& site) {
+  const std::vector<Excess> all = excesses_of(design.scenario(), design.world(), cluster);
+  const auto is_own = [&](const Excess& one) { return std::count(site.unsupported_subjects.begin(), site.unsupported_subjects.end(), one.subject) == 0; };
+  return std::any_of(all.begin(), all.end(), is_own) || !cannot_work(design.scenario(), design.world(), cluster).empty();
+}
 
 // The other clusters with a load that run on the machines of this one.
 std::vector<std::size_t> neighbours_of(const Scenario& scenario, std::size_t cluster) {
@@ -101,7 +106,7 @@ bool Judge::is_enough(const Availability& available, const Aim& aim) {
   constexpr double wide = 0.2;  // Of the downtime.
   const bool is_rough = available.high - available.low > wide * (1 - available.up);
   const double up = !is_rough ? available.low : aim.rough == Aim::Rough::upper_limit ? available.high : available.up;
-  return 1 - margin * (1 - up) >= std::max(aim.uptime, aim.promise);
+  return up >= std::max(aim.uptime, aim.promise);
 }
 
 Judge::Judge(const Choices& choices, const Space& space, const std::vector<Figures>& figures, std::map<std::size_t, Availability> solutions, int jobs,
@@ -213,7 +218,7 @@ std::uint64_t Judge::most_replications(std::uint64_t design) {
 
 // A cluster that misses its load for longer than it is down gets an alarm: see analysis::is_often_overloaded.
 double Judge::spare(double available, const Aim& aim) {
-  const double down = 1 - available, left = (1 - aim.uptime) / margin - down;
+  const double down = 1 - available, left = 1 - aim.uptime - down;
   return aim.excludes_obstacles ? std::min(left, down) : left;
 }
 
@@ -265,17 +270,29 @@ double Judge::promise(std::uint64_t design) {
   return promise ? promise->low.value_or(promise->value.value_or(0)) : 0;
 }
 
+bool Judge::is_known_to_miss_recovery(std::uint64_t design, const Aim& aim) const {
+  const auto& failed = memory_->failed_recovery;
+  const std::size_t layout = choices_.layout_index(design);
+  for (auto known = failed.lower_bound({layout, ""}); known != failed.end() && known->first.first == layout; ++known)
+    if (known->second && std::any_of(aim.lines.begin(), aim.lines.end(), [&](const Expectation& line) { return line.text == known->first.second; })) return true;
+  return choices_.site_of(design).misses_objectives && std::any_of(aim.lines.begin(), aim.lines.end(), is_on_recovery);
+}
+
 bool Judge::meets_formulas(std::uint64_t design, const Aim& aim) {
   for (const Expectation& line : lines_on(Ground::procedures, aim)) {
     const auto [known, is_new] = memory_->failed_recovery.try_emplace({choices_.layout_index(design), line.text});
-    if (is_new) known->second = worst(of_layout(design).check({line})) == analysis::Verdict::failed;
+    if (is_new) {
+      // The full evaluation may simulate more, which cannot settle a calculated RTO or RPO.
+      const analysis::Verdict verdict = worst(of_layout(design).check({line}));
+      known->second = is_on_recovery(line) ? verdict != analysis::Verdict::passed : verdict == analysis::Verdict::failed;
+    }
     if (known->second) return false;
   }
   std::optional<Evaluation> made;
   const auto evaluation = [&]() -> const Evaluation& { return made ? *made : made.emplace(rank(scenario(design))); };
   if (aim.excludes_obstacles) {
     const auto [known, is_new] = memory_->met.try_emplace({design, ""});
-    if (is_new) known->second = cannot_work(evaluation().scenario(), evaluation().world(), choices_.cluster).empty();
+    if (is_new) known->second = !has_obstacle(evaluation(), choices_.cluster, choices_.site_of(design));
     if (!known->second) return false;
   }
   for (const Expectation& line : lines_on(Ground::machines, aim)) {
@@ -329,7 +346,7 @@ std::optional<std::uint64_t> Judge::cheapest(const Aim& aim, const Among& among)
   const double uptime = std::max(aim.uptime, aim.promise);
   const auto is_open = [&](std::uint64_t design) {
     const auto bound = memory_->upper_bounds.find(choices_.layout_index(design));
-    if (bound != memory_->upper_bounds.end() && bound->second < uptime) return false;
+    if ((bound != memory_->upper_bounds.end() && bound->second < uptime) || is_known_to_miss_recovery(design, aim)) return false;
     const Arrangement& layout = choices_.layout_of(design);
     const std::vector<const Arrangement*>& smaller = missed[family_of(design)];
     const auto is_smaller = [&](const Arrangement* other) { return other->brokers <= layout.brokers && other->partitions <= layout.partitions; };
@@ -346,7 +363,7 @@ std::optional<std::uint64_t> Judge::cheapest(const Aim& aim, const Among& among)
 
 std::optional<std::uint64_t> Judge::most_available(const Aim& aim, const Among& among) {
   std::map<Family, std::uint64_t> cheapest;
-  const auto is_open = [&](std::uint64_t design) { return !cheapest.contains(family_of(design)) && among(design); };
+  const auto is_open = [&](std::uint64_t design) { return !cheapest.contains(family_of(design)) && !is_known_to_miss_recovery(design, aim) && among(design); };
   prices_->find(limits_of(aim), is_open, [&](std::uint64_t design) {
     if (is_open(design) && meets_formulas(design, aim) && always_carries(design, aim.per_s) && meets_over_time(design, aim))
       cheapest.emplace(family_of(design), design);

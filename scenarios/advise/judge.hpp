@@ -121,6 +121,8 @@ class Judge {
   double least_failures(std::uint64_t design);
   bool is_available(std::uint64_t design, const Aim& aim);
   bool carries_often_enough(std::uint64_t design, const Aim& aim);
+  bool is_known_to_miss_recovery(std::uint64_t design, const Aim& aim) const;  // Without evaluating anything.
+
   // The lines of the aim, in the order of the work that they need: those that follow from a formula, from the layout, and from simulated leaders.
   bool meets_formulas(std::uint64_t design, const Aim& aim);
   bool meets_with_layout(std::uint64_t design, const Aim& aim);

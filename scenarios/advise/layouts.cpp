@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "scenarios/advise/locations.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
@@ -12,6 +13,7 @@ namespace {
 
 // Above this size, users run several clusters (assumption).
 constexpr std::array<int, 13> sizes{3, 6, 9, 12, 15, 18, 24, 30, 36, 42, 48, 54, 60};
+constexpr int fewer_partitions = 2;  // The numbers of partitions that are tried for the other sizes.
 constexpr std::size_t sizes_tried = 6;  // Beginning with the smallest size that carries the load on some machine type.
 
 // 100,000 running instances are 650 MB of state with a payload of 0.5 KB (zeebe-chaos, 2021-10-29). With its snapshots, each takes 75 KiB of disk,
@@ -40,11 +42,11 @@ int disk_gib(const Measured& measured, int brokers, int partitions, int copies) 
 }
 
 // The number that --only gives for a property such as "brokers".
-std::optional<int> only_number(const Needs& needs, const std::string& property) {
+std::optional<int> only_number(const Needs& needs, const std::string& property, int most = most_partitions) {
   for (const std::string& one : needs.only) {
     if (!one.starts_with(property + '=')) continue;
     const auto number = read_whole(std::string_view(one).substr(property.size() + 1)).value_or(0);
-    if (number >= 1 && number <= most_partitions) return static_cast<int>(number);
+    if (number >= 1 && number <= most) return static_cast<int>(number);
   }
   return std::nullopt;
 }
@@ -97,24 +99,40 @@ class Layouts {
   }
 
   void add_usual(std::size_t index, const Site& site) {
-    if (site.has_small_third) return add(index, 5, 5);
-    if (site.is_own ? site.regions.size() == 1 && only_number(needs_, "copies") == 1 : site.zones() == 1) add(index, 1, 1);
-    if (site.is_own && site.fails_over()) add(index, 4, 4);
-    for (std::size_t i = first_; i < end_; ++i) {
-      if (site.fails_over()) {
-        // With four copies, each region has two. So many brokers fill three zones of both regions evenly.
-        if (sizes[i] % 6 == 0) add(index, sizes[i], 4);
-        continue;
-      }
-      for (const int copies : {3, 5})
-        if (measured_.has_partitions ? copies <= sizes[i] : i == first_) add(index, measured_.has_partitions ? sizes[i] : copies, copies);
+    if (site.has_small_third) {
+      for (const int brokers : {5, 3}) add(index, brokers, brokers);
+      return;
     }
+    if (site.is_own ? site.regions.size() == 1 && only_number(needs_, "copies") == 1 : site.zones() == 1) add(index, 1, 1);
+    if (!measured_.has_partitions && !site.fails_over()) {
+      for (const int copies : {3, 5}) add(index, copies, copies);
+      return;
+    }
+    // With four copies, each of two regions has two.
+    const std::vector<int> replications = site.fails_over() ? std::vector{4} : std::vector{3, 5};
+    if (site.fails_over() && (site.is_own || first_ == 0)) add(index, 4, 4);
+    for (std::size_t i = first_; i < end_; ++i)
+      for (const int copies : replications)
+        if (copies <= sizes[i] && (!site.fails_over() || sizes[i] % 6 == 0)) add(index, sizes[i], copies);
+    if (!site.fails_over() && first_ <= 1) add(index, 5, 5, fewer_partitions);
+    if (const auto asked = only_number(needs_, "brokers"); asked && !needs_.start)
+      for (const int copies : replications)
+        if (copies <= *asked) add(index, *asked, copies);
+    add_sizes_between(index, site, replications.front());
   }
 
-  void add(std::size_t site, int brokers, int copies) {
-    // As many partitions for each broker as the load needs, and a few more.
+  // Round robin over three zones needs a multiple of three brokers, and over two regions an even number. Elsewhere any number will do.
+  void add_sizes_between(std::size_t index, const Site& site, int copies) {
+    const bool goes_round = product_of(needs_).placement == PlacementRule::round_robin && product_of(needs_).zone_setting.empty();
+    if (!is_site_allowed(site, needs_) || (goes_round && site.zones() == 3 && !site.fails_over())) return;
+    for (int brokers = first_ == 0 ? copies : sizes[first_ - 1] + 1; brokers < sizes[end_ - 1]; ++brokers)
+      if (!site.fails_over() || brokers % 2 == 0) add(index, brokers, copies, fewer_partitions);
+  }
+
+  // As many partitions for each broker as the load needs, and a few more.
+  void add(std::size_t site, int brokers, int copies, int steps = most_partitions_per_broker) {
     const int least = std::max(1, static_cast<int>(std::ceil(needed_partitions_ / brokers)));
-    for (int more = 1; more <= most_partitions_per_broker; ++more) {
+    for (int more = 1; more <= steps; ++more) {
       const int each = std::min(least - 1 + more, std::max(1, most_partitions / brokers));
       add_one(site, brokers, measured_.has_partitions ? brokers * each : 1, copies);
     }
@@ -130,7 +148,7 @@ class Layouts {
                     .brokers = brokers,
                     .partitions = partitions,
                     .copies = copies,
-                    .disk_gib = gib,
+                    .disk_gib = only_number(needs_, "disk-size", most_disk_gib).value_or(gib),
                     .state_bytes = state_bytes(measured_, partitions),
                     .stored_bytes = stored_bytes(measured_, partitions)});
   }

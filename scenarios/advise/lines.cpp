@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <string_view>
 #include <utility>
 
@@ -10,6 +11,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/advise/design.hpp"
 #include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/figures/parts.hpp"
 
 namespace nines::scenarios {
 
@@ -28,12 +30,23 @@ Requirement requirement_of(const Expectation& line, const std::string& cluster) 
   const auto is = [&](const char* name) { return line.metric == name || line.metric == cluster + '.' + name; };
   if (!is_lower_limit(line)) return line.metric == named::cost_month ? Requirement::budget : Requirement::other;
   if (is(named::uptime_all) || is(named::demand_met)) return Requirement::uptime;
+  if (is(named::zones)) return Requirement::zones;
   return is(named::uptime_promise) ? Requirement::promise : Requirement::other;
 }
+
+bool is_met_by_listing(const Expectation& line, const Needs& needs) {
+  const auto is_it = [&](const Expectation& own) { return own.text == line.text; };
+  if (needs.start && std::any_of(needs.start->expect.begin(), needs.start->expect.end(), is_it)) return false;
+  const std::string_view metric = name_of(line).own();
+  return metric == named::throughput_healthy || metric == named::recommended_size || metric == named::rpo_backup;
+}
+
+bool is_on_recovery(const Expectation& line) { return name_of(line).own() == named::rto || name_of(line).own() == named::rpo; }
 
 std::string cluster_of(const Needs& needs) { return needs.start ? needs.start->name : std::string(); }
 
 std::string duration_value(Duration time) {
+  if (time == 0s) return "0s";
   if (time == 24h) return "24h";  // The singular of "days" is no unit.
   static constexpr std::array<std::pair<const char*, Duration>, 4> units{{{"days", 24h}, {"h", 1h}, {"min", 1min}, {"s", 1s}}};
   for (const auto& [unit, length] : units)
@@ -52,7 +65,15 @@ std::vector<Expectation> required_lines(const Needs& needs, const Offer& offer) 
   if (const double uptime = needs.asked_uptime(); uptime > 0)
     for (const char* metric : {named::uptime_all, named::demand_met}) add(prefix + metric, at_least, uptime, percent_text(uptime));
   if (needs.promise) add(prefix + named::uptime_promise, at_least, *needs.promise, percent_text(*needs.promise));
-  if (needs.recovery) add(prefix + recovery_metric, at_most, seconds(*needs.recovery), duration_value(*needs.recovery));
+  if (!needs.start || needs.peak_per_s) {
+    const double digit = std::pow(10, std::floor(std::log10(needs.least_capacity())) - 3), per_s = digit * std::floor(needs.least_capacity() / digit + 1e-9);
+    add(prefix + named::throughput_healthy, at_least, per_s, fmt::format("{:.10g}/s", per_s));
+  }
+  if (needs.start ? needs.start->asks_for_zones : needs.least_zones() > 1) add(prefix + named::zones, at_least, needs.least_zones(), std::to_string(needs.least_zones()));
+  if (needs.least_size > 0 && !needs.start) add(prefix + named::recommended_size, at_least, needs.least_size, percent_text(needs.least_size));
+  if (needs.recovery) add(prefix + named::rto, at_most, seconds(*needs.recovery), duration_value(*needs.recovery));
+  if (needs.lost_data) add(prefix + named::rpo, at_most, seconds(*needs.lost_data), duration_value(*needs.lost_data));
+  if (const Duration age = std::max(Needs::usual_lost_data, needs.may_lose()); !needs.start) add(prefix + named::rpo_backup, at_most, seconds(age), duration_value(age));
   if (const auto& latency = needs.business.latency) add(prefix + named::latency_p99, at_most, seconds(*latency), duration_value(*latency));
   if (needs.budget && offer.has_prices) {
     add(named::cost_month, at_most, cost::value_of(needs.budget->micros), cost::decimal(needs.budget->micros, 0) + ' ' + needs.budget->currency);

@@ -12,16 +12,18 @@
 
 namespace nines::scenarios {
 
-inline constexpr const char* recovery_metric = "rto.site-loss";  // The figure that Needs::recovery limits.
-
 // The member of Needs that a line states for a cluster. `cluster` is empty if the scenario has only one.
-enum class Requirement : std::uint8_t { uptime, promise, budget, other };
+enum class Requirement : std::uint8_t { uptime, promise, budget, zones, other };
 Requirement requirement_of(const Expectation& line, const std::string& cluster);
 
 // Whether a verdict is good enough. A line on a price stays undecided if the catalogue lacks an item, which no design can change.
 bool is_met(const Expectation& line, analysis::Verdict verdict);
 bool is_lower_limit(const Expectation& line);
 std::string cluster_of(const Needs& needs);  // The name of the cluster that is sized; empty if it is the only one.
+
+// Whether the search meets the line by the designs that it lists, without evaluating it.
+bool is_met_by_listing(const Expectation& line, const Needs& needs);
+bool is_on_recovery(const Expectation& line);  // It limits the RTO or the RPO.
 
 // The lines that state `needs`, including the assumed uptime.
 std::vector<Expectation> required_lines(const Needs& needs, const Offer& offer);

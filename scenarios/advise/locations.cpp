@@ -5,11 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/advise/installation.hpp"
 #include "scenarios/catalog/reader/clouds.hpp"
 #include "scenarios/catalog/reader/places.hpp"
 #include "scenarios/catalog/reader/product.hpp"
-#include "scenarios/run/translate/support.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -25,13 +23,6 @@ std::vector<const cost::Region*> other_regions(const Needs& needs, const cost::P
     if (needs.regions.empty() ? is_near && !region->zones.empty() : is_named) all.push_back(region);
   }
   return all;
-}
-
-// Whether the area in which data must stay has a second region, for backups.
-bool has_second_region(const Needs& needs, const cost::PriceBook& book, const std::string& home) {
-  return needs.business.data_in.empty() || std::any_of(book.regions.begin(), book.regions.end(), [&](const cost::Region& region) {
-           return region.name != home && lies_in(region, needs.business.data_in);
-         });
 }
 
 Site::Region region_of(const cost::Region& region, std::size_t zones) {
@@ -50,6 +41,21 @@ std::string too_few_zones(const Needs& needs, const Offer& offer, const Catalogs
          std::to_string(offer.zones.size()) + " the loss of a zone may stop the cluster";
 }
 
+// A hot standby is only weighed where it can help, and where the product has one.
+std::vector<Site::Fallback> standbys_for(const Needs& needs, const Catalogs& catalogs) {
+  std::vector<Site::Fallback> all{Site::Fallback::warm_standby};
+  if (needs.plans_recovery() && !catalogs.profile(needs.profile)->support.hot_standby.empty()) all.push_back(Site::Fallback::hot_standby);
+  return all;
+}
+
+// The nearest region for the backups that the cluster does not run in; empty if there is none.
+std::string region_for_backups(const Site& site, Needs needs, const cost::PriceBook& book, const cost::Region& home) {
+  if (site.regions.size() > 1) needs.regions.clear();
+  for (const cost::Region* region : other_regions(needs, book, home))
+    if (std::none_of(site.regions.begin(), site.regions.end(), [&](const Site::Region& own) { return own.name == region->name; })) return region->name;
+  return {};
+}
+
 std::vector<Site> cloud_sites(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {
   const std::vector<std::string>& at_home = needs.start ? needs.start->zones : offer.zones;
   std::vector<Site> sites;
@@ -60,17 +66,25 @@ std::vector<Site> cloud_sites(const Needs& needs, const Offer& offer, const Cata
   const cost::PriceBook* book = find_cloud(catalogs, offer.cloud);
   const cost::Region* home = book == nullptr ? nullptr : cost::find_region(*book, offer.region);
   if (home == nullptr) return sites;
-  if (!has_second_region(needs, *book, home->name))
-    for (Site& site : sites) site.fallback = Site::Fallback::local_backups;
   const std::vector<const cost::Region*> others = other_regions(needs, *book, *home);
-  if (!others.empty() && product_of(needs).has_region_failover)
-    sites.push_back({.regions = {region_of(*home, most_useful_zones), region_of(*others.front(), most_useful_zones)}});
+  if (needs.plans_recovery() && !others.empty())
+    for (Site site : std::vector(sites))
+      for (const Site::Fallback standby : standbys_for(needs, catalogs)) {
+        site.fallback = standby;
+        if (is_site_allowed(site, needs)) sites.push_back(site);
+      }
+  if (const bool has_failover = product_of(needs).has_region_failover; !others.empty() && (has_failover || needs.plans_recovery()))
+    sites.push_back({.regions = {region_of(*home, most_useful_zones), region_of(*others.front(), most_useful_zones)}, .has_failover = has_failover});
   if (others.size() >= 2) sites.push_back({.regions = {region_of(*home, 1), region_of(*others[0], 1), region_of(*others[1], 1)}});
+  for (Site& site : sites) {
+    site.fallback_site = region_for_backups(site, needs, *book, *home);
+    if (site.fallback_site.empty() && !needs.business.data_in.empty()) site.fallback = Site::Fallback::local_backups;
+  }
   return sites;
 }
 
 // One site with backups, a standby at the second, both sites with a failover, and all three.
-std::vector<Site> own_sites(const Needs& needs) {
+std::vector<Site> own_sites(const Needs& needs, const Catalogs& catalogs) {
   using enum Site::Fallback;
   const std::vector<Premises::DataCentre>& centres = needs.premises.sites;
   std::vector<Site::Region> regions;
@@ -80,9 +94,12 @@ std::vector<Site> own_sites(const Needs& needs) {
   }
   if (regions.size() == 1) return {{.regions = regions, .fallback = local_backups, .is_own = true}};
   std::vector<Site> sites;
-  for (const Site::Fallback fallback : {backups, warm_standby})
+  std::vector<Site::Fallback> fallbacks = standbys_for(needs, catalogs);
+  fallbacks.insert(fallbacks.begin(), backups);
+  for (const Site::Fallback fallback : fallbacks)
     sites.push_back({.regions = {regions[0]}, .fallback = fallback, .fallback_site = regions[1].name, .is_own = true});
-  if (product_of(needs).has_region_failover) sites.push_back({.regions = {regions[0], regions[1]}, .fallback = backups, .is_own = true});
+  if (const bool has_failover = product_of(needs).has_region_failover; has_failover || needs.plans_recovery())
+    sites.push_back({.regions = {regions[0], regions[1]}, .fallback = backups, .is_own = true, .has_failover = has_failover});
   if (regions.size() > 2) sites.push_back({.regions = regions, .fallback = backups, .is_own = true, .has_small_third = centres.back().is_small});
   return sites;
 }
@@ -102,7 +119,7 @@ Result<void> settle_area(Needs& needs, const Offer& offer, const cost::PriceBook
       return fail(Place{}, fmt::format("{} is not in {}, where {} has {}", name, area, offer.title,
                                        inside.empty() ? "no region" : fmt::format("{}", fmt::join(inside, ", "))));
   if (inside.size() == 1 && (needs.lost_data || needs.recovery))
-    return fail(Place{}, fmt::format("{} has only one region in {}, and all data are lost with it: leave out --max-loss and --max-recovery, or "
+    return fail(Place{}, fmt::format("{} has only one region in {}, and all data are lost with it: leave out --rpo and --rto, or "
                                      "choose another cloud",
                                      offer.title, area));
   return {};
@@ -110,10 +127,21 @@ Result<void> settle_area(Needs& needs, const Offer& offer, const cost::PriceBook
 
 }  // namespace
 
+bool is_site_allowed(const Site& site, const Needs& needs) {
+  if (site.zones() < static_cast<std::size_t>(needs.least_zones()) || !site.unsupported.empty()) return false;
+  return site.regions.size() == 1 || needs.start || needs.allows_more_regions();
+}
+
+std::string strategy_words(const Site& site) {
+  if (site.regions.size() == 1) return site.has_standby() ? site_words(site) : "backups elsewhere";
+  return site.has_small_third ? site_words(site) : std::string(site.regions.size() == 2 ? "two" : "three") + (site.is_own ? " sites" : " regions");
+}
+
 std::string site_words(const Site& site) {
   if (site.has_small_third) return "two sites and a small third";
-  if (site.is_own && site.regions.size() > 1) return site.fails_over() ? "two sites with a failover" : "three sites";
-  if (site.is_own) return site.fallback == Site::Fallback::warm_standby ? "a standby site" : "one site with backups";
+  if (site.is_own && site.regions.size() > 1) return site.fails_over() ? "two sites with a failover" : site.regions.size() == 2 ? "two sites" : "three sites";
+  if (site.has_standby()) return site.fallback == Site::Fallback::hot_standby ? "a hot standby" : "a warm standby";
+  if (site.is_own) return "one site with backups";
   if (site.regions.size() > 1) return std::to_string(site.regions.size()) + " regions";
   return site.zones() == 1 ? "one zone" : std::to_string(site.zones()) + " zones";
 }
@@ -130,18 +158,12 @@ Site own_site(const Start& start) {
 
 std::vector<Site> sites_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {
   if (needs.start && needs.start->keeps != Start::Keeps::nothing) return {own_site(*needs.start)};
-  std::vector<Site> sites = needs.has_own_sites() ? own_sites(needs) : cloud_sites(needs, offer, catalogs);
-  const VendorSupport& support = catalogs.profile(needs.profile)->support;
-  for (Site& site : sites) {
-    site.unsupported = unsupported_regions(needs.profile, support, site.regions.size()).value_or("");
-    if (site.unsupported.empty() && needs.business.covers_whole()) site.unsupported = unsupported_installation(needs, support, site).value_or("");
-  }
-  return sites;
+  return needs.has_own_sites() ? own_sites(needs, catalogs) : cloud_sites(needs, offer, catalogs);
 }
 
 Result<void> settle_places(Needs& needs, const Offer& offer, const Catalogs& catalogs) {
   if (needs.premises.sites.size() == 1 && (needs.lost_data || needs.recovery))
-    return fail(Place{}, "with one site, all data are lost with it: name a second site, or leave out max-loss and max-recovery");
+    return fail(Place{}, "with one site, all data are lost with it: name a second site, or leave out rpo and rto");
   const cost::PriceBook* book = find_cloud(catalogs, offer.cloud);
   if (offer.is_own || book == nullptr) return {};
   if (needs.region != offer.region) needs.business.is_named_by_city = true;

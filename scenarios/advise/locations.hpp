@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/advise/design.hpp"
@@ -13,6 +14,15 @@ namespace nines::scenarios {
 Result<void> settle_places(Needs& needs, const Offer& offer, const Catalogs& catalogs);
 
 std::vector<Site> sites_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs);
+
+// Whether the requirements on zones and regions allow the site, and the release supports it.
+bool is_site_allowed(const Site& site, const Needs& needs);
+
+// Whether the advice shows the site among the ways to meet an RTO or an RPO.
+inline bool is_strategy(const Site& site, const Needs& needs) { return needs.plans_recovery() && std::cmp_greater_equal(site.zones(), needs.least_zones()); }
+
+// How the site protects against the loss of a region: "backups elsewhere", "a warm standby", "two regions".
+std::string strategy_words(const Site& site);
 
 std::string site_words(const Site& site);  // Without any names: "3 zones", "two sites with a failover".
 

@@ -51,10 +51,10 @@ void add_assumed_places(const Needs& needs, std::vector<std::string>& all) {
       all.emplace_back("processors as slow as Google's n2");
     all.emplace_back(needs.premises.disk_price ? "fast SSDs" : "fast SSDs that are part of the machines' prices");
     all.emplace_back("typical prices for load balancers, backups and lines");
-    all.emplace_back("the failure rates of the catalogue on-prem");
+    all.emplace_back("typical failure rates of own data centres");
     return;
   }
-  all.emplace_back(needs.allows_more_regions() ? "regions joined by peering (costs.interconnect)" : "one region");
+  all.emplace_back(needs.allows_more_regions() ? "regions joined by peering" : "one region");
   if (!needs.lost_data) all.emplace_back(needs.business.data_in.empty() ? "a daily backup in another region" : "a daily backup");
 }
 
@@ -64,6 +64,7 @@ void add_assumed_process(const Needs& needs, std::vector<std::string>& all) {
   const LoadProfile profile = profile_of(needs);
   if (!business.working_days && profile.days == Business::usual_working_days) all.push_back(fmt::format("{} working days a year", profile.days));
   if (!business.busy_hours && profile.hours < 24) all.push_back(fmt::format("{} busy hours a day", profile.hours));
+  if (business.tasks) all.emplace_back("no child instances");
   if (business.covers_whole() && !business.retention) all.emplace_back("30 days of history");
   if (business.covers_whole() && !business.runs_for && !business.running) all.emplace_back("1 GiB of state in each partition");
   if (!business.payload_bytes)

@@ -37,8 +37,8 @@ struct Needs {
   std::optional<double> promise{};      // The service level that 95 of 100 months must keep.
   std::optional<cost::Money> budget{};  // The highest acceptable cost of a month.
   std::optional<int> zones{};           // The smallest number of zones.
-  std::optional<Duration> lost_data{};  // The most recent data that may be lost with a region, as a time span. 0: none.
-  std::optional<Duration> recovery{};   // The longest acceptable outage after the permanent loss of a region.
+  std::optional<Duration> lost_data{};  // The RPO: the most recent data that may be lost with a zone or region. 0: none.
+  std::optional<Duration> recovery{};   // The RTO: the longest mean outage after the permanent loss of a zone or region.
   std::optional<Platform> platform{};
   // Restrictions such as "machine=m7i.xlarge" and "copies=5": see matches(). A design must match one of `only` for each property that they name.
   std::vector<std::string> only{}, without{};
@@ -54,6 +54,8 @@ struct Needs {
   std::shared_ptr<const Product> product{};
   std::optional<Duration> log_retention{};      // How long the brokers keep their log, if the user says.
   std::vector<std::string> doubled_programs{};  // The adviser names the components that get a second replica.
+  bool no_margin = false;                       // The estimate of the capacity is enough.
+  double least_size{};                          // The adviser sets it: the machines' least share of the vendor's size. 0: no rule.
 
   static constexpr double usual_load = 100;
   // Near saturation, commands have long queueing times.
@@ -69,7 +71,8 @@ struct Needs {
   double asked_uptime() const { return uptime.value_or(promise ? 0 : usual_uptime); }
   int least_zones() const { return zones.value_or(has_own_sites() ? 1 : usual_zones); }
   Duration may_lose() const { return lost_data.value_or(usual_lost_data); }
-  bool allows_more_regions() const { return has_own_sites() || !regions.empty() || may_lose() == Duration{0} || recovery; }
+  bool plans_recovery() const { return lost_data || recovery; }
+  bool allows_more_regions() const { return has_own_sites() || !regions.empty() || plans_recovery(); }
   Platform runs_on() const { return platform.value_or(Platform::kubernetes); }
   bool has_pods() const { return runs_on() == Platform::kubernetes || runs_on() == Platform::openshift; }
   bool has_own_sites() const { return !premises.sites.empty(); }

@@ -1,6 +1,7 @@
 #include "scenarios/advise/product_sizes.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <optional>
 
 #include <fmt/format.h>
@@ -13,27 +14,15 @@
 namespace nines::scenarios {
 namespace {
 
-const RecommendedSize* recommended_size(const Needs& needs) {
-  const std::vector<RecommendedSize>& by_load = product_of(needs).sizes;
-  const auto found =
-      std::find_if(by_load.begin(), by_load.end(), [&](const RecommendedSize& size) { return size.up_to_per_s.value_or(needs.load()) >= needs.load(); });
-  return found != by_load.end() ? &*found : by_load.empty() ? nullptr : &by_load.back();
-}
-
-bool is_as_large(const MachineType& type, const RecommendedSize& size) {
-  return type.cores >= size.cores && type.physical_cores() >= size.physical_cores && (type.memory_bytes == 0 || type.memory_bytes >= size.memory_bytes);
-}
-
 std::optional<Reason> vendor_line(const Candidate& choice, const Cluster& cluster, const Needs& needs) {
   const Scenario& scenario = choice.evaluation->scenario();
-  const RecommendedSize* size = recommended_size(needs);
+  const RecommendedSize* size = recommended_size(product_of(needs), needs.load());
   if (size == nullptr) return std::nullopt;
   std::vector<std::string> parts;
   if (size->cores > 0) parts.push_back(fmt::format("{} vCPUs", size->cores));
   if (size->physical_cores > 0) parts.push_back(fmt::format("{} physical cores", size->physical_cores));
   if (size->memory_bytes > 0) parts.push_back(analysis::size_said(static_cast<double>(size->memory_bytes)) + " of memory");
-  const bool is_met = std::all_of(scenario.topology.pools.begin(), scenario.topology.pools.end(),
-                                  [&](const NodePool& pool) { return pool.name != cluster.pools.front() || is_as_large(pool.machine, *size); });
+  const bool is_met = share_of_recommended_size(scenario, cluster) == 1.0;
   const Product& product = product_of(needs);
   const bool could_be_smaller = needs.machine.empty() && choice.figures.healthy >= needs.least_capacity();
   const char* remark = !is_met ? "; these have less" : could_be_smaller ? "; to try a smaller type, name it with --machine" : "";
@@ -53,13 +42,22 @@ std::optional<Reason> retention_line(const Design& design, const Cluster& cluste
 
 }  // namespace
 
-std::vector<std::string> recommended_among(std::vector<std::string> types, const Offer& offer, const Needs& needs) {
-  const RecommendedSize* size = recommended_size(needs);
+double least_size_on_offer(const Offer& offer, const Needs& needs) {
+  const RecommendedSize* size = recommended_size(product_of(needs), needs.load());
   const auto names_machine = [](const std::string& one) { return one.starts_with("machine="); };
-  if (size == nullptr || !needs.machine.empty() || std::any_of(needs.only.begin(), needs.only.end(), names_machine)) return types;
+  if (size == nullptr || !needs.machine.empty() || std::any_of(needs.only.begin(), needs.only.end(), names_machine)) return 0;
+  double largest = 0;
+  for (const MachineType& type : offer.machines) largest = std::max(largest, share_of_size(type, *size));
+  return std::floor(100 * largest) / 100;
+}
+
+std::vector<std::string> recommended_among(std::vector<std::string> types, const Offer& offer, const Needs& needs) {
+  const double least = least_size_on_offer(offer, needs);
+  if (least == 0) return types;
+  const RecommendedSize& size = *recommended_size(product_of(needs), needs.load());
   std::vector<std::string> large;
   for (const MachineType& type : offer.machines)
-    if (is_as_large(type, *size) && std::find(types.begin(), types.end(), type.name) != types.end()) large.push_back(type.name);
+    if (share_of_size(type, size) >= least && std::find(types.begin(), types.end(), type.name) != types.end()) large.push_back(type.name);
   return large.empty() ? types : large;
 }
 

@@ -8,7 +8,11 @@
 
 namespace nines::scenarios {
 
-// Those of the offer's machine types that are as large as the vendor recommends for the load. All of them if none is, or if the user names machines.
+// The share of the vendor's recommended size that the machines must have: all of it, or what the largest on offer has. 0 if the product has no such
+// rule, or if the user names machines.
+double least_size_on_offer(const Offer& offer, const Needs& needs);
+
+// Those of the offer's machine types that have this share.
 std::vector<std::string> recommended_among(std::vector<std::string> types, const Offer& offer, const Needs& needs);
 
 // What the vendor recommends, what the retention needs of the disks, and how to get the placement. Only those that apply to the product.

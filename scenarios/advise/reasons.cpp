@@ -12,13 +12,18 @@
 #include "analysis/report/format.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/installation.hpp"
+#include "scenarios/advise/layouts.hpp"
+#include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/price_list.hpp"
+#include "scenarios/advise/reading.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/explain/explain_disks.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/figures/ranking_words.hpp"
 #include "scenarios/run/uncertain_design.hpp"
+#include "scenarios/schema/backup.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -80,25 +85,28 @@ std::string changed_parts(const Design& from, const Design& to, const Product& p
   return analysis::listed(parts);
 }
 
-// " It has 1 broker and 1 replica."
-std::string changes_said(const Candidate& from, const Candidate& to, const Needs& needs) {
-  const std::string parts = changed_parts(from.design, to.design, product_of(needs));
-  return parts.empty() ? "" : " It has " + parts + '.';
+std::string question(const std::string& words) { return analysis::capitalized(words) + '?'; }
+std::string question_on(const Site& site, const Needs& needs) {
+  if (site.is_own && !site.has_standby()) return site.regions.size() == 1 ? "One site?" : site.regions.size() == 2 ? "Two sites?" : "Three sites?";
+  return question(is_strategy(site, needs) ? strategy_words(site) : site_words(site));
 }
 
-std::string question(const std::string& words) { return analysis::capitalized(words) + '?'; }
-const char* short_question(const Site& own) {
-  if (own.regions.size() > 1) return own.fails_over() ? "Two sites?" : "Three sites?";
-  return own.fallback == Site::Fallback::warm_standby ? "A standby?" : "One site?";
-}
+std::optional<double> cost_of(const Candidate& one) { return std::isfinite(one.figures.cost) ? std::optional(one.figures.cost) : std::nullopt; }
+
 std::string sentence(const std::string& words) { return analysis::capitalized(words) + '.'; }
 
 }  // namespace
 
+// " It has 1 broker and 1 replica."
+std::string Reasons::changes_said(const Candidate& from, const Candidate& to, const Needs& needs) {
+  const std::string parts = changed_parts(from.design, to.design, product_of(needs));
+  return parts.empty() ? "" : " It has " + parts + '.';
+}
+
 std::string Reasons::money(double amount) const { return analysis::money_said(amount, adviser_.offer_.currency); }
 
 std::optional<Candidate> Reasons::cheapest(const Aim& aim, const Judge::Among& among) {
-  const auto found = adviser_.judge_.cheapest(aim, [&](std::uint64_t design) { return adviser_.is_included(design) && among(design); });
+  const auto found = adviser_.judge_.cheapest(aim, [&](std::uint64_t design) { return adviser_.is_included(design) && among(design) && adviser_.is_sound(design); });
   return found ? std::optional(adviser_.option(*found)) : std::nullopt;
 }
 
@@ -110,7 +118,7 @@ std::string Reasons::rank(const Candidate& from, const Candidate& to) {
   if (!ranking) return {};
   const std::string advised = "the advised design";
   const std::string other =
-      from == to ? "the same on the other platform" : fmt::format("{}, {} replicas", words_of(to.design, adviser_.needs_), to.design.copies);
+      from.design.disk_gib != to.design.disk_gib && from == to ? "the same with larger disks" : from == to ? "the same on the other platform" : fmt::format("{}, {} replicas", words_of(to.design, adviser_.needs_), to.design.copies);
   rankings_.push_back({is_better ? other : advised, is_better ? advised : other, *ranking});
   return ranking_suffix(*ranking);
 }
@@ -144,32 +152,31 @@ std::string Reasons::difference(const Candidate& from, const Candidate& to, Numb
   return words;
 }
 
-// The options that make the search choose this design. Empty if its site is allowed already.
-std::string Reasons::allowed_by(const Candidate& other, const std::string& restrictions) const {
+// The options that make the search choose the site of this design. Empty if no requirement keeps the search from it, and if it is unsupported.
+std::string Reasons::options_for(const Candidate& other) const {
   const Needs& needs = adviser_.needs_;
   const Site& site = other.design.site;
-  if (!site.unsupported.empty()) return ' ' + site.unsupported + '.';
+  if (!site.unsupported.empty()) return {};
   std::string options;
   const int zones = std::min(static_cast<int>(site.zones()), other.design.brokers);
   if (zones < needs.least_zones()) options = fmt::format(" --zones {}", zones);
-  if (site.regions.size() > 1 && !needs.start && !needs.allows_more_regions()) {
+  if (site.regions.size() > 1 && !needs.start && !needs.allows_more_regions())
     for (std::size_t i = 1; i < site.regions.size(); ++i) options += (i == 1 ? " --regions " : ",") + site.regions[i].name;
-    options += fmt::format(" --only regions={}", site.regions.size());
-  }
-  if (site.is_own) {
-    options += fmt::format(" --only sites={}", site.regions.size());
-    if (site.regions.size() == 1) options += site.fallback == Site::Fallback::warm_standby ? " --only standby=yes" : " --only standby=no";
-  }
-  if (options.empty()) return {};
-  if (other.figures.cost > adviser_.aim().cost) options += fmt::format(" --budget {:.0f}", std::ceil(other.figures.cost));
-  return fmt::format(" To get it, add{}{}.", options, restrictions);
+  if (!needs.start && (site.regions.size() > 1 || site.is_own || needs.plans_recovery()))
+    options += fmt::format(" --only {}={}", site.is_own ? "sites" : "regions", site.regions.size());
+  if (site.regions.size() == 1 && (site.is_own || needs.plans_recovery()))
+    options += !site.has_standby() ? " --only standby=no" : site.fallback == Site::Fallback::hot_standby ? " --only standby=hot" : " --only standby=warm";
+  // A site that is allowed has more sizes.
+  if (!is_site_allowed(site, needs) && other.design.brokers > 4) options += fmt::format(" --only brokers={}", other.design.brokers);
+  if (other.figures.cost > adviser_.aim().cost) options += fmt::format(" --budget {:.0f}{}", std::ceil(other.figures.cost), adviser_.offer_.currency);
+  return options;
 }
 
 // The --only options that exclude all cheaper designs at the same site that might meet the requirements.
 std::string Reasons::restrictions_for(const Candidate& other) const {
   const Design& own = other.design;
   std::vector<Design> rivals;
-  const auto is_rival = [&](std::uint64_t design) { return adviser_.choices_.site_of(design) == own.site && adviser_.is_included(design); };
+  const auto is_rival = [&](std::uint64_t design) { return adviser_.choices_.site_of(design) == own.site && adviser_.is_included(design) && adviser_.is_sound(design); };
   if (std::isfinite(other.figures.cost))
     adviser_.prices_->find({.cost = other.figures.cost, .per_s = adviser_.needs_.least_capacity()}, is_rival, [&](std::uint64_t design) {
       if (adviser_.prices_->of(design).cost < other.figures.cost) rivals.push_back(adviser_.choices_.design(design));
@@ -225,7 +232,26 @@ Judge::Among Reasons::near_in_size(const Candidate& choice) {
   };
 }
 
+// The search gives each layout one size of disks. A larger one is the cheapest step if full disks cause much of the downtime.
+bool Reasons::add_larger_disks(const Candidate& choice, std::vector<Reason>& reasons) {
+  const std::size_t cluster = adviser_.choices_.cluster;
+  const auto disks = larger_disks(choice.evaluation->scenario(), choice.evaluation->world(), cluster);
+  if (!disks || disks->saved_share * minutes_a_year < 0.05 * choice.failed_minutes || disks->gib <= choice.design.disk_gib || disks->gib > most_disk_gib) return false;
+  Design design = choice.design;
+  design.disk_gib = static_cast<int>(disks->gib);
+  auto scenario = scenario_of(adviser_.needs_, adviser_.offer_, design, *adviser_.catalogs_);
+  if (!scenario) return false;
+  const Evaluation evaluation = adviser_.judge_.rank(std::move(*scenario));
+  Candidate other = adviser_.candidate(choice.index, evaluation, adviser_.judge_.availability_of(evaluation));
+  other.design = design;
+  if (order_by_requests(choice, other) <= 0) return false;
+  reasons.push_back({"Better?", fmt::format("Yes: disks of {} GiB {}.", design.disk_gib, difference(choice, other, Number::many)),
+                     fmt::format("{} --only disk-size={}", options_for(other), design.disk_gib), cost_of(other)});
+  return true;
+}
+
 std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vector<Reason>& reasons) {
+  if (add_larger_disks(choice, reasons)) return std::nullopt;
   constexpr double better = 0.95;  // A step that saves less of the failed commands is not worth a line.
   Aim aim = usual_aim();
   aim.succeeded = 1 - better * choice.failed_minutes / minutes_a_year;
@@ -241,7 +267,7 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
   }
   if (other)
     reasons.push_back({"Better?", "Yes: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) + '.' +
-                                      changes_said(choice, *other, adviser_.needs_) + allowed_by(*other, restrictions_for(*other))});
+                                      changes_said(choice, *other, adviser_.needs_), options_for(*other) + restrictions_for(*other), cost_of(*other)});
   else if (const auto unsupported = cheapest(aim, is_near))
     reasons.push_back({"Better?", "Only with " + site_words(unsupported->design.site) + ", see below."});
   else
@@ -249,43 +275,66 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
   return other;
 }
 
-std::optional<Reasons::Elsewhere> Reasons::cheapest_at(std::size_t site) {
+// If no design at the site meets the requirements, it is the cheapest one that meets the most of them.
+const std::optional<Reasons::Elsewhere>& Reasons::cheapest_at(std::size_t site) {
+  const auto [known, is_new] = by_site_.try_emplace(site);
+  std::optional<Elsewhere>& found = known->second;
   const Site& there = adviser_.choices_.sites[site];
-  if (!there.is_own && there.regions.size() == 1 && there.zones() == 2) return std::nullopt;
+  const bool has_too_few_zones = there.zones() < static_cast<std::size_t>(adviser_.needs_.least_zones());
+  const bool is_pointless = !there.is_own && there.regions.size() == 1 && there.zones() == 2 && adviser_.needs_.least_zones() != 2;
+  if (!is_new || is_pointless) return found;
   const auto among = [&](std::uint64_t design) { return adviser_.choices_.layout_of(design).site == site; };
   Aim aim = usual_aim();
-  // Fewer zones are searched as the choice was, so that --zones leads to the same design.
-  if (there.zones() < static_cast<std::size_t>(adviser_.needs_.least_zones())) aim.carries = Aim::Carries::often_enough;
-  if (auto enough = cheapest(aim, among)) return Elsewhere{std::move(*enough), true};
-  auto other = cheapest({.per_s = aim.per_s, .peak_per_s = aim.peak_per_s, .carries = Aim::Carries::always, .excludes_obstacles = aim.excludes_obstacles}, among);
-  return other ? std::optional(Elsewhere{std::move(*other), false}) : std::nullopt;
+  // These are searched as the choice was, so that the options lead to the same design.
+  if (has_too_few_zones || adviser_.needs_.plans_recovery()) aim.carries = Aim::Carries::often_enough;
+  std::optional<Candidate> other = cheapest(aim, among);
+  const bool is_enough = other.has_value();
+  aim.carries = Aim::Carries::always;
+  if (!other && std::erase_if(aim.lines, is_on_recovery) > 0) other = cheapest(aim, among);
+  const Aim load{.per_s = aim.per_s, .peak_per_s = aim.peak_per_s, .carries = Aim::Carries::always, .excludes_obstacles = true};
+  if (!other) other = cheapest(load, among);
+  if (!other)
+    if (const auto warned = adviser_.judge_.cheapest(load, [&](std::uint64_t design) { return among(design) && adviser_.is_included(design); }))
+      other = adviser_.option(*warned);
+  if (!other) return found;
+  other->verdict = adviser_.verdict_at(other->index);
+  found = Elsewhere{std::move(*other), is_enough};
+  return found;
 }
 
-std::string Reasons::objection_to(const Elsewhere& other) const {
-  const Site& site = other.candidate.design.site;
+std::string Reasons::objection_to(const Candidate& other) const {
   const Needs& needs = adviser_.needs_;
-  if (!site.unsupported.empty()) return site.unsupported + '.';
-  if (needs.may_lose() == Duration{0} && site.regions.size() < 2)
-    return site.is_own ? "It can lose data with its site." : "It can lose data with its region.";
-  if (needs.recovery && site.recovery > *needs.recovery) return "It recovers too slowly.";
-  if (1 - other.candidate.down_minutes / minutes_a_year < needs.asked_uptime()) return "It is down for too long.";
-  if (!other.is_enough) return "That misses the requirement.";
-  if (other.candidate.figures.cost > adviser_.aim().cost) return "It costs more than the budget.";
-  if (site.zones() < static_cast<std::size_t>(needs.least_zones())) return fmt::format("It has fewer than {} zones.", needs.least_zones());
-  return {};
+  const Site& site = other.design.site;
+  if (other.verdict.is_met()) return adviser_.is_sound(other.index) ? "" : "One zone can stop it, or it has another flaw that 'nines validate' names.";
+  if (!other.verdict.misses(analysis::named::rpo) || !needs.lost_data) return analysis::verdict_said(other.verdict);
+  // By how much a daily backup misses a short RPO says nothing.
+  analysis::DesignVerdict rest = other.verdict;
+  std::erase_if(rest.missed, [](const analysis::Expectation& line) { return line.metric == analysis::named::rpo; });
+  std::string words = analysis::verdict_said(rest);
+  if (!words.empty()) words += ' ';
+  const char* place = site.is_own ? "site" : "region";
+  if (site.regions.size() == 2 && !site.has_failover) return words + fmt::format("Two {}s cannot keep a majority after either fails.", place);
+  if (*needs.lost_data == 0s) return words + fmt::format("It loses data with its {}.", place);
+  if (site.regions.size() > 1 || site.fallback == Site::Fallback::hot_standby) return analysis::verdict_said(other.verdict);
+  const Scenario scenario = adviser_.judge_.scenario(other.index);
+  const Duration takes = std::max(least_backup_time, copy_time(scenario, scenario.clusters[adviser_.choices_.cluster], *needs.lost_data));
+  return words + fmt::format("Backups cannot keep an RPO of {}: one takes {}.", analysis::exact_time_said(seconds(*needs.lost_data)), analysis::time_said(seconds(takes)));
 }
 
 std::vector<Alternative> Reasons::alternatives(const Candidate& choice) {
+  const Needs& needs = adviser_.needs_;
   const bool fits = adviser_.choice_.has_value();
-  std::vector<Alternative> all{{analysis::capitalized(site_words(choice.design.site)), choice, {}, fits ? "" : "It misses a requirement."}};
-  if (!fits && !adviser_.needs_.has_own_sites()) return all;
+  const auto title = [&](const Site& site) { return analysis::capitalized(is_strategy(site, needs) ? strategy_words(site) : site_words(site)); };
+  std::vector<Alternative> all{{title(choice.design.site), choice, {}, fits ? "" : objection_to(choice)}};
+  if (!fits && all.front().objection.empty()) all.front().objection = "It has too little reserve.";
+  if (!fits && !needs.has_own_sites() && !needs.plans_recovery()) return all;
   for (std::size_t i = 0; i < adviser_.choices_.sites.size(); ++i) {
     auto other = adviser_.choices_.sites[i] == choice.design.site ? std::nullopt : cheapest_at(i);
     if (!other) continue;
     Candidate& candidate = other->candidate;
     candidate.evaluation = std::make_shared<const Evaluation>(adviser_.judge_.rank(adviser_.judge_.scenario(candidate.index)));
-    all.push_back({analysis::capitalized(site_words(candidate.design.site)), candidate,
-                   scenario_text(adviser_.needs_, adviser_.offer_, candidate.design), objection_to(*other)});
+    all.push_back({title(candidate.design.site), candidate, scenario_text(needs, adviser_.offer_, candidate.design), objection_to(candidate),
+                   other->is_enough ? options_for(candidate) : ""});
   }
   return all;
 }
@@ -298,15 +347,19 @@ void Reasons::add_sites(const Candidate& choice, const std::optional<Candidate>&
     const auto found = site == choice.design.site ? std::nullopt : cheapest_at(i);
     if (!found || found->candidate == better) continue;
     const Candidate& other = found->candidate;
-    std::string words = sentence(difference(choice, other)) + changes_said(choice, other, adviser_.needs_);
-    if (site.regions.size() > 2 && !needs.start && !site.is_own) words += " The price is for peering, without transit gateways.";
-    if (!found->is_enough || (needs.may_lose() == Duration{0} && site.regions.size() < 2))
-      words += ' ' + objection_to(*found);
-    else if (site.zones() < static_cast<std::size_t>(needs.least_zones()))
-      words += std::string(" That would be enough") + (asks.empty() ? "." : ", but " + asks + " asks for three zones.") + allowed_by(other);
-    else
-      words += allowed_by(other, restrictions_for(other));
-    reasons.push_back({site.is_own ? short_question(site) : question(site_words(site)), words});
+    Reason reason{question_on(site, needs), sentence(difference(choice, other)) + changes_said(choice, other, needs), {}, cost_of(other)};
+    if (site.regions.size() > 2 && !needs.start && !site.is_own) reason.words += " The price is for peering, without transit gateways.";
+    const bool has_too_few_zones = site.zones() < static_cast<std::size_t>(needs.least_zones());
+    if (!found->is_enough || !site.unsupported.empty()) {
+      if (const std::string objection = objection_to(other); !objection.empty()) reason.words += ' ' + objection;
+    } else if (has_too_few_zones) {
+      reason.words += std::string(" That would be enough") + (asks.empty() ? "." : ", but " + asks + " asks for three zones.");
+      reason.options = options_for(other);
+    } else {
+      reason.options = options_for(other);
+      if (!needs.plans_recovery()) reason.options += restrictions_for(other);
+    }
+    reasons.push_back(std::move(reason));
   }
 }
 
@@ -371,70 +424,6 @@ std::vector<Reason> Reasons::for_choice(const Candidate& choice) {
   add_machines(choice, reasons);
   add_platform(choice, reasons);
   add_reserved(choice, reasons);
-  return reasons;
-}
-
-// The cheapest design that misses only further lines of `expect:`. For a recovery time, it is at the site that recovers first.
-std::optional<Reasons::Way> Reasons::without_lines(Aim aim) {
-  aim.lines.clear();
-  const auto recovery = [&](std::uint64_t design) { return adviser_.needs_.recovery ? adviser_.choices_.site_of(design).recovery : Duration{0}; };
-  Duration shortest = Duration::max();
-  for (std::uint64_t design = 0; design < adviser_.choices_.designs(); ++design)
-    if (recovery(design) < shortest && adviser_.is_allowed(design)) shortest = recovery(design);
-  const auto found = adviser_.judge_.cheapest(aim, [&](std::uint64_t design) { return recovery(design) == shortest && adviser_.is_allowed(design); });
-  if (!found) return std::nullopt;
-  return Way{adviser_.needs_.recovery ? "Slower recovery" : "Fewer expectations", *found};
-}
-
-std::vector<Reasons::Way> Reasons::find_ways() {
-  std::vector<Way> ways;
-  Judge& judge = adviser_.judge_;
-  const Aim aim = adviser_.aim();
-  const auto add = [&](const char* subject, std::optional<std::uint64_t> design) {
-    if (design) ways.push_back({subject, *design});
-  };
-  const auto allowed = [&](std::uint64_t design) { return adviser_.is_allowed(design); };
-  if (const auto best = judge.most_available(aim, allowed); best && adviser_.meets_further_lines(*best))
-    add(adviser_.needs_longer_simulation(*best) ? "Longer simulation" : "Less uptime", best);
-  Aim rich = aim;
-  rich.cost = any_price;
-  if (std::isfinite(aim.cost))
-    if (const auto dearer = judge.cheapest(rich, allowed); dearer && adviser_.prices_->of(*dearer).cost > aim.cost) add("More money", dearer);
-  if (!aim.lines.empty())
-    if (const auto way = without_lines(aim)) ways.push_back(*way);
-  // No single concession helps: what does a cluster that carries the load cost?
-  if (ways.empty())
-    add(aim.lines.empty() ? "Less uptime, more money" : "Only the load",
-        judge.cheapest({.per_s = aim.per_s, .peak_per_s = aim.peak_per_s, .carries = Aim::Carries::always}, allowed));
-  const auto excluded = [&](std::uint64_t design) { return !adviser_.is_allowed(design) && adviser_.is_included(design); };
-  auto other = judge.cheapest(aim, excluded);
-  if (!other) other = judge.cheapest(rich, excluded);
-  if (other) add(adviser_.choices_.site_of(*other).regions.size() > 1 ? "More regions" : "Fewer zones", other);
-  return ways;
-}
-
-// The design that carries the most, at an allowed site if there is one.
-std::optional<std::uint64_t> Reasons::strongest() const {
-  adviser_.prices_->price_all();
-  const auto rank = [&](std::uint64_t design) { return std::pair(adviser_.is_allowed(design), adviser_.prices_->of(design).healthy); };
-  std::optional<std::uint64_t> best;
-  for (std::uint64_t design = 0; design < adviser_.choices_.designs(); ++design)
-    if (adviser_.prices_->of(design).healthy > 0 && adviser_.is_included(design) && (!best || rank(design) > rank(*best))) best = design;
-  return best;
-}
-
-std::vector<Reason> Reasons::ways_out(std::optional<Candidate>& nearest) {
-  const std::vector<Way> ways = find_ways();
-  if (const auto design = ways.empty() ? strongest() : ways.front().design) nearest = adviser_.confirmed(*design);
-  std::vector<Reason> reasons;
-  for (const Way& way : ways) {
-    const Candidate other = adviser_.option(way.design);
-    const std::string cluster = nearest == other ? std::string("The cluster above") : analysis::capitalized(words_of(other.design, adviser_.needs_));
-    const std::string price = std::isfinite(other.figures.cost) ? fmt::format(" for {} a month", money(other.figures.cost)) : "";
-    reasons.push_back({way.subject, fmt::format("{}: {} available{}.{}{}", cluster, analysis::percent_up(1 - other.down_minutes / minutes_a_year),
-                                                price, nearest ? changes_said(*nearest, other, adviser_.needs_) : "",
-                                                nearest == other && other.design.site.is_own ? "" : allowed_by(other))});
-  }
   return reasons;
 }
 

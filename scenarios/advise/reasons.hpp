@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,7 +20,7 @@ class Reasons {
 
   // The next cheaper and the next better design, then the popular alternatives.
   std::vector<Reason> for_choice(const Candidate& choice);
-  // If no design meets all requirements: what would help, and at what price. The first one leads to `nearest`.
+  // If no design meets all requirements: the smallest concessions with which an advice fits. `nearest` becomes the design that misses least.
   std::vector<Reason> ways_out(std::optional<Candidate>& nearest);
   // How much more frequent faults, or how much more load, would make the design miss its requirements.
   std::vector<std::string> changes(const Candidate& choice);
@@ -32,23 +33,25 @@ class Reasons {
   std::string difference(const Candidate& from, const Candidate& to, Number number = Number::one);
   std::string rank(const Candidate& from, const Candidate& to);
   std::string money(double amount) const;
-  std::string allowed_by(const Candidate& other, const std::string& restrictions = {}) const;
+  std::string options_for(const Candidate& other) const;
   std::string restrictions_for(const Candidate& other) const;
   Aim usual_aim() const;
-  struct Way {
-    const char* subject = "";
-    std::uint64_t design = 0;
-  };
-  std::vector<Way> find_ways();
-  std::optional<Way> without_lines(Aim aim);
+  // Implemented in ways_out.cpp.
+  struct Way;
+  std::vector<Candidate> near_misses();
+  std::vector<Way> find_ways(const std::vector<Candidate>& misses);
+  std::optional<Candidate> advised_with(const Way& way) const;
   std::optional<std::uint64_t> strongest() const;
+  static std::string changes_said(const Candidate& from, const Candidate& to, const Needs& needs);
+
   void add_cheaper(const Candidate& choice, std::vector<Reason>& reasons);
   struct Elsewhere {
     Candidate candidate;
     bool is_enough = false;  // It meets the requirements, apart from its price and its location.
   };
-  std::optional<Elsewhere> cheapest_at(std::size_t site);
-  std::string objection_to(const Elsewhere& other) const;
+  const std::optional<Elsewhere>& cheapest_at(std::size_t site);
+  std::string objection_to(const Candidate& other) const;
+  bool add_larger_disks(const Candidate& choice, std::vector<Reason>& reasons);
   Judge::Among near_in_size(const Candidate& choice);
   std::optional<Candidate> add_better(const Candidate& choice, std::vector<Reason>& reasons);
   void add_sites(const Candidate& choice, const std::optional<Candidate>& better, std::vector<Reason>& reasons);
@@ -59,6 +62,7 @@ class Reasons {
 
   Adviser& adviser_;
   std::vector<RankedPair> rankings_;
+  std::map<std::size_t, std::optional<Elsewhere>> by_site_;
 };
 
 }  // namespace nines::scenarios

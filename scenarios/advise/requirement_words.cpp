@@ -148,8 +148,14 @@ std::vector<Reason> business_lines(const Needs& needs) {
     lines.push_back({product_of(needs).counts_instances() ? "Process" : analysis::capitalized(load_words(needs)), std::move(words)});
   if (business.retention || business.has("optimize"))
     lines.push_back({"History", span_said(business.kept()) + (business.has("optimize") ? ", and " + span_said(business.kept_in_optimize()) + " in Optimize" : "")});
-  if (!business.data_in.empty()) lines.push_back({"Data stay in", business.data_in});
+  if (!business.data_in.empty()) lines.push_back({"Data stay in", business.data_in == "eu" ? "the EU" : business.data_in});
   return lines;
+}
+
+int machines_of(const Candidate& design) {
+  int all = 0;
+  for (const NodePool& pool : design.evaluation->scenario().topology.pools) all += pool.nodes;
+  return design.design.site.has_standby() ? 2 * all : all;
 }
 
 const char* storage_called(const Store& store) {

@@ -24,4 +24,6 @@ std::string bill_parts(const Candidate& whole);
 // What even the bill of a whole installation leaves out: "licence", "people".
 std::vector<std::string> left_off_the_bill(const Candidate& whole, const Needs& needs);
 
+int machines_of(const Candidate& design);  // Those of all pools and of the standby.
+
 }  // namespace nines::scenarios

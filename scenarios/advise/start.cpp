@@ -8,6 +8,7 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/advise/design.hpp"
+#include "scenarios/advise/file_keys.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/needs.hpp"
 #include "scenarios/advise/offer.hpp"
@@ -44,7 +45,6 @@ std::optional<double> take(Requirement requirement, std::optional<double> typed,
 }
 
 void take_expectations(const Scenario& scenario, Start& start, Needs& needs) {
-  start.expect = scenario.expect;
   needs.uptime = take(Requirement::uptime, needs.uptime, scenario, start);
   needs.promise = take(Requirement::promise, needs.promise, scenario, start);
   const auto budget = take(Requirement::budget, needs.budget ? std::optional(cost::value_of(needs.budget->micros)) : std::nullopt, scenario, start);
@@ -55,10 +55,12 @@ void take_expectations(const Scenario& scenario, Start& start, Needs& needs) {
 }
 
 void take_load(const Cluster& cluster, Start& start, Needs& needs) {
+  if (cluster.load.busy_hours < 24 && !needs.business.busy_hours) needs.business.busy_hours = cluster.load.busy_hours;
+  if (cluster.load.working_days < 365 && !needs.business.working_days) needs.business.working_days = cluster.load.working_days;
   settle_load(needs);
   if (!needs.per_s && demand_of(cluster) > 0) needs.per_s = demand_of(cluster);
   if (needs.load() == demand_of(cluster)) return;
-  const std::string path = cluster.path + ".load", rate = rate_text(needs.load());
+  const std::string path = cluster.path + ".load", rate = load_value(needs.load(), cluster.load.busy_hours);
   if (cluster.load.kind != Load::Kind::none)
     start.load = Setting{path + (cluster.load.kind == Load::Kind::appends ? ".appends" : ".processInstances"), rate};
   else
@@ -151,6 +153,10 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
   for (const Region& region : scenario.topology.regions)
     for (const Zone& zone : region.zones)
       if (region.name == needs.region) start.zones.push_back(zone.name.substr(zone.name.find('/') + 1));
+  start.expect = scenario.expect;
+  const auto asked = take(Requirement::zones, needs.zones, scenario, start);
+  if (asked) needs.zones = static_cast<int>(std::clamp(std::ceil(*asked), 1.0, 100.0));
+  start.asks_for_zones = asked.has_value();
   const std::size_t zones = start.keeps == Start::Keeps::nothing ? start.zones.size() : start.occupied.size();
   if (!needs.zones) needs.zones = std::min(Needs::usual_zones, static_cast<int>(zones));
   const Business& business = needs.business;
@@ -169,7 +175,8 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
 
 std::vector<Setting> settings_of(const Start& start, const Design& design) {
   std::vector<Setting> all;
-  if (start.keeps < Start::Keeps::zones) all.push_back({start.pool + ".zones", zones_value(design.site)});
+  if (start.keeps < Start::Keeps::zones) 
+    all.push_back({start.pool + ".zones", std::cmp_less(design.brokers, design.site.zones()) ? listed_zones_value(occupied_site(design)) : zones_value(design.site)});
   if (start.keeps < Start::Keeps::brokers) all.push_back({start.pool + ".nodes", std::to_string(std::max(design.brokers, start.least_nodes))});
   std::vector<std::string> pools = start.other_pools;
   pools.insert(pools.begin(), start.pool);

@@ -57,6 +57,8 @@ std::optional<Arguments> recorded_arguments(const std::string& command) {
 Result<Arguments> recalled_advice(const Arguments& typed, const analysis::Provenance& from) {
   std::vector<std::string> words = words_of(from.command);
   if (words.size() < 2 || words[1] != word(Command::advise)) return fail(Place{}, typed.from + " was not written by nines advise");
+  for (std::string& one : words)  // Earlier releases recorded the second names.
+    if (const Option* option = one.starts_with("--") ? option_named(one.substr(2), bit(Command::advise)) : nullptr) one = "--" + std::string(long_name(*option));
   // A typed option replaces the recorded one. Restrictions add up.
   const std::vector<std::string> now = typed.canonical_words();
   for (const std::string& one : now) {
@@ -72,6 +74,8 @@ Result<Arguments> recalled_advice(const Arguments& typed, const analysis::Proven
   if (!recorded) return fail(Place{}, typed.from + " was made by a command that this program does not know: " + from.command);
   Arguments out = typed;
   out.needs = std::move(recorded->needs);
+  out.paper_title = std::move(recorded->paper_title);
+  out.paper_author = std::move(recorded->paper_author);
   if (out.operands.empty()) out.operands = std::move(recorded->operands);
   return out;
 }

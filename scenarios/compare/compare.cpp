@@ -13,6 +13,7 @@
 #include "models/workload/capacity.hpp"
 #include "scenarios/compare/changes.hpp"
 #include "scenarios/compare/comparison_table.hpp"
+#include "scenarios/compare/decision.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/run/figures/ranking_words.hpp"
 #include "scenarios/run/figures/subject.hpp"
@@ -30,7 +31,9 @@ namespace named = analysis::named;
 struct Line {
   std::string name, prefix;
   const Side* side = nullptr;
-  const Metric* find(const std::string& own) const { return analysis::find(side->metrics, prefix + own); }
+  const JudgedSide* judged = nullptr;
+
+  bool is_ruled_out() const { return judged->verdict.kind >= analysis::DesignVerdict::Kind::missed; }  const Metric* find(const std::string& own) const { return analysis::find(side->metrics, prefix + own); }
   const Metric* cost(const char* own) const { return analysis::find(side->metrics, own); }  // Costs belong to the whole scenario, not to one cluster.
 };
 
@@ -295,7 +298,7 @@ void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answ
   const double minutes = std::fabs(*more.value);
   std::string sentence = analysis::plain(better.name) + " is down " + analysis::time_said(60 * minutes) + " a year less than " + analysis::plain(worse.name);
   const bool differ = paid != nullptr && pays != nullptr && paid->unit != pays->unit;
-  if (!dearer || !answer.alarms.empty()) {  // A design that cannot carry its load gets no price for avoided downtime.
+  if (!dearer || !answer.alarms.empty() || base.is_ruled_out() || head.is_ruled_out()) {  // No price makes such a design worth taking.
     answer.sentences.push_back(sentence + '.');
     if (differ) answer.sentences.emplace_back("Their bills are in different currencies: --currency brings them together.");
     return;
@@ -332,26 +335,34 @@ void add_lowest_total(const std::vector<Line>& lines, const std::vector<analysis
                              " has the lowest expected total: " + analysis::money_said(total(*best), currency) + " a month.");
 }
 
-analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vector<RankedPair>& rankings) {
-  analysis::ShortAnswer answer;
-  std::vector<DesignColumn> columns;
-  columns.reserve(lines.size());
-  for (const Line& line : lines) columns.push_back(column_of(line, answer));
-  answer.table = comparison_table(columns);
-  if (lines.size() == 2) {
-    add_verdict(lines[0], lines[1], answer);
-    for (const RankedPair& pair : rankings) {
-      const std::vector<std::string> sentences = ranking_sentences(pair);
-      answer.sentences.insert(answer.sentences.begin() + (answer.sentences.empty() ? 0 : 1), sentences.begin(), sentences.end());
-    }
-    add_differences(*lines[0].side, *lines[1].side, answer);
-    return answer;
+// Whether the designs differ in more than their figures.
+bool has_verdicts(const Decision& decision) {
+  return std::any_of(decision.sides.begin(), decision.sides.end(), [](const JudgedSide& one) { return !one.requirements.empty() || !one.verdict.is_met(); });
+}
+
+// Obstacles are in the alarms above the table.
+std::string verdict_words(const JudgedSide& judged) {
+  const analysis::DesignVerdict& verdict = judged.verdict;
+  if (verdict.is_met()) return judged.standing;
+  const char* obstacle = verdict.obstacles.empty() ? "" : verdict.kind == analysis::DesignVerdict::Kind::unsupported ? " It is not supported." : " It cannot work.";
+  return judged.standing + '.' + obstacle + (verdict.missed.empty() ? "" : ' ' + analysis::verdict_said(analysis::verdict_of(verdict.missed, {})));
+}
+
+// Orders the columns by cost, and says what each higher price buys. Designs that are ruled out do not compete, unless all are.
+void add_worth(const std::vector<Line>& all_lines, const std::vector<DesignColumn>& all_columns, analysis::ShortAnswer& answer) {
+  const bool has_possible = std::any_of(all_lines.begin(), all_lines.end(), [](const Line& line) { return !line.is_ruled_out(); });
+  std::vector<Line> lines;
+  std::vector<DesignColumn> columns, ruled_out;
+  for (std::size_t i = 0; i < all_lines.size(); ++i) {
+    const bool competes = !has_possible || !all_lines[i].is_ruled_out();
+    if (competes) lines.push_back(all_lines[i]);
+    (competes ? columns : ruled_out).push_back(all_columns[i]);
   }
   std::string why_not;
   const auto all = choices(lines, why_not);
   if (!all) {
     answer.sentences.push_back("The cost of each minute saved is not known: " + why_not + '.');
-    return answer;
+    return;
   }
   std::vector<std::string> worth_it;
   std::vector<DesignColumn> by_cost;
@@ -362,7 +373,7 @@ analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vecto
       words = "no: " + lines[*one.beaten].name + " is cheaper and as available" +
               (most_lost_s(lines[*one.beaten]) > most_lost_s(line) ? ", but loses more data" : "");
     else if (!one.against)
-      words = "the cheapest";
+      words = ruled_out.empty() ? "the cheapest" : "the cheapest that is not ruled out";
     else if (one.per_minute)
       words =
           analysis::money_said(*one.per_minute, money_of(*line.cost(named::cost_month))) + " for each minute saved, against " + lines[*one.against].name;
@@ -370,10 +381,34 @@ analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vecto
       words = (one.beyond_doubt ? "down less than " : "not measurably better than ") + lines[*one.against].name;
     if (!one.beaten) worth_it.push_back(analysis::plain(line.name));
   }
+  for (const DesignColumn& column : ruled_out) by_cost.emplace_back(column).worth = "no: it is ruled out";
   answer.table = comparison_table(by_cost);
-  answer.sentences.push_back((worth_it.size() == 1 ? "No other is as cheap or as available as " : "No other is both cheaper and more available than ") +
-                             analysis::listed(worth_it) + '.');
-  add_lowest_total(lines, *all, answer);
+  if (ruled_out.empty() && has_possible)
+    answer.sentences.push_back((worth_it.size() == 1 ? "No other is as cheap or as available as " : "No other is both cheaper and more available than ") +
+                               analysis::listed(worth_it) + '.');
+  if (has_possible) add_lowest_total(lines, *all, answer);
+}
+
+analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vector<RankedPair>& rankings, const Decision& decision) {
+  analysis::ShortAnswer answer;
+  std::vector<DesignColumn> columns;
+  columns.reserve(lines.size());
+  for (const Line& line : lines) {
+    DesignColumn& column = columns.emplace_back(column_of(line, answer));
+    if (has_verdicts(decision)) column.verdict = verdict_words(*line.judged);
+    column.requires_recovery = analysis::requires_recovery(line.judged->requirements);
+  }
+  answer.table = comparison_table(columns);
+  if (lines.size() == 2) {
+    add_verdict(lines[0], lines[1], answer);
+    for (const RankedPair& pair : rankings) {
+      const std::vector<std::string> sentences = ranking_sentences(pair);
+      answer.sentences.insert(answer.sentences.begin() + (answer.sentences.empty() ? 0 : 1), sentences.begin(), sentences.end());
+    }
+    add_differences(*lines[0].side, *lines[1].side, answer);
+    return answer;
+  }
+  add_worth(lines, columns, answer);
   return answer;
 }
 
@@ -382,25 +417,30 @@ analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vecto
 analysis::Book comparison(const std::vector<Side>& answers) {
   analysis::Book book{.title = "Compared: ", .headline = {}, .sheets = {}, .notes = {}};
   std::vector<Line> lines;
+  const Decision decision = answers.empty() ? Decision{} : decide(answers);
   for (std::size_t i = 0; i < answers.size(); ++i) {
     book.title += (i == 0 ? "" : ", ") + answers[i].name;
     const std::vector<std::string> own = prefixes(answers[i].metrics);
     for (const std::string& prefix : own)
-      lines.push_back({answers[i].name + (prefix.empty() ? "" : " " + prefix.substr(0, prefix.size() - 1)), prefix, &answers[i]});
+      lines.push_back({answers[i].name + (prefix.empty() ? "" : " " + prefix.substr(0, prefix.size() - 1)), prefix, &answers[i], &decision.of(answers[i])});
   }
   const std::vector<RankedPair> rankings = rankings_of(lines);
-  book.answer = answer_of(lines, rankings);
+  book.answer = answer_of(lines, rankings, decision);
+  if (has_verdicts(decision))
+    book.answer.sentences.insert(book.answer.sentences.begin(), analysis::plain(decision.headline(decision.sides.front().side->name) + ". " + decision.reason));
   if (lines.size() > 2)
     for (const RankedPair& pair : rankings)
       book.answer.sentences.push_back(analysis::plain(pair.winner) + " is down less than " + analysis::plain(pair.loser) + ranking_suffix(pair.ranking) + '.');
   for (const Side& side : answers) {
-    book.designs.push_back({side.name, side.metrics, side.alarms});
+    book.designs.push_back({side.name, side.metrics, side.alarms, decision.of(side).verdict});
     // The alarms on load are there already, also for results that store none.
     for (const analysis::Alarm& alarm : side.alarms)
       if (alarm.kind != analysis::Alarm::Kind::too_small && alarm.kind != analysis::Alarm::Kind::often_overloaded)
         book.answer.alarms.push_back(analysis::plain(side.name) + ": " + alarm.text);
   }
   book.sheets = {availability(lines), load(lines), price(lines)};
+  for (const JudgedSide& one : decision.sides)
+    if (one.verdict.kind >= analysis::DesignVerdict::Kind::missed) book.sheets.back().notes.push_back(one.side->name + " is ruled out, whatever it costs.");
   if (!rankings.empty()) book.sheets.push_back(ranking_sheet(rankings));
   return book;
 }

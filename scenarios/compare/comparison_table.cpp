@@ -30,6 +30,11 @@ std::string data_loss_cell(const DesignColumn& design) {
   return others ? site + "; " + analysis::once_in(*others) + " from all causes" : site;
 }
 
+std::string recovery_cell(const DesignColumn& design) {
+  const auto& worst = design.figures.cluster.disasters.destruction;
+  return worst ? analysis::objectives_said(*worst) + (worst->is_region ? " if a region is destroyed" : " if a zone is destroyed") : "";
+}
+
 // Costs belong to the whole scenario, not to one cluster.
 std::string money_cell(const DesignColumn& design, const char* name) {
   const analysis::Metric* cost = analysis::find(*design.figures.metrics, name);
@@ -53,6 +58,7 @@ analysis::AnswerTable comparison_table(const std::vector<DesignColumn>& designs)
     }
     if (has_figure) table.rows.push_back(std::move(row));
   };
+  add("Verdict", [](const DesignColumn& design) { return design.verdict; });
   add("Availability", availability_cell);
   add("Requests", [](const DesignColumn& design) {
     const analysis::Metric* served = design.figures.find(analysis::named::requests_succeeded);
@@ -63,7 +69,16 @@ analysis::AnswerTable comparison_table(const std::vector<DesignColumn>& designs)
   add("Failover", [](const DesignColumn& design) { return analysis::failover_line(design.figures).words; });
   add("Throughput", [](const DesignColumn& design) { return analysis::throughput_line(design.figures).words; });
   add("Latency", [](const DesignColumn& design) { return analysis::latency_line(design.figures).words; });
-  add("Data loss", data_loss_cell);
+  // The loss of all regions is not the same event for designs with one region and with several.
+  const auto needs_recovery = [&](const DesignColumn& design) {
+    return design.requires_recovery || design.figures.cluster.regions.size() != designs.front().figures.cluster.regions.size();
+  };
+  if (std::any_of(designs.begin(), designs.end(), needs_recovery)) {
+    add("Recovery", recovery_cell);
+    add("Data loss", [](const DesignColumn& design) { return analysis::data_loss_line(design.figures).words; });
+  } else {
+    add("Data loss", data_loss_cell);
+  }
   add("Cost", [](const DesignColumn& design) { return money_cell(design, analysis::named::cost_month); });
   add("Downtime cost", [](const DesignColumn& design) { return money_cell(design, analysis::named::cost_downtime); });
   add("Worth it?", [](const DesignColumn& design) { return design.worth; });

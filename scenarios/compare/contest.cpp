@@ -30,7 +30,7 @@ void add_expected_metrics(const Evaluation& evaluation, Side& side) {
   }
 }
 
-Result<void> fill_side(Contender& one, Scenario scenario, Request request, Rounds rounds, Outcome& outcome) {
+Result<void> fill_side(Contender& one, Scenario scenario, Request request, Outcome& outcome) {
   analysis::Series series(to_world(scenario));
   request.also = [&](std::uint64_t, const world::Record& record) { series.add(record); };
   const Evaluation evaluation = Evaluator().evaluate(std::move(scenario), request);
@@ -42,7 +42,7 @@ Result<void> fill_side(Contender& one, Scenario scenario, Request request, Round
   outcome.add(evaluation.stop(), evaluation.broken());
   one.provenance = report.provenance;
   one.side.metrics = report.metrics;
-  if (rounds == Rounds::until_decided) add_expected_metrics(evaluation, one.side);
+  add_expected_metrics(evaluation, one.side);
   one.side.alarms = report.raised;
   one.side.knows_alarms = true;
   one.side.series = series.clusters();
@@ -76,7 +76,7 @@ Result<Contest> hold_contest(std::vector<Contender>& all, const Request& request
       if (two) keep_only_level(scenario, own);
       // The first of two scenarios may use half of the time.
       if (two && own.max_time) own.max_time = (*own.max_time - (WallTime::clock::now() - start)) / (i == 0 && !all[1].is_stored ? 2 : 1);
-      if (auto filled = fill_side(all[i], std::move(scenario), std::move(own), rounds, contest.outcome); !filled)
+      if (auto filled = fill_side(all[i], std::move(scenario), std::move(own), contest.outcome); !filled)
         return fail(std::move(filled.error()));
       if (contest.outcome.stop == Stop::interrupted || !contest.outcome.broken.empty()) return contest;
     }

@@ -16,6 +16,7 @@
 #include "scenarios/explain/explain_start.hpp"
 #include "scenarios/explain/explain_structure.hpp"
 #include "scenarios/explain/explanation.hpp"
+#include "scenarios/explain/remedy.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/figures/people.hpp"
@@ -95,6 +96,17 @@ void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& bo
   }
 }
 
+analysis::Sheet remedy_sheet(const Improvement& remedy) {
+  analysis::Sheet sheet{.key = "remedy",
+                        .title = "To meet the requirements: " + remedy.what,
+                        .method = "the cheapest change that was tried and with which no requirement fails",
+                        .columns = {{"path", "write", ""}, {"value", "as", ""}},
+                        .rows = {},
+                        .notes = {}};
+  for (const Setting& setting : remedy.settings) sheet.rows.push_back({{setting.path}, {setting.value}});
+  return sheet;
+}
+
 Explained with_outcome(analysis::Book book, const Variants& variants) {
   Outcome outcome = variants.outcome();
   outcome.add(variants.base().stop(), variants.base().broken());
@@ -102,7 +114,7 @@ Explained with_outcome(analysis::Book book, const Variants& variants) {
   return {.book = std::move(book), .stop = outcome.stop, .broken = std::move(outcome.broken), .under_way = {}};
 }
 
-Explained explanation(Variants& variants, const Improve& improve, const Protect& protect) {
+Explained explanation(Variants& variants, const Improve& improve, const Protect& protect, const Catalogs* catalogs = nullptr) {
   const Evaluation& evaluation = variants.base();
   const Scenario& scenario = evaluation.scenario();
   const world::Options& world = evaluation.world();
@@ -111,7 +123,7 @@ Explained explanation(Variants& variants, const Improve& improve, const Protect&
   const std::size_t clusters = world.clusters.size();
   analysis::Book book;
   book.title = title_of(scenario.metadata);
-  book.designs = {{scenario.metadata.name, report.metrics, report.raised}};
+  book.designs = {{scenario.metadata.name, report.metrics, report.raised, analysis::verdict_of(report)}};
   for (std::size_t c = 0; c < clusters; ++c) add_cluster(evaluation, c, book);
   if (!world.services.capabilities.empty())
     book.sheets.push_back(diagnosis.capabilities.empty() ? counted_capability_sheet(world, report.metrics) : capability_sheet(world, diagnosis.capabilities));
@@ -141,7 +153,9 @@ Explained explanation(Variants& variants, const Improve& improve, const Protect&
   // After a stop, an empty list does not mean that nothing helps.
   while (!improvements.empty() && improvements.back().empty() && (evaluation.stop() != Stop::budget || !variants.outcome().is_whole()))
     improvements.pop_back();
-  book.answer = explained(evaluation, improvements, protections);
+  const std::optional<Improvement> remedy = catalogs != nullptr && !is_unstable ? remedy_of(variants, *catalogs) : std::nullopt;
+  if (remedy) book.sheets.push_back(remedy_sheet(*remedy));
+  book.answer = explained(evaluation, improvements, protections, remedy);
   return with_outcome(std::move(book), variants);
 }
 
@@ -163,7 +177,7 @@ Explained explain(const Source& source, const Evaluation& evaluation, const Requ
   });
   return explanation(
       variants, [&](std::size_t cluster) { return improvements_of(variants, cluster, source.catalogs()); },
-      [&](std::size_t cluster) { return protection_of(variants, cluster); });
+      [&](std::size_t cluster) { return protection_of(variants, cluster); }, &source.catalogs());
 }
 
 Explained against_reference(const Evaluation& evaluation, const Request& request) {

@@ -9,6 +9,7 @@
 
 #include "analysis/report/alarms.hpp"
 #include "analysis/report/cluster_lines.hpp"
+#include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/product_lines.hpp"
 #include "analysis/report/words.hpp"
@@ -17,6 +18,7 @@
 #include "models/world/recovery_times.hpp"
 #include "scenarios/explain/explain_disks.hpp"
 #include "scenarios/explain/explanation.hpp"
+#include "scenarios/explain/proposals.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/figures/ranking_words.hpp"
@@ -85,25 +87,43 @@ void add_settings(const std::vector<Setting>& settings, std::vector<analysis::An
     lines.push_back({.figure = "Write", .words = as_written(setting), .topic = analysis::AnswerLine::Topic::setting});
 }
 
-void add_protection(const Protection& protection, const std::string& currency, std::vector<analysis::AnswerLine>& lines) {
+std::string protection_said(const Protection& protection) {
   const SiteLoss &now = protection.now, &then = protection.then;
-  std::string words = protection.what + price_said(protection.per_month, currency) + "; then ";
-  if (then.loses_at_most_s != now.loses_at_most_s) words += "up to " + analysis::time_said(then.loses_at_most_s.value_or(0)) + " of data lost, ";
-  lines.push_back({"Remedy", words + analysis::recovery_words(then.elsewhere_s + then.restoring_s)});
-  add_settings(protection.settings, lines);
+  const bool loses_less = then.loses_at_most_s != now.loses_at_most_s;
+  return "; then " + (loses_less ? analysis::lost_work_said(then.loses_at_most_s.value_or(0)) + ", " : "") + analysis::recovery_words(then.elsewhere_s + then.restoring_s);
 }
 
-void add_improvements(const std::vector<Improvement>& improvements, const std::string& currency, std::vector<analysis::AnswerLine>& lines) {
-  for (std::size_t i = 0; i < std::min(most_improvements, improvements.size()); ++i) {
-    const Improvement& one = improvements[i];
-    std::string words = one.what +
-                        (one.saves_downtime ? "; saves " + analysis::time_said(60 * one.minutes_a_year) + " a year"
-                                            : fmt::format("; avoids {:.0f} % of the failed requests", 100 * one.failed_share)) +
-                        price_said(one.per_month, currency);
-    if (one.ranking) words += ranking_suffix(*one.ranking);
-    lines.push_back({i == 0 ? "Best change" : "Other change", words});
-    if (i == 0) add_settings(one.settings, lines);
+std::string improvement_said(const Improvement& one, const std::string& currency) {
+  const std::string gain = one.saves_downtime ? "; saves " + analysis::time_said(60 * one.minutes_a_year) + " a year"
+                                              : fmt::format("; avoids {:.0f} % of the failed requests", 100 * one.failed_share);
+  return one.what + gain + price_said(one.per_month, currency) + (one.ranking ? ranking_suffix(*one.ranking) : "");
+}
+
+// Settings are given only for changes that were judged together. A remedy for a missed requirement has the only ones. `protection` may be null.
+void add_changes(const std::vector<Improvement>& improvements, const Protection* protection, const std::optional<Improvement>& remedy,
+                 const std::string& currency, std::vector<analysis::AnswerLine>& lines) {
+  const Improvement* best = improvements.empty() || remedy ? nullptr : &improvements.front();
+  if (protection != nullptr && !remedy && (best == nullptr || !best->is_protection)) {
+    const bool is_instead = best != nullptr && best->excludes_protection;
+    lines.push_back({"Remedy", protection->what + price_said(protection->per_month, currency) + protection_said(*protection) + (is_instead ? "; not together with the best change" : "")});
+    if (!is_instead) add_settings(protection->settings, lines);
   }
+  std::size_t shown = 0;
+  for (const Improvement& one : improvements) {
+    if ((one.is_protection && &one != best) || ++shown > most_improvements) continue;
+    lines.push_back({&one == best ? "Best change" : "Other change",
+                     improvement_said(one, currency) + (one.is_protection && protection != nullptr ? protection_said(*protection) : "")});
+    if (&one == best) add_settings(one.settings, lines);
+  }
+}
+
+void add_misses(const analysis::Report& report, const std::optional<Improvement>& remedy, const std::string& currency, analysis::ShortAnswer& answer) {
+  const analysis::DesignVerdict verdict = analysis::verdict_of(report.expectations, {});
+  if (verdict.kind != analysis::DesignVerdict::Kind::missed) return;
+  for (const analysis::Expectation& line : verdict.missed) answer.alarms.push_back(analysis::miss_said(line));
+  answer.lines.push_back({"Remedy", remedy ? remedy->what + price_said(remedy->per_month, currency) + "; then no requirement is missed"
+                                           : "none of the changes that were tried is enough; 'nines advise' searches other designs"});
+  if (remedy) add_settings(remedy->settings, answer.lines);
 }
 
 }  // namespace
@@ -118,14 +138,15 @@ analysis::Metrics shares_of(const analysis::Metrics& metrics, const std::string&
 }
 
 analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<std::vector<Improvement>>& improvements,
-                                const std::vector<std::optional<Protection>>& protections) {
+                                const std::vector<std::optional<Protection>>& protections, const std::optional<Improvement>& remedy) {
   const Scenario& scenario = evaluation.scenario();
   const analysis::Report& report = evaluation.report();
   analysis::ShortAnswer answer;
   answer.title = analysis::title_of(report.provenance.scenario, report.subject);
-  answer.alarms = report.alarms;
   const std::size_t clusters = scenario.clusters.size();
   const std::string currency = !scenario.prices ? "" : scenario.costs.currency.empty() ? scenario.prices->currency : scenario.costs.currency;
+  add_misses(report, remedy, currency, answer);
+  answer.alarms.insert(answer.alarms.end(), report.alarms.begin(), report.alarms.end());
   for (std::size_t c = 0; c < clusters; ++c) {
     const analysis::ClusterFigures figures{&report.metrics, metric_prefix(evaluation.world(), c), report.subject.clusters[c]};
     std::vector<analysis::AnswerLine> lines{analysis::availability_and_requests_line(figures)};
@@ -138,12 +159,13 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
       lines.push_back({"Data loss", analysis::once_in(*often) + ", from all causes"});
     analysis::add_line(analysis::power_loss_line(figures), lines);
     analysis::add_line(analysis::unsealing_line(figures), lines);
-    if (c < protections.size() && protections[c]) {
+    const Protection* protection = c < protections.size() && protections[c] ? &*protections[c] : nullptr;
+    if (analysis::requires_recovery(report.expectations))
+      analysis::add_line(analysis::recovery_line(figures), lines);
+    else if (protection != nullptr)
       analysis::add_line(analysis::site_loss_line(figures), lines);
-      add_protection(*protections[c], currency, lines);
-    }
-    if (c < improvements.size()) add_improvements(improvements[c], currency, lines);
-    if (c < improvements.size() && improvements[c].empty() && !shares_of(report.metrics, figures.prefix).empty())
+    add_changes(c < improvements.size() ? improvements[c] : std::vector<Improvement>(), protection, remedy, currency, lines);
+    if (c < improvements.size() && improvements[c].empty() && !remedy && !shares_of(report.metrics, figures.prefix).empty())
       lines.push_back({"Best change", can_propose_changes(scenario.clusters[c])
                                           ? "none: more replicas or zones gain less than 5 %, let no fewer requests fail, or break a requirement"
                                           : "none was tried, because the cluster has several node pools or its own placement"});

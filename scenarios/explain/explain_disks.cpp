@@ -1,5 +1,6 @@
 #include "scenarios/explain/explain_disks.hpp"
 
+#include <algorithm>
 #include <cmath>
 
 #include "analysis/exact/full_disks.hpp"
@@ -86,6 +87,19 @@ analysis::Sheet sizes_sheet(const BrokerDisks& disks, const analysis::FullDisks&
 }
 
 }  // namespace
+
+std::optional<LargerDisks> larger_disks(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+  const analysis::FullDisks full(world, cluster);
+  const double share = full.shares().some.value;
+  const std::optional<Duration> mostly = full.time_for(share / 10);
+  if (share <= 0 || !mostly) return std::nullopt;
+  const Duration longest = from_seconds(full.causes().front().longest_s);
+  const Duration lasts = longest <= 2 * *mostly ? std::max(longest, *mostly) : *mostly;
+  constexpr double step_gib = 8;
+  return LargerDisks{.gib = step_gib * std::ceil(BrokerDisks(scenario, world, cluster).size_for(lasts) / 0x1p30 / step_gib),
+                     .lasts = lasts,
+                     .saved_share = share - full.share_with(lasts)};
+}
 
 std::optional<analysis::AnswerLine> full_disk_line(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   const services::Exporter* exporter = world::exporter_of(world, cluster);

@@ -10,6 +10,14 @@
 
 namespace nines::scenarios {
 
+// Disks that avoid nine tenths of the downtime by full disks, and all that the main cause does if that takes at most twice the room.
+struct LargerDisks {
+  double gib = 0;
+  Duration lasts{0};       // Without exports.
+  double saved_share = 0;  // Of all time.
+};
+std::optional<LargerDisks> larger_disks(const Scenario& scenario, const world::Options& world, std::size_t cluster);  // Absent if no disk fills.
+
 // For the short answer. Absent if the disks last for a year or more.
 std::optional<analysis::AnswerLine> full_disk_line(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 

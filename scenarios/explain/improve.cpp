@@ -14,6 +14,8 @@
 #include "analysis/stats/replication.hpp"
 #include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
+#include "scenarios/explain/explain_disks.hpp"
+#include "scenarios/explain/proposals.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/disks.hpp"
@@ -29,182 +31,16 @@ namespace {
 constexpr double worth_telling = 0.05;
 constexpr double least_gain = 0.01;  // Of the failed commands. A change that avoids fewer is no improvement, whatever it does to the downtime.
 
-std::string listed(const std::vector<std::string>& names) {
-  std::string list;
-  for (const std::string& name : names) list += (list.empty() ? "[" : ", ") + name;
-  return list + ']';
-}
-
-// Builds the changes that can be tried on one cluster, as settings.
-class Changes {
- public:
-  Changes(const Scenario& scenario, const world::Options& world, std::size_t cluster, const Catalogs& catalogs)
-      : scenario_(scenario), world_(world), catalogs_(catalogs), index_(cluster), cluster_(scenario.clusters[cluster]) {
-    for (const NodePool& pool : scenario.topology.pools)
-      if (std::find(cluster_.pools.begin(), cluster_.pools.end(), pool.name) != cluster_.pools.end()) pools_.push_back(&pool);
-    for (const NodePool* pool : pools_) zones_.insert(pool->occupied.begin(), pool->occupied.end());
-    for (const std::string& zone : zones_) regions_.insert(zone.substr(0, zone.find('/')));
-    for (const Distances& distances : catalogs.distances)
-      if (distances.name == scenario.catalogs.distances) distances_ = &distances;
-  }
-
-  std::vector<Improvement> all() {
-    add_disks();
-    add_keep_alive();
-    add_tokens();
-    if (!can_propose_changes(cluster_)) return std::move(all_);
-    add_copies();
-    add_zones();
-    add_layouts();
-    add_regions();
-    return std::move(all_);
-  }
-
- private:
-  void add(std::string what, std::vector<Setting> settings) { all_.push_back({.what = std::move(what), .settings = std::move(settings)}); }
-  std::string say(std::string_view text) const { return product_of(cluster_).words.say(text); }
-  Setting of_cluster(const char* key, const std::string& value) const { return {.path = cluster_.path + '.' + key, .value = value}; }
-  Setting of_pool(const char* key, const std::string& value) const {
-    return {.path = "topology.nodePools." + pools_.front()->name + '.' + key, .value = value};
-  }
-
-  // The shorter time still outlasts the usual pauses of processes and machines.
-  void add_keep_alive() {
-    constexpr Duration short_enough = 20s;
-    if (world_.services.clients[index_].rules.keep_alive.most > 2 * short_enough)
-      add("let clients leave a silent server after 20 s", {of_cluster("client.keepAlive", "20s")});
-  }
-
-  void add_tokens() {
-    if (!uses_tokens(cluster_)) return;
-    if (product_of(cluster_).token_lifetime < 30min)
-      add("let tokens last 1 h, so that they outlast most outages of the identity provider", {of_cluster("client.tokenLifetime", "1h")});
-    for (const Component& one : cluster_.components)
-      if (one.spec.name == provider_name && !one.of_management && one.spec.runs == Runs::process && one.spec.replicas == 1)
-        add("run a second identity provider, because commands need its tokens", {of_cluster("components.identityProvider.replicas", "2")});
-  }
-
-  // Ensures that there are at least `brokers` brokers, each on its own node, and that replicas are spread over the zones.
-  void spread(int brokers, std::vector<Setting>& settings) const {
-    if (cluster_.brokers < brokers) settings.push_back(of_cluster("brokers", std::to_string(brokers)));
-    if (pools_.front()->nodes < brokers) settings.push_back(of_pool("nodes", std::to_string(brokers)));
-    if (cluster_.spread == Spread::node || (cluster_.spread == Spread::scheduler && cluster_.brokers > brokers))
-      settings.push_back(of_cluster("spread", "zone"));
-  }
-
-  // Adds disks that avoid nine tenths of the downtime by full disks, and all that the main cause does if that takes at most twice the room.
-  void add_disks() {
-    const analysis::FullDisks full(world_, index_);
-    const double share = full.shares().some.value;
-    const std::optional<Duration> mostly = full.time_for(share / 10);
-    if (share <= 0 || !mostly) return;
-    const Duration longest = from_seconds(full.causes().front().longest_s);
-    const Duration lasts = longest <= 2 * *mostly ? std::max(longest, *mostly) : *mostly;
-    constexpr double step_gib = 8;
-    const double gib = step_gib * std::ceil(BrokerDisks(scenario_, world_, index_).size_for(lasts) / 0x1p30 / step_gib);
-    std::vector<Setting> settings;
-    for (const NodePool* pool : pools_)
-      if (pool->disk.size_bytes > 0 && static_cast<double>(pool->disk.size_bytes) < gib * 0x1p30)
-        settings.push_back({.path = "topology.nodePools." + pool->name + ".disk.size", .value = fmt::format("{:.0f}Gi", gib)});
-    add(fmt::format("use disks of {:.0f} GiB, enough for {} without exports", gib, analysis::time_said(seconds(lasts))), std::move(settings));
-  }
-
-  void add_copies() {
-    const int copies = cluster_.replication < 3 ? 3 : 5;
-    if (cluster_.replication >= copies) return;
-    std::vector<Setting> settings{of_cluster("replication", std::to_string(copies))};
-    spread(copies, settings);
-    add("keep " + std::string(copies == 3 ? "three" : "five") + (product_of(cluster_).is_one_group ? " replicas" : say(" replicas of each {partition}")),
-        std::move(settings));
-  }
-
-  void add_zones() {
-    if (regions_.size() != 1 || cluster_.replication < 3) return;
-    if (zones_.size() >= 3) {
-      if (cluster_.spread == Spread::node) add(say("keep the replicas of a {partition} apart by zone"), {of_cluster("spread", "zone")});
-      return;
-    }
-    const std::string& region = *regions_.begin();
-    const auto place =
-        std::find_if(scenario_.topology.regions.begin(), scenario_.topology.regions.end(), [&](const Region& one) { return one.name == region; });
-    std::vector<std::string> names;
-    for (const Zone& zone : place->zones) names.push_back(zone.name.substr(zone.name.find('/') + 1));
-    std::vector<Setting> settings;
-    if (names.size() < 3) {
-      for (char letter = 'a'; names.size() < 3; ++letter)
-        if (std::find(names.begin(), names.end(), std::string(1, letter)) == names.end()) names.emplace_back(1, letter);
-      settings.push_back({.path = "topology.regions." + region + ".zones", .value = listed(names)});
-    }
-    settings.push_back(of_pool("zones", region + "/*"));
-    spread(3, settings);
-    add(say("spread the {broker}s over three zones"), std::move(settings));
-  }
-
-  // Adds a placement across zones, or other numbers of brokers that fill the zones evenly. add_zones() already tries another spread rule.
-  void add_layouts() {
-    for (const BetterLayout& layout : better_layouts(scenario_, index_))
-      if (layout.is_across_zones)
-        add(say("keep the replicas of a {partition} in different zones: ") + product_of(cluster_).zone_setting, settings_of(layout, scenario_, index_));
-      else if (layout.brokers == 0 && cluster_.spread == Spread::scheduler)
-        add(say("pin each {broker} to a zone"), settings_of(layout, scenario_, index_));
-      else if (layout.brokers > 0)
-        add("use " + std::to_string(layout.brokers) + (layout.spread ? " pinned" : "") + say(" {broker}s, so that no zone holds too many replicas of a {partition}"),
-            settings_of(layout, scenario_, index_));
-  }
-
-  // Adds two other regions: the nearest ones whose round trips are listed or can be estimated.
-  void add_regions() {
-    if (regions_.size() != 1 || distances_ == nullptr || cluster_.replication < 3) return;
-    const std::string& home = *regions_.begin();
-    std::set<std::string> others;
-    for (const Distances::Pair& pair : distances_->pairs)
-      if (pair.a == home || pair.b == home) others.insert(pair.a == home ? pair.b : pair.a);
-    for (const auto& cloud : catalogs_.prices)
-      for (const cost::Region* region : cost::regions_around(*cloud, home))
-        if (!region->zones.empty()) others.insert(region->name);
-    std::vector<std::pair<Duration, std::string>> near;
-    for (const std::string& other : others)
-      if (const auto found = trip_between(catalogs_, *distances_, home, other)) near.emplace_back(found->trip.p50, other);
-    std::sort(near.begin(), near.end());
-    const auto is_known = [&](const std::string& a, const std::string& b) { return trip_between(catalogs_, *distances_, a, b).has_value(); };
-    // The nearest two regions whose distance from each other is known too.
-    const std::string *second = nullptr, *third = nullptr;
-    for (std::size_t far = 1; far < near.size() && third == nullptr; ++far)
-      for (std::size_t i = 0; i < far && third == nullptr; ++i)
-        if (is_known(near[i].second, near[far].second)) second = &near[i].second, third = &near[far].second;
-    if (third == nullptr) return;
-    std::vector<std::string> regions, zones;
-    for (const std::string& region : {home, *second, *third}) {
-      regions.push_back("{name: " + region + ", zones: [a]}");
-      zones.push_back(region + "/a");
-    }
-    std::vector<Setting> settings{{.path = "topology.regions", .value = listed(regions)}, of_pool("zones", listed(zones))};
-    spread(3, settings);
-    add(say("spread the {broker}s over three regions (with ") + *second + " and " + *third + "), which makes commands slower", std::move(settings));
-  }
-
-  const Scenario& scenario_;
-  const world::Options& world_;
-  const Catalogs& catalogs_;
-  std::size_t index_;
-  const Cluster& cluster_;
-  std::vector<const NodePool*> pools_;
-  std::set<std::string> zones_, regions_;  // Where the cluster has nodes.
-  const Distances* distances_ = nullptr;
-  std::vector<Improvement> all_;
-};
-
 bool carries_its_load(const Evaluation& design, std::size_t cluster) {
   return design.capacity(cluster) >= demand_of(design.scenario().clusters[cluster]);
 }
 
-// Whether the variant misses a line of `expect:` on capacity, lost data or recovery that the base meets.
+// Whether the variant misses a line of `expect:` that the base meets. Lines on availability need no test, because an improvement raises it.
 bool breaks_a_requirement(const Evaluation& base, const Evaluation& variant) {
   const std::vector<Expectation>& lines = base.scenario().expect;
   return std::any_of(lines.begin(), lines.end(), [&](const Expectation& line) {
     const auto passes = [&](const Evaluation& design) { return design.check({line}).front().verdict == analysis::Verdict::passed; };
-    const Part part = part_of(name_of(line));
-    return (part == Part::capacity || part == Part::durability) && passes(base) && !passes(variant);
+    return is_calculated(line) && passes(base) && !passes(variant);
   });
 }
 
@@ -219,13 +55,17 @@ bool is_about_programs(const Improvement& change) {
   return path.ends_with(".tokenLifetime") || path.find(".components.") != std::string::npos;
 }
 
+// Whether fewer commands fail with `both` than with its part `first`.
+bool adds_up(const Variants& variants, std::size_t cluster, const std::vector<Setting>& first, const std::vector<Setting>& both) {
+  const auto alone = variants.with(first, cluster), together = variants.with(both, cluster);
+  return alone && together && calculated_failures(*together, cluster) <= calculated_failures(*alone, cluster);
+}
+
 bool failover_loses_writes(const Evaluation& design, std::size_t cluster) {
   return world::failover_of(design.world(), cluster) != nullptr && world::removal_may_lose(design.world(), cluster);
 }
 
 }  // namespace
-
-bool can_propose_changes(const Cluster& cluster) { return cluster.pools.size() == 1 && cluster.placement == Placement::round_robin; }
 
 std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster, const Catalogs& catalogs) {
   const Evaluation& base = variants.base();
@@ -236,12 +76,15 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
   const double failed_minutes = (1 - *up->value) * minutes_a_year;
   const double least = worth_telling * failed_minutes, bound = calculated_failures(base, cluster), without_quorum = base.quorum_bound(cluster);
   std::vector<Improvement> good;
-  for (Improvement& one : Changes(base.scenario(), base.world(), cluster, catalogs).all()) {
+  std::vector<Improvement> proposals = proposals_for(base.scenario(), base.world(), cluster, catalogs);
+  const std::optional<Protection> protection = protection_of(variants, cluster);
+  if (protection) proposals.push_back({.what = protection->what, .settings = protection->settings, .is_protection = true});
+  for (Improvement& one : proposals) {
     const auto variant = variants.with(one.settings, cluster);
     if (!variant || (carries_its_load(base, cluster) && !carries_its_load(*variant, cluster))) continue;
     // The bound spares most evaluations. It leaves out what only a simulation shows, so there a significant saving counts too.
     const double gained = std::max(bound - calculated_failures(*variant, cluster), without_quorum - variant->quorum_bound(cluster));
-    const bool may_help = gained * minutes_a_year >= least / 2 || is_about_programs(one);
+    const bool may_help = gained * minutes_a_year >= least / 2 || is_about_programs(one) || one.is_protection;
     if (!may_help && base.method() != Request::Method::simulate) continue;
     if (breaks_a_requirement(base, *variant)) continue;
     const auto saved = variants.saving(*variant, cluster, judged_by);
@@ -257,6 +100,11 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
   }
   const auto per_failure = [](const Improvement& one) { return one.per_month.value_or(0) / one.failed_share; };
   std::stable_sort(good.begin(), good.end(), [&](const Improvement& a, const Improvement& b) { return per_failure(a) < per_failure(b); });
+  if (protection && !good.empty() && !good.front().is_protection) {
+    std::vector<Setting> both = protection->settings;
+    both.insert(both.end(), good.front().settings.begin(), good.front().settings.end());
+    good.front().excludes_protection = !adds_up(variants, cluster, protection->settings, both);
+  }
   return good;
 }
 

@@ -51,9 +51,6 @@ class Variants {
   std::map<std::string, Evaluation> by_world_;  // Several proposals can lead to the same world.
 };
 
-// Changes are only tried on clusters with one node pool and the usual placement.
-bool can_propose_changes(const Cluster& cluster);
-
 // See the functions of the same names that take a scenario.
 std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster, const Catalogs& catalogs);
 std::optional<Protection> protection_of(const Variants& variants, std::size_t cluster);

@@ -250,6 +250,23 @@ tl::unexpected<Errors> no_brokers(const SortedFiles& sorted, const Lists& lists)
               "give what 'kubectl get nodes,statefulsets,pods,configmaps -o json' prints");
 }
 
+// With Elasticsearch or OpenSearch, all parts of a backup need one id, which the user supplies. The brokers' own schedule is meant for a relational
+// database (camunda-docs of 8.9, operational-guides/backup-restore/backup-and-restore.md). Continuous backups get an alarm of their own.
+void drop_partial_backups(Deployment& deployment) {
+  const auto setting = [&](std::string_view key) {
+    return std::find_if(deployment.settings.begin(), deployment.settings.end(), [&](const ImportedSetting& one) { return one.key == key; });
+  };
+  const auto needs_no_id = [](const ImportedComponent& one) { return one.name == "secondaryStorage" && (!one.on || one.kind == "rdbms"); };
+  const auto every = setting("operations.backup.every");
+  if (every == deployment.settings.end() || setting("operations.backup.continuous") != deployment.settings.end() ||
+      std::any_of(deployment.components.begin(), deployment.components.end(), needs_no_id))
+    return;
+  deployment.unread.push_back({"the schedule of backups", every->value.value, every->value.place,
+                               "it does not back up Elasticsearch or OpenSearch, so it is no backup that can be restored; if a job of yours backs up "
+                               "all parts, give 'operations.backup.every'"});
+  deployment.settings.erase(every);
+}
+
 Result<Deployment> read_sorted(SortedFiles& sorted, const std::vector<SourceFile>& files, ImportSettings settings, const Catalogs& catalogs,
                                const ReadNeighbour& read_neighbour) {
   const auto lists = sorted_resources(sorted.resources);
@@ -276,6 +293,7 @@ Result<Deployment> read_sorted(SortedFiles& sorted, const std::vector<SourceFile
                     : !sorted.applications.empty() || sorted.topology ? read_without_places(inputs)
                                                                       : Result<Deployment>(no_brokers(sorted, *lists));
   if (deployment) deployment->warnings.insert(deployment->warnings.begin(), warnings.begin(), warnings.end());
+  if (deployment) drop_partial_backups(*deployment);
   return deployment;
 }
 

@@ -8,11 +8,11 @@
 
 #include "analysis/export/sweep_reading.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/compare/decision.hpp"
 #include "scenarios/report/answer_parts.hpp"
 #include "scenarios/report/paper.hpp"
 #include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/compare/compare.hpp"
-#include "scenarios/run/figures/expect.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "sim/base/check.hpp"
 
@@ -127,10 +127,11 @@ std::optional<Designs> compared_designs(const std::string& json) {
 
 Designs compared_designs(const std::vector<Side>& sides, analysis::ShortAnswer answer) {
   Designs designs{.name = "Comparison", .question = {}, .answer = std::move(answer), .axes = {"scenario"}, .all = {}};
+  const Decision decision = sides.empty() ? Decision{} : decide(sides);
   for (const Side& side : sides) {
     designs.all.push_back({.values = {side.name}, .metrics = side.metrics, .alarms = side.alarms});
+    designs.all.back().expectations = sweep_verdict(decision.of(side).requirements);
     if (side.scenario == nullptr) continue;
-    designs.all.back().expectations = sweep_verdict(judge(side.scenario->expect, side.metrics));
     designs.all.back().limits = limits_of(*side.scenario);
   }
   mark_beaten(designs);

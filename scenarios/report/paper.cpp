@@ -3,7 +3,10 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <initializer_list>
+#include <map>
 #include <optional>
+#include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
@@ -27,6 +30,13 @@ struct PaperColumn {
   std::optional<world::Options> world{};
   analysis::ClusterFigures figures{};
   PlaceWords places{};
+
+  // Whether a requirement has failed on a metric whose name begins so.
+  bool misses(std::initializer_list<std::string_view> families) const {
+    return std::any_of(option->verdict.missed.begin(), option->verdict.missed.end(), [&](const analysis::Expectation& line) {
+      return line.verdict == analysis::Verdict::failed && std::any_of(families.begin(), families.end(), [&](auto one) { return line.metric.starts_with(one); });
+    });
+  }
 };
 
 PaperColumn paper_column(const PaperOption& option, const PlaceWords& places) {
@@ -35,6 +45,14 @@ PaperColumn paper_column(const PaperOption& option, const PlaceWords& places) {
   column.world = to_world(*option.scenario);
   column.figures.cluster = subject_of(option.scenario->clusters[option.cluster], *column.world, option.cluster);
   return column;
+}
+
+Paper::Cell verdict_cell(const PaperColumn& column) {
+  const PaperOption& option = *column.option;
+  const bool is_plain = option.verdict.is_met() && option.objection.empty();
+  if (is_plain) return {option.standing, option.verdict.requirements > 0 && option.standing == "Possible" ? "It meets every requirement." : ""};
+  return {option.standing, without_instructions(option.objection.empty() ? analysis::verdict_said(option.verdict) : option.objection),
+          option.verdict.kind != analysis::DesignVerdict::Kind::undecided};
 }
 
 Paper::Cell design_cell(const PaperColumn& column) {
@@ -48,33 +66,30 @@ Paper::Cell design_cell(const PaperColumn& column) {
 Paper::Cell cost_cell(const PaperColumn& column) {
   const analysis::Metric* cost = find(column.option->metrics, analysis::named::cost_month);
   if (cost == nullptr || (!cost->value && !cost->low)) return {};
-  const std::string money = analysis::money_said(cost->value.value_or(cost->low.value_or(0)), cost->unit.substr(0, cost->unit.find('/')));
-  return cost->value ? Paper::Cell{money} : Paper::Cell{"at least " + money, "some prices are missing"};
+  const std::string currency = cost->unit.substr(0, cost->unit.find('/')), money = analysis::money_said(cost->value.value_or(cost->low.value_or(0)), currency);
+  return cost->value ? Paper::Cell{money, year_said(*cost->value, currency), column.misses({"cost."})} : Paper::Cell{"at least " + money, "some prices are missing"};
 }
 
 Paper::Cell availability_cell(const PaperColumn& column) {
   const analysis::Metric *up = column.figures.find(analysis::named::uptime_all), *down = column.figures.find(analysis::named::downtime);
   const std::string note = down != nullptr && down->value ? "down " + analysis::time_said(60 * *down->value) + " a year" + analysis::ranges_said(*down) : "";
-  return up == nullptr ? Paper::Cell{note} : Paper::Cell{analysis::availability_said(*up), note};
+  return up == nullptr ? Paper::Cell{note} : Paper::Cell{analysis::availability_said(*up), note, column.misses({"uptime.", "downtime.", "nines"})};
 }
 
 Paper::Cell throughput_cell(const PaperColumn& column) {
   const auto healthy = column.figures.value(analysis::named::throughput_healthy);
   if (!healthy) return {};
   const analysis::Subject::Cluster& cluster = column.figures.cluster;
-  Paper::Cell cell{analysis::throughput_said(*healthy, cluster.commands), {}, *healthy < cluster.demand_per_s};
+  Paper::Cell cell{analysis::throughput_said(*healthy, cluster.commands), {}, *healthy < cluster.demand_per_s || column.misses({"throughput."})};
   for (const auto& [name, place] : {std::pair{analysis::named::throughput_node_lost, "node"}, {analysis::named::throughput_zone_lost, column.places.zone}})
     if (const double left = column.figures.value(name).value_or(0); left > 0) cell.note = analysis::rate_number(left) + " without a " + place;
-  if (cluster.demand_per_s > 0)
-    cell.note += (cell.note.empty() ? "" : "; ") + analysis::rate_number(cluster.demand_per_s) + " needed" +
-                 (cluster.is_task_assumed ? ", assuming one task each" : "");
   return cell;
 }
 
 Paper::Cell latency_cell(const PaperColumn& column) {
   const analysis::Metric* latency = column.figures.find(analysis::named::latency_p99);
   if (latency == nullptr) return {};
-  return latency->value ? Paper::Cell{analysis::time_said(*latency->value)} : Paper::Cell{"overloaded", {}, true};
+  return latency->value ? Paper::Cell{analysis::time_said(*latency->value), {}, column.misses({"latency."})} : Paper::Cell{"overloaded", {}, true};
 }
 
 // Leaves out rows for which no option has a figure.
@@ -85,17 +100,31 @@ std::vector<Paper::Row> figure_rows(const std::vector<PaperColumn>& columns) {
     for (const PaperColumn& column : columns) row.cells.push_back(cell_of(column));
     if (std::any_of(row.cells.begin(), row.cells.end(), [](const Paper::Cell& cell) { return !cell.text.empty(); })) rows.push_back(std::move(row));
   };
-  add("Verdict", [](const PaperColumn& column) { return column.option->verdict; });
+  add("Verdict", verdict_cell);
   add("Design", design_cell);
   add(paper_cost_label, cost_cell);
   add("Availability", availability_cell);
   add("Successful requests", [](const PaperColumn& column) {
     const analysis::Metric* served = column.figures.find(analysis::named::requests_succeeded);
-    return served != nullptr && served->value ? Paper::Cell{analysis::availability_said(*served)} : Paper::Cell{};
+    return served != nullptr && served->value ? Paper::Cell{analysis::availability_said(*served), {}, column.misses({"requests."})} : Paper::Cell{};
   });
   add("Throughput", throughput_cell);
   add("Latency (p99)", latency_cell);
   return rows;
+}
+
+// A service is on the bill by its key in the price catalogue.
+std::string item_said(const cost::Item& item) {
+  static const std::map<std::string, std::string> services{{"load-balancer", "load balancers"},
+                                                           {"nat-gateway", "NAT gateways"},
+                                                           {"opensearch-gp3", "managed OpenSearch, disks"},
+                                                           {"opensearch-memory-vcpu", "managed OpenSearch, data nodes"},
+                                                           {"opensearch-vcpu", "managed OpenSearch, data nodes"},
+                                                           {"opensearch.m5.large", "managed OpenSearch, masters"},
+                                                           {"postgres-storage", "managed PostgreSQL, disks"},
+                                                           {"postgres-vcpu", "managed PostgreSQL, servers"}};
+  const auto found = services.find(item.what);
+  return found == services.end() ? item.what : found->second;
 }
 
 Paper::Bill paper_bill(const Scenario& scenario) {
@@ -116,7 +145,7 @@ Paper::Bill paper_bill(const Scenario& scenario) {
   std::int64_t rest = 0;
   for (std::size_t i = 0; i < items.size(); ++i) {
     if (i < shown)
-      bill.items.push_back({items[i].what, amount(items[i].amount.micros)});
+      bill.items.push_back({item_said(items[i]), amount(items[i].amount.micros)});
     else
       rest += items[i].amount.micros;
   }
@@ -129,7 +158,8 @@ std::vector<Paper::Line> machine_lines(const Scenario& scenario) {
   std::vector<std::string> pools;
   for (const NodePool& pool : scenario.topology.pools)
     pools.push_back(fmt::format("{} x {} ({})", pool.nodes, pool.type.empty() ? fmt::format("{} vCPU", pool.machine.cores) : pool.type, pool.name));
-  return {{"Machines", analysis::listed(pools)}};
+  const auto& standby = scenario.operations ? scenario.operations->standby : std::nullopt;
+  return {{"Machines", analysis::listed(pools) + (standby && standby->kind != Standby::Kind::cold ? "; the standby has the same again" : "")}};
 }
 
 std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
@@ -147,7 +177,7 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
   if (const analysis::AnswerLine causes = analysis::causes_line(first.figures, 3); !causes.words.empty())
     lines.push_back({"Downtime from", causes.words});
   for (const auto line_of : {analysis::power_loss_line, analysis::unsealing_line, analysis::evidence_line, analysis::extrapolation_line})
-    if (const analysis::AnswerLine line = line_of(first.figures); !line.words.empty()) lines.push_back({line.figure, line.words});
+    if (const analysis::AnswerLine line = line_of(first.figures); !line.words.empty()) lines.push_back({line.figure, without_instructions(line.words)});
   lines.push_back(
       {"Method",
        first.figures.cluster.words.say(
@@ -157,6 +187,33 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
 }
 
 }  // namespace
+
+std::string without_instructions(const std::string& text) {
+  const auto instructs = [](std::string_view part) {
+    const auto marks = {" --", "(--", " '", "operations.", "costs.", "topology."};
+    return std::any_of(marks.begin(), marks.end(), [&](const char* mark) { return part.find(mark) != std::string_view::npos; });
+  };
+  std::string kept;
+  for (std::size_t from = 0; from < text.size();) {
+    const std::size_t to = std::min({text.find(". ", from + 1), text.find("; ", from + 1), text.find(" (", from + 1), text.size()});
+    const std::string_view part = std::string_view(text).substr(from, to - from);
+    const std::size_t closed = part.starts_with(" (") ? part.rfind(')') : std::string_view::npos;
+    if (from == 0 || !instructs(part))
+      kept += part;
+    else if (closed != std::string_view::npos && !instructs(part.substr(closed)))
+      kept += part.substr(closed + 1);
+    from = to;
+  }
+  return text.ends_with('.') && !kept.ends_with('.') ? kept + '.' : kept;
+}
+
+std::string year_said(double month, const std::string& currency) { return analysis::money_said(12 * month, currency) + " a year"; }
+
+std::shared_ptr<const Paper> signed_paper(Paper paper, const std::string& title, const std::string& author) {
+  paper.title = title;
+  paper.author = author;
+  return std::make_shared<const Paper>(std::move(paper));
+}
 
 Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole) {
   const bool are_own =
@@ -176,7 +233,7 @@ Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole
   paper.figures = figure_rows(columns);
   std::vector<ClusterInWorld> clusters;
   clusters.reserve(columns.size());
-  for (const PaperColumn& column : columns) clusters.push_back({column.world ? &*column.world : nullptr, column.option->cluster});
+  for (const PaperColumn& column : columns) clusters.push_back({column.world ? &*column.world : nullptr, column.option->cluster, &column.option->verdict});
   paper.losses = loss_rows(clusters, places);
   if (!others.empty()) paper.notes.push_back("Also weighed, but without a column: " + analysis::listed(others) + '.');
   paper.assumptions = assumption_lines(columns.front());

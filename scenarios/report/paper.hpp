@@ -2,9 +2,11 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 #include <string>
 #include <vector>
 
+#include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/short_answer.hpp"
 #include "scenarios/compare/side.hpp"
 #include "scenarios/report/picture.hpp"
@@ -49,6 +51,8 @@ struct Paper {
   std::vector<Line> assumptions{};
 
   std::size_t first = 0;  // Of a comparison: the position of the first option among the designs as the user gave them.
+  std::vector<Line> ways_out{};  // If no design meets every requirement.
+  std::string title{}, author{};  // The user's own.
 };
 
 // A design whose figures are known. Making a paper of it neither solves nor simulates anything.
@@ -58,14 +62,22 @@ struct PaperOption {
   const Scenario* scenario = nullptr;  // Null if only the metrics are known.
   std::size_t cluster = 0;             // The one that the paper describes.
   std::string prefix{};                // Of that cluster's metrics.
-  Paper::Cell verdict{};
+  std::string standing{};  // "Recommended"
+  analysis::DesignVerdict verdict{};
+  std::string objection{};  // If the verdict's own words do not say why it is ruled out.
 };
 
-inline constexpr std::size_t most_paper_options = 4;  // More columns do not fit on A4.
+inline constexpr std::size_t most_paper_options = 5;  // More columns do not fit on A4.
 inline constexpr const char* paper_cost_label = "Cost a month";
 
 // The tables of both pages, without the recommendation. `options` must not be empty. `whole` is the first one, with all that runs next to its brokers.
 Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole);
+
+// The text without its later clauses on options, commands and keys, which those who sign a paper do not use.
+std::string without_instructions(const std::string& text);
+std::string year_said(double month, const std::string& currency);  // "25,320 USD a year"
+
+std::shared_ptr<const Paper> signed_paper(Paper paper, const std::string& title, const std::string& author);
 
 // `answer` is what the command prints. The advice must have alternatives.
 Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer);

@@ -8,10 +8,12 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/why/recovery.hpp"
 #include "models/world/plan.hpp"
 #include "models/world/recovery_times.hpp"
+#include "scenarios/run/figures/recovery.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -48,7 +50,7 @@ std::string recovery_time_said(const Recovery& recovery) {
   }
 }
 
-std::string lost_data_said(const Recovery& recovery, const ClusterInWorld& in, failure::Scope scope) {
+std::string lost_data_said(const Recovery& recovery, const ClusterInWorld& in, const failure::Mode& mode) {
   switch (recovery.loss) {
     case Recovery::Loss::nothing: return "no data lost";
     case Recovery::Loss::last_writes: return "the last " + analysis::time_said(recovery.lost.value) + " of data lost";
@@ -57,8 +59,18 @@ std::string lost_data_said(const Recovery& recovery, const ClusterInWorld& in, f
     case Recovery::Loss::all: return "all data lost";
     case Recovery::Loss::since_copy: break;
   }
-  const world::BackupRestore& restore = *world::restore_of(*in.world, in.cluster);
-  return "up to " + analysis::time_said(world::lost_work(restore, world::restore_from(*in.world, restore, scope)).most_s) + " of data lost";
+  return analysis::lost_work_said(most_lost_s(*in.world, in.cluster, mode, recovery));
+}
+
+bool misses_objective(const ClusterInWorld& in, const failure::Mode& mode, const Recovery& recovery) {
+  if (in.verdict == nullptr) return false;
+  const bool is_covered = loses(mode, failure::Scope::zone) || loses(mode, failure::Scope::region);
+  return std::any_of(in.verdict->missed.begin(), in.verdict->missed.end(), [&](const analysis::Expectation& line) {
+    if (line.verdict != analysis::Verdict::failed) return false;
+    if (is_covered && line.metric == analysis::named::rto) return recovery.time && recovery.time->mean.value > line.limit;
+    if (is_covered && line.metric == analysis::named::rpo) return most_lost_s(*in.world, in.cluster, mode, recovery) > line.limit;
+    return line.metric == "rto." + mode.name || line.metric == "rpo." + mode.name;
+  });
 }
 
 // Empty if the model has no such fault.
@@ -66,7 +78,7 @@ Paper::Cell loss_cell(const ClusterInWorld& in, const analysis::Recoveries& reco
   const failure::Mode* mode = usual_fault(*in.world, in.cluster, scope, damage);
   const auto recovery = mode == nullptr ? std::nullopt : recoveries.after(*mode);
   if (!recovery) return {};
-  return {recovery_time_said(*recovery), lost_data_said(*recovery, in, scope), recovery->loss != Recovery::Loss::nothing};
+  return {recovery_time_said(*recovery), lost_data_said(*recovery, in, *mode), misses_objective(in, *mode, *recovery)};
 }
 
 // For how long nobody can log in when the worst zone fails. Empty if the model has no log-ins, or no such fault.
@@ -121,6 +133,10 @@ std::vector<Paper::Row> loss_rows(const std::vector<ClusterInWorld>& clusters, c
       if (recoveries[i]) log_ins[i] = log_in_cell(clusters[i]);
     add(fmt::format("Log-ins when a {} fails", name), std::move(log_ins));
   }
+  std::vector<Paper::Cell> deletions(clusters.size());
+  for (std::size_t i = 0; i < clusters.size(); ++i)
+    if (recoveries[i]) deletions[i] = loss_cell(clusters[i], *recoveries[i], failure::Scope::cluster, DiskDamage::all);
+  add("Data are destroyed by mistake", std::move(deletions));
   return rows;
 }
 

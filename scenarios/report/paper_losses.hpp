@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/report/detail/verdict.hpp"
 #include "models/world/options.hpp"
 #include "scenarios/report/paper.hpp"
 
@@ -18,9 +19,10 @@ struct PlaceWords {
 struct ClusterInWorld {
   const world::Options* world = nullptr;  // Null if it is not known.
   std::size_t cluster = 0;
+  const analysis::DesignVerdict* verdict = nullptr;  // A cell is marked as bad only if it misses a requirement. May be null.
 };
 
-// Each kind of place has a row for its most frequent outage, and one for its most frequent permanent loss. Equal rows are joined. The figures are the
+// Each kind of place has a row for its most frequent outage, and one for its most frequent permanent loss. Equal rows are joined. Deleted data have the last row. The figures are the
 // metrics rto.FAULT and rpo.FAULT, except that a backup counts with its greatest age.
 std::vector<Paper::Row> loss_rows(const std::vector<ClusterInWorld>& clusters, const PlaceWords& places);
 

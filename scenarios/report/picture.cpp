@@ -51,15 +51,24 @@ void draw_components(const std::vector<Component>& components, const std::string
   }
 }
 
-std::string pictured_backups(const Scenario& scenario) {
-  if (!scenario.operations || !scenario.operations->backup) return {};
-  const Backup& backup = *scenario.operations->backup;
-  const std::string region = has_own_sites(scenario) ? "site" : "region";
-  std::string words = "every " + analysis::exact_time_said(seconds(backup.every)) + (has_own_sites(scenario) ? ", kept at " : ", kept in ") +
-                      (backup.place == Backup::Place::same_region ? "the same " : "another ") + region;
-  if (const auto& standby = scenario.operations->standby)
-    words += standby->kind == Standby::Kind::cold ? "; machines are started there after a loss" : "; standby machines run there";
-  return words;
+void draw_backups(const Scenario& scenario, Picture& picture) {
+  if (!scenario.operations) return;
+  const Operations& operations = *scenario.operations;
+  const std::string region = picture.is_own ? "site" : "region";
+  const bool are_elsewhere = operations.backup && operations.backup->place == Backup::Place::another_region;
+  if (const auto& backup = operations.backup) {
+    const std::string place = !are_elsewhere ? "the same " + region : operations.recovery_region.empty() ? "another " + region : operations.recovery_region;
+    picture.backups = "every " + analysis::exact_time_said(seconds(backup->every)) + (picture.is_own ? ", kept at " : ", kept in ") + place;
+  }
+  if (are_elsewhere) picture.second_parts.push_back({.name = "Backups", .count = 1});
+  if (const auto& standby = operations.standby) {
+    const char* name = standby->kind == Standby::Kind::cold   ? "Machines are started after a loss"
+                       : standby->kind == Standby::Kind::warm ? "Warm standby of the whole installation"
+                                                              : "Hot standby of the whole installation";
+    picture.second_parts.push_back({.name = name, .count = 1, .is_broker = standby->kind != Standby::Kind::cold});
+  }
+  if (!picture.second_parts.empty())
+    picture.second_region = operations.recovery_region.empty() ? "Another " + region : analysis::capitalized(region) + ' ' + operations.recovery_region;
 }
 
 void draw_functions(const std::vector<CapabilitySpec>& capabilities, const std::string& prefix, const analysis::Metrics& metrics, Picture& picture) {
@@ -75,10 +84,9 @@ void draw_functions(const std::vector<CapabilitySpec>& capabilities, const std::
 
 }  // namespace
 
-bool has_own_sites(const Scenario& scenario) { return scenario.catalogs.faults.starts_with("on-prem"); }
-
 Picture picture_of(const Scenario& scenario, const world::Options& world, const analysis::Metrics& metrics) {
-  Picture picture{.is_own = has_own_sites(scenario), .backups = pictured_backups(scenario)};
+  Picture picture{.is_own = has_own_sites(scenario)};
+  draw_backups(scenario, picture);
   for (const topology::Zone& zone : world.topology.zones) picture.zones.push_back({world.topology.regions[zone.region.index()].name, zone.name, {}});
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
     const Cluster& cluster = scenario.clusters[c];

@@ -29,9 +29,9 @@ struct Picture {
   std::vector<std::string> external{};  // Services that others run.
   std::string backups{};                // "every 24 h, kept in another region"; empty if there are none.
   std::vector<Function> functions{};    // What users can do.
+  std::string second_region{};          // The title of the place for backups and the standby: "Region eu-west-3". Empty if there is none.
+  std::vector<Part> second_parts{};
 };
-
-bool has_own_sites(const Scenario& scenario);
 
 // `metrics` are those of the scenario. The picture lists the capabilities among them.
 Picture picture_of(const Scenario& scenario, const world::Options& world, const analysis::Metrics& metrics);

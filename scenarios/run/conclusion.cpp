@@ -101,6 +101,14 @@ void set_origins(analysis::Metrics& metrics, analysis::Origin origin) {
     if (metric.origin == analysis::Origin::unknown) metric.origin = metric.exact ? analysis::Origin::calculated : origin;
 }
 
+std::vector<Alarm> alarms_of_design(const Scenario& scenario, const world::Options& world) {
+  std::vector<Alarm> alarms = obstacles_of(scenario, world);
+  for (Alarm& alarm : unpinned_alarms(scenario, world)) alarms.push_back(std::move(alarm));
+  for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
+    if (auto alarm = unsupported_alarm(scenario, world, c)) alarms.push_back(std::move(*alarm));
+  return alarms;
+}
+
 void conclude_report(const Scenario& scenario, const world::Options& world, const CostAnswer& costs, analysis::Report& report) {
   put_layout(scenario, world, report.metrics);
   costs.put_into(report.metrics);
@@ -113,13 +121,10 @@ void conclude_report(const Scenario& scenario, const world::Options& world, cons
   if (report.expectations.empty()) report.expectations = judge(scenario.expect, report.metrics);
   note_guesses(scenario.expect, report.metrics, report.expectations);
   report.subject = subject_of(scenario, world, costs);
-  for (Alarm& alarm : obstacles_of(scenario, world)) raise_alarm(std::move(alarm), report);
-  for (Alarm& alarm : unpinned_alarms(scenario, world)) raise_alarm(std::move(alarm), report);
+  for (Alarm& alarm : alarms_of_design(scenario, world)) raise_alarm(std::move(alarm), report);
   raise_disagreements(report);
   raise_unrest(world, report);
   for (Alarm& alarm : analysis::load_alarms(report)) raise_alarm(std::move(alarm), report);
-  for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
-    if (auto alarm = unsupported_alarm(scenario, world, c)) raise_alarm(std::move(*alarm), report);
 }
 
 void report_outcome(const Outcome& outcome, analysis::Report& report) {

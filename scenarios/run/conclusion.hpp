@@ -26,6 +26,9 @@ analysis::Metrics named_recoveries(const world::Options& world, const std::vecto
 // Sets the origin of the metrics that have none yet: `calculated` for exact ones, else `origin`.
 void set_origins(analysis::Metrics& metrics, analysis::Origin origin);
 
+// The alarms that follow from the description alone: what cannot work, is left to chance or is not supported.
+std::vector<analysis::Alarm> alarms_of_design(const Scenario& scenario, const world::Options& world);
+
 // `report` must have its other metrics, its self-checks and its provenance.
 void conclude_report(const Scenario& scenario, const world::Options& world, const CostAnswer& costs, analysis::Report& report);
 

@@ -1,6 +1,7 @@
 // Applies the rules of a cluster's product to a scenario: finds what the product rejects.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -34,5 +35,13 @@ std::string scope_of(const Scenario& scenario);
 
 // The nouns for the scenario's tables; see analysis::table_words().
 analysis::ProductWords table_words_of(const Scenario& scenario);
+
+std::string release_said(const Cluster& cluster);  // "Camunda 8.9"
+
+// The machine that the vendor recommends for so many commands a second. Null if the product has no such rule.
+const RecommendedSize* recommended_size(const Product& product, double per_s);
+// The smallest share that a machine has of its cores and its memory, and at most 1.
+double share_of_size(const MachineType& type, const RecommendedSize& size);
+std::optional<double> share_of_recommended_size(const Scenario& scenario, const Cluster& cluster);  // Of its smallest machine.
 
 }  // namespace nines::scenarios

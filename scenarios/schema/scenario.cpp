@@ -10,6 +10,7 @@
 #include "scenarios/schema/resolve/no_effect.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/schema/resolve/resolve_recovery.hpp"
 #include "scenarios/schema/resolve/sites.hpp"
 #include "scenarios/schema/resolve/storage_size.hpp"
 #include "scenarios/schema/scaling.hpp"
@@ -75,6 +76,8 @@ Place Scenario::place_of(std::string_view path) const {
   return Place{file, 0, 0};
 }
 
+bool has_own_sites(const Scenario& scenario) { return scenario.catalogs.faults.starts_with("on-prem"); }
+
 bool Cluster::exports() const { return secondary_storage; }
 
 void resolve(const Document& document, const Catalogs& catalogs, Scenario& scenario, Context& context) {
@@ -87,6 +90,7 @@ void resolve(const Document& document, const Catalogs& catalogs, Scenario& scena
   resolve_rest(document, scenario, context);
   resolve_services(document, catalogs, scenario, context);
   resolve_storage(document, catalogs, scenario, context);
+  resolve_recovery(document, catalogs, scenario, context);
   scenario.member_steps = resolve_member_steps(document.script, scenario, scenario.script, context);
   if (scales(scenario.member_steps) && context.error_count() == 0) {
     const bool grows = std::any_of(scenario.member_steps.begin(), scenario.member_steps.end(),

@@ -124,6 +124,8 @@ struct Load {
   double client_bytes_per_instance{};  // Between clients and brokers; 0: as much as the log.
   bool is_task_assumed{};              // The scenario does not describe the process, so it has one task.
   std::int64_t payload_bytes{};        // The variables of one process instance.
+  double busy_hours = 24;              // Of a day. The rates above are those of these hours.
+  double working_days = 365.25;        // Of a year.
 };
 
 // How brokers compress what they send to each other.
@@ -167,6 +169,20 @@ struct StorageSize {
   int copies = 2;               // Of each record.
 };
 
+// What the secondary storage keeps of past process instances. See schema/history.hpp for the rules.
+struct History {
+  // Camunda's SaaS keeps it for so long (zeebe-chaos, 2026-07-09).
+  static constexpr Duration usual_retention = 30 * 24h, usual_optimize_retention = 180 * 24h;
+
+  double bytes = 0;          // In one copy.
+  double reports_bytes = 0;  // Optimize's data, if they need an Elasticsearch of their own next to a relational database.
+  double bytes_per_s = 0;    // How fast both grow in the busy hours.
+  int nodes = 1;             // Of one complete storage, as far as they share the work of a backup or a restore.
+  double disk_bytes = 0;     // Of these nodes together; 0: not known.
+  double copy_bytes_per_s = 0;  // What these nodes together back up or restore.
+  Duration restore_time() const { return from_seconds(bytes / copy_bytes_per_s); }
+};
+
 struct Cluster {
   std::string name;                // The key under `clusters:`, or "cluster" if the scenario has a single `cluster:`.
   std::string path;                // The cluster's path in the file: "cluster", "clusters.orders".
@@ -206,6 +222,7 @@ struct Cluster {
   std::shared_ptr<const Product> product{};  // The profile's.
   int learners{};                            // Of each partition, in addition to `replication`.
   int witnesses{};                           // Brokers whose replicas vote and never lead.
+  std::optional<History> history{};          // Absent if the scenario does not describe it.
 
   bool exports() const;  // Whether brokers export records to a secondary storage.
 };
@@ -223,6 +240,7 @@ struct Backup {
   std::optional<Law> download, start;  // Absent: download_of() and start_of() compute them from the backup's size.
   enum class Place : std::uint8_t { another_region, same_region } place = Place::another_region;
   bool continuous{};  // Each backup holds all log since the previous one, and the disks keep that log until then.
+  bool follows_size{};  // The scenario does not give `takes`, which then is only the least time: see backup_time().
 };
 // How long the last two steps of a restore take. download_of(): until the brokers of a cluster have received a backup of `bytes` in total.
 // start_of(): from then until they have replayed the log in it and run.
@@ -271,10 +289,14 @@ struct Operations {
   std::optional<std::int64_t> reserved_memory_bytes{};
   std::optional<ReplacedBy> replaced_by{};  // Absent: as each product needs it.
   std::optional<Law> replacing_takes{};
+  std::string recovery_region{};  // It keeps the backups and the standby; empty: it has no name.
 };
 
 // Bytes a second that a load writes to the logs of a cluster, without counting replicas.
 double log_bytes_per_s(const Load& load);
+
+// Whether its regions are a company's own sites, and its zones their halls.
+bool has_own_sites(const Scenario& scenario);
 
 // Also true if the scenario names no platform.
 bool runs_on_kubernetes(const Scenario& scenario);

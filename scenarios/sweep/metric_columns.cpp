@@ -43,7 +43,7 @@ std::vector<std::string> metrics_of_axes(const Space& space) {
 }
 
 analysis::AnswerTable::Heading column_heading(std::string_view name, std::string_view unit) {
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 14> titles{{{named::uptime_all, "Uptime"},
+  static constexpr std::array<std::pair<std::string_view, std::string_view>, 16> titles{{{named::uptime_all, "Uptime"}, {named::rto, "RTO"}, {named::rpo, "RPO"},
                                                                                          {named::requests_succeeded, "Requests"},
                                                                                          {named::downtime, "Downtime"},
                                                                                          {named::quorum_per_year, "Quorum losses"},

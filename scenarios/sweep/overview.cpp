@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "analysis/report/detail/verdict.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/figures/expect.hpp"
@@ -37,32 +38,28 @@ bool is_missed(const analysis::Expectation& line) { return line.verdict != Verdi
 
 // How a design does at one point, or at the worst of its points.
 struct Overview::Standing {
-  std::uint64_t unmet = 0;  // Conditions under which it misses an expectation.
-  std::size_t missed = 0, alarms = 0;
-  double cost = 0, downtime = 0, throughput = 0;
-  bool is_judged = false, has_figures = true, is_too_small = false;
+  bool lacks_figures = false;
+  std::uint64_t unmet = 0;  // The conditions under which its verdict is not "met".
+  analysis::DesignRank rank{};
 
-  // The price decides only among designs that meet expectations. Otherwise less downtime is more important.
-  auto key() const {
-    const bool is_good = is_judged && unmet == 0;
-    const auto printed = static_cast<double>(analysis::printed_downtime(downtime));  // Further digits decide last.
-    return std::tuple{!has_figures, unmet, missed, is_too_small, is_good ? cost : printed, alarms, is_good ? printed : cost, -throughput, downtime};
-  }
-  bool operator<(const Standing& other) const { return key() < other.key(); }
+  bool operator<(const Standing& other) const { return std::tie(lacks_figures, unmet, rank) < std::tie(other.lacks_figures, other.unmet, other.rank); }
 };
 
 Overview::Standing Overview::standing_of(const Figures& figures) const {
   const analysis::Aims aims = aims_at(figures);
-  return {.unmet = figures.missed > 0 ? 1U : 0U,
-          .missed = figures.missed,
-          .alarms = figures.alarms,
-          .cost = or_worst(aims.cost),
-          .downtime = or_worst(aims.downtime),
-          .throughput = std::isfinite(figures.throughput) ? figures.throughput : 0,
-          .is_judged = !lines_.empty(),
-          .has_figures = figures.has_figures,
-          .is_too_small = figures.is_too_small};
+  return {.lacks_figures = !figures.has_figures,
+          .unmet = figures.verdict != analysis::DesignVerdict::Kind::met ? 1U : 0U,
+          .rank = {.kind = figures.verdict,
+                   .missed = figures.missed,
+                   .is_judged = !lines_.empty(),
+                   .cost = or_worst(aims.cost),
+                   .alarms = figures.alarms,
+                   .failed_requests = static_cast<double>(figures.failed_requests),
+                   .downtime = or_worst(aims.downtime),
+                   .throughput = std::isfinite(figures.throughput) ? figures.throughput : 0}};
 }
+
+bool Overview::ranks_before(const Figures& one, const Figures& other) const { return standing_of(one) < standing_of(other); }
 
 Overview::Overview(const Space& space) : space_(&space), cluster_(varied_cluster(space)) {}
 
@@ -100,9 +97,8 @@ void Overview::add(const Row& row) {
       static_cast<std::uint16_t>(std::min<std::ptrdiff_t>(UINT16_MAX, std::count_if(row.expectations.begin(), row.expectations.end(), is_missed)));
   figures.alarms = static_cast<std::uint8_t>(std::min<std::size_t>(UINT8_MAX, row.alarms.size()));
   figures.has_figures = !row.metrics.empty();
-  figures.is_too_small = std::any_of(row.alarms.begin(), row.alarms.end(), [](const auto& alarm) {
-    return alarm.kind == analysis::Alarm::Kind::too_small || alarm.kind == analysis::Alarm::Kind::cannot_work;
-  });
+  figures.verdict = analysis::verdict_of(row.expectations, row.alarms).kind;
+  figures.failed_requests = static_cast<float>(analysis::failed_requests_of(metrics));
   figures.has_failed = worst(row.expectations) == Verdict::failed;
   points_.push_back(figures);
   ++designs_;
@@ -129,7 +125,7 @@ void Overview::add(const Row& row) {
   }
   for (const std::string& warning : row.warnings)
     if (warnings_.contains(warning) || warnings_.size() < most_kinds_of_warnings) ++warnings_[warning];
-  if (!row.expectations.empty() && (!pick_ || standing_of(figures) < standing_of(figures_at(pick_->point)))) take_as_pick(figures, row);
+  if (!row.expectations.empty() && (!pick_ || ranks_before(figures, figures_at(pick_->point)))) take_as_pick(figures, row);
 }
 
 void Overview::take_as_pick(const Figures& figures, const Row& row) {
@@ -158,7 +154,7 @@ void Overview::find_best_by_conditions() {
   best_.clear();
   for (const Figures& figures : points_) {
     std::uint64_t& best = best_.try_emplace(parts_of(*space_, figures.point).conditions, figures.point).first->second;
-    if (best != figures.point && standing_of(figures) < standing_of(figures_at(best))) best = figures.point;
+    if (best != figures.point && ranks_before(figures, figures_at(best))) best = figures.point;
   }
 }
 
@@ -171,16 +167,19 @@ const Overview::Figures* Overview::weigh_designs() {
   if (best_.size() > 1) std::stable_sort(order.begin(), order.end(), [&](const Figures* a, const Figures* b) { return design_of(a) < design_of(b); });
   const Figures* chosen = nullptr;
   Standing best;
-  designs_ = good_ = good_but_small_ = open_ = 0;
+  designs_ = good_ = good_but_flawed_ = open_ = 0;
   for (auto first = order.begin(); first != order.end();) {
     const auto last = std::find_if(first, order.end(), [&](const Figures* figures) { return design_of(figures) != design_of(*first); });
-    const Figures* worst = *std::max_element(first, last, [&](const Figures* a, const Figures* b) { return standing_of(*a) < standing_of(*b); });
+    const Figures* worst = *std::max_element(first, last, [&](const Figures* a, const Figures* b) { return ranks_before(*a, *b); });
     const auto left_out = best_.size() - static_cast<std::size_t>(last - first);
     Standing standing = standing_of(*worst);
-    standing.unmet = left_out + static_cast<std::size_t>(std::count_if(first, last, [](const Figures* figures) { return figures->missed > 0; }));
+    const auto is_unmet = [](const Figures* figures) { return figures->verdict != analysis::DesignVerdict::Kind::met; };
+    standing.unmet = left_out + static_cast<std::size_t>(std::count_if(first, last, is_unmet));
     ++designs_;
-    if (standing.unmet == 0 && standing.has_figures) ++good_;
-    if (standing.unmet == 0 && standing.is_too_small) ++good_but_small_;
+    if (left_out == 0 && !standing.lacks_figures && std::none_of(first, last, [](const Figures* figures) { return figures->missed > 0; })) {
+      ++good_;
+      if (standing.unmet > 0) ++good_but_flawed_;
+    }
     if (left_out == 0 && std::none_of(first, last, [](const Figures* figures) { return figures->has_failed; })) ++open_;
     if (chosen == nullptr || standing < best) {
       chosen = worst;

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/report/detail/verdict.hpp"
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/paired.hpp"
 #include "analysis/report/sheets.hpp"
@@ -51,7 +52,7 @@ class Overview {
   analysis::Verdict verdict() const;         // The worst verdict over all expectations and points.
   analysis::Verdict verdict_of_any() const;  // The best verdict of any design. A design must meet the expectations under all conditions.
 
-  // The recommended point: the cheapest one that meets every expectation, and if possible carries its load. If there is none, the one that misses the fewest. In a sweep
+  // The recommended point: the first by analysis::DesignRank, so the cheapest one whose verdict is "met". In a sweep
   // with conditions, it is the worst point of the design that does best under all of them.
   struct Pick {
     std::uint64_t point = 0;
@@ -79,10 +80,13 @@ class Overview {
     double quorum_losses = 0, throughput = 0;
     std::uint16_t missed = 0;  // The number of expectations that are failed or undecided.
     std::uint8_t alarms = 0;
-    bool has_figures = true, is_too_small = false, has_failed = false, is_on_frontier = false;
+    bool has_figures = true, has_failed = false, is_on_frontier = false;
+    analysis::DesignVerdict::Kind verdict{};
+    float failed_requests = 0;
   };
   struct Standing;
   Standing standing_of(const Figures& figures) const;
+  bool ranks_before(const Figures& one, const Figures& other) const;
   analysis::Aims aims_at(const Figures& figures) const;
   const Figures& figures_at(std::uint64_t point) const;
   void take_as_pick(const Figures& figures, const Row& row);
@@ -115,7 +119,7 @@ class Overview {
   std::optional<Pick> pick_;
   std::uint64_t pick_left_out_ = 0;                                // The number of conditions under which the pick's design has no point.
   std::map<std::uint64_t, std::uint64_t> best_;                    // The best point for each set of conditions.
-  std::uint64_t good_but_small_ = 0;                               // Designs that meet every expectation and do not carry their load.
+  std::uint64_t good_but_flawed_ = 0;  // Designs that meet every expectation, and are unsupported or cannot work.
   std::uint64_t designs_ = 0, good_ = 0, open_ = 0;                // All designs, those that meet every expectation, and those that fail none.
   std::map<std::string, std::uint64_t> warnings_;                  // For each warning, the number of points that have it.
   std::vector<std::pair<std::uint64_t, analysis::Alarm>> alarms_;  // The first most_missed alarms, each with its point.

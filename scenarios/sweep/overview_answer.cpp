@@ -71,18 +71,21 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
   if (std::isfinite(pick_->downtime)) figures.push_back(analysis::time_said(60 * pick_->downtime) + " of downtime a year");
   if (is_priced) figures.push_back(analysis::money_said(pick_->cost, money_.substr(0, money_.find('/'))) + " a month");
   const std::string where = has_conditions() ? " under all conditions" : "";
-  const bool is_too_small = figures_at(pick_->point).is_too_small;
-  const std::uint64_t rivals = is_too_small ? good_ : good_ - good_but_small_;
-  const bool says_load = rivals < good_;
-  std::string words = rivals == 1 ? fmt::format("the only one that meets every expectation{}{}", says_load ? " and carries its load" : "", where)
-                                  : fmt::format("the {} of {} that meet every expectation{}{}", is_priced ? "cheapest" : "best",
-                                                analysis::grouped(rivals), says_load ? " and carry their load" : "", where);
-  if (!pick_->missed.empty()) {
-    answer.alarms.push_back((open_ > 0 ? "It is undecided whether a design meets every expectation" : "No design meets every expectation") + where + '.');
-    words = "it misses the fewest expectations";
+  const bool is_met = figures_at(pick_->point).verdict == analysis::DesignVerdict::Kind::met && pick_->missed.empty();
+  const std::uint64_t rivals = good_ - good_but_flawed_;
+  const bool names_flaws = good_but_flawed_ > 0;
+  std::string words = rivals == 1 ? fmt::format("the only one that {}meets every expectation{}", names_flaws ? "works and " : "", where)
+                                  : fmt::format("the {} of {} that {}meet every expectation{}", is_priced ? "cheapest" : "best", analysis::grouped(rivals),
+                                                names_flaws ? "work and " : "", where);
+  if (!is_met) {
+    const char* none = names_flaws ? "No design that works and is supported meets every expectation"
+                       : open_ > 0 ? "It is undecided whether a design meets every expectation"
+                                   : "No design meets every expectation";
+    answer.alarms.push_back(none + where + '.');
+    words = pick_->missed.empty() ? "it meets the expectations, but has an alarm" : "it misses the fewest expectations";
   }
   if (!figures.empty()) words += fmt::format("; {}{}", has_conditions() ? "at worst " : "", fmt::join(figures, ", "));
-  answer.lines.push_back({!pick_->missed.empty() || is_too_small ? "Closest" : has_conditions() ? "Safe choice" : "Best design", words});
+  answer.lines.push_back({!is_met ? "Closest" : has_conditions() ? "Safe choice" : "Best design", words});
   for (const Setting& setting : design_settings(*space_, pick_->point))
     answer.lines.push_back({.figure = "Write", .words = analysis::plain(as_written(setting)), .topic = analysis::AnswerLine::Topic::setting});
   const std::string at = has_conditions() ? " at " + AxisWords(*space_).conditions(pick_->point) : "";
@@ -93,7 +96,7 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
   }
 }
 
-// The alarms of the pick come first of all. Of other points, the first alarm of each kind gets a line.
+// The alarms of the pick come first of all. Of other points, the first alarm of each kind gets a line, and a warning shares it with the others of its point.
 void Overview::add_alarms(analysis::ShortAnswer& answer) const {
   if (!one_currency_) answer.alarms.emplace_back("The designs have prices in different currencies, so their costs are not compared: add --currency.");
   if (pick_)
@@ -103,10 +106,14 @@ void Overview::add_alarms(analysis::ShortAnswer& answer) const {
   for (const auto& [point, alarm] : alarms_) {
     const auto is_of_kind = [&, kind = alarm.kind](const auto& other) { return other.second.kind == kind && !(pick_ && pick_->point == other.first); };
     if ((pick_ && pick_->point == point) || !told.insert(alarm.kind).second) continue;
-    const auto others = static_cast<std::uint64_t>(std::count_if(alarms_.begin(), alarms_.end(), is_of_kind)) - 1;
+    std::vector<std::string> own;
+    for (const auto& other : alarms_)
+      if (other.first == point && other.second.kind == alarm.kind && (own.empty() || alarm.kind == analysis::Alarm::Kind::warning))
+        own.push_back(analysis::plain(other.second.text));
+    const auto others = static_cast<std::uint64_t>(std::count_if(alarms_.begin(), alarms_.end(), is_of_kind)) - own.size();
     std::string place = words.design(point);
     if (const std::string conditions = words.conditions(point); !conditions.empty()) place += (place.empty() ? "" : ", ") + conditions;
-    std::string text = fmt::format("With {}: {}", place, analysis::plain(alarm.text));
+    std::string text = fmt::format("With {}: {}", place, fmt::join(own, " "));
     if (others > 0)
       text += fmt::format(" ({}{} of this kind)", alarms_.size() == most_missed ? "at least " : "", analysis::counted(others, "more alarms"));
     if (pick_)

@@ -24,7 +24,12 @@ namespace {
 constexpr std::size_t kept = 64;
 constexpr std::size_t solver_bytes = std::size_t{64} << 20;
 
-Row row_of(std::uint64_t index, analysis::Report report) {
+std::string as_sentence(std::string text) {
+  text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
+  return text.ends_with('.') ? text : text + '.';
+}
+
+Row row_of(std::uint64_t index, const Point& point, analysis::Report report) {
   Row row;
   row.point = index;
   row.fingerprint = std::move(report.provenance.fingerprint);
@@ -32,12 +37,12 @@ Row row_of(std::uint64_t index, analysis::Report report) {
   row.expectations = std::move(report.expectations);
   row.warnings = std::move(report.warnings);
   row.alarms = std::move(report.raised);
+  for (const Error& warning : point.scenario.warnings) {
+    const std::string text = as_sentence(warning.what);
+    const auto repeats_it = [&](const analysis::Alarm& alarm) { return as_sentence(alarm.text) == text; };
+    if (std::none_of(row.alarms.begin(), row.alarms.end(), repeats_it)) row.alarms.push_back({analysis::Alarm::Kind::warning, {}, text});
+  }
   return row;
-}
-
-std::string as_sentence(std::string text) {
-  text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
-  return text.ends_with('.') ? text : text + '.';
 }
 
 Scenario fitted(Scenario scenario) {
@@ -137,18 +142,18 @@ std::optional<double> Points::widest() const {
 
 Row Points::solved(std::uint64_t index, const Point& point) const {
   auto report = (*solver_)(point.scenario, point.world);
-  if (report) return row_of(index, std::move(*report));
-  if (method_ != Sweep::Method::exact) return row_of(index, {});
+  if (report) return row_of(index, point, std::move(*report));
+  if (method_ != Sweep::Method::exact) return row_of(index, point, {});
   if (!can_solve_base_) throw InvalidPoint(std::move(report.error()));
   const auto kind = analysis::expressible(point.world) ? analysis::Alarm::Kind::unstable : analysis::Alarm::Kind::unsolved;
   return row_without_figures(index, point, {kind, {}, as_sentence(report.error().front().what)});
 }
 
 Row row_without_figures(std::uint64_t index, const Point& point, analysis::Alarm why) {
-  Row row = row_of(index, {});
+  Row row = row_of(index, point, {});
   for (const Expectation& line : point.scenario.expect)
     row.expectations.push_back({.text = line.text, .because = "this design has no figures", .place = line.place});
-  row.alarms.push_back(std::move(why));
+  row.alarms.insert(row.alarms.begin(), std::move(why));
   return row;
 }
 
@@ -196,7 +201,7 @@ Row Points::row(std::uint64_t index, const Point& point, const Tally& tally) con
     report.raised.push_back({analysis::Alarm::Kind::unstable, {}, unrest->sentence()});
   const std::uint64_t replications = report.provenance.replications;
   const double years = report.provenance.years;
-  Row row = row_of(index, std::move(report));
+  Row row = row_of(index, point, std::move(report));
   row.replications = replications;
   row.years = years;
   return row;

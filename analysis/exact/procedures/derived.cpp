@@ -34,7 +34,7 @@ std::vector<Impact> impacts_on(const Model& model, const world::Options& options
   const world::Consequences consequences(options, cluster);
   for (std::uint32_t a = 0; a < model.atoms.size() && model.atoms[a].role == Atom::Role::fault; ++a) {
     const failure::Effect effect = options.modes[model.atoms[a].mode].effect;
-    world::Consequence fault = consequences.of(model.atoms[a].element, effect);
+    world::Consequence fault = consequences.of(model.atoms[a].element, options.modes[model.atoms[a].mode]);
     if (fault.brokers.empty()) continue;
     const double stopped = fault.partitions.no_quorum / partitions, emptied = fault.majorities_emptied() / partitions;
     impacts.push_back({std::move(fault), a, stopped, emptied, traits(effect).stops});

@@ -12,6 +12,7 @@ namespace nines::analysis {
 
 SolvedRestore::SolvedRestore(Model& model, const world::Options& options, const world::BackupRestore& restore, const std::vector<Impact>& impacts, std::uint32_t margin)
     : margin_(margin),
+      history_s_(seconds(restore.history)),
       reseed_s_(world::reseed_s(options, restore.cluster)),
       is_even_(model.clusters[restore.cluster].partitions.front().size() % 2 == 0),
       decision_(time_of_steps(restore.shift, {&restore.detection, &restore.decision})),
@@ -55,7 +56,8 @@ void SolvedRestore::put(const Cause& cause, const Losses& losses, const Derivati
   if (cause.loses_backup || losses.per_s <= 0) return;
   const Quantiles &work = cause.uses_standby ? from_standby_ : from_backup_, &decision = decision_of(cause);
   const AtomLaw other = derivation.sum_of(interruptions_);
-  const double work_s = with_restarts_s(work, other.per_s) * (1 + other.unavailability);
+  const double history_s = cause.uses_standby ? 0 : history_s_;
+  const double work_s = history_s + with_restarts_s(work, other.per_s) * (1 + other.unavailability);
   const double added_s = std::max(0.0, losses.ready_s - losses.quorum_s - losses.serving_s) + work_s, odds = losses.per_s * added_s;
   derivation.laws[cause.added] = {odds / (1 + odds), losses.per_s * losses.unnoticed};
 
@@ -63,16 +65,16 @@ void SolvedRestore::put(const Cause& cause, const Losses& losses, const Derivati
   derivation.put_reach(cause.added, added_s, std::lerp(stopped_s, added_s, losses.partitions), std::lerp(stopped_s, added_s, losses.all));
   // Restarts are uncertain: planned work is no Poisson stream, and the longest restores dominate. Further faults can delay the last machine.
   const double off = losses.off + 2 * other.unavailability + (cause.is_coupled ? 0.25 : 0);
-  derivation.allow(margin_, off * odds + losses.per_s * (work_s - average_of(work)) / 3, losses.per_s * (2 * other.unavailability + losses.off));
+  derivation.allow(margin_, off * odds + losses.per_s * (work_s - history_s - average_of(work)) / 3, losses.per_s * (2 * other.unavailability + losses.off));
 
   if (derivation.outages == nullptr) return;
   if (cause.serves_empty) {
-    for (const double s : work) derivation.outages->push_back({cause.mode, s, losses.per_s / (1 + odds) / static_cast<double>(work.size())});
+    for (const double s : work) derivation.outages->push_back({cause.mode, history_s + s, losses.per_s / (1 + odds) / static_cast<double>(work.size())});
     return;
   }
   const std::size_t count = 3 * work.size();
   Quantiles lengths = quantiles_of(derivation.durations[cause.mode], count);
-  for (std::size_t i = 0; i < count; ++i) lengths[i] = std::max(lengths[i], decision[i * 19 % decision.size()]) + work[i * 13 % work.size()];
+  for (std::size_t i = 0; i < count; ++i) lengths[i] = std::max(lengths[i], decision[i * 19 % decision.size()]) + history_s + work[i * 13 % work.size()];
   const double waits_s = average_of(decision_) - average_of(decision);
   const double scale = (waits_s + losses.ready_s + work_s) / std::max(1e-9, average_of(lengths));
   for (const double s : lengths) derivation.outages->push_back({cause.mode, s * scale, losses.per_s / (1 + odds) / static_cast<double>(count)});

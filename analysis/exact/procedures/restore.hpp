@@ -49,6 +49,7 @@ class SolvedRestore {
   void put(const Cause& cause, const Losses& losses, const Derivation& derivation) const;
 
   std::uint32_t margin_;
+  double history_s_;
   double reseed_s_;
   bool is_even_;  // With an even number of voters, the quorum is lost one fault earlier than the data.
   Quantiles decision_, decision_at_once_, from_backup_, from_standby_;

@@ -15,12 +15,12 @@ from .errors import AlarmWarning, Error, FileError, NinesWarning, Problem, Progr
 from .opening import open
 from .process import find_program
 from .results import Incident, Result, Run
-from .values import Alarm, Expectation, Metric
+from .values import Alarm, DesignVerdict, Expectation, Metric
 
 __version__ = "0.2.0"
 
 __all__ = [
     "run", "sweep", "compare", "advise", "incident", "open", "find_program",
-    "Result", "Run", "Designs", "Sweep", "Comparison", "Advice", "Incident", "Metric", "Alarm", "Expectation",
+    "Result", "Run", "Designs", "Sweep", "Comparison", "Advice", "Incident", "Metric", "Alarm", "Expectation", "DesignVerdict",
     "Error", "ScenarioError", "Problem", "UsageError", "FileError", "ProgramError", "NinesWarning", "AlarmWarning",
 ]

@@ -15,7 +15,7 @@ import pandas as pd
 
 from . import stored
 from .errors import FileError, UsageError, unknown
-from .values import LIMITS, MAIN_METRICS, Alarm, Expectation, Metric, Verdict, as_text, worst
+from .values import LIMITS, MAIN_METRICS, Alarm, DesignVerdict, Expectation, Metric, Verdict, as_text, worst
 
 _SHOWN_ALARMS, _SHOWN_ROWS = 5, 30
 
@@ -53,6 +53,12 @@ class Result:
     def alarms(self) -> list[Alarm]:
         """Reasons not to rely on the figures."""
         return self._alarms()
+
+    @property
+    def design_verdicts(self) -> dict[str, DesignVerdict]:
+        """By name: the verdict on the run, on each compared design, or on the choice of a sweep or an advice. Empty for an opened .h5 file."""
+        designs = [{**self.json, "name": self.title}, *self.json.get("evaluations", [])]
+        return {one["name"]: DesignVerdict.of(one["design_verdict"]) for one in designs if "design_verdict" in one}
 
     @property
     def tables(self) -> list[str]:

@@ -75,6 +75,19 @@ class Expectation:
     because: str
 
 
+@dataclass(frozen=True)
+class DesignVerdict:
+    """The verdict on a design. `kind` is "met", "undecided", "missed", "unsupported" or "cannot_work"."""
+
+    kind: str
+    text: str
+    missed: tuple[str, ...] = ()  # The rules of `expect:` that failed or are undecided.
+
+    @classmethod
+    def of(cls, fields: dict[str, Any]) -> "DesignVerdict":
+        return cls(fields["kind"], fields["text"], tuple(one["text"] for one in fields["missed"]))
+
+
 def worst(verdicts: set[str]) -> Verdict:
     order: tuple[Verdict, ...] = ("failed", "undecided", "passed")
     for verdict in order:

@@ -21,6 +21,7 @@ struct Alarm {
     unsolved,          // The method cannot answer this point of a sweep.
     cannot_work,       // The design cannot work as described, and the figures leave that out.
     unpinned,          // Chance decides whether the cluster survives a zone, and pinning would make it certain.
+    warning,           // A warning of the scenario at a point of a sweep.
   };
   Kind kind = Kind::too_small;
   std::string cluster;  // Empty if the alarm concerns the whole scenario.

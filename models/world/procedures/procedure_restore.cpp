@@ -6,7 +6,8 @@
 //
 // Backups begin at equal intervals from a moment that is drawn once per replication, whether the cluster is up or not. Only the loss of their region
 // reaches them, where they are kept in the cluster's own; then it starts anew from nothing, as without any. A standby elsewhere that holds the data
-// already takes over when they are lost with a region or a zone. A hot one takes over after any loss, because it lacks least.
+// already takes over when they are lost with a region or a zone. A hot one takes over after any loss but a deletion, because it lacks least.
+// Without a standby, the secondary storage is restored before the brokers (the same page, for Elasticsearch).
 #include "models/world/procedures/procedure_restore.hpp"
 
 #include <algorithm>
@@ -37,12 +38,15 @@ Instant RestoreProcedure::last_backup(const Controls& world, Instant t) const {
 bool RestoreProcedure::begin(const Controls& world, const failure::Change& change) {
   const BackupRestore& restore = world.options().restores[index_];
   if (world.quorums_emptied(cluster_) == team_.majorities_lost || world.is_recovering(cluster_)) return false;
-  const RestoreFrom from = restore_from(world.options(), restore, change.element.scope);
+  const std::vector<failure::Mode>& modes = world.options().modes;
+  const RestoreFrom from = change.mode < modes.size() ? restore_from(world.options(), restore, change.element.scope, modes[change.mode])
+                                                      : restore_from(world.options(), restore, change.element.scope);
   if (from == RestoreFrom::nothing) {
     team_.majorities_lost = world.quorums_emptied(cluster_);
     return false;
   }
   team_.uses_standby = from == RestoreFrom::standby;
+  team_.has_history = never;
   ++team_.episode;
   team_.state = Restorers::State::reacting;
   Restoration restoration{.cluster = cluster_, .mode = change.mode, .lost = change.at, .backup = last_backup(world, change.at)};
@@ -79,7 +83,9 @@ void RestoreProcedure::watch_machines(const Controls& world, Instant at) {
   team_.restorations.back().ready = all_run ? at : never;
   team_.due = never;
   if (!all_run) return;
-  team_.due = team_.uses_standby ? after(at, time_of(world, Draw::standby)) : after(after(at, time_of(world, Draw::download)), time_of(world, Draw::start));
+  team_.has_history = std::min(team_.has_history, after(at, world.options().restores[index_].history));
+  team_.due = team_.uses_standby ? after(at, time_of(world, Draw::standby))
+                                 : after(after(std::max(at, team_.has_history), time_of(world, Draw::download)), time_of(world, Draw::start));
 }
 
 void RestoreProcedure::act(Controls& world, Instant at) {

@@ -24,6 +24,7 @@ struct Restorers {
   std::uint64_t majorities_lost = 0;      // Of the cluster's groups, up to the last restoration.
   std::vector<std::uint32_t> held;        // Brokers that are kept down.
   std::vector<Restoration> restorations;  // The last one is under way, unless the state is watching.
+  Instant has_history = never;            // When the secondary storage is restored. A broker's fault does not repeat that step.
 };
 
 }  // namespace nines::world

@@ -8,7 +8,9 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/schema/scenario.hpp"
 #include "scenarios/text/decode.hpp"
+#include "scenarios/text/detail/stated_load.hpp"
 #include "sim/base/time.hpp"
 
 namespace nines::scenarios {
@@ -25,18 +27,6 @@ template <>
 struct Words<Hosting> {
   static constexpr std::pair<const char*, Hosting> words[] = {{"own", Hosting::own}, {"managed", Hosting::managed}};
 };
-
-// A load in the user's units: so many instances or tasks in a second, a day or a year.
-struct StatedLoad {
-  double count = 0;
-  std::string unit = "s";  // As a scenario writes it: "day".
-  double unit_s = 1;
-  bool counts_tasks = false;
-
-  std::string text() const;  // As read_load() reads it: "20000/day", "100 tasks/s".
-};
-std::optional<double> read_count(std::string_view text);     // "150000", "150,000", "150k" or "1.5M"
-std::optional<StatedLoad> read_load(std::string_view text);  // "200/s", "20k/day", "5M a year" or "100 tasks/s"
 
 // What one instance of a BPMN process does, on average.
 struct CountedProcess {
@@ -64,16 +54,16 @@ struct Business {
   std::optional<Duration> retention{}, optimize_retention{};
   std::optional<StorageKind> storage{};
   std::optional<Hosting> hosting{};
-  std::vector<std::string> with{};  // "optimize", "web-modeler", "console"
+  std::vector<std::string> with{};  // "optimize", "web-modeler", "console", or "none"
 
   std::optional<Duration> latency{};  // The 99th percentile of one instance, without the time of its workers.
   std::string currency{};
   std::string data_in{};          // A country or the EU.
   bool is_named_by_city = false;  // The user named the region so. The adviser sets it.
 
-  // Sources: camunda-docs, sizing-your-environment.md@01130ec. Camunda's SaaS keeps history for so long (zeebe-chaos, 2026-07-09).
+  // Source: camunda-docs, sizing-your-environment.md@01130ec.
   static constexpr double usual_tasks = 10, usual_busy_hours = 8, usual_working_days = 250;
-  static constexpr Duration usual_retention = 30 * 24h, usual_optimize_retention = 180 * 24h;
+  static constexpr Duration usual_retention = History::usual_retention, usual_optimize_retention = History::usual_optimize_retention;
 
   // Whether design and budget cover the whole installation, and not only the brokers.
   bool covers_whole() const {

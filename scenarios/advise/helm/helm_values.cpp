@@ -92,12 +92,13 @@ void ask_for_pools(const HelmDesign& design, HelmFile& file) {
 void ask_for_operations(const HelmDesign& design, HelmFile& file) {
   if (!design.scenario.operations) return;
   const Operations& operations = *design.scenario.operations;
+  const std::string there = operations.recovery_region.empty() ? "another region" : operations.recovery_region;
   if (operations.backup)
     file.ask(fmt::format("Back up the brokers and the secondary storage every {}{}, and practise the restore. The chart schedules no backups.",
-                         duration_value(operations.backup->every), operations.backup->place == Backup::Place::another_region ? " to another region" : ""));
+                         duration_value(operations.backup->every), operations.backup->place == Backup::Place::another_region ? " to " + there : ""));
   if (operations.standby)
-    file.ask(operations.standby->kind == Standby::Kind::cold ? "Keep a plan to install the cluster in another region after the loss of its own."
-                                                             : "Keep a second installation ready in another region.");
+    file.ask(operations.standby->kind == Standby::Kind::cold ? "Keep a plan to install the cluster in " + there + " after the loss of its own region."
+                                                             : "Keep a second installation ready in " + there + ", and restore each backup there.");
   if (operations.failover) file.ask("Practise the failover: if a region is lost, the cluster stops until people remove its brokers.");
 }
 

@@ -1,4 +1,5 @@
-# What fails where brokers run on virtual machines of a provider without Kubernetes, on disks that go with the machine. Zones, regions, pauses and
+# What fails where brokers run on virtual machines of a provider without Kubernetes, on disks that go with the machine. A pool
+# that names a network disk keeps its data in node-replacement, and loses them only in volume-loss. Zones, regions, pauses and
 # people are those of public-cloud; see there for what rates, bounds and "assumption" mean. All files were read in 2026-07.
 # A stop lasts until the process runs again. The start of a broker, from opening its state to catching up, is added to that.
 apiVersion: nines/v1
@@ -51,6 +52,14 @@ faults:
     durationRange: {low: 0.3, high: 8}
     evidence: measured
     source: "SimEDC, defaults after Google: permanent node failures every 91,250 h; a local disk is lost with its machine, a new one is up in about 30 min (assumption), and its replicas are sent again; duration range (assumption): from an image that is ready to a person who builds a machine"
+  volume-loss:
+    scope: node
+    effect: replace
+    rate: {low: 0.001/year, base: 0.0015/year, high: 0.002/year}
+    duration: {lognormal: {median: 30min, sigma: 1.0}}
+    durationRange: {low: 0.3, high: 8}
+    evidence: measured
+    source: "Amazon EBS volume types: gp3 volumes fail at 0.1 to 0.2 % a year; taken for all network disks, and a new one is there in about 30 min (assumptions); duration range (assumption): from a new claim at once to a person who finds the cause"
   rack-network:
     scope: rack
     effect: cut
@@ -170,11 +179,20 @@ faults:
   operator-error:
     scope: cluster
     effect: stop
-    rate: {low: 0.05/year, base: 0.17/year, high: 0.5/year}
+    rate: {low: 0.05/year, base: 0.1683/year, high: 0.5/year}
     duration: {lognormal: {median: 45min, sigma: 1.0}}
     durationRange: {low: 0.3, high: 3}
     repair: people
-    source: "Uptime Institute 2025: 40 % of organisations had a major outage by human error in 3 years, -ln(0.6)/3 = 0.17; that one cluster has the rate of a whole organisation is an assumption, and so is the duration; duration range (assumption): from a rollback at once to a restore"
+    source: "Uptime Institute 2025: 40 % of organisations had a major outage by human error in 3 years, -ln(0.6)/3 = 0.17, of which data-deletion has 1 %; that one cluster has the rate of a whole organisation is an assumption, and so is the duration; duration range (assumption): from a rollback at once to a restore"
+  data-deletion:
+    scope: cluster
+    effect: replace
+    deletes: true
+    rate: {low: 0.0002/year, base: 0.0017/year, high: 0.05/year}
+    duration: {lognormal: {median: 45min, sigma: 1.0}}
+    durationRange: {low: 0.3, high: 3}
+    repair: people
+    source: "assumption: people or software destroy the data on all replicas in 1 % of the major operator errors. No usable rate is published; Chubby lost data 6 times in a few dozen cell-years, never by hardware (Burrows, OSDI 2006, section 4.1). The duration lasts until the cause is found and the brokers can start; duration range (assumption): as of operator-error"
   operator-slip:
     scope: cluster
     effect: stop

@@ -130,11 +130,20 @@ faults:
   operator-error:
     scope: cluster
     effect: stop
-    rate: {low: 0.05/year, base: 0.17/year, high: 0.5/year}
+    rate: {low: 0.05/year, base: 0.1683/year, high: 0.5/year}
     duration: {lognormal: {median: 45min, sigma: 1.0}}
     durationRange: {low: 0.3, high: 3}
     repair: people
-    source: "Uptime Institute 2025: 40 % of organisations had a major outage by human error in 3 years, -ln(0.6)/3 = 0.17; that one cluster has the rate of a whole organisation is an assumption, and so is the duration; duration range (assumption): from a rollback at once to a restore"
+    source: "Uptime Institute 2025: 40 % of organisations had a major outage by human error in 3 years, -ln(0.6)/3 = 0.17, of which data-deletion has 1 %; that one cluster has the rate of a whole organisation is an assumption, and so is the duration; duration range (assumption): from a rollback at once to a restore"
+  data-deletion:
+    scope: cluster
+    effect: replace
+    deletes: true
+    rate: {low: 0.0002/year, base: 0.0017/year, high: 0.05/year}
+    duration: {lognormal: {median: 45min, sigma: 1.0}}
+    durationRange: {low: 0.3, high: 3}
+    repair: people
+    source: "assumption: people or software destroy the data on all replicas in 1 % of the major operator errors. No usable rate is published; Chubby lost data 6 times in a few dozen cell-years, never by hardware (Burrows, OSDI 2006, section 4.1). The duration lasts until the cause is found and the brokers can start; duration range (assumption): as of operator-error"
   operator-slip:
     scope: cluster
     effect: stop

@@ -65,6 +65,7 @@ services:
   - {name: opensearch.r7i.large, per: hour, price: {us-east-1: 0.212}, source: public-table}
   - {name: opensearch.t3.medium, per: hour, price: {us-east-1: 0.073}, source: public-table}
   - {name: opensearch-vcpu, per: hour, price: {us-east-1: 0.0805}, source: by-vcpu}                      # m7i, with 4 GiB
+  - {name: opensearch-memory-vcpu, per: hour, price: {us-east-1: 0.106}, source: by-vcpu}                # r7i, with 8 GiB
   - {name: postgres-vcpu, per: hour, price: {us-east-1: 0.089, eu-central-1: 0.106}, source: by-vcpu}   # RDS on m6i, with 4 GiB
   - {name: postgres-storage, per: GiBMonth, price: {us-east-1: 0.115}, source: infracost-db}
   - {name: opensearch-gp3, per: GiBMonth, price: {us-east-1: 0.122}, source: infracost-db}

@@ -103,3 +103,5 @@ flowControl:
   writes: {value: off, source: "assumption: no limit of what is written"}
 measured:
   total: {value: 0/s, source: "no published test is known that counts the appends of its Raft log"}
+support:
+  hotStandby: {value: physical cluster replication, source: "unverified: cockroachlabs.com/docs, Physical Cluster Replication"}

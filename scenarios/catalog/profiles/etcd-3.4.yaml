@@ -103,6 +103,7 @@ flowControl:
   requests: {value: off, source: "assumption: no limit of requests in work that clients would meet first"}
   writes: {value: off, source: "assumption: no limit of what is written"}
 support:
+  hotStandby: {value: etcdctl make-mirror, source: "etcd, etcdctl/README.md, make-mirror: it copies keys, but neither leases nor revisions"}
   minRoundTrips: {value: 10, source: "etcd.io/docs/v3.4/tuning, time parameters: the election timeout against the average round trip between members"}
 measured:
   total: {value: 50104/s, source: "etcd op-guide/performance.md: puts of 1,000 clients to all three members of etcd 3.2"}

@@ -105,3 +105,5 @@ flowControl:
   writes: {value: off, source: "assumption: no limit of what is written"}
 measured:
   total: {value: 0/s, source: "no published test with replicas is known"}
+support:
+  hotStandby: {value: mirrors of the streams, source: "docs.nats.io, JetStream, Source and Mirror Streams"}

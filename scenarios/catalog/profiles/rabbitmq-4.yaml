@@ -110,3 +110,5 @@ flowControl:
 measured:
   total: {value: 67000/s, source: "RabbitMQ blog, 2020-06-21: 100 queues with 3 replicas on 7 nodes of 16 vCPUs"}
   perBroker: {value: 12333/s, source: "the same post: 37,000 a second on 3 nodes of 36 vCPUs"}
+support:
+  maxRoundTrip: {value: 100ms, source: "rabbitmq.com/docs/clustering: clusters are not recommended above this round trip"}

@@ -108,3 +108,5 @@ flowControl:
   writes: {value: off, source: "assumption: no limit of what is written"}
 measured:
   total: {value: 0/s, source: "no published test is known that counts the appends of its Raft log"}
+support:
+  hotStandby: {value: MirrorMaker 2, source: "unverified: docs.redpanda.com, Migrate Data with MirrorMaker 2"}

@@ -109,3 +109,5 @@ flowControl:
   writes: {value: off, source: "assumption: no limit of what is written"}
 measured:
   total: {value: 0/s, source: "no published test is known that counts the appends of its Raft log"}
+support:
+  hotStandby: {value: disaster recovery replication of Vault Enterprise, source: "unverified: developer.hashicorp.com/vault/docs/enterprise/replication"}

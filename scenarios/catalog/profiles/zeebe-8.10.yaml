@@ -119,6 +119,9 @@ measured:
   perBroker: {value: 548/s, source: "zeebe-chaos 2026-06-10: 274 process instances/s of 6 appends on three brokers"}
   perBrokerWithoutExporting: {value: 800/s, source: "zeebe-chaos 2026-04-17: 400 process instances/s of 6 appends on three brokers"}
 support:
+  maxRoundTrip: {value: 100ms, source: "camunda-docs of 8.9, dual-region.md@14fcc40: a guideline, which the engine does not enforce; assumed for this release"}
+  twoRegionReplicas: {value: 4, source: "camunda-docs of 8.9, dual-region.md@14fcc40, Zeebe cluster configuration; assumed for this release"}
+  optimizeRegions: {value: 2, source: "camunda-docs of 8.9, dual-region.md@14fcc40, Limitations: it runs in one region next to a dual-region cluster; assumed for this release"}
   storages: {value: [elasticsearch, opensearch, rdbms], source: "camunda-docs, supported-environments.md: relational databases from 8.9 on"}
   twoRegionStorages: {value: [elasticsearch, rdbms], source: "camunda-docs, dual-region.md@089a450 and multi-region-rdbms.md@9f95f31"}
   moreRegionStorages: {value: [rdbms], source: "camunda-docs, multi-region-rdbms.md@9f95f31"}

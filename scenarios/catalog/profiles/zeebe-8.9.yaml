@@ -118,6 +118,10 @@ measured:
   perBroker: {value: 548/s, source: "zeebe-chaos 2026-06-10: 274 process instances/s of 6 appends on three brokers"}
   perBrokerWithoutExporting: {value: 800/s, source: "zeebe-chaos 2026-04-17: 400 process instances/s of 6 appends on three brokers"}
 support:
+  maxRoundTrip: {value: 100ms, source: "camunda-docs of 8.9, dual-region.md@14fcc40: a guideline, which the engine does not enforce"}
+  twoRegionReplicas: {value: 4, source: "camunda-docs of 8.9, dual-region.md@14fcc40, Zeebe cluster configuration"}
+  optimizeRegions: {value: 2, source: "camunda-docs of 8.9, dual-region.md@14fcc40, Limitations: it runs in one region next to a dual-region cluster"}
+  multiRegionPlatforms: {value: [kubernetes], source: "camunda-docs of 8.9, dual-region.md@14fcc40, Limitations: only with the Helm chart"}
   storages: {value: [elasticsearch, opensearch, rdbms], source: "camunda-docs, supported-environments.md: relational databases from 8.9 on"}
   twoRegionStorages: {value: [elasticsearch], source: "camunda-docs, dual-region.md@089a450"}
   memoryPerReplica: {value: 2GiB, source: "derived from camunda-docs sizing-self-managed.md@011ed0d: RocksDB takes 512 MB for each replica, and heap, native memory and page cache three quarters of the whole"}

@@ -89,6 +89,10 @@ struct SupportDocument {
   Cited<double> least_iops;
   Cited<std::vector<std::string>> storages, two_region_storages, more_region_storages;
   Cited<std::int64_t> memory_per_replica;
+  Cited<Duration> most_round_trip;
+  Cited<int> optimize_regions, two_region_replicas;
+  Cited<std::vector<std::string>> multi_region_platforms;
+  Cited<std::string> hot_standby;
 };
 
 struct LargestTestsDocument {
@@ -316,6 +320,12 @@ struct Table<SupportDocument> {
         optional_field<Sourced<List<Name>>, &D::more_region_storages>("moreRegionStorages", "The same in three regions or more."),
         optional_field<Sourced<Bytes>, &D::memory_per_replica>("memoryPerReplica", "The memory that a broker should have for each replica."),
         optional_field<Sourced<Integer<1, 1000>>, &D::round_trips>("minRoundTrips", "The shortest election timeout, in round trips. Default: any."),
+        optional_field<Sourced<PositiveTime>, &D::most_round_trip>("maxRoundTrip", "The longest round trip between two replicas. Default: any."),
+        optional_field<Sourced<Integer<1, 1000>>, &D::optimize_regions>("optimizeRegions", "The most regions of a cluster with Optimize. Default: any."),
+        optional_field<Sourced<Integer<1, 15>>, &D::two_region_replicas>(
+            "twoRegionReplicas", "The replication of a round-robin cluster in two regions, which then needs an even number of brokers. Default: any."),
+        optional_field<Sourced<List<Name>>, &D::multi_region_platforms>("multiRegionPlatforms", "The platforms for several regions. Default: all."),
+        optional_field<Sourced<Text>, &D::hot_standby>("hotStandby", "What keeps a second cluster up to date. Default: nothing does."),
     };
     return all;
   }
@@ -394,6 +404,11 @@ void add_profile(const Node& root, Catalogs& catalogs, Context& context) {
   lay(document.support.two_region_storages, entry.support.two_region_storages);
   lay(document.support.more_region_storages, entry.support.more_region_storages);
   lay(document.support.memory_per_replica, entry.support.memory_per_replica);
+  lay(document.support.most_round_trip, entry.support.most_round_trip);
+  lay(document.support.optimize_regions, entry.support.optimize_regions);
+  lay(document.support.two_region_replicas, entry.support.two_region_replicas);
+  lay(document.support.multi_region_platforms, entry.support.multi_region_platforms);
+  lay(document.support.hot_standby, entry.support.hot_standby);
   lay(document.flushes_each_append, entry.costs.flushes_each_append);
   entry.measured = {*document.measured.total, *document.measured.per_broker, *document.measured.per_broker_without_exporting};
   for (const auto& alias : document.metadata.aliases) entry.aliases.push_back(*alias);

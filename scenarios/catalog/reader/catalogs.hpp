@@ -78,6 +78,11 @@ struct VendorSupport {
   // The kinds of secondary storage for a cluster in one region, in two, and in more: "elasticsearch", "opensearch", "rdbms".
   std::vector<std::string> storages{}, two_region_storages{}, more_region_storages{};
   std::int64_t memory_per_replica{};  // The memory that a broker should have for each of its replicas, with heap and page cache; 0: no rule.
+  Duration most_round_trip{0};        // Between two replicas; 0: any.
+  int optimize_regions{};             // The most regions of a cluster next to which Optimize may run; 0: any.
+  int two_region_replicas{};          // A round-robin cluster in two regions needs this replication, and as many brokers in each; 0: no rule.
+  std::vector<std::string> multi_region_platforms{};  // The platforms for a cluster in several regions; empty: all.
+  std::string hot_standby{};                          // What keeps a second cluster up to date; empty: nothing is known.
 };
 
 // What a product needs of disks and memory, in bytes. 0: it has no such rule.

@@ -296,6 +296,9 @@ Fields<ModeDocument> Table<ModeDocument>::fields() {
           "extraDelay", "For the effect slow, the additional delay of each message; for slow-disk, of each write."),
       optional_field<PositiveTime, &ModeDocument::within>(
           "within", "Only for the scope cluster: the fault hits only clusters in several regions, each within this round-trip time of the next."),
+      optional_field<Flag, &ModeDocument::deletes>(
+          "deletes",
+          "Only for the effect replace of a cluster: people or software delete the data. Backups remain, and a hot standby repeats the deletion."),
       optional_field<List<Sited<Name>, 1, Single::allowed>, &ModeDocument::components>(
           "components", "Only for the scopes component and external: the components that the fault hits. Default: all."),
       optional_field<Text, &ModeDocument::source>("source", "The source of rate and duration, or the word 'assumption'."),
@@ -384,6 +387,11 @@ bool apply(const ModeDocument& document, failure::Mode& mode, Context& context) 
   if (document.loss.given) mode.loss = *document.loss;
   if (document.extra_delay.given) mode.extra_delay = *document.extra_delay;
   if (document.within.given) mode.within = *document.within;
+  if (document.deletes.given) mode.deletes = *document.deletes;
+  if (mode.deletes && (mode.effect != failure::Effect::replace || mode.scope != failure::Scope::cluster)) {
+    if (document.deletes.given) context.error(document.deletes.place, "'deletes' needs 'scope: cluster' and 'effect: replace'");
+    mode.deletes = false;
+  }
   if (document.source.given) mode.source = *document.source;
   if (document.rate.given || document.availability.given) mode.evidence = failure::Evidence::measured;
   if (document.source.given && document.source->starts_with("assumption")) mode.evidence = failure::Evidence::assumed;

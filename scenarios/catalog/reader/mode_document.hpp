@@ -54,6 +54,7 @@ struct ModeDocument {
   Written<Duration> extra_delay, within;
   Written<std::string> source;
   Written<failure::Evidence> evidence{};
+  Written<bool> deletes{};
 };
 
 template <>

@@ -129,7 +129,7 @@ Exit validate(const Arguments& arguments) {
   std::vector<std::vector<std::string>> verdicts, values;
   for (const std::string& operand : arguments.operands) {
     const CheckedFile file = check_file(operand, arguments.settings);
-    verdicts.push_back({operand, file.refusal ? "invalid" : file.size.empty() ? "valid" : "valid, " + file.size, file.kind, file.command});
+    verdicts.push_back({operand, file.refusal ? "invalid" : file.size.empty() ? "valid" : "valid, " + file.size, file.kind, file.command, "", ""});
     if (file.refusal) {
       log_plain(file.refusal->text);
       exit = file.refusal->exit;
@@ -141,19 +141,18 @@ Exit validate(const Arguments& arguments) {
         log_warning("--explain and --set apply to scenarios, and " + operand + " is " + file.kind);
       continue;
     }
-    const world::Options world = to_world(*file.scenario);  // A valid scenario can always be simulated. If this throws, it is a bug of nines.
-    const Errors& warnings = file.scenario->warnings;
-    for (const analysis::Alarm& alarm : obstacles_of(*file.scenario, world)) {
-      const bool is_said = std::any_of(warnings.begin(), warnings.end(), [&](const Error& warning) { return warning.what + '.' == alarm.text; });
-      if (!arguments.quiet && !is_said) log_warning(operand + ": " + alarm.text);
-    }
+    const CheckedDesign design = check_design(*file.scenario);
+    verdicts.back()[4] = design.words;
+    verdicts.back()[5] = design.key;
     if (!arguments.quiet)
-      for (const analysis::Alarm& alarm : unpinned_alarms(*file.scenario, world)) log_warning(operand + ": " + alarm.text);
+      for (const std::string& flaw : design.flaws) log_warning(operand + ": " + flaw);
     for (const Explanation& one : file.scenario->explanations) values.push_back({one.path, one.value, one.source});
   }
   const Format format = arguments.format.value_or(Format::table);
+  if (format == Format::table)
+    for (std::vector<std::string>& row : verdicts) row.pop_back();
   const Exit printed = print(arguments.explain ? rows_as(format, {"path", "value", "source"}, values)
-                                               : rows_as(format, {"scenario", "verdict", "kind", "command"}, verdicts));
+                                               : rows_as(format, {"scenario", "verdict", "kind", "command", "design", "design_verdict"}, verdicts));
   return exit == Exit::fine ? printed : exit;
 }
 

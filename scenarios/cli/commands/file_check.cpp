@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <system_error>
 #include <utility>
 
@@ -10,6 +11,8 @@
 
 #include "analysis/export/run_reading.hpp"
 #include "analysis/export/sweep_reading.hpp"
+#include "analysis/report/detail/verdict.hpp"
+#include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/commands/requirements.hpp"
 #include "scenarios/cli/result_file.hpp"
@@ -18,6 +21,10 @@
 #include "scenarios/import/bpmn/bpmn.hpp"
 #include "scenarios/import/forms.hpp"
 #include "scenarios/import/from.hpp"
+#include "scenarios/run/conclusion.hpp"
+#include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/figures/parts.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/logs/incident_log.hpp"
 #include "scenarios/sweep/journal.hpp"
 #include "scenarios/text/csv.hpp"
@@ -213,6 +220,39 @@ CheckedFile check_file(const std::string& operand, const std::vector<Setting>& s
   }
   const auto built_in = read_inputs(operand);
   return built_in ? checked_text(operand, built_in->scenario, settings) : with_outcome({}, built_in, {}, Exit::input_or_output);
+}
+
+CheckedDesign check_design(const Scenario& scenario) {
+  std::vector<Expectation> lines;
+  std::copy_if(scenario.expect.begin(), scenario.expect.end(), std::back_inserter(lines), is_calculated);
+  Scenario without_trace = scenario;
+  without_trace.trace.reset();
+  const Evaluation evaluation = Evaluator().evaluate(std::move(without_trace));
+  std::vector<analysis::Alarm> alarms = alarms_of_design(scenario, evaluation.world());
+  for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
+    if (const double load = demand_of(scenario.clusters[c]); load > 0 && evaluation.capacity(c) < load)
+      alarms.push_back({analysis::Alarm::Kind::too_small, scenario.clusters[c].name,
+                        fmt::format("The cluster is too small: it carries {} of {}.", analysis::rate_said(evaluation.capacity(c)), analysis::rate_said(load))});
+  std::vector<analysis::Expectation> judged = evaluation.check(lines);
+  std::erase_if(judged, [](const analysis::Expectation& line) { return line.verdict == analysis::Verdict::undecided; });
+  const analysis::DesignVerdict verdict = analysis::verdict_of(judged, alarms);
+
+  CheckedDesign design{std::string(analysis::key_of(verdict.kind)), {}, {}};
+  for (const analysis::Expectation& line : verdict.missed) design.flaws.push_back(analysis::miss_said(line));
+  for (const analysis::Alarm& alarm : alarms)
+    if (std::none_of(scenario.warnings.begin(), scenario.warnings.end(), [&](const Error& warning) { return warning.what + '.' == alarm.text; }))
+      design.flaws.push_back(alarm.text);
+  const std::size_t open = scenario.expect.size() - judged.size();
+  if (!verdict.is_met()) {
+    using enum analysis::DesignVerdict::Kind;
+    design.words = verdict.kind == missed ? "misses a requirement" : verdict.kind == unsupported ? "is not supported" : "cannot work";
+  } else if (open > 0) {
+    design.key = "met_so_far";
+    if (!judged.empty()) design.words = fmt::format("meets {} of {} requirements; a run judges the rest", judged.size(), scenario.expect.size());
+  } else if (!judged.empty()) {
+    design.words = "meets every requirement";
+  }
+  return design;
 }
 
 }  // namespace nines::scenarios

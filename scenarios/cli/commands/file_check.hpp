@@ -20,4 +20,13 @@ struct CheckedFile {
 
 CheckedFile check_file(const std::string& operand, const std::vector<Setting>& settings);
 
+// The verdict on a design, as far as it needs no solved or simulated availability.
+struct CheckedDesign {
+  std::string key;                 // That of the verdict, or "met_so_far" if only a run can judge some requirements.
+  std::string words;               // Empty for a design that works and has no requirements.
+  std::vector<std::string> flaws;  // Missed requirements, and the alarms that the file's warnings do not repeat.
+};
+
+CheckedDesign check_design(const Scenario& scenario);
+
 }  // namespace nines::scenarios

@@ -10,6 +10,7 @@
 #include "scenarios/cli/commands/report_sweep.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/report/page_data.hpp"
+#include "scenarios/report/paper.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -110,7 +111,9 @@ Result<std::string> page_of_comparison(const Arguments& arguments, const std::ve
     sides.back().scenario = found->findings->scenario;
     subjects.push_back(std::move(*found));
   }
-  return report_page(std::move(subjects), compared_designs(sides, book.answer));
+  Designs designs = compared_designs(sides, book.answer);
+  designs.paper = signed_paper(*designs.paper, arguments.paper_title, arguments.paper_author);
+  return report_page(std::move(subjects), std::move(designs));
 }
 
 }  // namespace nines::scenarios

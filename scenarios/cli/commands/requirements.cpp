@@ -34,13 +34,14 @@ Result<Arguments> with_requirements(const Arguments& typed, std::string_view tex
   for (const Node::Entry& entry : root->entries) {
     if (entry.key == "apiVersion" || entry.key == "kind") continue;
     const Option* option = option_named(entry.key, bit(Command::advise), table);
-    if (option == nullptr || std::find(names.begin(), names.end(), entry.key) == names.end()) {
+    if (option == nullptr || std::find(names.begin(), names.end(), long_name(*option)) == names.end()) {
       errors.push_back({entry.place, "there is no requirement " + shown(entry.key) + suggest(entry.key, names)});
       continue;
     }
-    if (std::find(seen.begin(), seen.end(), entry.key) != seen.end()) errors.push_back({entry.place, "'" + entry.key + "' is given twice"});
-    seen.push_back(entry.key);
-    if (typed.has_typed(entry.key)) continue;
+    const std::string name(long_name(*option));
+    if (std::find(seen.begin(), seen.end(), name) != seen.end()) errors.push_back({entry.place, "'" + entry.key + "' is given twice"});
+    seen.push_back(name);
+    if (typed.has_typed(name)) continue;
     if (option->value.read_node) {
       const Errors found = option->value.read_node(entry.value);
       errors.insert(errors.end(), found.begin(), found.end());

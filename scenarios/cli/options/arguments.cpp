@@ -58,6 +58,7 @@ Result<std::vector<po::option>> parse(int argc, const char* const* argv) {
       described.add_options()(option.name, "");
     else
       described.add_options()(option.name, po::value<std::string>(), "");
+    if (!option.second_name.empty()) described.add_options()(std::string(option.second_name).c_str(), po::value<std::string>(), "");
   }
   described.add_options()("version", "")("operand", po::value<std::vector<std::string>>());
   po::positional_options_description positional;
@@ -131,9 +132,9 @@ Result<Arguments> read_arguments(int argc, const char* const* argv) {
       wrong(std::string("nines ") + word(*command) + " takes no --" + name);
       continue;
     }
-    if (!option->value.may_repeat && arguments.has_typed(name))
+    if (!option->value.may_repeat && arguments.has_typed(long_name(*option)))
       wrong("--" + name + " is given twice" + (name == "out" ? std::string(": nines ") + word(*command) + " writes one file" : ""));
-    arguments.typed.push_back(name);
+    arguments.typed.emplace_back(long_name(*option));
     if (std::string what = read_value(*option, one.value.empty() ? "" : one.value.front()); !what.empty()) wrong(std::move(what));
   }
   check_arguments(arguments, errors);

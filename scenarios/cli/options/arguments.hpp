@@ -126,6 +126,7 @@ struct Arguments {
   Command command = Command::help;
   std::vector<std::string> operands;
   std::vector<std::string> typed;  // The long names of all options that were typed.
+  std::string paper_title{}, paper_author{};
 
   std::optional<Format> format;
   std::vector<std::string> answer_paths;  // Each -o of a command that writes an answer: see answer_files.hpp.

@@ -77,7 +77,7 @@ OptionValue yaml(Premises& out, Errors (*read)(const Node&, Premises&), std::str
   return with_yaml_reader({.read = {}, .expected = expected, .stored = stored}, out, read);
 }
 
-bool is_optional_program(std::string_view name) { return name == "optimize" || name == "web-modeler" || name == "console"; }
+bool is_optional_program(std::string_view name) { return name == "optimize" || name == "web-modeler" || name == "console" || name == "none"; }
 
 bool is_currency_code(std::string_view text) {
   return text.size() == 3 && std::all_of(text.begin(), text.end(), [](char c) { return c >= 'A' && c <= 'Z'; });

@@ -45,6 +45,7 @@ std::vector<std::string> operand_words(const CommandText& text, const BuiltIn& n
 std::vector<std::string> spellings(const Option& option) {
   std::vector<std::string> words{"--" + std::string(long_name(option))};
   if (const std::string_view letter = short_name(option); !letter.empty()) words.push_back("-" + std::string(letter));
+  if (!option.second_name.empty()) words.push_back("--" + std::string(option.second_name));
   return words;
 }
 
@@ -190,6 +191,7 @@ std::string fish(const BuiltIn& names) {
     for (const Option* option : options_of(text.command)) {
       out += start + " -l " + std::string(long_name(*option));
       if (const std::string_view letter = short_name(*option); !letter.empty()) out += " -s " + std::string(letter);
+      if (!option->second_name.empty()) out += " -l " + std::string(option->second_name);
       const std::vector<std::string> chosen = choices(text.command, *option, names);
       if (takes_file(*option)) {
         out += " -r -F";

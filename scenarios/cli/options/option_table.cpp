@@ -88,7 +88,7 @@ std::vector<Option> options_into(Arguments& a) {
       {"busy-hours", "N", "the hours in which a day's instances start (default for a whole installation: 8)", of_advise, hours(business.busy_hours), requirement},
       {"working-days", "N", "the days on which a year's instances start (default for a whole installation: 250)", of_advise,
        count(business.working_days, 1, 366, "a number of days from 1 to 366"), requirement},
-      {"tasks", "N", "the tasks of one process instance; if you do not know, take 10 (default: 1)", of_advise,
+      {"tasks", "N", "the tasks of one process instance; if you do not know, take 10 (default: 1). Count child instances in --load", of_advise,
        count(business.tasks, 0, 10'000, "a number from 0 to 10,000"), requirement},
       {"bpmn", "FILE", "count tasks and records from this process; repeat it for the processes that it calls", of_advise, texts(business.bpmn), requirement},
       {"process", "ID", "which process of the BPMN files (default: the first that no other one calls)", of_advise, text(business.process_name), requirement},
@@ -108,7 +108,7 @@ std::vector<Option> options_into(Arguments& a) {
       {"storage", "KIND", "the secondary storage: elasticsearch (default), opensearch or rdbms", of_advise,
        choice(business.storage, "elasticsearch opensearch rdbms"), requirement},
       {"hosting", "KIND", "own or managed storage (default: managed where the cloud sells it)", of_advise, choice(business.hosting, "own managed"), requirement},
-      {"with", "NAME,...", "further programs: optimize, web-modeler, console", of_advise,
+      {"with", "NAME,...", "further programs: optimize, web-modeler, console, or none", of_advise,
        list(business.with, is_optional_program, "some of optimize, web-modeler and console, with commas between them"), requirement},
       {"latency", "TIME", "the most that 99 of 100 instances may take, without their workers, such as 500ms", of_advise,
        duration(business.latency, 1ms, 24h, "a duration such as 500ms"), Option::recorded | Option::in_requirements},
@@ -130,10 +130,11 @@ std::vector<Option> options_into(Arguments& a) {
        share(a.needs.promise, above_0, below_1, "a share of time below 100 %, such as 99.9%"), Option::recorded | Option::in_requirements},
       {"budget", "AMOUNT", "the most that it may cost a month, such as 2000 or 2500EUR", of_needs, budget(a.needs.budget), Option::recorded | Option::in_requirements},
       {"zones", "N", "the smallest number of zones (default: 3)", of_needs, whole(a.needs.zones, 1, most_zones_of_a_region), Option::recorded | Option::in_requirements},
-      {"max-loss", "TIME", "the most recent data that may be lost with a region, such as 1h; 0s: none (default: 24h)", of_advise,
-       duration(a.needs.lost_data, 0s, century, "a duration such as 1h, or 0s"), shaping | Option::in_requirements},
-      {"max-recovery", "TIME", "the longest mean time to recover from the permanent loss of a region, such as 1h", of_advise,
-       duration(a.needs.recovery, 0s, century, "a duration such as 1h"), Option::recorded | Option::in_requirements},
+      {"rpo", "TIME", "RPO: the most recent data that a destroyed zone or region may take, such as 1h; 0s: none (default: daily backups)", of_advise,
+       duration(a.needs.lost_data, 0s, century, "a duration such as 1h, or 0s"), shaping | Option::in_requirements, "max-loss"},
+      {"rto", "TIME", "RTO: the longest mean time to recover from a destroyed zone or region, such as 1h", of_advise,
+       duration(a.needs.recovery, 0s, century, "a duration such as 1h"), Option::recorded | Option::in_requirements, "max-recovery"},
+      {"no-margin", "", "accept a design that carries the load only by the estimate of its throughput", of_advise, flag(a.needs.no_margin), requirement},
       {"platform", "NAME", "kubernetes (default), openshift, vm or bare-metal", of_advise,
        choice(a.needs.platform, "kubernetes openshift vm bare-metal"), shaping | Option::in_designs},
       {"clients", "PLACE", "whether clients are inside the region (default) or outside", of_advise, text(a.needs.clients, "inside outside"), shaping | Option::in_designs},
@@ -150,6 +151,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"space", "FILE", "also write the designs to FILE as a sweep, for 'nines sweep' on several machines", of_advise, text(a.space), Option::in_output},
       {"write", "FILE", "the file of the recommended scenario (default: advice.yaml)", of_advise, text(a.write), Option::in_output},
       {"helm", "FILE", "also write values for Camunda's Helm chart (8.8 to 8.10) to FILE", of_advise, text(a.helm), Option::in_output},
+      {"title", "TEXT", "the title of the decision paper in -o FILE.html", of_advise | of_compare, text(a.paper_title), Option::recorded | Option::in_output},
+      {"author", "NAME", "its author", of_advise | of_compare, text(a.paper_author), Option::recorded | Option::in_output},
       {"seconds", "N", "how long to search, unless --seeds is given (default: 60)", of_fuzz,
        parsed(a.max_time, read_plain_seconds, "a number of seconds")},
       {"seeds", "N", "how many seeds to run, one run each", of_fuzz, whole<std::uint64_t>(a.seeds, 1, 1'000'000'000'000)},
@@ -292,7 +295,7 @@ std::string_view short_name(const Option& option) {
 
 const Option* option_named(std::string_view name, unsigned of, const std::vector<Option>& among) {
   const auto found =
-      std::find_if(among.begin(), among.end(), [&](const Option& option) { return long_name(option) == name && (option.commands & of) != 0; });
+      std::find_if(among.begin(), among.end(), [&](const Option& option) { return (long_name(option) == name || (!name.empty() && option.second_name == name)) && (option.commands & of) != 0; });
   return found == among.end() ? nullptr : &*found;
 }
 

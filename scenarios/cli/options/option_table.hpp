@@ -31,6 +31,7 @@ struct Option {
   unsigned commands;  // The commands that have this option: bit() of each.
   OptionValue value;
   unsigned traits = 0;
+  std::string_view second_name{};  // Another long name with the same meaning.
 };
 
 std::vector<Option> options_into(Arguments& arguments);  // The table for reading a command line into `arguments`.
@@ -39,7 +40,7 @@ const std::vector<Option>& options();                    // The table for printi
 std::string_view long_name(const Option& option);   // "out"
 std::string_view short_name(const Option& option);  // "o", or empty.
 
-// Finds an option of one of these commands by its long name. Null if there is none.
+// Finds an option of one of these commands by one of its long names. Null if there is none.
 const Option* option_named(std::string_view name, unsigned of = all_commands, const std::vector<Option>& among = options());
 
 }  // namespace nines::scenarios

@@ -7,8 +7,10 @@
 #include <fmt/format.h>
 
 #include "scenarios/advise/detail/business.hpp"
+#include "scenarios/advise/lines.hpp"
 #include "scenarios/cli/options/words.hpp"
 #include "scenarios/compare/gate_rules.hpp"
+#include "scenarios/text/detail/stated_load.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
@@ -77,7 +79,11 @@ OptionValue share(std::optional<double>& out, double least, double most, const s
 }
 
 OptionValue rate(std::optional<double>& out, double most, const std::string& expected) {
-  return number(out, read_rate, std::numeric_limits<double>::min(), most, expected, "/s");
+  const auto read = [](std::string_view text) {
+    const auto stated = read_load(text);
+    return stated && !stated->counts_tasks && !read_rate(text) ? std::optional(stated->count / stated->unit_s) : read_rate(text);
+  };
+  return number(out, read, std::numeric_limits<double>::min(), most, expected, "/s");
 }
 
 OptionValue budget(std::optional<cost::Money>& out) {
@@ -96,7 +102,7 @@ OptionValue duration(std::optional<Duration>& out, Duration least, Duration most
     return read && *out >= least && *out <= most;
   };
   value.expected = expected;
-  value.stored = [&out] { return out ? Texts{seconds_text(*out)} : Texts(); };
+  value.stored = [&out] { return out ? Texts{*out > 1min && *out % 1min == 0s ? duration_value(*out) : seconds_text(*out)} : Texts(); };
   return value;
 }
 

@@ -9,6 +9,7 @@
 #include "models/cost/staff.hpp"
 #include "scenarios/catalog/reader/places.hpp"
 #include "scenarios/run/bill/bill_of_draft.hpp"
+#include "scenarios/schema/backup.hpp"
 #include "scenarios/schema/writes.hpp"
 #include "scenarios/text/decode.hpp"
 
@@ -48,8 +49,20 @@ void add_backups(Draft& draft) {
             draft.measured("costs.backups.size", bytes / bytes_per_gib * backups.kept));
   const Quantity requests = draft.measured("costs.backups.requests", backups.requests_per_month / 1000);
   if (requests.millionths > 0) draft.buy("costs.backups.requests", Category::storage, "object-storage-put", "object storage, writes", requests);
-  if (const Backup* taken = backup(draft); taken != nullptr && (taken->place == Backup::Place::another_region || has_standby(draft, Standby::Kind::warm)))
-    send_backups(draft, bytes / seconds(taken->every));
+  const Backup* taken = backup(draft);
+  if (taken == nullptr) return;
+  double history = 0, copied = 0, new_history_per_s = 0;
+  for (const Cluster& cluster : draft.scenario.clusters) {
+    copied += copied_bytes(draft.scenario, cluster, taken->every);
+    if (!cluster.history) continue;
+    history += cluster.history->bytes + cluster.history->reports_bytes;
+    new_history_per_s += cluster.history->bytes_per_s * std::min(draft.costs.traffic.mean_load, cluster.load.busy_hours / 24);
+  }
+  if (history > 0)
+    draft.buy("operations.backup", Category::storage, "object-storage", "object storage, incremental backups of the history",
+              draft.measured("operations.backup", history / bytes_per_gib));
+  if (taken->place == Backup::Place::another_region || has_standby(draft, Standby::Kind::warm))
+    send_backups(draft, (backups.bytes ? bytes : copied) / seconds(taken->every) + new_history_per_s);
 }
 
 void add_platform(Draft& draft) {

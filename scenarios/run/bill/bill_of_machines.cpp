@@ -111,13 +111,21 @@ void rent(Draft& draft, const std::string& path, const BilledPlaces& places, con
   draft.put(path, std::move(item));
 }
 
-// `owner` is "pool" or "the standby of pool".
-void add_machines(Draft& draft, const NodePool& pool, const char* owner) {
+// All counts in one region, unless its name is empty.
+ByRegion moved_to(const std::string& region, ByRegion counts) {
+  if (region.empty()) return counts;
+  std::int64_t sum = 0;
+  for (const auto& one : counts) sum += one.second;
+  return {{region, sum}};
+}
+
+// `owner` is "pool" or "the standby of pool". `elsewhere` replaces the regions of the pool, unless it is empty.
+void add_machines(Draft& draft, const NodePool& pool, const char* owner, const std::string& elsewhere = {}) {
   const BilledPlaces what{"node", fmt::format("{} {}", owner, pool.name)};
   if (pool.type.empty() && !pool.month)
     return cost::add(draft.priced.bill, cost::Gap{Category::compute, fmt::format("the nodes of {}, which names no machine type", what.owner)});
   const std::string path = "topology.nodePools." + pool.name + ".type";
-  for (const auto& [region, count] : nodes_of(draft, pool)) {
+  for (const auto& [region, count] : moved_to(elsewhere, nodes_of(draft, pool))) {
     if (pool.month)
       put_own_price(draft, path, what, pool.type, region, count, *pool.month);
     else
@@ -171,10 +179,10 @@ void store(Draft& draft, const std::string& path, const BilledPlaces& places, co
 }
 
 // On Kubernetes and ECS, each broker has its own volume. On other platforms, and in pools without brokers, each machine has a disk.
-void add_disks(Draft& draft, const NodePool& pool, const char* owner) {
+void add_disks(Draft& draft, const NodePool& pool, const char* owner, const std::string& elsewhere = {}) {
   const ByRegion brokers = brokers_of(draft, pool);
   const bool of_brokers = has_volume_per_broker(draft.scenario) && !brokers.empty();
-  for (const auto& [region, count] : of_brokers ? brokers : nodes_of(draft, pool))
+  for (const auto& [region, count] : moved_to(elsewhere, of_brokers ? brokers : nodes_of(draft, pool)))
     store(draft, "topology.nodePools." + pool.name + ".disk.type", {of_brokers ? "broker" : "node", fmt::format("{} {}", owner, pool.name)},
           pool.disk.type, pool.disk.size_bytes, {.iops = pool.disk.iops, .bytes_per_s = pool.disk.bytes_per_s}, region, count);
 }
@@ -215,15 +223,17 @@ bool needs_standby_machines(const Draft& draft) {
 
 void add_standby_machines(Draft& draft) {
   if (!needs_standby_machines(draft)) return;
+  std::string there = draft.scenario.operations.value_or(Operations{}).recovery_region;
+  if (!has_own_sites(draft.scenario) && cost::find_region(draft.book, there) == nullptr) there.clear();
   for (const NodePool& pool : draft.scenario.topology.pools) {
     if (!serves(draft, pool)) continue;
-    add_machines(draft, pool, "the standby of pool");
-    add_disks(draft, pool, "the standby of pool");
+    add_machines(draft, pool, "the standby of pool", there);
+    add_disks(draft, pool, "the standby of pool", there);
   }
-  add_secondary_storage(draft, draft.regions().front(), {"node", "the standby of secondary storage"});
+  add_secondary_storage(draft, there.empty() ? draft.regions().front() : there, {"node", "the standby of secondary storage"});
   draft.priced.approximate = true;
-  draft.note(
-      "The standby is assumed to have the same machines and disks at the same prices. To choose others, give it a node pool in another region.");
+  draft.note(fmt::format("The standby is assumed to have the same machines and disks{}. To choose others, give it a node pool in another region.",
+                         there.empty() ? " at the same prices" : ""));
 }
 
 }  // namespace nines::scenarios::billing

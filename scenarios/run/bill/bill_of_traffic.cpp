@@ -127,9 +127,9 @@ void add_flows(Draft& draft, const std::vector<cost::Flow>& flows) {
 // Backups go to object storage, not over a peering of networks. Some providers have a separate price for that.
 void send_backups(Draft& draft, double bytes_per_s) {
   constexpr const char *path = "operations.backup.place", *service = "object-storage-traffic";
-  const std::string home = draft.regions().front();
+  const std::string home = draft.regions().front(), there = draft.scenario.operations.value_or(Operations{}).recovery_region;
   if (cost::find_service(draft.book, service, home, cost::Reach::nearest) == nullptr) return send_away(draft, path, "backups", bytes_per_s);
-  buy_traffic(draft, path, service, "backups, " + home + " to another region", home, bytes_per_s);
+  buy_traffic(draft, path, service, "backups, " + home + " to " + (there.empty() ? "another region" : there), home, bytes_per_s);
 }
 
 void send_log_to_standby(Draft& draft) {

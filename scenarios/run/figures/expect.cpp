@@ -63,14 +63,13 @@ std::vector<analysis::Expectation> judge(const std::vector<Expectation>& expecte
   for (const Expectation& line : expected) {
     std::vector<analysis::Expectation> of_line;
     for (const analysis::Metric& metric : metrics)
-      if (is_about(line, metric)) of_line.push_back(judge_one(line, metric));
-    if (of_line.empty()) {
-      all.push_back({.text = line.text, .verdict = Verdict::undecided, .because = line.metric + " is not among the metrics of this run", .place = line.place});
-      continue;
-    }
-    all.push_back(
+      if (is_about(line, metric)) of_line.emplace_back(judge_one(line, metric)).value = metric.value;
+    if (of_line.empty()) of_line.push_back({.text = line.text, .verdict = Verdict::undecided, .because = line.metric + " is not among the metrics of this run"});
+    analysis::Expectation& judged = all.emplace_back(
         *std::max_element(of_line.begin(), of_line.end(), [](const auto& a, const auto& b) { return severity(a.verdict) < severity(b.verdict); }));
-    all.back().place = line.place;
+    judged.place = line.place;
+    judged.metric = name_of(line).own();
+    judged.limit = line.value;
   }
   return all;
 }

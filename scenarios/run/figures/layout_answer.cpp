@@ -1,5 +1,6 @@
 #include "scenarios/run/figures/layout_answer.hpp"
 
+#include <set>
 #include <string>
 #include <utility>
 
@@ -39,6 +40,17 @@ analysis::Metric metric_of(const Cluster& cluster, const topology::Topology& pla
   return metric;
 }
 
+analysis::Metric exact_metric(const char* name, double value, const std::string& from) {
+  return {.name = name, .value = value, .low = value, .high = value, .unit = "1", .method = "exact: " + from, .exact = true, .origin = analysis::Origin::calculated};
+}
+
+analysis::Metric zones_metric(const world::Options& world, std::size_t cluster) {
+  std::set<std::size_t> zones;
+  for (const auto& replicas : world.clusters[cluster].partitions)
+    for (const world::Replica& replica : replicas) zones.insert(world.topology.nodes[world.brokers[replica.broker.index()].node.index()].zone.index());
+  return exact_metric(analysis::named::zones, static_cast<double>(zones.size()), "counted");
+}
+
 std::string remedy_for_brokers(const Product& product) {
   return product.words.say("Pin each {broker} to a zone") + (product.chart.empty() ? "" : " ('nines advise --helm' writes that)") +
          ", then write 'spread: zone'. " +
@@ -58,9 +70,11 @@ analysis::Metrics layout_metrics(const Scenario& scenario, const world::Options&
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
     if (nodes_of(scenario.clusters[c], world.topology).empty()) continue;  // A world that a program has built may have no pools.
     const std::string prefix = metric_prefix(world, c);
-    analysis::Metric& metric = metrics.emplace_back(metric_of(scenario.clusters[c], world.topology));
-    metric.name.insert(0, prefix);
-    analysis::set_cluster({&metric, 1}, prefix);
+    analysis::Metrics own{metric_of(scenario.clusters[c], world.topology), zones_metric(world, c)};
+    if (const auto share = share_of_recommended_size(scenario, scenario.clusters[c])) own.push_back(exact_metric(analysis::named::recommended_size, *share, "the profile's sizes"));
+    for (analysis::Metric& metric : own) metric.name.insert(0, prefix);
+    analysis::set_cluster(own, prefix);
+    metrics.insert(metrics.end(), own.begin(), own.end());
   }
   return metrics;
 }

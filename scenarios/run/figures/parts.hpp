@@ -23,6 +23,8 @@ inline void remove_cluster(analysis::Metric& metric) {
 inline analysis::MetricName name_of(const Expectation& line) { return {line.metric, line.cluster}; }
 
 Part part_of(analysis::MetricName metric);
+// Whether a line of `expect:` can be judged without solving or simulating the availability.
+inline bool is_calculated(const Expectation& line) { return part_of(name_of(line)) <= Part::layout; }
 bool needs_part(const std::vector<std::string>& names, Part part);
 
 // `name` has no cluster, and applies to the metrics of all clusters.

@@ -1,6 +1,7 @@
 #include "scenarios/run/figures/recovery.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "analysis/exact/away.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -128,6 +129,26 @@ void add_backup_recovery(const world::Options& world, const world::BackupRestore
   most.method = "lower bound: the oldest backup that is restored; " + most.detail;
 }
 
+// The RTO and the RPO: the worst that the permanent loss of any one zone or region does.
+void add_objectives(const world::Options& world, std::size_t cluster, const analysis::Recoveries& recoveries, const std::string& prefix, analysis::Metrics& out) {
+  std::optional<analysis::TimeRange> longest;
+  std::optional<double> most_s;
+  bool is_known = true;
+  for (const failure::Mode& mode : world.modes) {
+    const auto recovery = loses(mode, failure::Scope::zone) || loses(mode, failure::Scope::region) ? recoveries.after(mode) : std::nullopt;
+    if (!recovery) continue;
+    most_s = std::max(most_s.value_or(0), most_lost_s(world, cluster, mode, *recovery));
+    is_known = is_known && recovery->time;
+    if (!recovery->time) continue;
+    const analysis::TimeRange own = recovery->time->mean, other = longest.value_or(own);
+    longest = {std::max(own.value, other.value), std::max(own.low, other.low), std::max(own.high, other.high)};
+  }
+  if (longest && is_known) out.push_back(recovery_metric(prefix + analysis::named::rto, *longest, "the longest mean recovery from a destroyed zone or region"));
+  if (!most_s) return;
+  out.push_back(std::isfinite(*most_s) ? recovery_metric(prefix + analysis::named::rpo, {*most_s, *most_s, *most_s}, "the most that a destroyed zone or region takes")
+                                       : all_data_lost(prefix + analysis::named::rpo));
+}
+
 // How often a fault occurs that can start a failover.
 double failovers_per_s(const world::Options& world, std::size_t cluster) {
   const world::Consequences consequences(world, cluster);
@@ -159,6 +180,32 @@ void add_power_losses(const world::Options& world, std::size_t cluster, analysis
 
 }  // namespace
 
+analysis::Disasters disasters_of(const world::Options& world, std::size_t cluster) {
+  const analysis::Recoveries recoveries(world, cluster);
+  analysis::Disasters all;
+  for (const failure::Mode& mode : world.modes) {
+    const bool is_place = mode.scope == failure::Scope::zone || mode.scope == failure::Scope::region;
+    if (!mode.deletes && !(is_place && traits(mode.effect).crashes())) continue;
+    const auto recovery = recoveries.after(mode);
+    if (!recovery) continue;
+    analysis::Disaster one{.is_region = mode.scope == failure::Scope::region, .loses_s = most_lost_s(world, cluster, mode, *recovery)};
+    if (recovery->time) one.takes_s = recovery->time->mean.value;
+    std::optional<analysis::Disaster>& worst = mode.deletes ? all.deletion : loses(mode, mode.scope) ? all.destruction : all.outage;
+    const double loses_s = std::max(one.loses_s, worst ? worst->loses_s : 0);
+    if (!worst || one.takes_s.value_or(infinity) >= worst->takes_s.value_or(infinity)) worst = one;
+    worst->loses_s = loses_s;
+  }
+  return all;
+}
+
+double most_lost_s(const world::Options& world, std::size_t cluster, const failure::Mode& mode, const analysis::Recovery& recovery) {
+  if (recovery.loss == world::DataLost::nothing) return 0;
+  if (recovery.loss == world::DataLost::last_writes) return recovery.lost.high;
+  if (recovery.loss != world::DataLost::since_copy) return infinity;
+  const world::BackupRestore& restore = *world::restore_of(world, cluster);
+  return world::lost_work(restore, world::restore_from(world, restore, mode.scope, mode)).most_s;
+}
+
 analysis::Metric all_data_lost(const std::string& name) {
   analysis::Metrics out;
   add_rpo(name, {.loss = analysis::Recovery::Loss::all}, out);
@@ -168,6 +215,7 @@ analysis::Metric all_data_lost(const std::string& name) {
 analysis::Metrics recovery_metrics(const world::Options& world, std::size_t cluster, const std::string& prefix, RecoveryRows rows) {
   analysis::Metrics out;
   const analysis::Recoveries recoveries(world, cluster);
+  add_objectives(world, cluster, recoveries, prefix, out);
   if (const world::BackupRestore* restore = world::restore_of(world, cluster)) {
     add_backup_recovery(world, *restore, recoveries, prefix, out);
   } else if (rows == RecoveryRows::all) {

@@ -5,7 +5,9 @@
 #include <cstdint>
 #include <string>
 
+#include "analysis/report/detail/disasters.hpp"
 #include "analysis/stats/metric.hpp"
+#include "analysis/why/recovery.hpp"
 #include "models/world/options.hpp"
 
 namespace nines::scenarios {
@@ -15,10 +17,15 @@ enum class RecoveryRows : std::uint8_t {
   all,   // For expectations: every fault.
 };
 
-// rto.FAULT and rto.backup with their 95th percentiles, rpo.FAULT, rpo.backup and related metrics. Names start with `prefix`. A figure that only a
+// rto and rpo, rto.FAULT and rto.backup with their 95th percentiles, rpo.FAULT, rpo.backup and related metrics. Names start with `prefix`. A figure that only a
 // simulation can give is left out.
 // If a fault destroys all data, its rpo has no value and a lower limit of one year.
 analysis::Metrics recovery_metrics(const world::Options& world, std::size_t cluster, const std::string& prefix, RecoveryRows rows = RecoveryRows::main);
+analysis::Disasters disasters_of(const world::Options& world, std::size_t cluster);
+
+// The most that a recovery from this mode loses of the latest work. Infinite: all data can be lost.
+double most_lost_s(const world::Options& world, std::size_t cluster, const failure::Mode& mode, const analysis::Recovery& recovery);
+
 analysis::Metric all_data_lost(const std::string& name);  // Such an rpo.
 
 // A fault that costs a region only if it grows or meets another one is measured only in those cases, which say nothing about the usual recovery.

@@ -7,7 +7,9 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/replication.hpp"
 #include "models/world/consequences.hpp"
+#include "models/world/recovery_times.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
+#include "scenarios/run/figures/recovery.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/figures/site_loss.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
@@ -106,6 +108,8 @@ analysis::Subject::Cluster subject_of(const Cluster& written, const world::Optio
   for (const std::size_t region : regions) cluster.regions.push_back(world.topology.regions[region].name);
   if (!regions.empty()) add_site(cluster, world, index, *zones.begin(), *regions.begin());
   add_product(cluster, written, world, index);
+  cluster.disasters = disasters_of(world, index);
+  cluster.is_history_unknown = world::restore_of(world, index) != nullptr && written.exports() && !written.support.storages.empty() && !written.history;
   return cluster;
 }
 

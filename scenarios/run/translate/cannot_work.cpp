@@ -15,6 +15,8 @@
 #include "scenarios/run/translate/disks.hpp"
 #include "scenarios/run/translate/pods.hpp"
 #include "scenarios/run/translate/start_obstacles.hpp"
+#include "scenarios/schema/backup.hpp"
+#include "scenarios/schema/history.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/writes.hpp"
 
@@ -53,6 +55,25 @@ std::optional<std::string> too_small_disk(const Scenario& scenario, const world:
   const std::string what =
       disk.state > 0 ? fmt::format("The state of {}", analysis::number_of(static_cast<std::size_t>(disk.replicas), "replica", "replicas")) : "A broker";
   return fmt::format("{} {}. It rejects all commands; {}. Use larger disks.", what, needs, left_out);
+}
+
+std::optional<std::string> too_much_history(const Cluster& cluster) {
+  if (!cluster.history || cluster.history->disk_bytes <= 0) return std::nullopt;
+  const History& history = *cluster.history;
+  const double needed = history_disk_bytes(history.bytes, cluster.storage.is_relational ? 1 : cluster.storage.copies);
+  if (needed <= history.disk_bytes) return std::nullopt;
+  return fmt::format(
+      "The history of {} needs {} of disks with its copies and free space, and the secondary storage has {}. Exports stop when it is full; {}. Keep "
+      "less history, or use larger disks.",
+      size_said(history.bytes), size_said(needed), size_said(history.disk_bytes), left_out);
+}
+
+std::optional<std::string> too_frequent_backups(const Scenario& scenario, const Cluster& cluster) {
+  if (!scenario.operations || !scenario.operations->backup) return std::nullopt;
+  const Duration every = scenario.operations->backup->every, takes = backup_time(scenario, cluster);
+  if (takes <= every) return std::nullopt;
+  return fmt::format("A backup takes {}, and one is due every {}, so more data are lost than the RPO says. Raise operations.backup.every.",
+                     analysis::time_said(seconds(takes)), analysis::exact_time_said(seconds(every)));
 }
 
 // The simulation keeps the content of every disk across a stop of its machine.
@@ -158,6 +179,8 @@ std::vector<analysis::Alarm> obstacles_of_cluster(const Scenario& scenario, cons
   };
   for (const Rejection& rejection : rejections_of(scenario.clusters[cluster])) add(rejection.subject, rejection.text + '.');
   add("disk", too_small_disk(scenario, world, cluster));
+  add("history", too_much_history(scenario.clusters[cluster]));
+  add("backup_interval", too_frequent_backups(scenario, scenario.clusters[cluster]));
   add("disks_in_memory", disks_in_memory(scenario, scenario.clusters[cluster]));
   add("quota", exceeded_quota(scenario.clusters[cluster]));
   add("write_size", too_large_write(scenario.clusters[cluster]));

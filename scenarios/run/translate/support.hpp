@@ -4,12 +4,36 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "analysis/stats/detail/alarm.hpp"
 #include "models/world/options.hpp"
 #include "scenarios/schema/scenario.hpp"
 
 namespace nines::scenarios {
+
+// A limit that a design exceeds.
+struct Excess {
+  std::string subject;   // "regions". Result files store it, so it must not be renamed.
+  std::string sentence;  // Without its full stop.
+};
+
+// What the limits on several regions depend on.
+struct RegionUse {
+  std::size_t regions = 1;
+  std::string storage{};  // "elasticsearch", "opensearch" or "rdbms"; empty: none, or not known.
+  bool has_optimize = false;
+  std::string platform = "kubernetes";
+  const char* noun = "region";  // Or "site".
+};
+
+// `profile` is the name of the release.
+std::vector<Excess> excesses_of(const std::string& profile, const VendorSupport& support, const RegionUse& use);
+const std::vector<std::string>& supported_storages(const VendorSupport& support, std::size_t regions);
+RegionUse region_use_of(const Scenario& scenario, const world::Options& world, std::size_t cluster);
+std::vector<Excess> excesses_of(const Scenario& scenario, const world::Options& world, std::size_t cluster);  // All limits.
+
+double longest_round_trip_s(const world::Options& world, std::size_t cluster);  // Between two replicas of a partition, on average.
 
 // A sentence for each limit that the cluster exceeds; absent if its release supports it. The text does not name the cluster.
 std::optional<std::string> unsupported(const Scenario& scenario, const world::Options& world, std::size_t cluster);

@@ -173,21 +173,23 @@ std::optional<world::BackupRestore> restore_of(const Scenario& scenario, std::ui
   const bool has_hot = operations.standby && operations.standby->kind == Standby::Kind::hot;
   if (!operations.backup && !has_hot) return std::nullopt;
   const Backup backup = operations.backup ? *operations.backup : backup_by(*operations.standby);
-  const double bytes = backup_bytes(scenario, scenario.clusters[cluster]), replayed = replayed_bytes(scenario, scenario.clusters[cluster]);
+  const Cluster& written = scenario.clusters[cluster];
   world::BackupRestore restore{.cluster = cluster,
                                .shift = shift_of(operations.coverage),
                                .every = backup.every,
-                               .takes = backup.takes,
+                               .takes = operations.backup ? backup_time(scenario, written) : backup.takes,
                                .detection = backup.detection,
                                .decision = backup.decision,
-                               .download = download_of(backup, bytes),
-                               .start = start_of(backup, replayed),
+                               .download = download_time(backup, scenario, written),
+                               .start = start_time(backup, scenario, written),
                                .is_lost_with_region = backup.place == Backup::Place::same_region,
-                               .standby = {}};
+                               .standby = {},
+                               .history = written.history ? written.history->restore_time() : 0ns,
+                               .has_backups = operations.backup.has_value()};
   if (has_hot)
     restore.standby = {.behind = operations.standby->behind, .start = start_of(backup, 0)};
   else if (operations.standby && operations.standby->kind == Standby::Kind::warm)
-    restore.standby = {.behind = {}, .start = start_of(backup, replayed)};
+    restore.standby = {.behind = {}, .start = start_time(backup, scenario, written)};
   return restore;
 }
 

@@ -1,6 +1,9 @@
 // The field tables of the sections `cluster:` and `management:`.
+#include <algorithm>
+
 #include "scenarios/catalog/reader/product_document.hpp"
 #include "scenarios/schema/documents/document.hpp"
+#include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
 
@@ -73,12 +76,69 @@ struct Table<PlacementDocument> {
   }
 };
 
+namespace {
+
+// A rate, also in the words of `nines advise`: "300,000/day", "5M a year", "100 tasks/s".
+struct LoadRate {
+  using Value = StatedLoad;
+  static bool read(const Node& node, StatedLoad& out, Context& context) {
+    const auto stated = node.kind == Node::Kind::scalar ? read_load(node.text) : std::nullopt;
+    if (stated && !read_rate(node.text) && stated->count >= 0 && stated->count / stated->unit_s <= 1e9) {
+      out = *stated;
+      context.explain(node, node.text);
+      return true;
+    }
+    double per_s = 0;
+    if (!Rate::read(node, per_s, context)) return false;
+    out = stated && stated->unit_s >= 1 ? *stated : StatedLoad{.count = per_s};
+    return true;
+  }
+  static std::string schema(Definitions& definitions) {
+    return any_of({Rate::schema(definitions), called(pattern_schema("^[0-9][0-9., _']*( ?(k|K|M|million|billion))?( ?(tasks|(process )?instances))?( ?/ ?| per | an? )[a-z]+$"), "a load")});
+  }
+};
+
+// The rate in the busy hours. A load for a day or longer arrives in these hours, and one for more than a day only on working days.
+Written<double> busy_rate(const Written<StatedLoad>& stated, const LoadDocument& load) {
+  constexpr double day_s = 86'400;
+  double per_s = stated->count / stated->unit_s;
+  if (stated->counts_tasks && load.tasks.ok) per_s /= std::max(1.0, *load.tasks);
+  if (stated->unit_s >= day_s && load.busy_hours.ok) per_s *= 24 / *load.busy_hours;
+  if (stated->unit_s > day_s && load.working_days.ok) per_s *= seconds(year) / day_s / *load.working_days;
+  return {per_s, stated.place, stated.given, stated.ok};
+}
+
+}  // namespace
+
+template <>
+struct Table<HistoryDocument> {
+  static const char* name() { return "history"; }
+  static Fields<HistoryDocument> fields() {
+    using D = HistoryDocument;
+    using Kept = Time<0, 100 * count_ns(year)>;
+    using Count = Real<0, 1'000'000'000'000'000>;
+    static constexpr Field<D> all[]{
+        optional_field<Kept, &D::retention>("retention", "How long finished process instances are kept. Default: 30days."),
+        optional_field<Kept, &D::optimize_retention>("optimizeRetention", "The same in Optimize. Default: 'retention' if it is given, else 180days."),
+        optional_field<Count, &D::per_day>("instancesPerDay", "The process instances of a usual day. Default: the load in its busy hours."),
+        optional_field<Count, &D::running>("running", "The process instances that run at the same time. Default: 0."),
+        optional_field<Bytes, &D::size>("size", "The measured size of one copy. Default: it follows from the keys above and the process."),
+        optional_field<Bytes, &D::disk>("disk", "The disk of each node of the storage. Default: that of its node pool, or of costs.secondaryStorage."),
+        optional_field<Bandwidth, &D::copy_rate>(
+            "restoreRate",
+            "How fast each node restores or backs up. Default: 40MiB/s as in Elasticsearch, or 125MiB/s for a relational database (assumption), "
+            "and at most the rate of its disk."),
+    };
+    return all;
+  }
+};
+
 template <>
 struct Table<LoadDocument> {
   static const char* name() { return "loadByRate"; }
   static Fields<LoadDocument> fields() {
     static constexpr Field<LoadDocument> all[]{
-        optional_field<Rate, &LoadDocument::process_instances>("processInstances", "The process instances that clients start in the whole cluster."),
+        optional_field<LoadRate, &LoadDocument::stated_instances>("processInstances", "The process instances that clients start in the whole cluster."),
         optional_field<Bytes, &LoadDocument::payload>("payload",
                                                       "Only with processInstances: the size of the variables of one instance. Default: 0.5KiB."),
         optional_field<Real<1000, 100'000'000>, &LoadDocument::records>(
@@ -89,9 +149,13 @@ struct Table<LoadDocument> {
             "task."),
         optional_field<Real<0, 1'000'000>, &LoadDocument::tasks>("tasksPerInstance",
                                                                  "Only with processInstances: the number of tasks of one instance. Default: 1."),
-        optional_field<Rate, &LoadDocument::appends>("appends", "The entries that clients append to the Raft logs of the whole cluster."),
+        optional_field<LoadRate, &LoadDocument::stated_appends>("appends", "The entries that clients append to the Raft logs of the whole cluster."),
         optional_field<Bytes, &LoadDocument::size>("size", "Only with appends: the size of one entry. Default: 1KiB."),
-        optional_field<Rate, &LoadDocument::rate>("rate", "What --load sets if there is no load: processInstances for Camunda, otherwise appends."),
+        optional_field<LoadRate, &LoadDocument::stated_rate>("rate", "What --load sets if there is no load: processInstances for Camunda, otherwise appends."),
+        optional_field<Real<10, 24'000>, &LoadDocument::busy_hours>(
+            "busyHours", "The hours of a day in which the load arrives. A load per day, week, month or year is divided among them. Default: 24."),
+        optional_field<Real<1000, 366'000>, &LoadDocument::working_days>(
+            "workingDays", "The days of a year on which it arrives. A load per week, month or year is divided among them. Default: all."),
         optional_field<CalibrationText, &LoadDocument::calibrate>("calibrate",
                                                                   "Measurements of a real cluster, from which the cost of a command is fitted."),
     };
@@ -139,6 +203,10 @@ struct LoadText {
     static const char* const expected = "none, {processInstances: 100/s, payload: 0.5KiB} or {appends: 10/s, size: 1KiB}";
     if (node.kind == Node::Kind::map) {
       if (!Object<LoadDocument>::read(node, out, context)) return false;
+      out.process_instances = busy_rate(out.stated_instances, out);
+      out.appends = busy_rate(out.stated_appends, out);
+      out.rate = busy_rate(out.stated_rate, out);
+      if (out.stated_appends->counts_tasks) return context.error(out.appends.place, "tasks belong to processInstances");
       if (out.rate.given && !name_rate(out, context)) return true;
       if (out.process_instances.given == out.appends.given) return context.error(node.place, std::string("expected ") + expected);
       const bool is_instances = out.process_instances.given;
@@ -376,6 +444,8 @@ Fields<ClusterDocument> Table<ClusterDocument>::fields() {
       optional_field<Object<ServiceDocument>, &ClusterDocument::service>("service", "The costs of one log entry that differ from the profile."),
       optional_field<Object<ResourcesDocument>, &ClusterDocument::resources>("resources", "The resources that each broker may use."),
       optional_field<Object<FootprintDocument>, &ClusterDocument::footprint>("footprint", "Rules on disks and memory that differ from the profile."),
+      optional_field<Object<HistoryDocument>, &ClusterDocument::history>(
+          "history", "What the secondary storage keeps. Its disks, backups and restores follow from that. Default: its size is not known."),
       optional_field<Object<FlowDocument>, &ClusterDocument::flow>("flowControl", "Limits of requests and writes that differ from the profile."),
       optional_field<Components, &ClusterDocument::components>(
           "components", "Components in addition to the brokers, such as the secondary storage. Default: answers are about the brokers only."),

@@ -18,6 +18,7 @@
 #include "scenarios/catalog/reader/service_document.hpp"
 #include "scenarios/catalog/reader/services_document.hpp"
 #include "scenarios/schema/documents/sweep_document.hpp"
+#include "scenarios/text/detail/stated_load.hpp"
 
 namespace nines::scenarios {
 
@@ -131,6 +132,14 @@ struct LoadDocument {
   Written<std::int64_t> payload, size;
   Written<CalibrationDocument> calibrate;
   Written<double> rate{};  // If it is the only rate, `kind` is none until the product is known.
+  Written<StatedLoad> stated_instances{}, stated_appends{}, stated_rate{};  // The three rates as they are written.
+  Written<double> busy_hours{}, working_days{};
+};
+
+struct HistoryDocument {
+  Written<Duration> retention, optimize_retention;
+  Written<double> per_day, running, copy_rate;
+  Written<std::int64_t> size, disk;
 };
 struct ClientDocument {
   Written<Duration> timeout, round_trip;
@@ -184,6 +193,7 @@ struct ClusterDocument {
   Written<int> learners{}, witnesses{};
   Written<Promotion> promotion{};
   std::optional<SelfHealingDocument> self_healing{};
+  std::optional<HistoryDocument> history{};
 };
 template <>
 struct Table<ClusterDocument> {
@@ -239,6 +249,7 @@ struct OperationsDocument {
   Written<LastReplicaDocument> last_replica{};
   RequestsDocument reserved{};
   MemberReplacementDocument member_replacement{};
+  Written<std::string> recovery_region{};
 };
 template <>
 struct Table<OperationsDocument> {

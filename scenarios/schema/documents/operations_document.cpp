@@ -40,8 +40,10 @@ struct Table<BackupDocument> {
         field<Flag, &D::continuous>("continuous", "false", "Camunda's default: camunda.data.primary-storage.backup.continuous",
                                     "Whether each backup holds all log since the previous one. The disks must then keep that log. It needs Camunda "
                                     "8.9 or later, without Elasticsearch or OpenSearch."),
-        field<Length, &D::takes>("takes", "1min", "assumption",
-                                 "The time until a backup is complete. It does not contain what is written in this time."),
+        optional_field<Length, &D::takes>(
+            "takes",
+            "The time until a backup is complete. It does not contain what is written in this time. Default: the time to copy the new history and "
+            "then the partitions, at 100 MiB/s for each broker or the rate of its disk, and at least 1min (assumptions)."),
         optional_field<Bytes, &D::size>("size",
                                         "The size of one backup of a cluster. Default: costs.backups.size, or the state of the cluster and the log "
                                         "since the last snapshot or, with continuous backups, since the last backup."),
@@ -52,10 +54,11 @@ struct Table<BackupDocument> {
             "The time until people have decided to restore a backup. It counts from the next hour in which 'operations.coverage' has somebody."),
         optional_field<LawText, &D::download>("download",
                                               "The time from when all machines run until the brokers have the backup. Default: 27 s and 10.2 s for "
-                                              "each GiB of the backup (Zeebe chaos days, 2026-03-19)."),
+                                              "each GiB that a broker holds (Zeebe chaos days, 2026-03-19), or more on a slow disk. "
+                                              "The restore of 'history' comes before it."),
         optional_field<LawText, &D::start>("start",
                                            "The time until the brokers have replayed the log of the backup and run. Default: 172 s and 50.3 s for "
-                                           "each GiB of the backup (Zeebe chaos days, 2026-03-19)."),
+                                           "each GiB that a broker holds (Zeebe chaos days, 2026-03-19)."),
     };
     return all;
   }
@@ -83,7 +86,8 @@ struct Table<RegionFailoverDocument> {
                                      "The time from the return of the region until its brokers are installed again, without data. It counts within "
                                      "the hours of 'operations.coverage'."),
         field<LawText, &D::restore>("restore", "30min", "assumption: between 20 min and 2.5 h of Camunda's Tier 1 cold recovery, for a small storage",
-                                    "The time until the secondary storage of the region is restored from the other region and its brokers may join."),
+                                    "The time until the secondary storage of the region is restored from the other region and its brokers may join. "
+                                    "With 'history', the default is at least the time to restore that."),
     };
     return all;
   }
@@ -108,7 +112,8 @@ struct Table<StandbyDocument> {
         optional_field<LawText, &D::storage>(
             "storage",
             "The time until the secondary storage is restored there, before the brokers. It applies to clusters that export to one. Default: 30min "
-            "if cold (assumption: Camunda's Tier 1 gives 20 min to 2.5 h for all data), else 0s."),
+            "if cold (assumption: Camunda's Tier 1 gives 20 min to 2.5 h for all data), else 0s. With 'history' it is 0s, because the restore of a "
+            "backup includes that step."),
         field<LawText, &D::reroute>("reroute", "2min", "assumption: a DNS record with a time to live of one minute",
                                     "The time until users are sent to the other region."),
     };
@@ -253,6 +258,8 @@ Fields<OperationsDocument> Table<OperationsDocument>::fields() {
           "standby",
           "How people start the cluster in another region when its region is lost for good; '{}' takes all defaults. Default: nothing is prepared, "
           "and it takes as long as the failure mode 'site-loss' says."),
+      optional_field<Name, &OperationsDocument::recovery_region>(
+          "recoveryRegion", "The region or site that keeps the backups and the standby. A standby is billed at its prices. Default: it has no name."),
       optional_field<OrOff<Object<RegionFailoverDocument>>, &OperationsDocument::failover>(
           "failover",
           "How people continue in the other region when one of two regions is lost, and how they return; '{}' takes all defaults. Default: nobody "

@@ -178,6 +178,8 @@ void resolve_load(const ClusterDocument& written, Cluster& cluster, Context& con
   if (!written.load.ok) return;
   const LoadDocument load = with_unit(*written.load, cluster, context);
   cluster.load.kind = load.kind;
+  if (load.busy_hours.ok) cluster.load.busy_hours = *load.busy_hours;
+  if (load.working_days.ok) cluster.load.working_days = *load.working_days;
   switch (load.kind) {
     case Load::Kind::none:
       if (!written.load.given)

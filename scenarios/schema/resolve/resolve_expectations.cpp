@@ -18,6 +18,7 @@ ValueKind value_kind_of(const analysis::KnownMetric& metric) {
     case rate: return ValueKind::rate;
     case money: return ValueKind::money;
     case nines:
+    case count:
     case per_year:
     case minutes_per_year: break;
   }

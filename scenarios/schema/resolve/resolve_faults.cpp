@@ -2,6 +2,7 @@
 #include <array>
 
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/schema/resolve/data_faults.hpp"
 #include "scenarios/schema/resolve/evictions.hpp"
 #include "scenarios/schema/resolve/platform_procedures.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
@@ -203,12 +204,14 @@ void resolve_faults(const Document& document, const Catalogs& catalogs, Scenario
     }
     apply(written, *found, context);
   }
+  follow_larger_modes(document, find_catalog(catalogs, scenario.catalogs.faults), scenario);
   warn_of_endless_elections(document.faults.modes, scenario, context);
   for (const ModeDocument& mode : document.faults.modes)
     if (analysis::is_name_of_recovery(*mode.name))
       context.warning(mode.name.place,
                       "rto." + *mode.name + " and rpo." + *mode.name + " describe the procedure, not this fault; rename the fault to get its figures");
   resolve_pool_faults(document, catalogs, scenario, context);
+  keep_network_volumes(document, scenario);
   confine_evictions(document, scenario, context);
   add_platform_procedures(document, scenario, context);
   check_crews(scenario.faults, document.catalogs.faults.place, context);

@@ -74,12 +74,13 @@ void explain_member_replacement(const Document& document, const Scenario& scenar
 void resolve_backup(const BackupDocument& written, Operations& operations) {
   if (!written.every.ok) return;
   operations.backup = Backup{
-      .every = *written.every, .takes = *written.takes, .bytes = {}, .detection = *written.detection, .decision = *written.decision, .download = {}, .start = {}};
+      .every = *written.every, .takes = written.takes.ok ? *written.takes : least_backup_time, .bytes = {}, .detection = *written.detection, .decision = *written.decision, .download = {}, .start = {}};
   if (written.size.ok) operations.backup->bytes = *written.size;
   if (written.download.ok) operations.backup->download = *written.download;
   if (written.start.ok) operations.backup->start = *written.start;
   operations.backup->place = *written.place;
   operations.backup->continuous = *written.continuous;
+  operations.backup->follows_size = !written.takes.ok;
 }
 
 void resolve_standby(const StandbyDocument& written, Operations& operations, Context& context) {
@@ -101,26 +102,6 @@ void resolve_standby(const StandbyDocument& written, Operations& operations, Con
         "people have nothing to start from in the other region: backups in the same region are lost with it; write 'place: another-region'");
 }
 
-// Explains the size of a backup and the time of a restore, which follow from the load. Only for scenarios with one cluster.
-void explain_backup(const Scenario& scenario, Context& context) {
-  const Backup& backup = *scenario.operations->backup;
-  if (scenario.clusters.size() != 1) return;
-  const double bytes = backup_bytes(scenario, scenario.clusters.front());
-  if (!backup.bytes)
-    context.explain_default("operations.backup.size", analysis::ungrouped(bytes / static_cast<double>(std::int64_t{1} << 30), 3) + "GiB",
-                            scenario.costs.backups && scenario.costs.backups->bytes ? "costs.backups.size"
-                            : backup.continuous ? "the state, and the log written from one backup to the next: Zeebe chaos days, 2026-03-19"
-                            : product_of(scenario.clusters.front()).backup == BackupContent::retained_log
-                                ? "assumption: the state, and the log of the whole retention"
-                                : "assumption: the state, and the log written from one snapshot to the next");
-  const auto explain = [&](const char* key, const std::optional<Law>& written, const Law& law, const char* source) {
-    if (!written) context.explain_default(std::string("operations.backup.") + key, analysis::ungrouped(law.sample_mean_s(), 3) + "s", source);
-  };
-  explain("download", backup.download, download_of(backup, bytes), "27 s and 10.2 s for each GiB: Zeebe chaos days, 2026-03-19");
-  explain("start", backup.start, start_of(backup, replayed_bytes(scenario, scenario.clusters.front())),
-          "172 s and 50.3 s for each GiB: Zeebe chaos days, 2026-03-19");
-}
-
 }  // namespace
 
 void resolve_operations(const Document& document, Scenario& scenario, Context& context) {
@@ -137,9 +118,9 @@ void resolve_operations(const Document& document, Scenario& scenario, Context& c
   resolve_member_replacement(written.member_replacement, operations, scenario, context);
   if (written.backup) resolve_backup(*written.backup, operations);
   if (written.standby) resolve_standby(*written.standby, operations, context);
+  if (written.recovery_region.ok) operations.recovery_region = *written.recovery_region;
   if (written.downtime_cost.ok) operations.downtime_cost_per_h = converted(scenario.costs, *written.downtime_cost);
   scenario.operations = std::move(operations);
-  if (scenario.operations->backup) explain_backup(scenario, context);
 }
 
 }  // namespace nines::scenarios

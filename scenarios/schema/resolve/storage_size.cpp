@@ -30,6 +30,20 @@ bool is_among(std::string_view word, const Range& words) {
   return std::find(words.begin(), words.end(), word) != words.end();
 }
 
+template <class Names>
+std::size_t regions_of_pools(const Scenario& scenario, const Names& pools) {
+  std::set<std::string> regions;
+  for (const NodePool& pool : scenario.topology.pools)
+    if (is_among(pool.name, pools))
+      for (const std::string& zone : pool.occupied) regions.insert(zone.substr(0, zone.find('/')));
+  return regions.size();
+}
+
+// Each region of a dual-region cluster has a storage of its own, which takes all records.
+bool is_doubled(const Scenario& scenario, const Cluster& cluster, const Component& component) {
+  return component.spec.runs == Runs::process && regions_of_pools(scenario, cluster.pools) == 2 && regions_of_pools(scenario, std::array{component.node_pool}) == 2;
+}
+
 class StorageSizer {
  public:
   StorageSizer(const Catalogs& catalogs, const Scenario& scenario, Context& context) : catalogs_(catalogs), scenario_(scenario), context_(context) {}
@@ -63,7 +77,7 @@ class StorageSizer {
   // Three to five processes look as if they tolerated the loss of one.
   void warn_of_small_halves(const Cluster& cluster, const Place& place) const {
     const Component* storage = storage_component(cluster);
-    if (storage == nullptr || storage->spec.needed != Enough::majority || !is_doubled(cluster, *storage)) return;
+    if (storage == nullptr || storage->spec.needed != Enough::majority || !is_doubled(scenario_, cluster, *storage)) return;
     if (const int replicas = storage->spec.replicas; replicas >= 3 && replicas < 6)
       context_.warning(place,
                        fmt::format("each region has its own secondary storage, here of {} and {} nodes, so the loss of one node can stop it. For "
@@ -87,24 +101,10 @@ class StorageSizer {
     return std::max(1, (processes + pool.nodes - 1) / std::max(1, pool.nodes));
   }
 
-  template <class Names>
-  std::size_t regions_of_pools(const Names& pools) const {
-    std::set<std::string> regions;
-    for (const NodePool& pool : scenario_.topology.pools)
-      if (is_among(pool.name, pools))
-        for (const std::string& zone : pool.occupied) regions.insert(zone.substr(0, zone.find('/')));
-    return regions.size();
-  }
-
-  // Each region of a dual-region cluster has a storage of its own, which takes all records.
-  bool is_doubled(const Cluster& cluster, const Component& component) const {
-    return component.spec.runs == Runs::process && regions_of_pools(cluster.pools) == 2 && regions_of_pools(std::array{component.node_pool}) == 2;
-  }
-
   // Both functions return where the CPU comes from; empty if they found none.
   std::string take_processes(const Cluster& cluster, const Component& component, const ComponentDocument& written, StorageSize& size) const {
     const double limit = written.resources && written.resources->cpu.ok ? *written.resources->cpu : 0;
-    const int nodes = is_doubled(cluster, component) ? std::max(1, component.spec.replicas / 2) : component.spec.replicas;
+    const int nodes = nodes_of_one_storage(scenario_, cluster, component);
     const NodePool* pool = first_that(scenario_.topology.pools, [&](const NodePool& one) { return one.name == component.node_pool; });
     if (component.spec.runs != Runs::process || pool == nullptr) {
       if (limit > 0) set_nodes(nodes, limit * busy_vcpu_speed(), size);
@@ -151,6 +151,10 @@ class StorageSizer {
 
 const Component* storage_component(const Cluster& cluster) {
   return first_that(cluster.components, [](const Component& one) { return one.spec.name == storage_name; });
+}
+
+int nodes_of_one_storage(const Scenario& scenario, const Cluster& cluster, const Component& storage) {
+  return is_doubled(scenario, cluster, storage) ? std::max(1, storage.spec.replicas / 2) : storage.spec.replicas;
 }
 
 void resolve_storage(const Document& document, const Catalogs& catalogs, Scenario& scenario, Context& context) {

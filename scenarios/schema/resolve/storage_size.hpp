@@ -11,4 +11,7 @@ void resolve_storage(const Document& document, const Catalogs& catalogs, Scenari
 // The cluster's secondary storage among its components; null if the scenario lists no components or switches it off.
 const Component* storage_component(const Cluster& cluster);
 
+// A cluster in two regions has a complete storage in each.
+int nodes_of_one_storage(const Scenario& scenario, const Cluster& cluster, const Component& storage);
+
 }  // namespace nines::scenarios

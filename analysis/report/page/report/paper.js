@@ -25,9 +25,9 @@ function paper_alarms() {
 
 function options_table() {
   const cell = ({text, note, is_bad}) =>
-      el('td', {class: is_bad && 'bad'}, el('span', null, unbroken(paper_words(text, 120) || '–')), note && el('small', null, paper_words(note, 170))),
+      el('td', {class: is_bad && 'bad'}, el('span', null, unbroken(paper_words(text, 120) || '–')), note && el('small', null, paper_words(note, 260))),
     row = ({label, cells}) => el('tr', null, el('th', {scope: 'row'}, label), cells.map(cell));
-  const heading = el('th', {scope: 'rowgroup', colspan: paper.options.length + 1}, el('span', null, 'Mean time to recover (RTO) and data lost (RPO)'));
+  const heading = el('th', {scope: 'rowgroup', colspan: paper.options.length + 1}, el('span', null, 'Mean time to recover, and data lost'));
   const titles = paper.options.map(title => el('th', {scope: 'col'}, paper_name(title)));
   return el(
     'div',
@@ -49,7 +49,7 @@ function paper_bill() {
   return el(
     'div',
     {class: 'bill'},
-    el('h2', null, `The bill: ${tight(total)} a month`),
+    el('h2', null, 'The bill of a month'),
     el(
       'table',
       null,
@@ -107,18 +107,27 @@ function paper_sheet(number, program, ...content) {
   );
 }
 
+// A page with a paper prints only that, unless it has this class.
+function print_with_details() {
+  document.body.classList.add('with-details');
+  addEventListener('afterprint', () => document.body.classList.remove('with-details'), {once: true});
+  print();
+}
+
 // `program` names the version that calculated the figures.
 function paper_section(program) {
   const first = paper_sheet(
     1,
     program,
-    el('p', {class: 'kind'}, el('b', null, 'Decision paper'), el('span', null, paper_words(paper.subject, 200))),
+    el('p', {class: 'kind'}, el('b', null, 'Decision paper'), paper.author && el('span', null, shortened(paper.author, 100))),
+    el('p', {class: 'title'}, paper.title && el('b', null, shortened(paper.title, 160)), el('span', null, paper_words(paper.subject, 200))),
     el('h1', null, shortened(paper.headline, 120)),
     el('p', {class: 'lead'}, paper_words(paper.sentences.join(' '), 800)),
     paper_alarms(),
     paper.requirements.length > 0 && [el('h2', null, 'Requirements'), paper_facts(paper.requirements)],
     el('h2', null, paper.options.length > 1 ? 'Options' : 'The design'),
     options_table(),
+    paper.ways_out?.length > 0 && [el('h2', null, 'Ways out'), paper_facts(paper.ways_out.slice(0, 4))],
     paper.notes.slice(0, 4).map(note => el('p', {class: 'remark'}, paper_words(note, 300))),
   );
   const second = paper_sheet(
@@ -136,6 +145,7 @@ function paper_section(program) {
     {class: 'controls screen'},
     el('a', {href: '#answer'}, 'Go to the details'),
     el('button', {type: 'button', onclick: () => print()}, 'Print'),
+    el('button', {type: 'button', onclick: print_with_details}, 'Print with details'),
   );
   return el('section', {id: 'paper', 'aria-label': 'Decision paper'}, tools, first, second);
 }

@@ -1,0 +1,157 @@
+#include "analysis/report/detail/verdict.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <limits>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "analysis/choose/pareto.hpp"
+#include "analysis/report/format.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/text.hpp"
+
+namespace nines::analysis {
+namespace {
+
+DesignVerdict::Kind verdict_by(Alarm::Kind kind) {
+  using enum Alarm::Kind;
+  if (kind == too_small || kind == often_overloaded || kind == unstable || kind == cannot_work) return DesignVerdict::Kind::cannot_work;
+  return kind == unsupported ? DesignVerdict::Kind::unsupported : DesignVerdict::Kind::met;
+}
+
+std::string measure_called(const std::string& metric) {
+  static constexpr std::array<std::pair<std::string_view, const char*>, 14> names{{{named::uptime_all, "an availability"},
+                                                                                   {named::demand_met, "a time with the load carried"},
+                                                                                   {named::uptime_promise, "a monthly service level"},
+                                                                                   {named::requests_succeeded, "a share of successful requests"},
+                                                                                   {named::rto, "an RTO"},
+                                                                                   {named::rpo, "an RPO"},
+                                                                                   {"rto.site-loss", "an RTO for a lost region"},
+                                                                                   {"rpo.site-loss", "a mean RPO for a lost region"},
+                                                                                   {named::rpo_backup, "a mean age of the last backup"},
+                                                                                   {named::cost_month, "a monthly cost"},
+                                                                                   {named::throughput_healthy, "a throughput"},
+                                                                                   {named::latency_p99, "a latency (p99)"},
+                                                                                   {named::zones, "a number of zones"},
+                                                                                   {named::recommended_size, "a share of the vendor's machine size"}}};
+  const auto* found = std::find_if(names.begin(), names.end(), [&](const auto& one) { return one.first == metric; });
+  return found != names.end() ? found->second : metric_called(metric);
+}
+
+// What the line writes after its comparison, with a blank before the unit: "99.95 %".
+std::string limit_said(const Expectation& line) {
+  const KnownMetric* known = known_metric(line.metric);
+  if (known != nullptr && known->quantity == Quantity::duration) return line.limit == 0 ? "0 s" : exact_time_said(line.limit);
+  std::string text = line.text.substr(std::min(line.text.size(), line.text.find_first_not_of("<>= ", line.text.find_first_of("<>"))));
+  if (text.ends_with('%') && !text.ends_with(" %")) text.insert(text.size() - 1, " ");
+  return text;
+}
+
+std::string misses_said(const std::vector<Expectation>& lines, Verdict verdict) {
+  const auto misses_uptime = [&](const Expectation& line) { return line.metric == named::uptime_all && line.verdict == verdict; };
+  std::vector<std::string> all;
+  for (const Expectation& line : lines) {
+    // No load is carried during downtime, so that line would only repeat the other one.
+    if (line.verdict != verdict || (line.metric == named::demand_met && std::any_of(lines.begin(), lines.end(), misses_uptime))) continue;
+    const std::string by = shortfall_said(line);
+    all.push_back(requirement_said(line) + (by.empty() ? "" : " by " + by));
+  }
+  return all.empty() ? "" : (verdict == Verdict::failed ? "It misses " : "It may miss ") + listed(all) + '.';
+}
+
+}  // namespace
+
+bool DesignVerdict::misses(std::string_view metric) const {
+  return std::any_of(missed.begin(), missed.end(), [&](const Expectation& line) { return line.verdict == Verdict::failed && line.metric == metric; });
+}
+
+DesignVerdict verdict_of(const std::vector<Expectation>& requirements, const std::vector<Alarm>& alarms) {
+  using Kind = DesignVerdict::Kind;
+  DesignVerdict verdict{.requirements = requirements.size()};
+  for (const auto& [outcome, kind] : {std::pair{Verdict::failed, Kind::missed}, {Verdict::undecided, Kind::undecided}})
+    for (const Expectation& line : requirements) {
+      if (line.verdict != outcome) continue;
+      verdict.missed.push_back(line);
+      verdict.kind = std::max(verdict.kind, kind);
+    }
+  for (const Alarm& alarm : alarms) {
+    if (verdict_by(alarm.kind) != Kind::met) verdict.obstacles.push_back(alarm);
+    verdict.kind = std::max(verdict.kind, verdict_by(alarm.kind));
+  }
+  return verdict;
+}
+
+std::string_view key_of(DesignVerdict::Kind kind) {
+  static constexpr std::array keys{"met", "undecided", "missed", "unsupported", "cannot_work"};
+  return keys.at(static_cast<std::size_t>(kind));
+}
+
+// Without requirements, a difference in downtime decides only if tables show it. At the same price, fewer failed requests win.
+bool DesignRank::operator<(const DesignRank& other) const {
+  const auto key = [](const DesignRank& rank) {
+    const bool is_enough = rank.is_judged && rank.kind == DesignVerdict::Kind::met;
+    const double first = is_enough ? 0 : static_cast<double>(printed_downtime(rank.downtime));
+    return std::tuple(rank.kind, rank.missed, first, rank.cost, rank.alarms, rank.failed_requests, rank.downtime, -rank.throughput);
+  };
+  return key(*this) < key(other);
+}
+
+double failed_requests_of(const Metrics& metrics) {
+  std::optional<double> most;
+  for (const Metric& metric : metrics)
+    if (metric.value && metric.name.ends_with(named::requests_succeeded) && without_cluster(metric) == named::requests_succeeded)
+      most = std::max(most.value_or(0), 1 - *metric.value);
+  return most.value_or(std::numeric_limits<double>::infinity());
+}
+
+std::string miss_said(const Expectation& line) {
+  const std::string by = shortfall_said(line);
+  return (line.verdict == Verdict::failed ? "Not met: " : "Undecided: ") + plain(line.text) + " (" + plain(line.because) + ')' + (by.empty() ? "" : ", by " + by);
+}
+
+std::string requirement_said(const Expectation& line) {
+  const std::size_t at = line.text.find_first_of("<>");
+  if (line.metric.empty() || at == std::string::npos) return line.text;
+  const bool is_lower = line.text[at] == '>', is_strict = line.text.compare(at + 1, 1, "=") != 0;
+  const char* bound = is_lower ? (is_strict ? " of more than " : " of at least ") : is_strict ? " of less than " : line.limit == 0 ? " of " : " of at most ";
+  if (line.metric == named::zones && is_lower && !is_strict) return "the minimum of " + limit_said(line) + " zones";
+  const std::size_t own = line.text.find(line.metric);
+  const std::string cluster = own > 0 && own < at && line.text[own - 1] == '.' ? " for " + line.text.substr(0, own - 1) : "";
+  return measure_called(line.metric) + bound + limit_said(line) + cluster;
+}
+
+std::string shortfall_said(const Expectation& line) {
+  const KnownMetric* known = known_metric(line.metric);
+  if (line.verdict != Verdict::failed || !line.value || known == nullptr || *line.value == line.limit) return {};
+  const double by = std::fabs(*line.value - line.limit);
+  switch (known->quantity) {
+    case Quantity::uptime: return time_said(by * 365.25 * 86'400) + " a year";
+    case Quantity::minutes_per_year: return time_said(60 * by) + " a year";
+    case Quantity::duration: return time_said(by);
+    case Quantity::rate: return rate_said(by);
+    case Quantity::per_year: return said(by) + " a year";
+    case Quantity::money: return said(by) + " a month";
+    case Quantity::nines:
+    case Quantity::count: return said(by);
+    case Quantity::level:
+    case Quantity::share:
+    case Quantity::chance: break;
+  }
+  return said(100 * by) + " percentage points";
+}
+
+std::string verdict_said(const DesignVerdict& verdict) {
+  if (verdict.is_met()) return verdict.requirements > 0 ? "It meets every requirement." : "It works as described.";
+  std::string words;
+  const auto add = [&](const std::string& sentence) { words += (words.empty() || sentence.empty() ? "" : " ") + sentence; };
+  for (const Alarm& alarm : verdict.obstacles) add(alarm.text.substr(0, alarm.kind == Alarm::Kind::unsupported ? alarm.text.size() : std::min(alarm.text.size() - 1, alarm.text.find(". ")) + 1));
+  add(misses_said(verdict.missed, Verdict::failed));
+  add(misses_said(verdict.missed, Verdict::undecided));
+  return words;
+}
+
+}  // namespace nines::analysis

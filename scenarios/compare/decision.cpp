@@ -1,0 +1,122 @@
+#include "scenarios/compare/decision.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "analysis/stats/known_metrics.hpp"
+#include "scenarios/compare/difference.hpp"
+#include "scenarios/run/figures/expect.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+JudgedSide judged_side(const Side& side, const Side* model) {
+  JudgedSide judged{.side = &side, .requirements = side.scenario == nullptr ? side.stored_verdicts : std::vector<analysis::Expectation>()};
+  for (const analysis::Metric& metric : side.metrics)
+    if (analysis::without_cluster(metric) == analysis::named::downtime && (judged.down == nullptr || metric.value > judged.down->value)) judged.down = &metric;
+  if (const Side* by = has_requirements(side) ? &side : model; by != nullptr && judged.requirements.empty())
+    judged.requirements = judge(by->scenario->expect, side.metrics);
+  judged.verdict = analysis::verdict_of(judged.requirements, side.alarms);
+  if (const analysis::Metric* cost = find(side.metrics, analysis::named::cost_month)) judged.cost = cost->value;
+  if (const analysis::Metric* lost = find(side.metrics, analysis::named::cost_downtime); lost != nullptr && lost->value && judged.cost)
+    judged.total = *judged.cost + *lost->value;
+  judged.standing = judged.verdict.is_met() ? "Possible" : judged.verdict.kind == analysis::DesignVerdict::Kind::undecided ? "Undecided" : "Ruled out";
+  return judged;
+}
+
+// Whether all designs have a complete bill, in one currency.
+bool have_comparable_bills(const std::vector<JudgedSide>& all) {
+  std::set<std::string> units;
+  for (const JudgedSide& one : all) {
+    if (!one.cost) return false;
+    units.insert(find(one.side->metrics, analysis::named::cost_month)->unit);
+  }
+  return units.size() == 1;
+}
+
+bool is_surely_down_less(const JudgedSide& one, const JudgedSide& other) {
+  return one.down != nullptr && other.down != nullptr && change_of(*one.side, *other.side, *one.down, *other.down).by.low.value_or(0) > 0;
+}
+
+// What the order of the designs can rest on.
+struct KnownOfAll {
+  bool price = false, total = false, requirements = false;
+};
+
+analysis::DesignRank rank_of(const JudgedSide& one, const KnownOfAll& known) {
+  const analysis::Metrics& metrics = one.side->metrics;
+  const analysis::Metric* healthy = find(metrics, analysis::named::throughput_healthy);
+  return {.kind = one.verdict.kind,
+          .missed = one.verdict.missed.size(),
+          .is_judged = known.requirements || known.total,
+          .cost = known.price ? (known.total ? one.total : one.cost).value_or(0) : 0,
+          .alarms = one.side->alarms.size(),
+          .failed_requests = analysis::failed_requests_of(metrics),
+          .downtime = one.down == nullptr ? infinity : one.down->value.value_or(one.down->high.value_or(infinity)),
+          .throughput = healthy == nullptr ? 0 : healthy->value.value_or(0)};
+}
+
+// Without requirements, a difference in downtime counts only if it is significant.
+void decide_by_downtime(const std::string& among, const KnownOfAll& known, Decision& decision) {
+  std::vector<JudgedSide>& all = decision.sides;
+  const auto end = std::find_if(all.begin(), all.end(), [](const JudgedSide& one) { return !one.verdict.is_met(); });
+  const auto cheapest = !known.price ? end : std::min_element(all.begin(), end, [](const JudgedSide& a, const JudgedSide& b) { return a.cost < b.cost; });
+  if (cheapest != end && !is_surely_down_less(all.front(), *cheapest)) {
+    std::rotate(all.begin(), cheapest, cheapest + 1);
+    decision.reason = among + "is the cheapest, and no other is measurably more available.";
+    return;
+  }
+  decision.reason = std::string(known.price ? "It is not the cheapest. " : "") + "No design has requirements that say what is enough.";
+  decision.kind = !known.price && !is_surely_down_less(all.front(), all[1]) ? Decision::Kind::tie : Decision::Kind::most_available;
+}
+
+void add_reason(const KnownOfAll& known, Decision& decision) {
+  const std::vector<JudgedSide>& all = decision.sides;
+  const auto possible = static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const JudgedSide& one) { return one.verdict.is_met(); }));
+  const std::string among = known.requirements ? "Of the designs that meet every requirement, it " : possible == all.size() ? "It " : "Of the designs that work, it ";
+  if (possible == 0) {
+    decision.kind = Decision::Kind::none_possible;
+    decision.reason = all.front().side->name + " comes closest.";
+  } else if (possible == 1) {
+    decision.reason = known.requirements ? "It is the only design that works and meets every requirement." : "It is the only design that works as described.";
+  } else if (known.total) {
+    decision.reason = among + "has the lowest sum of the bill and the cost of downtime.";
+  } else if (known.requirements) {
+    decision.reason = among + (known.price ? "is the cheapest." : "lets the fewest requests fail. The bills cannot be compared.");
+  } else {
+    decide_by_downtime(among, known, decision);
+  }
+}
+
+}  // namespace
+
+bool has_requirements(const Side& side) { return side.scenario != nullptr && !side.scenario->expect.empty(); }
+
+const JudgedSide& Decision::of(const Side& side) const {
+  return *std::find_if(sides.begin(), sides.end(), [&](const JudgedSide& one) { return one.side == &side; });
+}
+
+std::string Decision::headline(const std::string& first) const {
+  if (kind == Kind::recommended) return "Recommended: " + first;
+  if (kind == Kind::most_available) return "Most available: " + first;
+  if (kind == Kind::tie) return "No design is measurably the most available";
+  if (sides.front().requirements.empty()) return "No design works as described";
+  return sides.front().verdict.kind == analysis::DesignVerdict::Kind::undecided ? "No design is sure to meet every requirement" : "No design meets every requirement";
+}
+
+Decision decide(const std::vector<Side>& sides) {
+  Decision decision;
+  if (const auto model = std::find_if(sides.begin(), sides.end(), has_requirements); model != sides.end()) decision.model = &*model;
+  std::vector<JudgedSide>& all = decision.sides;
+  for (const Side& side : sides) all.push_back(judged_side(side, decision.model));
+  KnownOfAll known{.price = have_comparable_bills(all),
+                   .requirements = std::all_of(all.begin(), all.end(), [](const JudgedSide& one) { return !one.requirements.empty(); })};
+  known.total = known.price && std::all_of(all.begin(), all.end(), [](const JudgedSide& one) { return one.total.has_value(); });
+  std::stable_sort(all.begin(), all.end(), [&](const JudgedSide& a, const JudgedSide& b) { return rank_of(a, known) < rank_of(b, known); });
+  add_reason(known, decision);
+  using enum Decision::Kind;
+  if (decision.kind != tie) all.front().standing = decision.kind == recommended ? "Recommended" : decision.kind == none_possible ? "Closest" : "Most available";
+  return decision;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,39 @@
+// Which of the compared designs to take, and why. The terminal and the paper both print this.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "analysis/report/detail/verdict.hpp"
+#include "scenarios/compare/side.hpp"
+
+namespace nines::scenarios {
+
+struct JudgedSide {
+  const Side* side = nullptr;
+  const analysis::Metric* down = nullptr;  // Of the cluster that is down most.
+  std::vector<analysis::Expectation> requirements{};
+  analysis::DesignVerdict verdict{};
+  std::optional<double> cost{}, total{};  // Of a month; `total` includes the cost of downtime.
+  std::string standing{};                 // "Recommended", "Possible", "Ruled out"
+};
+
+struct Decision {
+  enum class Kind : std::uint8_t { recommended, most_available, tie, none_possible };
+  Kind kind = Kind::recommended;
+  std::vector<JudgedSide> sides{};  // The best one first.
+  std::string reason{};             // A sentence.
+  const Side* model = nullptr;      // Its requirements also apply to the designs without any. Null if no design has requirements.
+
+  const JudgedSide& of(const Side& side) const;
+  std::string headline(const std::string& first) const;  // With this name for the best design.
+};
+
+// `sides` must not be empty, and must outlive the result.
+Decision decide(const std::vector<Side>& sides);
+
+bool has_requirements(const Side& side);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,196 @@
+#include "scenarios/catalog/reader/region_trip.hpp"
+#include "scenarios/explain/proposals.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/exact/full_disks.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/replication.hpp"
+#include "models/world/consequences.hpp"
+#include "models/world/recovery_times.hpp"
+#include "scenarios/explain/explain_disks.hpp"
+#include "scenarios/explain/variants.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/translate/disks.hpp"
+#include "scenarios/run/figures/parts.hpp"
+#include "scenarios/schema/client_rules.hpp"
+#include "scenarios/schema/layout.hpp"
+#include "scenarios/schema/product_rules.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+std::string listed(const std::vector<std::string>& names) {
+  std::string list;
+  for (const std::string& name : names) list += (list.empty() ? "[" : ", ") + name;
+  return list + ']';
+}
+
+// Builds the changes that can be tried on one cluster, as settings.
+class Changes {
+ public:
+  Changes(const Scenario& scenario, const world::Options& world, std::size_t cluster, const Catalogs& catalogs)
+      : scenario_(scenario), world_(world), catalogs_(catalogs), index_(cluster), cluster_(scenario.clusters[cluster]) {
+    for (const NodePool& pool : scenario.topology.pools)
+      if (std::find(cluster_.pools.begin(), cluster_.pools.end(), pool.name) != cluster_.pools.end()) pools_.push_back(&pool);
+    for (const NodePool* pool : pools_) zones_.insert(pool->occupied.begin(), pool->occupied.end());
+    for (const std::string& zone : zones_) regions_.insert(zone.substr(0, zone.find('/')));
+    for (const Distances& distances : catalogs.distances)
+      if (distances.name == scenario.catalogs.distances) distances_ = &distances;
+  }
+
+  std::vector<Improvement> all() {
+    add_disks();
+    add_keep_alive();
+    add_tokens();
+    if (!can_propose_changes(cluster_)) return std::move(all_);
+    add_copies();
+    add_zones();
+    add_layouts();
+    add_regions();
+    return std::move(all_);
+  }
+
+ private:
+  void add(std::string what, std::vector<Setting> settings) { all_.push_back({.what = std::move(what), .settings = std::move(settings)}); }
+  std::string say(std::string_view text) const { return product_of(cluster_).words.say(text); }
+  Setting of_cluster(const char* key, const std::string& value) const { return {.path = cluster_.path + '.' + key, .value = value}; }
+  Setting of_pool(const char* key, const std::string& value) const {
+    return {.path = "topology.nodePools." + pools_.front()->name + '.' + key, .value = value};
+  }
+
+  // The shorter time still outlasts the usual pauses of processes and machines.
+  void add_keep_alive() {
+    constexpr Duration short_enough = 20s;
+    if (world_.services.clients[index_].rules.keep_alive.most > 2 * short_enough)
+      add("let clients leave a silent server after 20 s", {of_cluster("client.keepAlive", "20s")});
+  }
+
+  void add_tokens() {
+    if (!uses_tokens(cluster_)) return;
+    if (product_of(cluster_).token_lifetime < 30min)
+      add("let tokens last 1 h, so that they outlast most outages of the identity provider", {of_cluster("client.tokenLifetime", "1h")});
+    for (const Component& one : cluster_.components)
+      if (one.spec.name == provider_name && !one.of_management && one.spec.runs == Runs::process && one.spec.replicas == 1)
+        add("run a second identity provider, because commands need its tokens", {of_cluster("components.identityProvider.replicas", "2")});
+  }
+
+  // Ensures that there are at least `brokers` brokers, each on its own node, and that replicas are spread over the zones.
+  void spread(int brokers, std::vector<Setting>& settings) const {
+    if (cluster_.brokers < brokers) settings.push_back(of_cluster("brokers", std::to_string(brokers)));
+    if (pools_.front()->nodes < brokers) settings.push_back(of_pool("nodes", std::to_string(brokers)));
+    if (cluster_.spread == Spread::node || (cluster_.spread == Spread::scheduler && cluster_.brokers > brokers))
+      settings.push_back(of_cluster("spread", "zone"));
+  }
+
+  void add_disks() {
+    const auto disks = larger_disks(scenario_, world_, index_);
+    if (!disks) return;
+    const double gib = disks->gib;
+    std::vector<Setting> settings;
+    for (const NodePool* pool : pools_)
+      if (pool->disk.size_bytes > 0 && static_cast<double>(pool->disk.size_bytes) < gib * 0x1p30)
+        settings.push_back({.path = "topology.nodePools." + pool->name + ".disk.size", .value = fmt::format("{:.0f}Gi", gib)});
+    add(fmt::format("use disks of {:.0f} GiB, enough for {} without exports", gib, analysis::time_said(seconds(disks->lasts))), std::move(settings));
+  }
+
+  void add_copies() {
+    const int copies = cluster_.replication < 3 ? 3 : 5;
+    if (cluster_.replication >= copies) return;
+    std::vector<Setting> settings{of_cluster("replication", std::to_string(copies))};
+    spread(copies, settings);
+    add("keep " + std::string(copies == 3 ? "three" : "five") + (product_of(cluster_).is_one_group ? " replicas" : say(" replicas of each {partition}")),
+        std::move(settings));
+  }
+
+  void add_zones() {
+    if (regions_.size() != 1 || cluster_.replication < 3) return;
+    if (zones_.size() >= 3) {
+      if (cluster_.spread == Spread::node) add(say("keep the replicas of a {partition} apart by zone"), {of_cluster("spread", "zone")});
+      return;
+    }
+    const std::string& region = *regions_.begin();
+    const auto place =
+        std::find_if(scenario_.topology.regions.begin(), scenario_.topology.regions.end(), [&](const Region& one) { return one.name == region; });
+    std::vector<std::string> names;
+    for (const Zone& zone : place->zones) names.push_back(zone.name.substr(zone.name.find('/') + 1));
+    std::vector<Setting> settings;
+    if (names.size() < 3) {
+      for (char letter = 'a'; names.size() < 3; ++letter)
+        if (std::find(names.begin(), names.end(), std::string(1, letter)) == names.end()) names.emplace_back(1, letter);
+      settings.push_back({.path = "topology.regions." + region + ".zones", .value = listed(names)});
+    }
+    settings.push_back(of_pool("zones", region + "/*"));
+    spread(3, settings);
+    add(say("spread the {broker}s over three zones"), std::move(settings));
+  }
+
+  // Adds a placement across zones, or other numbers of brokers that fill the zones evenly. add_zones() already tries another spread rule.
+  void add_layouts() {
+    for (const BetterLayout& layout : better_layouts(scenario_, index_))
+      if (layout.is_across_zones)
+        add(say("keep the replicas of a {partition} in different zones: ") + product_of(cluster_).zone_setting, settings_of(layout, scenario_, index_));
+      else if (layout.brokers == 0 && cluster_.spread == Spread::scheduler)
+        add(say("pin each {broker} to a zone"), settings_of(layout, scenario_, index_));
+      else if (layout.brokers > 0)
+        add("use " + std::to_string(layout.brokers) + (layout.spread ? " pinned" : "") + say(" {broker}s, so that no zone holds too many replicas of a {partition}"),
+            settings_of(layout, scenario_, index_));
+  }
+
+  // Adds two other regions: the nearest ones whose round trips are listed or can be estimated.
+  void add_regions() {
+    if (regions_.size() != 1 || distances_ == nullptr || cluster_.replication < 3) return;
+    const std::string& home = *regions_.begin();
+    std::set<std::string> others;
+    for (const Distances::Pair& pair : distances_->pairs)
+      if (pair.a == home || pair.b == home) others.insert(pair.a == home ? pair.b : pair.a);
+    for (const auto& cloud : catalogs_.prices)
+      for (const cost::Region* region : cost::regions_around(*cloud, home))
+        if (!region->zones.empty()) others.insert(region->name);
+    std::vector<std::pair<Duration, std::string>> near;
+    for (const std::string& other : others)
+      if (const auto found = trip_between(catalogs_, *distances_, home, other)) near.emplace_back(found->trip.p50, other);
+    std::sort(near.begin(), near.end());
+    const auto is_known = [&](const std::string& a, const std::string& b) { return trip_between(catalogs_, *distances_, a, b).has_value(); };
+    // The nearest two regions whose distance from each other is known too.
+    const std::string *second = nullptr, *third = nullptr;
+    for (std::size_t far = 1; far < near.size() && third == nullptr; ++far)
+      for (std::size_t i = 0; i < far && third == nullptr; ++i)
+        if (is_known(near[i].second, near[far].second)) second = &near[i].second, third = &near[far].second;
+    if (third == nullptr) return;
+    std::vector<std::string> regions, zones;
+    for (const std::string& region : {home, *second, *third}) {
+      regions.push_back("{name: " + region + ", zones: [a]}");
+      zones.push_back(region + "/a");
+    }
+    std::vector<Setting> settings{{.path = "topology.regions", .value = listed(regions)}, of_pool("zones", listed(zones))};
+    spread(3, settings);
+    add(say("spread the {broker}s over three regions (with ") + *second + " and " + *third + "), which makes commands slower", std::move(settings));
+  }
+
+  const Scenario& scenario_;
+  const world::Options& world_;
+  const Catalogs& catalogs_;
+  std::size_t index_;
+  const Cluster& cluster_;
+  std::vector<const NodePool*> pools_;
+  std::set<std::string> zones_, regions_;  // Where the cluster has nodes.
+  const Distances* distances_ = nullptr;
+  std::vector<Improvement> all_;
+};
+
+}  // namespace
+
+bool can_propose_changes(const Cluster& cluster) { return cluster.pools.size() == 1 && cluster.placement == Placement::round_robin; }
+
+std::vector<Improvement> proposals_for(const Scenario& scenario, const world::Options& world, std::size_t cluster, const Catalogs& catalogs) {
+  return Changes(scenario, world, cluster, catalogs).all();
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,18 @@
+// The changes to a cluster that `nines explain` tries.
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "models/world/options.hpp"
+#include "scenarios/explain/improve.hpp"
+
+namespace nines::scenarios {
+
+// Zones, replicas and regions are only changed for clusters with one node pool and the usual placement.
+bool can_propose_changes(const Cluster& cluster);
+
+// Each has only its words and its settings.
+std::vector<Improvement> proposals_for(const Scenario& scenario, const world::Options& world, std::size_t cluster, const Catalogs& catalogs);
+
+}  // namespace nines::scenarios

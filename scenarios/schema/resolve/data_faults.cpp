@@ -1,0 +1,84 @@
+#include "scenarios/schema/resolve/data_faults.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace nines::scenarios {
+namespace {
+
+constexpr std::string_view dead_nodes = "node-replacement", lost_volumes = "volume-loss", operator_errors = "operator-error", deletions = "data-deletion";
+
+template <class Modes>
+auto* mode_called(Modes& modes, std::string_view name) {
+  const auto found = std::find_if(modes.begin(), modes.end(), [&](const failure::Mode& mode) { return mode.name == name; });
+  return found == modes.end() ? nullptr : &*found;
+}
+
+const ModeDocument* written_mode(const std::vector<ModeDocument>& modes, std::string_view name) {
+  const auto found = std::find_if(modes.begin(), modes.end(), [&](const ModeDocument& mode) { return *mode.name == name; });
+  return found == modes.end() ? nullptr : &*found;
+}
+
+bool sets_effect(const std::vector<ModeDocument>& modes, std::string_view name) {
+  const ModeDocument* written = written_mode(modes, name);
+  return written != nullptr && written->effect.given;
+}
+
+// The pools that the mode hits, whose disks are on the network by the scenario's own words.
+std::vector<std::string> pools_with_volumes(const Document& document, const Scenario& scenario, const failure::Mode& mode) {
+  std::vector<std::string> names;
+  for (const PoolDocument& written : *document.topology.pools)
+    for (const NodePool& pool : scenario.topology.pools) {
+      const bool is_hit = mode.pools.empty() || std::find(mode.pools.begin(), mode.pools.end(), pool.name) != mode.pools.end();
+      if (pool.name == *written.name && is_hit && written.disk.type.given && pool.disk.is_on_network && !sets_effect(written.faults, dead_nodes))
+        names.push_back(pool.name);
+    }
+  return names;
+}
+
+}  // namespace
+
+void follow_larger_modes(const Document& document, const FaultCatalog* catalog, Scenario& scenario) {
+  if (catalog == nullptr) return;
+  for (const auto& names : {std::pair{deletions, operator_errors}, std::pair{lost_volumes, dead_nodes}}) {
+    const failure::Mode *listed = mode_called(catalog->modes, names.second), *whole = mode_called(scenario.faults, names.second);
+    failure::Mode* part = mode_called(scenario.faults, names.first);
+    if (listed == nullptr || part == nullptr || written_mode(document.faults.modes, names.first) != nullptr) continue;
+    if (whole == nullptr) {
+      std::erase_if(scenario.faults, [&](const failure::Mode& mode) { return mode.name == names.first; });
+    } else if (const double rarer = whole->up_time.mean_s() / listed->up_time.mean_s(); part->deletes && rarer != 1 && rarer > 0) {
+      constexpr double rarest_s = 1e5 * 365.25 * 86'400;  // As for a rate that a scenario writes.
+      const double by = std::min(rarer, rarest_s / part->up_time.mean_s());
+      part->up_time = part->up_time.stretched(by);
+      part->rate_per_year = {part->rate_per_year.low / by, part->rate_per_year.high / by};
+    }
+  }
+}
+
+void keep_network_volumes(const Document& document, Scenario& scenario) {
+  if (sets_effect(document.faults.modes, dead_nodes)) return;
+  std::vector<failure::Mode> of_pools;
+  for (failure::Mode& mode : scenario.faults) {
+    if (failure::stem_of(mode) != dead_nodes || !loses(mode, failure::Scope::node)) continue;
+    const std::vector<std::string> keeping = pools_with_volumes(document, scenario, mode);
+    if (keeping.empty()) continue;
+    if (keeping.size() == (mode.pools.empty() ? scenario.topology.pools.size() : mode.pools.size())) {
+      mode.effect = failure::Effect::stop;
+      continue;
+    }
+    if (mode.pools.empty())
+      for (const NodePool& pool : scenario.topology.pools) mode.pools.push_back(pool.name);
+    for (const std::string& pool : keeping) {
+      std::erase(mode.pools, pool);
+      failure::Mode& own = of_pools.emplace_back(mode);
+      own.name.insert(0, pool + '/');
+      own.pools = {pool};
+      own.effect = failure::Effect::stop;
+    }
+  }
+  scenario.faults.insert(scenario.faults.end(), of_pools.begin(), of_pools.end());
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,15 @@
+// Fits the catalogue's failure modes that destroy data to the rest of a scenario.
+#pragma once
+
+#include "scenarios/schema/documents/document.hpp"
+
+namespace nines::scenarios {
+
+// A mode that is a part of a larger one is switched off with it, unless the scenario names the part. Deletions also keep their share of the operator
+// errors. `catalog` may be null.
+void follow_larger_modes(const Document& document, const FaultCatalog* catalog, Scenario& scenario);
+
+// A network volume survives its machine: where a pool names one, the catalogue's replacement of a node only stops the brokers.
+void keep_network_volumes(const Document& document, Scenario& scenario);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,173 @@
+"""The laws of `nines advise`, over drawn requirements.
+
+Without arguments, three sets are tested. Give the numbers of sets to test those, or --all for thirty.
+"""
+import json
+import os
+import pathlib
+import random
+import re
+import resource
+import shlex
+import subprocess
+import sys
+import tempfile
+
+NINES = os.environ["NINES"]
+FEW = (1, 2, 3)
+MACHINES = "{s: {cores: 4, memory: 16GiB, price: 120 EUR}, m: {cores: 8, memory: 32GiB, price: 220 EUR}}"
+PLACES = ({"--region": "eu-central-1"}, {"--region": "westeurope"}, {"--region": "europe-west1"}, {"--machines": MACHINES})
+SITES = ("{north: {halls: 3}, south: {halls: 3}}", "{north: {halls: 2}, south: {halls: 2}}", "{north: {}, south: {}, office: {small: true}}")
+# Each list begins with the strictest requirement.
+STEPS = {"--rpo": ("0s", "1min", "5min", "1h", "12h"), "--rto": ("5min", "30min", "1h", "4h", "24h"),
+         "--uptime": ("99.995%", "99.99%", "99.95%", "99.9%", "99.5%"), "--budget": ("500", "1500", "4000", "10000")}
+
+
+def drawn(number):
+    """Twelve numbers in a row have each product at each place. Two in three have an RPO, an RTO or both."""
+    dice = random.Random(number)
+    needs = dict(PLACES[number % 4])
+    if "--machines" in needs:
+        needs.update({"--sites": dice.choice(SITES), "--round-trips": dice.choice(("2ms", "8ms")), "--platform": dice.choice(("kubernetes", "vm"))})
+    if number % 3 == 0:
+        needs.update({"--profile": dice.choice(("camunda-8.9", "camunda-8.10")), "--load": dice.choice(("20,000/day", "200,000/day", "20/s"))})
+        if dice.random() < 0.7:
+            needs.update({"--tasks": dice.choice(("3", "10")), "--retention": dice.choice(("3days", "30days"))})
+    else:
+        needs.update({"--profile": "etcd-3.6" if number % 3 == 1 else "nats-2.14", "--load": dice.choice(("100/s", "1000/s", "4000/s"))})
+    for option in dice.choice(((), (), ("--rpo",), ("--rto",), ("--rpo", "--rto"), ("--rpo", "--rto"))):
+        needs[option] = dice.choice(STEPS[option][:-1])
+    needs["--uptime"] = dice.choice(STEPS["--uptime"][:-1] + STEPS["--uptime"][2:-1])
+    if dice.random() < 0.3:
+        needs["--budget"] = dice.choice(STEPS["--budget"][:-1])
+    return needs
+
+
+def nines(*words):
+    return subprocess.run([NINES, *words], text=True, capture_output=True, check=False)
+
+
+def as_words(needs):
+    return [word for pair in needs.items() for word in pair if word]
+
+
+class Advice:
+    def __init__(self, needs, only=(), file="other.yaml"):
+        self.words = ["advise", *as_words(needs), *only]
+        for old in (file, "space.yaml"):
+            pathlib.Path(old).unlink(missing_ok=True)
+        done = nines(*self.words, "--write", file, "--format", "json", "-j1", *(("--space", "space.yaml") if file == "advice.yaml" else ()))
+        assert done.returncode in (0, 4), f"{self}: {done.stderr}"
+        self.json = json.loads(done.stdout)
+        self.fits = done.returncode == 0
+        self.design = self.json["design"]["rows"][0]
+        self.cost = self.design["cost"]
+
+    def __str__(self):
+        return "nines " + shlex.join(self.words)
+
+    def rows(self, table):
+        return self.json.get(table, {"rows": []})["rows"]
+
+
+def weaker_costs_no_more(needs, advice):
+    for option, steps in STEPS.items():
+        if option not in needs:
+            continue
+        weaker = Advice({**needs, option: steps[steps.index(needs[option]) + 1]})
+        if not weaker.fits or weaker.cost > advice.cost * (1 + 1e-9):
+            yield f"{weaker} {f'costs {weaker.cost:.0f}' if weaker.fits else 'does not fit'}, and the stricter advice costs {advice.cost:.0f}"
+
+
+def flaws_of(*settings):
+    """Why the written file with these settings has not the verdict "met", or has a warning. Empty if all is well."""
+    checked = nines("validate", "advice.yaml", *settings, "--format", "json")
+    if checked.returncode != 0 or checked.stderr or json.loads(checked.stdout)[0]["design_verdict"] not in ("met", "met_so_far"):
+        return f"validate: {checked.stderr or checked.stdout}"
+    ran = nines("run", "advice.yaml", *settings, "--method", "exact", "--format", "json", "-j1")
+    if ran.returncode != 0 or "warning" in ran.stderr:
+        return f"run ends with {ran.returncode}: {ran.stderr}"
+    result = json.loads(ran.stdout)
+    return "" if not result["alarms"] and result["design_verdict"]["kind"] == "met" else f"run: {result['alarms']} {result['design_verdict']}"
+
+
+def neighbours(advice):
+    text = pathlib.Path("advice.yaml").read_text()
+    brokers, copies, partitions = (int(advice.design[key]) for key in ("brokers", "copies", "partitions"))
+    for step in (-1, 1):
+        more = {"cluster.brokers": brokers + step, "topology.nodePools.brokers.nodes": brokers + step}
+        yield more
+        yield {"cluster.replication": copies + step}
+        yield {**more, "cluster.replication": copies + step}
+        if partitions > 1:
+            yield {**more, "cluster.partitions": partitions // brokers * (brokers + step)}
+    offered = re.search(r"topology\.nodePools\.brokers\.type: \[(.*?)\]", pathlib.Path("space.yaml").read_text(), re.S).group(1)
+    for machine in offered.split(","):
+        yield {"topology.nodePools.brokers.type": machine.strip()}
+    for standby in ("off", "{kind: cold}", "{kind: warm}", "{kind: hot}"):
+        yield {"operations.standby": standby}
+    number, unit = re.search(r"backup: \{every: (\d+)(\w+)", text).groups()
+    for factor in (0.5, 1.1, 1.5, 2):
+        yield {"operations.backup.every": f"{int(number) * factor:g}{unit}"}
+
+
+def no_neighbour_is_cheaper(advice):
+    for change in neighbours(advice):
+        settings = [word for path, value in change.items() for word in ("--set", f"{path}={value}")]
+        bill = nines("cost", "advice.yaml", *settings, "--format", "json")
+        if bill.returncode != 0:
+            continue
+        cost = sum(row["amount"] for row in json.loads(bill.stdout)["items"]["rows"])
+        if cost <= 0.97 * advice.cost and not flaws_of(*settings):
+            yield f"{shlex.join(settings)} meets everything for {cost:.0f} instead of {advice.cost:.0f}"
+
+
+def promises_hold(needs, advice):
+    promises = {row["options"]: row["cost"] for table in ("reasons", "ways_out", "strategies") for row in advice.rows(table) if row["options"]}
+    for options, cost in promises.items():
+        words, changed, only = shlex.split(options), dict(needs), []
+        while words:
+            option = words.pop(0)
+            value = words.pop(0) if words and not words[0].startswith("--") else ""
+            if option == "--only":
+                only += [option, value]
+            else:
+                changed[option] = value
+        other = Advice(changed, only)
+        if not other.fits or abs(other.cost - cost) > 0.5:
+            yield f"{other} {f'costs {other.cost:.0f}' if other.fits else 'does not fit'}, and {cost:.0f} was promised"
+
+
+def broken_laws(number):
+    needs = drawn(number)
+    advice = Advice(needs, file="advice.yaml")
+    print(f"{number}: {advice}: {'fits' if advice.fits else 'does not fit'}", flush=True)
+    if advice.fits:
+        if flaws := flaws_of():
+            yield flaws
+        yield from no_neighbour_is_cheaper(advice)
+        yield from weaker_costs_no_more(needs, advice)
+    elif not advice.rows("ways_out"):
+        yield "there is no way out"
+    if "--rpo" in needs or "--rto" in needs:
+        if len(advice.rows("strategies")) < 3:
+            yield "the ways to recover are not side by side"
+    yield from promises_hold(needs, advice)
+
+
+def main():
+    numbers = range(1, 31) if sys.argv[1:] == ["--all"] else [int(word) for word in sys.argv[1:]] or FEW
+    broken = 0
+    with tempfile.TemporaryDirectory() as folder:
+        os.chdir(folder)
+        for number in numbers:
+            for law in broken_laws(number):
+                broken += 1
+                print(f"  BROKEN: {law}", flush=True)
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    print(f"{len(numbers)} sets, {broken} broken laws, {used.ru_utime + used.ru_stime:.0f} s of CPU")
+    return 1 if broken else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
