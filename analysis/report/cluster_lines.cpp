@@ -226,7 +226,8 @@ AnswerLine recovery_line(const ClusterFigures& figures, const char* zone, const 
   std::string words = objectives_said(*destruction) + " if " + place(*destruction) + " is destroyed";
   std::vector<std::string> others;
   if (outage && outage->takes_s) others.push_back("an outage of " + place(*outage) + " takes " + time_said(*outage->takes_s));
-  if (deletion && deletion->takes_s) others.push_back("data destroyed by mistake take " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s));
+  if (deletion && deletion->takes_s)
+    others.push_back("data destroyed by mistake take " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s));
   if (!others.empty()) words += "; not covered: " + others.front() + (others.size() > 1 ? "; " + others.back() : "");
   if (figures.cluster.is_history_unknown) words += "; a large history takes longer to restore: give 'history'";
   return {.figure = "Recovery", .words = words};
@@ -234,7 +235,8 @@ AnswerLine recovery_line(const ClusterFigures& figures, const char* zone, const 
 
 bool requires_recovery(const std::vector<Expectation>& requirements) {
   return std::any_of(requirements.begin(), requirements.end(), [](const Expectation& line) {
-    return line.metric == named::rto || line.metric == named::rpo || line.metric.starts_with("rto.site-loss") || line.metric.starts_with("rpo.site-loss");
+    return line.metric == named::rto || line.metric == named::rpo || line.metric.starts_with("rto.site-loss") ||
+           line.metric.starts_with("rpo.site-loss");
   });
 }
 

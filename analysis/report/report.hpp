@@ -26,8 +26,8 @@ struct Expectation {
   Place place{};        // Where the line stands.
   std::string guess{};  // "99.91 to 99.998 %": what is plausible, where it passed and the catalogue's ranges reach beyond the bound.
   // These three are not known for the points of a sweep.
-  std::string metric{};            // Without the name of its cluster.
-  double limit{};                  // In the metric's unit.
+  std::string metric{};           // Without the name of its cluster.
+  double limit{};                 // In the metric's unit.
   std::optional<double> value{};  // Absent if the metric has only a bound.
   bool operator==(const Expectation& other) const {
     return text == other.text && verdict == other.verdict && because == other.because && place.file == other.place.file &&

@@ -24,20 +24,21 @@ DesignVerdict::Kind verdict_by(Alarm::Kind kind) {
 }
 
 std::string measure_called(const std::string& metric) {
-  static constexpr std::array<std::pair<std::string_view, const char*>, 14> names{{{named::uptime_all, "an availability"},
-                                                                                   {named::demand_met, "a time with the load carried"},
-                                                                                   {named::uptime_promise, "a monthly service level"},
-                                                                                   {named::requests_succeeded, "a share of successful requests"},
-                                                                                   {named::rto, "an RTO"},
-                                                                                   {named::rpo, "an RPO"},
-                                                                                   {"rto.site-loss", "an RTO for a lost region"},
-                                                                                   {"rpo.site-loss", "a mean RPO for a lost region"},
-                                                                                   {named::rpo_backup, "a mean age of the last backup"},
-                                                                                   {named::cost_month, "a monthly cost"},
-                                                                                   {named::throughput_healthy, "a throughput"},
-                                                                                   {named::latency_p99, "a latency (p99)"},
-                                                                                   {named::zones, "a number of zones"},
-                                                                                   {named::recommended_size, "a share of the vendor's machine size"}}};
+  static constexpr std::array<std::pair<std::string_view, const char*>, 14> names{
+      {{named::uptime_all, "an availability"},
+       {named::demand_met, "a time with the load carried"},
+       {named::uptime_promise, "a monthly service level"},
+       {named::requests_succeeded, "a share of successful requests"},
+       {named::rto, "an RTO"},
+       {named::rpo, "an RPO"},
+       {"rto.site-loss", "an RTO for a lost region"},
+       {"rpo.site-loss", "a mean RPO for a lost region"},
+       {named::backup_interval, "an interval of backups"},
+       {named::cost_month, "a monthly cost"},
+       {named::throughput_healthy, "a throughput"},
+       {named::latency_p99, "a latency (p99)"},
+       {named::zones, "a number of zones"},
+       {named::recommended_size, "a share of the vendor's machine size"}}};
   const auto* found = std::find_if(names.begin(), names.end(), [&](const auto& one) { return one.first == metric; });
   return found != names.end() ? found->second : metric_called(metric);
 }
@@ -117,7 +118,10 @@ std::string requirement_said(const Expectation& line) {
   const std::size_t at = line.text.find_first_of("<>");
   if (line.metric.empty() || at == std::string::npos) return line.text;
   const bool is_lower = line.text[at] == '>', is_strict = line.text.compare(at + 1, 1, "=") != 0;
-  const char* bound = is_lower ? (is_strict ? " of more than " : " of at least ") : is_strict ? " of less than " : line.limit == 0 ? " of " : " of at most ";
+  const char* bound = is_lower          ? (is_strict ? " of more than " : " of at least ")
+                      : is_strict       ? " of less than "
+                      : line.limit == 0 ? " of "
+                                        : " of at most ";
   if (line.metric == named::zones && is_lower && !is_strict) return "the minimum of " + limit_said(line) + " zones";
   const std::size_t own = line.text.find(line.metric);
   const std::string cluster = own > 0 && own < at && line.text[own - 1] == '.' ? " for " + line.text.substr(0, own - 1) : "";
@@ -148,7 +152,8 @@ std::string verdict_said(const DesignVerdict& verdict) {
   if (verdict.is_met()) return verdict.requirements > 0 ? "It meets every requirement." : "It works as described.";
   std::string words;
   const auto add = [&](const std::string& sentence) { words += (words.empty() || sentence.empty() ? "" : " ") + sentence; };
-  for (const Alarm& alarm : verdict.obstacles) add(alarm.text.substr(0, alarm.kind == Alarm::Kind::unsupported ? alarm.text.size() : std::min(alarm.text.size() - 1, alarm.text.find(". ")) + 1));
+  for (const Alarm& alarm : verdict.obstacles)
+    add(alarm.text.substr(0, alarm.kind == Alarm::Kind::unsupported ? alarm.text.size() : std::min(alarm.text.size() - 1, alarm.text.find(". ")) + 1));
   add(misses_said(verdict.missed, Verdict::failed));
   add(misses_said(verdict.missed, Verdict::undecided));
   return words;

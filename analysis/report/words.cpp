@@ -41,7 +41,7 @@ std::string with_spaces(std::string_view name) {
 
 std::string plural_of_mode(std::string_view mode) {
   static constexpr Naming own_words[] = {{"operator-error", "major operator errors"},
-{"data-deletion", "deletions of all data"},
+                                         {"data-deletion", "deletions of all data"},
                                          {"operator-slip", "minor operator errors"},
                                          {"region-partition", "network cuts between regions"},
                                          {"zone-partition", "network cuts between zones"},

@@ -130,6 +130,7 @@ std::span<const KnownMetric> known_metrics() {
       {"rpo.backup", "data", duration, lower, "lost with the data, on average", "How much of the latest work a restored backup lacks, on average.",
        In::durability, Of::data},
       {"rpo.backup.max", "data", duration, lower, "at most", "How much of the latest work a restored backup lacks at most.", In::durability, Of::data},
+      {"backup.interval", "data", duration, lower, "between two backups", "The time from the start of one backup to that of the next.", In::durability},
       {"rpo.*", "data", duration, lower, "latest work lost", "How much of the latest work is lost with this fault, on average.", In::durability, Of::data},
       {"capability.*.uptime", "capabilities", uptime, higher, "users can", "The share of time in which users can do this.", In::availability, Of::capabilities},
       {"capability.*.share.*", "capabilities", share, neither, "of its outages",

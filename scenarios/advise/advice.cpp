@@ -177,7 +177,9 @@ Aim Adviser::aim() const {
   if (needs_.budget && offer_.has_prices) aim.cost = cost::value_of(needs_.budget->micros);
   aim.excludes_obstacles = true;
   aim.lines = written_lines(needs_, offer_);
-  std::erase_if(aim.lines, [&](const Expectation& line) { return requirement_of(line, cluster_of(needs_)) != Requirement::other || is_met_by_listing(line, needs_); });
+  std::erase_if(aim.lines, [&](const Expectation& line) {
+    return requirement_of(line, cluster_of(needs_)) != Requirement::other || is_met_by_listing(line, needs_);
+  });
   return aim;
 }
 
@@ -194,7 +196,7 @@ std::size_t Adviser::warnings_of(std::size_t layout) const {
   const std::uint64_t each = choices_.machines.size() * choices_.disks.size();
   std::uint64_t design = layout * each;
   while (!choices_.has_enough_memory(design) && design + 1 < (layout + 1) * each) ++design;
-  if (const auto scenario = scenario_of(needs_, offer_, choices_.design(design), *catalogs_)) known->second = scenario->warnings.size();
+  if (const auto scenario = scenario_of(needs_, offer_, choices_.design(design), *catalogs_)) known->second = design_warnings(*scenario).size();
   return known->second;
 }
 
@@ -265,7 +267,7 @@ const Adviser::Confirmation& Adviser::confirm(std::uint64_t design) {
   // Other clusters are sized by an advice of their own.
   for (const analysis::Alarm& alarm : found.candidate.verdict.obstacles)
     if (alarm.cluster.empty() || alarm.cluster == evaluation.scenario().clusters[choices_.cluster].name) found.fits = false;
-  if (evaluation.scenario().warnings.size() > fewest_warnings_) found.fits = false;
+  if (design_warnings(evaluation.scenario()).size() > fewest_warnings_) found.fits = false;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (verdicts[i].verdict != analysis::Verdict::passed) found.open.emplace_back(lines[i], verdicts[i]);
     found.fits = found.fits && is_met(lines[i], verdicts[i].verdict);
@@ -333,7 +335,8 @@ std::vector<std::string> Adviser::missed_by(const Confirmation& found) const {
   const Aim aim = this->aim();
   const auto allowed = [&](std::uint64_t design) { return is_allowed(design); };
   if (choice.figures.healthy < aim.peak_per_s && prices_->find({.per_s = aim.peak_per_s}, allowed, allowed))
-    missed.push_back(fmt::format("This design carries {}, and the load needs {} with its margin.", analysis::rate_said(choice.figures.healthy), analysis::rate_said(aim.peak_per_s)));
+    missed.push_back(fmt::format("This design carries {}, and the load needs {} with its margin.", analysis::rate_said(choice.figures.healthy),
+                                 analysis::rate_said(aim.peak_per_s)));
   else if (choice.figures.healthy < aim.peak_per_s)
     missed.push_back("No design on offer carries " + (aim.peak_per_s > needs_.peak() ? "the load with its margin, " : std::string("peaks of ")) +
                      analysis::rate_said(aim.peak_per_s) + ". This one comes closest, with " + analysis::rate_said(choice.figures.healthy) +
@@ -356,7 +359,7 @@ std::vector<std::string> Adviser::missed_by(const Confirmation& found) const {
   for (const auto& [line, judged] : found.open) {
     const Requirement stated = requirement_of(line, cluster_of(needs_));
     const bool is_on_uptime = stated == Requirement::uptime || stated == Requirement::promise;
-    const bool is_said = stated == Requirement::budget                         ? choice.figures.cost > aim.cost
+    const bool is_said = stated == Requirement::budget                          ? choice.figures.cost > aim.cost
                          : judged.metric == analysis::named::throughput_healthy ? choice.figures.healthy < aim.peak_per_s
                                                                                 : is_on_uptime && is_down_too_long;
     if (!is_said) missed.push_back(analysis::miss_said(judged));

@@ -46,7 +46,7 @@ struct Candidate {
 struct Reason {
   std::string subject;
   std::string words;
-  std::string options{};        // With these, `nines advise` gives the design that the words describe. May be empty.
+  std::string options{};         // With these, `nines advise` gives the design that the words describe. May be empty.
   std::optional<double> cost{};  // Of that design, for a month.
 };
 
@@ -134,7 +134,7 @@ class Adviser {
   // Whether the file of its layout has no warning that another design would avoid.
   bool is_sound(std::uint64_t design) const;
   std::size_t warnings_of(std::size_t layout) const;
-  std::vector<Expectation> all_lines() const;  // Those of the file, and the requirements that it leaves out.
+  std::vector<Expectation> all_lines() const;                // Those of the file, and the requirements that it leaves out.
   analysis::DesignVerdict verdict_at(std::uint64_t design);  // For a design that always carries its load. It needs no full evaluation.
   Candidate option(std::uint64_t design);
   Candidate candidate(std::uint64_t design, const Evaluation& evaluation, const Availability& available) const;

@@ -96,7 +96,8 @@ void add_site_loss(const Needs& needs, const analysis::ClusterFigures& figures, 
   const bool is_own = needs.has_own_sites();
   AnswerLine line = analysis::site_loss_line(figures);
   if (is_own) line.figure = "Site lost";
-  if (analysis::requires_recovery(report.expectations) || line.words.empty()) line = analysis::recovery_line(figures, is_own ? "hall" : "zone", is_own ? "site" : "region");
+  if (analysis::requires_recovery(report.expectations) || line.words.empty())
+    line = analysis::recovery_line(figures, is_own ? "hall" : "zone", is_own ? "site" : "region");
   analysis::add_line(std::move(line), lines);
 }
 
@@ -150,13 +151,14 @@ analysis::Sheet strategies_sheet(const Advice& advice) {
     const std::string site = design.design.site.regions.size() == 1 && design.design.site.zones() != 3 && !design.design.site.is_own
                                  ? ", " + analysis::number_of(design.design.site.zones(), "zone", "zones")
                                  : "";
-    sheet.rows.push_back({{one->title + site},
-                          std::isfinite(design.figures.cost) ? analysis::Cell{analysis::money_said(design.figures.cost, advice.currency), design.figures.cost} : analysis::Cell{"-"},
-                          {analysis::time_said(60 * design.down_minutes), design.down_minutes},
-                          time(analysis::named::rto),
-                          time(analysis::named::rpo),
-                          {verdict},
-                          {one->options.empty() ? "" : one->options.substr(1)}});
+    sheet.rows.push_back(
+        {{one->title + site},
+         std::isfinite(design.figures.cost) ? analysis::Cell{analysis::money_said(design.figures.cost, advice.currency), design.figures.cost} : analysis::Cell{"-"},
+         {analysis::time_said(60 * design.down_minutes), design.down_minutes},
+         time(analysis::named::rto),
+         time(analysis::named::rpo),
+         {verdict},
+         {one->options.empty() ? "" : one->options.substr(1)}});
   }
   return sheet;
 }
@@ -173,7 +175,9 @@ analysis::AnswerTable table_of(const analysis::Sheet& sheet) {
   return table;
 }
 
-std::string with_options(const Reason& reason) { return analysis::plain(reason.words + (reason.options.empty() ? "" : " To get it, add" + reason.options + '.')); }
+std::string with_options(const Reason& reason) {
+  return analysis::plain(reason.words + (reason.options.empty() ? "" : " To get it, add" + reason.options + '.'));
+}
 
 void add_costs(const Advice& advice, std::vector<AnswerLine>& lines) {
   const Candidate& choice = *advice.choice;
@@ -221,8 +225,18 @@ void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
 }
 
 analysis::Sheet sheet_of(const std::string& key, const std::string& title, const std::vector<Reason>& reasons, const std::string& currency) {
-  analysis::Sheet sheet{.key = key, .title = title, .method = "", .columns = {{"subject", "", ""}, {"words", "", ""}, {"options", "", ""}, {"cost", "", currency + "/month"}}, .rows = {}, .shown = 20, .notes = {}};
-  for (const Reason& reason : reasons) sheet.rows.push_back({{analysis::plain(reason.subject), {}}, {with_options(reason), {}}, {reason.options.empty() ? "" : analysis::plain(reason.options.substr(1))}, {"", reason.cost}});
+  analysis::Sheet sheet{.key = key,
+                        .title = title,
+                        .method = "",
+                        .columns = {{"subject", "", ""}, {"words", "", ""}, {"options", "", ""}, {"cost", "", currency + "/month"}},
+                        .rows = {},
+                        .shown = 20,
+                        .notes = {}};
+  for (const Reason& reason : reasons)
+    sheet.rows.push_back({{analysis::plain(reason.subject), {}},
+                          {with_options(reason), {}},
+                          {reason.options.empty() ? "" : analysis::plain(reason.options.substr(1))},
+                          {"", reason.cost}});
   return sheet;
 }
 
@@ -281,7 +295,8 @@ analysis::Book book_of(const Advice& advice) {
   for (const analysis::Alarm& alarm : advice.report.raised) answer.alarms.push_back(alarm.text);
   if (!fits) add_obstacles(advice, answer.alarms);
   answer.alarms.insert(answer.alarms.end(), advice.warnings.begin(), advice.warnings.end());
-  book.designs.push_back({.name = advice.report.provenance.scenario, .metrics = advice.report.metrics, .alarms = advice.report.raised, .verdict = advice.choice->verdict});
+  book.designs.push_back(
+      {.name = advice.report.provenance.scenario, .metrics = advice.report.metrics, .alarms = advice.report.raised, .verdict = advice.choice->verdict});
   answer.sentences.push_back(recommendation(advice));
   if (!cluster_of(advice.needs).empty())
     answer.sentences.emplace_back("The other clusters keep their size, and the price includes them. To size another one, add --cluster NAME.");
@@ -299,7 +314,8 @@ analysis::Book book_of(const Advice& advice) {
     book.notes.push_back(fmt::format("The exact method cannot answer this design, so it was simulated for {} years.", analysis::said(advice.simulated_years)));
   book.sheets.push_back(design_sheet(advice));
   book.sheets.push_back(sheet_of(fits ? "reasons" : "ways_out", fits ? "Reasons" : "Ways out", fits ? advice.reasons : advice.ways_out, advice.currency));
-  if (advice.needs.plans_recovery() && !advice.needs.start && !advice.alternatives.empty()) answer.table = table_of(book.sheets.emplace_back(strategies_sheet(advice)));
+  if (advice.needs.plans_recovery() && !advice.needs.start && !advice.alternatives.empty())
+    answer.table = table_of(book.sheets.emplace_back(strategies_sheet(advice)));
   if (!advice.rankings.empty()) book.sheets.push_back(ranking_sheet(advice.rankings));
   if (!advice.whole) return book;
   book.sheets.push_back(installation_sheet(*advice.whole, advice.needs));

@@ -70,12 +70,13 @@ std::string recommended_scenario(const Advice& advice, const Offer& offer) {
   if (design.partitions > 1)
     remarks.partitions = std::to_string(design.partitions / design.brokers) + (design.partitions > design.brokers ? " leaders" : " leader") +
                          product.words.say(" on each {broker}.");
-  const auto survives = advice.choice->evaluation ? advice.choice->evaluation->metric(needs.start ? needs.start->index : 0, analysis::named::survives_zone) : std::nullopt;
+  const auto survives =
+      advice.choice->evaluation ? advice.choice->evaluation->metric(needs.start ? needs.start->index : 0, analysis::named::survives_zone) : std::nullopt;
   remarks.copies = survives && survives->value == 1.0 ? "One zone can fail." : design.copies >= 3 ? product.words.say("One {broker} can fail.") : "";
   remarks.load = product.counts_instances() ? "With one task each, which is assumed: set tasksPerInstance." : "Assumed. Put your own.";
-  remarks.backup = design.backup_every > 0s                                ? "With the time that a backup takes, this keeps the RPO."
-                   : design.site.regions.size() > 1 || needs.lost_data ? "Replicas do not undo a mistake."
-                                                                           : "Assumed. About this much is lost with a region.";
+  remarks.backup = design.backup_every > 0s                            ? "With the time that a backup takes, this keeps the RPO."
+                   : design.site.regions.size() > 1 || needs.lost_data ? ""
+                                                                       : "Assumed. About this much is lost with a region.";
   remarks.uptime = needs.uptime ? "The load is carried." : "The load is carried. Assumed.";
   return scenario_text(needs, offer, design, remarks);
 }

@@ -152,10 +152,9 @@ void Adviser::add_warnings(Advice& advice) {
   const double low = capacity ? capacity->band_low.value_or(choice.figures.healthy) : choice.figures.healthy;
   const double needed = needs_.peak_per_s ? needs_.peak() : needs_.load();
   if (advice.fits && low < needed * (1 - 1e-9))
-    advice.warnings.push_back(fmt::format(
-        "This design has no margin: at the low end of its range it carries {} of the {}.{}",
-        analysis::rate_said(low), analysis::rate_said(needed), needs_.no_margin ? "" : " No design on offer has one."));
-  for (const Error& warning : choice.evaluation->scenario().warnings) advice.warnings.push_back(analysis::capitalized(warning.what) + '.');
+    advice.warnings.push_back(fmt::format("This design has no margin: at the low end of its range it carries {} of the {}.{}", analysis::rate_said(low),
+                                          analysis::rate_said(needed), needs_.no_margin ? "" : " No design on offer has one."));
+  for (const Error& warning : design_warnings(choice.evaluation->scenario())) advice.warnings.push_back(analysis::capitalized(warning.what) + '.');
 }
 
 void Adviser::add_recovery_warnings(Advice& advice) const {
@@ -171,9 +170,11 @@ void Adviser::add_recovery_warnings(Advice& advice) const {
     warnings.push_back(fmt::format("Backups suit this RPO poorly: one is due every {}, and the RPO is missed as soon as one fails.",
                                    analysis::exact_time_said(seconds(every))));
   if (site.regions.size() > 1 && needs_.business.has("optimize"))
-    warnings.push_back(fmt::format("Optimize runs only in {}. RTO and RPO do not cover it: after a loss there, it is restored from a backup.", site.regions.front().name));
+    warnings.push_back(fmt::format("Optimize runs only in {}. RTO and RPO do not cover it: after a loss there, it is restored from a backup.",
+                                   site.regions.front().name));
   if (!needs_.recovery || !advice.whole || choice.design.installation != nullptr) return;
-  if (const auto rto = advice.whole->evaluation->metric(choices_.cluster, analysis::named::rto); rto && rto->value > seconds(*needs_.recovery) && advice.fits)
+  if (const auto rto = advice.whole->evaluation->metric(choices_.cluster, analysis::named::rto);
+      rto && rto->value > seconds(*needs_.recovery) && advice.fits)
     warnings.push_back(fmt::format("With {} of history, the recovery takes {}. To apply the RTO to that, add --whole.",
                                    analysis::exact_time_said(seconds(needs_.business.kept())), analysis::time_said(rto->value.value_or(0))));
 }

@@ -247,7 +247,7 @@ Design Choices::design(std::uint64_t index) const {
           .resources = layout.resources,
           .state_bytes = layout.state_bytes,
           .stored_bytes = layout.stored_bytes,
-.backup_every = layout.backup_every};
+          .backup_every = layout.backup_every};
 }
 
 Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {

@@ -58,9 +58,12 @@ std::vector<Setting> settings_of_point(const Needs& needs, const Offer& offer, c
 std::string layout_label(const Choices& choices, const Arrangement& layout) {
   const Site& site = choices.sites[layout.site];
   const auto count = [](int number, const char* one, const char* many) { return analysis::number_of(static_cast<std::size_t>(number), one, many); };
-  return fmt::format("\"{}, {}, {}, {}{}\"", site.is_own ? site_words(site) : site.words(), count(layout.brokers, "broker", "brokers"),
-                     count(layout.partitions, "partition", "partitions"), count(layout.copies, "copy", "copies"),
-                     layout.resources.cpu > 0 ? fmt::format(", {:g} shared cores", layout.resources.cpu) : "");
+  constexpr std::size_t longest_place = 44;  // A label may have 100 bytes.
+  const std::string place = site.has_standby() && !site.is_own ? count(static_cast<int>(site.zones()), "zone", "zones") + " and " + site_words(site)
+                            : site.is_own || site.words().size() > longest_place ? site_words(site)
+                                                                                 : site.words();
+  return fmt::format("\"{}, {}, {}, {}{}\"", place, count(layout.brokers, "broker", "brokers"), count(layout.partitions, "partition", "partitions"),
+                     count(layout.copies, "copy", "copies"), layout.resources.cpu > 0 ? fmt::format(", {:g} shared cores", layout.resources.cpu) : "");
 }
 
 }  // namespace

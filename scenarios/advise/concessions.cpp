@@ -35,7 +35,8 @@ double times_size(Duration from, Duration to) { return std::log((seconds(to) + 1
 
 // A typed option replaces the lines of a scenario to improve on the same figure.
 void drop_lines(Requirement requirement, Needs& needs) {
-  if (needs.start) std::erase_if(needs.start->expect, [&](const Expectation& line) { return requirement_of(line, needs.start->name) == requirement; });
+  if (needs.start)
+    std::erase_if(needs.start->expect, [&](const Expectation& line) { return requirement_of(line, needs.start->name) == requirement; });
 }
 
 Concession less_uptime(const Candidate& design, const Needs& needs) {
@@ -56,8 +57,8 @@ Concession lower_promise(double level) {
 }
 
 Concession weaker_rpo(Duration rpo, const Needs& needs) {
-  return {"more data lost", "an RPO of " + analysis::exact_time_said(seconds(rpo)), " --rpo " + duration_value(rpo), times_size(needs.may_lose(), rpo),
-          [rpo](Needs& changed) { changed.lost_data = rpo; }};
+  return {"more data lost", "an RPO of " + analysis::exact_time_said(seconds(rpo)), " --rpo " + duration_value(rpo),
+          times_size(needs.may_lose(), rpo), [rpo](Needs& changed) { changed.lost_data = rpo; }};
 }
 
 // Absent if no option weakens the line enough.
@@ -68,8 +69,8 @@ std::optional<Concession> concession_on(const analysis::Expectation& line, const
     return std::isfinite(design.down_minutes) ? std::optional(less_uptime(design, needs)) : std::nullopt;
   if (line.metric == named::uptime_promise && line.value) return lower_promise(*line.value);
   if (line.metric == named::zones && line.value)
-    return Concession{"fewer zones", analysis::number_of(static_cast<std::size_t>(*line.value), "zone", "zones"), fmt::format(" --zones {:.0f}", *line.value), 3,
-                      [zones = static_cast<int>(*line.value)](Needs& changed) {
+    return Concession{"fewer zones", analysis::number_of(static_cast<std::size_t>(*line.value), "zone", "zones"),
+                      fmt::format(" --zones {:.0f}", *line.value), 3, [zones = static_cast<int>(*line.value)](Needs& changed) {
                         drop_lines(Requirement::zones, changed);
                         changed.zones = zones;
                       }};
@@ -85,7 +86,8 @@ std::optional<Concession> concession_on(const analysis::Expectation& line, const
   }
   const auto is_it = [text = line.text](const Expectation& own) { return own.text == text; };
   if (!needs.start || std::none_of(needs.start->expect.begin(), needs.start->expect.end(), is_it)) return std::nullopt;
-  return Concession{"fewer expectations", "no requirement '" + line.text + '\'', "", 1, [is_it](Needs& changed) { std::erase_if(changed.start->expect, is_it); }};
+  return Concession{"fewer expectations", "no requirement '" + line.text + '\'', "", 1,
+                    [is_it](Needs& changed) { std::erase_if(changed.start->expect, is_it); }};
 }
 
 // All that the release needs to support the site. Returns false if options cannot give that.
@@ -95,7 +97,8 @@ bool add_supports(const Site& site, const Needs& needs, const Catalogs& catalogs
   if (needs.start || has("round_trip")) return false;
   const std::string profile = has("regions") ? catalogs.profile(needs.profile)->support.more_regions_from : needs.profile;
   if (catalogs.profile(profile) == nullptr) return false;
-  if (has("regions")) all.push_back({"a newer release", profile, " --profile " + profile, 1, [profile](Needs& changed) { changed.profile = profile; }});
+  if (has("regions"))
+    all.push_back({"a newer release", profile, " --profile " + profile, 1, [profile](Needs& changed) { changed.profile = profile; }});
   const VendorSupport& support = catalogs.profile(profile)->support;
   RegionUse use{.regions = site.regions.size(),
                 .has_optimize = needs.business.has("optimize"),
@@ -108,7 +111,8 @@ bool add_supports(const Site& site, const Needs& needs, const Catalogs& catalogs
       std::vector<std::string> rest = needs.business.with;
       std::erase(rest, "optimize");
       if (rest.empty()) rest = {"none"};
-      all.push_back({"no Optimize", "no Optimize", fmt::format(" --with {}", fmt::join(rest, ",")), 1, [rest](Needs& changed) { changed.business.with = rest; }});
+      all.push_back({"no Optimize", "no Optimize", fmt::format(" --with {}", fmt::join(rest, ",")), 1,
+                     [rest](Needs& changed) { changed.business.with = rest; }});
     }
     if (excess.subject != "storage") continue;
     const std::string& word = supported_storages(support, use.regions).front();
@@ -145,7 +149,8 @@ std::vector<Concessions> concessions_for(const Candidate& design, const Scenario
   if (site.regions.size() > 1 && !needs.start && !needs.allows_more_regions()) {
     std::vector<std::string> names;
     for (std::size_t i = 1; i < site.regions.size(); ++i) names.push_back(site.regions[i].name);
-    common.push_back({"more regions", analysis::listed(names), fmt::format(" --regions {}", fmt::join(names, ",")), 1, [names](Needs& changed) { changed.regions = names; }});
+    common.push_back({"more regions", analysis::listed(names), fmt::format(" --regions {}", fmt::join(names, ",")), 1,
+                      [names](Needs& changed) { changed.regions = names; }});
   }
   if (design.figures.healthy < needs.least_capacity())
     common.push_back({"no margin", "no margin in the throughput", " --no-margin", 1, [](Needs& changed) { changed.no_margin = true; }});
@@ -156,7 +161,8 @@ std::vector<Concessions> concessions_for(const Candidate& design, const Scenario
     } else if (line.metric != named::cost_month && (line.metric != named::throughput_healthy || design.figures.healthy >= needs.least_capacity())) {
       const auto concession = concession_on(line, design, needs);
       if (!concession) return {};
-      if (std::none_of(common.begin(), common.end(), [&](const Concession& one) { return one.said == concession->said; })) common.push_back(*concession);
+      if (std::none_of(common.begin(), common.end(), [&](const Concession& one) { return one.said == concession->said; }))
+        common.push_back(*concession);
     }
   }
   std::vector<Concessions> all;
@@ -171,8 +177,8 @@ Concession third_site(const Premises& premises) {
   const Duration trip = premises.round_trip(first.name, second.name).value_or(0s);
   const std::string name = first.name == "third" || second.name == "third" ? "third-site" : "third";
   return {"a third site", "a small third site at the same distance",
-          fmt::format(" --sites '{{{}: {{halls: {}}}, {}: {{halls: {}}}, {}: {{small: true}}}}' --round-trips {:g}ms", first.name, first.halls, second.name,
-                      second.halls, name, 1000 * seconds(trip)),
+          fmt::format(" --sites '{{{}: {{halls: {}}}, {}: {{halls: {}}}, {}: {{small: true}}}}' --round-trips {:g}ms", first.name, first.halls,
+                      second.name, second.halls, name, 1000 * seconds(trip)),
           0, [name, trip](Needs& changed) {
             changed.premises.sites.push_back({.name = name, .is_small = true});
             changed.premises.trips = {{.from = {}, .to = {}, .round_trip = trip}};

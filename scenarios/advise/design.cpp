@@ -61,7 +61,8 @@ std::string words_of(const Design& design, const Needs& needs) {
 
 namespace {
 
-constexpr std::array<std::string_view, 10> properties{"zones", "regions", "sites", "standby", "brokers", "partitions", "copies", "machine", "disk", "disk-size"};
+constexpr std::array<std::string_view, 10> properties{"zones",      "regions", "sites",   "standby", "brokers",
+                                                      "partitions", "copies",  "machine", "disk",    "disk-size"};
 
 std::string value_of(const Design& design, std::string_view property) {
   if (property == "zones") return std::to_string(design.site.zones());

@@ -35,12 +35,12 @@ struct Site {
     warm_standby,   // Machines elsewhere hold the last backup.
     hot_standby,    // Machines elsewhere follow the cluster.
   } fallback{};
-  std::string fallback_site{};  // The other region or own site; may be empty.
-  bool is_own{};                // Its regions are own sites, and their zones are halls.
-  bool has_small_third{};       // The last of three regions has only one broker.
-  bool has_failover = true;     // The product can go on in one of two regions.
-  Duration election_timeout{0};  // If the profile's is too short for the distances.
-  bool misses_objectives{};      // No design here can meet the RTO and the RPO.
+  std::string fallback_site{};                      // The other region or own site; may be empty.
+  bool is_own{};                                    // Its regions are own sites, and their zones are halls.
+  bool has_small_third{};                           // The last of three regions has only one broker.
+  bool has_failover = true;                         // The product can go on in one of two regions.
+  Duration election_timeout{0};                     // If the profile's is too short for the distances.
+  bool misses_objectives{};                         // No design here can meet the RTO and the RPO.
   std::vector<std::string> unsupported_subjects{};  // Of `unsupported`, as in its alarm.
 
   std::size_t zones() const;

@@ -141,9 +141,10 @@ std::vector<FileKey> cluster_keys(const Needs& needs, const Design& design, cons
   keys.push_back({"replication", std::to_string(design.copies), remarks.copies});
   if (const std::vector<Site::Region>& sites = design.site.regions; design.site.has_small_third)
     keys.push_back(
-        {"placement", fmt::format("{{zoneAware: [{{zone: {0}, replicas: {3}, priority: 1000}}, {{zone: {1}, replicas: {3}, priority: 500}}, {{zone: {2}, "
-                                  "replicas: 1, priority: 10}}]}}",
-                                  sites[0].name, sites[1].name, sites[2].name, design.copies / 2)});
+        {"placement",
+         fmt::format("{{zoneAware: [{{zone: {0}, replicas: {3}, priority: 1000}}, {{zone: {1}, replicas: {3}, priority: 500}}, {{zone: {2}, "
+                     "replicas: 1, priority: 10}}]}}",
+                     sites[0].name, sites[1].name, sites[2].name, design.copies / 2)});
   else if (!product.zone_setting.empty())
     keys.push_back({"placement", "across-zones", design.brokers > design.copies ? "In " + product.words.name + ", " + product.zone_setting + '.' : ""});
   if (design.installation != nullptr && design.site.regions.size() > 1)
@@ -177,8 +178,8 @@ std::string changed(const Needs& needs, const Offer& offer, const Design& design
   return std::move(*text);
 }
 
-std::string backup_value(const Design& design) {
-  return fmt::format("{{every: {}{}}}", duration_value(design.backup_every > 0s ? design.backup_every : Needs::usual_lost_data),
+std::string backup_value(const Needs& needs, const Design& design) {
+  return fmt::format("{{every: {}{}}}", duration_value(design.backup_every > 0s ? design.backup_every : needs.longest_backup_interval()),
                      design.site.fallback == Site::Fallback::local_backups ? ", place: same-region" : "");
 }
 
@@ -191,7 +192,7 @@ const char* remark_on(const Expectation& line, const Remarks& remarks) {
                                                                      {named::recommended_size, "Of the size that the vendor recommends."},
                                                                      {named::rto, "After the permanent loss of any one zone or region."},
                                                                      {named::rpo, "The most that such a loss takes."},
-                                                                     {named::rpo_backup, "There are backups."}}};
+                                                                     {named::backup_interval, "Replicas do not undo a mistake."}}};
   const auto* found = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.first == line.metric; });
   return found == all.end() ? "" : found->second;
 }
@@ -203,7 +204,7 @@ std::vector<FileKey> operation_keys(const Needs& needs, const Design& design, co
   if (needs.runs_on() == Platform::openshift) keys.push_back({"reserved", "{cpu: 1, memory: 3Gi}", "Of each node, for OpenShift. Assumed."});
   if (!needs.coverage.empty()) keys.push_back({"coverage", needs.coverage});
   if (design.installation != nullptr && design.copies > 2) keys.push_back({"maxUnavailable", "1", "The disruption budget."});
-  keys.push_back({"backup", backup_value(design), remarks.backup});
+  keys.push_back({"backup", backup_value(needs, design), remarks.backup});
   if (site.fails_over())
     keys.push_back({"failover", "{}"});
   else if (site.has_standby())
@@ -252,7 +253,9 @@ std::string broker_zones_value(const Design& design) {
   return site.regions.size() == 1 ? site.regions.front().name + "/*" : zones_value(site);
 }
 
-std::string load_value(double per_s, double busy_hours) { return busy_hours < 24 ? fmt::format("{:.10g}/day", per_s * busy_hours * 3600) : rate_text(per_s); }
+std::string load_value(double per_s, double busy_hours) {
+  return busy_hours < 24 ? fmt::format("{:.10g}/day", per_s * busy_hours * 3600) : rate_text(per_s);
+}
 
 std::string size_value(std::int64_t bytes) {
   for (const auto& [unit, shift] : {std::pair{"Gi", 30}, {"Mi", 20}, {"Ki", 10}})

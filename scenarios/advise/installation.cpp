@@ -125,7 +125,7 @@ InstallationSizer::Demand InstallationSizer::demand_on(StorageKind kind, bool se
           .cores = records_per_s * storage_cpu_s(cluster),
           .iops = records_per_s * storage_operations(cluster.storage),
           .data_bytes = (serves_operate ? operate_bytes(cluster.load, per_day, business.kept(), running) : 0) +
- (serves_optimize ? optimize_bytes(cluster.load, per_day, business.kept_in_optimize()) : 0)};
+                        (serves_optimize ? optimize_bytes(cluster.load, per_day, business.kept_in_optimize()) : 0)};
 }
 
 double InstallationSizer::largest_disk(const std::string& machine) const {
@@ -148,9 +148,9 @@ Store InstallationSizer::own_store(const Demand& demand, const Site& site) const
       const auto of_disk = limits_of(disk == catalogs_.disks.end() ? DiskType{} : *disk, std::int64_t{store.disk_gib} << 30);
       const double iops = lower_limit(of_disk.iops, machine.disk_iops);
       const double restore_s = demand.data_bytes * demand.share(nodes) / storage_copy_rate({.is_relational = demand.is_relational()}, of_disk.bytes_per_s);
-      const double use = std::max({1.0, demand.cores * demand.share(nodes) / processor.work(processor.vcpus()), store.memory_gib / std::max(0.1, room_gib),
-                                   iops > 0 ? demand.iops * demand.share(nodes) / iops : 0, store.disk_gib * gibibyte / largest_disk(machine.name),
- demand.restore_s > 0 ? restore_s / demand.restore_s : 0});
+      const double use = std::max({1.0, demand.cores * demand.share(nodes) / processor.work(processor.vcpus()),
+                                   store.memory_gib / std::max(0.1, room_gib), iops > 0 ? demand.iops * demand.share(nodes) / iops : 0,
+                                   store.disk_gib * gibibyte / largest_disk(machine.name), demand.restore_s > 0 ? restore_s / demand.restore_s : 0});
       store.machine = machine.name;
       if (const std::pair rank(use, nodes * offer_.prices[m] * (1 + effort_of_a_node * nodes)); rank < least) {
         least = rank;
@@ -179,7 +179,8 @@ Store InstallationSizer::managed_store(const Demand& demand, const Site& site) c
     for (const auto& [gib_per_vcpu, factor] : std::span(kinds).first(is_relational ? 1 : 2))
       for (int vcpus = 2; vcpus <= most_managed_vcpus; vcpus *= 2) {
         const double price = nodes * vcpus * factor * (1 + effort_of_a_node * nodes);
-        if (price >= least || vcpus * busy_vcpu_speed() < demand.cores * demand.share(nodes) || vcpus * gib_per_vcpu < demand.memory_gib(nodes)) continue;
+        if (price >= least || vcpus * busy_vcpu_speed() < demand.cores * demand.share(nodes) || vcpus * gib_per_vcpu < demand.memory_gib(nodes))
+          continue;
         least = price;
         best = demand.store(Hosting::managed, nodes, vcpus);
         best.memory_gib = vcpus * gib_per_vcpu;

@@ -102,7 +102,8 @@ FileKey history_key(const Store& store, const Needs& needs) {
   if (business.has("optimize") && (!business.retention || business.optimize_retention))
     key.below.push_back({"optimizeRetention", duration_value(business.kept_in_optimize())});
   if (needs.start || business.busiest_day) key.below.push_back({"instancesPerDay", fmt::format("{:.10g}", profile.per_day)});
-  if (const double running = running_instances(business, profile); running > 0) key.below.push_back({"running", fmt::format("{:.0f}", std::floor(running))});
+  if (const double running = running_instances(business, profile); running > 0)
+    key.below.push_back({"running", fmt::format("{:.0f}", std::floor(running))});
   if (store.hosting == Hosting::managed) key.below.push_back({"disk", fmt::format("{}Gi", store.disk_gib), "Of each node."});
   return key;
 }
@@ -111,7 +112,8 @@ FileKey history_key(const Store& store, const Needs& needs) {
 std::vector<FileKey> storage_services(const Installation& installation, int installations) {
   const Store& store = installation.storage.value();
   const auto vcpus = static_cast<int>(store.vcpus) * store.nodes * installations;
-  const std::string disks = std::to_string(std::int64_t{store.disk_gib} * store.nodes * installations), servers = fmt::format("{} x {:g} vCPUs", store.nodes * installations, store.vcpus);
+  const std::string disks = std::to_string(std::int64_t{store.disk_gib} * store.nodes * installations),
+                    servers = fmt::format("{} x {:g} vCPUs", store.nodes * installations, store.vcpus);
   std::vector<FileKey> keys;
   const bool is_managed = store.hosting == Hosting::managed;
   if (is_managed && store.kind == StorageKind::rdbms) {
@@ -119,9 +121,10 @@ std::vector<FileKey> storage_services(const Installation& installation, int inst
     return keys;
   }
   if (is_managed)
-    keys.insert(keys.end(), {{store.memory_gib > store.vcpus * managed_gib_per_vcpu ? "opensearch-memory-vcpu" : "opensearch-vcpu", std::to_string(vcpus), servers + '.'},
-                             {"opensearch.m5.large", std::to_string(opensearch_masters * installations), "Dedicated masters."},
-                             {"opensearch-gp3", disks}});
+    keys.insert(keys.end(),
+                {{store.memory_gib > store.vcpus * managed_gib_per_vcpu ? "opensearch-memory-vcpu" : "opensearch-vcpu", std::to_string(vcpus), servers + '.'},
+                 {"opensearch.m5.large", std::to_string(opensearch_masters * installations), "Dedicated masters."},
+                 {"opensearch-gp3", disks}});
   if (!installation.has_own_database)
     keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(identity_database_vcpus * installations), "The database for log-ins."},
                              {"postgres-storage", std::to_string(identity_database_gib * installations)}});
@@ -144,7 +147,8 @@ InstallationKeys keys_of(const Installation& installation, const Needs& needs, c
   const std::size_t installations = has_standby ? 2 : 1;
   std::vector<FileKey> services{{"load-balancer", std::to_string(site.regions.size() - (site.has_small_third ? 1 : 0) + (has_standby ? 1 : 0))}};
   // A NAT gateway of Google serves a whole region.
-  if (installation.is_in_cloud) services.push_back({"nat-gateway", std::to_string(installations * (needs.cloud == "gcp" ? site.regions.size() : site.zones()))});
+  if (installation.is_in_cloud)
+    services.push_back({"nat-gateway", std::to_string(installations * (needs.cloud == "gcp" ? site.regions.size() : site.zones()))});
   if (installation.storage) {
     const Store& store = *installation.storage;
     const std::string path = needs.start ? needs.start->cluster : "cluster";

@@ -49,7 +49,9 @@ PriceList::Limits limits_of(const Aim& aim) { return {.cost = aim.cost, .per_s =
 // What the release does not support at the whole site does not count: such sites are shown for comparison.
 bool has_obstacle(const Evaluation& design, std::size_t cluster, const Site& site) {
   const std::vector<Excess> all = excesses_of(design.scenario(), design.world(), cluster);
-  const auto is_own = [&](const Excess& one) { return std::count(site.unsupported_subjects.begin(), site.unsupported_subjects.end(), one.subject) == 0; };
+  const auto is_own = [&](const Excess& one) {
+    return std::count(site.unsupported_subjects.begin(), site.unsupported_subjects.end(), one.subject) == 0;
+  };
   return std::any_of(all.begin(), all.end(), is_own) || !cannot_work(design.scenario(), design.world(), cluster).empty();
 }
 
@@ -274,7 +276,8 @@ bool Judge::is_known_to_miss_recovery(std::uint64_t design, const Aim& aim) cons
   const auto& failed = memory_->failed_recovery;
   const std::size_t layout = choices_.layout_index(design);
   for (auto known = failed.lower_bound({layout, ""}); known != failed.end() && known->first.first == layout; ++known)
-    if (known->second && std::any_of(aim.lines.begin(), aim.lines.end(), [&](const Expectation& line) { return line.text == known->first.second; })) return true;
+    if (known->second && std::any_of(aim.lines.begin(), aim.lines.end(), [&](const Expectation& line) { return line.text == known->first.second; }))
+      return true;
   return choices_.site_of(design).misses_objectives && std::any_of(aim.lines.begin(), aim.lines.end(), is_on_recovery);
 }
 
@@ -363,7 +366,9 @@ std::optional<std::uint64_t> Judge::cheapest(const Aim& aim, const Among& among)
 
 std::optional<std::uint64_t> Judge::most_available(const Aim& aim, const Among& among) {
   std::map<Family, std::uint64_t> cheapest;
-  const auto is_open = [&](std::uint64_t design) { return !cheapest.contains(family_of(design)) && !is_known_to_miss_recovery(design, aim) && among(design); };
+  const auto is_open = [&](std::uint64_t design) {
+    return !cheapest.contains(family_of(design)) && !is_known_to_miss_recovery(design, aim) && among(design);
+  };
   prices_->find(limits_of(aim), is_open, [&](std::uint64_t design) {
     if (is_open(design) && meets_formulas(design, aim) && always_carries(design, aim.per_s) && meets_over_time(design, aim))
       cheapest.emplace(family_of(design), design);

@@ -13,7 +13,7 @@ namespace {
 
 // Above this size, users run several clusters (assumption).
 constexpr std::array<int, 13> sizes{3, 6, 9, 12, 15, 18, 24, 30, 36, 42, 48, 54, 60};
-constexpr int fewer_partitions = 2;  // The numbers of partitions that are tried for the other sizes.
+constexpr int fewer_partitions = 2;     // The numbers of partitions that are tried for the other sizes.
 constexpr std::size_t sizes_tried = 6;  // Beginning with the smallest size that carries the load on some machine type.
 
 // 100,000 running instances are 650 MB of state with a payload of 0.5 KB (zeebe-chaos, 2021-10-29). With its snapshots, each takes 75 KiB of disk,

@@ -38,7 +38,7 @@ bool is_met_by_listing(const Expectation& line, const Needs& needs) {
   const auto is_it = [&](const Expectation& own) { return own.text == line.text; };
   if (needs.start && std::any_of(needs.start->expect.begin(), needs.start->expect.end(), is_it)) return false;
   const std::string_view metric = name_of(line).own();
-  return metric == named::throughput_healthy || metric == named::recommended_size || metric == named::rpo_backup;
+  return metric == named::throughput_healthy || metric == named::recommended_size || metric == named::backup_interval;
 }
 
 bool is_on_recovery(const Expectation& line) { return name_of(line).own() == named::rto || name_of(line).own() == named::rpo; }
@@ -69,11 +69,13 @@ std::vector<Expectation> required_lines(const Needs& needs, const Offer& offer) 
     const double digit = std::pow(10, std::floor(std::log10(needs.least_capacity())) - 3), per_s = digit * std::floor(needs.least_capacity() / digit + 1e-9);
     add(prefix + named::throughput_healthy, at_least, per_s, fmt::format("{:.10g}/s", per_s));
   }
-  if (needs.start ? needs.start->asks_for_zones : needs.least_zones() > 1) add(prefix + named::zones, at_least, needs.least_zones(), std::to_string(needs.least_zones()));
+  if (needs.start ? needs.start->asks_for_zones : needs.least_zones() > 1)
+    add(prefix + named::zones, at_least, needs.least_zones(), std::to_string(needs.least_zones()));
   if (needs.least_size > 0 && !needs.start) add(prefix + named::recommended_size, at_least, needs.least_size, percent_text(needs.least_size));
   if (needs.recovery) add(prefix + named::rto, at_most, seconds(*needs.recovery), duration_value(*needs.recovery));
   if (needs.lost_data) add(prefix + named::rpo, at_most, seconds(*needs.lost_data), duration_value(*needs.lost_data));
-  if (const Duration age = std::max(Needs::usual_lost_data, needs.may_lose()); !needs.start) add(prefix + named::rpo_backup, at_most, seconds(age), duration_value(age));
+  if (const Duration every = needs.longest_backup_interval(); !needs.start)
+    add(prefix + named::backup_interval, at_most, seconds(every), duration_value(every));
   if (const auto& latency = needs.business.latency) add(prefix + named::latency_p99, at_most, seconds(*latency), duration_value(*latency));
   if (needs.budget && offer.has_prices) {
     add(named::cost_month, at_most, cost::value_of(needs.budget->micros), cost::decimal(needs.budget->micros, 0) + ' ' + needs.budget->currency);

@@ -52,7 +52,8 @@ std::vector<Site::Fallback> standbys_for(const Needs& needs, const Catalogs& cat
 std::string region_for_backups(const Site& site, Needs needs, const cost::PriceBook& book, const cost::Region& home) {
   if (site.regions.size() > 1) needs.regions.clear();
   for (const cost::Region* region : other_regions(needs, book, home))
-    if (std::none_of(site.regions.begin(), site.regions.end(), [&](const Site::Region& own) { return own.name == region->name; })) return region->name;
+    if (std::none_of(site.regions.begin(), site.regions.end(), [&](const Site::Region& own) { return own.name == region->name; }))
+      return region->name;
   return {};
 }
 
@@ -139,7 +140,8 @@ std::string strategy_words(const Site& site) {
 
 std::string site_words(const Site& site) {
   if (site.has_small_third) return "two sites and a small third";
-  if (site.is_own && site.regions.size() > 1) return site.fails_over() ? "two sites with a failover" : site.regions.size() == 2 ? "two sites" : "three sites";
+  if (site.is_own && site.regions.size() > 1)
+    return site.fails_over() ? "two sites with a failover" : site.regions.size() == 2 ? "two sites" : "three sites";
   if (site.has_standby()) return site.fallback == Site::Fallback::hot_standby ? "a hot standby" : "a warm standby";
   if (site.is_own) return "one site with backups";
   if (site.regions.size() > 1) return std::to_string(site.regions.size()) + " regions";

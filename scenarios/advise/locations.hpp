@@ -19,7 +19,9 @@ std::vector<Site> sites_for(const Needs& needs, const Offer& offer, const Catalo
 bool is_site_allowed(const Site& site, const Needs& needs);
 
 // Whether the advice shows the site among the ways to meet an RTO or an RPO.
-inline bool is_strategy(const Site& site, const Needs& needs) { return needs.plans_recovery() && std::cmp_greater_equal(site.zones(), needs.least_zones()); }
+inline bool is_strategy(const Site& site, const Needs& needs) {
+  return needs.plans_recovery() && std::cmp_greater_equal(site.zones(), needs.least_zones());
+}
 
 // How the site protects against the loss of a region: "backups elsewhere", "a warm standby", "two regions".
 std::string strategy_words(const Site& site);

@@ -6,6 +6,7 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/parallel/in_order.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
@@ -26,6 +27,12 @@ Result<Scenario> scenario_of(const Needs& needs, const Offer& offer, const Desig
   if (!needs.start || !needs.start->trace) return fail(scenario->trace->place, "the text of this trace is missing in Start::trace");
   if (auto read = read_trace(needs.start->trace->text, needs.start->trace->name, *scenario); !read) return fail(std::move(read.error()));
   return scenario;
+}
+
+Errors design_warnings(const Scenario& scenario) {
+  Errors warnings = scenario.warnings;
+  std::erase_if(warnings, [](const Error& warning) { return warning.what.ends_with(measured_trip_advice); });
+  return warnings;
 }
 
 Figures figures_of(const Evaluation& evaluation, std::size_t cluster) {

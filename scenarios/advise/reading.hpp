@@ -19,6 +19,9 @@ Source source_of(const Needs& needs, const Offer& offer, const Design& design, c
 // The same for any design, without the trial run that loading an unstable cluster takes.
 Result<Scenario> scenario_of(const Needs& needs, const Offer& offer, const Design& design, const Catalogs& catalogs);
 
+// The warnings that another design could avoid. That on an estimated round trip is about an input.
+Errors design_warnings(const Scenario& scenario);
+
 Figures figures_of(const Evaluation& evaluation, std::size_t cluster);
 Left left_after_loss(const Evaluation& evaluation, std::size_t cluster);
 Figures figures_of(const Space& space, std::uint64_t point, std::size_t cluster);

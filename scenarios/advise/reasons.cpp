@@ -106,7 +106,8 @@ std::string Reasons::changes_said(const Candidate& from, const Candidate& to, co
 std::string Reasons::money(double amount) const { return analysis::money_said(amount, adviser_.offer_.currency); }
 
 std::optional<Candidate> Reasons::cheapest(const Aim& aim, const Judge::Among& among) {
-  const auto found = adviser_.judge_.cheapest(aim, [&](std::uint64_t design) { return adviser_.is_included(design) && among(design) && adviser_.is_sound(design); });
+  const auto found =
+      adviser_.judge_.cheapest(aim, [&](std::uint64_t design) { return adviser_.is_included(design) && among(design) && adviser_.is_sound(design); });
   return found ? std::optional(adviser_.option(*found)) : std::nullopt;
 }
 
@@ -117,8 +118,9 @@ std::string Reasons::rank(const Candidate& from, const Candidate& to) {
   const auto ranking = ranking_of(*(is_better ? to : from).evaluation, *(is_better ? from : to).evaluation, adviser_.choices_.cluster);
   if (!ranking) return {};
   const std::string advised = "the advised design";
-  const std::string other =
-      from.design.disk_gib != to.design.disk_gib && from == to ? "the same with larger disks" : from == to ? "the same on the other platform" : fmt::format("{}, {} replicas", words_of(to.design, adviser_.needs_), to.design.copies);
+  const std::string other = from.design.disk_gib != to.design.disk_gib && from == to ? "the same with larger disks"
+                            : from == to                                             ? "the same on the other platform"
+                                         : fmt::format("{}, {} replicas", words_of(to.design, adviser_.needs_), to.design.copies);
   rankings_.push_back({is_better ? other : advised, is_better ? advised : other, *ranking});
   return ranking_suffix(*ranking);
 }
@@ -165,7 +167,9 @@ std::string Reasons::options_for(const Candidate& other) const {
   if (!needs.start && (site.regions.size() > 1 || site.is_own || needs.plans_recovery()))
     options += fmt::format(" --only {}={}", site.is_own ? "sites" : "regions", site.regions.size());
   if (site.regions.size() == 1 && (site.is_own || needs.plans_recovery()))
-    options += !site.has_standby() ? " --only standby=no" : site.fallback == Site::Fallback::hot_standby ? " --only standby=hot" : " --only standby=warm";
+    options += !site.has_standby()                            ? " --only standby=no"
+               : site.fallback == Site::Fallback::hot_standby ? " --only standby=hot"
+                                                              : " --only standby=warm";
   // A site that is allowed has more sizes.
   if (!is_site_allowed(site, needs) && other.design.brokers > 4) options += fmt::format(" --only brokers={}", other.design.brokers);
   if (other.figures.cost > adviser_.aim().cost) options += fmt::format(" --budget {:.0f}{}", std::ceil(other.figures.cost), adviser_.offer_.currency);
@@ -176,7 +180,9 @@ std::string Reasons::options_for(const Candidate& other) const {
 std::string Reasons::restrictions_for(const Candidate& other) const {
   const Design& own = other.design;
   std::vector<Design> rivals;
-  const auto is_rival = [&](std::uint64_t design) { return adviser_.choices_.site_of(design) == own.site && adviser_.is_included(design) && adviser_.is_sound(design); };
+  const auto is_rival = [&](std::uint64_t design) {
+    return adviser_.choices_.site_of(design) == own.site && adviser_.is_included(design) && adviser_.is_sound(design);
+  };
   if (std::isfinite(other.figures.cost))
     adviser_.prices_->find({.cost = other.figures.cost, .per_s = adviser_.needs_.least_capacity()}, is_rival, [&](std::uint64_t design) {
       if (adviser_.prices_->of(design).cost < other.figures.cost) rivals.push_back(adviser_.choices_.design(design));
@@ -236,7 +242,8 @@ Judge::Among Reasons::near_in_size(const Candidate& choice) {
 bool Reasons::add_larger_disks(const Candidate& choice, std::vector<Reason>& reasons) {
   const std::size_t cluster = adviser_.choices_.cluster;
   const auto disks = larger_disks(choice.evaluation->scenario(), choice.evaluation->world(), cluster);
-  if (!disks || disks->saved_share * minutes_a_year < 0.05 * choice.failed_minutes || disks->gib <= choice.design.disk_gib || disks->gib > most_disk_gib) return false;
+  if (!disks || disks->saved_share * minutes_a_year < 0.05 * choice.failed_minutes || disks->gib <= choice.design.disk_gib || disks->gib > most_disk_gib)
+    return false;
   Design design = choice.design;
   design.disk_gib = static_cast<int>(disks->gib);
   auto scenario = scenario_of(adviser_.needs_, adviser_.offer_, design, *adviser_.catalogs_);
@@ -266,8 +273,10 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
     return std::nullopt;
   }
   if (other)
-    reasons.push_back({"Better?", "Yes: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) + '.' +
-                                      changes_said(choice, *other, adviser_.needs_), options_for(*other) + restrictions_for(*other), cost_of(*other)});
+    reasons.push_back({"Better?",
+                       "Yes: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) + '.' +
+                           changes_said(choice, *other, adviser_.needs_),
+                       options_for(*other) + restrictions_for(*other), cost_of(*other)});
   else if (const auto unsupported = cheapest(aim, is_near))
     reasons.push_back({"Better?", "Only with " + site_words(unsupported->design.site) + ", see below."});
   else
@@ -305,7 +314,8 @@ const std::optional<Reasons::Elsewhere>& Reasons::cheapest_at(std::size_t site) 
 std::string Reasons::objection_to(const Candidate& other) const {
   const Needs& needs = adviser_.needs_;
   const Site& site = other.design.site;
-  if (other.verdict.is_met()) return adviser_.is_sound(other.index) ? "" : "One zone can stop it, or it has another flaw that 'nines validate' names.";
+  if (other.verdict.is_met())
+    return adviser_.is_sound(other.index) ? "" : "One zone can stop it, or it has another flaw that 'nines validate' names.";
   if (!other.verdict.misses(analysis::named::rpo) || !needs.lost_data) return analysis::verdict_said(other.verdict);
   // By how much a daily backup misses a short RPO says nothing.
   analysis::DesignVerdict rest = other.verdict;
@@ -318,7 +328,8 @@ std::string Reasons::objection_to(const Candidate& other) const {
   if (site.regions.size() > 1 || site.fallback == Site::Fallback::hot_standby) return analysis::verdict_said(other.verdict);
   const Scenario scenario = adviser_.judge_.scenario(other.index);
   const Duration takes = std::max(least_backup_time, copy_time(scenario, scenario.clusters[adviser_.choices_.cluster], *needs.lost_data));
-  return words + fmt::format("Backups cannot keep an RPO of {}: one takes {}.", analysis::exact_time_said(seconds(*needs.lost_data)), analysis::time_said(seconds(takes)));
+  return words + fmt::format("Backups cannot keep an RPO of {}: one takes {}.", analysis::exact_time_said(seconds(*needs.lost_data)),
+                             analysis::time_said(seconds(takes)));
 }
 
 std::vector<Alternative> Reasons::alternatives(const Candidate& choice) {

@@ -166,7 +166,8 @@ std::vector<Reason> installation_lines(const Candidate& whole, const Needs& need
   const Installation& installation = *whole.design.installation;
   if (!installation.storage) return {};
   std::vector<Reason> lines{{"Brokers", part_said(brokers_of(whole, needs), "running instances")},
-                            {storage_called(*installation.storage), part_said(part_of(*installation.storage), "history")}};
+                            {storage_called(*installation.storage),
+                             part_said(part_of(*installation.storage), whole.design.site.regions.size() == 2 ? "history, which is kept twice" : "history")}};
   if (installation.reports) lines.push_back({storage_called(*installation.reports), part_said(part_of(*installation.reports), "Optimize's data")});
   std::vector<std::string> names;
   double vcpus = 0;

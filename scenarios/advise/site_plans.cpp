@@ -54,7 +54,8 @@ class SitePlanner {
       if (choices_.layouts[layout].site != index) continue;
       if (may_add_nodes) add_storage_nodes(layout, *needs_.recovery, sizer);
       if (!depends_on_backups || !needs_.lost_data || is_too_old) continue;
-      if (const auto scenario = of_layout(layout)) choices_.layouts[layout].backup_every = longest_backup_interval(*scenario, *needs_.lost_data).value_or(0s);
+      if (const auto scenario = of_layout(layout))
+        choices_.layouts[layout].backup_every = longest_backup_interval(*scenario, *needs_.lost_data).value_or(0s);
     }
   }
 

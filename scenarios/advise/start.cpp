@@ -175,8 +175,9 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
 
 std::vector<Setting> settings_of(const Start& start, const Design& design) {
   std::vector<Setting> all;
-  if (start.keeps < Start::Keeps::zones) 
-    all.push_back({start.pool + ".zones", std::cmp_less(design.brokers, design.site.zones()) ? listed_zones_value(occupied_site(design)) : zones_value(design.site)});
+  if (start.keeps < Start::Keeps::zones)
+    all.push_back({start.pool + ".zones",
+                   std::cmp_less(design.brokers, design.site.zones()) ? listed_zones_value(occupied_site(design)) : zones_value(design.site)});
   if (start.keeps < Start::Keeps::brokers) all.push_back({start.pool + ".nodes", std::to_string(std::max(design.brokers, start.least_nodes))});
   std::vector<std::string> pools = start.other_pools;
   pools.insert(pools.begin(), start.pool);

@@ -44,7 +44,7 @@ struct Start {
   bool has_components{};                   // It describes or prices the parts next to the brokers.
   std::vector<ServiceCount> services{};    // On its bill.
   bool is_unpinned{};                      // It has `spread: scheduler`. Every design pins its brokers.
-  bool asks_for_zones{};  // Needs::zones is a requirement of the user, not a default.
+  bool asks_for_zones{};                   // Needs::zones is a requirement of the user, not a default.
 };
 
 // Takes the requirements that the user did not type from the scenario: region, load, product, and the lines under `expect:`. Fails if the scenario has

@@ -33,7 +33,8 @@ struct Reasons::Way {
   }
   bool operator<(const Way& other) const {
     const auto size = [](const Way& way) {
-      return std::pair(way.concessions.size(), std::accumulate(way.concessions.begin(), way.concessions.end(), 0.0, [](double sum, const Concession& one) { return sum + one.size; }));
+      return std::pair(way.concessions.size(), std::accumulate(way.concessions.begin(), way.concessions.end(), 0.0,
+                                                               [](double sum, const Concession& one) { return sum + one.size; }));
     };
     return size(*this) < size(other);
   }
@@ -45,7 +46,8 @@ constexpr const char* more_money = "more money";
 
 Concession higher_budget(double cost, double budget, const std::string& currency) {
   const double amount = std::ceil(cost);
-  return {more_money, "a budget of " + analysis::money_said(amount, currency), fmt::format(" --budget {:.0f}{}", amount, currency), std::log(amount / budget), [](Needs&) {}};
+  return {more_money, "a budget of " + analysis::money_said(amount, currency), fmt::format(" --budget {:.0f}{}", amount, currency),
+          std::log(amount / budget), [](Needs&) {}};
 }
 
 }  // namespace
@@ -69,7 +71,8 @@ std::vector<Candidate> Reasons::near_misses() {
     add(judge.cheapest(aim, allowed));
   }
   for (std::size_t site = 0; site < adviser_.choices_.sites.size(); ++site)
-    if (const auto& found = cheapest_at(site); found && (found->is_enough || std::cmp_greater_equal(found->candidate.design.site.zones(), adviser_.needs_.least_zones())))
+    if (const auto& found = cheapest_at(site);
+        found && (found->is_enough || std::cmp_greater_equal(found->candidate.design.site.zones(), adviser_.needs_.least_zones())))
       add(found->candidate.index);
   return all;
 }
@@ -82,7 +85,8 @@ std::optional<Candidate> Reasons::advised_with(const Way& way) const {
   if (needs.budget) needs.business.currency = needs.budget->currency;
   needs.budget.reset();
   if (needs.start) std::erase_if(needs.start->expect, [](const Expectation& line) { return requirement_of(line, "") == Requirement::budget; });
-  const auto other = Adviser::of(needs, *adviser_.catalogs_, {.jobs = adviser_.jobs_, .detail = Adviser::Detail::choice, .interrupted = adviser_.judge_.interrupted_});
+  const auto other =
+      Adviser::of(needs, *adviser_.catalogs_, {.jobs = adviser_.jobs_, .detail = Adviser::Detail::choice, .interrupted = adviser_.judge_.interrupted_});
   const auto design = other ? (*other)->choose() : std::nullopt;
   return design ? std::optional((*other)->confirmed(*design)) : std::nullopt;
 }
@@ -146,7 +150,8 @@ std::vector<Reason> Reasons::ways_out(std::optional<Candidate>& nearest) {
   const auto closest = std::min_element(misses.begin(), misses.end(), [&](const Candidate& a, const Candidate& b) { return distance(a) < distance(b); });
   if (const auto design = closest == misses.end() ? strongest() : closest->index) nearest = adviser_.confirmed(*design);
   std::vector<Reason> reasons;
-  if (nearest && adviser_.needs_longer_simulation(nearest->index)) reasons.push_back({"Longer simulation", "It may show that the cluster above is enough."});
+  if (nearest && adviser_.needs_longer_simulation(nearest->index))
+    reasons.push_back({"Longer simulation", "It may show that the cluster above is enough."});
   for (const Way& way : ways) {
     const Candidate& other = way.advised.value();
     std::vector<std::string> subjects, conditions;
@@ -156,7 +161,8 @@ std::vector<Reason> Reasons::ways_out(std::optional<Candidate>& nearest) {
       conditions.push_back(one.said);
       reason.options += one.options;
     }
-    if (std::any_of(way.concessions.begin(), way.concessions.end(), [](const Concession& one) { return one.options.empty(); })) reason.options.clear();
+    if (std::any_of(way.concessions.begin(), way.concessions.end(), [](const Concession& one) { return one.options.empty(); }))
+      reason.options.clear();
     if (std::isfinite(other.figures.cost)) reason.cost = other.figures.cost;
     reason.subject = subjects.size() > 2 ? "Several changes" : analysis::capitalized(fmt::format("{}", fmt::join(subjects, ", ")));
     reason.words = fmt::format("With {}: {}, {} available{}.{}", analysis::listed(conditions), words_of(other.design, adviser_.needs_),

@@ -58,7 +58,8 @@ Result<Arguments> recalled_advice(const Arguments& typed, const analysis::Proven
   std::vector<std::string> words = words_of(from.command);
   if (words.size() < 2 || words[1] != word(Command::advise)) return fail(Place{}, typed.from + " was not written by nines advise");
   for (std::string& one : words)  // Earlier releases recorded the second names.
-    if (const Option* option = one.starts_with("--") ? option_named(one.substr(2), bit(Command::advise)) : nullptr) one = "--" + std::string(long_name(*option));
+    if (const Option* option = one.starts_with("--") ? option_named(one.substr(2), bit(Command::advise)) : nullptr)
+      one = "--" + std::string(long_name(*option));
   // A typed option replaces the recorded one. Restrictions add up.
   const std::vector<std::string> now = typed.canonical_words();
   for (const std::string& one : now) {

@@ -33,7 +33,8 @@ struct Line {
   const Side* side = nullptr;
   const JudgedSide* judged = nullptr;
 
-  bool is_ruled_out() const { return judged->verdict.kind >= analysis::DesignVerdict::Kind::missed; }  const Metric* find(const std::string& own) const { return analysis::find(side->metrics, prefix + own); }
+  bool is_ruled_out() const { return judged->verdict.kind >= analysis::DesignVerdict::Kind::missed; }
+  const Metric* find(const std::string& own) const { return analysis::find(side->metrics, prefix + own); }
   const Metric* cost(const char* own) const { return analysis::find(side->metrics, own); }  // Costs belong to the whole scenario, not to one cluster.
 };
 
@@ -337,14 +338,17 @@ void add_lowest_total(const std::vector<Line>& lines, const std::vector<analysis
 
 // Whether the designs differ in more than their figures.
 bool has_verdicts(const Decision& decision) {
-  return std::any_of(decision.sides.begin(), decision.sides.end(), [](const JudgedSide& one) { return !one.requirements.empty() || !one.verdict.is_met(); });
+  return std::any_of(decision.sides.begin(), decision.sides.end(),
+                     [](const JudgedSide& one) { return !one.requirements.empty() || !one.verdict.is_met(); });
 }
 
 // Obstacles are in the alarms above the table.
 std::string verdict_words(const JudgedSide& judged) {
   const analysis::DesignVerdict& verdict = judged.verdict;
   if (verdict.is_met()) return judged.standing;
-  const char* obstacle = verdict.obstacles.empty() ? "" : verdict.kind == analysis::DesignVerdict::Kind::unsupported ? " It is not supported." : " It cannot work.";
+  const char* obstacle = verdict.obstacles.empty()                                    ? ""
+                         : verdict.kind == analysis::DesignVerdict::Kind::unsupported ? " It is not supported."
+                                                                                      : " It cannot work.";
   return judged.standing + '.' + obstacle + (verdict.missed.empty() ? "" : ' ' + analysis::verdict_said(analysis::verdict_of(verdict.missed, {})));
 }
 
@@ -440,7 +444,8 @@ analysis::Book comparison(const std::vector<Side>& answers) {
   }
   book.sheets = {availability(lines), load(lines), price(lines)};
   for (const JudgedSide& one : decision.sides)
-    if (one.verdict.kind >= analysis::DesignVerdict::Kind::missed) book.sheets.back().notes.push_back(one.side->name + " is ruled out, whatever it costs.");
+    if (one.verdict.kind >= analysis::DesignVerdict::Kind::missed)
+      book.sheets.back().notes.push_back(one.side->name + " is ruled out, whatever it costs.");
   if (!rankings.empty()) book.sheets.push_back(ranking_sheet(rankings));
   return book;
 }

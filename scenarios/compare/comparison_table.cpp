@@ -75,7 +75,10 @@ analysis::AnswerTable comparison_table(const std::vector<DesignColumn>& designs)
   };
   if (std::any_of(designs.begin(), designs.end(), needs_recovery)) {
     add("Recovery", recovery_cell);
-    add("Data loss", [](const DesignColumn& design) { return analysis::data_loss_line(design.figures).words; });
+    add("Data loss", [](const DesignColumn& design) {
+      const double per_year = design.figures.value(analysis::named::data_loss).value_or(0);
+      return per_year > 0 ? analysis::once_in(per_year) + ", from all causes" : std::string();
+    });
   } else {
     add("Data loss", data_loss_cell);
   }

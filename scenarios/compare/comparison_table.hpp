@@ -11,7 +11,7 @@ namespace nines::scenarios {
 struct DesignColumn {
   std::string name;
   analysis::ClusterFigures figures;
-  std::string worth{};  // What its higher price buys, or which design beats it. Only where more than two designs are compared.
+  std::string worth{};    // What its higher price buys, or which design beats it. Only where more than two designs are compared.
   std::string verdict{};  // Empty if all designs work and none has requirements.
   bool requires_recovery = false;
 };

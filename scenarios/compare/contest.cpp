@@ -76,8 +76,7 @@ Result<Contest> hold_contest(std::vector<Contender>& all, const Request& request
       if (two) keep_only_level(scenario, own);
       // The first of two scenarios may use half of the time.
       if (two && own.max_time) own.max_time = (*own.max_time - (WallTime::clock::now() - start)) / (i == 0 && !all[1].is_stored ? 2 : 1);
-      if (auto filled = fill_side(all[i], std::move(scenario), std::move(own), contest.outcome); !filled)
-        return fail(std::move(filled.error()));
+      if (auto filled = fill_side(all[i], std::move(scenario), std::move(own), contest.outcome); !filled) return fail(std::move(filled.error()));
       if (contest.outcome.stop == Stop::interrupted || !contest.outcome.broken.empty()) return contest;
     }
     if (!two) return contest;

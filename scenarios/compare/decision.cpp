@@ -13,14 +13,17 @@ namespace {
 JudgedSide judged_side(const Side& side, const Side* model) {
   JudgedSide judged{.side = &side, .requirements = side.scenario == nullptr ? side.stored_verdicts : std::vector<analysis::Expectation>()};
   for (const analysis::Metric& metric : side.metrics)
-    if (analysis::without_cluster(metric) == analysis::named::downtime && (judged.down == nullptr || metric.value > judged.down->value)) judged.down = &metric;
+    if (analysis::without_cluster(metric) == analysis::named::downtime && (judged.down == nullptr || metric.value > judged.down->value))
+      judged.down = &metric;
   if (const Side* by = has_requirements(side) ? &side : model; by != nullptr && judged.requirements.empty())
     judged.requirements = judge(by->scenario->expect, side.metrics);
   judged.verdict = analysis::verdict_of(judged.requirements, side.alarms);
   if (const analysis::Metric* cost = find(side.metrics, analysis::named::cost_month)) judged.cost = cost->value;
   if (const analysis::Metric* lost = find(side.metrics, analysis::named::cost_downtime); lost != nullptr && lost->value && judged.cost)
     judged.total = *judged.cost + *lost->value;
-  judged.standing = judged.verdict.is_met() ? "Possible" : judged.verdict.kind == analysis::DesignVerdict::Kind::undecided ? "Undecided" : "Ruled out";
+  judged.standing = judged.verdict.is_met()                                           ? "Possible"
+                    : judged.verdict.kind == analysis::DesignVerdict::Kind::undecided ? "Undecided"
+                                                                                      : "Ruled out";
   return judged;
 }
 
@@ -60,7 +63,8 @@ analysis::DesignRank rank_of(const JudgedSide& one, const KnownOfAll& known) {
 void decide_by_downtime(const std::string& among, const KnownOfAll& known, Decision& decision) {
   std::vector<JudgedSide>& all = decision.sides;
   const auto end = std::find_if(all.begin(), all.end(), [](const JudgedSide& one) { return !one.verdict.is_met(); });
-  const auto cheapest = !known.price ? end : std::min_element(all.begin(), end, [](const JudgedSide& a, const JudgedSide& b) { return a.cost < b.cost; });
+  const auto cheapest =
+      !known.price ? end : std::min_element(all.begin(), end, [](const JudgedSide& a, const JudgedSide& b) { return a.cost < b.cost; });
   if (cheapest != end && !is_surely_down_less(all.front(), *cheapest)) {
     std::rotate(all.begin(), cheapest, cheapest + 1);
     decision.reason = among + "is the cheapest, and no other is measurably more available.";
@@ -73,7 +77,9 @@ void decide_by_downtime(const std::string& among, const KnownOfAll& known, Decis
 void add_reason(const KnownOfAll& known, Decision& decision) {
   const std::vector<JudgedSide>& all = decision.sides;
   const auto possible = static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const JudgedSide& one) { return one.verdict.is_met(); }));
-  const std::string among = known.requirements ? "Of the designs that meet every requirement, it " : possible == all.size() ? "It " : "Of the designs that work, it ";
+  const std::string among = known.requirements       ? "Of the designs that meet every requirement, it "
+                            : possible == all.size() ? "It "
+                                                     : "Of the designs that work, it ";
   if (possible == 0) {
     decision.kind = Decision::Kind::none_possible;
     decision.reason = all.front().side->name + " comes closest.";
@@ -115,7 +121,8 @@ Decision decide(const std::vector<Side>& sides) {
   std::stable_sort(all.begin(), all.end(), [&](const JudgedSide& a, const JudgedSide& b) { return rank_of(a, known) < rank_of(b, known); });
   add_reason(known, decision);
   using enum Decision::Kind;
-  if (decision.kind != tie) all.front().standing = decision.kind == recommended ? "Recommended" : decision.kind == none_possible ? "Closest" : "Most available";
+  if (decision.kind != tie)
+    all.front().standing = decision.kind == recommended ? "Recommended" : decision.kind == none_possible ? "Closest" : "Most available";
   return decision;
 }
 

@@ -90,7 +90,8 @@ void add_settings(const std::vector<Setting>& settings, std::vector<analysis::An
 std::string protection_said(const Protection& protection) {
   const SiteLoss &now = protection.now, &then = protection.then;
   const bool loses_less = then.loses_at_most_s != now.loses_at_most_s;
-  return "; then " + (loses_less ? analysis::lost_work_said(then.loses_at_most_s.value_or(0)) + ", " : "") + analysis::recovery_words(then.elsewhere_s + then.restoring_s);
+  return "; then " + (loses_less ? analysis::lost_work_said(then.loses_at_most_s.value_or(0)) + ", " : "") +
+         analysis::recovery_words(then.elsewhere_s + then.restoring_s);
 }
 
 std::string improvement_said(const Improvement& one, const std::string& currency) {
@@ -105,7 +106,8 @@ void add_changes(const std::vector<Improvement>& improvements, const Protection*
   const Improvement* best = improvements.empty() || remedy ? nullptr : &improvements.front();
   if (protection != nullptr && !remedy && (best == nullptr || !best->is_protection)) {
     const bool is_instead = best != nullptr && best->excludes_protection;
-    lines.push_back({"Remedy", protection->what + price_said(protection->per_month, currency) + protection_said(*protection) + (is_instead ? "; not together with the best change" : "")});
+    lines.push_back({"Remedy", protection->what + price_said(protection->per_month, currency) + protection_said(*protection) +
+                                   (is_instead ? "; not together with the best change" : "")});
     if (!is_instead) add_settings(protection->settings, lines);
   }
   std::size_t shown = 0;

@@ -22,8 +22,8 @@ struct Improvement {
   std::optional<Ranking> ranking{};   // Of the changed design against the present one.
   double failed_share{};              // The share of the failed commands that it avoids.
   bool saves_downtime = true;         // If false, it mainly helps clients on their way to a leader.
-  bool is_protection{};        // It is the cluster's Protection.
-  bool excludes_protection{};  // Added to that one, it would do harm. Only known for the best change.
+  bool is_protection{};               // It is the cluster's Protection.
+  bool excludes_protection{};         // Added to that one, it would do harm. Only known for the best change.
 };
 
 // Reads the scenario's file again and applies these settings to it.

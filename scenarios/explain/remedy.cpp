@@ -42,10 +42,12 @@ Steps combined_steps(Steps first, const Steps& second) {
 // Backups in another region, at the longest interval that keeps the strictest RPO.
 Steps backup_steps(const Scenario& scenario) {
   const std::optional<Backup> backup = scenario.operations ? scenario.operations->backup : std::nullopt;
-  Duration rpo = 25h;
-  for (const Expectation& line : scenario.expect)
+  Duration rpo = 48h, every = 24h;
+  for (const Expectation& line : scenario.expect) {
     if (name_of(line).own().starts_with("rpo")) rpo = std::min(rpo, from_seconds(line.value));
-  const Duration every = std::min<Duration>(24h, longest_backup_interval(scenario, rpo).value_or(24h));
+    if (name_of(line).own() == analysis::named::backup_interval) every = std::min(every, from_seconds(line.value));
+  }
+  every = std::min(every, longest_backup_interval(scenario, rpo).value_or(every));
   Improvement step;
   if (!backup || every < backup->every)
     step = {.what = "take a backup every " + analysis::exact_time_said(seconds(every)),
@@ -79,7 +81,8 @@ Steps machine_steps(const Scenario& scenario, const Cluster& cluster) {
   for (const NodePool& pool : scenario.topology.pools) {
     if (!scenario.prices || cluster.pools != std::vector{pool.name} || pool.type.empty() || pool.month) continue;
     for (const std::string& type : cost::machine_types(*scenario.prices))
-      if (type != pool.type) all.push_back({.what = "use machines of type " + type, .settings = {{"topology.nodePools." + pool.name + ".type", type}}});
+      if (type != pool.type)
+        all.push_back({.what = "use machines of type " + type, .settings = {{"topology.nodePools." + pool.name + ".type", type}}});
   }
   return all;
 }

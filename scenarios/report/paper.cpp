@@ -34,7 +34,8 @@ struct PaperColumn {
   // Whether a requirement has failed on a metric whose name begins so.
   bool misses(std::initializer_list<std::string_view> families) const {
     return std::any_of(option->verdict.missed.begin(), option->verdict.missed.end(), [&](const analysis::Expectation& line) {
-      return line.verdict == analysis::Verdict::failed && std::any_of(families.begin(), families.end(), [&](auto one) { return line.metric.starts_with(one); });
+      return line.verdict == analysis::Verdict::failed &&
+             std::any_of(families.begin(), families.end(), [&](auto one) { return line.metric.starts_with(one); });
     });
   }
 };
@@ -51,8 +52,8 @@ Paper::Cell verdict_cell(const PaperColumn& column) {
   const PaperOption& option = *column.option;
   const bool is_plain = option.verdict.is_met() && option.objection.empty();
   if (is_plain) return {option.standing, option.verdict.requirements > 0 && option.standing == "Possible" ? "It meets every requirement." : ""};
-  return {option.standing, without_instructions(option.objection.empty() ? analysis::verdict_said(option.verdict) : option.objection),
-          option.verdict.kind != analysis::DesignVerdict::Kind::undecided};
+  const bool is_bad = option.verdict.kind != analysis::DesignVerdict::Kind::undecided;
+  return {option.standing, without_instructions(option.objection.empty() ? analysis::verdict_said(option.verdict) : option.objection), is_bad, is_bad};
 }
 
 Paper::Cell design_cell(const PaperColumn& column) {
@@ -67,7 +68,8 @@ Paper::Cell cost_cell(const PaperColumn& column) {
   const analysis::Metric* cost = find(column.option->metrics, analysis::named::cost_month);
   if (cost == nullptr || (!cost->value && !cost->low)) return {};
   const std::string currency = cost->unit.substr(0, cost->unit.find('/')), money = analysis::money_said(cost->value.value_or(cost->low.value_or(0)), currency);
-  return cost->value ? Paper::Cell{money, year_said(*cost->value, currency), column.misses({"cost."})} : Paper::Cell{"at least " + money, "some prices are missing"};
+  return cost->value ? Paper::Cell{money, year_said(*cost->value, currency), column.misses({"cost."})}
+                     : Paper::Cell{"at least " + money, "some prices are missing"};
 }
 
 Paper::Cell availability_cell(const PaperColumn& column) {
@@ -81,7 +83,9 @@ Paper::Cell throughput_cell(const PaperColumn& column) {
   if (!healthy) return {};
   const analysis::Subject::Cluster& cluster = column.figures.cluster;
   Paper::Cell cell{analysis::throughput_said(*healthy, cluster.commands), {}, *healthy < cluster.demand_per_s || column.misses({"throughput."})};
-  for (const auto& [name, place] : {std::pair{analysis::named::throughput_node_lost, "node"}, {analysis::named::throughput_zone_lost, column.places.zone}})
+  for (const auto& [name, place] : {std::pair{analysis::named::throughput_node_lost, "node"},
+                                    {analysis::named::throughput_zone_lost, column.places.zone},
+                                    {analysis::named::throughput_region_lost, column.places.region}})
     if (const double left = column.figures.value(name).value_or(0); left > 0) cell.note = analysis::rate_number(left) + " without a " + place;
   return cell;
 }
@@ -177,7 +181,8 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
   if (const analysis::AnswerLine causes = analysis::causes_line(first.figures, 3); !causes.words.empty())
     lines.push_back({"Downtime from", causes.words});
   for (const auto line_of : {analysis::power_loss_line, analysis::unsealing_line, analysis::evidence_line, analysis::extrapolation_line})
-    if (const analysis::AnswerLine line = line_of(first.figures); !line.words.empty()) lines.push_back({line.figure, without_instructions(line.words)});
+    if (const analysis::AnswerLine line = line_of(first.figures); !line.words.empty())
+      lines.push_back({line.figure, without_instructions(line.words)});
   lines.push_back(
       {"Method",
        first.figures.cluster.words.say(
@@ -207,7 +212,7 @@ std::string without_instructions(const std::string& text) {
   return text.ends_with('.') && !kept.ends_with('.') ? kept + '.' : kept;
 }
 
-std::string year_said(double month, const std::string& currency) { return analysis::money_said(12 * month, currency) + " a year"; }
+std::string year_said(double month, const std::string& currency) { return analysis::money_said(12 * std::round(month), currency) + " a year"; }
 
 std::shared_ptr<const Paper> signed_paper(Paper paper, const std::string& title, const std::string& author) {
   paper.title = title;
@@ -233,7 +238,8 @@ Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole
   paper.figures = figure_rows(columns);
   std::vector<ClusterInWorld> clusters;
   clusters.reserve(columns.size());
-  for (const PaperColumn& column : columns) clusters.push_back({column.world ? &*column.world : nullptr, column.option->cluster, &column.option->verdict});
+  for (const PaperColumn& column : columns)
+    clusters.push_back({column.world ? &*column.world : nullptr, column.option->cluster, &column.option->verdict});
   paper.losses = loss_rows(clusters, places);
   if (!others.empty()) paper.notes.push_back("Also weighed, but without a column: " + analysis::listed(others) + '.');
   paper.assumptions = assumption_lines(columns.front());

@@ -21,7 +21,7 @@ struct Paper {
   };
   struct Cell {
     std::string text, note{};
-    bool is_bad = false;
+    bool is_bad = false, is_note_bad = false;  // Whether that part misses a requirement.
     bool operator==(const Cell&) const = default;
   };
   struct Row {
@@ -50,8 +50,8 @@ struct Paper {
   Bill bill{};
   std::vector<Line> assumptions{};
 
-  std::size_t first = 0;  // Of a comparison: the position of the first option among the designs as the user gave them.
-  std::vector<Line> ways_out{};  // If no design meets every requirement.
+  std::size_t first = 0;          // Of a comparison: the position of the first option among the designs as the user gave them.
+  std::vector<Line> ways_out{};   // If no design meets every requirement.
   std::string title{}, author{};  // The user's own.
 };
 
@@ -62,7 +62,7 @@ struct PaperOption {
   const Scenario* scenario = nullptr;  // Null if only the metrics are known.
   std::size_t cluster = 0;             // The one that the paper describes.
   std::string prefix{};                // Of that cluster's metrics.
-  std::string standing{};  // "Recommended"
+  std::string standing{};              // "Recommended"
   analysis::DesignVerdict verdict{};
   std::string objection{};  // If the verdict's own words do not say why it is ruled out.
 };

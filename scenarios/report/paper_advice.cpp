@@ -35,7 +35,8 @@ PaperOption alternative_option(const Alternative& alternative, const Needs& need
   option.standing = alternative.objection.empty() ? "Possible" : "Ruled out";
   option.verdict = candidate.verdict;
   option.objection = alternative.objection;
-  for (const char* name : {named::cost_month, named::throughput_healthy, named::throughput_node_lost, named::throughput_zone_lost, named::latency_p99})
+  for (const char* name : {named::cost_month, named::throughput_healthy, named::throughput_node_lost, named::throughput_zone_lost,
+                           named::throughput_region_lost, named::latency_p99})
     if (auto metric = candidate.evaluation->metric(option.cluster, name)) option.metrics.push_back(std::move(*metric));
   if (!std::isfinite(candidate.down_minutes)) return option;
   const auto add = [&](const char* name, double value) {
@@ -50,7 +51,8 @@ PaperOption alternative_option(const Alternative& alternative, const Needs& need
 // The choice comes first, then the cheapest of those that are possible. With an RTO or an RPO, the others are the ways to recover.
 std::vector<PaperOption> advised_options(const Advice& advice) {
   std::vector<Alternative> others(advice.alternatives.begin() + 1, advice.alternatives.end());
-  if (advice.needs.plans_recovery()) std::erase_if(others, [&](const Alternative& one) { return !is_strategy(one.candidate.design.site, advice.needs); });
+  if (advice.needs.plans_recovery())
+    std::erase_if(others, [&](const Alternative& one) { return !is_strategy(one.candidate.design.site, advice.needs); });
   const auto rank = [](const Alternative& one) {
     return std::tuple(!one.objection.empty(), std::isfinite(one.candidate.figures.cost) ? one.candidate.figures.cost : 0);
   };
@@ -108,8 +110,9 @@ void describe_whole(const Advice& advice, Paper& paper) {
   const char* scope = advised_scope(advice.needs);
   for (Paper::Row& row : paper.figures)
     if (row.label == paper_cost_label) row.label += fmt::format(", only {}", scope);
-  paper.sentences.push_back(fmt::format("The whole installation has {} machines and costs {} a month, or {}. The table and its verdicts cover only {}.",
-                                        machines_of(whole), paper.bill.total, year_said(whole.figures.cost, advice.currency), scope));
+  paper.sentences.push_back(
+      fmt::format("The whole installation has {} machines and costs {} a month, or {}. The table and its verdicts cover only {}.", machines_of(whole),
+                  paper.bill.total, year_said(whole.figures.cost, advice.currency), scope));
 }
 
 }  // namespace
@@ -124,12 +127,14 @@ Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
   }
   Paper paper = paper_of(options, whole);
   const Cluster& cluster = options.front().scenario->clusters[whole.cluster];
-  paper.subject = fmt::format("{} for {} {} {}{}", release_said(cluster), load_said(needs), needs.has_own_sites() ? "at" : "in", advice.place, analysis::scope_said({&product_of(needs).words, 1}));
+  paper.subject = fmt::format("{} for {} {} {}{}", release_said(cluster), load_said(needs), needs.has_own_sites() ? "at" : "in", advice.place,
+                              analysis::scope_said({&product_of(needs).words, 1}));
   std::string title = options.front().title;
   title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
   paper.headline = advice.fits ? "Recommended: " + title : "No design meets every requirement";
   paper.sentences = {answer.sentences.front()};
-  if (advice.fits && std::isfinite(advice.choice->figures.cost)) paper.sentences.emplace_back("It is the cheapest design that meets every requirement.");
+  if (advice.fits && std::isfinite(advice.choice->figures.cost))
+    paper.sentences.emplace_back("It is the cheapest design that meets every requirement.");
   paper.alarms = paper_alarms(advice);
   paper.requirements = required_lines(needs, cluster.load);
   if (advice.whole) describe_whole(advice, paper);

@@ -37,7 +37,10 @@ std::vector<std::string> traits_of(const PaperOption& option) {
   const auto standby = scenario.operations ? scenario.operations->standby : std::nullopt;
   return {cluster.regions.size() > 1 ? fmt::format("{} {}s", cluster.regions.size(), is_own ? "site" : "region")
                                      : analysis::number_of(cluster.zones, is_own ? "hall" : "zone", is_own ? "halls" : "zones"),
-          !standby ? "" : standby->kind == Standby::Kind::cold ? "cold standby" : standby->kind == Standby::Kind::warm ? "warm standby" : "hot standby",
+          !standby                               ? ""
+          : standby->kind == Standby::Kind::cold ? "cold standby"
+          : standby->kind == Standby::Kind::warm ? "warm standby"
+                                                 : "hot standby",
           cluster.words.brokers(cluster.brokers), analysis::number_of(cluster.copies, "replica", "replicas"), cluster.words.partitions(cluster.partitions)};
 }
 
@@ -130,7 +133,8 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
   warn_of_unequal_scopes(options, paper);
   if (const Scenario* scenario = options.front().scenario; scenario != nullptr && demand_of(scenario->clusters[options.front().cluster]) > 0) {
     const Cluster& cluster = scenario->clusters[options.front().cluster];
-    paper.requirements.push_back({"Load", analysis::throughput_said(demand_of(cluster), command_words(cluster)) + (cluster.load.is_task_assumed ? ", assuming one task each" : "")});
+    paper.requirements.push_back({"Load", analysis::throughput_said(demand_of(cluster), command_words(cluster)) +
+                                              (cluster.load.is_task_assumed ? ", assuming one task each" : "")});
   }
   add_requirements(decision, paper);
   return paper;

@@ -10,10 +10,20 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Picture::Zone, region, name, parts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Picture::Function, name, availability, downtime)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Picture, is_own, zones, embedded, external, backups, functions, second_region, second_parts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Line, label, words)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Cell, text, note, is_bad)
+
+void to_json(nlohmann::json& out, const Paper::Cell& cell) {
+  out = {{"text", cell.text}, {"note", cell.note}, {"is_bad", cell.is_bad}, {"is_note_bad", cell.is_note_bad}};
+}
+
+void from_json(const nlohmann::json& in, Paper::Cell& cell) {
+  const bool is_bad = in.at("is_bad").get<bool>();
+  cell = {in.at("text").get<std::string>(), in.at("note").get<std::string>(), is_bad, in.value("is_note_bad", is_bad)};
+}
+
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Row, label, cells)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Bill, currency, items, total, parts, left_out, dates)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper, subject, headline, sentences, alarms, requirements, options, figures, losses, notes, picture, sizes, bill, assumptions, first, ways_out, title, author)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper, subject, headline, sentences, alarms, requirements, options, figures, losses, notes, picture, sizes, bill,
+                                   assumptions, first, ways_out, title, author)
 
 std::string paper_json(const Paper& paper) { return nlohmann::json(paper).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace); }
 

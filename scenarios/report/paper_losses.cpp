@@ -62,14 +62,13 @@ std::string lost_data_said(const Recovery& recovery, const ClusterInWorld& in, c
   return analysis::lost_work_said(most_lost_s(*in.world, in.cluster, mode, recovery));
 }
 
-bool misses_objective(const ClusterInWorld& in, const failure::Mode& mode, const Recovery& recovery) {
+// Whether `value` misses a requirement on `objective`, which is "rto" or "rpo".
+bool misses_objective(const ClusterInWorld& in, const failure::Mode& mode, const std::string& objective, double value) {
   if (in.verdict == nullptr) return false;
   const bool is_covered = loses(mode, failure::Scope::zone) || loses(mode, failure::Scope::region);
   return std::any_of(in.verdict->missed.begin(), in.verdict->missed.end(), [&](const analysis::Expectation& line) {
-    if (line.verdict != analysis::Verdict::failed) return false;
-    if (is_covered && line.metric == analysis::named::rto) return recovery.time && recovery.time->mean.value > line.limit;
-    if (is_covered && line.metric == analysis::named::rpo) return most_lost_s(*in.world, in.cluster, mode, recovery) > line.limit;
-    return line.metric == "rto." + mode.name || line.metric == "rpo." + mode.name;
+    return line.verdict == analysis::Verdict::failed &&
+           (line.metric == objective ? is_covered && value > line.limit : line.metric == objective + '.' + mode.name);
   });
 }
 
@@ -78,7 +77,9 @@ Paper::Cell loss_cell(const ClusterInWorld& in, const analysis::Recoveries& reco
   const failure::Mode* mode = usual_fault(*in.world, in.cluster, scope, damage);
   const auto recovery = mode == nullptr ? std::nullopt : recoveries.after(*mode);
   if (!recovery) return {};
-  return {recovery_time_said(*recovery), lost_data_said(*recovery, in, *mode), misses_objective(in, *mode, *recovery)};
+  return {recovery_time_said(*recovery), lost_data_said(*recovery, in, *mode),
+          misses_objective(in, *mode, analysis::named::rto, recovery->time ? recovery->time->mean.value : 0),
+          misses_objective(in, *mode, analysis::named::rpo, most_lost_s(*in.world, in.cluster, *mode, *recovery))};
 }
 
 // For how long nobody can log in when the worst zone fails. Empty if the model has no log-ins, or no such fault.

@@ -15,7 +15,9 @@ Law taking(double seconds, double seconds_per_gib, double bytes) {
   return Law::fixed(from_seconds(seconds + seconds_per_gib * bytes / static_cast<double>(std::int64_t{1} << 30)));
 }
 
-const Backup* backup_in(const Scenario& scenario) { return scenario.operations && scenario.operations->backup ? &*scenario.operations->backup : nullptr; }
+const Backup* backup_in(const Scenario& scenario) {
+  return scenario.operations && scenario.operations->backup ? &*scenario.operations->backup : nullptr;
+}
 
 // Of the slowest disk below the brokers; 0: no limit.
 double disk_rate_of(const Scenario& scenario, const Cluster& cluster) {

@@ -23,7 +23,9 @@ double days_of(Duration time) { return seconds(time) / seconds(24h); }
 
 }  // namespace
 
-double operate_bytes(const Load& load, double per_day, Duration kept, double running) { return (running + per_day * days_of(kept)) * operate_history.of(load); }
+double operate_bytes(const Load& load, double per_day, Duration kept, double running) {
+  return (running + per_day * days_of(kept)) * operate_history.of(load);
+}
 
 double optimize_bytes(const Load& load, double per_day, Duration kept) {
   return per_day * (days_of(kept) * optimize_history.of(load) + days_of_raw_records * raw_records.of(load));
@@ -38,6 +40,8 @@ double history_disk_bytes(double bytes, int copies) {
 
 // Elasticsearch limits each node to 40 MiB/s (indices.recovery.max_bytes_per_sec, and a repository's max_snapshot_bytes_per_sec). For a database, the
 // rate of a gp3 volume is assumed.
-double storage_copy_rate(const StorageSize& storage, double disk_bytes_per_s) { return lower_limit((storage.is_relational ? 125 : 40) * 0x1p20, disk_bytes_per_s); }
+double storage_copy_rate(const StorageSize& storage, double disk_bytes_per_s) {
+  return lower_limit((storage.is_relational ? 125 : 40) * 0x1p20, disk_bytes_per_s);
+}
 
 }  // namespace nines::scenarios

@@ -162,22 +162,27 @@ std::string release_said(const Cluster& cluster) {
 
 const RecommendedSize* recommended_size(const Product& product, double per_s) {
   const std::vector<RecommendedSize>& by_load = product.sizes;
-  const auto found = std::find_if(by_load.begin(), by_load.end(), [&](const RecommendedSize& size) { return size.up_to_per_s.value_or(per_s) >= per_s; });
+  const auto found =
+      std::find_if(by_load.begin(), by_load.end(), [&](const RecommendedSize& size) { return size.up_to_per_s.value_or(per_s) >= per_s; });
   return found != by_load.end() ? &*found : by_load.empty() ? nullptr : &by_load.back();
 }
 
 double share_of_size(const MachineType& type, const RecommendedSize& size) {
-  const auto share = [](auto has, auto recommended) { return has > 0 && has < recommended ? static_cast<double>(has) / static_cast<double>(recommended) : 1.0; };
+  const auto share = [](auto has, auto recommended) {
+    return has > 0 && has < recommended ? static_cast<double>(has) / static_cast<double>(recommended) : 1.0;
+  };
   return std::min({share(type.cores, size.cores), share(type.physical_cores(), size.physical_cores), share(type.memory_bytes, size.memory_bytes)});
 }
 
 std::optional<double> share_of_recommended_size(const Scenario& scenario, const Cluster& cluster) {
   const Load& load = cluster.load;
-  const RecommendedSize* size = recommended_size(product_of(cluster), load.kind == Load::Kind::process_instances ? load.process_instances_per_s : load.appends_per_s);
+  const RecommendedSize* size =
+      recommended_size(product_of(cluster), load.kind == Load::Kind::process_instances ? load.process_instances_per_s : load.appends_per_s);
   if (size == nullptr) return std::nullopt;
   double least = 1;
   for (const NodePool& pool : scenario.topology.pools)
-    if (std::find(cluster.pools.begin(), cluster.pools.end(), pool.name) != cluster.pools.end()) least = std::min(least, share_of_size(pool.machine, *size));
+    if (std::find(cluster.pools.begin(), cluster.pools.end(), pool.name) != cluster.pools.end())
+      least = std::min(least, share_of_size(pool.machine, *size));
   return least;
 }
 

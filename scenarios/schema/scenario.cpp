@@ -128,6 +128,12 @@ Scenario read_tree(const Node& root, const std::string& file, const Catalogs& ca
   return scenario;
 }
 
+void warn_of_design(const Scenario& scenario, Context& context) {
+  warn_of_wasted_zones(scenario, context);
+  warn_of_product_rules(scenario, context);
+  warn_of_continuous_backups(scenario, context);
+}
+
 Result<Scenario> read_root(const Node& root, const std::string& file, const Catalogs& catalogs, Context& context) {
   Scenario scenario = read_tree(root, file, catalogs, context);
   if (scenario.sweep && context.error_count() == 0) {
@@ -138,9 +144,7 @@ Result<Scenario> read_root(const Node& root, const std::string& file, const Cata
   warn_of_settings_without_effect(root, scenario, context);
   group_by_section(context.explanations);
   scenario.explanations = std::move(context.explanations);
-  warn_of_wasted_zones(scenario, context);
-  warn_of_product_rules(scenario, context);
-  warn_of_continuous_backups(scenario, context);
+  warn_of_design(scenario, context);
   warn_of_sites_as_zones(root, scenario, context);
   sort_by_place(context.warnings);
   scenario.warnings = std::move(context.warnings);

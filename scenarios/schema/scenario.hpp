@@ -174,11 +174,11 @@ struct History {
   // Camunda's SaaS keeps it for so long (zeebe-chaos, 2026-07-09).
   static constexpr Duration usual_retention = 30 * 24h, usual_optimize_retention = 180 * 24h;
 
-  double bytes = 0;          // In one copy.
-  double reports_bytes = 0;  // Optimize's data, if they need an Elasticsearch of their own next to a relational database.
-  double bytes_per_s = 0;    // How fast both grow in the busy hours.
-  int nodes = 1;             // Of one complete storage, as far as they share the work of a backup or a restore.
-  double disk_bytes = 0;     // Of these nodes together; 0: not known.
+  double bytes = 0;             // In one copy.
+  double reports_bytes = 0;     // Optimize's data, if they need an Elasticsearch of their own next to a relational database.
+  double bytes_per_s = 0;       // How fast both grow in the busy hours.
+  int nodes = 1;                // Of one complete storage, as far as they share the work of a backup or a restore.
+  double disk_bytes = 0;        // Of these nodes together; 0: not known.
   double copy_bytes_per_s = 0;  // What these nodes together back up or restore.
   Duration restore_time() const { return from_seconds(bytes / copy_bytes_per_s); }
 };
@@ -239,7 +239,7 @@ struct Backup {
   Law detection, decision;
   std::optional<Law> download, start;  // Absent: download_of() and start_of() compute them from the backup's size.
   enum class Place : std::uint8_t { another_region, same_region } place = Place::another_region;
-  bool continuous{};  // Each backup holds all log since the previous one, and the disks keep that log until then.
+  bool continuous{};    // Each backup holds all log since the previous one, and the disks keep that log until then.
   bool follows_size{};  // The scenario does not give `takes`, which then is only the least time: see backup_time().
 };
 // How long the last two steps of a restore take. download_of(): until the brokers of a cluster have received a backup of `bytes` in total.

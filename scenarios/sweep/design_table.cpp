@@ -66,8 +66,8 @@ std::optional<SortOrder> sort_order(std::string name, const Space& space) {
 // An alarm says more than the expectations do.
 std::string verdict_cell(const Row& row) {
   using Kind = analysis::Alarm::Kind;
-  for (const auto& [kind, word] :
-       {std::pair{Kind::unstable, "unstable"}, std::pair{Kind::unsolved, "not solved"}, std::pair{Kind::cannot_work, "cannot work"}, std::pair{Kind::unsupported, "unsupported"}})
+  for (const auto& [kind, word] : {std::pair{Kind::unstable, "unstable"}, std::pair{Kind::unsolved, "not solved"},
+                                   std::pair{Kind::cannot_work, "cannot work"}, std::pair{Kind::unsupported, "unsupported"}})
     if (std::any_of(row.alarms.begin(), row.alarms.end(), [of = kind](const analysis::Alarm& alarm) { return alarm.kind == of; })) return word;
   const analysis::Verdict verdict = worst(row.expectations);
   const std::string word = row.expectations.empty()               ? ""

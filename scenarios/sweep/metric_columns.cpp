@@ -36,14 +36,16 @@ std::vector<std::string> metrics_of_axes(const Space& space) {
   std::vector<std::string> metrics;
   if (has_axis(".raft.")) metrics.insert(metrics.end(), {named::failover_p99, named::failover_per_year});
   if (has_axis("operations.backup.") || has_axis("operations.standby.") || has_axis("operations.failover."))
-    metrics.insert(metrics.end(), {"rto.site-loss", "rpo.site-loss"});
+    metrics.insert(metrics.end(), {named::rto, named::rpo});
   if (has_axis(".client.") || has_axis(".components.")) metrics.emplace_back(named::requests_succeeded);
   if (has_axis(".load.")) metrics.emplace_back(named::latency_p99);
   return metrics;
 }
 
 analysis::AnswerTable::Heading column_heading(std::string_view name, std::string_view unit) {
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 16> titles{{{named::uptime_all, "Uptime"}, {named::rto, "RTO"}, {named::rpo, "RPO"},
+  static constexpr std::array<std::pair<std::string_view, std::string_view>, 16> titles{{{named::uptime_all, "Uptime"},
+                                                                                         {named::rto, "RTO"},
+                                                                                         {named::rpo, "RPO"},
                                                                                          {named::requests_succeeded, "Requests"},
                                                                                          {named::downtime, "Downtime"},
                                                                                          {named::quorum_per_year, "Quorum losses"},

@@ -42,7 +42,9 @@ struct Overview::Standing {
   std::uint64_t unmet = 0;  // The conditions under which its verdict is not "met".
   analysis::DesignRank rank{};
 
-  bool operator<(const Standing& other) const { return std::tie(lacks_figures, unmet, rank) < std::tie(other.lacks_figures, other.unmet, other.rank); }
+  bool operator<(const Standing& other) const {
+    return std::tie(lacks_figures, unmet, rank) < std::tie(other.lacks_figures, other.unmet, other.rank);
+  }
 };
 
 Overview::Standing Overview::standing_of(const Figures& figures) const {

@@ -119,7 +119,7 @@ class Overview {
   std::optional<Pick> pick_;
   std::uint64_t pick_left_out_ = 0;                                // The number of conditions under which the pick's design has no point.
   std::map<std::uint64_t, std::uint64_t> best_;                    // The best point for each set of conditions.
-  std::uint64_t good_but_flawed_ = 0;  // Designs that meet every expectation, and are unsupported or cannot work.
+  std::uint64_t good_but_flawed_ = 0;                              // Designs that meet every expectation, and are unsupported or cannot work.
   std::uint64_t designs_ = 0, good_ = 0, open_ = 0;                // All designs, those that meet every expectation, and those that fail none.
   std::map<std::string, std::uint64_t> warnings_;                  // For each warning, the number of points that have it.
   std::vector<std::pair<std::uint64_t, analysis::Alarm>> alarms_;  // The first most_missed alarms, each with its point.

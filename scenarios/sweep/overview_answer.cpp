@@ -75,8 +75,8 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
   const std::uint64_t rivals = good_ - good_but_flawed_;
   const bool names_flaws = good_but_flawed_ > 0;
   std::string words = rivals == 1 ? fmt::format("the only one that {}meets every expectation{}", names_flaws ? "works and " : "", where)
-                                  : fmt::format("the {} of {} that {}meet every expectation{}", is_priced ? "cheapest" : "best", analysis::grouped(rivals),
-                                                names_flaws ? "work and " : "", where);
+                                  : fmt::format("the {} of {} that {}meet every expectation{}", is_priced ? "cheapest" : "best",
+                                                analysis::grouped(rivals), names_flaws ? "work and " : "", where);
   if (!is_met) {
     const char* none = names_flaws ? "No design that works and is supported meets every expectation"
                        : open_ > 0 ? "It is undecided whether a design meets every expectation"

@@ -111,10 +111,12 @@ analysis::Sheet Overview::front(std::vector<const Figures*> all) const {
   // Only points with the same conditions compete. Each set of conditions has at least one row, so not all of a large sweep's sets are listed.
   const auto conditions = [&](const Figures* figures) { return parts_of(*space_, figures->point).conditions; };
   const auto price = [&](const Figures* figures) { return std::pair(conditions(figures), figures->cost); };
-  std::stable_sort(all.begin(), all.end(), [&](const Figures* a, const Figures* b) { return price(a) != price(b) ? price(a) < price(b) : ranks_before(*a, *b); });
+  std::stable_sort(all.begin(), all.end(),
+                   [&](const Figures* a, const Figures* b) { return price(a) != price(b) ? price(a) < price(b) : ranks_before(*a, *b); });
   const std::size_t points = all.size();
   all.erase(std::unique(all.begin(), all.end(), [&](const Figures* a, const Figures* b) { return price(a) == price(b); }), all.end());
-  if (all.size() < points) sheet.notes.emplace_back("Of designs at one price, the table has the best one: by its verdict, then by its failed requests.");
+  if (all.size() < points)
+    sheet.notes.emplace_back("Of designs at one price, the table has the best one: by its verdict, then by its failed requests.");
   std::vector<analysis::Choice> choices;
   std::size_t first = 0;
   for (; first < all.size() && sheet.rows.size() < most_missed; first += choices.size()) {

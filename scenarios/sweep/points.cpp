@@ -14,6 +14,7 @@
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/run/translate/unrest.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
 #include "scenarios/sweep/released_legends.hpp"
 #include "scenarios/sweep/stored_report.hpp"
 #include "sim/base/check.hpp"
@@ -37,7 +38,10 @@ Row row_of(std::uint64_t index, const Point& point, analysis::Report report) {
   row.expectations = std::move(report.expectations);
   row.warnings = std::move(report.warnings);
   row.alarms = std::move(report.raised);
-  for (const Error& warning : point.scenario.warnings) {
+  Context context;
+  context.warnings = point.scenario.warnings;
+  warn_of_design(point.scenario, context);
+  for (const Error& warning : context.warnings) {
     const std::string text = as_sentence(warning.what);
     const auto repeats_it = [&](const analysis::Alarm& alarm) { return as_sentence(alarm.text) == text; };
     if (std::none_of(row.alarms.begin(), row.alarms.end(), repeats_it)) row.alarms.push_back({analysis::Alarm::Kind::warning, {}, text});

@@ -54,8 +54,7 @@ std::optional<double> read_count(std::string_view text) {
 }
 
 std::optional<StatedLoad> read_load(std::string_view text) {
-  constexpr std::array<std::pair<std::string_view, double>, 4> more_units{
-      {{"second", 1}, {"hour", 3600}, {"week", 7 * 86'400}, {"month", 365.25 / 12 * 86'400}}};
+  constexpr std::array<std::pair<std::string_view, double>, 4> more_units{{{"second", 1}, {"hour", 3600}, {"week", 7 * 86'400}, {"month", 365.25 / 12 * 86'400}}};
   for (const std::string_view per : {"/", " per ", " an ", " a "}) {
     const std::size_t at = text.find(per);
     if (at == std::string_view::npos) continue;

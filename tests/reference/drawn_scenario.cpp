@@ -72,7 +72,7 @@ class ScenarioDrawer {
         "32Gi}}}}}}\n"
         "cluster: {{profile: {}, brokers: {}, partitions: {}, replication: {}, spread: {}, state: {}, load: {}, {}}}\n",
         fmt::join(regions, ", "), has_outside_clients_ ? "outside" : "inside", fmt::join(all, ", "), std::max(all_brokers, regions_ * zones_),
-        product + members.keys, all_brokers, partitions, replicas, (brokers + partitions) % 2 == 0 ? "zone" : "scheduler", state, load, clients());
+        product + members.keys, all_brokers, partitions, replicas, (brokers + partitions) % 2 == 0 ? "zone" : "scheduler", state, load, clients() + history());
   }
 
   // Vault and Nomad take some of Consul's draws. The result may include further keys of the cluster.
@@ -140,6 +140,19 @@ class ScenarioDrawer {
         fmt::join(keys, ", "), gateways, provider);
   }
 
+  std::string history() const {
+    fuzz::Dice dice(seed_, 71);
+    return is_zeebe_ && has_load_ && dice.chance(0.6) ? fmt::format(", history: {{size: {:.0f}GiB}}", dice.magnitude(10.0, 5000.0)) : "";
+  }
+
+  std::string deletion() const {
+    fuzz::Dice dice(seed_, 72);
+    if (dice.chance(0.8)) return {};
+    const double per_year = dice.magnitude(0.2, 1.0);
+    return fmt::format("  deletion: {{scope: cluster, effect: replace, deletes: true, rate: {:.2f}/year, duration: {:.0f}s}}\n", per_year,
+                       dice.magnitude(60.0, 10'000.0));
+  }
+
   std::string operations() {
     std::string text = "operations:\n  platform: " + word({"kubernetes", "kubernetes", "ecs", "vm", "bare-metal"}) + '\n';
     text += "  coverage: " + word({"24x7", "24x7", "24x7", "16x7", "12x5", "8x5"}) + '\n';
@@ -202,7 +215,7 @@ class ScenarioDrawer {
       if (left == 2 && is_zeebe_ && has_load_ && dice_.chance(0.3)) effect = "export-stop";
       text += fmt::format("  {}-{}: {}\n", effect, left, fault(effect));
     }
-    return text;
+    return text + deletion();
   }
 
   std::uint64_t seed_;

@@ -69,12 +69,14 @@ void SolvedRestore::put(const Cause& cause, const Losses& losses, const Derivati
 
   if (derivation.outages == nullptr) return;
   if (cause.serves_empty) {
-    for (const double s : work) derivation.outages->push_back({cause.mode, history_s + s, losses.per_s / (1 + odds) / static_cast<double>(work.size())});
+    for (const double s : work)
+      derivation.outages->push_back({cause.mode, history_s + s, losses.per_s / (1 + odds) / static_cast<double>(work.size())});
     return;
   }
   const std::size_t count = 3 * work.size();
   Quantiles lengths = quantiles_of(derivation.durations[cause.mode], count);
-  for (std::size_t i = 0; i < count; ++i) lengths[i] = std::max(lengths[i], decision[i * 19 % decision.size()]) + history_s + work[i * 13 % work.size()];
+  for (std::size_t i = 0; i < count; ++i)
+    lengths[i] = std::max(lengths[i], decision[i * 19 % decision.size()]) + history_s + work[i * 13 % work.size()];
   const double waits_s = average_of(decision_) - average_of(decision);
   const double scale = (waits_s + losses.ready_s + work_s) / std::max(1e-9, average_of(lengths));
   for (const double s : lengths) derivation.outages->push_back({cause.mode, s * scale, losses.per_s / (1 + odds) / static_cast<double>(count)});

@@ -321,9 +321,11 @@ struct Table<SupportDocument> {
         optional_field<Sourced<Bytes>, &D::memory_per_replica>("memoryPerReplica", "The memory that a broker should have for each replica."),
         optional_field<Sourced<Integer<1, 1000>>, &D::round_trips>("minRoundTrips", "The shortest election timeout, in round trips. Default: any."),
         optional_field<Sourced<PositiveTime>, &D::most_round_trip>("maxRoundTrip", "The longest round trip between two replicas. Default: any."),
-        optional_field<Sourced<Integer<1, 1000>>, &D::optimize_regions>("optimizeRegions", "The most regions of a cluster with Optimize. Default: any."),
+        optional_field<Sourced<Integer<1, 1000>>, &D::optimize_regions>("optimizeRegions",
+                                                                        "The most regions of a cluster with Optimize. Default: any."),
         optional_field<Sourced<Integer<1, 15>>, &D::two_region_replicas>(
-            "twoRegionReplicas", "The replication of a round-robin cluster in two regions, which then needs an even number of brokers. Default: any."),
+            "twoRegionReplicas",
+            "The replication of a round-robin cluster in two regions, which then needs an even number of brokers. Default: any."),
         optional_field<Sourced<List<Name>>, &D::multi_region_platforms>("multiRegionPlatforms", "The platforms for several regions. Default: all."),
         optional_field<Sourced<Text>, &D::hot_standby>("hotStandby", "What keeps a second cluster up to date. Default: nothing does."),
     };

@@ -33,8 +33,8 @@ constexpr const char* choice_attachment = "number of the advised point";
 constexpr const char* answer_attachment = "answer of the advice";
 
 tl::expected<AdviceInputs, Exit> with_start(AdviceInputs inputs, Source source) {
-  for (const char* name : {"cloud", "region", "regions", "profile", "platform", "coverage", "clients", "rpo", "rto", "data-in", "tasks",
-                           "bpmn", "payload", "duration", "running", "sites", "round-trips", "machines", "disk-price"}) {
+  for (const char* name : {"cloud", "region", "regions", "profile", "platform", "coverage", "clients", "rpo", "rto", "data-in", "tasks", "bpmn",
+                           "payload", "duration", "running", "sites", "round-trips", "machines", "disk-price"}) {
     if (!inputs.arguments.has_typed(name)) continue;
     log_error(fmt::format("the scenario already says what --{} would: change the scenario, or give only requirements", name));
     return tl::unexpected(Exit::usage);
@@ -191,7 +191,8 @@ std::vector<analysis::Provenance::Attachment> attachments_of(const AdviceInputs&
   std::vector<analysis::Provenance::Attachment> all;
   if (advice.choice) all.push_back({choice_attachment, std::to_string(advice.choice->index)});
   StoredAdvice stored{.answer = book_of(advice).answer, .cluster = cluster_of(advice.needs), .peak_per_s = advice.needs.least_capacity()};
-  if (!advice.alternatives.empty()) stored.paper = signed_paper(advice_paper(advice, *stored.answer), inputs.arguments.paper_title, inputs.arguments.paper_author);
+  if (!advice.alternatives.empty())
+    stored.paper = signed_paper(advice_paper(advice, *stored.answer), inputs.arguments.paper_title, inputs.arguments.paper_author);
   all.push_back({answer_attachment, stored_text(stored)});
   for (const SourceFile& file : inputs.processes) all.push_back({std::string(process_attachment) + file.name, file.text});
   if (!inputs.start) return all;

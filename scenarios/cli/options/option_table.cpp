@@ -294,8 +294,9 @@ std::string_view short_name(const Option& option) {
 }
 
 const Option* option_named(std::string_view name, unsigned of, const std::vector<Option>& among) {
-  const auto found =
-      std::find_if(among.begin(), among.end(), [&](const Option& option) { return (long_name(option) == name || (!name.empty() && option.second_name == name)) && (option.commands & of) != 0; });
+  const auto found = std::find_if(among.begin(), among.end(), [&](const Option& option) {
+    return (long_name(option) == name || (!name.empty() && option.second_name == name)) && (option.commands & of) != 0;
+  });
   return found == among.end() ? nullptr : &*found;
 }
 

@@ -64,7 +64,8 @@ std::vector<analysis::Expectation> judge(const std::vector<Expectation>& expecte
     std::vector<analysis::Expectation> of_line;
     for (const analysis::Metric& metric : metrics)
       if (is_about(line, metric)) of_line.emplace_back(judge_one(line, metric)).value = metric.value;
-    if (of_line.empty()) of_line.push_back({.text = line.text, .verdict = Verdict::undecided, .because = line.metric + " is not among the metrics of this run"});
+    if (of_line.empty())
+      of_line.push_back({.text = line.text, .verdict = Verdict::undecided, .because = line.metric + " is not among the metrics of this run"});
     analysis::Expectation& judged = all.emplace_back(
         *std::max_element(of_line.begin(), of_line.end(), [](const auto& a, const auto& b) { return severity(a.verdict) < severity(b.verdict); }));
     judged.place = line.place;

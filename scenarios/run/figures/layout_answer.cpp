@@ -47,7 +47,8 @@ analysis::Metric exact_metric(const char* name, double value, const std::string&
 analysis::Metric zones_metric(const world::Options& world, std::size_t cluster) {
   std::set<std::size_t> zones;
   for (const auto& replicas : world.clusters[cluster].partitions)
-    for (const world::Replica& replica : replicas) zones.insert(world.topology.nodes[world.brokers[replica.broker.index()].node.index()].zone.index());
+    for (const world::Replica& replica : replicas)
+      zones.insert(world.topology.nodes[world.brokers[replica.broker.index()].node.index()].zone.index());
   return exact_metric(analysis::named::zones, static_cast<double>(zones.size()), "counted");
 }
 
@@ -71,7 +72,8 @@ analysis::Metrics layout_metrics(const Scenario& scenario, const world::Options&
     if (nodes_of(scenario.clusters[c], world.topology).empty()) continue;  // A world that a program has built may have no pools.
     const std::string prefix = metric_prefix(world, c);
     analysis::Metrics own{metric_of(scenario.clusters[c], world.topology), zones_metric(world, c)};
-    if (const auto share = share_of_recommended_size(scenario, scenario.clusters[c])) own.push_back(exact_metric(analysis::named::recommended_size, *share, "the profile's sizes"));
+    if (const auto share = share_of_recommended_size(scenario, scenario.clusters[c]))
+      own.push_back(exact_metric(analysis::named::recommended_size, *share, "the profile's sizes"));
     for (analysis::Metric& metric : own) metric.name.insert(0, prefix);
     analysis::set_cluster(own, prefix);
     metrics.insert(metrics.end(), own.begin(), own.end());

@@ -119,6 +119,8 @@ void add_backup_recovery(const world::Options& world, const world::BackupRestore
     add("rto.backup", time->mean, how);
     add("rto.backup.p95", time->p95, how);
   }
+  if (const double every_s = seconds(restore.every); restore.has_backups)
+    out.push_back(recovery_metric(prefix + analysis::named::backup_interval, {every_s, every_s, every_s}, "the scenario says so"));
   const world::LostWork lost = world::lost_work(restore, world::restore_from(world, restore, failure::Scope::node));
   add("rpo.backup", {lost.mean_s, lost.mean_s, lost.mean_s}, "data are lost at any moment between two backups");
   add("rpo.backup.max", {lost.most_s, lost.most_s, lost.most_s}, "data are lost just before a backup is complete");
@@ -143,10 +145,12 @@ void add_objectives(const world::Options& world, std::size_t cluster, const anal
     const analysis::TimeRange own = recovery->time->mean, other = longest.value_or(own);
     longest = {std::max(own.value, other.value), std::max(own.low, other.low), std::max(own.high, other.high)};
   }
-  if (longest && is_known) out.push_back(recovery_metric(prefix + analysis::named::rto, *longest, "the longest mean recovery from a destroyed zone or region"));
+  if (longest && is_known)
+    out.push_back(recovery_metric(prefix + analysis::named::rto, *longest, "the longest mean recovery from a destroyed zone or region"));
   if (!most_s) return;
-  out.push_back(std::isfinite(*most_s) ? recovery_metric(prefix + analysis::named::rpo, {*most_s, *most_s, *most_s}, "the most that a destroyed zone or region takes")
-                                       : all_data_lost(prefix + analysis::named::rpo));
+  out.push_back(std::isfinite(*most_s)
+                    ? recovery_metric(prefix + analysis::named::rpo, {*most_s, *most_s, *most_s}, "the most that a destroyed zone or region takes")
+                    : all_data_lost(prefix + analysis::named::rpo));
 }
 
 // How often a fault occurs that can start a failover.

@@ -25,7 +25,9 @@ std::optional<std::string> too_short_timeout(const Cluster& written, const world
                      written.support.round_trips, analysis::time_said(least_s), analysis::time_said(timeout_s));
 }
 
-bool is_among_words(const std::string& word, const std::vector<std::string>& words) { return std::find(words.begin(), words.end(), word) != words.end(); }
+bool is_among_words(const std::string& word, const std::vector<std::string>& words) {
+  return std::find(words.begin(), words.end(), word) != words.end();
+}
 
 void add_machine_excesses(const Scenario& scenario, const Cluster& written, std::vector<Excess>& all) {
   const VendorSupport& support = written.support;
@@ -129,8 +131,8 @@ std::vector<Excess> excesses_of(const Scenario& scenario, const world::Options& 
   std::vector<Excess> all = excesses_of(written.profile_name, support, use);
   const bool has_rule = use.regions == 2 && support.two_region_replicas > 0 && written.placement == Placement::round_robin;
   if (has_rule && (written.replication != support.two_region_replicas || written.brokers % 2 != 0))
-    all.push_back({"replication", fmt::format("In 2 {}s, the release {} needs {} replicas and an even number of brokers", use.noun, written.profile_name,
-                                              support.two_region_replicas)});
+    all.push_back({"replication", fmt::format("In 2 {}s, the release {} needs {} replicas and an even number of brokers", use.noun,
+                                              written.profile_name, support.two_region_replicas)});
   add_machine_excesses(scenario, written, all);
   add_distance_excesses(written, world, cluster, all);
   for (const std::string& sentence : obstacles_to_backups(scenario, written)) all.push_back({"backups", sentence});

@@ -94,7 +94,9 @@ struct LoadRate {
     return true;
   }
   static std::string schema(Definitions& definitions) {
-    return any_of({Rate::schema(definitions), called(pattern_schema("^[0-9][0-9., _']*( ?(k|K|M|million|billion))?( ?(tasks|(process )?instances))?( ?/ ?| per | an? )[a-z]+$"), "a load")});
+    return any_of({Rate::schema(definitions),
+                   called(pattern_schema("^[0-9][0-9., _']*( ?(k|K|M|million|billion))?( ?(tasks|(process )?instances))?( ?/ ?| per | an? )[a-z]+$"),
+                          "a load")});
   }
 };
 
@@ -123,7 +125,8 @@ struct Table<HistoryDocument> {
         optional_field<Count, &D::per_day>("instancesPerDay", "The process instances of a usual day. Default: the load in its busy hours."),
         optional_field<Count, &D::running>("running", "The process instances that run at the same time. Default: 0."),
         optional_field<Bytes, &D::size>("size", "The measured size of one copy. Default: it follows from the keys above and the process."),
-        optional_field<Bytes, &D::disk>("disk", "The disk of each node of the storage. Default: that of its node pool, or of costs.secondaryStorage."),
+        optional_field<Bytes, &D::disk>("disk",
+                                        "The disk of each node of the storage. Default: that of its node pool, or of costs.secondaryStorage."),
         optional_field<Bandwidth, &D::copy_rate>(
             "restoreRate",
             "How fast each node restores or backs up. Default: 40MiB/s as in Elasticsearch, or 125MiB/s for a relational database (assumption), "
@@ -138,7 +141,8 @@ struct Table<LoadDocument> {
   static const char* name() { return "loadByRate"; }
   static Fields<LoadDocument> fields() {
     static constexpr Field<LoadDocument> all[]{
-        optional_field<LoadRate, &LoadDocument::stated_instances>("processInstances", "The process instances that clients start in the whole cluster."),
+        optional_field<LoadRate, &LoadDocument::stated_instances>("processInstances",
+                                                                  "The process instances that clients start in the whole cluster."),
         optional_field<Bytes, &LoadDocument::payload>("payload",
                                                       "Only with processInstances: the size of the variables of one instance. Default: 0.5KiB."),
         optional_field<Real<1000, 100'000'000>, &LoadDocument::records>(
@@ -151,7 +155,8 @@ struct Table<LoadDocument> {
                                                                  "Only with processInstances: the number of tasks of one instance. Default: 1."),
         optional_field<LoadRate, &LoadDocument::stated_appends>("appends", "The entries that clients append to the Raft logs of the whole cluster."),
         optional_field<Bytes, &LoadDocument::size>("size", "Only with appends: the size of one entry. Default: 1KiB."),
-        optional_field<LoadRate, &LoadDocument::stated_rate>("rate", "What --load sets if there is no load: processInstances for Camunda, otherwise appends."),
+        optional_field<LoadRate, &LoadDocument::stated_rate>(
+            "rate", "What --load sets if there is no load: processInstances for Camunda, otherwise appends."),
         optional_field<Real<10, 24'000>, &LoadDocument::busy_hours>(
             "busyHours", "The hours of a day in which the load arrives. A load per day, week, month or year is divided among them. Default: 24."),
         optional_field<Real<1000, 366'000>, &LoadDocument::working_days>(

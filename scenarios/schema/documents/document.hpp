@@ -131,7 +131,7 @@ struct LoadDocument {
   Written<double> process_instances, appends, records, appends_each, tasks;
   Written<std::int64_t> payload, size;
   Written<CalibrationDocument> calibrate;
-  Written<double> rate{};  // If it is the only rate, `kind` is none until the product is known.
+  Written<double> rate{};                                                   // If it is the only rate, `kind` is none until the product is known.
   Written<StatedLoad> stated_instances{}, stated_appends{}, stated_rate{};  // The three rates as they are written.
   Written<double> busy_hours{}, working_days{};
 };

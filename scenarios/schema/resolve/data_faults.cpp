@@ -8,7 +8,8 @@
 namespace nines::scenarios {
 namespace {
 
-constexpr std::string_view dead_nodes = "node-replacement", lost_volumes = "volume-loss", operator_errors = "operator-error", deletions = "data-deletion";
+constexpr std::string_view dead_nodes = "node-replacement", lost_volumes = "volume-loss", operator_errors = "operator-error",
+                           deletions = "data-deletion";
 
 template <class Modes>
 auto* mode_called(Modes& modes, std::string_view name) {

@@ -73,8 +73,13 @@ void explain_member_replacement(const Document& document, const Scenario& scenar
 
 void resolve_backup(const BackupDocument& written, Operations& operations) {
   if (!written.every.ok) return;
-  operations.backup = Backup{
-      .every = *written.every, .takes = written.takes.ok ? *written.takes : least_backup_time, .bytes = {}, .detection = *written.detection, .decision = *written.decision, .download = {}, .start = {}};
+  operations.backup = Backup{.every = *written.every,
+                             .takes = written.takes.ok ? *written.takes : least_backup_time,
+                             .bytes = {},
+                             .detection = *written.detection,
+                             .decision = *written.decision,
+                             .download = {},
+                             .start = {}};
   if (written.size.ok) operations.backup->bytes = *written.size;
   if (written.download.ok) operations.backup->download = *written.download;
   if (written.start.ok) operations.backup->start = *written.start;

@@ -45,7 +45,9 @@ StorageNodes storage_nodes(const Scenario& scenario, const Cluster& cluster, con
 History history_by_rules(const HistoryDocument& written, const Cluster& cluster) {
   const Load& load = cluster.load;
   const Duration kept = written.retention.ok ? *written.retention : History::usual_retention;
-  const Duration in_optimize = written.optimize_retention.ok ? *written.optimize_retention : written.retention.ok ? kept : History::usual_optimize_retention;
+  const Duration in_optimize = written.optimize_retention.ok ? *written.optimize_retention
+                               : written.retention.ok        ? kept
+                                                             : History::usual_optimize_retention;
   const double per_day = written.per_day.ok ? *written.per_day : load.process_instances_per_s * load.busy_hours * 3600;
   const double reports = cluster.storage.serves_optimize ? optimize_bytes(load, per_day, in_optimize) : 0;
   const bool has_own_reports = cluster.storage.is_relational;
@@ -58,7 +60,8 @@ History history_by_rules(const HistoryDocument& written, const Cluster& cluster)
 void resolve_history(const HistoryDocument& written, const Catalogs& catalogs, const Scenario& scenario, Cluster& cluster, Context& context) {
   const std::string path = cluster.path + ".history";
   if (!cluster.exports() || cluster.support.storages.empty())
-    return context.warning(written.retention.given ? written.retention.place : Place{scenario.file, 0, 0}, "'" + path + "' has no effect without a secondary storage");
+    return context.warning(written.retention.given ? written.retention.place : Place{scenario.file, 0, 0},
+                           "'" + path + "' has no effect without a secondary storage");
   History history = history_by_rules(written, cluster);
   const StorageNodes nodes = storage_nodes(scenario, cluster, catalogs);
   history.nodes = cluster.storage.is_relational ? 1 : std::max(1, nodes.count);
@@ -66,8 +69,9 @@ void resolve_history(const HistoryDocument& written, const Catalogs& catalogs, c
   const double each = written.copy_rate.ok ? *written.copy_rate : storage_copy_rate(cluster.storage, nodes.disk_bytes_per_s);
   history.copy_bytes_per_s = std::max(history.nodes * each, history.bytes / seconds(year));
   if (!written.size.ok)
-    context.explain_default(path + ".size", analysis::ungrouped(history.bytes / 0x1p30, 3) + "GiB",
-                            "the instances that are kept, by their records and payload: camunda-docs, sizing-your-environment.md; zeebe-chaos 2026-07-09");
+    context.explain_default(
+        path + ".size", analysis::ungrouped(history.bytes / 0x1p30, 3) + "GiB",
+        "the instances that are kept, by their records and payload: camunda-docs, sizing-your-environment.md; zeebe-chaos 2026-07-09");
   if (!written.copy_rate.ok)
     context.explain_default(path + ".restoreRate", analysis::ungrouped(each / 0x1p20, 3) + "MiB/s",
                             cluster.storage.is_relational ? "assumption: the rate of a usual network disk"
@@ -104,10 +108,11 @@ void explain_backup(const Backup& backup, const Scenario& scenario, Context& con
     if (!written) context.explain_default(std::string("operations.backup.") + key, analysis::ungrouped(law.sample_mean_s(), 3) + "s", source);
   };
   if (backup.follows_size)
-    explain("takes", {}, Law::fixed(backup_time(scenario, cluster)), "assumption: the time to copy the new history and the partitions, and at least 1 min");
-  explain("download", backup.download, download_time(backup, scenario, cluster), "27 s and 10.2 s for each GiB of a broker: Zeebe chaos days, 2026-03-19");
-  explain("start", backup.start, start_time(backup, scenario, cluster),
-          "172 s and 50.3 s for each GiB of a broker: Zeebe chaos days, 2026-03-19");
+    explain("takes", {}, Law::fixed(backup_time(scenario, cluster)),
+            "assumption: the time to copy the new history and the partitions, and at least 1 min");
+  explain("download", backup.download, download_time(backup, scenario, cluster),
+          "27 s and 10.2 s for each GiB of a broker: Zeebe chaos days, 2026-03-19");
+  explain("start", backup.start, start_time(backup, scenario, cluster), "172 s and 50.3 s for each GiB of a broker: Zeebe chaos days, 2026-03-19");
 }
 
 void check_recovery_region(const Written<std::string>& name, const Scenario& scenario, const Operations& operations, Context& context) {
@@ -130,10 +135,11 @@ void warn_of_hopeful_steps(const OperationsDocument& written, const Scenario& sc
   if (!operations.backup || !written.backup || !written.backup->takes.ok) return;
   for (const Cluster& cluster : scenario.clusters)
     if (const Duration copy = copy_time(scenario, cluster, operations.backup->every); copy > std::max(least_backup_time, 2 * *written.backup->takes))
-      return context.warning(written.backup->takes.place,
-                             fmt::format("a backup of this size takes about {:.0f} s, so more data are lost than this says; leave 'takes' out, or give "
-                                         "the 'size' that a backup copies",
-                                         seconds(copy)));
+      return context.warning(
+          written.backup->takes.place,
+          fmt::format("a backup of this size takes about {:.0f} s, so more data are lost than this says; leave 'takes' out, or give "
+                      "the 'size' that a backup copies",
+                      seconds(copy)));
 }
 
 }  // namespace

@@ -41,7 +41,8 @@ std::size_t regions_of_pools(const Scenario& scenario, const Names& pools) {
 
 // Each region of a dual-region cluster has a storage of its own, which takes all records.
 bool is_doubled(const Scenario& scenario, const Cluster& cluster, const Component& component) {
-  return component.spec.runs == Runs::process && regions_of_pools(scenario, cluster.pools) == 2 && regions_of_pools(scenario, std::array{component.node_pool}) == 2;
+  return component.spec.runs == Runs::process && regions_of_pools(scenario, cluster.pools) == 2 &&
+         regions_of_pools(scenario, std::array{component.node_pool}) == 2;
 }
 
 class StorageSizer {

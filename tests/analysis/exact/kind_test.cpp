@@ -171,12 +171,12 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   }
 
   auto& [mode, scope, pools, components, effect, up_time, duration, rate_per_year, duration_factor, escalation, repair, extra_delay, loss,
-         most_unavailable, within, recorded, source, evidence, rollout, replacement] = modes[0];
+         most_unavailable, within, recorded, source, evidence, rollout, replacement, deletes] = modes[0];
   fields.by(rollout, [](auto& steps) { steps.emplace(); });
   fields.by(replacement, [](auto& steps) { steps.emplace(); });
   static_cast<void>(components);  // Of what runs beside the brokers.
   static_cast<void>(within);      // Whom it spares has no such mode.
-  fields.each(mode, scope, pools[0], effect, extra_delay, loss, most_unavailable, recorded, escalation->to, escalation->probability, repair.people);
+  fields.each(mode, scope, pools[0], effect, extra_delay, loss, most_unavailable, recorded, deletes, escalation->to, escalation->probability, repair.people);
   fields.each(repair.shift.days, repair.shift.from_hour, repair.shift.to_hour, repair.crew, repair.crews);
   fields.by(repair.parts, [](auto& parts) { parts.emplace(); });
   repair.parts = failure::Parts{1, Law::fixed(24h)};

@@ -49,6 +49,7 @@ std::string unit_of(Quantity quantity) {
     case Quantity::uptime:
     case Quantity::level:
     case Quantity::share:
+    case Quantity::count:
     case Quantity::chance: return "1";
     case Quantity::nines: return "nines";
     case Quantity::duration: return "s";

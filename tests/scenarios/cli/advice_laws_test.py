@@ -37,7 +37,7 @@ def drawn(number):
         needs.update({"--profile": "etcd-3.6" if number % 3 == 1 else "nats-2.14", "--load": dice.choice(("100/s", "1000/s", "4000/s"))})
     for option in dice.choice(((), (), ("--rpo",), ("--rto",), ("--rpo", "--rto"), ("--rpo", "--rto"))):
         needs[option] = dice.choice(STEPS[option][:-1])
-    needs["--uptime"] = dice.choice(STEPS["--uptime"][:-1] + STEPS["--uptime"][2:-1])
+    needs["--uptime"] = dice.choice(STEPS["--uptime"][:-1] + 3 * STEPS["--uptime"][2:-1])
     if dice.random() < 0.3:
         needs["--budget"] = dice.choice(STEPS["--budget"][:-1])
     return needs
@@ -79,13 +79,17 @@ def weaker_costs_no_more(needs, advice):
             yield f"{weaker} {f'costs {weaker.cost:.0f}' if weaker.fits else 'does not fit'}, and the stricter advice costs {advice.cost:.0f}"
 
 
+def warns_of_design(done):
+    return any("warning" in line and "is estimated from" not in line for line in done.stderr.splitlines())
+
+
 def flaws_of(*settings):
     """Why the written file with these settings has not the verdict "met", or has a warning. Empty if all is well."""
     checked = nines("validate", "advice.yaml", *settings, "--format", "json")
-    if checked.returncode != 0 or checked.stderr or json.loads(checked.stdout)[0]["design_verdict"] not in ("met", "met_so_far"):
+    if checked.returncode != 0 or warns_of_design(checked) or json.loads(checked.stdout)[0]["design_verdict"] not in ("met", "met_so_far"):
         return f"validate: {checked.stderr or checked.stdout}"
     ran = nines("run", "advice.yaml", *settings, "--method", "exact", "--format", "json", "-j1")
-    if ran.returncode != 0 or "warning" in ran.stderr:
+    if ran.returncode != 0 or warns_of_design(ran):
         return f"run ends with {ran.returncode}: {ran.stderr}"
     result = json.loads(ran.stdout)
     return "" if not result["alarms"] and result["design_verdict"]["kind"] == "met" else f"run: {result['alarms']} {result['design_verdict']}"

@@ -220,7 +220,8 @@ TEST(Products, NatsSaysThatAPowerFailureLosesDataAndHowToPreventIt) {
 TEST(Products, TheBackupOfAStreamHoldsItsRetentionAndIsNotReplayed) {
   const Scenario scenario = with("nats-2.14", {{"operations.backup.every", "24h"}});
   EXPECT_DOUBLE_EQ(backup_bytes(scenario, scenario.clusters[0]), 0x1p30 + 86'400 * 10 * 1024.0);
-  EXPECT_EQ(replayed_bytes(scenario, scenario.clusters[0]), 0);
+  const Backup& backup = *scenario.operations->backup;
+  EXPECT_EQ(start_time(backup, scenario, scenario.clusters[0]).mean_s(), start_of(backup, 0).mean_s());
 }
 
 TEST(Products, AnUnknownReleaseLeadsToTheNearestOne) {

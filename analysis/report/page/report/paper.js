@@ -24,8 +24,8 @@ function paper_alarms() {
 }
 
 function options_table() {
-  const cell = ({text, note, is_bad}) =>
-      el('td', {class: is_bad && 'bad'}, el('span', null, unbroken(paper_words(text, 120) || '–')), note && el('small', null, paper_words(note, 260))),
+  const cell = ({text, note, is_bad, is_note_bad}) =>
+      el('td', null, el('span', {class: is_bad && 'bad'}, unbroken(paper_words(text, 120) || '–')), note && el('small', {class: is_note_bad && 'bad'}, paper_words(note, 260))),
     row = ({label, cells}) => el('tr', null, el('th', {scope: 'row'}, label), cells.map(cell));
   const heading = el('th', {scope: 'rowgroup', colspan: paper.options.length + 1}, el('span', null, 'Mean time to recover, and data lost'));
   const titles = paper.options.map(title => el('th', {scope: 'col'}, paper_name(title)));
@@ -129,6 +129,7 @@ function paper_section(program) {
     options_table(),
     paper.ways_out?.length > 0 && [el('h2', null, 'Ways out'), paper_facts(paper.ways_out.slice(0, 4))],
     paper.notes.slice(0, 4).map(note => el('p', {class: 'remark'}, paper_words(note, 300))),
+    el('p', {class: 'signature'}, el('span', null, 'Approved by'), el('span', null, 'Date and signature')),
   );
   const second = paper_sheet(
     2,

@@ -36,12 +36,12 @@ function installation_picture(picture) {
     const here = zones.filter(zone => zone.region === name);
     return el(
       'div',
-      {class: 'area region', style: `flex:${here.length} 1 ${9 * here.length}em`},
+      {class: 'area region', style: `flex:${here.length} 1 ${12 * here.length}em`},
       el('b', null, `${capital(region_word(picture))} ${name}`),
       el('div', {class: 'areas'}, here.map(zone_box)),
     );
   }
-  const second = picture.second_region && el('div', {class: 'area region', style: 'flex:1 1 9em'}, el('b', null, picture.second_region), el('div', {class: 'areas'}, part_list(picture.second_parts)));
+  const second = picture.second_region && el('div', {class: 'area region', style: 'flex:1 1 12em'}, el('b', null, picture.second_region), el('div', {class: 'areas'}, part_list(picture.second_parts)));
   return [
     el('div', {class: 'areas'}, [...new Set(zones.map(zone => zone.region))].map(region_box), second),
     left_out > 0 && el('p', {class: 'remark'}, `Not shown: ${counted(left_out, 'more ' + zone_word(picture), `more ${zone_word(picture)}s`)}.`),

@@ -88,3 +88,36 @@
     script: [{at: 1h, fault: replace, on: broker-0, for: 9h}, {at: 2h, fault: replace, on: broker-1, for: 9h}]
     operations.lastReplica: {}
   changes: {operations.lastReplica.detection: 1h, operations.lastReplica.decision: 1h, operations.lastReplica.force: 1h}
+- base: priced
+  figures: formulas
+  with:
+    cluster.load.processInstances: 1000000/week
+    cluster.components: {optimize: {}}
+    cluster.history: {}
+    operations: {backup: {every: 1h}, standby: {kind: warm}}
+  changes:
+    cluster.load.busyHours: 8
+    cluster.load.workingDays: 250
+    cluster.history.retention: 90days
+    cluster.history.optimizeRetention: 3days
+    cluster.history.instancesPerDay: 1000
+    cluster.history.running: 50000000
+    cluster.history.size: 5TiB
+    operations.recoveryRegion: eu-central-1
+- base: plain
+  figures: obstacles
+  with: {cluster.history.size: 500GiB}
+  changes: {cluster.history.disk: 10GiB}
+- base: plain
+  figures: run
+  with:
+    cluster.history.size: 50GiB
+    faults.mistake: {scope: cluster, effect: replace, rate: 2/day, duration: 1min}
+    operations.backup.every: 1h
+  changes: {cluster.history.restoreRate: 5MiB/s}
+- base: plain
+  figures: run
+  with:
+    faults.mistake: {scope: cluster, effect: replace, rate: 2/day, duration: 1min}
+    operations: {backup: {every: 1h}, standby: {kind: hot}}
+  changes: {faults.mistake.deletes: true}
