@@ -92,7 +92,7 @@ double wait_off(const Mode& mode) { return seconds(failure::week) / mode.up_time
 bool waits_alone(const Mode& mode) {
   constexpr double most_off = 0.05;  // As of hours_off().
   return keeps_hours(mode) && mode.repair.crew.empty() && !mode.repair.parts && mode.scope == failure::Scope::cluster &&
-         mode.effect == failure::Effect::stop && mode.up_time.memoryless() && wait_off(mode) <= most_off;
+         (mode.effect == failure::Effect::stop || mode.deletes) && mode.up_time.memoryless() && wait_off(mode) <= most_off;
 }
 
 Law time_to_repair(const Mode& mode) { return waits_alone(mode) ? Law::exponential(from_seconds(world::mean_repair_s(mode))) : mode.duration; }

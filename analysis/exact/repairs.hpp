@@ -13,7 +13,7 @@
 
 namespace nines::analysis {
 
-// Whether the mode stops a whole cluster, seldom, and its repair waits for nothing but working hours. It costs the same whatever else is down, so the
+// Whether the mode stops a whole cluster or deletes its data, seldom, and its repair waits for nothing but working hours. It costs the same whatever else is down, so the
 // solver takes it as an independent fault that lasts longer by the mean wait.
 bool waits_alone(const failure::Mode& mode);
 // By what share that may be off. Repairs end in working hours, so the next fault is not quite equally likely at every hour of the week.

@@ -110,8 +110,11 @@ class Writer {
     for (const Expectation& expected : report_.expectations) {
       if (expected.verdict != Verdict::passed) answer_.alarms.push_back(miss_said(expected));
       if (expected.verdict == Verdict::passed && !expected.guess.empty())
-        answer_.alarms.push_back("Whether " + plain(expected.text) + " holds depends on how often failures really happen: " + expected.guess +
-                                 " is plausible.");
+        answer_.alarms.push_back("Whether " + plain(expected.text) + " holds depends on " +
+                                 (expected.metric.starts_with("throughput.") || expected.metric.starts_with("latency.")
+                                      ? "how fast the product really is: "
+                                      : "how often failures really happen: ") +
+                                 expected.guess + " is plausible.");
     }
   }
 

@@ -23,6 +23,14 @@ DesignVerdict::Kind verdict_by(Alarm::Kind kind) {
   return kind == unsupported ? DesignVerdict::Kind::unsupported : DesignVerdict::Kind::met;
 }
 
+// A share of a year in minutes, with two significant digits.
+double printed_minutes(double share) {
+  const double minutes = share * 525'960;
+  if (!std::isfinite(minutes) || minutes <= 0) return minutes;
+  const double digit = std::pow(10, std::floor(std::log10(minutes)) - 1);
+  return digit * std::round(minutes / digit);
+}
+
 std::string measure_called(const std::string& metric) {
   static constexpr std::array<std::pair<std::string_view, const char*>, 14> names{
       {{named::uptime_all, "an availability"},
@@ -91,12 +99,13 @@ std::string_view key_of(DesignVerdict::Kind kind) {
   return keys.at(static_cast<std::size_t>(kind));
 }
 
-// Without requirements, a difference in downtime decides only if tables show it. At the same price, fewer failed requests win.
+// At the same price, fewer failed requests win. A difference that tables do not show decides last.
 bool DesignRank::operator<(const DesignRank& other) const {
   const auto key = [](const DesignRank& rank) {
     const bool is_enough = rank.is_judged && rank.kind == DesignVerdict::Kind::met;
-    const double first = is_enough ? 0 : static_cast<double>(printed_downtime(rank.downtime));
-    return std::tuple(rank.kind, rank.missed, first, rank.cost, rank.alarms, rank.failed_requests, rank.downtime, -rank.throughput);
+    const float down = printed_downtime(rank.downtime);
+    return std::tuple(rank.kind, rank.missed, is_enough ? 0 : down, rank.cost, rank.alarms, printed_minutes(rank.failed_requests), down,
+                      -rank.throughput, rank.failed_requests, rank.downtime);
   };
   return key(*this) < key(other);
 }

@@ -61,6 +61,10 @@ Concession weaker_rpo(Duration rpo, const Needs& needs) {
           times_size(needs.may_lose(), rpo), [rpo](Needs& changed) { changed.lost_data = rpo; }};
 }
 
+Concession newer_release(const std::string& profile) {
+  return {"a newer release", profile, " --profile " + profile, 1, [profile](Needs& changed) { changed.profile = profile; }};
+}
+
 // Absent if no option weakens the line enough.
 std::optional<Concession> concession_on(const analysis::Expectation& line, const Candidate& design, const Needs& needs) {
   namespace named = analysis::named;
@@ -97,8 +101,7 @@ bool add_supports(const Site& site, const Needs& needs, const Catalogs& catalogs
   if (needs.start || has("round_trip")) return false;
   const std::string profile = has("regions") ? catalogs.profile(needs.profile)->support.more_regions_from : needs.profile;
   if (catalogs.profile(profile) == nullptr) return false;
-  if (has("regions"))
-    all.push_back({"a newer release", profile, " --profile " + profile, 1, [profile](Needs& changed) { changed.profile = profile; }});
+  if (has("regions")) all.push_back(newer_release(profile));
   const VendorSupport& support = catalogs.profile(profile)->support;
   RegionUse use{.regions = site.regions.size(),
                 .has_optimize = needs.business.has("optimize"),
@@ -152,6 +155,10 @@ std::vector<Concessions> concessions_for(const Candidate& design, const Scenario
     common.push_back({"more regions", analysis::listed(names), fmt::format(" --regions {}", fmt::join(names, ",")), 1,
                       [names](Needs& changed) { changed.regions = names; }});
   }
+  const auto is_on_arm = [](const analysis::Alarm& alarm) { return std::count(alarm.subjects.begin(), alarm.subjects.end(), "arm") > 0; };
+  if (const std::string newer = catalogs.profile(needs.profile)->support.arm_from;
+      !needs.start && !newer.empty() && std::any_of(design.verdict.obstacles.begin(), design.verdict.obstacles.end(), is_on_arm))
+    common.push_back(newer_release(newer));
   if (design.figures.healthy < needs.least_capacity())
     common.push_back({"no margin", "no margin in the throughput", " --no-margin", 1, [](Needs& changed) { changed.no_margin = true; }});
   bool misses_rpo = false;

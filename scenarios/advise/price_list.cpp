@@ -90,7 +90,9 @@ void PriceList::bound_site(std::size_t site) {
   price(bases);
   for (const std::uint64_t base : bases) {
     const std::size_t layout = choices_.layout_index(base);
-    const double times = static_cast<double>(choices_.layouts[layout].brokers) / choices_.layouts[*model].brokers;
+    // Regions have different prices, so only the brokers that they share evenly count.
+    const int brokers = choices_.layouts[layout].brokers, regions = static_cast<int>(choices_.sites[site].regions.size());
+    const double times = static_cast<double>(brokers - brokers % regions) / choices_.layouts[*model].brokers;
     for (std::size_t machine = 0; machine < types.size(); ++machine) {
       if (of(base).healthy <= 0 || of(types[machine]).healthy <= 0) continue;  // An invalid design has no price to go by.
       const double surcharge = times * (of(types[machine]).cost - of(types[cheapest]).cost);

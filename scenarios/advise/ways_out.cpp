@@ -74,6 +74,8 @@ std::vector<Candidate> Reasons::near_misses() {
     if (const auto& found = cheapest_at(site);
         found && (found->is_enough || std::cmp_greater_equal(found->candidate.design.site.zones(), adviser_.needs_.least_zones())))
       add(found->candidate.index);
+  rich.excludes_obstacles = false;
+  if (all.empty()) add(judge.cheapest(rich, allowed));
   return all;
 }
 

@@ -299,7 +299,7 @@ void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answ
   const double minutes = std::fabs(*more.value);
   std::string sentence = analysis::plain(better.name) + " is down " + analysis::time_said(60 * minutes) + " a year less than " + analysis::plain(worse.name);
   const bool differ = paid != nullptr && pays != nullptr && paid->unit != pays->unit;
-  if (!dearer || !answer.alarms.empty() || base.is_ruled_out() || head.is_ruled_out()) {  // No price makes such a design worth taking.
+  if (!dearer || !answer.alarms.empty()) {  // A design that cannot carry its load gets no price for avoided downtime.
     answer.sentences.push_back(sentence + '.');
     if (differ) answer.sentences.emplace_back("Their bills are in different currencies: --currency brings them together.");
     return;
@@ -311,7 +311,8 @@ void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answ
   }
   answer.sentences.push_back(sentence + ", for " + analysis::money_said(extra, money) +
                              " a month more: " + analysis::money_said(per_minute(extra, minutes), money) + " for each minute saved.");
-  answer.sentences.push_back(worth_sentence(scaled(more, head_is_better ? -1 : 1), extra, hourly_cost({base, head}, money), money));
+  if (!base.is_ruled_out() && !head.is_ruled_out())
+    answer.sentences.push_back(worth_sentence(scaled(more, head_is_better ? -1 : 1), extra, hourly_cost({base, head}, money), money));
 }
 
 // Names the subjects in which two designs differ, if there are several. The comparison cannot say what each change contributes.
@@ -430,7 +431,7 @@ analysis::Book comparison(const std::vector<Side>& answers) {
   }
   const std::vector<RankedPair> rankings = rankings_of(lines);
   book.answer = answer_of(lines, rankings, decision);
-  if (has_verdicts(decision))
+  if (has_verdicts(decision) && decision.kind != Decision::Kind::unlike)
     book.answer.sentences.insert(book.answer.sentences.begin(), analysis::plain(decision.headline(decision.sides.front().side->name) + ". " + decision.reason));
   if (lines.size() > 2)
     for (const RankedPair& pair : rankings)

@@ -1,11 +1,13 @@
 #include "scenarios/compare/decision.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <set>
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -39,6 +41,29 @@ bool have_comparable_bills(const std::vector<JudgedSide>& all) {
 
 bool is_surely_down_less(const JudgedSide& one, const JudgedSide& other) {
   return one.down != nullptr && other.down != nullptr && change_of(*one.side, *other.side, *one.down, *other.down).by.low.value_or(0) > 0;
+}
+
+// Absent if only the metrics are known.
+std::optional<double> load_of(const JudgedSide& one) {
+  if (one.side->scenario == nullptr) return std::nullopt;
+  double sum = 0;
+  for (const Cluster& cluster : one.side->scenario->clusters) sum += demand_of(cluster);
+  return std::round(sum * 1e6);
+}
+
+std::optional<std::set<std::string>> requirement_texts(const JudgedSide& one) {
+  std::set<std::string> texts;
+  for (const analysis::Expectation& line : one.requirements) texts.insert(analysis::requirement_said(line));
+  return texts;
+}
+
+// Whether all designs for which it is known have the same value.
+template <class Value>
+bool all_agree(const std::vector<JudgedSide>& all, std::optional<Value> (*value_of)(const JudgedSide&)) {
+  std::set<Value> values;
+  for (const JudgedSide& one : all)
+    if (const auto value = value_of(one)) values.insert(*value);
+  return values.size() <= 1;
 }
 
 // What the order of the designs can rest on.
@@ -85,6 +110,9 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
     decision.reason = all.front().side->name + " comes closest.";
   } else if (possible == 1) {
     decision.reason = known.requirements ? "It is the only design that works and meets every requirement." : "It is the only design that works as described.";
+  } else if (!decision.has_one_load || !decision.has_same_requirements) {
+    decision.kind = Decision::Kind::unlike;
+    decision.reason = "Each is judged by its own, so none is recommended.";
   } else if (known.total) {
     decision.reason = among + "has the lowest sum of the bill and the cost of downtime.";
   } else if (known.requirements) {
@@ -105,6 +133,7 @@ const JudgedSide& Decision::of(const Side& side) const {
 std::string Decision::headline(const std::string& first) const {
   if (kind == Kind::recommended) return "Recommended: " + first;
   if (kind == Kind::most_available) return "Most available: " + first;
+  if (kind == Kind::unlike) return has_one_load ? "The designs have different requirements" : "The designs have different loads";
   if (kind == Kind::tie) return "No design is measurably the most available";
   if (sides.front().requirements.empty()) return "No design works as described";
   return sides.front().verdict.kind == analysis::DesignVerdict::Kind::undecided ? "No design is sure to meet every requirement" : "No design meets every requirement";
@@ -119,9 +148,11 @@ Decision decide(const std::vector<Side>& sides) {
                    .requirements = std::all_of(all.begin(), all.end(), [](const JudgedSide& one) { return !one.requirements.empty(); })};
   known.total = known.price && std::all_of(all.begin(), all.end(), [](const JudgedSide& one) { return one.total.has_value(); });
   std::stable_sort(all.begin(), all.end(), [&](const JudgedSide& a, const JudgedSide& b) { return rank_of(a, known) < rank_of(b, known); });
+  decision.has_one_load = all_agree(all, load_of);
+  decision.has_same_requirements = all_agree(all, requirement_texts);
   add_reason(known, decision);
   using enum Decision::Kind;
-  if (decision.kind != tie)
+  if (decision.kind != tie && decision.kind != unlike)
     all.front().standing = decision.kind == recommended ? "Recommended" : decision.kind == none_possible ? "Closest" : "Most available";
   return decision;
 }

@@ -21,11 +21,13 @@ struct JudgedSide {
 };
 
 struct Decision {
-  enum class Kind : std::uint8_t { recommended, most_available, tie, none_possible };
+  enum class Kind : std::uint8_t { recommended, most_available, tie, none_possible, unlike };
   Kind kind = Kind::recommended;
   std::vector<JudgedSide> sides{};  // The best one first.
   std::string reason{};             // A sentence.
   const Side* model = nullptr;      // Its requirements also apply to the designs without any. Null if no design has requirements.
+
+  bool has_one_load = true, has_same_requirements = true;
 
   const JudgedSide& of(const Side& side) const;
   std::string headline(const std::string& first) const;  // With this name for the best design.

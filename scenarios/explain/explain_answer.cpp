@@ -115,7 +115,7 @@ void add_changes(const std::vector<Improvement>& improvements, const Protection*
     if ((one.is_protection && &one != best) || ++shown > most_improvements) continue;
     lines.push_back({&one == best ? "Best change" : "Other change",
                      improvement_said(one, currency) + (one.is_protection && protection != nullptr ? protection_said(*protection) : "")});
-    if (&one == best) add_settings(one.settings, lines);
+    if (&one == best || (best != nullptr && best->is_protection && shown == 2 && !one.excludes_protection)) add_settings(one.settings, lines);
   }
 }
 

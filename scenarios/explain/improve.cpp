@@ -100,10 +100,11 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
   }
   const auto per_failure = [](const Improvement& one) { return one.per_month.value_or(0) / one.failed_share; };
   std::stable_sort(good.begin(), good.end(), [&](const Improvement& a, const Improvement& b) { return per_failure(a) < per_failure(b); });
-  if (protection && !good.empty() && !good.front().is_protection) {
+  const auto other = std::find_if(good.begin(), good.end(), [](const Improvement& one) { return !one.is_protection; });
+  if (protection && other != good.end()) {
     std::vector<Setting> both = protection->settings;
-    both.insert(both.end(), good.front().settings.begin(), good.front().settings.end());
-    good.front().excludes_protection = !adds_up(variants, cluster, protection->settings, both);
+    both.insert(both.end(), other->settings.begin(), other->settings.end());
+    other->excludes_protection = !adds_up(variants, cluster, protection->settings, both);
   }
   return good;
 }

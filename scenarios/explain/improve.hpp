@@ -23,7 +23,7 @@ struct Improvement {
   double failed_share{};              // The share of the failed commands that it avoids.
   bool saves_downtime = true;         // If false, it mainly helps clients on their way to a leader.
   bool is_protection{};               // It is the cluster's Protection.
-  bool excludes_protection{};         // Added to that one, it would do harm. Only known for the best change.
+  bool excludes_protection{};         // Added to that one, it would do harm. Only known for the best of the other changes.
 };
 
 // Reads the scenario's file again and applies these settings to it.

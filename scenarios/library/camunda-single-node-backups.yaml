@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
 # What does one machine with regular backups promise, and what does it not? Camunda's documentation names it as the choice where a cluster is not wanted (camunda-docs,
-# reference-architecture.md@030655e). The disk goes with the machine (faults cloud-vm), so every replacement of the machine loses what came after the last backup, and
+# reference-architecture.md@030655e). Its network volume survives the machine. If the volume fails, what came after the last backup is lost, and the cluster
 # waits until that is restored: data_loss.per_year says how often, rto.backup and rpo.backup how long and how much.
 apiVersion: nines/v1
 kind: Scenario

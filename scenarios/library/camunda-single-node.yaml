@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# How available is Camunda 8 on a single machine, the cheapest deployment there is? A virtual machine without Kubernetes, whose disk goes with it (faults
-# cloud-vm): what was on it is lost then. camunda-single-node-backups is the same machine with backups.
+# How available is Camunda 8 on a single machine, the cheapest deployment there is? A virtual machine without Kubernetes (faults cloud-vm).
+# Its network volume survives the machine, and all data are lost if the volume fails. camunda-single-node-backups is the same machine with backups.
 apiVersion: nines/v1
 kind: Scenario
 metadata:

@@ -80,7 +80,7 @@ void show_stored(analysis::Report stored, const Evaluation& evaluation, Findings
         metric.method.empty() && again != nullptr && again->value == metric.value)
       metric.method = again->method;
   stored.expectations = judge(evaluation.scenario().expect, stored.metrics);
-  note_guesses(evaluation.scenario().expect, stored.metrics, stored.expectations);
+  note_guesses(evaluation.scenario().expect, stored.metrics, stored.expectations, highest_load(stored.subject));
   findings.report = std::move(stored);
 }
 

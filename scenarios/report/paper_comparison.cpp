@@ -79,21 +79,20 @@ void add_requirements(const Decision& decision, Paper& paper) {
     if (!has_requirements(*one.side)) without_lines.push_back(one.side->name);
   if (!without_lines.empty())
     paper.notes.push_back("The requirements of " + decision.model->name + " are also applied to " + analysis::listed(without_lines) + '.');
-  if (std::all_of(all.begin(), all.end(), [&](const JudgedSide& one) { return requirements_said(one) == requirements_said(all.front()); })) {
+  if (decision.has_same_requirements) {
     paper.requirements.push_back({"Required", requirements_said(all.front())});
     return;
   }
-  paper.alarms.emplace_back("The designs have different requirements, and each is judged by its own.");
+  if (decision.kind != Decision::Kind::unlike || !decision.has_one_load)
+    paper.alarms.emplace_back("The designs have different requirements, and each is judged by its own.");
   for (std::size_t i = 0; i < paper.options.size(); ++i) paper.requirements.push_back({all[i].side->name, requirements_said(all[i])});
 }
 
 // A design can look cheap only because its scenario describes less than the others do.
 void warn_of_unequal_scopes(const std::vector<PaperOption>& options, Paper& paper) {
-  std::set<double> loads;
   std::vector<std::vector<std::string>> left_out(options.size());
   for (std::size_t i = 0; i < options.size(); ++i) {
     if (options[i].scenario == nullptr) return;
-    loads.insert(demand_of(options[i].scenario->clusters[options[i].cluster]));
     if (const CostAnswer costs(*options[i].scenario); costs.bill() != nullptr) left_out[i] = costs.bill()->left_out;
   }
   for (std::size_t i = 1; i < options.size(); ++i) {
@@ -104,7 +103,6 @@ void warn_of_unequal_scopes(const std::vector<PaperOption>& options, Paper& pape
                            " includes: " + analysis::listed(lacking) + '.');
     break;
   }
-  if (loads.size() > 1) paper.alarms.emplace_back("The designs have different loads.");
 }
 
 }  // namespace
@@ -131,7 +129,9 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
     if (!sentence.ends_with(analysis::plain(decision.reason))) paper.sentences.push_back(without_instructions(sentence));
   std::transform(answer.alarms.begin(), answer.alarms.end(), std::back_inserter(paper.alarms), without_instructions);
   warn_of_unequal_scopes(options, paper);
-  if (const Scenario* scenario = options.front().scenario; scenario != nullptr && demand_of(scenario->clusters[options.front().cluster]) > 0) {
+  if (!decision.has_one_load && decision.kind != Decision::Kind::unlike) paper.alarms.emplace_back("The designs have different loads.");
+  if (const Scenario* scenario = options.front().scenario;
+      scenario != nullptr && decision.has_one_load && demand_of(scenario->clusters[options.front().cluster]) > 0) {
     const Cluster& cluster = scenario->clusters[options.front().cluster];
     paper.requirements.push_back({"Load", analysis::throughput_said(demand_of(cluster), command_words(cluster)) +
                                               (cluster.load.is_task_assumed ? ", assuming one task each" : "")});

@@ -119,8 +119,8 @@ void conclude_report(const Scenario& scenario, const world::Options& world, cons
       report.warnings.push_back((scenario.clusters.size() > 1 ? scenario.clusters[c].name + ": " : std::string()) + *note);
   // A run that was checked repeatedly has its verdicts already, from wider intervals.
   if (report.expectations.empty()) report.expectations = judge(scenario.expect, report.metrics);
-  note_guesses(scenario.expect, report.metrics, report.expectations);
   report.subject = subject_of(scenario, world, costs);
+  note_guesses(scenario.expect, report.metrics, report.expectations, highest_load(report.subject));
   for (Alarm& alarm : alarms_of_design(scenario, world)) raise_alarm(std::move(alarm), report);
   raise_disagreements(report);
   raise_unrest(world, report);

@@ -149,8 +149,9 @@ class ScenarioDrawer {
     fuzz::Dice dice(seed_, 72);
     if (dice.chance(0.8)) return {};
     const double per_year = dice.magnitude(0.2, 1.0);
-    return fmt::format("  deletion: {{scope: cluster, effect: replace, deletes: true, rate: {:.2f}/year, duration: {:.0f}s}}\n", per_year,
-                       dice.magnitude(60.0, 10'000.0));
+    const double lasts_s = dice.magnitude(60.0, 10'000.0);
+    return fmt::format("  deletion: {{scope: cluster, effect: replace, deletes: true, rate: {:.2f}/year, duration: {:.0f}s{}}}\n", per_year, lasts_s,
+                       dice.chance(0.7) ? ", repair: people" : "");
   }
 
   std::string operations() {

@@ -149,10 +149,11 @@ Exit validate(const Arguments& arguments) {
     for (const Explanation& one : file.scenario->explanations) values.push_back({one.path, one.value, one.source});
   }
   const Format format = arguments.format.value_or(Format::table);
-  if (format == Format::table)
-    for (std::vector<std::string>& row : verdicts) row.pop_back();
-  const Exit printed = print(arguments.explain ? rows_as(format, {"path", "value", "source"}, values)
-                                               : rows_as(format, {"scenario", "verdict", "kind", "command", "design", "design_verdict"}, verdicts));
+  // Programs count on the four columns of CSV.
+  std::vector<std::string> names{"scenario", "verdict", "kind", "command", "design", "design_verdict"};
+  names.resize(format == Format::csv ? 4 : format == Format::json || format == Format::jsonl ? 6 : 5);
+  for (std::vector<std::string>& row : verdicts) row.resize(names.size());
+  const Exit printed = print(arguments.explain ? rows_as(format, {"path", "value", "source"}, values) : rows_as(format, names, verdicts));
   return exit == Exit::fine ? printed : exit;
 }
 

@@ -75,12 +75,19 @@ std::vector<analysis::Expectation> judge(const std::vector<Expectation>& expecte
   return all;
 }
 
-void note_guesses(const std::vector<Expectation>& expected, const analysis::Metrics& metrics, std::vector<analysis::Expectation>& judged) {
+double highest_load(const analysis::Subject& subject) {
+  double most = 0;
+  for (const analysis::Subject::Cluster& cluster : subject.clusters) most = std::max(most, cluster.demand_per_s);
+  return most;
+}
+
+void note_guesses(const std::vector<Expectation>& expected, const analysis::Metrics& metrics, std::vector<analysis::Expectation>& judged, double load) {
   for (std::size_t i = 0; i < std::min(expected.size(), judged.size()); ++i) {
     if (judged[i].verdict != Verdict::passed) continue;
     for (const analysis::Metric& metric : metrics) {
       if (!is_about(expected[i], metric)) continue;
       if (!metric.band_low || !metric.band_high) continue;
+      if (load > 0 && *metric.band_low >= load && analysis::without_cluster(metric) == analysis::named::throughput_healthy) continue;
       const auto is_met = [&](double value) {
         const analysis::Metric there{.name = metric.name, .value = value, .low = value, .high = value, .unit = metric.unit, .method = {}, .exact = true};
         return analysis::judge(there, comparison_of(expected[i]), expected[i].value).verdict == Verdict::passed;

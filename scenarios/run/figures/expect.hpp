@@ -17,9 +17,11 @@ bool is_closed_form(const analysis::Metric& metric);
 // decides.
 std::vector<analysis::Expectation> judge(const std::vector<Expectation>& expected, const analysis::Metrics& metrics);
 
+double highest_load(const analysis::Subject& subject);  // Of its clusters.
+
 // Marks passed lines that would fail at some value within the catalogue's ranges: their verdict depends on a guess. Call it after the bands have been
-// added to `metrics`.
-void note_guesses(const std::vector<Expectation>& expected, const analysis::Metrics& metrics, std::vector<analysis::Expectation>& judged);
+// added to `metrics`. A line on the healthy throughput is a margin, and needs no note, if the whole range carries a `load` above 0.
+void note_guesses(const std::vector<Expectation>& expected, const analysis::Metrics& metrics, std::vector<analysis::Expectation>& judged, double load = 0);
 
 // Returns the worst verdict: failed, then undecided, then passed. Without any lines, the result is passed.
 analysis::Verdict worst(const std::vector<analysis::Expectation>& judged);

@@ -66,10 +66,17 @@ bool is_of_zones_or_regions(const failure::Mode& mode) {
   return mode.scope == zone || mode.scope == region || mode.scope == zone_pair || mode.scope == region_pair || mode.scope == backbone;
 }
 
+bool stops_a_partition(const world::Options& world, std::size_t cluster, const failure::Mode& mode) {
+  const std::vector<world::Consequence> faults = world::Consequences(world, cluster).of(mode);
+  return std::any_of(faults.begin(), faults.end(), [](const world::Consequence& fault) { return fault.partitions.no_quorum > 0; });
+}
+
 void add_fault_recovery(const world::Options& world, std::size_t cluster, const failure::Mode& mode, const analysis::Recoveries& recoveries,
                         const std::string& prefix, RecoveryRows rows, analysis::Metrics& out) {
   if (analysis::is_name_of_recovery(mode.name)) return;
-  if (rows == RecoveryRows::main && !is_of_zones_or_regions(mode) && !recoveries.is_disaster(mode)) return;
+  // Programs read the figures of a dead node that stops the cluster, whether or not its disk survives.
+  const auto stops_with_node = [&] { return failure::stem_of(mode) == "node-replacement" && stops_a_partition(world, cluster, mode); };
+  if (rows == RecoveryRows::main && !is_of_zones_or_regions(mode) && !recoveries.is_disaster(mode) && !stops_with_node()) return;
   const std::optional<analysis::Recovery> recovery = recoveries.after(mode);
   if (!recovery || (rows == RecoveryRows::main && recovery->by == analysis::Recovery::By::nothing)) return;
   const bool fails_over = recovery->by == analysis::Recovery::By::failover;

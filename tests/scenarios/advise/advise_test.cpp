@@ -16,7 +16,7 @@ namespace nines::scenarios::advise_test {
 TEST(AdviceFor, HasTheFiguresAndAlarmsOfTheFileThatItReturns) {
   const Source start = Source::open("camunda-three-zones", {{"cluster.profile", "camunda-8.8"}, {"operations.backup.every", "6h"}}).value();
   const Advised advised = advice_for({.needs = {.machine = "m7g.xlarge", .per_s = 30, .only = {"brokers=3", "zones=3"}}, .start = start}).value();
-  EXPECT_TRUE(advised.fits);
+  EXPECT_FALSE(advised.fits) << "the release does not support Arm";
   const Evaluation written = Evaluator().evaluate(Source::of({.scenario = {"new.yaml", advised.scenario}}).value());
   EXPECT_EQ(written.scenario().operations.value().backup.value().every, 6h);
   EXPECT_EQ(written.scenario().clusters.front().load.process_instances_per_s, 30);

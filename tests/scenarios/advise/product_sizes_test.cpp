@@ -67,7 +67,7 @@ TEST(ProductSizes, TheAdviceForKafkaSizesThreeControllersAndSaysSo) {
   const analysis::ShortAnswer& answer = advised.book.answer;
   EXPECT_FALSE(advised.fits);
   EXPECT_THAT(answer.title, HasSubstr("Kafka's controllers only"));
-  EXPECT_THAT(answer.sentences.at(0), HasSubstr("Take 3 controllers in 3 zones"));
+  EXPECT_THAT(answer.sentences.at(0), HasSubstr("The closest design has 3 controllers in 3 zones"));
   const auto throughput = std::find_if(answer.lines.begin(), answer.lines.end(), [](const auto& line) { return line.figure == "Throughput"; });
   ASSERT_NE(throughput, answer.lines.end());
   const std::string carried = throughput->words.substr(0, throughput->words.find(' ')) + "/s";

@@ -10,7 +10,7 @@ except ImportError:
     print("skipped: no PyYAML")
     sys.exit(77)
 
-CLOUD = "--region frankfurt --load 20,000/day --machine m6g.xlarge --only disk=gp3"
+CLOUD = "--region frankfurt --load 20,000/day --machine m6i.xlarge --only disk=gp3"
 THREE = "--only brokers=3 --only partitions=6 --only copies=3"
 SIX = "--only brokers=6 --only partitions=6 --only copies=3 --only zones=3"
 LARGE = "--load 120/s --tasks 10 --retention 10days"

@@ -2,9 +2,12 @@
 # A cluster on one machine that loses its data and restores a backup: how long this takes, and how much data is lost.
 . "$(dirname "$0")/common.sh"
 
+local_disk="--set faults.node-replacement.effect=replace"
+
 # All steps have a fixed duration: 5 minutes to detect the loss, 5 to decide, 100 s to download the backup. Then the brokers restart and replay 1 GiB.
 expect 0 "fixed steps" "$NINES" run camunda-single-node-backups --replications 100 --years 5 --format json --set faults.node-replacement.rate=2/year \
-  --set faults.node-replacement.duration=1min --set faults.site-loss=off --set faults.zone-loss=off --set operations.backup.download=100s --set cluster.load=none
+  --set faults.node-replacement.duration=1min --set faults.site-loss=off --set faults.zone-loss=off --set operations.backup.download=100s --set cluster.load=none \
+  $local_disk --set faults.data-deletion=off --set faults.volume-loss=off
 python3 - out <<'PY' || fail "the steps do not add up"
 import json, sys
 metrics = json.load(open(sys.argv[1]))["metrics"]
@@ -42,8 +45,8 @@ PY
 
 # The exact method adds the time of restores, unless other faults interrupt most of them. A simulation with backups uses the solved quorum losses.
 expect 0 "exactly" "$NINES" run camunda-single-node-backups --method exact
-expect 0 "exactly, with many losses" "$NINES" run camunda-single-node-backups --method exact --set operations.backup.size=60GiB --set faults.node-replacement.rate=10/year
-expect 3 "exactly, with endless restores" "$NINES" run camunda-single-node-backups --method exact --set operations.backup.download=48h --set faults.broker-crash.rate=500/year
+expect 0 "exactly, with many losses" "$NINES" run camunda-single-node-backups --method exact --set operations.backup.size=60GiB --set faults.node-replacement.rate=10/year $local_disk
+expect 3 "exactly, with endless restores" "$NINES" run camunda-single-node-backups --method exact --set operations.backup.download=48h --set faults.broker-crash.rate=500/year $local_disk
 grep -q 'operations.backup' err || fail "the refusal does not name the backup"
 expect 0 "three zones" "$NINES" run camunda-three-zones --replications 50 --format json --set operations.backup.every=1h
 python3 - out <<'PY' || fail "three zones with backups are not solved"

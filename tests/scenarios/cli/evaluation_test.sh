@@ -59,9 +59,9 @@ expect 0 "only a script" "$NINES" run camunda-three-zones --set catalogs.faults=
 says out "of downtime a year"
 
 for command in explain "compare --method exact camunda-three-zones"; do
-  expect 0 "the only disk is lost" "$NINES" $command camunda-single-node
+  expect 0 "the only disk is lost" "$NINES" $command camunda-single-node --set faults.node-replacement.effect=replace
   unwrap
-  grep -qE "once in 10 years,? from all causes" text || fail "$command lacks the frequent losses"
+  grep -qE "once in 9.8 years,? from all causes" text || fail "$command lacks the frequent losses"
 done
 
 # An expectation causes its figure to be computed, also in a solved sweep.

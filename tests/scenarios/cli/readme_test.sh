@@ -52,7 +52,7 @@ says verdict "mine.yaml is down"
 says verdict "for each minute saved"
 
 # The design in mine.yaml meets the requirements. Its expectations hold, because `run` ended with 0. Its metrics are checked here.
-for part in eu-central-1 "processInstances: 2500/h" "uptime.all >= 99.95%" "demand_met >= 99.95%" "cost.month <= 2500 EUR"; do says mine.yaml "$part"; done
+for part in eu-central-1 "processInstances: 20000/day" "busyHours: 8" "uptime.all >= 99.95%" "demand_met >= 99.95%" "cost.month <= 2500 EUR"; do says mine.yaml "$part"; done
 says one-zone.yaml "replication: 3"
 says nines-values.yaml "podDisruptionBudget"
 says decision.html "Frankfurt"

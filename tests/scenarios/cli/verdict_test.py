@@ -29,12 +29,12 @@ expect: [uptime.all >= 99.9%, rto <= 1h, rpo <= 15min]
 """
 TWO_REGIONS = """apiVersion: nines/v1
 kind: Scenario
-metadata: {name: two}
+metadata: {name: shop}
 catalogs: {prices: aws}
 topology:
   regions: [{name: eu-central-1, zones: [a, b]}, {name: eu-west-3, zones: [a, b]}]
-  nodePools: {brokers: {zones: "*/*", nodes: 4, type: m6i.4xlarge}}
-cluster: {profile: camunda-8.9, brokers: 4, partitions: 4, replication: 4, load: {processInstances: 5/s}}
+  nodePools: {brokers: {zones: "*/*", nodes: 4, type: m6i.4xlarge, disk: {type: gp3, size: 2Ti}}}
+cluster: {profile: camunda-8.9, brokers: 4, partitions: 4, replication: 4, load: {processInstances: 625/min}}
 operations: {platform: kubernetes, backup: {every: 24h}, failover: {}}
 expect: [uptime.all >= 99.9%, rto <= 1h, rpo <= 15min]
 """

@@ -249,7 +249,8 @@ TEST(Gating, RefusesATolerancesMetricThatIsNotJudged) {
 }
 
 // Without these failures, no disk is lost.
-const std::vector<Setting> safe_disks = {{"faults.site-loss", "off"}, {"faults.zone-loss", "off"}};
+const std::vector<Setting> safe_disks = {
+    {"faults.site-loss", "off"}, {"faults.zone-loss", "off"}, {"faults.data-deletion", "off"}, {"faults.volume-loss", "off"}};
 
 // Neither answer has the metric, because neither design can lose data.
 TEST(Gating, TakesTwoDesignsThatCannotLoseDataForEqual) {

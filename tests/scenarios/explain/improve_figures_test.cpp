@@ -56,9 +56,10 @@ TEST(Improve, UnevenZonesAreBetterWithFewerBrokersAsLongAsTheyCarryTheLoad) {
 
 // Of five replicas in two regions, the three in one region can commit alone.
 TEST(Improve, NamesTheRiskOfFiveCopiesInTwoRegionsAndKeepsARequiredRpo) {
-  const Setting one{"cluster.partitions", "1"}, light{"cluster.load.processInstances", "1/s"}, direct{"cluster.client.way", "leader"};
-  EXPECT_TRUE(has(improvements("camunda-two-regions-failover", {one, light, direct}), "a failover can then lose the last writes"));
-  EXPECT_FALSE(has(improvements("camunda-two-regions-failover", {one, light, direct, {"expect", "[rpo.site-loss <= 0s]"}}), "five replicas"));
+  const Setting tikv{"cluster", "{profile: tikv, brokers: 6, replication: 4, load: {appends: 1/s}, client: {way: leader}}"};
+  EXPECT_TRUE(has(improvements("camunda-two-regions-failover", {tikv}), "a failover can then lose the last writes"));
+  EXPECT_FALSE(has(improvements("camunda-two-regions-failover", {tikv, {"expect", "[rpo.site-loss <= 0s]"}}), "five replicas"));
+  EXPECT_FALSE(has(improvements("camunda-two-regions-failover", {{"cluster.partitions", "1"}}), "five replicas")) << "Camunda supports only four";
 }
 
 TEST(Improve, SaysNothingWhereNothingFails) {

@@ -59,14 +59,14 @@ TEST_F(ComparisonPaper, RecommendsTheCheapestDesignThatMeetsItsExpectations) {
   EXPECT_EQ(made.headline, "Recommended: enough");
   EXPECT_THAT(made.options, ElementsAre("enough", "best", "weak"));
   EXPECT_EQ(made.first, 2U);
-  EXPECT_THAT(made.figures.front().cells.back().note, HasSubstr("misses uptime.all >= 99.99%"));
+  EXPECT_THAT(made.figures.front().cells.back().note, HasSubstr("misses an availability of at least 99.99 % by 7.5 h a year"));
 }
 
 TEST_F(ComparisonPaper, JudgesADesignWithoutExpectationsByThoseOfAnother) {
   add("silent", 100, 500);
   add("strict", 300, 40, four_nines);
   EXPECT_EQ(paper().headline, "Recommended: strict");
-  EXPECT_THAT(paper().notes, ElementsAre("The expectations of strict are also applied to silent."));
+  EXPECT_THAT(paper().notes, ElementsAre("The requirements of strict are also applied to silent."));
 }
 
 TEST_F(ComparisonPaper, RecommendsNoDesignThatIsTooSmall) {
@@ -78,14 +78,14 @@ TEST_F(ComparisonPaper, RecommendsNoDesignThatIsTooSmall) {
 TEST_F(ComparisonPaper, RecommendsNothingIfAllDesignsMiss) {
   add("worse", 100, 500, four_nines);
   add("bad", 300, 400, four_nines);
-  EXPECT_EQ(paper().headline, "No design meets its expectations");
+  EXPECT_EQ(paper().headline, "No design meets every requirement");
   EXPECT_EQ(paper().options.front(), "bad");
 }
 
 TEST_F(ComparisonPaper, LeavesATradeOffToTheReaderIfNothingIsExpected) {
   add("cheap", 100, 500);
   add("good", 300, 40);
-  EXPECT_EQ(paper().headline, "good is the most available, but not the cheapest");
+  EXPECT_EQ(paper().headline, "Most available: good");
   add("both", 50, 30);
   EXPECT_EQ(paper().headline, "Recommended: both");
 }
@@ -97,9 +97,9 @@ TEST_F(ComparisonPaper, WarnsIfTheFirstBillCoversLess) {
 }
 
 TEST_F(ComparisonPaper, NamesTheDesignsThatGetNoColumn) {
-  for (const char* name : {"a", "b", "c", "d", "e"}) add(name, 100, 40);
+  for (const char* name : {"a", "b", "c", "d", "e", "f"}) add(name, 100, 40);
   EXPECT_EQ(paper().options.size(), most_paper_options);
-  EXPECT_THAT(paper().notes, ElementsAre(HasSubstr("without a column: e.")));
+  EXPECT_THAT(paper().notes, ElementsAre(HasSubstr("without a column: f.")));
 }
 
 TEST_F(ComparisonPaper, IsStoredWithAnAdviceAndAbsentInEarlierResults) {

@@ -53,7 +53,7 @@ TEST(People, ProceduresHaveTheirStepsAndAreAsFrequentAsTheirCauses) {
   ASSERT_NE(restore, nullptr);
   // The backup holds 3.39 GiB: the state, and one hour of log with 23.2 KiB for each of 30 process instances a second.
   EXPECT_NEAR((*restore)[3].value.value(), 300 + 300 + 27 + 172 + (10.2 + 50.3) * 3.39, 0.5);
-  EXPECT_NEAR((*restore)[2].value.value(), 0.096, 0.005);  // Restores per year: data are lost whenever the only machine is replaced.
+  EXPECT_NEAR((*restore)[2].value.value(), 0.0015 + 0.0017 + 0.002 + 0.0013, 0.0001);  // Restores a year: the volume, deletions, the region and the zone.
 }
 
 }  // namespace people_test

@@ -237,7 +237,8 @@ TEST(Recovery, DecidesRequirementsOfEveryDesign) {
   EXPECT_EQ(at_most(design("camunda-three-zones"), "rto.zone-outage", 1min), passed);
   EXPECT_EQ(at_most(design("camunda-three-zones"), "rto.region-outage", 2h), failed);
   EXPECT_EQ(at_most(design("camunda-three-zones"), "rpo.site-loss", 1h), failed);
-  EXPECT_EQ(at_most(design("camunda-single-node"), "rpo.node-replacement", 1h), failed);
+  EXPECT_EQ(at_most(design("camunda-single-node"), "rpo.node-replacement", 0s), passed) << "its volume survives";
+  EXPECT_EQ(at_most(design("camunda-single-node"), "rpo.volume-loss", 1h), failed);
   const world::Options both = design("camunda-two-regions-failover", {{"operations.backup.every", "1h"}});
   EXPECT_EQ(at_most(both, "rpo.site-loss", 0s), passed);
   EXPECT_EQ(at_most(both, "rto.site-loss", 16min), passed);

@@ -59,7 +59,7 @@ TEST(SiteLoss, AStandbyAlsoReplacesAZoneThatHadTheQuorum) {
 
 TEST(SiteLoss, IsAsFrequentInARunAsItsRate) {
   const Answer answer = answer_of(library("camunda-three-zones"));
-  EXPECT_NEAR(value(answer, "data_loss.per_year"), per_year, 1e-5);
+  EXPECT_NEAR(value(answer, "data_loss.per_year"), per_year + 0.0017, 1e-5) << "with the deletions of all data";
   ASSERT_EQ(answer.report.subject.clusters.size(), 1u);
   EXPECT_NEAR(answer.report.subject.clusters[0].site_losses_per_year, per_year, 1e-5);
   EXPECT_EQ(analysis::data_lost_with(answer.report.subject.clusters[0]), "once in 500 years: all data lost (no backup), 4 days to recover");

@@ -26,7 +26,7 @@ for shards in "$NINES_SOURCE_DIR"/tests/released/*/shards.tar.xz; do
 done
 tar xf "$released/shards.tar.xz"
 expect 0 "modes that the first release lacked" "$NINES" merge zones.csv --format json
-says out "did not have: zone-loss, site-loss"
+says out "did not have: volume-loss, zone-loss, site-loss"
 
 # The version of a result is only named if versions differ.
 expect 0 "a sweep of one version" "$NINES" sweep sweep.yaml --replications 30 -o one.h5 --full
