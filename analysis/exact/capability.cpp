@@ -16,6 +16,7 @@
 #include "models/quorum/quorum.hpp"
 #include "models/world/detail/entrances.hpp"
 #include "models/world/full_disks.hpp"
+#include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
 
 namespace nines::analysis {
@@ -47,6 +48,11 @@ double counted_share(const Law& law, Grace grace, Duration until) {
     counted += grace.counted_s(std::min(lasts_s, seconds(until)));
   }
   return counted / std::max(1e-300, all);
+}
+
+// With the wait for working hours, which outlasts any grace.
+Law time_away(const failure::Mode& mode) {
+  return mode.repair.people && !mode.repair.shift.always() ? Law::exponential(from_seconds(world::mean_repair_s(mode))) : mode.duration;
 }
 
 // Where a fault acts. Each index is 0 if the fault is not confined to one such place, and else counts from 1.
@@ -289,7 +295,7 @@ class Builder {
     const auto [known, fresh] = shares_.try_emplace({m, spots_[element], grace, until}, static_cast<std::uint32_t>(failed_.size()));
     if (fresh) {
       const auto [cached, is_new] = counted_.try_emplace({m, grace, until});
-      if (is_new) cached->second = counted_share(time_to_repair(mode(m)), grace, until);
+      if (is_new) cached->second = counted_share(time_away(mode(m)), grace, until);
       add(cached->second, no_mode, spots_[element]);
     }
     return Structure::element(known->second);

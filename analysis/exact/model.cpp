@@ -64,19 +64,28 @@ class MeanReplacement {
  public:
   explicit MeanReplacement(const world::Options& options) {
     for (const world::MemberReplacement& steps : options.member_replacements)
-      clusters_.emplace_back(world::Consequences(options, steps.cluster), world::mean_replacement_s(options, steps.cluster));
+      clusters_.push_back(
+          {world::Consequences(options, steps.cluster), world::mean_replacement_s(options, steps.cluster), seconds(failure::mean_wait(steps.shift))});
   }
 
-  double after(const failure::Element& element, failure::Effect effect) const {
+  double after(const failure::Element& element, const failure::Mode& mode) const {
+    // A short repair by people ends while they are still at work, so the replacement seldom waits again.
+    const failure::Shift& shift = mode.repair.shift;
+    const double at_work =
+        mode.repair.people && !shift.always() ? std::max(0.0, 1 - mode.duration.sample_mean_s() / (3600.0 * (shift.to_hour - shift.from_hour))) : 0;
     double longest_s = 0;
-    for (std::size_t c = 0; c < clusters_.size() && traits(effect).damages_disks(); ++c)
-      if (const world::Consequence hit = clusters_[c].first.of(element, effect); hit.empties && hit.by == world::RecoveryBy::election)
-        longest_s = std::max(longest_s, clusters_[c].second);
+    for (std::size_t c = 0; c < clusters_.size() && traits(mode.effect).damages_disks(); ++c)
+      if (const world::Consequence hit = clusters_[c].faults.of(element, mode.effect); hit.empties && hit.by == world::RecoveryBy::election)
+        longest_s = std::max(longest_s, clusters_[c].mean_s - at_work * clusters_[c].wait_s);
     return longest_s;
   }
 
  private:
-  std::vector<std::pair<world::Consequences, double>> clusters_;
+  struct OfCluster {
+    world::Consequences faults;
+    double mean_s = 0, wait_s = 0;  // The second is the part of the first that waits for working hours.
+  };
+  std::vector<OfCluster> clusters_;
 };
 
 AtomLaw law_of(const Atom& atom, const ModeMeans& mode, double start_s) {
@@ -158,7 +167,7 @@ Result<Model> faults_of(const world::Options& options) {
     const double wait_s = waits_alone(mode) ? seconds(failure::mean_wait(mode.repair.shift)) : 0;
     MeanStart start(model, mode);
     const auto add = [&](const failure::Element& element, double grows, bool grown) {
-      const double replacement_s = replacement.after(element, mode.effect), start_s = start.on(element) + replacement_s;
+      const double replacement_s = replacement.after(element, mode), start_s = start.on(element) + replacement_s;
       const AtomLaw law = law_of(means.up_s, means.down_s + wait_s, grows, grown, start_s);
       model.atoms.push_back({.mode = static_cast<std::uint16_t>(m),
                              .element = element,

@@ -115,9 +115,16 @@ class Ways {
     if (until > now_ && now_ != long_ago) {
       // Standalone gateways may move to other nodes. The barriers say when none of them runs.
       if (brokers_are_entrances() && running_ == 0) obstacles_.push_back({Kind::barrier, now_, until, 1, 1, mode_});
-      if (!cuts_.empty()) add_unreached(until);
+      if (!cuts_.empty()) add_unreached(std::min(until, rerouted_from()));
     }
     now_ = until;
+  }
+
+  // When a failover takes the users out of a region that is cut off: now if it has done so, and never if none is under way or follows.
+  Instant rerouted_from() const {
+    for (const Procedure& failover : record_.procedures)
+      if (failover.cluster == cluster_ && failover.forced != never && failover.rejoined > now_) return std::max(now_, failover.forced);
+    return never;
   }
 
   // The share of the clients whose server does not reach this broker.
@@ -135,6 +142,7 @@ class Ways {
   }
 
   void add_unreached(Instant until) {
+    if (until <= now_) return;
     // Unless a cut names a broker or a node, all brokers of a rack are reached alike.
     const bool is_fine = std::any_of(cuts_.begin(), cuts_.end(), [](const failure::Element& cut) {
       return cut.scope == failure::Scope::broker || cut.scope == failure::Scope::broker_pair || cut.scope == failure::Scope::node;
