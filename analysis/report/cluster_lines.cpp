@@ -219,17 +219,22 @@ std::string objectives_said(const Disaster& disaster) {
   return (disaster.takes_s ? "RTO " + time_said(*disaster.takes_s) : "RTO not known") + ", " + lost;
 }
 
+std::string place_said(const Disaster& disaster, const char* zone, const char* region) {
+  return disaster.is_mixed ? std::string(zone) + " or " + region : disaster.is_region ? region : zone;
+}
+
 AnswerLine recovery_line(const ClusterFigures& figures, const char* zone, const char* region) {
   const auto& [destruction, outage, deletion] = figures.cluster.disasters;
   if (!destruction) return {};
-  const auto place = [&](const Disaster& one) { return std::string("a ") + (one.is_region ? region : zone); };
+  const auto place = [&](const Disaster& one) { return "a " + place_said(one, zone, region); };
   std::string words = objectives_said(*destruction) + " if " + place(*destruction) + " is destroyed";
   std::vector<std::string> others;
   if (outage && outage->takes_s) others.push_back("an outage of " + place(*outage) + " takes " + time_said(*outage->takes_s));
   if (deletion && deletion->takes_s)
     others.push_back("data destroyed by mistake take " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s));
-  if (!others.empty()) words += "; not covered: " + others.front() + (others.size() > 1 ? "; " + others.back() : "");
-  if (figures.cluster.is_history_unknown) words += "; a large history takes longer to restore: give 'history'";
+  if (figures.cluster.has_lone_optimize) others.push_back(std::string("Optimize, which runs in one ") + region);
+  for (const std::string& other : others) words += (&other == &others.front() ? "; not covered: " : "; ") + other;
+  if (figures.cluster.is_history_unknown) words += "; the size of the history is not known, and a large one takes longer";
   return {.figure = "Recovery", .words = words};
 }
 

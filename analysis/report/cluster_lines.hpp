@@ -37,6 +37,7 @@ AnswerLine extrapolation_line(const ClusterFigures& figures);
 AnswerLine site_loss_line(const ClusterFigures& figures);  // "once in 500 years: all data lost (no backup), 4 days to recover"
 // "RTO 38 min and RPO 5 min if a region is destroyed; not covered: ...", with these words for places.
 AnswerLine recovery_line(const ClusterFigures& figures, const char* zone = "zone", const char* region = "region");
+std::string place_said(const Disaster& disaster, const char* zone = "zone", const char* region = "region");
 std::string objectives_said(const Disaster& disaster);  // "RTO 38 min, RPO 5 min"
 std::string lost_work_said(double seconds);             // "up to 5 min of data lost"; infinite: "all data lost".
 // Whether the requirements name an RTO or an RPO. Answers then have recovery_line() in place of site_loss_line().

@@ -49,6 +49,7 @@ std::string number(const Metric& metric, double value, Side side) {
     const Quantity quantity = quantity_of(without_cluster(metric));
     if (quantity == Quantity::uptime) return percent_up(value);
     if (quantity == Quantity::level) return level_text(value);
+    if (quantity == Quantity::count) return fixed(value, 0);
     if (without_cluster(metric).starts_with(named::downtime_share) || without_cluster(metric) == named::downtime_assumed) {
       if (side == Side::middle && value > 0 && value < 0.0005) return "< 0.1 %";
       return rounded_tenth(100 * value, side) + " %";

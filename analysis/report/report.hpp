@@ -70,6 +70,7 @@ struct Subject {
     std::size_t witnesses = 0;             // They are among `copies`.
     Disasters disasters{};
     bool is_history_unknown = false;  // A restore begins with a secondary storage whose size the scenario does not give.
+    bool has_lone_optimize = false;   // It runs in one of several regions, and a failover does not move it.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

@@ -74,6 +74,9 @@ class Writer {
     if (!has_requests) add_clients(subject_, answer_);
     for (const Expectation& expected : report_.expectations)
       if (expected.verdict == Verdict::passed) answer_.lines.push_back({"✓", plain(expected.text), AnswerLine::Mark::good});
+    if (const DesignVerdict verdict = verdict_of(report_); verdict.missed.size() < verdict.requirements && !verdict.obstacles.empty())
+      answer_.lines.push_back({"✗", verdict.kind == DesignVerdict::Kind::unsupported ? "the design is not supported: see above" : "the design cannot work: see above",
+                               AnswerLine::Mark::bad});
     return std::move(answer_);
   }
 

@@ -131,6 +131,7 @@ std::string requirement_said(const Expectation& line) {
                       : is_strict       ? " of less than "
                       : line.limit == 0 ? " of "
                                         : " of at most ";
+  if (line.metric == named::regions_outside && line.limit == 0) return "the rule on where data stay";
   if (line.metric == named::zones && is_lower && !is_strict) return "the minimum of " + limit_said(line) + " zones";
   const std::size_t own = line.text.find(line.metric);
   const std::string cluster = own > 0 && own < at && line.text[own - 1] == '.' ? " for " + line.text.substr(0, own - 1) : "";
@@ -139,7 +140,8 @@ std::string requirement_said(const Expectation& line) {
 
 std::string shortfall_said(const Expectation& line) {
   const KnownMetric* known = known_metric(line.metric);
-  if (line.verdict != Verdict::failed || !line.value || known == nullptr || *line.value == line.limit) return {};
+  if (line.verdict != Verdict::failed || !line.value || known == nullptr || *line.value == line.limit || line.metric == named::regions_outside)
+    return {};
   const double by = std::fabs(*line.value - line.limit);
   switch (known->quantity) {
     case Quantity::uptime: return time_said(by * 365.25 * 86'400) + " a year";

@@ -92,6 +92,8 @@ std::span<const KnownMetric> known_metrics() {
        "chance.",
        In::layout},
       {"layout.zones", "layout", count, neither, "hold replicas", "The number of zones that hold replicas of the cluster.", In::layout},
+      {"layout.regions_outside", "layout", count, lower, "hold data where none may be",
+       "The regions with machines or backups that are not known to lie in the area of operations.dataIn.", In::layout},
       {"machine.recommended", "layout", share, neither, "of the vendor's size",
        "The share that the brokers' machines have of the cores and memory that the vendor recommends for the load; at most 100 %.", In::layout},
       {"disk.fills_after", "disks", duration, higher, "without exports", "The time from a stop of exports until a full disk rejects commands.", In::durability},

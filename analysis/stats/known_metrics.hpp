@@ -32,6 +32,7 @@ inline constexpr const char* quorum_fraction = "quorum_loss.cluster.fraction";
 inline constexpr const char* quorum_per_year = "quorum_loss.cluster.per_year";
 inline constexpr const char* survives_zone = "layout.survives_zone";
 inline constexpr const char* zones = "layout.zones";
+inline constexpr const char* regions_outside = "layout.regions_outside";
 inline constexpr const char* recommended_size = "machine.recommended";
 inline constexpr const char* rto = "rto";
 inline constexpr const char* rpo = "rpo";

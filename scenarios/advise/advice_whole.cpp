@@ -169,9 +169,6 @@ void Adviser::add_recovery_warnings(Advice& advice) const {
   if (const Duration every = choice.design.backup_every; every > 0s && every < short_interval)
     warnings.push_back(fmt::format("Backups suit this RPO poorly: one is due every {}, and the RPO is missed as soon as one fails.",
                                    analysis::exact_time_said(seconds(every))));
-  if (site.regions.size() > 1 && needs_.business.has("optimize"))
-    warnings.push_back(fmt::format("Optimize runs only in {}. RTO and RPO do not cover it: after a loss there, it is restored from a backup.",
-                                   site.regions.front().name));
   if (!needs_.recovery || !advice.whole || choice.design.installation != nullptr) return;
   if (const auto rto = advice.whole->evaluation->metric(choices_.cluster, analysis::named::rto);
       rto && rto->value > seconds(*needs_.recovery) && advice.fits)

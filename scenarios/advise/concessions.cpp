@@ -14,6 +14,7 @@
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/requirement_words.hpp"
+#include "scenarios/catalog/reader/clouds.hpp"
 #include "scenarios/run/translate/support.hpp"
 #include "scenarios/schema/backup.hpp"
 
@@ -94,11 +95,23 @@ std::optional<Concession> concession_on(const analysis::Expectation& line, const
                     [is_it](Needs& changed) { std::erase_if(changed.start->expect, is_it); }};
 }
 
+// Returns false if the user has named no regions, so that those of the site are the nearest already.
+bool add_nearer_regions(const Site& site, const Needs& needs, const Catalogs& catalogs, Concessions& all) {
+  const cost::PriceBook* book = find_cloud(catalogs, needs.cloud);
+  if (book == nullptr || needs.regions.empty()) return false;
+  std::vector<std::string> names;
+  for (const cost::Region* region : cost::regions_around(*book, needs.region))
+    if (!region->zones.empty() && names.size() + 1 < site.regions.size()) names.push_back(region->name);
+  all.push_back({"nearer regions", analysis::listed(names), fmt::format(" --regions {}", fmt::join(names, ",")), 1,
+                 [names](Needs& changed) { changed.regions = names; }});
+  return !names.empty();
+}
+
 // All that the release needs to support the site. Returns false if options cannot give that.
 bool add_supports(const Site& site, const Needs& needs, const Catalogs& catalogs, Concessions& all) {
   if (site.unsupported.empty()) return true;
   const auto has = [&](const char* subject) { return std::count(site.unsupported_subjects.begin(), site.unsupported_subjects.end(), subject) > 0; };
-  if (needs.start || has("round_trip")) return false;
+  if (needs.start || (has("round_trip") && !add_nearer_regions(site, needs, catalogs, all))) return false;
   const std::string profile = has("regions") ? catalogs.profile(needs.profile)->support.more_regions_from : needs.profile;
   if (catalogs.profile(profile) == nullptr) return false;
   if (has("regions")) all.push_back(newer_release(profile));
@@ -182,7 +195,7 @@ std::vector<Concessions> concessions_for(const Candidate& design, const Scenario
 Concession third_site(const Premises& premises) {
   const Premises::DataCentre &first = premises.sites[0], &second = premises.sites[1];
   const Duration trip = premises.round_trip(first.name, second.name).value_or(0s);
-  const std::string name = first.name == "third" || second.name == "third" ? "third-site" : "third";
+  const std::string name = first.name == "new-place" || second.name == "new-place" ? "another-place" : "new-place";
   return {"a third site", "a small third site at the same distance",
           fmt::format(" --sites '{{{}: {{halls: {}}}, {}: {{halls: {}}}, {}: {{small: true}}}}' --round-trips {:g}ms", first.name, first.halls,
                       second.name, second.halls, name, 1000 * seconds(trip)),

@@ -30,7 +30,7 @@ struct Site {
   // What a cluster in one region has for the loss of that region.
   enum class Fallback : std::uint8_t {
     cold_standby,   // Backups in another region, and a plan to start machines there.
-    local_backups,  // There is no other place for them.
+    local_backups,  // There is no other place for them than those of the cluster.
     backups,        // At another own site, where no machines wait.
     warm_standby,   // Machines elsewhere hold the last backup.
     hot_standby,    // Machines elsewhere follow the cluster.

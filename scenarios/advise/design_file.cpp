@@ -185,7 +185,8 @@ std::string backup_value(const Needs& needs, const Design& design) {
 
 const char* remark_on(const Expectation& line, const Remarks& remarks) {
   namespace named = analysis::named;
-  const std::array<std::pair<std::string_view, const char*>, 8> all{{{named::uptime_all, "Every partition accepts writes."},
+  const std::array<std::pair<std::string_view, const char*>, 9> all{{{named::regions_outside, "Data stay where operations.dataIn says."},
+                                                                     {named::uptime_all, "Every partition accepts writes."},
                                                                      {named::demand_met, remarks.uptime.c_str()},
                                                                      {named::cost_month, remarks.budget.c_str()},
                                                                      {named::throughput_healthy, "The peak load, with a margin."},
@@ -212,6 +213,7 @@ std::vector<FileKey> operation_keys(const Needs& needs, const Design& design, co
   else if (site.fallback == cold_standby)
     keys.push_back({"standby", "{}"});
   if (!site.fallback_site.empty()) keys.push_back({"recoveryRegion", site.fallback_site});
+  if (!needs.business.data_in.empty() && !site.is_own) keys.push_back({"dataIn", needs.business.data_in});
   return keys;
 }
 

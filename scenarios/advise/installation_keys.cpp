@@ -108,12 +108,10 @@ FileKey history_key(const Store& store, const Needs& needs) {
   return key;
 }
 
-// A standby has its own managed storage, so `installations` is then 2.
-std::vector<FileKey> storage_services(const Installation& installation, int installations) {
+std::vector<FileKey> storage_services(const Installation& installation) {
   const Store& store = installation.storage.value();
-  const auto vcpus = static_cast<int>(store.vcpus) * store.nodes * installations;
-  const std::string disks = std::to_string(std::int64_t{store.disk_gib} * store.nodes * installations),
-                    servers = fmt::format("{} x {:g} vCPUs", store.nodes * installations, store.vcpus);
+  const auto vcpus = static_cast<int>(store.vcpus) * store.nodes;
+  const std::string disks = std::to_string(std::int64_t{store.disk_gib} * store.nodes), servers = fmt::format("{} x {:g} vCPUs", store.nodes, store.vcpus);
   std::vector<FileKey> keys;
   const bool is_managed = store.hosting == Hosting::managed;
   if (is_managed && store.kind == StorageKind::rdbms) {
@@ -123,11 +121,11 @@ std::vector<FileKey> storage_services(const Installation& installation, int inst
   if (is_managed)
     keys.insert(keys.end(),
                 {{store.memory_gib > store.vcpus * managed_gib_per_vcpu ? "opensearch-memory-vcpu" : "opensearch-vcpu", std::to_string(vcpus), servers + '.'},
-                 {"opensearch.m5.large", std::to_string(opensearch_masters * installations), "Dedicated masters."},
+                 {"opensearch.m5.large", std::to_string(opensearch_masters), "Dedicated masters."},
                  {"opensearch-gp3", disks}});
   if (!installation.has_own_database)
-    keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(identity_database_vcpus * installations), "The database for log-ins."},
-                             {"postgres-storage", std::to_string(identity_database_gib * installations)}});
+    keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(identity_database_vcpus), "The database for log-ins."},
+                             {"postgres-storage", std::to_string(identity_database_gib)}});
   return keys;
 }
 
@@ -143,18 +141,15 @@ void keep_own_services(const std::vector<ServiceCount>& own, std::vector<FileKey
 
 InstallationKeys keys_of(const Installation& installation, const Needs& needs, const Site& site, const std::string& pool) {
   InstallationKeys keys{.pools = pool_keys(installation, site)};
-  const bool has_standby = site.has_standby();
-  const std::size_t installations = has_standby ? 2 : 1;
-  std::vector<FileKey> services{{"load-balancer", std::to_string(site.regions.size() - (site.has_small_third ? 1 : 0) + (has_standby ? 1 : 0))}};
+  std::vector<FileKey> services{{"load-balancer", std::to_string(site.regions.size() - (site.has_small_third ? 1 : 0))}};
   // A NAT gateway of Google serves a whole region.
-  if (installation.is_in_cloud)
-    services.push_back({"nat-gateway", std::to_string(installations * (needs.cloud == "gcp" ? site.regions.size() : site.zones()))});
+  if (installation.is_in_cloud) services.push_back({"nat-gateway", std::to_string(needs.cloud == "gcp" ? site.regions.size() : site.zones())});
   if (installation.storage) {
     const Store& store = *installation.storage;
     const std::string path = needs.start ? needs.start->cluster : "cluster";
     add_components(installation, pool, path.substr(path.find('.') + 1), keys);
     keys.cluster.push_back(history_key(store, needs));
-    const std::vector<FileKey> more = storage_services(installation, static_cast<int>(installations));
+    const std::vector<FileKey> more = storage_services(installation);
     services.insert(services.end(), more.begin(), more.end());
     if (installation.shares_machines())
       keys.costs.push_back({"secondaryStorage", fmt::format("{{nodes: {}, disk: {{type: {}, size: {}Gi}}}}",

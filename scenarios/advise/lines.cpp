@@ -38,7 +38,7 @@ bool is_met_by_listing(const Expectation& line, const Needs& needs) {
   const auto is_it = [&](const Expectation& own) { return own.text == line.text; };
   if (needs.start && std::any_of(needs.start->expect.begin(), needs.start->expect.end(), is_it)) return false;
   const std::string_view metric = name_of(line).own();
-  return metric == named::throughput_healthy || metric == named::recommended_size || metric == named::backup_interval;
+  return metric == named::throughput_healthy || metric == named::recommended_size || metric == named::backup_interval || metric == named::regions_outside;
 }
 
 bool is_on_recovery(const Expectation& line) { return name_of(line).own() == named::rto || name_of(line).own() == named::rpo; }
@@ -72,6 +72,7 @@ std::vector<Expectation> required_lines(const Needs& needs, const Offer& offer) 
   if (needs.start ? needs.start->asks_for_zones : needs.least_zones() > 1)
     add(prefix + named::zones, at_least, needs.least_zones(), std::to_string(needs.least_zones()));
   if (needs.least_size > 0 && !needs.start) add(prefix + named::recommended_size, at_least, needs.least_size, percent_text(needs.least_size));
+  if (!needs.business.data_in.empty() && !needs.has_own_sites()) add(prefix + named::regions_outside, at_most, 0, "0");
   if (needs.recovery) add(prefix + named::rto, at_most, seconds(*needs.recovery), duration_value(*needs.recovery));
   if (needs.lost_data) add(prefix + named::rpo, at_most, seconds(*needs.lost_data), duration_value(*needs.lost_data));
   if (const Duration every = needs.longest_backup_interval(); !needs.start)

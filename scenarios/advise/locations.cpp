@@ -100,8 +100,9 @@ std::vector<Site> own_sites(const Needs& needs, const Catalogs& catalogs) {
   for (const Site::Fallback fallback : fallbacks)
     sites.push_back({.regions = {regions[0]}, .fallback = fallback, .fallback_site = regions[1].name, .is_own = true});
   if (const bool has_failover = product_of(needs).has_region_failover; has_failover || needs.plans_recovery())
-    sites.push_back({.regions = {regions[0], regions[1]}, .fallback = backups, .is_own = true, .has_failover = has_failover});
-  if (regions.size() > 2) sites.push_back({.regions = regions, .fallback = backups, .is_own = true, .has_small_third = centres.back().is_small});
+    sites.push_back({.regions = {regions[0], regions[1]}, .fallback = local_backups, .is_own = true, .has_failover = has_failover});
+  if (regions.size() > 2)
+    sites.push_back({.regions = regions, .fallback = local_backups, .is_own = true, .has_small_third = centres.back().is_small});
   return sites;
 }
 

@@ -71,7 +71,7 @@ struct Needs {
   double asked_uptime() const { return uptime.value_or(promise ? 0 : usual_uptime); }
   int least_zones() const { return zones.value_or(has_own_sites() ? 1 : usual_zones); }
   Duration may_lose() const { return lost_data.value_or(usual_lost_data); }
-  Duration longest_backup_interval() const { return std::max(usual_lost_data, may_lose()); }
+  Duration longest_backup_interval() const { return std::clamp(may_lose(), usual_lost_data, Duration{365 * 24h}); }
   bool plans_recovery() const { return lost_data || recovery; }
   bool allows_more_regions() const { return has_own_sites() || !regions.empty() || plans_recovery(); }
   Platform runs_on() const { return platform.value_or(Platform::kubernetes); }

@@ -61,7 +61,9 @@ Result<Arguments> recalled_advice(const Arguments& typed, const analysis::Proven
     if (const Option* option = one.starts_with("--") ? option_named(one.substr(2), bit(Command::advise)) : nullptr)
       one = "--" + std::string(long_name(*option));
   // A typed option replaces the recorded one. Restrictions add up.
-  const std::vector<std::string> now = typed.canonical_words();
+  Arguments given = typed;
+  if (!typed.has_typed("profile")) given.needs.profile.clear();  // Its default must not replace the recorded one.
+  const std::vector<std::string> now = given.canonical_words();
   for (const std::string& one : now) {
     if (one == "--only" || one == "--without") continue;
     const auto recorded = one.starts_with("--") ? std::find(words.begin(), words.end(), one) : words.end();

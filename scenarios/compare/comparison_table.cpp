@@ -32,7 +32,9 @@ std::string data_loss_cell(const DesignColumn& design) {
 
 std::string recovery_cell(const DesignColumn& design) {
   const auto& worst = design.figures.cluster.disasters.destruction;
-  return worst ? analysis::objectives_said(*worst) + (worst->is_region ? " if a region is destroyed" : " if a zone is destroyed") : "";
+  return worst ? analysis::objectives_said(*worst) + " if a " + analysis::place_said(*worst) + " is destroyed" +
+                     (design.figures.cluster.has_lone_optimize ? "; Optimize is not covered" : "")
+               : "";
 }
 
 // Costs belong to the whole scenario, not to one cluster.

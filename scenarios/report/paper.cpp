@@ -83,10 +83,15 @@ Paper::Cell throughput_cell(const PaperColumn& column) {
   if (!healthy) return {};
   const analysis::Subject::Cluster& cluster = column.figures.cluster;
   Paper::Cell cell{analysis::throughput_said(*healthy, cluster.commands), {}, *healthy < cluster.demand_per_s || column.misses({"throughput."})};
+  double least = *healthy;
   for (const auto& [name, place] : {std::pair{analysis::named::throughput_node_lost, "node"},
                                     {analysis::named::throughput_zone_lost, column.places.zone},
                                     {analysis::named::throughput_region_lost, column.places.region}})
-    if (const double left = column.figures.value(name).value_or(0); left > 0) cell.note = analysis::rate_number(left) + " without a " + place;
+    if (const double left = column.figures.value(name).value_or(0); left > 0 && left <= least) {
+      least = left;
+      cell.note = analysis::rate_number(left) + " without a " + place;
+    }
+  if (!cell.note.empty() && cluster.has_fragile_storage) cell.note += "; if the storage fails with it, only until the disks are full";
   return cell;
 }
 
@@ -127,8 +132,8 @@ std::string item_said(const cost::Item& item) {
                                                            {"opensearch.m5.large", "managed OpenSearch, masters"},
                                                            {"postgres-storage", "managed PostgreSQL, disks"},
                                                            {"postgres-vcpu", "managed PostgreSQL, servers"}};
-  const auto found = services.find(item.what);
-  return found == services.end() ? item.what : found->second;
+  const auto found = services.find(item.product);
+  return found == services.end() || !item.what.starts_with(item.product) ? item.what : found->second + item.what.substr(item.product.size());
 }
 
 Paper::Bill paper_bill(const Scenario& scenario) {
@@ -241,6 +246,11 @@ Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole
   for (const PaperColumn& column : columns)
     clusters.push_back({column.world ? &*column.world : nullptr, column.option->cluster, &column.option->verdict});
   paper.losses = loss_rows(clusters, places);
+  for (const PaperColumn& column : columns)
+    if (column.figures.cluster.has_lone_optimize && column.option->verdict.is_met())
+      paper.notes.push_back(
+          fmt::format("{}: Optimize runs in one {}. If that is lost, it is restored from a backup, which takes longer than the times above.",
+                      column.option->title, places.region));
   if (!others.empty()) paper.notes.push_back("Also weighed, but without a column: " + analysis::listed(others) + '.');
   paper.assumptions = assumption_lines(columns.front());
   if (whole.scenario == nullptr) return paper;

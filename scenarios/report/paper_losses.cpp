@@ -53,10 +53,10 @@ std::string recovery_time_said(const Recovery& recovery) {
 std::string lost_data_said(const Recovery& recovery, const ClusterInWorld& in, const failure::Mode& mode) {
   switch (recovery.loss) {
     case Recovery::Loss::nothing: return "no data lost";
-    case Recovery::Loss::last_writes: return "the last " + analysis::time_said(recovery.lost.value) + " of data lost";
     case Recovery::Loss::unknown: return "data can be lost";
     case Recovery::Loss::perhaps_all: return "all data can be lost";
     case Recovery::Loss::all: return "all data lost";
+    case Recovery::Loss::last_writes:
     case Recovery::Loss::since_copy: break;
   }
   return analysis::lost_work_said(most_lost_s(*in.world, in.cluster, mode, recovery));

@@ -57,9 +57,10 @@ void draw_backups(const Scenario& scenario, Picture& picture) {
   const std::string region = picture.is_own ? "site" : "region";
   const bool are_elsewhere = operations.backup && operations.backup->place == Backup::Place::another_region;
   if (const auto& backup = operations.backup) {
-    const std::string place = !are_elsewhere                       ? "the same " + region
-                              : operations.recovery_region.empty() ? "another " + region
-                                                                   : operations.recovery_region;
+    const std::string place = !are_elsewhere && scenario.topology.regions.size() > 1 ? "the " + region + "s above"
+                              : !are_elsewhere                                       ? "the same " + region
+                              : operations.recovery_region.empty()                   ? "another " + region
+                                                                                     : operations.recovery_region;
     picture.backups = "every " + analysis::exact_time_said(seconds(backup->every)) + (picture.is_own ? ", kept at " : ", kept in ") + place;
   }
   if (are_elsewhere) picture.second_parts.push_back({.name = "Backups", .count = 1});

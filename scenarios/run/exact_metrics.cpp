@@ -128,7 +128,10 @@ void add_requests(const world::Options& world, std::size_t cluster, const GapSum
   const bool wait_together = world.clusters[cluster].partitions.size() == 1 || world.services.clients[cluster].brokers.size() == 1;
   const double delayed = (wait_together ? 1 : 1 - free_share) * sum.delayed().value;
   const double failover_s = sum.failovers().value > 0 ? sum.failover_time().value / sum.failovers().value : 0;
-  const double lost = analysis::lost_on_ways(world, cluster, failover_s), off = analysis::ways_off * lost;
+  const double lost = analysis::lost_on_ways(world, cluster, failover_s);
+  // Clients that talk to leaders lose only what they wait beyond the failover, and that after a silent fault can differ from the mean of all.
+  const bool follows_leaders = world.services.clients[cluster].rules.way == clients::Way::leader;
+  const double off = analysis::ways_off * lost + (follows_leaders ? lost - analysis::lost_on_ways(world, cluster, (1 + analysis::ways_off) * failover_s) : 0);
   Share failed = *failing + analysis::Gap{lost - delayed, lost - delayed - off, lost - delayed + off};
   failed.value = std::max(failed.value, failed.low);
   out.push_back(uptime_metric(name, failed, "as the uptimes; what clients lose on their way is approximated fault by fault"));

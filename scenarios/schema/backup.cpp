@@ -79,7 +79,7 @@ std::optional<Duration> longest_backup_interval(const Scenario& scenario, Durati
     for (const Cluster& cluster : scenario.clusters) longest = std::max(longest, time_at(scenario, cluster, every));
     return longest;
   };
-  std::chrono::seconds low{0}, high = std::chrono::floor<std::chrono::seconds>(std::min(rpo, year)) + 1s;
+  std::chrono::seconds low{0}, high = std::chrono::floor<std::chrono::seconds>(std::min<Duration>(rpo, 365 * 24h)) + 1s;
   while (high - low > 1s) {
     const std::chrono::seconds middle = (low + high) / 2;
     (middle + takes(middle) <= rpo ? low : high) = middle;

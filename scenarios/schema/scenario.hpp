@@ -290,6 +290,7 @@ struct Operations {
   std::optional<ReplacedBy> replaced_by{};  // Absent: as each product needs it.
   std::optional<Law> replacing_takes{};
   std::string recovery_region{};  // It keeps the backups and the standby; empty: it has no name.
+  std::string data_area{};        // Where data must stay: "the EU". Empty: anywhere.
 };
 
 // Bytes a second that a load writes to the logs of a cluster, without counting replicas.

@@ -9,7 +9,7 @@
 namespace nines::analysis {
 
 SolvedEmptyWait::SolvedEmptyWait(Model& model, const world::Options& options, std::size_t cluster, const std::vector<Impact>& impacts, std::uint32_t margin)
-    : margin_(margin) {
+    : margin_(margin), heals_(options.clusters[cluster].members.healing.acts()) {
   std::vector<std::uint32_t> tolerated;
   std::vector<Dual> laws;  // Only the faults that empty disks have a slope, so the solver counts the losses that their returns would end.
   for (const Impact& impact : impacts) {
@@ -78,6 +78,7 @@ void SolvedEmptyWait::derive_overlaps(const Derivation& derivation) const {
     emptied_per_s += kind.added ? sum.per_s : 0;
   }
   if (std::any_of(kinds_.begin(), kinds_.end(), [](const Kind& kind) { return kind.is_coupled; })) off += 1;  // Queues are left out.
+  if (heals_) off += 1;                          // So is the removal of the member that is away, after which nobody waits for it.
   off += std::min(1.0, emptied_per_s * wait_s);  // A further lost disk may end the wait with a restore, or fall into the same one.
   for (const Kind& kind : kinds_) {
     if (!kind.added) continue;

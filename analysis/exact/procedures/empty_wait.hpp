@@ -30,6 +30,7 @@ class SolvedEmptyWait {
   double mean_wait_s(const Derivation& derivation) const;
 
   std::uint32_t margin_;
+  bool heals_;
   std::vector<Kind> kinds_;
   double others_ = 1;  // How many further faults are present when a member waits, on average.
   std::optional<Submodel> tolerated_;

@@ -9,6 +9,7 @@ struct Disaster {
   bool is_region = false;           // Of a place: it is a region, not a zone.
   std::optional<double> takes_s{};  // Until writes resume, on average. Absent if the repair waits for a crew or for parts.
   double loses_s = 0;               // The most that is lost of the latest work. Infinite: all data.
+  bool is_mixed = false;            // The time is that of one kind of place, and the loss that of the other.
 };
 
 // Each is absent if no failure mode causes it.

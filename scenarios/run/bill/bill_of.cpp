@@ -75,6 +75,10 @@ void add_platform(Draft& draft) {
   }
   for (const ServiceCount& service : draft.costs.services)
     draft.buy("costs.services." + service.name, Category::platform, service.name, service.name, service.count);
+  // Scenarios without a recovery region count the services of their standby themselves.
+  if (!needs_standby_machines(draft) || draft.scenario.operations.value_or(Operations{}).recovery_region.empty()) return;
+  for (const ServiceCount& service : draft.costs.services)
+    draft.buy("costs.services." + service.name, Category::platform, service.name, service.name + ", for the standby", service.count);
 }
 
 void add_people(Draft& draft) {

@@ -1,5 +1,6 @@
 #include "scenarios/run/figures/layout_answer.hpp"
 
+#include <algorithm>
 #include <set>
 #include <string>
 #include <utility>
@@ -10,6 +11,7 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/interval.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/catalog/reader/places.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
@@ -52,6 +54,20 @@ analysis::Metric zones_metric(const world::Options& world, std::size_t cluster) 
   return exact_metric(analysis::named::zones, static_cast<double>(zones.size()), "counted");
 }
 
+// A place for backups that has no name counts as outside.
+analysis::Metric regions_outside_metric(const Scenario& scenario, const Operations& operations) {
+  std::set<std::string> regions;
+  for (const NodePool& pool : scenario.topology.pools)
+    for (const std::string& zone : pool.occupied) regions.insert(zone.substr(0, zone.find('/')));
+  if (operations.standby || (operations.backup && operations.backup->place == Backup::Place::another_region))
+    regions.insert(operations.recovery_region);
+  const auto is_outside = [&](const std::string& name) {
+    const cost::Region* region = scenario.prices ? cost::find_region(*scenario.prices, name) : nullptr;
+    return region == nullptr || !lies_in(*region, operations.data_area);
+  };
+  return exact_metric(analysis::named::regions_outside, static_cast<double>(std::count_if(regions.begin(), regions.end(), is_outside)), "counted");
+}
+
 std::string remedy_for_brokers(const Product& product) {
   return product.words.say("Pin each {broker} to a zone") + (product.chart.empty() ? "" : " ('nines advise --helm' writes that)") +
          ", then write 'spread: zone'. " +
@@ -74,6 +90,7 @@ analysis::Metrics layout_metrics(const Scenario& scenario, const world::Options&
     analysis::Metrics own{metric_of(scenario.clusters[c], world.topology), zones_metric(world, c)};
     if (const auto share = share_of_recommended_size(scenario, scenario.clusters[c]))
       own.push_back(exact_metric(analysis::named::recommended_size, *share, "the profile's sizes"));
+    if (scenario.operations && !scenario.operations->data_area.empty()) own.push_back(regions_outside_metric(scenario, *scenario.operations));
     for (analysis::Metric& metric : own) metric.name.insert(0, prefix);
     analysis::set_cluster(own, prefix);
     metrics.insert(metrics.end(), own.begin(), own.end());

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "analysis/exact/away.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -202,9 +203,11 @@ analysis::Disasters disasters_of(const world::Options& world, std::size_t cluste
     analysis::Disaster one{.is_region = mode.scope == failure::Scope::region, .loses_s = most_lost_s(world, cluster, mode, *recovery)};
     if (recovery->time) one.takes_s = recovery->time->mean.value;
     std::optional<analysis::Disaster>& worst = mode.deletes ? all.deletion : loses(mode, mode.scope) ? all.destruction : all.outage;
-    const double loses_s = std::max(one.loses_s, worst ? worst->loses_s : 0);
-    if (!worst || one.takes_s.value_or(infinity) >= worst->takes_s.value_or(infinity)) worst = one;
-    worst->loses_s = loses_s;
+    if (!worst) worst = one;
+    const analysis::Disaster other = one.takes_s.value_or(infinity) >= worst->takes_s.value_or(infinity) ? std::exchange(*worst, one) : one;
+    if (other.loses_s <= worst->loses_s) continue;
+    worst->loses_s = other.loses_s;
+    worst->is_mixed = worst->is_mixed || other.is_mixed || other.is_region != worst->is_region;
   }
   return all;
 }

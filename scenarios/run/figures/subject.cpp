@@ -108,6 +108,9 @@ analysis::Subject::Cluster subject_of(const Cluster& written, const world::Optio
   for (const std::size_t region : regions) cluster.regions.push_back(world.topology.regions[region].name);
   if (!regions.empty()) add_site(cluster, world, index, *zones.begin(), *regions.begin());
   add_product(cluster, written, world, index);
+  cluster.has_lone_optimize = regions.size() > 1 && std::any_of(written.components.begin(), written.components.end(), [](const Component& one) {
+                                return one.spec.name == "optimize" && one.spec.replicas == 1;
+                              });
   cluster.disasters = disasters_of(world, index);
   cluster.is_history_unknown = world::restore_of(world, index) != nullptr && written.exports() && !written.support.storages.empty() && !written.history;
   return cluster;

@@ -76,6 +76,15 @@ std::optional<std::string> too_frequent_backups(const Scenario& scenario, const 
                      analysis::time_said(seconds(takes)), analysis::exact_time_said(seconds(every)));
 }
 
+std::optional<std::string> recovery_in_place(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+  if (!scenario.operations || scenario.operations->recovery_region.empty()) return std::nullopt;
+  const std::string& name = scenario.operations->recovery_region;
+  for (const auto& replicas : world.clusters[cluster].partitions)
+    for (const world::Replica& replica : replicas)
+      if (world.topology.regions[world::region_of(world, replica.broker).index()].name != name) return std::nullopt;
+  return fmt::format("Backups and standby in {} are lost with the cluster, which runs there; {}. Name another operations.recoveryRegion.", name, left_out);
+}
+
 // The simulation keeps the content of every disk across a stop of its machine.
 std::optional<std::string> disks_in_memory(const Scenario& scenario, const Cluster& cluster) {
   for (const NodePool& pool : scenario.topology.pools)
@@ -181,6 +190,7 @@ std::vector<analysis::Alarm> obstacles_of_cluster(const Scenario& scenario, cons
   add("disk", too_small_disk(scenario, world, cluster));
   add("history", too_much_history(scenario.clusters[cluster]));
   add("backup_interval", too_frequent_backups(scenario, scenario.clusters[cluster]));
+  add("recovery_region", recovery_in_place(scenario, world, cluster));
   add("disks_in_memory", disks_in_memory(scenario, scenario.clusters[cluster]));
   add("quota", exceeded_quota(scenario.clusters[cluster]));
   add("write_size", too_large_write(scenario.clusters[cluster]));

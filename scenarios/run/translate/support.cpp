@@ -92,7 +92,7 @@ std::optional<std::string> unsupported_regions(const std::string& profile, const
 std::vector<Excess> excesses_of(const std::string& profile, const VendorSupport& support, const RegionUse& use) {
   std::vector<Excess> all;
   if (const auto sentence = unsupported_regions(profile, support, use.regions)) all.push_back({"regions", *sentence});
-  const std::string there = fmt::format("In {} {}{}, the release {}", use.regions, use.noun, use.regions == 1 ? "" : "s", profile);
+  const std::string there = fmt::format("With {} {}{}, the release {}", use.regions, use.noun, use.regions == 1 ? "" : "s", profile);
   const std::vector<std::string>& storages = supported_storages(support, use.regions);
   if (!use.storage.empty() && !storages.empty() && !is_among_words(use.storage, storages))
     all.push_back({"storage", fmt::format("{} supports only {}, not {}", there, analysis::listed(storages), use.storage)});
@@ -131,7 +131,7 @@ std::vector<Excess> excesses_of(const Scenario& scenario, const world::Options& 
   std::vector<Excess> all = excesses_of(written.profile_name, support, use);
   const bool has_rule = use.regions == 2 && support.two_region_replicas > 0 && written.placement == Placement::round_robin;
   if (has_rule && (written.replication != support.two_region_replicas || written.brokers % 2 != 0))
-    all.push_back({"replication", fmt::format("In 2 {}s, the release {} needs {} replicas and an even number of brokers", use.noun,
+    all.push_back({"replication", fmt::format("With 2 {}s, the release {} needs {} replicas and an even number of brokers", use.noun,
                                               written.profile_name, support.two_region_replicas)});
   add_machine_excesses(scenario, written, all);
   add_distance_excesses(written, world, cluster, all);

@@ -249,7 +249,7 @@ struct OperationsDocument {
   Written<LastReplicaDocument> last_replica{};
   RequestsDocument reserved{};
   MemberReplacementDocument member_replacement{};
-  Written<std::string> recovery_region{};
+  Written<std::string> recovery_region{}, data_in{};
 };
 template <>
 struct Table<OperationsDocument> {

@@ -258,8 +258,12 @@ Fields<OperationsDocument> Table<OperationsDocument>::fields() {
           "standby",
           "How people start the cluster in another region when its region is lost for good; '{}' takes all defaults. Default: nothing is prepared, "
           "and it takes as long as the failure mode 'site-loss' says."),
-      optional_field<Name, &OperationsDocument::recovery_region>(
-          "recoveryRegion", "The region or site that keeps the backups and the standby. A standby is billed at its prices. Default: it has no name."),
+      optional_field<Name, &OperationsDocument::recovery_region>("recoveryRegion",
+                                                                 "The region or site that keeps the backups and the standby. A standby is billed at "
+                                                                 "its prices, with costs.services. Default: it has no name."),
+      optional_field<Text, &OperationsDocument::data_in>(
+          "dataIn",
+          "Where data and backups must stay: eu, or a country such as germany. The metric 'layout.regions_outside' counts the regions elsewhere."),
       optional_field<OrOff<Object<RegionFailoverDocument>>, &OperationsDocument::failover>(
           "failover",
           "How people continue in the other region when one of two regions is lost, and how they return; '{}' takes all defaults. Default: nobody "

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "analysis/stats/text.hpp"
+#include "scenarios/catalog/reader/places.hpp"
 #include "scenarios/schema/backup.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
@@ -124,6 +125,9 @@ void resolve_operations(const Document& document, Scenario& scenario, Context& c
   if (written.backup) resolve_backup(*written.backup, operations);
   if (written.standby) resolve_standby(*written.standby, operations, context);
   if (written.recovery_region.ok) operations.recovery_region = *written.recovery_region;
+  if (written.data_in.ok) operations.data_area = area_named(*written.data_in).value_or("");
+  if (written.data_in.ok && operations.data_area.empty())
+    context.error(written.data_in.place, "no cloud has a region there; expected eu, or a country such as germany or CH");
   if (written.downtime_cost.ok) operations.downtime_cost_per_h = converted(scenario.costs, *written.downtime_cost);
   scenario.operations = std::move(operations);
 }

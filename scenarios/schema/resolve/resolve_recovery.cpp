@@ -65,7 +65,7 @@ void resolve_history(const HistoryDocument& written, const Catalogs& catalogs, c
   History history = history_by_rules(written, cluster);
   const StorageNodes nodes = storage_nodes(scenario, cluster, catalogs);
   history.nodes = cluster.storage.is_relational ? 1 : std::max(1, nodes.count);
-  history.disk_bytes = history.nodes * (written.disk.ok ? static_cast<double>(*written.disk) : nodes.disk_bytes);
+  history.disk_bytes = history.nodes * (written.disk.ok ? std::max(1.0, static_cast<double>(*written.disk)) : nodes.disk_bytes);
   const double each = written.copy_rate.ok ? *written.copy_rate : storage_copy_rate(cluster.storage, nodes.disk_bytes_per_s);
   history.copy_bytes_per_s = std::max(history.nodes * each, history.bytes / seconds(year));
   if (!written.size.ok)
@@ -116,11 +116,6 @@ void explain_backup(const Backup& backup, const Scenario& scenario, Context& con
 }
 
 void check_recovery_region(const Written<std::string>& name, const Scenario& scenario, const Operations& operations, Context& context) {
-  const auto runs_there = [&](const NodePool& pool) {
-    return std::all_of(pool.occupied.begin(), pool.occupied.end(), [&](const std::string& zone) { return zone.starts_with(*name + '/'); });
-  };
-  if (std::all_of(scenario.topology.pools.begin(), scenario.topology.pools.end(), runs_there))
-    return context.warning(name.place, "the cluster itself runs in '" + *name + "', and the figures assume another region; name that one");
   if (!operations.standby && (!operations.backup || operations.backup->place == Backup::Place::same_region))
     return context.warning(name.place, "'operations.recoveryRegion' has no effect without a standby or backups in another region");
   const std::vector<std::string> known = scenario.prices ? cost::regions(*scenario.prices) : std::vector<std::string>{};

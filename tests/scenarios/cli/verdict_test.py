@@ -138,6 +138,16 @@ class Verdicts(unittest.TestCase):
             self.assertIn(words, verdict["text"])
         self.assertEqual(self.solved("two.yaml", "cluster.components={optimize: {}}")["design_verdict"]["kind"], "met")
 
+    def test_the_place_of_the_copies_is_judged(self):
+        rule = ("operations.dataIn=eu", "expect=[layout.regions_outside <= 0]")
+        for kind, region in {"met": "eu-west-3", "missed": "us-east-1", "cannot_work": "eu-central-1"}.items():
+            self.assertEqual(self.solved("warm.yaml", *rule, "operations.recoveryRegion=" + region)["design_verdict"]["kind"], kind)
+        self.assertRegex(self.text("run warm.yaml --method exact", "operations.recoveryRegion=eu-central-1"), "✓ rpo <= 15min ✗ the design cannot work")
+
+    def test_an_earlier_advice_keeps_its_product(self):
+        self.nines("advise --profile etcd-3.6 --region frankfurt --machine m6i.large --only regions=1 --only copies=3 --max-loss 1h -o n.h5")
+        self.assertIn("Take 3 members", self.text("advise --from n.h5 --uptime 99.9%"))
+
     def test_a_load_means_the_same_in_all_commands(self):
         self.assertIn("10.4 needed", self.text("run cold.yaml --method exact --load 300,000/day"))
         self.assertIn("3.47 needed", self.text("run two.yaml --method exact --load 300k/day"))

@@ -104,6 +104,10 @@
     cluster.history.running: 50000000
     cluster.history.size: 5TiB
     operations.recoveryRegion: eu-central-1
+- base: priced
+  figures: solved
+  with: {operations.backup.every: 1h}
+  changes: {operations.dataIn: eu}
 - base: plain
   figures: obstacles
   with: {cluster.history.size: 500GiB}
