@@ -15,7 +15,7 @@ async function printed_pages(page, hidden) {
 }
 
 async function check_two_pages(page, least_points) {
-  is(page, await printed_pages(page, 'header, main'), 2, 'the printed pages of the paper');
+  is(page, await printed_pages(page, 'script'), 2, 'the printed pages of the paper');
   const points = await page.$$eval('.sheet', sheets => sheets.map(sheet => parseFloat(sheet.style.getPropertyValue('--printed'))));
   check(points.length === 2 && points.every(size => size >= least_points), `${page.title_of_test}: the paper is printed in ${points} points`);
 }
@@ -33,12 +33,15 @@ async function advice() {
   const page = await open(browser, `${folder}/advice.html`);
   await check_two_pages(page, 8);
   await shows(page, '#paper h1', /^Recommended: 3 zones$/);
-  await shows(page, '#paper .lead', /^Take 3 brokers in 3 zones of us-east-1.*The whole installation costs [\d,]+ USD a month\./);
+  await shows(page, '#paper .lead', /^Take 3 brokers in 3 zones of us-east-1.*The whole installation has \d+ machines and costs [\d,]+ USD a month, or [\d,]+ USD a year\./);
   await shows(page, '#paper dd', /^100 instances\/s; 125\/s at peaks; one task in each process is assumed$/, /^1,200 USD a month$/, /people on call/);
+  await shows(page, '#paper .title', /^Camunda 8\.9 for 100 instances\/s in us-east-1$/);
   await row_says(page, 'Verdict', /^Recommended/);
-  await row_says(page, 'Cost a month, only the brokers', /^\d+ USD$/);
+  await row_says(page, 'Cost a month, only the brokers', /^\d+ USD[\d,]+ USD a year$/);
   await row_says(page, 'A region is destroyed', /^[\d.]+ (min|h), restoreup to 24 h of data lost$/);
-  await shows(page, '#paper .area li', /^Broker$/, /Elasticsearch$/, /Connectors$/);
+  is(page, await page.locator('.options td:nth-child(2) .bad').count(), 0, 'red figures of a design that misses nothing');
+  await shows(page, '#paper .area > b', /^Region us-east-2$/);
+  await shows(page, '#paper .area li', /^Backups$/, /^Broker$/, /Elasticsearch$/, /Connectors$/);
   await shows(page, '#paper .pair td', /m7i\.xlarge/, /^User tasks$/);
   await shows(page, '#paper .foot', /on \d{4}-\d\d-\d\d\. Calculated by nines \d.* Catalogue prices of \d{4}-\d\d-\d\d.*Page 2 of 2$/);
 }
@@ -46,10 +49,11 @@ async function advice() {
 async function both() {
   const page = await open(browser, `${folder}/both.html`);
   await check_two_pages(page, 8);
+  await page.evaluate(() => document.body.classList.add('with-details'));
   is(page, await printed_pages(page, 'script'), 2 + (await printed_pages(page, '#paper')), 'the pages of the paper and the details');
   await shows(page, '#paper h1', /^Recommended: three-zones$/);
   is(page, await texts(page, '.options thead th'), ['three-zones', 'one-zone'], 'the columns');
-  await row_says(page, 'Verdict', /^Recommended/, /^Ruled outIt misses availability at least 99\.985 %\.$/);
+  await row_says(page, 'Verdict', /^Recommended/, /^Ruled outIt misses an availability of at least 99\.985 % by .* a year\.$/);
   await row_says(page, 'A zone is destroyed', /s, automaticno data lost$/, /all data lost$/);
   await row_says(page, 'A region is destroyed', /restoreup to 6 h of data lost$/, /all data lost$/);
   is(page, await page.locator('.choose option:checked').textContent(), 'three-zones', 'the design in the details');
