@@ -10,6 +10,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/installation.hpp"
+#include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/advise/price_list.hpp"
 
@@ -66,7 +67,15 @@ std::vector<std::string> Adviser::programs_to_double(const Design& whole, const 
 std::vector<std::string> Adviser::programs_to_double() {
   if (choices_.installations.empty()) return {};
   const Aim load{.per_s = needs_.load(), .peak_per_s = needs_.least_capacity(), .carries = Aim::Carries::always};
-  const auto design = judge_.cheapest(load, [&](std::uint64_t one) { return is_allowed(one); });
+  // Options that pick an alternative must not change the programs, or it would cost more than the advice has said.
+  const auto is_usual = [&](std::uint64_t one) {
+    const Site& site = choices_.site_of(one);
+    const bool has_zones = needs_.has_own_sites() || site.zones() >= Needs::usual_zones;
+    return has_zones && is_site_allowed(site, needs_) && choices_.has_supported_disk(one) && choices_.has_enough_memory(one) &&
+           choices_.layout_of(one).copies >= 3;
+  };
+  auto design = judge_.cheapest(load, is_usual);
+  if (!design) design = judge_.cheapest(load, [&](std::uint64_t one) { return is_allowed(one); });
   if (!design || choices_.design(*design).installation == nullptr) return {};
   return programs_to_double(choices_.design(*design), judge_.of_layout(*design));
 }

@@ -103,14 +103,20 @@ void Overview::add_alarms(analysis::ShortAnswer& answer) const {
     for (const analysis::Alarm& alarm : pick_->alarms) answer.alarms.push_back(alarm.text);
   const AxisWords words(*space_);
   std::set<analysis::Alarm::Kind> told;
-  for (const auto& [point, alarm] : alarms_) {
+  // A warning that the pick has too is printed already.
+  auto alarms = alarms_;
+  std::erase_if(alarms, [&](const auto& one) {
+    return pick_ && one.second.kind == analysis::Alarm::Kind::warning &&
+           std::find(pick_->alarms.begin(), pick_->alarms.end(), one.second) != pick_->alarms.end();
+  });
+  for (const auto& [point, alarm] : alarms) {
     const auto is_of_kind = [&, kind = alarm.kind](const auto& other) { return other.second.kind == kind && !(pick_ && pick_->point == other.first); };
     if ((pick_ && pick_->point == point) || !told.insert(alarm.kind).second) continue;
     std::vector<std::string> own;
-    for (const auto& other : alarms_)
+    for (const auto& other : alarms)
       if (other.first == point && other.second.kind == alarm.kind && (own.empty() || alarm.kind == analysis::Alarm::Kind::warning))
         own.push_back(analysis::plain(other.second.text));
-    const auto others = static_cast<std::uint64_t>(std::count_if(alarms_.begin(), alarms_.end(), is_of_kind)) - own.size();
+    const auto others = static_cast<std::uint64_t>(std::count_if(alarms.begin(), alarms.end(), is_of_kind)) - own.size();
     std::string place = words.design(point);
     if (const std::string conditions = words.conditions(point); !conditions.empty()) place += (place.empty() ? "" : ", ") + conditions;
     std::string text = fmt::format("With {}: {}", place, fmt::join(own, " "));

@@ -58,7 +58,6 @@ Result<std::vector<po::option>> parse(int argc, const char* const* argv) {
       described.add_options()(option.name, "");
     else
       described.add_options()(option.name, po::value<std::string>(), "");
-    if (!option.second_name.empty()) described.add_options()(std::string(option.second_name).c_str(), po::value<std::string>(), "");
   }
   described.add_options()("version", "")("operand", po::value<std::vector<std::string>>());
   po::positional_options_description positional;

@@ -1,5 +1,6 @@
 #include "scenarios/cli/options/completion.hpp"
 
+#include <algorithm>
 #include <string_view>
 
 #include "scenarios/cli/options/command_table.hpp"
@@ -45,7 +46,6 @@ std::vector<std::string> operand_words(const CommandText& text, const BuiltIn& n
 std::vector<std::string> spellings(const Option& option) {
   std::vector<std::string> words{"--" + std::string(long_name(option))};
   if (const std::string_view letter = short_name(option); !letter.empty()) words.push_back("-" + std::string(letter));
-  if (!option.second_name.empty()) words.push_back("--" + std::string(option.second_name));
   return words;
 }
 
@@ -81,7 +81,9 @@ std::string bash_command(const CommandText& text, const BuiltIn& names) {
 std::string bash(const BuiltIn& names) {
   std::vector<std::string> with_value, all;
   for (const Option& option : options()) {
-    if (!takes_value(option) || option_named(long_name(option)) != &option) continue;  // Rows may share a name: list it once.
+    const auto has_its_name = [&](const Option& other) { return long_name(other) == long_name(option); };
+    if (!takes_value(option) || &*std::find_if(options().begin(), options().end(), has_its_name) != &option)
+      continue;  // Rows may share a name: list it once.
     const std::vector<std::string> spelled = spellings(option);
     with_value.insert(with_value.end(), spelled.begin(), spelled.end());
   }
@@ -191,7 +193,6 @@ std::string fish(const BuiltIn& names) {
     for (const Option* option : options_of(text.command)) {
       out += start + " -l " + std::string(long_name(*option));
       if (const std::string_view letter = short_name(*option); !letter.empty()) out += " -s " + std::string(letter);
-      if (!option->second_name.empty()) out += " -l " + std::string(option->second_name);
       const std::vector<std::string> chosen = choices(text.command, *option, names);
       if (takes_file(*option)) {
         out += " -r -F";

@@ -16,7 +16,6 @@ namespace {
 std::string spelled(const Option& option) {
   std::string text = "--" + std::string(long_name(option));
   if (const std::string_view letter = short_name(option); !letter.empty()) text = "-" + std::string(letter) + ", " + text;
-  if (!option.second_name.empty()) text += ", --" + std::string(option.second_name);
   return option.placeholder[0] == '\0' ? text : text + ' ' + option.placeholder;
 }
 

@@ -98,7 +98,6 @@ std::string options_section(Command command) {
     std::string term;
     if (const std::string_view letter = short_name(option); !letter.empty()) term = bold("-" + std::string(letter)) + ", ";
     term += bold("--" + std::string(long_name(option)));
-    if (!option.second_name.empty()) term += ", " + bold("--" + std::string(option.second_name));
     if (option.placeholder[0] != '\0') term += ' ' + italic(option.placeholder);
     out += entry(term, roff(option.help));  // Without a capital letter: the text may begin with a value to type, such as "aws".
   }

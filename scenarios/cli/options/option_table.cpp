@@ -1,6 +1,7 @@
 #include "scenarios/cli/options/option_table.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <limits>
 
 #include "scenarios/cli/options/business_options.hpp"
@@ -279,7 +280,17 @@ std::vector<Option> options_into(Arguments& a) {
 
 const std::vector<Option>& options() {
   static Arguments unused;
-  static const std::vector<Option> rows = options_into(unused);
+  static std::deque<std::string> helps;
+  static const std::vector<Option> rows = [] {
+    std::vector<Option> all;
+    for (const Option& option : options_into(unused)) {
+      all.push_back(option);
+      if (option.second_name == nullptr) continue;
+      const std::string& help = helps.emplace_back("the same as --" + std::string(long_name(option)));
+      all.push_back({option.second_name, option.placeholder, help.c_str(), option.commands, option.value, option.traits});
+    }
+    return all;
+  }();
   return rows;
 }
 
@@ -295,7 +306,7 @@ std::string_view short_name(const Option& option) {
 
 const Option* option_named(std::string_view name, unsigned of, const std::vector<Option>& among) {
   const auto found = std::find_if(among.begin(), among.end(), [&](const Option& option) {
-    return (long_name(option) == name || (!name.empty() && option.second_name == name)) && (option.commands & of) != 0;
+    return (long_name(option) == name || (option.second_name != nullptr && option.second_name == name)) && (option.commands & of) != 0;
   });
   return found == among.end() ? nullptr : &*found;
 }

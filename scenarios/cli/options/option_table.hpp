@@ -31,7 +31,7 @@ struct Option {
   unsigned commands;  // The commands that have this option: bit() of each.
   OptionValue value;
   unsigned traits = 0;
-  std::string_view second_name{};  // Another long name with the same meaning.
+  const char* second_name = nullptr;  // Another long name with the same meaning. The table for printing has a row for it.
 };
 
 std::vector<Option> options_into(Arguments& arguments);  // The table for reading a command line into `arguments`.

@@ -64,7 +64,7 @@ machines:
   vm: {cores: 4, memory: 16GiB, price: 120 EUR/month}
 END
 expect 0 "own sites" "$NINES" advise plan/sites.yaml --write sites.yaml -o sites.h5
-for text in "Take 4 brokers in berlin and hamburg" "order: 1.2 tasks" "One site?" "A standby?" "Three sites?" "that needs camunda-8.10"; do flat "$text"; done
+for text in "Take 4 brokers in berlin and hamburg" "order: 1.2 tasks" "One site?" "A warm standby?" "Three sites?" "that needs camunda-8.10"; do flat "$text"; done
 cp plan/sites.yaml needs.yaml
 rm -r plan
 expect 0 "without the files" "$NINES" advise --from sites.h5 --write again.yaml

@@ -31,7 +31,7 @@ with tempfile.TemporaryDirectory() as name:
     design, values, variables, head = written(work, f"{CLOUD} {SIX} --tasks 10")
     assert claimed_zones(values, "orchestration") == [["eu-central-1a"], ["eu-central-1b"], ["eu-central-1c"]] * 2
     assert "own Elasticsearch only for development and tests" in head and "own Keycloak and PostgreSQL only for development and tests" in head
-    assert "every 24h to another region" in head and not variables
+    assert "every 24h to eu-central-2" in head and not variables
     check_import(work, design)
     check_survives(work)
 

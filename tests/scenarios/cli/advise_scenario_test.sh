@@ -82,11 +82,11 @@ expect 3 "an unknown cluster" "$NINES" advise two.yaml --cluster c
 # Two regions recover in minutes only while people are on call. Three regions would do, but not with this release.
 expect 4 "recovery in working hours" "$NINES" advise --region eu-central-1 --load 20/s --machine m6i.xlarge --only partitions=6 --without regions=1 \
   --without copies=5 --max-recovery 30min --coverage 8x5 --write regions.yaml
-for text in "Not met: rto.site-loss <= 30min" "Slower recovery" "camunda-8.10"; do says out "$text"; done
+for text in "Not met: rto <= 30min" "Slower recovery" "camunda-8.10"; do says out "$text"; done
 sed 's/8x5/24x7/' regions.yaml >on-call.yaml
 expect 0 "a scenario in two regions" "$NINES" advise on-call.yaml --machine m6i.xlarge --only partitions=6 --write new.yaml
 agrees new.yaml --method exact
-for text in "failover: {}" "rto.site-loss <= 30min"; do says new.yaml "$text"; done
+for text in "failover: {}" "rto <= 30min"; do says new.yaml "$text"; done
 
 # The printed options lead to the design whose price was named. On these machines it misses its load in rare states.
 price() { sed -n 's/^ *Cost  *\([0-9]*\) USD a month.*/\1/p' out; }

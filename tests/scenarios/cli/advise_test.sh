@@ -22,8 +22,9 @@ says err "This is the advised design of designs.h5."
 
 # The designs are a sweep that 'nines sweep' processes too.
 expect 0 "designs as a sweep" "$NINES" advise --region us-east-1 --profile etcd-3.5 --load 100/s --space space.yaml --write etcd-0.yaml
-expect 0 "one of them" "$NINES" sweep space.yaml --method exact --only 0
+expect 4 "one of them, in too few zones" "$NINES" sweep space.yaml --method exact --only 0
 says out "1 design"
+says out "layout.zones >= 3"
 
 # Other requirements are answered from the file, with the same choice as a new search.
 expect 0 "a smaller budget" "$NINES" advise --from designs.h5 --budget 2000 --write again.yaml

@@ -66,8 +66,7 @@ TEST(Completion, HelpExplainsEveryOptionOfACommandAndNoOther) {
       EXPECT_EQ(matches(help, R"(^  (?:-\w, )?--([a-z-]+))"), in_table(text.command)) << text.name;
       for (const Option& option : options()) {
         if ((option.commands & bit(text.command)) == 0) continue;
-        const std::string second = option.second_name.empty() ? "" : ", --" + std::string(option.second_name);
-        const std::string entry = in_one_line("--" + std::string(long_name(option)) + second + ' ' + option.placeholder + ' ' + option.help);
+        const std::string entry = in_one_line("--" + std::string(long_name(option)) + ' ' + option.placeholder + ' ' + option.help);
         EXPECT_NE(flowing.find(entry), std::string::npos) << text.name << ": " << entry;
       }
       EXPECT_TRUE(flowing.ends_with(in_one_line(std::regex_replace(text.example, std::regex(";"), "")))) << help;

@@ -76,7 +76,7 @@ FEATURES = {
     "plain": Feature({}),
     "backup": Feature({"operations": {"backup": {"every": "1h"}}}, ("rare",), "backup"),
     "slow-restore": Feature({"operations": {"backup": {"every": "1h", "download": "24h"}}}, ("rare",), "backup"),
-    "standby": Feature({"operations": {"backup": {"every": "1h"}, "standby": {"kind": "hot"}}}, ("rare",), "backup"),
+    "standby": Feature({"operations": {"backup": {"every": "1h"}, "standby": {"kind": "warm"}}}, ("rare",), "backup"),
     "failover-24x7": Feature({**TWO_REGIONS, "operations": {"failover": {}}}, ("rare",), "failover"),
     "failover-8x5": Feature({**TWO_REGIONS, "operations": {"failover": {}, "coverage": "8x5"}}, ("rare",), "failover"),
     "disruption-budget": Feature(

@@ -112,7 +112,7 @@ class ProductRules(unittest.TestCase):
 
     def test_advice_names_a_write_that_the_product_rejects(self):
         for profile, limit in (("etcd-3.6", "1.5 MiB"), ("nats-2.14", "1 MiB")):
-            answer = self.text(f"advise --profile {profile} --region us-east-1 --load 1/s --payload 2MB")
+            answer = self.text(f"advise --profile {profile} --region us-east-1 --load 1/s --payload 2MB", code=4)
             self.assertIn(f"accepts at most {limit} in one write", answer)
 
     def test_the_linger_of_kraft_is_in_the_latency_of_run_and_incident(self):

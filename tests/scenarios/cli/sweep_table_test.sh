@@ -30,7 +30,7 @@ YAML
 expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact -q -o timers.h5 -o timers.csv
 says out p99
 has_row '200ms[ -]+unstable'
-has_row '500ms .* [12]\.[0-9] s .*pass!.*'
+has_row '500ms .* [12]\.[0-9] s .*unsupported.*'
 has_row '5s .* ([6-9]\.[0-9]|1[0-9]) s .*best.*'
 tr -s ' \n' ' ' <out >flat
 says flat "at least 10 round trips"

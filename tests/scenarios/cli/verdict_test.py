@@ -169,7 +169,7 @@ class Verdicts(unittest.TestCase):
         text = self.text(call + "--rpo 0s --rto 1h", more=three, codes=(0,))
         self.assertEqual(text, self.text(call + "--max-loss 0s --max-recovery 1h", more=three))
         self.assertIn("Take 3 members", text)
-        self.assertIn("backup: {every: 24h}", (self.folder / "a.yaml").read_text())
+        self.assertIn("backup: {every: 24h", (self.folder / "a.yaml").read_text())
         self.assertIn("is given twice", self.nines(call + "--rpo 0s --max-loss 1h", more=three, codes=(2,)).stderr)
         self.assertIn("Two sites cannot keep a majority after either fails. Add a third.",
                       self.text(call + "--rpo 0s", more=(*sites, "{north: {}, south: {}}"), codes=(4,)))

@@ -18,7 +18,7 @@ function paper_facts(lines) {
 }
 
 function paper_alarms() {
-  const shown = paper.alarms.slice(0, 4).map(alarm => paper_words(alarm, 300)),
+  const shown = paper.alarms.slice(0, 4).map(alarm => paper_words(alarm, 240)),
     more = paper.alarms.length - shown.length;
   return alarms(more > 0 ? [...shown, `The details have ${counted(more, 'more alarm', 'more alarms')}.`] : shown);
 }
@@ -122,13 +122,13 @@ function paper_section(program) {
     el('p', {class: 'kind'}, el('b', null, 'Decision paper'), paper.author && el('span', null, shortened(paper.author, 100))),
     el('p', {class: 'title'}, paper.title && el('b', null, shortened(paper.title, 160)), el('span', null, paper_words(paper.subject, 200))),
     el('h1', null, shortened(paper.headline, 120)),
-    el('p', {class: 'lead'}, paper_words(paper.sentences.join(' '), 800)),
+    el('p', {class: 'lead'}, paper_words(paper.sentences.join(' '), 600)),
     paper_alarms(),
     paper.requirements.length > 0 && [el('h2', null, 'Requirements'), paper_facts(paper.requirements)],
     el('h2', null, paper.options.length > 1 ? 'Options' : 'The design'),
     options_table(),
     paper.ways_out?.length > 0 && [el('h2', null, 'Ways out'), paper_facts(paper.ways_out.slice(0, 4))],
-    paper.notes.slice(0, 4).map(note => el('p', {class: 'remark'}, paper_words(note, 300))),
+    paper.notes.slice(0, 3).map(note => el('p', {class: 'remark'}, paper_words(note, 240))),
     el('p', {class: 'signature'}, el('span', null, 'Approved by'), el('span', null, 'Date and signature')),
   );
   const second = paper_sheet(
