@@ -110,8 +110,9 @@ class Writer {
   }
 
   void add_failed() {
-    for (const Expectation& expected : report_.expectations) {
+    for (const Expectation& expected : report_.expectations)
       if (expected.verdict != Verdict::passed) answer_.alarms.push_back(miss_said(expected));
+    for (const Expectation& expected : report_.expectations) {
       if (expected.verdict == Verdict::passed && !expected.guess.empty())
         answer_.alarms.push_back("Whether " + plain(expected.text) + " holds depends on " +
                                  (expected.metric.starts_with("throughput.") || expected.metric.starts_with("latency.")

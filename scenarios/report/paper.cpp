@@ -44,7 +44,7 @@ PaperColumn paper_column(const PaperOption& option, const PlaceWords& places) {
   PaperColumn column{.option = &option, .figures = {&option.metrics, option.prefix}, .places = places};
   if (option.scenario == nullptr) return column;
   column.world = to_world(*option.scenario);
-  column.figures.cluster = subject_of(option.scenario->clusters[option.cluster], *column.world, option.cluster);
+  column.figures.cluster = subject_of(*option.scenario, *column.world, CostAnswer(*option.scenario)).clusters[option.cluster];
   return column;
 }
 

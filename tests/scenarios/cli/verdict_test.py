@@ -144,6 +144,10 @@ class Verdicts(unittest.TestCase):
             self.assertEqual(self.solved("warm.yaml", *rule, "operations.recoveryRegion=" + region)["design_verdict"]["kind"], kind)
         self.assertRegex(self.text("run warm.yaml --method exact", "operations.recoveryRegion=eu-central-1"), "✓ rpo <= 15min ✗ the design cannot work")
 
+    def test_the_paper_of_an_advice_shows_where_data_stay(self):
+        self.nines("advise --region frankfurt --profile etcd-3.6 --load 500/s --data-in eu --rto 4h --write a.yaml -o paper.html", codes=(0,))
+        self.assertIn("the EU", (self.folder / "paper.html").read_text())
+
     def test_an_earlier_advice_keeps_its_product(self):
         self.nines("advise --profile etcd-3.6 --region frankfurt --machine m6i.large --only regions=1 --only copies=3 --max-loss 1h -o n.h5")
         self.assertIn("Take 3 members", self.text("advise --from n.h5 --uptime 99.9%"))

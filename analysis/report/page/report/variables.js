@@ -16,6 +16,8 @@ const metric_titles = {
   'failover.mean': 'Failover time, mean',
   'failover.p50': 'Failover time, median',
   'failover.p99': 'Failover time, p99',
+  rto: 'RTO',
+  rpo: 'RPO',
   'rto.site-loss': 'RTO after the loss of the location',
   'rpo.site-loss': 'RPO after the loss of the location',
   'data_loss.per_year': 'Data losses',
@@ -42,7 +44,7 @@ function notation_of({quantity, unit}) {
   if (quantity === 'duration') return alone(duration);
   if (quantity === 'uptime') return alone(availability);
   if (quantity === 'level') return alone(level);
-  return alone(quantity === 'nines' ? number : share => rounded(100 * share) + '\u00a0%');
+  return alone(['nines', 'count'].includes(quantity) ? number : share => rounded(100 * share) + '\u00a0%');
 }
 
 function metric_variable(metric, column) {
