@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/compare/decision.hpp"

@@ -145,7 +145,7 @@ Exit validate(const Arguments& arguments) {
     verdicts.back()[4] = design.words;
     verdicts.back()[5] = design.key;
     if (!arguments.quiet)
-      for (const std::string& flaw : design.flaws) log_warning(operand + ": " + flaw);
+      for (const std::string& flaw : design.flaws) log_warning(fmt::format("{}: {}", operand, flaw));
     for (const Explanation& one : file.scenario->explanations) values.push_back({one.path, one.value, one.source});
   }
   const Format format = arguments.format.value_or(Format::table);

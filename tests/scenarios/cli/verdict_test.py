@@ -86,7 +86,8 @@ class Verdicts(unittest.TestCase):
                     self.assertEqual(other["kind"], kind, call)
 
     def test_explain_begins_with_the_miss_and_its_remedy_works(self):
-        self.assertRegex(self.text("explain cold.yaml"), r"^shop: [^!]*! Not met: rto <= 1h .* Remedy keep a warm standby .* Write operations.standby.kind: warm Avail")
+        self.assertRegex(self.text("explain cold.yaml"),
+                         r"^shop: [^!]*! Not met: rto <= 1h .* Remedy keep a warm standby .* Write operations.standby.kind: warm Avail")
         stale = ("operations.backup.every=24h",)
         remedy = [f"{row['path']}={row['value']}" for row in self.data("explain cold.yaml", *stale)["remedy"]["rows"]]
         self.assertEqual(len(remedy), 2)
