@@ -141,8 +141,8 @@ TEST(ShortAnswer, SaysWhichExpectationFailsAndWhichHangsOnAGuess) {
   report.expectations.push_back({.text = "cost.month <= 500 USD", .verdict = Verdict::failed, .because = "cost.month 652.39 USD a month"});
   const ShortAnswer answer = short_answer(report);
   ASSERT_EQ(answer.alarms.size(), 2u);
-  EXPECT_THAT(answer.alarms[0], HasSubstr("depends on how often failures really happen: 99.91 to 99.998 %"));
-  EXPECT_THAT(answer.alarms[1], HasSubstr("Not met: cost.month <= 500 USD"));
+  EXPECT_THAT(answer.alarms[0], HasSubstr("Not met: cost.month <= 500 USD"));
+  EXPECT_THAT(answer.alarms[1], HasSubstr("depends on how often failures really happen: 99.91 to 99.998 %"));
 }
 
 TEST(ShortAnswer, LeavesOutWhatAMethodDoesNotKnow) {
