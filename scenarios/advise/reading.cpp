@@ -6,7 +6,6 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/parallel/in_order.hpp"
-#include "scenarios/schema/resolve/resolve.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
@@ -31,7 +30,8 @@ Result<Scenario> scenario_of(const Needs& needs, const Offer& offer, const Desig
 
 Errors design_warnings(const Scenario& scenario) {
   Errors warnings = scenario.warnings;
-  std::erase_if(warnings, [](const Error& warning) { return warning.what.ends_with(measured_trip_advice); });
+  for (const std::string& trip : scenario.topology.unmeasured_trips)
+    std::erase_if(warnings, [&](const Error& warning) { return warning.what == trip; });
   return warnings;
 }
 

@@ -120,7 +120,7 @@ std::string part_said(const SizedPart& part, const char* data) {
 const char* billed_part(const cost::Item& item, const Installation& installation) {
   const auto is_for = [&](std::string_view word) { return item.purpose.find(word) != std::string::npos; };
   const bool is_managed_database = installation.storage && installation.storage->kind == StorageKind::rdbms && installation.storage->hosting == Hosting::managed;
-  if (is_for("standby") || item.what.ends_with("for the standby")) return "standby";
+  if (is_for("standby")) return "standby";
   if (is_for("object-storage") || is_for("backups")) return "backups";
   if (item.category == cost::Category::traffic) return "traffic";
   if (is_for("postgres")) return is_managed_database ? "secondary storage" : "database";

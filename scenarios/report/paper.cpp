@@ -133,7 +133,7 @@ std::string item_said(const cost::Item& item) {
                                                            {"postgres-storage", "managed PostgreSQL, disks"},
                                                            {"postgres-vcpu", "managed PostgreSQL, servers"}};
   const auto found = services.find(item.product);
-  return found == services.end() || !item.what.starts_with(item.product) ? item.what : found->second + item.what.substr(item.product.size());
+  return found == services.end() ? item.what : found->second + (item.purpose == "standby" ? ", for the standby" : "");
 }
 
 Paper::Bill paper_bill(const Scenario& scenario) {

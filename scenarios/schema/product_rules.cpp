@@ -154,10 +154,8 @@ analysis::ProductWords table_words_of(const Scenario& scenario) {
 }
 
 std::string release_said(const Cluster& cluster) {
-  const std::string &profile = cluster.profile.name, &product = product_of(cluster).words.name;
-  const std::string last = profile.substr(profile.rfind('-') + 1);
-  const bool is_number = last.find_first_not_of("0123456789.") == std::string::npos;
-  return product.empty() ? cluster.profile_name : is_number ? product + ' ' + last : product;
+  const Product& product = product_of(cluster);
+  return product.words.name.empty() || product.chart.empty() ? cluster.profile_name : product.words.name + ' ' + product.chart;
 }
 
 const RecommendedSize* recommended_size(const Product& product, double per_s) {

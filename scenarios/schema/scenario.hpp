@@ -95,6 +95,7 @@ struct Topology {
   std::vector<topology::LinkBetween> between;  // Links between two regions or two zones, from the catalogue and the scenario.
   Clients clients = Clients::inside;
   std::vector<OwnMachine> machines{};
+  std::vector<std::string> unmeasured_trips{};  // Those of the scenario's warnings that say that a round trip is estimated or assumed.
 };
 
 using broker::Spread;

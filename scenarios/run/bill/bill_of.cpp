@@ -77,8 +77,11 @@ void add_platform(Draft& draft) {
     draft.buy("costs.services." + service.name, Category::platform, service.name, service.name, service.count);
   // Scenarios without a recovery region count the services of their standby themselves.
   if (!needs_standby_machines(draft) || draft.scenario.operations.value_or(Operations{}).recovery_region.empty()) return;
+  std::vector<cost::Item>& items = draft.priced.bill.items;
+  const std::size_t first = items.size();
   for (const ServiceCount& service : draft.costs.services)
     draft.buy("costs.services." + service.name, Category::platform, service.name, service.name + ", for the standby", service.count);
+  for (std::size_t i = first; i < items.size(); ++i) items[i].purpose = "standby";
 }
 
 void add_people(Draft& draft) {

@@ -54,9 +54,6 @@ bool glob(std::string_view pattern, std::string_view name);
 // scenario is complete except for its explanations and warnings.
 Scenario read_tree(const Node& root, const std::string& file, const Catalogs& catalogs, Context& context);
 
-// The end of the warnings on a round trip that is estimated or assumed.
-inline constexpr const char* measured_trip_advice = "under topology.distances";
-
 // Adds the warnings that follow from the resolved scenario. read_tree() leaves them out.
 void warn_of_design(const Scenario& scenario, Context& context);
 

@@ -205,10 +205,12 @@ void estimate_distances(const Place& place, const Catalogs& catalogs, const Dist
         context.explain_default(fmt::format("topology.distances.{} - {}", a, b), text(estimate->trip), estimate->source);
       }
       if (j >= most_warned) continue;
-      context.warning(place, estimate ? fmt::format("the round trip of {:.0f} ms between {} and {} is {}. Give a measured one {}",
-                                                    1e3 * seconds(estimate->trip.p50), a, b, estimate->source, measured_trip_advice)
-                                      : fmt::format("the catalogue '{}' does not know the distance between {} and {}; taken for {}, say it {}",
-                                                    distances.name, a, b, text(distances.other_region), measured_trip_advice));
+      topology.unmeasured_trips.push_back(
+          estimate ? fmt::format("the round trip of {:.0f} ms between {} and {} is {}. Give a measured one under topology.distances",
+                                 1e3 * seconds(estimate->trip.p50), a, b, estimate->source)
+                   : fmt::format("the catalogue '{}' does not know the distance between {} and {}; taken for {}, say it under topology.distances",
+                                 distances.name, a, b, text(distances.other_region)));
+      context.warning(place, topology.unmeasured_trips.back());
     }
   }
   topology.between.insert(topology.between.end(), estimates.begin(), estimates.end());

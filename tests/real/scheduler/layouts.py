@@ -47,7 +47,8 @@ def write_values(folder: pathlib.Path, case: Case) -> list[str]:
     """Writes the advised scenario to mine.yaml. Returns the names of the files of values."""
     where = "--only zones=3 --only copies=3" if case.regions == 1 else "--regions eu-west-3 --max-loss 0s --only regions=2"
     load = f"--load {case.brokers * (10 if case.regions == 1 else 7.5):g}/s --tasks 10 --retention 1day"  # The search tries only sizes that suit the load.
-    advise(folder, f"--region frankfurt {load} --machine m6g.xlarge --only disk=gp3 --profile camunda-{case.release} {where} --only brokers={case.brokers}")
+    machine = "m6i.xlarge" if case.release == "8.8" else "m6g.xlarge"  # Arm is supported from 8.9 on.
+    advise(folder, f"--region frankfurt {load} --machine {machine} --only disk=gp3 --profile camunda-{case.release} {where} --only brokers={case.brokers}")
     (folder / "unpinned.yaml").write_text(UNPINNED)
     return ["values.yaml"] if case.spread == "zone" else ["values.yaml", "unpinned.yaml"]
 
