@@ -118,8 +118,10 @@ void explain_backup(const Backup& backup, const Scenario& scenario, Context& con
 void check_recovery_region(const Written<std::string>& name, const Scenario& scenario, const Operations& operations, Context& context) {
   if (!operations.standby && (!operations.backup || operations.backup->place == Backup::Place::same_region))
     return context.warning(name.place, "'operations.recoveryRegion' has no effect without a standby or backups in another region");
-  const std::vector<std::string> known = scenario.prices ? cost::regions(*scenario.prices) : std::vector<std::string>{};
-  if (!known.empty() && !has_own_sites(scenario) && std::find(known.begin(), known.end(), *name) == known.end())
+  // Listing the regions reads every price, and an advice checks thousands of designs.
+  if (!scenario.prices || has_own_sites(scenario) || cost::find_region(*scenario.prices, *name) != nullptr) return;
+  const std::vector<std::string> known = cost::regions(*scenario.prices);
+  if (!known.empty() && std::find(known.begin(), known.end(), *name) == known.end())
     context.warning(name.place, "the prices know no region '" + *name + "'" + did_you_mean(*name, known, context));
 }
 
