@@ -33,6 +33,7 @@ function duration(seconds) {
 // "once in 7 years", "3 times a year"
 function how_often(per_year) {
   if (!(per_year > 0)) return 'never';
+  if (per_year <= 1e-9) return 'almost never';
   if (per_year >= 1.5) return Math.round(per_year) === 2 ? 'twice a year' : `${whole(per_year)} times a year`;
   if (per_year >= 0.95) return 'once a year';
   const years = +(1 / per_year).toPrecision(2);
