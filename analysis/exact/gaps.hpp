@@ -103,6 +103,7 @@ class GapSum {
   Mean delayed() const { return mean(&Excess::delayed_s); }
   Mean failovers() const { return mean(&Excess::failovers); }
   Mean failover_time() const { return mean(&Excess::failover_s); }
+  const Excess& of_mode(std::size_t mode) const { return by_mode_[mode]; }  // Its part of the values above.
   const FailoverTimes& failover_times() const { return failover_times_; }
   bool is_negligible(std::size_t mode) const;  // Is the mode rare, and has it added next to nothing to any of the figures above?
   bool is_very_rare(std::size_t mode) const;

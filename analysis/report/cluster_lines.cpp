@@ -144,7 +144,11 @@ AnswerLine layout_line(const ClusterFigures& figures) {
 
 AnswerLine failover_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Failover", .words = {}};
+  const auto unplanned = figures.value(named::failover_unplanned), planned = figures.value(named::failover_planned);
+  // Quick handovers would hide how long a crash takes.
+  const bool has_handovers = unplanned && planned && *planned < *unplanned / 2;
   if (const auto mean = figures.value(named::failover_mean)) line.words = time_said(*mean) + " on average";
+  if (has_handovers) line.words = time_said(*unplanned) + " after a fault, " + time_said(*planned) + " if planned";
   if (const auto p99 = figures.value(named::failover_p99)) line.words += (line.words.empty() ? "p99 " : ", p99 ") + time_said(*p99);
   if (const Metric* p99 = figures.find(named::failover_p99); p99 != nullptr && p99->value && has_wide_interval(*p99))
     line.words += " (95 % interval " + time_range(p99->low.value_or(0), p99->high.value_or(0), p99->value.value_or(0)) + ')';
@@ -153,7 +157,8 @@ AnswerLine failover_line(const ClusterFigures& figures) {
 
 AnswerLine throughput_line(const ClusterFigures& figures) { return throughput_line(figures, "zone", "region"); }
 
-AnswerLine throughput_line(const ClusterFigures& figures, const char* zone, const char* region) {
+AnswerLine throughput_line(const ClusterFigures& figures, const char* zone, const char* region, Limits limits) {
+  const bool says_all = limits == Limits::said;
   AnswerLine line{.figure = "Throughput", .words = {}};
   const auto healthy = figures.value(named::throughput_healthy);
   if (!healthy) return line;
@@ -163,11 +168,13 @@ AnswerLine throughput_line(const ClusterFigures& figures, const char* zone, cons
   if (left && left->stopped.empty()) {
     const std::string number = rate_number(left->per_s);
     line.words += ", " + (number == rate_number(*healthy) ? "also" : number == "0" ? "none" : number) + " after a " + left->place + " fails";
-    if (number != "0" && figures.cluster.has_fragile_storage) line.words += " (if the storage fails with it, only until the disks are full)";
+    if (says_all && number != "0" && figures.cluster.has_fragile_storage)
+      line.words += " (if the storage fails with it, only until the disks are full)";
   }
-  if (const auto& limit = figures.find(named::throughput_healthy)->binding; limit && limit->resource == workload::Resource::secondary_storage)
+  if (const auto& limit = figures.find(named::throughput_healthy)->binding; says_all && limit && limit->resource == workload::Resource::secondary_storage)
     line.words += "; limited by the secondary storage" + (limit->place.empty() ? "" : " of " + limit->place);
-  if (demand > 0) line.words += "; " + rate_number(demand) + " needed" + (figures.cluster.is_task_assumed ? ", assuming one task each" : "");
+  if (demand > 0)
+    line.words += "; " + rate_number(demand) + " needed" + (says_all && figures.cluster.is_task_assumed ? ", assuming one task each" : "");
   if (left && !left->stopped.empty()) line.words += "; after a " + left->place + " fails, " + left->stopped;
   if ((left ? left->per_s : *healthy) < demand) line.mark = AnswerLine::Mark::bad;
   return line;

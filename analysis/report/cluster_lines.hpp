@@ -1,6 +1,7 @@
 // The words after each label of an answer, for one cluster. run, explain, advise and compare share them.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -28,11 +29,16 @@ AnswerLine availability_line(const ClusterFigures& figures);               // "9
 AnswerLine requests_line(const ClusterFigures& figures);                   // "99.991 % succeed at the first attempt"
 AnswerLine availability_and_requests_line(const ClusterFigures& figures);  // Both in one line.
 AnswerLine quorum_loss_line(const ClusterFigures& figures);                // "0.9 a year, 46 min on average"
-AnswerLine layout_line(const ClusterFigures& figures);                     // Empty unless the layout needs pinning or is the scheduler's.
-AnswerLine failover_line(const ClusterFigures& figures);                   // "3.7 s on average, p99 7.6 s"
-AnswerLine throughput_line(const ClusterFigures& figures);                 // "268 instances/s, 240 after a zone fails; 100 needed"
-AnswerLine throughput_line(const ClusterFigures& figures, const char* zone, const char* region);  // With other words for these places.
-AnswerLine latency_line(const ClusterFigures& figures);                                           // "p99 51 ms"
+// "any zone; 1 broker, none during an upgrade", with these words for places. Empty if it is not known.
+std::string survives_said(const ClusterFigures& figures, const char* zone = "zone", const char* region = "region");
+AnswerLine survives_line(const ClusterFigures& figures);
+AnswerLine layout_line(const ClusterFigures& figures);      // Empty unless the layout needs pinning or is the scheduler's.
+AnswerLine failover_line(const ClusterFigures& figures);    // "3.7 s on average, p99 7.6 s"
+AnswerLine throughput_line(const ClusterFigures& figures);  // "268 instances/s, 240 after a zone fails; 100 needed"
+enum class Limits : std::uint8_t { said, unsaid };          // What limits the throughput, and what it assumes.
+// With other words for these places.
+AnswerLine throughput_line(const ClusterFigures& figures, const char* zone, const char* region, Limits limits = Limits::said);
+AnswerLine latency_line(const ClusterFigures& figures);  // "p99 51 ms"
 AnswerLine extrapolation_line(const ClusterFigures& figures);
 AnswerLine site_loss_line(const ClusterFigures& figures);  // "once in 500 years: all data lost (no backup), 4 days to recover"
 // "RTO 38 min and RPO 5 min if a region is destroyed; not covered: ...", with these words for places.

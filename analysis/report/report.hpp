@@ -9,6 +9,7 @@
 
 #include "analysis/report/detail/disasters.hpp"
 #include "analysis/report/detail/product_facts.hpp"
+#include "analysis/report/detail/survival.hpp"
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/detail/alarm.hpp"
 #include "analysis/stats/metric.hpp"
@@ -71,6 +72,7 @@ struct Subject {
     Disasters disasters{};
     bool is_history_unknown = false;  // A restore begins with a secondary storage whose size the scenario does not give.
     bool has_lone_optimize = false;   // It runs in one of several regions, and a failover does not move it.
+    std::optional<SurvivedFailures> survives{};
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.
@@ -79,6 +81,8 @@ struct Subject {
   // Where the clients are. `anywhere`: no failure mode makes a difference between them.
   enum class Clients : std::uint8_t { anywhere, inside, outside } clients = Clients::anywhere;
   bool nothing_fails = false;  // Simulated bounds then only tell how long it was simulated.
+  std::string on_call{};       // When people repair: "24x7". Empty if it is not known.
+  std::string price_lacks{};   // The part of `price_of` that names what is not on the bill: ", without licence".
 };
 
 struct Report {

@@ -11,9 +11,7 @@
 namespace nines::analysis {
 namespace {
 
-constexpr std::size_t readable = 130;  // The line width of sentences and notes, in characters.
-
-std::string wrapped(std::string_view text, const std::string& indent) { return analysis::wrapped(text, indent, readable); }
+std::string wrapped(std::string_view text, const std::string& indent) { return analysis::wrapped(text, indent, readable_columns); }
 
 std::string more(const Sheet& sheet) {
   return sheet.rows.size() > sheet.shown ? "and " + std::to_string(sheet.rows.size() - sheet.shown) + " more, in --format json" : std::string();
@@ -95,12 +93,12 @@ bool has_answer(const Book& book) {
 }  // namespace
 
 std::string text(const Book& book) {
-  return (has_answer(book) ? text(answer_of(book), readable, Color::off) : plain(book.title) + '\n') + '\n' + details(book);
+  return (has_answer(book) ? text(answer_of(book), readable_columns, Color::off) : plain(book.title) + '\n') + '\n' + details(book);
 }
 
 std::string text(const Book& book, const View& view) {
   if (!has_answer(book)) return text(book);
-  std::string out = text(answer_of(book), view.columns, view.color);
+  std::string out = text(view.full || book.brief.title.empty() ? answer_of(book) : book.brief, view.columns, view.color);
   if (view.full) return out + '\n' + details(book);
   for (const Sheet& sheet : book.sheets)
     if (std::any_of(view.sections.begin(), view.sections.end(),

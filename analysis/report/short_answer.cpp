@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "analysis/report/alarms.hpp"
+#include "analysis/report/brief_answer.hpp"
 #include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/format.hpp"
@@ -41,14 +42,7 @@ class Writer {
   }
 
   ShortAnswer write() {
-    answer_.title = title_of(report_.provenance.scenario, subject_);
-    answer_.alarms = report_.alarms;
-    if (report_.metrics.empty()) {
-      answer_.sentences = {"There is no answer yet: no replication has finished."};
-      return std::move(answer_);
-    }
-    add_load_alarms();
-    add_failed();
+    if (!begin()) return std::move(answer_);
     add_all_clusters();
     add_each([&](const ClusterFigures& figures) { return availability(figures); });
     const std::size_t before_requests = answer_.lines.size();
@@ -56,10 +50,11 @@ class Writer {
     const bool has_requests = answer_.lines.size() > before_requests;
     add_each([&](const ClusterFigures& figures) { return asked_level(figures); });
     add_each([&](const ClusterFigures& figures) { return promised_level(figures); });
+    add_each(survives_line);
     if (!subject_.nothing_fails) add_each(quorum_loss_line);
     for (const auto line : {failover_line, throughput_line, latency_line}) add_each(line);
     if (!subject_.price.empty()) answer_.lines.push_back({"Cost", plain(subject_.price + ' ' + subject_.price_of)});
-    add_each([&](const ClusterFigures& figures) { return requires_recovery(report_.expectations) ? recovery_line(figures) : site_loss_line(figures); });
+    add_disasters();
     for (const auto line : {data_loss_line, power_loss_line}) add_each(line);
     add_weakest_function();
     const std::size_t before_design = answer_.lines.size();
@@ -80,7 +75,65 @@ class Writer {
     return std::move(answer_);
   }
 
+  ShortAnswer write_brief(std::vector<std::string> next) {
+    using enum BriefLines::Need;
+    answer_.next = std::move(next);
+    if (!begin()) return std::move(answer_);
+    BriefLines brief;
+    const auto keep = [&](BriefLines::Need need) {
+      for (AnswerLine& line : std::exchange(answer_.lines, {})) brief.add(std::move(line), need);
+    };
+    const AnswerLine verdict = verdict_line(verdict_of(report_), report_.expectations, [](const Expectation& line) { return plain(line.text); });
+    const AnswerLine cost{"Cost", subject_.price.empty() ? "" : plain(subject_.price + " a month" + subject_.price_lacks)};
+    // Without requirements, the availability is the verdict.
+    if (!verdict.words.empty()) answer_.lines = {verdict, cost};
+    add_all_clusters();
+    add_each([&](const ClusterFigures& figures) { return availability(figures); });
+    if (verdict.words.empty()) answer_.lines.push_back(cost);
+    add_each([&](const ClusterFigures& figures) { return asked_level(figures); });
+    add_each(survives_line);
+    keep(always);
+    if (!subject_.nothing_fails) add_each(quorum_loss_line);
+    keep(important);
+    add_each(failover_line);
+    keep(useful);
+    add_each([](const ClusterFigures& figures) { return brief_throughput_line(figures); });
+    add_each([](const ClusterFigures& figures) {
+      const AnswerLine line = latency_line(figures);
+      return line.mark == AnswerLine::Mark::bad ? line : AnswerLine{};
+    });
+    keep(always);
+    add_weakest_function();
+    keep(important);
+    add_disasters();
+    add_each(power_loss_line);
+    keep(always);
+    for (const auto line : {data_loss_line, unsealing_line}) add_each(line);
+    keep(important);
+    brief.add(assumed_line(assumptions_of(most_assumed(), subject_)));
+    // The limit is that of one cluster.
+    brief.fit_into(answer_, clusters_.size() * most_lines_of_a_run);
+    return std::move(answer_);
+  }
+
  private:
+  // Adds the title and the alarms. False if there are no figures.
+  bool begin() {
+    answer_.title = title_of(report_.provenance.scenario, subject_);
+    answer_.alarms = report_.alarms;
+    if (report_.metrics.empty()) {
+      answer_.sentences = {"There is no answer yet: no replication has finished."};
+      return false;
+    }
+    add_load_alarms();
+    add_failed();
+    return true;
+  }
+
+  void add_disasters() {
+    add_each([&](const ClusterFigures& figures) { return requires_recovery(report_.expectations) ? recovery_line(figures) : site_loss_line(figures); });
+  }
+
   bool has_several() const { return clusters_.size() > 1; }
 
   // Too few for faults that happen once in some years.
@@ -188,12 +241,16 @@ class Writer {
                                               ", " + percent_up(*weakest->value)});
   }
 
-  // Of several clusters, the line names the one whose downtime depends most on assumptions.
-  void add_assumed() {
+  // The cluster whose downtime depends most on assumptions.
+  const ClusterFigures& most_assumed() const {
     const auto is_less = [](const ClusterFigures& a, const ClusterFigures& b) {
       return a.value(named::downtime_assumed) < b.value(named::downtime_assumed);
     };
-    const ClusterFigures& most = *std::max_element(clusters_.begin(), clusters_.end(), is_less);
+    return *std::max_element(clusters_.begin(), clusters_.end(), is_less);
+  }
+
+  void add_assumed() {
+    const ClusterFigures& most = most_assumed();
     if (auto line = assumed_said(most.find(named::downtime_assumed), has_several() ? most.cluster.name : ""))
       answer_.lines.push_back(std::move(*line));
   }
@@ -229,5 +286,7 @@ std::string title_of(const std::string& scenario, const Subject& subject) {
 }
 
 ShortAnswer short_answer(const Report& report) { return Writer(report).write(); }
+
+ShortAnswer brief_answer(const Report& report, std::vector<std::string> next) { return Writer(report).write_brief(std::move(next)); }
 
 }  // namespace nines::analysis

@@ -32,7 +32,7 @@ struct ShortAnswer {
   AnswerTable table{};            // Printed below the lines.
 };
 
-ShortAnswer short_answer(const Report& report);
+ShortAnswer short_answer(const Report& report);  // With all of its lines; a terminal shows fewer.
 
 // The parts in their order, for programs and for places that show no table. A line becomes "Label: words".
 std::vector<std::string> sentences(const ShortAnswer& answer);

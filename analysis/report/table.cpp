@@ -6,6 +6,7 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/report.hpp"
 #include "analysis/report/rewording.hpp"
+#include "analysis/report/words.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -57,6 +58,32 @@ class Chosen {
   const std::vector<std::string>* sections_;
 };
 
+// Wraps a sentence. The lines after its first one are indented further.
+std::string paragraph(const std::string& words, const std::string& indent) {
+  return indent + analysis::wrapped(words, indent + "  ", readable_columns).substr(indent.size() + 2);
+}
+
+// The methods of a table's figures. Each is printed once, below the table.
+class Footnotes {
+ public:
+  std::string mark_of(const std::string& method) {
+    if (method.empty() || method == "exact") return method;
+    auto known = std::find(methods_.begin(), methods_.end(), method);
+    if (known == methods_.end()) known = methods_.insert(known, method);
+    return mark(static_cast<std::size_t>(known - methods_.begin()));
+  }
+
+  std::string text() const {
+    std::string out = methods_.empty() ? "" : "\n";
+    for (std::size_t i = 0; i < methods_.size(); ++i) out += paragraph(mark(i) + ' ' + methods_[i], "  ");
+    return out;
+  }
+
+ private:
+  static std::string mark(std::size_t index) { return '[' + std::to_string(index + 1) + ']'; }
+  std::vector<std::string> methods_;
+};
+
 void add_sections(std::string& out, const Chapter& chapter, const ProductWords& words, const Paint& paint) {
   struct Row {
     std::string name, meaning;
@@ -84,14 +111,16 @@ void add_sections(std::string& out, const Chapter& chapter, const ProductWords& 
          paint.dim(left("value", values + 2) + left("95 % interval", ranges + 2) + left(bands > 0 ? std::string(band_title) : std::string(), bands) +
                    "method") +
          '\n';
+  Footnotes footnotes;
   for (const Section& section : chapter.sections) {
     out += paint.bold(section.title) + '\n';
     for (const Metric* metric : section.rows) {
       const Row row = row_of(*metric);
       out += "  " + left(row.name, names + 2) + paint.dim(left(row.meaning, meanings + 2)) + left(row.cells.value, values + 2) +
-             left(row.cells.range, ranges + 2) + left(row.cells.band, bands) + paint.dim(row.method) + '\n';
+             left(row.cells.range, ranges + 2) + left(row.cells.band, bands) + paint.dim(footnotes.mark_of(row.method)) + '\n';
     }
   }
+  out += footnotes.text();
 }
 
 void add_bars(std::string& out, const Chapter& chapter, const Paint& paint) {
@@ -143,13 +172,11 @@ std::string figures(const Report& report, Color color, const std::vector<std::st
     if (!chapter.cluster.empty()) out += paint.bold(plain(chapter.cluster)) + '\n';
     for (std::size_t line = 0; line < chapter.headline.size(); ++line) {
       const bool method = line + 1 == chapter.headline.size() && line > 0;
-      out += "  " +
-             (line == 0 ? paint.bold(chapter.headline[line])
-              : method  ? paint.dim(plain(chapter.headline[line]))
-                        : chapter.headline[line]) +
-             '\n';
+      std::string words = paragraph(method ? plain(chapter.headline[line]) : chapter.headline[line], "  ");
+      words.pop_back();
+      out += (line == 0 ? paint.bold(words) : method ? paint.dim(words) : words) + '\n';
     }
-    if (chapter.has_bands && !chapter.headline.empty()) out += "  " + paint.dim(bands_explained) + '\n';
+    if (chapter.has_bands && !chapter.headline.empty()) out += paint.dim(paragraph(std::string(bands_explained), "  "));
     add_sections(out, chapter, table_words(report.subject), paint);
     add_bars(out, chapter, paint);
   }
@@ -162,10 +189,10 @@ std::string figures(const Report& report, Color color, const std::vector<std::st
   }
   if (!chosen.all()) return out;
   out += '\n';
-  for (const std::string& warning : report.warnings) out += paint.bold("Note: ") + plain(warning) + '\n';
-  for (const std::string& line : self_check_lines(report)) out += plain(line) + '\n';
-  out += provenance_line(report) + '\n';
-  if (const std::string line = assumptions_line(report); !line.empty()) out += line + '\n';
+  for (const std::string& warning : report.warnings) out += paint.bold("Note:") + paragraph("Note: " + plain(warning), "").substr(5);
+  for (const std::string& line : self_check_lines(report)) out += paragraph(plain(line), "");
+  out += paragraph(provenance_line(report), "");
+  if (const std::string line = assumptions_line(report); !line.empty()) out += paragraph(line, "");
   return out;
 }
 

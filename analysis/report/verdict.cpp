@@ -31,24 +31,35 @@ double printed_minutes(double share) {
   return digit * std::round(minutes / digit);
 }
 
+// What a requirement is called in a sentence and in a list of ticks. A short name that ends with a blank is followed by the limit.
+struct Measure {
+  std::string_view metric;
+  const char *in_sentence, *in_list;
+};
+
+const Measure* measure_of(const std::string& metric) {
+  static constexpr std::array<Measure, 15> all{{{named::uptime_all, "an availability", "uptime "},
+                                                {named::demand_met, "a time with the load carried", "load"},
+                                                {named::uptime_promise, "a monthly service level", "SLA "},
+                                                {named::requests_succeeded, "a share of successful requests", "requests "},
+                                                {named::rto, "an RTO", "RTO "},
+                                                {named::rpo, "an RPO", "RPO "},
+                                                {"rto.site-loss", "an RTO for a lost region", "RTO "},
+                                                {"rpo.site-loss", "a mean RPO for a lost region", "mean RPO "},
+                                                {named::backup_interval, "an interval of backups", "backups"},
+                                                {named::cost_month, "a monthly cost", "budget"},
+                                                {named::throughput_healthy, "a throughput", "load"},
+                                                {named::latency_p99, "a latency (p99)", "latency "},
+                                                {named::zones, "a number of zones", "zones"},
+                                                {named::regions_outside, "a number of regions abroad", "data residency"},
+                                                {named::recommended_size, "a share of the vendor's machine size", "machine size"}}};
+  const auto* found = std::find_if(all.begin(), all.end(), [&](const Measure& one) { return one.metric == metric; });
+  return found != all.end() ? found : nullptr;
+}
+
 std::string measure_called(const std::string& metric) {
-  static constexpr std::array<std::pair<std::string_view, const char*>, 14> names{
-      {{named::uptime_all, "an availability"},
-       {named::demand_met, "a time with the load carried"},
-       {named::uptime_promise, "a monthly service level"},
-       {named::requests_succeeded, "a share of successful requests"},
-       {named::rto, "an RTO"},
-       {named::rpo, "an RPO"},
-       {"rto.site-loss", "an RTO for a lost region"},
-       {"rpo.site-loss", "a mean RPO for a lost region"},
-       {named::backup_interval, "an interval of backups"},
-       {named::cost_month, "a monthly cost"},
-       {named::throughput_healthy, "a throughput"},
-       {named::latency_p99, "a latency (p99)"},
-       {named::zones, "a number of zones"},
-       {named::recommended_size, "a share of the vendor's machine size"}}};
-  const auto* found = std::find_if(names.begin(), names.end(), [&](const auto& one) { return one.first == metric; });
-  return found != names.end() ? found->second : metric_called(metric);
+  const Measure* measure = measure_of(metric);
+  return measure != nullptr ? measure->in_sentence : metric_called(metric);
 }
 
 // What the line writes after its comparison, with a blank before the unit: "99.95 %".
@@ -136,6 +147,13 @@ std::string requirement_said(const Expectation& line) {
   const std::size_t own = line.text.find(line.metric);
   const std::string cluster = own > 0 && own < at && line.text[own - 1] == '.' ? " for " + line.text.substr(0, own - 1) : "";
   return measure_called(line.metric) + bound + limit_said(line) + cluster;
+}
+
+std::string requirement_named(const Expectation& line) {
+  const Measure* measure = measure_of(line.metric);
+  if (measure == nullptr || !line.text.starts_with(line.metric)) return plain(line.text);  // That includes the lines of one of several clusters.
+  const std::string name = measure->in_list;
+  return name.back() == ' ' ? name + plain(limit_said(line)) : name;
 }
 
 std::string shortfall_said(const Expectation& line) {

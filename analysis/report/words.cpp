@@ -63,12 +63,12 @@ std::string plural_of_mode(std::string_view mode) {
   return last.ends_with("ing") || last.ends_with('s') ? name : name + " faults";
 }
 
-// The end of the word that begins at `at`. A number and the word after it count as one word.
+// The end of the word that begins at `at`. A number or a tick and the word after it count as one word.
 std::size_t end_of_word(std::string_view text, std::size_t at) {
   const std::size_t end = std::min(text.find(' ', at), text.size());
   const std::string_view word = text.substr(at, end - at);
   const bool is_number = !word.empty() && word.find_first_not_of("(0123456789.,") == std::string_view::npos && word.back() >= '0' && word.back() <= '9';
-  return is_number && end < text.size() ? std::min(text.find(' ', end + 1), text.size()) : end;
+  return (is_number || word == "✓" || word == "✗") && end < text.size() ? std::min(text.find(' ', end + 1), text.size()) : end;
 }
 
 }  // namespace

@@ -39,6 +39,7 @@ std::string metric_called(std::string_view name);          // "orders.failover.p
 // Faults of a mode: "region-outage" gives "region outages", "spot/node-loss" "node losses in pool spot".
 std::string faults_called(std::string_view mode);
 
+inline constexpr std::size_t readable_columns = 130;  // The line width of sentences between tables.
 // Lines of at most so many columns, each begun by `indent`. A word that is longer keeps its line. A number stays with the word after it.
 std::string wrapped(std::string_view text, const std::string& indent, std::size_t columns);
 

@@ -17,7 +17,7 @@ struct Legend {
     bool operator==(const Capability&) const = default;
   };
 
-  std::vector<std::string> metrics;  // Those of which each cluster has a sum over events, and two names of Summary.
+  std::vector<std::string> metrics;  // Those of which each cluster has a sum over events, and the names of the optional parts of Summary.
   std::vector<std::string> modes;    // As Layout::modes.
   std::vector<Capability> capabilities;
   std::vector<std::string> causes;          // The failure modes that can begin an outage of a capability.

@@ -82,6 +82,12 @@ Summary::Summary(const world::Options& options, const std::vector<double>& level
     double& mean = mode_mean_s_[layout.mode_of_index[m]];
     mean = std::max(mean, seconds(repairs.mean(static_cast<std::uint16_t>(m))));
   }
+  is_planned_.resize(layout.modes.size());
+  for (std::size_t m = 0; m < layout.mode_of_index.size(); ++m) {
+    const bool is_scripted = m >= options.modes.size();
+    is_planned_[layout.mode_of_index[m]] =
+        traits(is_scripted ? failure::effect_of(options.script[m - options.modes.size()], options.modes) : options.modes[m].effect).planned;
+  }
   longest_s_ = seconds(repairs.longest());
   longest_words_ = human_time(longest_s_, 2) + (repairs.longest_mode().empty() ? " (elections)" : " (mean repair of " + repairs.longest_mode() + ")");
   longest_excess_s_ = longest_excess_s(options, repairs);
@@ -180,6 +186,8 @@ void Summary::add(Cluster& cluster, const ClusterEpisodes& episodes, double part
   each(episodes.failover, {&cluster.failover_count}, [&](const Episode& e) {
     cluster.failover_count.add(e.parts);
     cluster.failover_mean.add(seconds(e.total), e.parts);
+    if (auto& kinds = cluster.failover_kinds)
+      (is_planned_[reducer_.layout().mode(e.mode)] ? kinds->planned : kinds->unplanned).add(seconds(e.total), e.parts);
     ++cluster.failover_episodes;
   });
   each(episodes.data_loss, {&cluster.data_loss}, [&](const Episode&) { cluster.data_loss.add(1); });
@@ -423,6 +431,10 @@ void Summary::add_cluster_metrics(std::size_t index, Metrics& out) const {
   if (layout.may_lose_data) out.push_back(metric(at + named::data_loss, cluster.data_loss.counts(exposure_years, 1, "data losses"), 1, "1/year"));
   out.push_back(metric(at + named::failover_per_year, cluster.failover_count.counts(exposure_years, partitions, "failovers"), 1, "1/year"));
   out.push_back(metric(at + named::failover_mean, cluster.failover_mean.estimate("failovers"), 1, "s"));
+  if (const auto& kinds = cluster.failover_kinds) {
+    out.push_back(metric(at + named::failover_unplanned, kinds->unplanned.estimate("failovers"), 1, "s"));
+    out.push_back(metric(at + named::failover_planned, kinds->planned.estimate("failovers"), 1, "s"));
+  }
   const auto durations = [](const Sketch::Ranked& ranked) { return [&ranked](std::uint64_t rank) { return seconds(ranked.at(rank)); }; };
   const Sketch& failovers = cluster.failovers;
   const Sketch::Ranked failover_ranks = failovers.ranked();

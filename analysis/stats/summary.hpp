@@ -32,6 +32,7 @@ class Summary {
   static constexpr std::string_view lengths_name = "quorum_loss.lengths";  // Among Legend::metrics if quorum_lengths() are stored.
   // Among Legend::metrics if failed commands are stored.
   static constexpr std::string_view requests_name = "requests.succeeded";
+  static constexpr std::string_view failover_kinds_name = "failover.kinds";
 
   // `levels`: by cluster, the share of time in which all its partitions are promised to be writable; what is missing is `usual_level`.
   explicit Summary(const world::Options& options, const std::vector<double>& levels = {});
@@ -112,6 +113,9 @@ class Summary {
   struct Requests {
     EventSum failed, excess;  // Seconds.
   };
+  struct FailoverKinds {
+    EventRatio unplanned, planned;
+  };
   struct Cluster {
     EventSum down, mean, blackout;  // Seconds.
     EventSum excess_down, excess_mean, excess_blackout;
@@ -123,14 +127,15 @@ class Summary {
     EventRatio failover_mean;
     Sketch failovers;
     std::uint64_t failover_episodes = 0;
-    std::vector<Weights> by_mode;               // Seconds of union downtime by the mode that began it.
-    std::vector<ExactSum> excess_by_mode;       // Seconds, by layout mode.
-    std::vector<double> by_replication;         // Seconds of union downtime.
-    std::vector<Client> clients;                // By zone.
-    Sketch lengths;                             // Of the union's outages.
-    std::vector<ErrorBudget> budgets;           // Month and year.
-    std::vector<CappedLengths> quorum_lengths;  // By mode; empty if they were not stored.
-    std::optional<Requests> requests;           // Absent if they are not counted, or were not stored.
+    std::vector<Weights> by_mode;                                   // Seconds of union downtime by the mode that began it.
+    std::vector<ExactSum> excess_by_mode;                           // Seconds, by layout mode.
+    std::vector<double> by_replication;                             // Seconds of union downtime.
+    std::vector<Client> clients;                                    // By zone.
+    Sketch lengths;                                                 // Of the union's outages.
+    std::vector<ErrorBudget> budgets;                               // Month and year.
+    std::vector<CappedLengths> quorum_lengths;                      // By mode; empty if they were not stored.
+    std::optional<Requests> requests;                               // Absent if they are not counted, or were not stored.
+    std::optional<FailoverKinds> failover_kinds = FailoverKinds{};  // Absent if they were not stored.
 
     void merge(const Cluster& later);
     void write(ByteWriter& out) const;
@@ -169,6 +174,7 @@ class Summary {
   ProcedureSums procedures_;
   std::vector<std::string> modes_;   // Those of the layout, or of the legend that was read.
   std::vector<double> mode_mean_s_;  // For each of them, the longest mean repair among the faults of that name.
+  std::vector<bool> is_planned_;     // By layout mode.
   std::string longest_words_;
   double longest_s_ = 0;
   double longest_excess_s_ = 0;

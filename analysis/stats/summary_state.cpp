@@ -43,6 +43,12 @@ void Summary::Cluster::merge(const Cluster& later) {
   } else {
     requests.reset();
   }
+  if (failover_kinds && later.failover_kinds) {
+    failover_kinds->unplanned.merge(later.failover_kinds->unplanned);
+    failover_kinds->planned.merge(later.failover_kinds->planned);
+  } else {
+    failover_kinds.reset();
+  }
   for (std::size_t b = 0; b < budgets.size(); ++b) budgets[b].merge(later.budgets[b]);
 }
 
@@ -68,6 +74,10 @@ void Summary::Cluster::write(ByteWriter& out) const {
   lengths.write(out);
   for (const ErrorBudget& budget : budgets) budget.write(out);
   for (const CappedLengths& of_mode : quorum_lengths) of_mode.write(out);
+  if (failover_kinds) {
+    failover_kinds->unplanned.write(out);
+    failover_kinds->planned.write(out);
+  }
   if (!requests) return;
   requests->failed.write(out);
   requests->excess.write(out);
@@ -79,7 +89,7 @@ void Summary::Cluster::read(ByteReader& in, const Legend& legend) {
     if (std::count(legend.metrics.begin(), legend.metrics.end(), name) != 1) in.fail();
   quorum_lengths.clear();
   for (const std::string& metric : legend.metrics) {
-    if (metric == requests_name) continue;
+    if (metric == requests_name || metric == failover_kinds_name) continue;
     if (metric == lengths_name) {
       quorum_lengths.resize(legend.modes.size());
       continue;
@@ -110,6 +120,12 @@ void Summary::Cluster::read(ByteReader& in, const Legend& legend) {
   lengths.read(in);
   for (ErrorBudget& budget : budgets) budget.read(in);
   for (CappedLengths& of_mode : quorum_lengths) of_mode.read(in);
+  failover_kinds.reset();
+  if (std::count(legend.metrics.begin(), legend.metrics.end(), failover_kinds_name) > 0) {
+    FailoverKinds& kinds = failover_kinds.emplace();
+    kinds.unplanned.read(in);
+    kinds.planned.read(in);
+  }
   if (std::count(legend.metrics.begin(), legend.metrics.end(), requests_name) == 0) return requests.reset();
   if (!requests) requests.emplace();
   requests->failed.read(in);
@@ -154,6 +170,7 @@ void Summary::write(ByteWriter& out) const {
 Legend without_lengths(Legend legend) {
   std::erase(legend.metrics, Summary::lengths_name);
   std::erase(legend.metrics, Summary::requests_name);
+  std::erase(legend.metrics, Summary::failover_kinds_name);
   return legend;
 }
 
@@ -162,6 +179,7 @@ Legend Summary::legend() const {
   for (const auto& [name, sum] : event_sums) legend.metrics.emplace_back(name);
   if (!clusters_.empty() && !clusters_.front().quorum_lengths.empty()) legend.metrics.emplace_back(lengths_name);
   if (!clusters_.empty() && clusters_.front().requests) legend.metrics.emplace_back(requests_name);
+  if (!clusters_.empty() && clusters_.front().failover_kinds) legend.metrics.emplace_back(failover_kinds_name);
   legend.modes = modes_;
   capabilities_.describe(legend);
   procedures_.describe(legend);

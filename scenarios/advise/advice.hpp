@@ -42,12 +42,20 @@ struct Candidate {
   bool operator==(const Candidate& other) const { return index == other.index; }
 };
 
+// A design in the table of alternatives.
+struct OptionRow {
+  std::string title;  // "5 replicas"
+  double cost = 0, down_minutes = 0, failed_minutes = 0;
+  analysis::DesignVerdict verdict{};
+};
+
 // "one zone?": "saves 571 USD a month, but ..."
 struct Reason {
   std::string subject;
   std::string words;
-  std::string options{};         // With these, `nines advise` gives the design that the words describe. May be empty.
-  std::optional<double> cost{};  // Of that design, for a month.
+  std::string options{};           // With these, `nines advise` gives the design that the words describe. May be empty.
+  std::optional<double> cost{};    // Of that design, for a month.
+  std::optional<OptionRow> row{};  // That design, if it is at the location of the choice.
 };
 
 // A design at one of the locations that the advice weighed.

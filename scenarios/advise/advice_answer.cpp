@@ -55,19 +55,12 @@ std::string uptime_words(const Advice& advice) {
   return analysis::level_text(needs.asked_uptime()) + (needs.uptime ? " availability" : " availability is assumed to be enough");
 }
 
-analysis::ClusterFigures figures_of_choice(const Advice& advice) {
-  const std::string name = cluster_of(advice.needs);
-  analysis::ClusterFigures figures{&advice.report.metrics, name.empty() ? name : name + '.'};
-  for (const analysis::Subject::Cluster& cluster : advice.report.subject.clusters)
-    if (name.empty() || cluster.name == name) figures.cluster = cluster;
-  return figures;
-}
-
 void add_uptime(const Advice& advice, const analysis::ClusterFigures& figures, std::vector<AnswerLine>& lines) {
   if (!std::isfinite(advice.choice->down_minutes)) return;
   analysis::add_line(analysis::availability_and_requests_line(figures), lines);
   lines.push_back({"Target", uptime_words(advice)});
-
+  const bool is_own = advice.needs.has_own_sites();
+  analysis::add_line({"Survives", analysis::survives_said(figures, is_own ? "hall" : "zone", is_own ? "site" : "region")}, lines);
   analysis::add_line(analysis::quorum_loss_line(figures), lines);
   analysis::add_line(analysis::failover_line(figures), lines);
 }
@@ -90,15 +83,6 @@ void add_throughput(const Needs& needs, analysis::ClusterFigures figures, std::v
   lines.push_back({line.figure, line.words + ", " + analysis::rate_number(needs.peak()) + " at peaks"});
   if (const analysis::Metric* healthy = figures.find(analysis::named::throughput_healthy); healthy->band_low && *healthy->band_low < healthy->value)
     lines.push_back({"Margin", analysis::rate_said(*healthy->band_low) + " at the low end of the throughput's range"});
-}
-
-void add_site_loss(const Needs& needs, const analysis::ClusterFigures& figures, const analysis::Report& report, std::vector<AnswerLine>& lines) {
-  const bool is_own = needs.has_own_sites();
-  AnswerLine line = analysis::site_loss_line(figures);
-  if (is_own) line.figure = "Site lost";
-  if (analysis::requires_recovery(report.expectations) || line.words.empty())
-    line = analysis::recovery_line(figures, is_own ? "hall" : "zone", is_own ? "site" : "region");
-  analysis::add_line(std::move(line), lines);
 }
 
 // What keeps the other sites from meeting the requirements, if they would otherwise.
@@ -175,10 +159,6 @@ analysis::AnswerTable table_of(const analysis::Sheet& sheet) {
   return table;
 }
 
-std::string with_options(const Reason& reason) {
-  return analysis::plain(reason.words + (reason.options.empty() ? "" : " To get it, add" + reason.options + '.'));
-}
-
 void add_costs(const Advice& advice, std::vector<AnswerLine>& lines) {
   const Candidate& choice = *advice.choice;
   const Needs& needs = advice.needs;
@@ -211,7 +191,7 @@ void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
     if (needs.business.latency) line.words += "; " + analysis::time_said(seconds(*needs.business.latency)) + " allowed";
     lines.push_back(std::move(line));
   }
-  add_site_loss(needs, figures, advice.report, lines);
+  analysis::add_line(disaster_line(advice), lines);
   analysis::add_line(analysis::power_loss_line(figures), lines);
   analysis::add_line(analysis::unsealing_line(figures), lines);
   add_costs(advice, lines);
@@ -279,12 +259,36 @@ analysis::Sheet design_sheet(const Advice& advice) {
 
 }  // namespace
 
+analysis::ClusterFigures figures_of_choice(const Advice& advice) {
+  const std::string name = cluster_of(advice.needs);
+  analysis::ClusterFigures figures{&advice.report.metrics, name.empty() ? name : name + '.'};
+  for (const analysis::Subject::Cluster& cluster : advice.report.subject.clusters)
+    if (name.empty() || cluster.name == name) figures.cluster = cluster;
+  return figures;
+}
+
+AnswerLine disaster_line(const Advice& advice) {
+  const analysis::ClusterFigures figures = figures_of_choice(advice);
+  const bool is_own = advice.needs.has_own_sites();
+  AnswerLine line = analysis::site_loss_line(figures);
+  if (is_own) line.figure = "Site lost";
+  if (!analysis::requires_recovery(advice.report.expectations) && !line.words.empty()) return line;
+  return analysis::recovery_line(figures, is_own ? "hall" : "zone", is_own ? "site" : "region");
+}
+
+std::string with_options(const Reason& reason) {
+  return analysis::plain(reason.words + (reason.options.empty() ? "" : " To get it, add" + reason.options + '.'));
+}
+
+std::string advice_title(const Advice& advice) {
+  return "Advice for " + load_said(advice.needs) + (advice.needs.has_own_sites() ? " at " : " in ") +
+         (advice.place.empty() ? advice.needs.region : advice.place) + analysis::scope_said({&product_of(advice.needs).words, 1});
+}
+
 analysis::Book book_of(const Advice& advice) {
   analysis::Book book{.title = "Advice", .headline = {}, .sheets = {}, .notes = {}};
   analysis::ShortAnswer& answer = book.answer;
-  answer.title = "Advice for " + load_said(advice.needs) + (advice.needs.has_own_sites() ? " at " : " in ") +
-                 (advice.place.empty() ? advice.needs.region : advice.place) + analysis::scope_said({&product_of(advice.needs).words, 1}) +
-                 ", from " + analysis::counted(advice.designs, "designs");
+  answer.title = advice_title(advice) + ", from " + analysis::counted(advice.designs, "designs");
   if (!advice.choice) {
     answer.alarms.emplace_back("No cluster carries this load: divide it among several clusters.");
     return book;

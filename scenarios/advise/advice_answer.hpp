@@ -1,11 +1,18 @@
 // An advice as sentences that can be read aloud, and as tables.
 #pragma once
 
+#include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/sheets.hpp"
 #include "scenarios/advise/advice.hpp"
 
 namespace nines::scenarios {
 
 analysis::Book book_of(const Advice& advice);
+
+// The parts that the whole answer and the brief one share. The first two need a choice.
+analysis::ClusterFigures figures_of_choice(const Advice& advice);
+analysis::AnswerLine disaster_line(const Advice& advice);  // What the loss of its region costs, or its RTO and RPO.
+std::string with_options(const Reason& reason);            // Its words, and the options that give its design.
+std::string advice_title(const Advice& advice);
 
 }  // namespace nines::scenarios

@@ -21,6 +21,7 @@
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/explain/explain_disks.hpp"
 #include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/figures/ranking_words.hpp"
 #include "scenarios/run/uncertain_design.hpp"
 #include "scenarios/schema/backup.hpp"
@@ -83,6 +84,13 @@ std::string changed_parts(const Design& from, const Design& to, const Product& p
   if (from.installation->shares_machines() != to.installation->shares_machines())
     parts.emplace_back(to.installation->shares_machines() ? "all programs on the same machines" : "further machines for the other programs");
   return analysis::listed(parts);
+}
+
+// "5 brokers, 5 replicas"
+std::string size_said(const Design& design, const Needs& needs) {
+  const Product& product = product_of(needs);
+  return product.words.brokers(static_cast<std::size_t>(design.brokers)) +
+         (product.is_one_group ? "" : ", " + analysis::number_of(static_cast<std::size_t>(design.copies), "replica", "replicas"));
 }
 
 std::string question(const std::string& words) { return analysis::capitalized(words) + '?'; }
@@ -203,6 +211,12 @@ Aim Reasons::usual_aim() const {
   return aim;
 }
 
+// Designs at other locations are among the alternatives.
+std::optional<OptionRow> Reasons::row_for(const Candidate& choice, const Candidate& other, std::string title) {
+  if (other.design.site != choice.design.site) return std::nullopt;
+  return OptionRow{std::move(title), other.figures.cost, other.down_minutes, other.failed_minutes, adviser_.verdict_at(other.index)};
+}
+
 void Reasons::add_cheaper(const Candidate& choice, std::vector<Reason>& reasons) {
   if (!std::isfinite(choice.figures.cost)) return;
   Aim aim = usual_aim();
@@ -212,8 +226,12 @@ void Reasons::add_cheaper(const Candidate& choice, std::vector<Reason>& reasons)
     reasons.push_back({"Cheaper?", "No: with " + site_words(choice.design.site) + ", this is the cheapest cluster that carries the load" +
                                        (aim.lines.empty() ? "." : " and meets the other requirements.")});
   else
-    reasons.push_back({"Cheaper?", "Only with less uptime: " + words_of(other->design, adviser_.needs_) + ' ' +
-                                       difference(choice, *other, number_of(*other)) + '.' + changes_said(choice, *other, adviser_.needs_)});
+    reasons.push_back({"Cheaper?",
+                       "Only with less uptime: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) +
+                           '.' + changes_said(choice, *other, adviser_.needs_),
+                       {},
+                       {},
+                       row_for(choice, *other, size_said(other->design, adviser_.needs_))});
 }
 
 // Leaves out designs with far more brokers than the choice, unless no smaller one of their family carries the load. They are not more available, and
@@ -254,6 +272,11 @@ bool Reasons::add_larger_disks(const Candidate& choice, std::vector<Reason>& rea
   if (order_by_requests(choice, other) <= 0) return false;
   reasons.push_back({"Better?", fmt::format("Yes: disks of {} GiB {}.", design.disk_gib, difference(choice, other, Number::many)),
                      fmt::format("{} --only disk-size={}", options_for(other), design.disk_gib), cost_of(other)});
+  std::vector<analysis::Expectation> judged;  // Larger disks can only miss lines that need no run, such as the budget.
+  for (const Expectation& line : adviser_.all_lines())
+    if (is_calculated(line)) judged.push_back(evaluation.check({line}).front());
+  reasons.back().row = {fmt::format("Disks of {} GiB", design.disk_gib), other.figures.cost, other.down_minutes, other.failed_minutes,
+                        analysis::verdict_of(judged, {})};
   return true;
 }
 
@@ -276,7 +299,7 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
     reasons.push_back({"Better?",
                        "Yes: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) + '.' +
                            changes_said(choice, *other, adviser_.needs_),
-                       options_for(*other) + restrictions_for(*other), cost_of(*other)});
+                       options_for(*other) + restrictions_for(*other), cost_of(*other), row_for(choice, *other, size_said(other->design, adviser_.needs_))});
   else if (const auto unsupported = cheapest(aim, is_near))
     reasons.push_back({"Better?", "Only with " + site_words(unsupported->design.site) + ", see below."});
   else
@@ -384,7 +407,11 @@ void Reasons::add_copies(const Candidate& choice, std::vector<Reason>& reasons) 
   if (!other)
     other = cheapest({.per_s = adviser_.needs_.load(), .peak_per_s = adviser_.needs_.least_capacity(), .carries = Aim::Carries::always}, among);
   if (other)
-    reasons.push_back({std::to_string(copies) + " replicas?", sentence(difference(choice, *other)) + changes_said(choice, *other, adviser_.needs_)});
+    reasons.push_back({std::to_string(copies) + " replicas?",
+                       sentence(difference(choice, *other)) + changes_said(choice, *other, adviser_.needs_),
+                       {},
+                       {},
+                       row_for(choice, *other, std::to_string(copies) + " replicas")});
 }
 
 void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons) {

@@ -44,6 +44,7 @@ class Reasons {
   std::optional<std::uint64_t> strongest() const;
   static std::string changes_said(const Candidate& from, const Candidate& to, const Needs& needs);
 
+  std::optional<OptionRow> row_for(const Candidate& choice, const Candidate& other, std::string title);
   void add_cheaper(const Candidate& choice, std::vector<Reason>& reasons);
   struct Elsewhere {
     Candidate candidate;

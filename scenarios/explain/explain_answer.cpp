@@ -12,10 +12,12 @@
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/product_lines.hpp"
+#include "analysis/report/rewording.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/why/survival.hpp"
 #include "models/world/recovery_times.hpp"
+#include "scenarios/explain/downtime_split.hpp"
 #include "scenarios/explain/explain_disks.hpp"
 #include "scenarios/explain/explanation.hpp"
 #include "scenarios/explain/proposals.hpp"
@@ -82,6 +84,12 @@ std::string price_said(std::optional<double> per_month, const std::string& curre
   return ", for " + analysis::money_said(std::fabs(*per_month), currency) + " a month " + (*per_month > 0 ? "more" : "less");
 }
 
+std::string price_said(const Improvement& change, const std::string& currency) {
+  if (change.kind != Improvement::Kind::staff) return price_said(change.per_month, currency);
+  return std::fabs(change.per_month.value_or(0)) < 0.5 ? ", for the cost of the staff"
+                                                       : price_said(change.per_month, currency) + " and the cost of the staff";
+}
+
 void add_settings(const std::vector<Setting>& settings, std::vector<analysis::AnswerLine>& lines) {
   for (const Setting& setting : settings)
     lines.push_back({.figure = "Write", .words = as_written(setting), .topic = analysis::AnswerLine::Topic::setting});
@@ -97,7 +105,7 @@ std::string protection_said(const Protection& protection) {
 std::string improvement_said(const Improvement& one, const std::string& currency) {
   const std::string gain = one.saves_downtime ? "; saves " + analysis::time_said(60 * one.minutes_a_year) + " a year"
                                               : fmt::format("; avoids {:.0f} % of the failed requests", 100 * one.failed_share);
-  return one.what + gain + price_said(one.per_month, currency) + (one.ranking ? ranking_suffix(*one.ranking) : "");
+  return one.what + gain + price_said(one, currency) + (one.ranking ? ranking_suffix(*one.ranking) : "");
 }
 
 // Settings are given only for changes that were judged together. A remedy for a missed requirement has the only ones. `protection` may be null.
@@ -110,20 +118,37 @@ void add_changes(const std::vector<Improvement>& improvements, const Protection*
                                    (is_instead ? "; not together with the best change" : "")});
     if (!is_instead) add_settings(protection->settings, lines);
   }
+  const auto most_effective = std::max_element(improvements.begin(), improvements.end(),
+                                               [](const Improvement& a, const Improvement& b) { return a.failed_share < b.failed_share; });
   std::size_t shown = 0;
   for (const Improvement& one : improvements) {
-    if ((one.is_protection && &one != best) || ++shown > most_improvements) continue;
-    lines.push_back({&one == best ? "Best change" : "Other change",
+    if ((one.is_protection && &one != best) || (++shown > most_improvements && &one != &*most_effective)) continue;
+    lines.push_back({&one == best                                  ? "Best change"
+                     : &one == &*most_effective && best != nullptr ? "Most gain"
+                                                                   : "Other change",
                      improvement_said(one, currency) + (one.is_protection && protection != nullptr ? protection_said(*protection) : "")});
     if (&one == best || (best != nullptr && best->is_protection && shown == 2 && !one.excludes_protection)) add_settings(one.settings, lines);
   }
+}
+
+// A practice is no setting, so it has no line to write. It is named if no change is listed, or if it saves more than any.
+void add_practice(const DowntimeSplit& split, const std::vector<Improvement>& improvements, const Cluster& cluster,
+                  const analysis::ProductWords& words, std::vector<analysis::AnswerLine>& lines) {
+  const auto saves_more = [&](const Improvement& one) { return one.minutes_a_year >= split.practice->minutes / 2; };
+  if (split.practice && std::none_of(improvements.begin(), improvements.end(), saves_more))
+    lines.push_back({improvements.empty() ? "Best change" : "Practice", analysis::reworded(practice_said(*split.practice), words)});
+  if (!improvements.empty()) return;
+  if (!can_propose_changes(cluster))
+    lines.push_back({"Not tried", "other replicas or zones, because the cluster has several node pools or its own placement"});
+  else if (!split.practice)
+    lines.push_back({"Best change", "none: more replicas or zones gain less than 5 %, let no fewer requests fail, or break a requirement"});
 }
 
 void add_misses(const analysis::Report& report, const std::optional<Improvement>& remedy, const std::string& currency, analysis::ShortAnswer& answer) {
   const analysis::DesignVerdict verdict = analysis::verdict_of(report.expectations, {});
   if (verdict.kind != analysis::DesignVerdict::Kind::missed) return;
   for (const analysis::Expectation& line : verdict.missed) answer.alarms.push_back(analysis::miss_said(line));
-  answer.lines.push_back({"Remedy", remedy ? remedy->what + price_said(remedy->per_month, currency) + "; then no requirement is missed"
+  answer.lines.push_back({"Remedy", remedy ? remedy->what + price_said(*remedy, currency) + "; then no requirement is missed"
                                            : "none of the changes that were tried is enough; 'nines advise' searches other designs"});
   if (remedy) add_settings(remedy->settings, answer.lines);
 }
@@ -154,6 +179,8 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     std::vector<analysis::AnswerLine> lines{analysis::availability_and_requests_line(figures)};
     if (figures.find(analysis::named::downtime) == nullptr) lines.front().words = "not known yet: the work was stopped too early";
     analysis::add_line(analysis::causes_line(figures, most_causes), lines);
+    const std::optional<DowntimeSplit> split = downtime_split(evaluation.world(), c, figures);
+    if (split) lines.push_back({"Hardware", analysis::reworded(hardware_said(*split), figures.cluster.words)});
     lines.push_back({"Weak point", weakest_words(evaluation.world(), c, figures)});
     if (figures.cluster.layout == analysis::Subject::Cluster::Layout::median) lines.push_back(analysis::layout_line(figures));
     if (auto line = full_disk_line(scenario, evaluation.world(), c)) lines.push_back(std::move(*line));
@@ -167,10 +194,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     else if (protection != nullptr)
       analysis::add_line(analysis::site_loss_line(figures), lines);
     add_changes(c < improvements.size() ? improvements[c] : std::vector<Improvement>(), protection, remedy, currency, lines);
-    if (c < improvements.size() && improvements[c].empty() && !remedy && !shares_of(report.metrics, figures.prefix).empty())
-      lines.push_back({"Best change", can_propose_changes(scenario.clusters[c])
-                                          ? "none: more replicas or zones gain less than 5 %, let no fewer requests fail, or break a requirement"
-                                          : "none was tried, because the cluster has several node pools or its own placement"});
+    if (c < improvements.size() && !remedy && split) add_practice(*split, improvements[c], scenario.clusters[c], figures.cluster.words, lines);
     if (auto assumed = analysis::assumed_said(figures.find(analysis::named::downtime_assumed))) lines.push_back(std::move(*assumed));
     analysis::add_line(analysis::evidence_line(figures), lines);
     if (auto untested = analysis::extrapolation_line(figures); !untested.words.empty() && figures.cluster.demand_per_s > 0) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -75,6 +76,8 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
   if (!up || !up->value) return {};
   const double failed_minutes = (1 - *up->value) * minutes_a_year;
   const double least = worth_telling * failed_minutes, bound = calculated_failures(base, cluster), without_quorum = base.quorum_bound(cluster);
+  const auto writable = base.metric(cluster, analysis::named::uptime_all);
+  const double elections = writable && writable->value ? (1 - *writable->value - without_quorum) * minutes_a_year : 0;
   std::vector<Improvement> good;
   std::vector<Improvement> proposals = proposals_for(base.scenario(), base.world(), cluster, catalogs);
   const std::optional<Protection> protection = protection_of(variants, cluster);
@@ -84,7 +87,8 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
     if (!variant || (carries_its_load(base, cluster) && !carries_its_load(*variant, cluster))) continue;
     // The bound spares most evaluations. It leaves out what only a simulation shows, so there a significant saving counts too.
     const double gained = std::max(bound - calculated_failures(*variant, cluster), without_quorum - variant->quorum_bound(cluster));
-    const bool may_help = gained * minutes_a_year >= least / 2 || is_about_programs(one) || one.is_protection;
+    const bool may_help = gained * minutes_a_year >= least / 2 || is_about_programs(one) || one.is_protection ||
+                          (one.kind == Improvement::Kind::timer && elections >= 2 * least);
     if (!may_help && base.method() != Request::Method::simulate) continue;
     if (breaks_a_requirement(base, *variant)) continue;
     const auto saved = variants.saving(*variant, cluster, judged_by);
@@ -95,11 +99,12 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
     one.saves_downtime = one.minutes_a_year >= least;
     if (!one.saves_downtime && saved->minutes < least) continue;
     if (one.saves_downtime) one.ranking = variants.ranking(*variant, cluster);
-    one.per_month = variants.extra_price(*variant);
+    if (one.kind != Improvement::Kind::staff) one.per_month = variants.extra_price(*variant);
     good.push_back(std::move(one));
   }
-  const auto per_failure = [](const Improvement& one) { return one.per_month.value_or(0) / one.failed_share; };
-  std::stable_sort(good.begin(), good.end(), [&](const Improvement& a, const Improvement& b) { return per_failure(a) < per_failure(b); });
+  // The price of a timer is a risk, and that of staff is not known, so they rank last. At the same price, the larger gain comes first.
+  const auto rank = [](const Improvement& one) { return std::tuple(one.kind, one.per_month.value_or(0) / one.failed_share, -one.failed_share); };
+  std::stable_sort(good.begin(), good.end(), [&](const Improvement& a, const Improvement& b) { return rank(a) < rank(b); });
   const auto other = std::find_if(good.begin(), good.end(), [](const Improvement& one) { return !one.is_protection; });
   if (protection && other != good.end()) {
     std::vector<Setting> both = protection->settings;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -24,6 +25,8 @@ struct Improvement {
   bool saves_downtime = true;         // If false, it mainly helps clients on their way to a leader.
   bool is_protection{};               // It is the cluster's Protection.
   bool excludes_protection{};         // Added to that one, it would do harm. Only known for the best of the other changes.
+  // A timer only shortens elections. Staff costs money that the bill does not show.
+  enum class Kind : std::uint8_t { design, timer, staff } kind = Kind::design;
 };
 
 // Reads the scenario's file again and applies these settings to it.

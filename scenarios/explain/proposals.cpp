@@ -19,6 +19,7 @@
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/disks.hpp"
 #include "scenarios/run/figures/parts.hpp"
+#include "scenarios/run/translate/support.hpp"
 #include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
@@ -49,6 +50,8 @@ class Changes {
     add_disks();
     add_keep_alive();
     add_tokens();
+    if (auto step = on_call_proposal(scenario_)) all_.push_back(std::move(*step));
+    add_detection();
     if (!can_propose_changes(cluster_)) return std::move(all_);
     add_copies();
     add_zones();
@@ -79,6 +82,17 @@ class Changes {
     for (const Component& one : cluster_.components)
       if (one.spec.name == provider_name && !one.of_management && one.spec.runs == Runs::process && one.spec.replicas == 1)
         add("run a second identity provider, because commands need its tokens", {of_cluster("components.identityProvider.replicas", "2")});
+  }
+
+  // Below a second or ten round trips, load and pauses that the model lacks would start elections (etcd's tuning guide).
+  void add_detection() {
+    constexpr double round_trips = 10, heartbeats = 4;
+    const raft::Profile& profile = world_.clusters[index_].profile;
+    const Duration shorter = std::chrono::duration_cast<std::chrono::milliseconds>(profile.election_timeout / 2);
+    if (shorter < 1s || seconds(shorter) < std::max(round_trips * longest_round_trip_s(world_, index_), heartbeats * seconds(profile.heartbeat)))
+      return;
+    add("detect a lost leader in half the time (test that under load first)", {of_cluster("raft.electionTimeout", fmt::format("{}ms", shorter / 1ms))});
+    all_.back().kind = Improvement::Kind::timer;
   }
 
   // Ensures that there are at least `brokers` brokers, each on its own node, and that replicas are spread over the zones.
@@ -186,6 +200,12 @@ class Changes {
 };
 
 }  // namespace
+
+std::optional<Improvement> on_call_proposal(const Scenario& scenario) {
+  const std::string always = Operations{}.coverage;
+  if (!scenario.operations || scenario.operations->coverage == always) return std::nullopt;
+  return Improvement{.what = "keep people on call around the clock", .settings = {{"operations.coverage", always}}, .kind = Improvement::Kind::staff};
+}
 
 bool can_propose_changes(const Cluster& cluster) { return cluster.pools.size() == 1 && cluster.placement == Placement::round_robin; }
 

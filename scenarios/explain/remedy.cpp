@@ -26,6 +26,7 @@ using Steps = std::vector<Improvement>;
 Improvement joined_steps(Improvement first, const Improvement& second) {
   first.what += (first.what.empty() || second.what.empty() ? "" : ", and ") + second.what;
   first.settings.insert(first.settings.end(), second.settings.begin(), second.settings.end());
+  first.kind = std::max(first.kind, second.kind);
   return first;
 }
 
@@ -71,8 +72,8 @@ Steps procedure_steps(const Scenario& scenario, const analysis::Subject::Cluster
 }
 
 Steps coverage_steps(const Scenario& scenario) {
-  if (!scenario.operations || scenario.operations->coverage == "24x7") return {};
-  return {{.what = "keep people on call around the clock", .settings = {{"operations.coverage", "24x7"}}}};
+  const auto step = on_call_proposal(scenario);
+  return step ? Steps{*step} : Steps{};
 }
 
 // The other machine types of the price catalogue, for a pool that names one.
@@ -95,7 +96,7 @@ Steps steps_for(const Evaluation& base, const analysis::DesignVerdict& verdict, 
     });
   };
   Steps steps = proposals_for(scenario, base.world(), cluster, catalogs);
-  std::erase_if(steps, [](const Improvement& one) { return one.settings.empty(); });
+  std::erase_if(steps, [](const Improvement& one) { return one.settings.empty() || one.kind == Improvement::Kind::staff; });
   const Steps procedures = combined_steps(backup_steps(scenario), procedure_steps(scenario, base.report().subject.clusters[cluster]));
   if (misses({"throughput.", "latency.", "machine.", "cost.", "demand_met"})) {
     const Steps machines = machine_steps(scenario, scenario.clusters[cluster]);

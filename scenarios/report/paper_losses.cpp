@@ -11,9 +11,9 @@
 #include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/why/recovery.hpp"
-#include "models/world/plan.hpp"
-#include "models/world/recovery_times.hpp"
+#include "models/world/consequences.hpp"
 #include "scenarios/run/figures/recovery.hpp"
+#include "scenarios/run/figures/survived.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -23,18 +23,6 @@ using failure::DiskDamage;
 
 std::array<std::pair<failure::Scope, const char*>, 3> kinds_of_places(const PlaceWords& places) {
   return {{{failure::Scope::node, "node"}, {failure::Scope::zone, places.zone}, {failure::Scope::region, places.region}}};
-}
-
-// The most frequent crash of this kind that hits the cluster. Null if there is none.
-const failure::Mode* usual_fault(const world::Options& world, std::size_t cluster, failure::Scope scope, DiskDamage damage) {
-  const world::Consequences consequences(world, cluster);
-  const failure::Mode* usual = nullptr;
-  for (const failure::Mode& mode : world.modes) {
-    if (mode.scope != scope || !traits(mode.effect).crashes() || traits(mode.effect).disk != damage || mode.replacement || consequences.of(mode).empty())
-      continue;
-    if (usual == nullptr || mode.up_time.mean_s() < usual->up_time.mean_s()) usual = &mode;
-  }
-  return usual;
 }
 
 std::string recovery_time_said(const Recovery& recovery) {
@@ -88,16 +76,9 @@ Paper::Cell log_in_cell(const ClusterInWorld& in) {
   const auto log_in = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.name == "log-in" && one.cluster == in.cluster; });
   const failure::Mode* mode = usual_fault(*in.world, in.cluster, failure::Scope::zone, DiskDamage::none);
   if (log_in == all.end() || mode == nullptr) return {};
-  const world::Plan plan(*in.world);
-  const Duration lasts = from_seconds(world::mean_repair_s(*mode));
-  Duration worst{0};
-  for (const failure::Element& zone : failure::elements_of(plan.site, *mode)) {
-    const std::array<failure::Change, 1> fault{{{.at = Instant{}, .element = zone}}};
-    for (const services::CapabilityOutage& outage : plan.watch->outages(fault, {}, {}, Instant{} + lasts))
-      if (outage.capability == log_in - all.begin()) worst = std::max(worst, outage.end - outage.start);
-  }
-  if (worst == 0ns) return {"no outage"};
-  return {worst < lasts ? analysis::time_said(seconds(worst)) + ", automatic" : "until it is back"};
+  const ZoneEffect effect = zone_effects(*in.world, *mode)[static_cast<std::size_t>(log_in - all.begin())];
+  if (effect.longest == 0ns) return {"no outage"};
+  return {effect.is_final ? "until it is back" : analysis::time_said(seconds(effect.longest)) + ", automatic"};
 }
 
 std::string frequency_said(const failure::Mode& mode) {

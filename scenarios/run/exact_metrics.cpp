@@ -70,7 +70,7 @@ std::string approximation_in(const world::Options& world, const analysis::Model&
 void add_uptimes(const std::string& at, const std::string& approximation, const analysis::QuorumAnswer& quorum, const GapSum& sum, const Gaps& gaps,
                  const analysis::PartitionGaps& full_disks, const analysis::MemberAway& away, analysis::Metrics& out) {
   const std::string method = (quorum.some.off > 0 ? approximation : "quorum exact") + ", gaps by t interval over " +
-                             analysis::counted(sum.faults(), "single faults") + " in " + analysis::counted(sum.lives(), "lives") +
+                             analysis::counted(sum.faults(), "single faults") + " in " + analysis::counted(sum.lives(), "samples") +
                              with_other_rates(gaps) + (full_disks.some.value > 0 ? full_disks_method : "");
   const double unseen = sum.unseen_per_s() * gaps.election_s;
   const std::size_t first = out.size();
@@ -146,7 +146,7 @@ void add_losses(const std::string& at, const std::string& approximation, const a
 void add_failovers(const std::string& at, const GapSum& sum, const Gaps& gaps, analysis::Metrics& out) {
   const GapSum::Mean often = sum.failovers();
   const analysis::Interval rate = limits_of(often, gaps);
-  const std::string sampled = "t interval over " + analysis::counted(sum.lives(), "lives") + with_other_rates(gaps);
+  const std::string sampled = "t interval over " + analysis::counted(sum.lives(), "samples") + with_other_rates(gaps);
   Metric per_year{.name = at + named::failover_per_year, .value = {}, .low = {}, .high = rate.high * seconds_a_year, .unit = "1/year", .method = sampled};
   Metric mean{.name = at + named::failover_mean, .value = {}, .low = {}, .high = {}, .unit = "s", .method = "no failovers seen"};
   per_year.origin = mean.origin = analysis::Origin::simulated;
@@ -154,13 +154,28 @@ void add_failovers(const std::string& at, const GapSum& sum, const Gaps& gaps, a
     per_year.value = often.value * seconds_a_year;
     per_year.low = std::max(0.0, rate.low) * seconds_a_year;
     mean.value = sum.failover_time().value / often.value;
-    mean.method = "ratio over " + analysis::counted(sum.lives(), "lives") + ", no interval";
+    mean.method = "ratio over " + analysis::counted(sum.lives(), "samples") + ", no interval";
   } else {
     per_year.high = sum.unseen_per_s() * seconds_a_year;
     per_year.method = "no failover in " + analysis::counted(sum.faults(), "single faults") + ": rule of three";
   }
   out.push_back(std::move(per_year));
   out.push_back(std::move(mean));
+}
+
+void add_failovers_by_kind(const std::string& at, const world::Options& world, const GapSum& sum, analysis::Metrics& out) {
+  for (const auto& [name, is_planned] : {std::pair{named::failover_unplanned, false}, std::pair{named::failover_planned, true}}) {
+    analysis::Excess all;
+    for (std::size_t m = 0; m < world.modes.size(); ++m)
+      if (traits(world.modes[m].effect).planned == is_planned) all.add(sum.of_mode(m), 1);
+    Metric mean{.name = at + name, .value = {}, .low = {}, .high = {}, .unit = "s", .method = "no failovers seen"};
+    mean.origin = analysis::Origin::simulated;
+    if (all.failovers > 0) {
+      mean.value = std::max(0.0, all.failover_s / all.failovers);
+      mean.method = "ratio over " + analysis::counted(sum.lives(), "samples") + ", no interval";
+    }
+    out.push_back(std::move(mean));
+  }
 }
 
 // The failovers that happen while a member is away may all be the shortest, or all the longest.
@@ -345,6 +360,7 @@ void put_availability(const world::Options& world, const Structure& structure, c
     add_losses(prefix, approximation, solved[c], report.metrics);
     if (gaps.lives() >= 2 && !world.modes.empty()) {
       add_failovers(prefix, gaps.of[c], gaps, report.metrics);
+      add_failovers_by_kind(prefix, world, gaps.of[c], report.metrics);
       add_failover_percentiles(prefix, gaps.of[c], away[c], report.metrics);
     }
     add_capabilities(world, static_cast<std::uint32_t>(c), capabilities, report.metrics);

@@ -266,7 +266,7 @@ struct SharedWork::Memory {
     put_availability(world, kind->structure, solved, gaps, *draws_of(world.modes, seed), result.report);
     result.report.warnings.push_back(assumed_of(world));
     result.report.provenance.replications = gaps.lives();
-    result.report.provenance.stop_reason = "gaps of " + std::to_string(gaps.lives()) + " lives";
+    result.report.provenance.stop_reason = "gaps of " + std::to_string(gaps.lives()) + " samples";
     result.durability = durability_of(world);
     result.election_s = kind->election_s;
     return {std::move(result), texts};

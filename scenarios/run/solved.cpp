@@ -73,7 +73,7 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
   answer.report.provenance.replications = lives.lives();
   answer.report.provenance.stop_reason = lives.lives() < 2 ? std::string("before gaps could be measured")
                                                            : "gaps known to " + analysis::significant(100 * precision(), 2) +
-                                                                 " % of the downtime after " + std::to_string(lives.lives()) + " lives";
+                                                                 " % of the downtime after " + std::to_string(lives.lives()) + " samples";
   return answer;
 }
 

@@ -64,7 +64,7 @@ void add_uptime(const std::string& at, const RareEstimate& estimate, const analy
   down.low = std::max(0.0, down.low - (*estimate.value - *estimate.low));
   down.high = std::min(1.0, down.high + (*estimate.high - *estimate.value));
   const std::string method =
-      estimate.method + "; gaps by t interval over " + analysis::counted(sum.lives(), "lives") + (full_disks.value > 0 ? full_disks_method : "");
+      estimate.method + "; gaps by t interval over " + analysis::counted(sum.lives(), "samples") + (full_disks.value > 0 ? full_disks_method : "");
   out.push_back(uptime_metric(at + analysis::named::uptime_all, down, method));
   put_downtime(at, down, method, out);
 }

@@ -11,6 +11,7 @@
 #include "analysis/export/pending_file.hpp"
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/advice_answer.hpp"
+#include "scenarios/advise/advice_brief.hpp"
 #include "scenarios/advise/advise.hpp"
 #include "scenarios/advise/helm/helm_values.hpp"
 #include "scenarios/cli/commands/advise_inputs.hpp"
@@ -130,8 +131,9 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
   const auto values = writes_values ? helm_values(advice, embedded_catalogs()) : Result<std::string>();
   if (writes_values && values) {
     if (!write_with_trace(arguments.helm, *values, {})) return Exit::input_or_output;
-    book.answer.next.push_back("Helm values written to " + arguments.helm + ". The figures hold only if you do what their first lines list.");
+    book.answer.next.push_back("Helm values: " + arguments.helm + "; follow its first lines.");
   }
+  book.brief = brief_of(advice, book.answer);
   const Format format = arguments.format.value_or(Format::table);
   if (const Exit printed = format == Format::table ? print(book, arguments) : print(advice_text(book, format)); printed != Exit::fine) return printed;
   if (!arguments.space.empty()) {

@@ -6,6 +6,7 @@
 
 #include "analysis/export/run_file.hpp"
 #include "analysis/export/run_reading.hpp"
+#include "analysis/report/brief_answer.hpp"
 #include "analysis/report/gate.hpp"
 #include "analysis/report/report.hpp"
 #include "analysis/report/short_answer.hpp"
@@ -42,11 +43,13 @@ std::string explaining_command(const analysis::Report& report, const Arguments& 
 // The short answer, and the tables that --full or --section ask for.
 std::string report_text(const analysis::Report& report, const Arguments& arguments) {
   const analysis::View view = view_of(arguments);
-  analysis::ShortAnswer answer = analysis::short_answer(report);
-  answer.next = {"Why, and what would help: " + explaining_command(report, arguments)};
-  if (!view.full) answer.next.emplace_back("All figures: --full");
-  std::string text = analysis::text(answer, view.columns, view.color);
-  if (view.full) return text + analysis::figures(report, view.color);
+  const std::string next = "Why: " + explaining_command(report, arguments);
+  if (view.full) {
+    analysis::ShortAnswer answer = analysis::short_answer(report);
+    answer.next = {next};
+    return analysis::text(answer, view.columns, view.color) + analysis::figures(report, view.color);
+  }
+  const std::string text = analysis::text(analysis::brief_answer(report, {next, "All figures: --full"}), view.columns, view.color);
   return view.sections.empty() ? text : text + analysis::figures(report, view.color, view.sections);
 }
 

@@ -10,6 +10,7 @@
 #include "models/world/recovery_times.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
 #include "scenarios/run/figures/recovery.hpp"
+#include "scenarios/run/figures/survived.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/figures/site_loss.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
@@ -111,6 +112,7 @@ analysis::Subject::Cluster subject_of(const Cluster& written, const world::Optio
   cluster.has_lone_optimize = regions.size() > 1 && std::any_of(written.components.begin(), written.components.end(), [](const Component& one) {
                                 return one.spec.name == "optimize" && one.spec.replicas == 1;
                               });
+  cluster.survives = survived_failures(world, index);
   cluster.disasters = disasters_of(world, index);
   cluster.is_history_unknown = world::restore_of(world, index) != nullptr && written.exports() && !written.support.storages.empty() && !written.history;
   return cluster;
@@ -120,8 +122,10 @@ analysis::Subject subject_of(const Scenario& scenario, const world::Options& wor
   analysis::Subject subject;
   if (const auto price = costs.words()) {
     subject.price = price->total;
-    subject.price_of = "a month" + exclusions(scenario, *costs.bill()) + (price->parts.empty() ? "" : "; " + price->parts);
+    subject.price_lacks = exclusions(scenario, *costs.bill());
+    subject.price_of = "a month" + subject.price_lacks + (price->parts.empty() ? "" : "; " + price->parts);
   }
+  subject.on_call = scenario.operations.value_or(Operations{}).coverage;
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const failure::Mode& mode) { return mode.effect == failure::Effect::cut_clients; }))
     subject.clients = scenario.topology.clients == Clients::inside ? analysis::Subject::Clients::inside : analysis::Subject::Clients::outside;
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {

@@ -1,0 +1,104 @@
+#include "analysis/report/brief_answer.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "analysis/report/format.hpp"
+#include "analysis/report/layout.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/extrapolation.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/text.hpp"
+#include "models/workload/capacity.hpp"
+
+namespace nines::analysis {
+namespace {
+
+constexpr std::size_t usual_columns = 80;
+constexpr std::size_t longest_verdict = 120;  // Two lines. More requirements are counted instead of listed.
+
+std::size_t height_without_alarms(ShortAnswer answer) {
+  answer.alarms.clear();
+  const std::string all = text(answer, usual_columns, Color::off);
+  return static_cast<std::size_t>(std::count(all.begin(), all.end(), '\n'));
+}
+
+std::string with_commas(const std::vector<std::string>& items) {
+  std::string words;
+  for (const std::string& item : items) words += (words.empty() ? "" : ", ") + item;
+  return words;
+}
+
+void add_once(std::string item, std::vector<std::string>& items) {
+  if (std::find(items.begin(), items.end(), item) == items.end()) items.push_back(std::move(item));
+}
+
+}  // namespace
+
+void BriefLines::add(AnswerLine line, Need need) {
+  if (line.mark == AnswerLine::Mark::bad) need = Need::always;
+  if (!line.words.empty()) lines_.emplace_back(std::move(line), need);
+}
+
+void BriefLines::fit_into(ShortAnswer& answer, std::size_t most_lines) const {
+  auto kept = lines_;
+  while (true) {
+    answer.lines.clear();
+    for (const auto& one : kept) answer.lines.push_back(one.first);
+    const auto spare = std::max_element(kept.rbegin(), kept.rend(), [](const auto& a, const auto& b) { return a.second < b.second; });
+    if (spare == kept.rend() || spare->second == Need::always || height_without_alarms(answer) <= most_lines) return;
+    kept.erase(std::next(spare).base());
+  }
+}
+
+AnswerLine verdict_line(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&)) {
+  using Kind = DesignVerdict::Kind;
+  std::vector<std::string> ticks, met;
+  if (!verdict.obstacles.empty()) ticks.emplace_back(verdict.kind == Kind::unsupported ? "✗ not supported" : "✗ cannot work");
+  for (const Expectation& line : verdict.missed) add_once((line.verdict == Verdict::failed ? "✗ " : "? ") + name_of(line), ticks);
+  const auto is_missed = [&](const std::string& name) {
+    return std::any_of(verdict.missed.begin(), verdict.missed.end(), [&](const Expectation& line) { return name_of(line) == name; });
+  };
+  for (const Expectation& line : requirements)
+    if (line.verdict == Verdict::passed && !is_missed(name_of(line))) add_once("✓ " + name_of(line), met);
+  if (width(with_commas(met)) > longest_verdict && met.size() > 1)
+    met = {verdict.missed.empty() ? "✓ all " + grouped(verdict.requirements) + " requirements" : "✓ the other requirements"};
+  ticks.insert(ticks.end(), met.begin(), met.end());
+  const AnswerLine::Mark mark = verdict.is_met()                  ? AnswerLine::Mark::good
+                                : verdict.kind == Kind::undecided ? AnswerLine::Mark::open
+                                                                  : AnswerLine::Mark::bad;
+  return {.figure = "Verdict", .words = with_commas(ticks), .mark = mark};
+}
+
+AnswerLine brief_throughput_line(const ClusterFigures& figures, const char* zone, const char* region) {
+  AnswerLine line = throughput_line(figures, zone, region, Limits::unsaid);
+  const Metric* healthy = figures.find(named::throughput_healthy);
+  if (line.words.empty() || !is_beyond_measured(*healthy, *figures.metrics).value_or(false)) return line;
+  const double measured = measured_for(*healthy, *figures.metrics).value_or(0);
+  line.words += measured > 0 ? "; untested above " + rate_number(measured) : "; untested";
+  return line;
+}
+
+std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Subject& subject) {
+  const Subject::Cluster& cluster = figures.cluster;
+  std::vector<std::string> all;
+  if (const Metric* assumed = figures.find(named::downtime_assumed); assumed_said(assumed))
+    all.push_back("failure rates (" + fixed(100 * assumed->value.value_or(0), 0) + " % of the downtime)");
+  if (!subject.on_call.empty() && !subject.nothing_fails) all.push_back("people on call " + plain(subject.on_call));
+  if (subject.clients != Subject::Clients::anywhere)
+    all.emplace_back(subject.clients == Subject::Clients::inside ? "local clients" : "remote clients");
+  if (cluster.layout == Subject::Cluster::Layout::median) all.emplace_back("the median layout");
+  const auto is_guessed = [](Grounds grounds) { return grounds == Grounds::assumed || grounds == Grounds::unknown; };
+  if (cluster.evidence && is_guessed(cluster.evidence->elections)) all.emplace_back("election times");
+  const Metric* healthy = figures.find(named::throughput_healthy);
+  if (healthy == nullptr) return all;
+  if (cluster.evidence && is_guessed(cluster.evidence->capacity)) all.emplace_back("capacity");
+  if (const auto& limit = healthy->binding; limit && limit->resource == workload::Resource::secondary_storage && !limit->place.empty())
+    all.emplace_back("storage size");
+  if (cluster.is_task_assumed && cluster.demand_per_s > 0) all.emplace_back("1 task per instance");
+  return all;
+}
+
+AnswerLine assumed_line(const std::vector<std::string>& assumptions) { return {.figure = "Assumed", .words = with_commas(assumptions)}; }
+
+}  // namespace nines::analysis

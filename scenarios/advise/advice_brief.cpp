@@ -1,0 +1,128 @@
+#include "scenarios/advise/advice_brief.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "analysis/report/brief_answer.hpp"
+#include "analysis/report/format.hpp"
+#include "analysis/report/layout.hpp"
+#include "analysis/report/product_lines.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/text.hpp"
+#include "scenarios/advise/advice_answer.hpp"
+#include "scenarios/advise/requirement_words.hpp"
+#include "scenarios/run/evaluation.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using analysis::AnswerLine;
+
+constexpr std::size_t most_options = 4;  // Rows of the table, with that of the choice.
+
+AnswerLine verdict_of_choice(const Advice& advice) {
+  const analysis::DesignVerdict& verdict = advice.choice.value().verdict;
+  if (!advice.fits && verdict.is_met()) return {"Verdict", "✗ see above", AnswerLine::Mark::bad};
+  return analysis::verdict_line(verdict, advice.report.expectations, analysis::requirement_named);
+}
+
+AnswerLine cost_line(const Advice& advice) {
+  const Candidate& choice = advice.choice.value();
+  if (!std::isfinite(choice.figures.cost)) return {};
+  const auto money = [&](const Candidate& one) { return analysis::money_said(one.figures.cost, advice.currency); };
+  const Scenario& scenario = choice.evaluation->scenario();
+  std::vector<std::string> lacks;
+  if (!scenario.costs.licence) lacks.emplace_back("licence");
+  if (!scenario.costs.staff) lacks.emplace_back("people");
+  lacks.emplace_back("taxes");
+  std::string words = money(choice) + " a month";
+  if (advice.whole && advice.whole->figures.cost > choice.figures.cost)
+    words += std::string(advice.needs.start ? "" : " for the brokers") + ", " + money(*advice.whole) + " for the whole installation";
+  return {"Cost", words + ", without " + analysis::listed(lacks)};
+}
+
+// The defaults of requirements come first, because they choose the design.
+AnswerLine assumed_line(const Advice& advice, analysis::ClusterFigures figures) {
+  const Needs& needs = advice.needs;
+  std::vector<std::string> all;
+  if (!needs.per_s && !needs.peak_per_s && !needs.start) all.push_back(analysis::rate_said(Needs::usual_load) + " of load");
+  if (!needs.uptime && !needs.promise) all.push_back(analysis::level_text(needs.asked_uptime()) + " is enough");
+  figures.cluster.is_task_assumed = figures.cluster.is_task_assumed && needs.start;  // Otherwise a warning says it.
+  for (std::string& one : analysis::assumptions_of(figures, advice.report.subject)) all.push_back(std::move(one));
+  if (!advice.estimated_trips.empty()) all.emplace_back("round trips");
+  return analysis::assumed_line(all);
+}
+
+std::string verdict_cell(const analysis::DesignVerdict& verdict) {
+  using Kind = analysis::DesignVerdict::Kind;
+  if (verdict.kind == Kind::unsupported) return "✗ not supported";
+  if (verdict.kind == Kind::cannot_work) return "✗ cannot work";
+  if (verdict.missed.empty()) return "✓";
+  return (verdict.kind == Kind::missed ? "✗ " : "? ") + analysis::requirement_named(verdict.missed.front());
+}
+
+analysis::AnswerTable options_table(const Advice& advice) {
+  using enum analysis::AnswerTable::Align;
+  analysis::AnswerTable table{.headings = {{"Option"}, {"A month", "", right}, {"Down a year", "", right}, {"Requests", "", right}, {"Verdict"}}};
+  const auto add = [&](const OptionRow& row, const std::string& verdict) {
+    const auto known = [](double value, const std::string& words) { return std::isfinite(value) ? words : "-"; };
+    std::vector<std::string> cells{analysis::plain(row.title), known(row.cost, analysis::money_said(row.cost, advice.currency)),
+                                   known(row.down_minutes, analysis::time_said(60 * row.down_minutes)),
+                                   known(row.failed_minutes, analysis::percent_up(1 - row.failed_minutes / minutes_a_year)), verdict};
+    const auto is_same = [&](const std::vector<std::string>& other) { return std::equal(cells.begin() + 1, cells.end(), other.begin() + 1); };
+    if (std::none_of(table.rows.begin(), table.rows.end(), is_same)) table.rows.push_back(std::move(cells));
+  };
+  const auto add_site = [&](const Alternative& one) {
+    const Candidate& design = one.candidate;
+    const bool is_choice = &one == &advice.alternatives.front();
+    add({one.title + (is_choice ? " (advised)" : ""), design.figures.cost, design.down_minutes, design.failed_minutes},
+        design.verdict.is_met() && !one.objection.empty() ? "warned of" : verdict_cell(design.verdict));
+  };
+  if (advice.alternatives.empty()) return {};
+  add_site(advice.alternatives.front());
+  // A design that can be had is of more use than one that is ruled out.
+  for (const bool is_met : {true, false}) {
+    for (const Reason& reason : advice.reasons)
+      if (reason.row && !reason.options.empty() && reason.row->verdict.is_met() == is_met) add(*reason.row, verdict_cell(reason.row->verdict));
+    for (const Alternative& one : advice.alternatives)
+      if (&one != &advice.alternatives.front() && one.candidate.verdict.is_met() == is_met) add_site(one);
+  }
+  for (const Reason& reason : advice.reasons)
+    if (reason.row && reason.options.empty()) add(*reason.row, verdict_cell(reason.row->verdict));
+  table.rows.resize(std::min(table.rows.size(), most_options + 1));
+  return table.rows.size() > 1 ? table : analysis::AnswerTable{};
+}
+
+}  // namespace
+
+analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer& whole) {
+  if (!advice.choice) return whole;
+  const Needs& needs = advice.needs;
+  const char *zone = needs.has_own_sites() ? "hall" : "zone", *region = needs.has_own_sites() ? "site" : "region";
+  analysis::ShortAnswer answer = whole;
+  answer.title = advice_title(advice);
+  answer.next.emplace_back("More: --full");
+  if (answer.table.rows.empty() && advice.fits) answer.table = options_table(advice);
+  const analysis::ClusterFigures figures = figures_of_choice(advice);
+  using enum analysis::BriefLines::Need;
+  analysis::BriefLines lines;
+  lines.add(verdict_of_choice(advice));
+  lines.add(cost_line(advice));
+  if (std::isfinite(advice.choice->down_minutes)) lines.add(analysis::availability_line(figures));
+  lines.add({"Survives", analysis::survives_said(figures, zone, region)});
+  lines.add(analysis::brief_throughput_line(figures, zone, region), useful);
+  lines.add(disaster_line(advice));
+  lines.add(analysis::power_loss_line(figures));
+  lines.add(analysis::unsealing_line(figures), important);
+  lines.add(assumed_line(advice, figures));
+  if (!advice.fits)
+    for (const Reason& way : advice.ways_out) lines.add({way.subject, with_options(way)});
+  lines.fit_into(answer, analysis::most_lines_of_an_advice);
+  return answer;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,61 @@
+#include "scenarios/explain/downtime_split.hpp"
+
+#include <algorithm>
+#include <vector>
+
+#include "analysis/exact/full_disks.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "scenarios/explain/explanation.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// Larger disks outlast a stop of exports, although it hits the whole cluster.
+bool hits_any_layout(const failure::Mode& mode) {
+  const bool fills_disks = mode.effect == failure::Effect::full_disk || mode.effect == failure::Effect::export_stop;
+  return (mode.scope == failure::Scope::cluster && !fills_disks) || mode.scope == failure::Scope::backbone;
+}
+
+std::string minutes_said(double minutes) { return analysis::time_said(60 * minutes); }
+
+}  // namespace
+
+std::optional<DowntimeSplit> downtime_split(const world::Options& world, std::size_t cluster, const analysis::ClusterFigures& figures) {
+  const auto down = figures.value(analysis::named::downtime), without_quorum = figures.value(analysis::named::quorum_fraction);
+  if (!down || !without_quorum || *down <= 0) return std::nullopt;
+  DowntimeSplit split;
+  double explained = 0;
+  for (const failure::Mode& mode : world.modes) {
+    const double minutes = *down * figures.value(analysis::named::downtime_share + mode.name).value_or(0);
+    explained += minutes;
+    if (hits_any_layout(mode)) split.common += minutes;
+    const bool is_planned = mode.effect == failure::Effect::planned_stop;
+    const bool is_of_the_team = is_planned || (hits_any_layout(mode) && mode.scope == failure::Scope::cluster);
+    if (is_of_the_team && minutes > split.practice.value_or(DowntimeSplit::Practice{}).minutes) split.practice = {mode.name, is_planned, minutes};
+  }
+  if (explained <= 0) return std::nullopt;
+  split.common = std::min(split.common, *down);
+  const double full_disks = analysis::full_disk_shares(world, cluster).some.value * minutes_a_year;
+  split.removable = std::min(*down - split.common, std::max(0.0, *without_quorum * minutes_a_year - split.common) + full_disks);
+  split.elections = *down - split.common - split.removable;
+  return split;
+}
+
+std::string hardware_said(const DowntimeSplit& split) {
+  const double stays = split.common + split.elections, least = 0.005 * (stays + split.removable);
+  if (stays < least) return "can remove almost all of the downtime";
+  std::vector<std::string> parts;
+  if (split.common >= least) parts.push_back(minutes_said(split.common) + " of faults that hit all brokers");
+  if (split.elections >= least) parts.push_back(minutes_said(split.elections) + " of elections and restarts");
+  return (split.removable < least ? "can remove almost nothing" : "can remove at most " + minutes_said(split.removable) + " a year") +
+         "; it cannot remove " + analysis::listed(parts);
+}
+
+std::string practice_said(const DowntimeSplit::Practice& practice) {
+  const std::string faults = analysis::faults_called(practice.mode);
+  return (practice.is_planned ? "stop brokers half as often for " + faults : "detect and repair " + faults + " in half the time") + "; saves about " +
+         minutes_said(practice.minutes / 2) + " a year";
+}
+
+}  // namespace nines::scenarios
