@@ -13,7 +13,7 @@ namespace nines::scenarios {
 
 Result<void> start_from(const Source& source, Needs& needs) {
   const Inputs& inputs = source.inputs();
-  const auto text = rewritten(inputs.scenario.text, inputs.scenario.name, source.settings(), "", inputs.basis.get());
+  const auto text = rewritten(inputs.scenario.text, inputs.scenario.name, source.settings(), "", inputs.basis.get(), &source.catalogs());
   if (!text) return fail(text.error());
   auto started = start_from(source.scenario(), *text, needs);
   if (started) needs.start->trace = inputs.trace;

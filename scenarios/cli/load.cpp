@@ -12,6 +12,7 @@
 #include "scenarios/import/forms.hpp"
 #include "scenarios/import/from.hpp"
 #include "scenarios/run/source/resources.hpp"
+#include "scenarios/schema/shorthand/varied.hpp"
 #include "scenarios/text/files.hpp"
 #include "scenarios/text/node.hpp"
 #include "scenarios/text/suggest.hpp"
@@ -213,7 +214,7 @@ namespace {
 
 // Reads a sweep from its texts: a scenario with `sweep:`, or a sweep file and its scenario, which lies at `place`. The trace is not read yet.
 tl::expected<LoadedSweep, Refusal> assemble(std::vector<SourceFile> texts, const Catalogs& catalogs, const std::vector<Setting>& settings,
-                                            const std::string& place, const Attachments& stored) {
+                                            const std::string& place, const Attachments& stored, const std::vector<std::string>& varied) {
   LoadedSweep loaded;
   loaded.texts = std::move(texts);
   const SourceFile first = loaded.texts.front();
@@ -241,15 +242,17 @@ tl::expected<LoadedSweep, Refusal> assemble(std::vector<SourceFile> texts, const
   if (!scenario) return refuse(Exit::scenario_invalid, render(scenario.error(), loaded.texts));
   loaded.scenario = std::move(*scenario);
   if (!stands_alone) {
-    if (!loaded.scenario.sweep)
-      return refuse(Exit::scenario_invalid, "nines: error: " + space.file + " has no 'sweep' that says which values to vary\n");
-    space.sweep = *loaded.scenario.sweep;
+    loaded.is_ad_hoc = !loaded.scenario.sweep;
+    if (loaded.is_ad_hoc && varied.empty())
+      return refuse(Exit::scenario_invalid, "nines: error: " + space.file + " has no 'sweep' that says which values to vary. Name them, for example --vary brokers=3,5\n");
+    space.sweep = loaded.scenario.sweep.value_or(Sweep{});
     loaded.metadata = loaded.scenario.metadata;
   }
-  const auto varied = catalog_paths(inputs.scenario, space.settings, space.sweep);
-  if (!varied) return refuse(Exit::scenario_invalid, render(varied.error(), loaded.texts));
-  paths.insert(paths.end(), varied->begin(), varied->end());
-  if (!varied->empty()) files = read_catalog_files(paths, inputs);
+  if (const auto added = add_varied_axes(varied, space.sweep); !added) return refuse(Exit::usage, render(added.error(), loaded.texts));
+  const auto of_axes = catalog_paths(inputs.scenario, space.settings, space.sweep);
+  if (!of_axes) return refuse(Exit::scenario_invalid, render(of_axes.error(), loaded.texts));
+  paths.insert(paths.end(), of_axes->begin(), of_axes->end());
+  if (!of_axes->empty()) files = read_catalog_files(paths, inputs);
   if (!files) return refuse(files.error(), loaded.texts);
   loaded.catalog_files = std::move(*files);
   loaded.catalogs = catalogs_with(catalogs, loaded.catalog_files);
@@ -258,7 +261,7 @@ tl::expected<LoadedSweep, Refusal> assemble(std::vector<SourceFile> texts, const
 
 }  // namespace
 
-tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings) {
+tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings, const std::vector<std::string>& varied) {
   auto source = source_of(operand);
   if (!source) return tl::unexpected<Refusal>(std::move(source.error()));
   std::vector<SourceFile> texts{*source};
@@ -275,7 +278,7 @@ tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const 
     if (!other) return tl::unexpected<Refusal>(std::move(other.error()));
     texts.push_back(std::move(*other));
   }
-  auto loaded = assemble(std::move(texts), catalogs, settings, place, {});
+  auto loaded = assemble(std::move(texts), catalogs, settings, place, {}, varied);
   if (!loaded) return loaded;
   auto trace = load_trace(place, loaded->scenario, loaded->texts);
   if (!trace) return tl::unexpected<Refusal>(std::move(trace.error()));
@@ -284,9 +287,9 @@ tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const 
 }
 
 tl::expected<LoadedSweep, Refusal> read_sweep(std::vector<SourceFile> texts, std::optional<TraceFile> trace, const Catalogs& catalogs,
-                                              const std::vector<Setting>& settings, const Attachments& stored) {
+                                              const std::vector<Setting>& settings, const Attachments& stored, const std::vector<std::string>& varied) {
   const std::string place = texts.back().name;
-  auto loaded = assemble(std::move(texts), catalogs, settings, place, stored);
+  auto loaded = assemble(std::move(texts), catalogs, settings, place, stored, varied);
   if (!loaded || !trace) return loaded;
   if (const auto read = read_trace(trace->csv, trace->file, loaded->scenario); !read)
     return refuse(Exit::scenario_invalid, render(read.error(), loaded->texts));

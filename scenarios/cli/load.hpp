@@ -34,6 +34,7 @@ struct LoadedSweep {
   std::vector<SourceFile> own_texts{};      // The sweep's file, and then the scenario that it names, if any.
   std::vector<SourceFile> catalog_files{};  // Those that the scenario and the axes name.
   SharedCatalogs catalogs{};                // With these files. It must outlive the space.
+  bool is_ad_hoc = false;  // No file describes a sweep: all axes come from --vary.
 };
 
 // Why something cannot be loaded: the exit code, and the text for standard error.
@@ -68,11 +69,12 @@ FileKind kind_of_operand(const std::string& operand);
 enum class Wanted : unsigned char { scenario, scenario_or_incident };
 tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings,
                                    Wanted wanted = Wanted::scenario, const std::string& text_of_it = {}, const Attachments& stored = {});
-tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings);
+// `varied` holds the texts of --vary.
+tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings, const std::vector<std::string>& varied = {});
 // Loads a sweep from the texts of its files: first the file that describes the sweep, then the scenario that it names, if any. `stored`
 // holds the catalogue files that it names, and its basis.
 tl::expected<LoadedSweep, Refusal> read_sweep(std::vector<SourceFile> texts, std::optional<TraceFile> trace, const Catalogs& catalogs,
-                                              const std::vector<Setting>& settings, const Attachments& stored);
+                                              const std::vector<Setting>& settings, const Attachments& stored, const std::vector<std::string>& varied = {});
 
 // Reads the recorded arrival times of an incident. Their path is relative to the file of the scenario.
 tl::expected<void, Refusal> load_arrivals(const Arguments& arguments, Loaded& loaded, Incident& incident);

@@ -104,7 +104,11 @@ Result<Arguments> with_stored_scenario(const Arguments& typed, const analysis::S
     if (const auto sweep = read_sweep_file(stored.sweep_text, file))
       out.settings.insert(out.settings.begin(), sweep->beside.settings.begin(), sweep->beside.settings.end());
   IncidentOptions& incident = out.incident;
-  if (incident.name.empty()) incident.name = recorded->incident.name;
+  const bool is_the_same = incident.name.empty() && incident.fault.mode.empty();
+  if (is_the_same) {
+    incident.name = recorded->incident.name;
+    incident.fault = recorded->incident.fault;
+  }
   if (!incident.length) incident.length = recorded->incident.length;
   if (!incident.rate && !incident.clients) {
     incident.rate = recorded->incident.rate;
@@ -117,7 +121,8 @@ Result<Arguments> with_stored_scenario(const Arguments& typed, const analysis::S
 tl::expected<LoadedSweep, Refusal> stored_sweep(const analysis::Provenance& from, const std::string& sweep_text, const Arguments& again) {
   std::vector<SourceFile> texts{{again.recorded_operand, again.scenario_text}};
   if (kind_of(sweep_text) == FileKind::sweep) texts.insert(texts.begin(), {again.recorded_operand, sweep_text});
-  auto sweep = read_sweep(std::move(texts), {}, embedded_catalogs(), recorded_arguments(from.command).value().settings, from.attachments);
+  const Arguments recorded = recorded_arguments(from.command).value();
+  auto sweep = read_sweep(std::move(texts), {}, embedded_catalogs(), recorded.settings, from.attachments, recorded.sweep.varied);
   if (!sweep || !sweep->scenario.trace) return sweep;
   if (const auto trace = attached(again.attachments, sweep->scenario.trace->file)) sweep->source.trace = {trace->text, trace->name};
   return sweep;

@@ -30,7 +30,7 @@ ImportedValues imported_values(const Source& source) {
   ImportedValues all, used;
   Context ignored;
   add_leaves(basis_tree(basis).value_or(Node{}), "", all);
-  add_leaves(scenario_tree(source.inputs().scenario, &basis, source.settings(), ignored).value_or(Node{}), "", used);
+  add_leaves(scenario_tree(source.inputs().scenario, &basis, source.settings(), &source.catalogs(), ignored).value_or(Node{}), "", used);
   for (auto& [path, imported] : all) {
     const auto found = used.find(path);
     const bool is_kept = found != used.end() && found->second.place.file == imported.place.file && found->second.place.line == imported.place.line;

@@ -13,6 +13,7 @@
 #include "scenarios/import/forms.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
 #include "scenarios/schema/documents/from_document.hpp"
+#include "scenarios/schema/shorthand/shorthand.hpp"
 #include "scenarios/text/encoding.hpp"
 #include "scenarios/text/file_digest.hpp"
 
@@ -148,7 +149,7 @@ Errors options_not_in(const Basis& stored, const std::vector<Setting>& settings)
   Errors errors;
   for (const Setting& setting : settings) {
     const auto is_it = [&](const Setting& option) { return option.path == setting.path && option.value == setting.value; };
-    const bool needs_files = is_import_key(setting.path) && setting.path != "region" && setting.path != "machine";
+    const bool needs_files = is_import_key(setting.path) && !is_short_name(setting.path);
     if (needs_files && std::none_of(stored.options.begin(), stored.options.end(), is_it))
       errors.push_back({{fmt::format("--set {}={:.200}", setting.path, setting.value), 0, 0},
                         "a result holds the imported scenario, not the files: set this for the original scenario"});
@@ -162,7 +163,7 @@ std::string assumptions_said(const Source& source) {
   const Basis* basis = source.inputs().basis.get();
   if (basis == nullptr) return {};
   Context ignored;
-  return assumptions_said(scenario_tree(source.inputs().scenario, basis, source.settings(), ignored).value_or(Node{}), *basis);
+  return assumptions_said(scenario_tree(source.inputs().scenario, basis, source.settings(), &source.catalogs(), ignored).value_or(Node{}), *basis);
 }
 
 bool is_deployment_file(const SourceFile& file, const Catalogs& catalogs) {

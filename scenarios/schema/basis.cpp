@@ -127,7 +127,7 @@ Result<Node> basis_tree(const Basis& basis) {
   return root;
 }
 
-void apply_settings(Node& root, const Basis* basis, const std::vector<Setting>& settings, Context& context) {
+std::vector<Setting> left_by_import(const Basis* basis, const std::vector<Setting>& settings) {
   std::vector<Setting> left = settings;
   if (basis != nullptr)
     std::erase_if(left, [&](const Setting& setting) {
@@ -135,17 +135,17 @@ void apply_settings(Node& root, const Basis* basis, const std::vector<Setting>& 
       const auto is_it = [&](const Setting& option) { return option.path == setting.path && option.value == setting.value; };
       return !is_short_name && std::any_of(basis->options.begin(), basis->options.end(), is_it);
     });
-  apply_settings(root, left, context);
+  return left;
 }
 
-Result<Node> scenario_tree(const SourceFile& scenario, const Basis* basis, const std::vector<Setting>& settings, Context& context) {
+Result<Node> scenario_tree(const SourceFile& scenario, const Basis* basis, const std::vector<Setting>& settings, const Catalogs* catalogs, Context& context) {
   auto root = parse_yaml(scenario.text, scenario.name);
   if (root && basis != nullptr && root->find("from") != nullptr) {
     Node own = std::move(*root);
     root = basis_tree(*basis);
     if (root) lay_on_basis(*root, std::move(own), scenario.name, context);
   }
-  if (root) apply_settings(*root, basis, settings, context);
+  if (root) apply_settings(*root, left_by_import(basis, settings), context, catalogs);
   return root;
 }
 
@@ -168,7 +168,7 @@ Result<Scenario> read_root(const Node& root, const std::string& file, const Basi
 
 Result<Scenario> read_scenario(const SourceFile& scenario, const Basis* basis, const Catalogs& catalogs, const std::vector<Setting>& settings) {
   Context context;
-  auto root = scenario_tree(scenario, basis, settings, context);
+  auto root = scenario_tree(scenario, basis, settings, &catalogs, context);
   if (!root) return fail(std::move(root.error()));
   return read_root(*root, scenario.name, basis, catalogs, context);
 }

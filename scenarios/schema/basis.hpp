@@ -61,11 +61,11 @@ Result<SharedBasis> read_stored_basis(std::string_view text);
 // The imported scenario as a tree with the places of the user's files.
 Result<Node> basis_tree(const Basis& basis);
 
-// Parses a scenario, lays it over its basis if it has `from:`, and applies the settings. `basis` may be null.
-Result<Node> scenario_tree(const SourceFile& scenario, const Basis* basis, const std::vector<Setting>& settings, Context& context);
+// Parses a scenario, lays it over its basis if it has `from:`, and applies the settings. `basis` may be null; for `catalogs`, see apply_settings().
+Result<Node> scenario_tree(const SourceFile& scenario, const Basis* basis, const std::vector<Setting>& settings, const Catalogs* catalogs, Context& context);
 
-// Applies further settings to such a tree.
-void apply_settings(Node& root, const Basis* basis, const std::vector<Setting>& settings, Context& context);
+// The settings without those that the import has applied.
+std::vector<Setting> left_by_import(const Basis* basis, const std::vector<Setting>& settings);
 
 // Reads such a tree. It adds the warnings of the import, and the sources of the values that the user's files do not contain.
 Result<Scenario> read_root(const Node& root, const std::string& file, const Basis* basis, const Catalogs& catalogs, Context& context);

@@ -137,7 +137,7 @@ void warn_of_design(const Scenario& scenario, Context& context) {
 Result<Scenario> read_root(const Node& root, const std::string& file, const Catalogs& catalogs, Context& context) {
   Scenario scenario = read_tree(root, file, catalogs, context);
   if (scenario.sweep && context.error_count() == 0) {
-    check_axes(root, scenario.sweep->axes, context);
+    check_axes(root, scenario.sweep->axes, context, &catalogs);
     check_condition(*scenario.sweep, context);
   }
   if (context.error_count() > 0) return fail(context.finish());
@@ -155,7 +155,7 @@ Result<Scenario> read_scenario(std::string_view text, const std::string& file, c
   auto root = parse_yaml(text, file);
   if (!root) return fail(std::move(root.error()));
   Context context;
-  apply_settings(*root, settings, context);
+  apply_settings(*root, settings, context, &catalogs);
   return read_root(*root, file, catalogs, context);
 }
 

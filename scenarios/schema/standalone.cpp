@@ -140,13 +140,13 @@ Result<IncidentFile> read_incident_file(std::string_view text, const std::string
 Result<Scenario> read_incident_scenario(const IncidentFile& incident, std::string_view text, const std::string& file, const Catalogs& catalogs,
                                         const std::vector<Setting>& settings, const Basis* basis) {
   Context context;
-  auto root = scenario_tree({file, std::string(text)}, basis, incident.beside.settings, context);
+  auto root = scenario_tree({file, std::string(text)}, basis, incident.beside.settings, &catalogs, context);
   if (!root) return fail(std::move(root.error()));
   const Place& place = incident.incident.place;
   Node only{.kind = Node::Kind::map, .place = place, .entries = {}};
   only.entries.push_back({incident.beside.metadata.name, place, incident.incident});
   lay_over(*root, "incidents", only, place, context);
-  apply_settings(*root, basis, settings, context);  // Settings of the command line also apply to the incident.
+  apply_settings(*root, left_by_import(basis, settings), context, &catalogs);  // Settings of the command line also apply to the incident.
   return read_root(*root, file, basis, catalogs, context);
 }
 

@@ -18,11 +18,11 @@ std::string keys_in(std::string_view path) {
 
 bool sets_load(const AxisPath& path) {
   const std::string keys = keys_in(path.path);
-  return keys.starts_with(".cluster.load.") || keys == ".load.";
+  return keys.starts_with(".cluster.load.") || keys == ".load." || keys == ".tasks.";
 }
 
 bool sets_condition(const AxisPath& path) {
-  constexpr std::array<std::string_view, 13> given{".faults.",
+  constexpr std::array<std::string_view, 14> given{".faults.", ".rtt.",
                                                    ".pool.faults.",
                                                    ".script.",
                                                    ".simulation.",

@@ -7,6 +7,7 @@
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/text/node.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/schema/shorthand/shorthand.hpp"
 #include "scenarios/text/measure.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
@@ -74,6 +75,10 @@ Dimension dimension_of(const Axis& axis, const std::vector<Laid>& laid) {
   return out;
 }
 
+void remove_sweep(Node& root) {
+  std::erase_if(root.entries, [](const Node::Entry& entry) { return entry.key == "sweep"; });
+}
+
 // Adds the sweep's expectations to those of the scenario.
 void add_expectations(Node& root, const std::vector<WrittenText>& lines) {
   if (lines.empty()) return;
@@ -98,7 +103,8 @@ struct Space::Parts {
   std::vector<Setting> settings;
   std::optional<TraceFile> trace;
   const Catalogs* catalogs = nullptr;
-  Node base;                            // The base scenario with the settings applied and without its section 'sweep:'.
+  Node base;  // The scenario without its section 'sweep:'.
+  std::vector<Change> changes;  // The settings. They are applied together with the axes, since short names depend on each other.
   std::vector<std::vector<Laid>> laid;  // For each axis, the values of its paths.
   std::vector<Dimension> dimensions;
   std::uint64_t points = 1;
@@ -121,20 +127,22 @@ Result<Space> Space::of(SpaceSource source, const Catalogs& catalogs) {
   SIM_CHECK(!sweep.axes.empty(), "a sweep has an axis");
 
   Context context;
-  auto base = scenario_tree({parts->file, std::move(source.text)}, source.basis.get(), parts->settings, context);
+  auto base = scenario_tree({parts->file, std::move(source.text)}, source.basis.get(), {}, &catalogs, context);
   if (!base) return fail(std::move(base.error()));
-  std::erase_if(base->entries, [](const Node::Entry& entry) { return entry.key == "sweep"; });
+  remove_sweep(*base);
+  parts->base = *base;
+  parts->changes = changes_of(left_by_import(source.basis.get(), parts->settings), context);
+  apply_changes(*base, parts->changes, &catalogs, context);
+  remove_sweep(*base);
   add_expectations(*base, sweep.expect);
   const Scenario scenario = read_tree(*base, parts->file, catalogs, context);
   if (context.error_count() > 0) return fail(context.finish());
-  check_axes(*base, sweep.axes, context);
+  check_axes(*base, sweep.axes, context, &catalogs);
   parts->condition = check_condition(sweep, context);
   if (context.error_count() > 0) return fail(context.finish());
   parts->explained = asked_for(parts->condition);
   parts->seed = scenario.simulation.seed;
   if (scenario.trace) parts->trace_name = scenario.trace->file;
-
-  parts->base = std::move(*base);
 
   for (const Axis& axis : sweep.axes) {
     auto& laid = parts->laid.emplace_back();
@@ -254,8 +262,15 @@ Result<std::optional<Scenario>> Space::without_trace(std::uint64_t point) const 
   Context context;
   context.only = &parts_->explained;
   Node tree = parts_->base;
+  std::vector<Change> changes = parts_->changes;
   for (std::size_t i = 0; i < parts_->laid.size(); ++i)
-    for (const Laid& one : parts_->laid[i]) lay_over(tree, one.path->path, one.values[values[i]], one.path->place, context);
+    for (const Laid& one : parts_->laid[i]) {
+      const Change& change = changes.emplace_back(Change{one.path->path, one.values[values[i]], one.path->place});
+      if (is_short_name(change.path) && context.explains(change.path)) context.explanations.push_back({change.path, change.value.flow(), {}, change.place});
+    }
+  if (apply_changes(tree, changes, parts_->catalogs, context) == Combination::contradictory) return std::optional<Scenario>{};
+  remove_sweep(tree);
+  add_expectations(tree, parts_->sweep.expect);
   Scenario scenario = read_tree(tree, parts_->file, *parts_->catalogs, context);
   // The condition is evaluated first, because excluded points may be invalid.
   if (parts_->condition) {

@@ -60,8 +60,8 @@ class Space {
   std::vector<Setting> settings(std::uint64_t point) const;
   std::string label(std::uint64_t point) const;  // "cluster.replication=3, cluster.brokers=5"
 
-  // The scenario of a point, read and checked like a file of its own, but without explanations and warnings. Nothing if `where` excludes the point.
-  // Errors name the values of the axes at this point. Can be called on any thread.
+  // The scenario of a point, read and checked like a file of its own, but without explanations and warnings. Nothing if `where` excludes the point,
+  // or if its short names contradict each other. Errors name the values of the axes at this point. Can be called on any thread.
   Result<std::optional<Scenario>> scenario(std::uint64_t point) const;
   Result<std::optional<Scenario>> without_trace(std::uint64_t point) const;  // Omits the trace, which can take long to read.
 

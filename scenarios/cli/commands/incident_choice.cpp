@@ -9,6 +9,17 @@
 namespace nines::scenarios {
 namespace {
 
+std::optional<Incident> of_fault(const Scenario& scenario, const Catalogs& catalogs, const IncidentOptions& options) {
+  Errors warnings;
+  auto incident = incident_of(options.fault, options.length, scenario, catalogs, warnings);
+  if (!incident) {
+    log_plain(render(incident.error(), ""));
+    return std::nullopt;
+  }
+  for (const Error& warning : warnings) log_warning(warning.what);
+  return std::move(*incident);
+}
+
 std::optional<Incident> chosen(const Scenario& scenario, const IncidentOptions& options) {
   if (options.name.empty() && scenario.incidents.empty()) return default_incident(scenario, scenario.simulation.seed, options.length.value_or(10min));
   for (const Incident& incident : scenario.incidents)
@@ -41,8 +52,8 @@ void lay_over(const IncidentOptions& options, Scenario& scenario, Incident& inci
 
 }  // namespace
 
-std::optional<Incident> chosen_incident(Scenario& scenario, const IncidentOptions& options) {
-  std::optional<Incident> incident = chosen(scenario, options);
+std::optional<Incident> chosen_incident(Scenario& scenario, const Catalogs& catalogs, const IncidentOptions& options) {
+  std::optional<Incident> incident = options.fault.mode.empty() ? chosen(scenario, options) : of_fault(scenario, catalogs, options);
   if (incident) lay_over(options, scenario, *incident);
   return incident;
 }

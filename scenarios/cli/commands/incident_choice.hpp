@@ -10,6 +10,6 @@ namespace nines::scenarios {
 
 // The incident that --incident names, with the changes of the other options. Without --incident, it is the scenario's first, or the loss of a zone if it
 // has none. Logs an error if there is no such incident. --flow-control off changes the scenario.
-std::optional<Incident> chosen_incident(Scenario& scenario, const IncidentOptions& options);
+std::optional<Incident> chosen_incident(Scenario& scenario, const Catalogs& catalogs, const IncidentOptions& options);
 
 }  // namespace nines::scenarios

@@ -52,7 +52,7 @@ Exit incident(const Arguments& arguments) {
   auto loaded = load(arguments, Wanted::scenario_or_incident);
   if (!loaded) return loaded.error();
   Scenario& scenario = loaded->scenario;
-  auto incident = chosen_incident(scenario, arguments.incident);
+  auto incident = chosen_incident(scenario, loaded->source->catalogs(), arguments.incident);
   if (!incident) return Exit::usage;
   if (!incident->arrivals.empty()) {
     if (const auto read = load_arrivals(arguments, *loaded, *incident); !read) {

@@ -61,7 +61,7 @@ MaybeReported of_incident_file(const Arguments& again, const analysis::Provenanc
   const std::string& file = again.operands.front();
   auto loaded = load_stored(again, again.recorded_operand);
   if (!loaded) return page_refused(loaded.error());
-  auto incident = chosen_incident(loaded->scenario, again.incident);
+  auto incident = chosen_incident(loaded->scenario, loaded->source->catalogs(), again.incident);
   if (!incident) return tl::unexpected(Exit::input_or_output);
   if (!incident->arrivals.empty())
     if (const auto read = load_arrivals(again, *loaded, *incident); !read) return page_refused(read.error());
@@ -79,7 +79,7 @@ tl::unexpected<Exit> not_alone(const std::string& file) {
   return page_refused(file + " contains several designs: a page shows it alone", Exit::usage);
 }
 tl::unexpected<Exit> not_changed(const std::string& file) {
-  return page_refused("--set changes scenarios, and " + file + " is a result", Exit::usage);
+  return page_refused("--set and its short forms change scenarios, and " + file + " is a result", Exit::usage);
 }
 
 // A result of nines run or nines compare, which does not contain its scenario; or a scenario that is written in JSON.

@@ -75,8 +75,11 @@ Gate gate_for_any(const SweepSetup& setup, const Overview& overview, const Overv
   return gate;
 }
 
+// With --vary alone, the user asks which design is enough, so it is no failure that some are not.
+Pass pass_of(const Arguments& arguments, const SweepSetup& setup) { return arguments.sweep.pass.value_or(setup.loaded.is_ad_hoc ? Pass::any : Pass::all); }
+
 std::vector<Gate> gates_of(const Arguments& arguments, const SweepSetup& setup, const Overview& overview) {
-  if (const auto& pick = overview.pick(); pick && arguments.sweep.pass == Pass::any) return {gate_for_any(setup, overview, *pick)};
+  if (const auto& pick = overview.pick(); pick && pass_of(arguments, setup) == Pass::any) return {gate_for_any(setup, overview, *pick)};
   return gates_for_all(setup, overview);
 }
 
@@ -145,7 +148,9 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
     shown.answer.next.emplace_back("Write the best design as a scenario: --write best.yaml");
   if (shown.answer.table.rows.size() < result.overview().points()) shown.answer.next.emplace_back("All rows: --full");
   const Overview& overview = result.overview();
-  if (!arguments.sweep.pass && overview.verdict() != Verdict::passed && overview.verdict_of_any() == Verdict::passed)
+  if (setup.loaded.is_ad_hoc && setup.method == Sweep::Method::exact && !arguments.method && arguments.command == Command::sweep)
+    shown.answer.next.emplace_back("These designs are solved. To simulate them: --method simulate");
+  if (!arguments.sweep.pass && !setup.loaded.is_ad_hoc && overview.verdict() != Verdict::passed && overview.verdict_of_any() == Verdict::passed)
     shown.answer.next.emplace_back("Exit code 0 if one design fits: --pass any");
   Arguments rest = arguments;
   std::erase_if(rest.sections, is_metric_section);
@@ -170,7 +175,7 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
                                : std::isfinite(overview.pick()->cost) ? "the cheapest design that meets every expectation"
                                                                       : "the best design that meets every expectation; no prices are known") +
                               ".\n# " + analysis::plain(values) + '\n';
-  const auto text = rewritten(setup.loaded.source.text, setup.loaded.source.file, settings, comment, setup.loaded.source.basis.get());
+  const auto text = rewritten(setup.loaded.source.text, setup.loaded.source.file, settings, comment, setup.loaded.source.basis.get(), setup.loaded.catalogs.get());
   if (const auto written = text.and_then([&](const std::string& scenario) { return write_editable(arguments.write, scenario); }); !written) {
     log_errors(written.error());
     return Exit::input_or_output;
@@ -213,7 +218,7 @@ Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal
   if (printed != Exit::fine) return printed;
   if (!arguments.write.empty())
     if (const Exit wrote = write_pick(arguments, setup, result.overview()); wrote != Exit::fine) return wrote;
-  switch (arguments.sweep.pass == Pass::any ? result.overview().verdict_of_any() : result.overview().verdict()) {
+  switch (pass_of(arguments, setup) == Pass::any ? result.overview().verdict_of_any() : result.overview().verdict()) {
     case Verdict::failed: return Exit::expectation_failed;
     case Verdict::undecided: return Exit::expectation_undecided;
     case Verdict::passed: break;

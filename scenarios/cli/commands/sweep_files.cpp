@@ -34,7 +34,7 @@ std::vector<std::string> merge_words(const Arguments& arguments, const std::stri
   std::vector<std::string> words{"nines", "merge", operand};
   if (arguments.answer_paths.size() > 1)
     for (const std::string& path : arguments.answer_paths) words.insert(words.end(), {"-o", path});
-  if (arguments.sweep.pass == Pass::any) words.insert(words.end(), {"--pass", "any"});
+  if (arguments.sweep.pass) words.insert(words.end(), {"--pass", Enum<Pass>::word(*arguments.sweep.pass)});
   return words;
 }
 

@@ -11,6 +11,7 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include "analysis/exact/model.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/log.hpp"
@@ -32,8 +33,17 @@ std::string hash_of_catalogs() {
   return analysis::hexadecimal(hash_of(all));
 }
 
-Sweep::Method method_of(const Arguments& arguments, const Sweep& sweep) {
-  if (!arguments.method) return sweep.method;
+// An everyday question should be answered in seconds. It is simulated only if the solver cannot answer it, or the user says how much to simulate.
+Sweep::Method usual_method(const Arguments& arguments, const LoadedSweep& loaded) {
+  const auto is_effort = [](const std::string& path) { return path.starts_with("simulation") && path != "simulation.seed"; };
+  const std::vector<Axis>& axes = loaded.source.sweep.axes;
+  const bool simulates = std::any_of(arguments.settings.begin(), arguments.settings.end(), [&](const Setting& one) { return is_effort(one.path); }) ||
+                         std::any_of(axes.begin(), axes.end(), [&](const Axis& axis) { return is_effort(axis.name); });
+  return loaded.is_ad_hoc && !simulates && analysis::expressible(to_world(loaded.scenario)) ? Sweep::Method::exact : loaded.source.sweep.method;
+}
+
+Sweep::Method method_of(const Arguments& arguments, const LoadedSweep& loaded) {
+  if (!arguments.method) return usual_method(arguments, loaded);
   switch (*arguments.method) {
     case Method::exact: return Sweep::Method::exact;
     case Method::adaptive: return Sweep::Method::adaptive;
@@ -60,6 +70,7 @@ std::string identity_of(const SweepSetup& setup, const Arguments& arguments) {
                 {"only", arguments.sweep.only},
                 {"settings", json_of(arguments.settings)},
                 {"files", Json::array()}};
+  if (!arguments.sweep.varied.empty()) identity["vary"] = arguments.sweep.varied;
   for (const SourceFile& file : setup.loaded.own_texts) identity["files"].push_back({{"name", file.name}, {"text", file.text}});
   for (const SourceFile& file : setup.loaded.catalog_files) identity["catalog_files"].push_back({{"name", file.name}, {"text", file.text}});
   if (source.basis) identity["imported"] = stored_text(*source.basis);
@@ -115,7 +126,7 @@ tl::expected<SweepSetup, Exit> finished(SweepSetup setup, const Arguments& argum
   }
   setup.selected = selection->most(*space);
   const Scenario& base = setup.loaded.scenario;
-  setup.method = method_of(arguments, setup.loaded.source.sweep);
+  setup.method = method_of(arguments, setup.loaded);
   setup.points = std::make_shared<const Points>(std::move(*space), std::move(*selection), to_world(base), base.simulation.seed, setup.method);
   setup.provenance.version = program_version();
   setup.provenance.build = program_sources();
@@ -147,7 +158,7 @@ std::string to_repeat(Arguments arguments, const Unit& unit) {
 
 tl::expected<SweepSetup, Exit> set_up_sweep(const Arguments& arguments) {
   SweepSetup setup;
-  auto loaded = load_sweep(arguments.operands.front(), embedded_catalogs(), arguments.settings);
+  auto loaded = load_sweep(arguments.operands.front(), embedded_catalogs(), arguments.settings, arguments.sweep.varied);
   if (!loaded) return refuse({loaded.error().exit, arguments.as_typed(loaded.error().text)});
   setup.loaded = std::move(*loaded);
   if (!arguments.quiet) log_warnings(setup.loaded.scenario, setup.loaded.source.basis.get(), setup.loaded.texts);
@@ -221,6 +232,7 @@ tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const s
       case Sweep::Method::simulate: arguments.method = Method::simulate; break;
     }
     arguments.sweep.only = json.at("only").get<std::vector<std::string>>();
+    arguments.sweep.varied = json.value("vary", std::vector<std::string>());
     for (const Json& setting : json.at("settings"))
       arguments.settings.push_back({setting.at(0).get<std::string>(), setting.at(1).get<std::string>()});
     for (const Json& file : json.at("files")) loaded.texts.push_back({file.at("name").get<std::string>(), file.at("text").get<std::string>()});
@@ -234,7 +246,7 @@ tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const s
     return damaged("this is not a journal of nines");
   }
   SweepSetup setup;
-  auto read = read_sweep(std::move(loaded.texts), std::move(trace), catalogs, arguments.settings, stored);
+  auto read = read_sweep(std::move(loaded.texts), std::move(trace), catalogs, arguments.settings, stored, arguments.sweep.varied);
   if (!read) return refuse(read.error());
   setup.loaded = std::move(*read);
   auto done = finished(std::move(setup), arguments);

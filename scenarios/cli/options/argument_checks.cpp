@@ -94,6 +94,9 @@ void check_arguments(const Arguments& arguments, Errors& errors) {
     case Command::compare: check_compare(arguments, wrong); break;
     case Command::incident:
       if (arguments.incident.rate && arguments.incident.clients) wrong("either --rate or --clients");
+      if (arguments.has_typed("fault") && arguments.has_typed("incident")) wrong("either --fault or --incident");
+      if (!arguments.has_typed("fault") && (arguments.has_typed("for") || arguments.has_typed("on")))
+        wrong("--for and --on need --fault, such as --fault zone-outage");
       break;
     case Command::submit: check_submit(arguments, wrong); break;
     case Command::sweep: check_sweep(arguments, wrong); break;

@@ -13,6 +13,7 @@
 #include "scenarios/compare/gate.hpp"
 #include "scenarios/import/helm/helm.hpp"
 #include "scenarios/schema/scenario.hpp"
+#include "scenarios/schema/shorthand/single_fault.hpp"
 #include "scenarios/sweep/shard.hpp"
 #include "scenarios/text/decode.hpp"
 #include "sim/base/result.hpp"
@@ -87,6 +88,7 @@ struct FitOptions {
 // These values replace those of the scenario.
 struct IncidentOptions {
   std::string name;  // Empty: the first incident of the scenario. If it has none, a zone is lost.
+  SingleFault fault{};  // If it has a mode, it replaces the incidents of the scenario.
   std::optional<Duration> length;
   std::optional<double> rate;
   std::optional<int> clients;
@@ -98,6 +100,7 @@ struct ReplayOptions {
 };
 
 struct SweepOptions {
+  std::vector<std::string> varied;  // "members=3,5"
   std::vector<std::string> only;
   std::optional<Shard> shard;
   bool resume = false;
@@ -151,7 +154,7 @@ struct Arguments {
   Needs needs;       // Of nines advise and nines init.
   std::string from;  // The result file with which nines advise begins.
   std::string space;
-  std::string helm;  // The file for the Helm values of the advice.
+  std::string helm;  // The file for Helm values.
   bool against_reference = false;
   bool gate = false;
   GateRules gates;

@@ -87,7 +87,15 @@ std::string first_steps() {
          "  nines explain mine.yaml                                    what causes the downtime, and what helps?\n"
          "  nines incident mine.yaml                                   what happens when a zone fails?\n"
          "  nines compare mine.yaml other.yaml                         which of the two is better?\n"
-         "  nines help                                                 all commands; 'nines help terms': all terms\n";
+         "  nines help                                                 all commands; 'nines help terms': all terms\n"
+         "\n"
+         "Without a file, on a scenario of 'nines list':\n"
+         "\n"
+         "  nines sweep etcd-three-zones --vary members=3,5            three members or five?\n"
+         "  nines sweep etcd-three-zones --vary regions=1,3            what does surviving a region cost?\n"
+         "  nines incident camunda-three-zones --fault zone-outage     what does a lost zone do?\n"
+         "  nines sweep etcd-three-zones --rtt 80ms --vary election-timeout=500ms,1s,2s\n"
+         "                                                             which timeout for 80 ms between sites?\n";
 }
 
 std::string help_text(std::size_t columns) {

@@ -31,6 +31,7 @@ constexpr unsigned of_space = of_sweep | of_submit;
 constexpr unsigned of_sweeps = of_sweep | bit(Command::merge);
 constexpr unsigned of_showing = of_advise | of_answering | of_incident | of_compare | of_cost | of_sweeps;
 constexpr unsigned of_one_scenario = of_answering | of_incident | of_compare | of_cost | bit(Command::validate);
+constexpr unsigned of_changing = of_one_scenario | of_space | bit(Command::report);
 
 constexpr double above_0 = std::numeric_limits<double>::min(), below_1 = 1 - std::numeric_limits<double>::epsilon();
 constexpr Duration century = 100 * year;
@@ -157,6 +158,9 @@ std::vector<Option> options_into(Arguments& a) {
       {"seconds", "N", "how long to search, unless --seeds is given (default: 60)", of_fuzz,
        parsed(a.max_time, read_plain_seconds, "a number of seconds")},
       {"seeds", "N", "how many seeds to run, one run each", of_fuzz, whole<std::uint64_t>(a.seeds, 1, 1'000'000'000'000)},
+      {"fault", "MODE", "play this fault, such as zone-outage, region-outage or node-loss; 'nines list faults' shows all", of_incident, text(a.incident.fault.mode), Option::recorded},
+      {"for", "TIME", "how long the fault lasts (default: 5min)", of_incident, duration(a.incident.fault.lasts, 1ms, 120h, "a duration from 1ms to 5days"), Option::recorded},
+      {"on", "PLACE", "what the fault hits, such as us-east-1/b or broker-1; two with a comma (default: the leader, or its node, zone or region)", of_incident, text(a.incident.fault.on), Option::recorded},
       {"incident", "NAME", "the incident to play (default: the scenario's first; without any, the loss of a zone)", of_incident, text(a.incident.name), Option::recorded},
       {"length", "TIME", "how long the incident is watched, such as 10min", of_incident,
        duration(a.incident.length, 1s, 168h, "a duration from 1s to 7days"), Option::recorded},
@@ -166,18 +170,19 @@ std::vector<Option> options_into(Arguments& a) {
       {"flow-control", "off", "accept every request, however many are waiting", of_incident, single_word(a.incident.without_flow_control, "off"), Option::recorded},
       {"against", "reference", "list only differences from the reference architecture, with the downtime that each one costs", bit(Command::explain),
        single_word(a.against_reference, "reference")},
-      {"region", "NAME", "run in another region: renames the scenario's region, its zones stay", of_one_scenario, setting(a.settings, "region"), Option::in_scenario},
-      {"machine", "TYPE", "run the brokers on another machine type, such as m7i.xlarge", of_one_scenario, setting(a.settings, "machine"), Option::in_scenario},
-      {"load", "RATE", "change the load, such as 200/s, in the unit that the scenario uses", of_one_scenario, setting(a.settings, "load"), Option::in_scenario},
-      {"set", "PATH=VALUE", "change any value of the scenario, such as cluster.replication=5; may be repeated", of_one_scenario | of_space,
-       pairs(a.settings, "PATH=VALUE, for example cluster.replication=5"), Option::in_scenario},
-      {"set", "PATH=VALUE", "change any value of the scenarios, such as cluster.replication=5; may be repeated", bit(Command::report),
+      {"region", "NAME", "run in another region or city, such as eu-central-1 or frankfurt; the zones keep their names", of_changing, setting(a.settings, "region"), Option::in_scenario},
+      {"rtt", "TIME", "put the sites this far apart, such as 80ms: the regions of the cluster, or its zones if it has one region", of_changing, setting(a.settings, "rtt"), Option::in_scenario},
+      {"machine", "TYPE", "run the brokers on another machine type, such as m7i.xlarge", of_changing, setting(a.settings, "machine"), Option::in_scenario},
+      {"load", "RATE", "process instances (Camunda) or log entries: 200/s, 20k/day, 5M/year or '100 tasks/s'", of_changing, setting(a.settings, "load"), Option::in_scenario},
+      {"tasks", "N", "the tasks of one process instance", of_changing, setting(a.settings, "tasks"), Option::in_scenario},
+      {"set", "PATH=VALUE", "change any value, such as cluster.state=4GiB. Short names move what belongs together: members=5, brokers, replicas, partitions, zones, regions, election-timeout; may be repeated", of_changing,
        pairs(a.settings, "PATH=VALUE, for example cluster.replication=5"), Option::in_scenario},
       {"method", "KIND", "simulate (default), exact (solve, in a second) or rare (for losses that a simulation hardly ever sees)", of_run,
        choice(a.method, "simulate exact rare"), Option::recorded | Option::in_method},
       {"method", "KIND", "simulate (default) or exact (solve, in a second)", of_compare, choice(a.method, "simulate exact"), Option::recorded | Option::in_method},
-      {"method", "KIND", "simulate (default), exact (solve) or adaptive (solve all points, simulate the best)", of_space,
+      {"method", "KIND", "simulate (default), exact (solve; default with --vary alone) or adaptive (solve all points, simulate the best)", of_space,
        choice(a.method, "simulate exact adaptive"), Option::recorded | Option::in_method},
+      {"vary", "NAME=A,B,...", "try each value of members, brokers, replicas, partitions, zones, regions, region, rtt, machine, load, tasks, election-timeout, or of a key's path; repeat it for all combinations", of_space, assignments(a.sweep.varied, "NAME=VALUE,VALUE, for example members=3,5"), Option::recorded, "axis"},
       {"only", "POINT", "answer only this point: its number, or AXIS=VALUE; may be repeated", of_space, texts(a.sweep.only), Option::recorded},
       {"list", "", "print the points and stop", of_sweep, flag(a.sweep.list)},
       {"dry-run", "", "print how many points there are and how long they will take, and stop", of_sweep, flag(a.sweep.dry_run)},
@@ -194,7 +199,7 @@ std::vector<Option> options_into(Arguments& a) {
        Option::in_output},
       {"sort", "NAME", "sort the table by a metric (the best first) or an axis; add :asc or :desc to choose (default: cost)", of_sweeps,
        text(a.sweep.sort), Option::in_output},
-      {"pass", "KIND", "end with exit code 0 if all designs meet the expectations (default), or if any does", of_sweeps | of_submit,
+      {"pass", "KIND", "end with exit code 0 if all designs meet the expectations (default), or if any does (default with --vary alone)", of_sweeps | of_submit,
        choice(a.sweep.pass, "all any")},
       {"resume", "", "continue an earlier run from its journal", of_sweep, flag(a.sweep.resume)},
       {"keep-journal", "", "keep the journal when the result is written", of_sweep, flag(a.sweep.keep_journal)},

@@ -61,6 +61,13 @@ OptionValue texts(Texts& out) {
   return {.read = read, .stored = [&out] { return out; }, .may_repeat = true};
 }
 
+OptionValue assignments(Texts& out, const std::string& expected) {
+  OptionValue value = texts(out);
+  value.read = [read = value.read](const std::string& text) { return text.find('=', 1) < text.size() - 1 && read(text); };
+  value.expected = expected;
+  return value;
+}
+
 OptionValue list(Texts& out, bool (*is_valid)(std::string_view), const std::string& expected) {
   const auto read = [&out, is_valid](const std::string& text) {
     out = split(text, ',');

@@ -119,6 +119,11 @@ struct Table<Document> {
   }
 };
 
+bool is_section(std::string_view key) {
+  const Fields<Document> all = Table<Document>::fields();
+  return std::any_of(all.begin(), all.end(), [&](const AnyField& field) { return key == field.name; });
+}
+
 bool read_document(const Node& root, Document& out, Context& context) { return Object<Document>::read(root, out, context); }
 
 std::string document_schema(Definitions& definitions) { return Object<Document>::schema(definitions); }

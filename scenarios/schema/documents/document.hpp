@@ -294,4 +294,6 @@ struct Document {
 bool read_document(const Node& root, Document& out, Context& context);
 std::string document_schema(Definitions& definitions);
 
+bool is_section(std::string_view key);  // Whether it is a key at the top of a scenario.
+
 }  // namespace nines::scenarios

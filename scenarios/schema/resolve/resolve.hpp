@@ -61,11 +61,11 @@ void warn_of_design(const Scenario& scenario, Context& context);
 // result.
 Result<Scenario> read_root(const Node& root, const std::string& file, const Catalogs& catalogs, Context& context);
 
-// Applies settings of the command line to the tree.
-void apply_settings(Node& root, const std::vector<Setting>& settings, Context& context);
+// Applies settings of the command line to the tree. Cities, and short names such as `members`, need the catalogues.
+void apply_settings(Node& root, const std::vector<Setting>& settings, Context& context, const Catalogs* catalogs = nullptr);
 // Sets one value that is already parsed. Keys that are missing on the path are created, with `place` as their place.
 void lay_over(Node& root, std::string_view path, const Node& value, const Place& place, Context& context);
-// Applies a setting with the short name 'region', 'machine' or 'load' to all paths that it stands for. Returns false for any other name.
+// Applies a setting with the short name 'region', 'machine', 'load' or 'tasks' to all paths that it stands for. Returns false for any other name.
 bool lay_shorthand(Node& root, std::string_view path, const Node& value, const Place& place, Context& context);
 // Parses a value on one line of YAML. All nodes get the place of the text. Empty if the text is not valid YAML.
 std::optional<Node> value_of(const WrittenText& written);
@@ -73,7 +73,7 @@ std::optional<Node> value_of(const WrittenText& written);
 Sweep sweep_of(const SweepDocument& document);
 void resolve_sweep(const SweepDocument& document, Scenario& scenario, Context& context);
 // Sets every value of every axis in the tree, one at a time, and decodes the result. Reports values that are wrong whatever the other axes say.
-void check_axes(const Node& root, const std::vector<Axis>& axes, Context& context);
+void check_axes(const Node& root, const std::vector<Axis>& axes, Context& context, const Catalogs* catalogs = nullptr);
 // Parses the sweep's `where` with the types of the values that the context explains. Empty if there is no condition, or if it is wrong.
 std::optional<Condition> check_condition(const Sweep& sweep, Context& context);
 

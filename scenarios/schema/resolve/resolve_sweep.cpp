@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/schema/shorthand/shorthand.hpp"
 
 namespace nines::scenarios {
 
@@ -64,7 +65,7 @@ void resolve_sweep(const SweepDocument& document, Scenario& scenario, Context& c
   scenario.expect.resize(own);
 }
 
-void check_axes(const Node& root, const std::vector<Axis>& axes, Context& context) {
+void check_axes(const Node& root, const std::vector<Axis>& axes, Context& context, const Catalogs* catalogs) {
   Node base = root;
   std::erase_if(base.entries, [](const Node::Entry& entry) { return entry.key == "sweep"; });
   const std::size_t size = size_of(base);
@@ -75,15 +76,18 @@ void check_axes(const Node& root, const std::vector<Axis>& axes, Context& contex
       Context trial;
       const std::vector<std::string> nothing;
       trial.only = &nothing;
+      std::vector<Change> changes;
       for (const AxisPath& path : axis.paths) {
+        if (is_short_name(path.path)) changed = base;  // It moves other keys along, so the next value does not undo it.
         const auto value = value_of(path.values[i]);
         if (path.path == "from")
           trial.error(path.place, "'from' is read before the sweep, so a sweep cannot vary it; 'nines compare' compares files");
         else if (!value)
           trial.error(path.values[i].place, "'" + path.values[i].text.substr(0, 60) + "' is not valid YAML on one line");
         else
-          lay_over(changed, path.path, *value, path.place, trial);
+          changes.push_back({path.path, *value, path.place});
       }
+      if (apply_changes(changed, changes, catalogs, trial) == Combination::contradictory) continue;
       Document document;
       if (trial.errors.empty()) read_document(changed, document, trial);
       if (report(trial.errors, axis, i, context) == Blamed::path) break;  // Every other value would cause the same error.

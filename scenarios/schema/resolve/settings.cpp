@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/schema/shorthand/shorthand.hpp"
 
 namespace nines::scenarios {
 
@@ -82,16 +83,22 @@ std::optional<Node> value_of(const WrittenText& written) {
   return std::move(*value);
 }
 
-void apply_settings(Node& root, const std::vector<Setting>& settings, Context& context) {
+std::vector<Change> changes_of(const std::vector<Setting>& settings, Context& context) {
+  std::vector<Change> changes;
   for (const auto& setting : settings) {
     const bool is_in_file = setting.place.line > 0;
     const Place place = is_in_file ? setting.place : Place{"--set " + setting.path.substr(0, 200) + '=' + setting.value.substr(0, 200), 0, 0};
-    const auto value = value_of({setting.value, place});
+    auto value = value_of({setting.value, place});
     if (!value || setting.path.empty())
       context.error(place, setting.path.empty() ? "expected path=value, such as cluster.replication=5" : "the value is empty or not valid YAML");
     else
-      lay_over(root, setting.path, *value, place, context);
+      changes.push_back({setting.path, std::move(*value), place});
   }
+  return changes;
+}
+
+void apply_settings(Node& root, const std::vector<Setting>& settings, Context& context, const Catalogs* catalogs) {
+  apply_changes(root, changes_of(settings, context), catalogs, context);
 }
 
 }  // namespace nines::scenarios

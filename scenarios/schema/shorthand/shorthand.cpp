@@ -1,0 +1,200 @@
+#include "scenarios/schema/shorthand/shorthand.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "analysis/report/words.hpp"
+#include "scenarios/catalog/reader/places.hpp"
+#include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/schema/shorthand/shape.hpp"
+#include "scenarios/schema/shorthand/tree.hpp"
+
+namespace nines::scenarios {
+
+namespace {
+
+using tree::ClusterNode;
+using tree::clusters_of;
+using tree::entry;
+
+struct ShortName {
+  std::string_view name;
+  std::string_view path;               // A pattern for the key that holds this value.
+  const Change* ShapeChanges::*shape;  // Null if the name can be applied alone.
+};
+constexpr ShortName short_name_rows[] = {{"brokers", "cluster*.brokers", &ShapeChanges::brokers},
+                                         {"members", "cluster*.brokers", &ShapeChanges::brokers},
+                                         {"replicas", "cluster*.replication", &ShapeChanges::replicas},
+                                         {"partitions", "cluster*.partitions", &ShapeChanges::partitions},
+                                         {"zones", "topology.nodePools.*.zones", &ShapeChanges::zones},
+                                         {"regions", "topology.regions", &ShapeChanges::regions},
+                                         {"region", "", nullptr},
+                                         {"rtt", "topology.distances", &ShapeChanges::rtt},
+                                         {"machine", "topology.nodePools.*.type", nullptr},
+                                         {"load", "cluster*.load.processInstances", nullptr},
+                                         {"tasks", "cluster*.load.tasksPerInstance", nullptr},
+                                         {"election-timeout", "cluster*.raft.electionTimeout", &ShapeChanges::election_timeout}};
+
+const ShortName* short_name_row(std::string_view name) {
+  const auto* found = std::find_if(std::begin(short_name_rows), std::end(short_name_rows), [&](const ShortName& row) { return row.name == name; });
+  return found == std::end(short_name_rows) ? nullptr : found;
+}
+
+// Whether the values of this key are places. Under such a key, a region's name may occur alone. Elsewhere, it is only replaced in front of a zone:
+// 'us-east-1/a'.
+bool holds_places(std::string_view key) { return key == "zones" || key == "zone" || key == "between" || key == "on"; }
+
+// Replaces the region's name in texts such as 'us-east-1/*', 'client.us-east-1/a.uptime >= 99%' and 'topology.regions.us-east-1.zones'.
+void rename_in(std::string& text, const std::string& from, const std::string& to) {
+  static constexpr std::string_view of_names = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_/", path = "regions.";
+  for (std::size_t at = text.find(from); at != std::string::npos; at = text.find(from, at)) {
+    const std::string_view before = std::string_view(text).substr(0, at), behind = std::string_view(text).substr(at + from.size());
+    const bool begins = before.empty() || of_names.find(before.back()) == std::string_view::npos;
+    const bool is_region = behind.starts_with('/') || (before.ends_with(path) && (behind.empty() || behind.starts_with('.')));
+    if (begins && is_region) text.replace(at, from.size(), to);
+    at += begins && is_region ? to.size() : from.size();
+  }
+}
+
+void rename_below(Node& node, std::string_view key, const std::string& from, const std::string& to) {
+  if (node.kind == Node::Kind::scalar && holds_places(key) && node.text == from)
+    node.text = to;
+  else
+    rename_in(node.text, from, to);
+  for (Node& item : node.items) rename_below(item, key, from, to);
+  for (auto& one : node.entries) {
+    rename_in(one.key, from, to);
+    rename_below(one.value, one.key, from, to);
+  }
+}
+
+void set_region(Node& root, const Node& value, const Place& place, Context& context) {
+  Node* topology = entry(&root, "topology");
+  Node* regions = entry(topology, "regions");
+  if (regions == nullptr || regions->items.empty()) return;  // The reader reports the missing regions.
+  std::vector<std::string> names;
+  for (const Node& region : regions->items)
+    if (const Node* name = region.find("name")) names.push_back(name->text);
+  if (regions->items.size() > 1) {
+    context.error(place, "this scenario has " + std::to_string(regions->items.size()) + " regions, " + analysis::listed(names) +
+                             "; only a single one can be replaced. Change the file");
+    return;
+  }
+  Node* name = entry(&regions->items.front(), "name");
+  if (name == nullptr) return;
+  const std::string old = name->text;
+  for (auto& one : root.entries) {
+    if (one.key == "metadata") continue;
+    if (one.key != "topology") {
+      rename_below(one.value, one.key, old, value.text);
+      continue;
+    }
+    for (auto& part : one.value.entries)
+      if (part.key != "regions") rename_below(part.value, part.key, old, value.text);
+  }
+  *name = value;
+}
+
+void set_machine(Node& root, const Node& value, const Place& place, Context& context) {
+  for (const ClusterNode& cluster : clusters_of(root))
+    for (const std::string& name : tree::pool_names_of(root, *cluster.node)) lay_over(root, "topology.nodePools." + name + ".type", value, place, context);
+}
+
+// Null after an error, which names this key of the first cluster.
+Node* only_cluster(Node& root, const char* key, const Node& value, const Place& place, Context& context) {
+  const std::vector<ClusterNode> clusters = clusters_of(root);
+  if (clusters.size() > 1) context.error(place, "this scenario has several clusters; name one: --set " + clusters.front().path + key + '=' + value.text);
+  return clusters.size() == 1 ? clusters.front().node : nullptr;
+}
+
+void set_load(Node& root, const Node& value, const Place& place, Context& context) {
+  Node* cluster = only_cluster(root, ".load.processInstances", value, place, context);
+  if (cluster == nullptr) return;
+  const auto has = [&](const char* key) { return entry(entry(cluster, "load"), key) != nullptr; };
+  lay_over(*cluster, has("appends") ? "load.appends" : has("processInstances") ? "load.processInstances" : "load.rate", value, place, context);
+}
+
+void set_tasks(Node& root, const Node& value, const Place& place, Context& context) {
+  Node* cluster = only_cluster(root, ".load.tasksPerInstance", value, place, context);
+  if (cluster == nullptr) return;
+  Node* load = entry(cluster, "load");
+  if (entry(load, "appends") != nullptr) {
+    context.error(place, "only process instances have tasks, and the load of this cluster counts log entries");
+    return;
+  }
+  for (const char* counted : {"recordsPerInstance", "appendsPerInstance"}) tree::erase(load, counted);  // They were counted for another process.
+  lay_over(*cluster, "load.tasksPerInstance", value, place, context);
+}
+
+void apply_alone(Node& root, const Change& change, const Catalogs* catalogs, Context& context) {
+  const cost::PriceBook* cloud = change.path == "region" && catalogs != nullptr ? tree::cloud_of(root, *catalogs) : nullptr;
+  const cost::Region* in_city = cloud == nullptr ? nullptr : region_at(*cloud, change.value.text);
+  lay_over(root, change.path, in_city == nullptr ? change.value : tree::scalar(in_city->name, change.value.place), change.place, context);
+}
+
+bool is_of_shape(const Change& change) {
+  const ShortName* row = short_name_row(change.path);
+  return row != nullptr && row->shape != nullptr;
+}
+
+// Whether the result of the short names for the shape depends on this change.
+bool decides_shape(const Change& change) {
+  return change.path == "region" || change.path == "machine" || change.path.starts_with("catalogs") || glob("cluster*.profile", change.path);
+}
+
+}  // namespace
+
+const std::vector<std::string>& short_names() {
+  static const std::vector<std::string> names = [] {
+    std::vector<std::string> all;
+    for (const ShortName& row : short_name_rows) all.emplace_back(row.name);
+    return all;
+  }();
+  return names;
+}
+
+bool is_short_name(std::string_view path) { return short_name_row(path) != nullptr; }
+
+bool stands_for(std::string_view name, std::string_view path) {
+  const ShortName *row = short_name_row(name), *other = short_name_row(path);
+  if (row == nullptr) return false;
+  return other != nullptr ? other->path == row->path : glob(row->path, path) || (name == "load" && glob("cluster*.load.appends", path));
+}
+
+bool lay_shorthand(Node& root, std::string_view path, const Node& value, const Place& place, Context& context) {
+  if (const ShortName* row = short_name_row(path); row == nullptr || row->shape != nullptr) return false;
+  if (value.kind != Node::Kind::scalar) {
+    context.error(place, "expected one value");
+    return true;
+  }
+  if (path == "region") set_region(root, value, place, context);
+  if (path == "machine") set_machine(root, value, place, context);
+  if (path == "load") set_load(root, value, place, context);
+  if (path == "tasks") set_tasks(root, value, place, context);
+  return true;
+}
+
+Combination apply_changes(Node& root, const std::vector<Change>& changes, const Catalogs* catalogs, Context& context) {
+  const auto first = std::find_if(changes.begin(), changes.end(), is_of_shape);
+  ShapeChanges shape;
+  std::vector<const Change*> later;
+  for (auto change = changes.begin(); change != changes.end(); ++change) {
+    const auto replaces_it = [&](const Change& other) { return is_of_shape(other) && stands_for(other.path, change->path); };
+    if (is_of_shape(*change)) {
+      shape.*(short_name_row(change->path)->shape) = &*change;
+    } else if (const bool is_replaced = std::any_of(std::max(change, first), changes.end(), replaces_it); change < first || is_replaced || decides_shape(*change)) {
+      apply_alone(root, *change, catalogs, context);
+      if (!is_replaced) shape.fixed_paths.push_back(change->path);
+    } else {
+      later.push_back(&*change);
+    }
+  }
+  if (first == changes.end()) return Combination::possible;
+  if (catalogs == nullptr) context.error(first->place, "'" + first->path + "' needs the catalogues");
+  const Combination combination = catalogs == nullptr ? Combination::possible : reshape(root, shape, *catalogs, context);
+  for (const Change* change : later) apply_alone(root, *change, catalogs, context);
+  return combination;
+}
+
+}  // namespace nines::scenarios
