@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/import/helm/chart_version.hpp"
+#include "scenarios/import/cities.hpp"
 #include "scenarios/import/documents.hpp"
 #include "scenarios/import/file_settings.hpp"
 #include "scenarios/import/forms.hpp"
@@ -122,10 +123,14 @@ Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& f
   const auto settings = import_settings_of(from, catalogs);
   if (!settings) return fail(settings.error());
   const std::vector<SourceFile> named = files;
-  auto deployment = read_deployment(named, *settings, catalogs, [&](const std::string& file, const std::string& path) {
+  const auto read_neighbour = [&](const std::string& file, const std::string& path) {
     auto neighbour = neighbour_in(inputs, file, path);
     if (neighbour) files.push_back(*neighbour);
     return neighbour;
+  };
+  auto deployment = read_with_cities(*settings, catalogs, [&](const ImportSettings& with_names) {
+    files = named;
+    return read_deployment(named, with_names, catalogs, read_neighbour);
   });
   auto imported = deployment ? imported_scenario(*deployment) : fail(deployment.error());
   if (!imported) return fail(for_a_scenario(std::move(imported.error()), files.front().name));

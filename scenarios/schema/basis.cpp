@@ -8,6 +8,7 @@
 
 #include "scenarios/schema/documents/from_document.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/schema/shorthand/shorthand.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -72,14 +73,14 @@ Node name_after(const std::string& file) {
   return {.kind = Node::Kind::scalar, .quoted = true, .place = {file, 0, 0}, .text = name.empty() ? "imported" : name, .entries = {}};
 }
 
-void lay_on_basis(Node& root, Node own, const std::string& file, Context& context) {
+void lay_on_basis(Node& root, Node own, const std::string& file, const Catalogs* catalogs, Context& context) {
   std::erase_if(root.entries,
                 [&](const Node::Entry& entry) { return (entry.key == "apiVersion" || entry.key == "kind") && own.find(entry.key) == nullptr; });
   lay_over(root, "metadata.name", name_after(file), root.place, context);
   // The import has applied region and machine. Applying them again gives them their places in the scenario.
   for (const char* key : {"region", "machine", "load"})
     if (const Node* value = own.find(key); value != nullptr && value->kind == Node::Kind::scalar)
-      lay_shorthand(root, key, *value, value->place, context);
+      apply_changes(root, {{key, *value, value->place}}, catalogs, context);
   if (const Node* load = own.find("load"); load != nullptr && load->kind == Node::Kind::map)
     merge_own_keys(root, map_of("cluster", map_of("load", *load)));
   if (const Node* several = own.find("clusters")) context.error(several->place, "'from' describes one cluster: change it below 'cluster'");
@@ -143,7 +144,7 @@ Result<Node> scenario_tree(const SourceFile& scenario, const Basis* basis, const
   if (root && basis != nullptr && root->find("from") != nullptr) {
     Node own = std::move(*root);
     root = basis_tree(*basis);
-    if (root) lay_on_basis(*root, std::move(own), scenario.name, context);
+    if (root) lay_on_basis(*root, std::move(own), scenario.name, catalogs, context);
   }
   if (root) apply_settings(*root, left_by_import(basis, settings), context, catalogs);
   return root;

@@ -41,7 +41,7 @@ const Component* HelmDesign::component(std::string_view name) const {
 
 bool HelmDesign::is_in_cloud() const {
   const std::string& prices = scenario.catalogs.prices;
-  return installation.is_in_cloud && (prices == "aws" || prices == "azure" || prices == "gcp");
+  return !has_own_machines && (prices == "aws" || prices == "azure" || prices == "gcp");
 }
 
 std::string HelmDesign::selector(const std::string& name, const std::string& zone_label) const {
@@ -101,7 +101,7 @@ std::string HelmFile::text(std::vector<std::string> head) const {
   std::vector<std::string> tasks{"Replace every FILL-IN."};
   if (!secret_keys_.empty()) tasks.push_back(fmt::format("Create the Secret {} with the keys {}.", secret_name, fmt::join(secret_keys_, ", ")));
   tasks.insert(tasks.end(), tasks_.begin(), tasks_.end());
-  head.insert(head.end(), {"", "What you must still do. The figures of the advice assume all of it."});
+  head.insert(head.end(), {"", "What you must still do. The figures assume all of it."});
   for (const std::string& task : tasks) {
     std::istringstream lines(analysis::wrapped(safe_line(task), "  ", columns).replace(0, 1, "*"));
     for (std::string line; std::getline(lines, line);) head.push_back(line);

@@ -18,13 +18,16 @@ using PodZones = std::vector<std::vector<std::string>>;
 PodZones zones_by_region(const std::vector<std::string>& zones);  // Keeps their order.
 
 struct HelmDesign {
-  const Needs& needs;
-  const Installation& installation;
   const Scenario& scenario;
   const Cluster& cluster;
   std::string release;  // "8.9"
   int regions = 1;      // Each has its own Helm release.
   PodZones broker_zones{};
+  // An advice knows these better than its scenario does.
+  std::optional<Store> storage{}, reports{};
+  std::optional<Duration> retention{};  // Absent: it is assumed.
+  Duration optimize_retention = History::usual_optimize_retention;
+  bool is_on_openshift = false, has_own_machines = false;
 
   // The chart of 8.10 brings no Elasticsearch, Keycloak or PostgreSQL.
   bool has_subcharts() const { return release == "8.8" || release == "8.9"; }

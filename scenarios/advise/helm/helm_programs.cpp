@@ -153,7 +153,7 @@ void add_optimize_values(const HelmDesign& design, const Component& optimize, He
   place_program(design, "optimize", &optimize, file);
   file.set_secret("global.identity.auth.optimize", "identity-optimize-client-token");
   file.set_variable("optimize", "CAMUNDA_OPTIMIZE_HISTORY_CLEANUP_PROCESS_DATA_CLEANUP_ENABLED", "true");
-  file.set_variable("optimize", "CAMUNDA_OPTIMIZE_HISTORY_CLEANUP_TTL", fmt::format("P{}D", whole_days(design.needs.business.kept_in_optimize())));
+  file.set_variable("optimize", "CAMUNDA_OPTIMIZE_HISTORY_CLEANUP_TTL", fmt::format("P{}D", whole_days(design.optimize_retention)));
   file.set("orchestration.retention", "{enabled: true, minimumAge: 3d}", "Of the records that wait for Optimize. Assumed.");
   if (design.regions > 1) file.ask("Run Optimize only in the first region: set optimize.enabled to false in the others.");
   if (optimize.spec.replicas > 1) file.ask(fmt::format("The chart runs Optimize once, and the scenario {} times.", optimize.spec.replicas));

@@ -31,7 +31,7 @@ HelmStore history_store(const HelmDesign& design) {
                   .pool = component.node_pool,
                   .request = component.spec.request,
                   .cpu_limit = component.cpu_limit};
-  if (const std::optional<Store>& sized = design.installation.storage) {
+  if (const std::optional<Store>& sized = design.storage) {
     store.disk_bytes = std::int64_t{sized->disk_gib} << 30;
     store.request.memory_bytes = std::int64_t{sized->memory_gib} << 30;
   } else if (!store.is_managed && store.pool != design.cluster.pools.front()) {
@@ -92,7 +92,7 @@ void add_bundled_elasticsearch(const HelmDesign& design, const HelmStore& store,
     file.spread_over_zones("elasticsearch.master", "app.kubernetes.io/name: elasticsearch, app.kubernetes.io/component: master");
     if (shares_zones(zones)) file.ask("Give Elasticsearch shard allocation awareness by zone.");
   }
-  if (design.needs.runs_on() == Platform::openshift) {
+  if (design.is_on_openshift) {
     file.set("elasticsearch.sysctlImage.enabled", "false", "It would need a privileged container.");
     file.ask("Set vm.max_map_count to 262144 on the nodes of Elasticsearch.");
   }
@@ -190,7 +190,7 @@ void add_relational_store(const HelmDesign& design, const HelmStore& store, int 
     file.set_variable("orchestration", "CAMUNDA_DATA_SECONDARYSTORAGE_RDBMS_ASYNCREPLICATION_ENABLED", "true",
                       "Without it, a failover of the database loses exported data.");
   if (design.component("optimize") == nullptr) return;
-  if (const std::optional<Store>& sized = design.installation.reports) {
+  if (const std::optional<Store>& sized = design.reports) {
     const Resources request{std::min(1.0, sized->vcpus), std::int64_t{sized->memory_gib} << 30};
     add_search(design, {"elasticsearch", false, sized->nodes, "reports", request, sized->vcpus, std::int64_t{sized->disk_gib} << 30}, false, file);
   } else {
@@ -202,10 +202,10 @@ void add_relational_store(const HelmDesign& design, const HelmStore& store, int 
 
 void add_helm_storage(const HelmDesign& design, HelmFile& file) {
   const HelmStore store = history_store(design);
-  const int days = whole_days(design.needs.business.kept());
+  const int days = whole_days(design.retention.value_or(History::usual_retention));
   if (store.kind == "rdbms") return add_relational_store(design, store, days, file);
   const std::string age = std::to_string(days) + 'd';
-  file.set("orchestration.history.retention", "{enabled: true, minimumAge: " + age + '}', design.needs.business.retention ? "" : "Assumed: see --retention.");
+  file.set("orchestration.history.retention", "{enabled: true, minimumAge: " + age + '}', design.retention ? "" : "Assumed.");
   add_search(design, store, true, file);
   if (const int shards = primary_shards(store); shards > 1)
     design.set_broker_variable(fmt::format("CAMUNDA_DATA_SECONDARYSTORAGE_{}_NUMBEROFSHARDS", store.kind == "opensearch" ? "OPENSEARCH" : "ELASTICSEARCH"),

@@ -12,21 +12,23 @@
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/layout.hpp"
+#include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
 namespace {
 
 constexpr const char* uneven_layout = "the chart puts all brokers on one node pool and deals replicas round-robin, and this scenario does not";
 
-// "8.9"; empty if no values are written for this profile.
-std::string helm_release_of(const Needs& needs, const Catalogs& catalogs) {
-  const ProfileEntry* entry = catalogs.profile(needs.profile);
-  const std::string chart = entry == nullptr ? "" : product_or_default(entry->product).chart;
-  return chart == "8.8" || chart == "8.9" || chart == "8.10" ? chart : "";
-}
-
 auto no_values(const std::string& reason) { return fail(Place{}, "--helm cannot write values: " + reason); }
+
+Result<void> check_helm_chart(const Product& product, const std::string& profile, bool has_pods) {
+  if (product.chart != "8.8" && product.chart != "8.9" && product.chart != "8.10")
+    return no_values("it knows the charts of camunda-8.8, camunda-8.9 and camunda-8.10, and the profile is " + profile);
+  if (!has_pods) return no_values("the chart needs the platform kubernetes or openshift");
+  return {};
+}
 
 PodZones zones_of_brokers(const Scenario& scenario, const Cluster& cluster) {
   const topology::Topology places = places_of(scenario.topology);
@@ -36,17 +38,24 @@ PodZones zones_of_brokers(const Scenario& scenario, const Cluster& cluster) {
   return zones_by_region(zones);
 }
 
-Result<void> check_helm_layout(const HelmDesign& design, const Site& site) {
+HelmDesign helm_design_of(const Scenario& scenario, const Cluster& cluster) {
+  HelmDesign design{scenario, cluster, product_of(cluster).chart};
+  design.broker_zones = zones_of_brokers(scenario, cluster);
+  design.regions = static_cast<int>(design.broker_zones.size());
+  return design;
+}
+
+Result<void> check_helm_layout(const HelmDesign& design) {
   const Cluster& cluster = design.cluster;
-  if (site.has_small_third && !design.has_named_zones())
-    return no_values(
-        "before 8.10, the chart starts as many brokers at each site, and the small third site has fewer; --without sites=3 leaves such designs out");
-  if (cluster.pools.size() > 1 || (cluster.placement != Placement::round_robin && !site.has_small_third)) return no_values(uneven_layout);
-  if (cluster.brokers % design.regions != 0 && !site.has_small_third)
+  const auto is_region = [](const ZoneShare& share) { return share.zone.find('/') == std::string::npos; };
+  const bool has_shares = design.has_named_zones() && design.regions > 1 && std::cmp_equal(cluster.shares.size(), design.regions) &&
+                          std::all_of(cluster.shares.begin(), cluster.shares.end(), is_region);
+  if (cluster.pools.size() > 1 || (cluster.placement != Placement::round_robin && !has_shares)) return no_values(uneven_layout);
+  if (cluster.brokers % design.regions != 0 && !has_shares)
     return no_values(fmt::format("the values start as many brokers in each region, and the design has {} in {} regions", cluster.brokers, design.regions));
   if (cluster.replication < design.regions && design.has_named_zones())
     return no_values(fmt::format("each region needs a replica, and the design has {} in {} regions", cluster.replication, design.regions));
-  if (design.component("secondaryStorage") == nullptr) return no_values("the scenario describes no secondary storage under components");
+  if (cluster.learners + cluster.witnesses > 0) return no_values("the chart has neither learners nor witnesses");
   return {};
 }
 
@@ -80,6 +89,14 @@ void add_broker_sizes(const HelmDesign& design, const NodePool& pool, HelmFile& 
     file.set_variable("orchestration", "ZEEBE_BROKER_CLUSTER_MESSAGECOMPRESSION", cluster.compression == Compression::gzip ? "GZIP" : "SNAPPY");
 }
 
+void add_broker_timers(const HelmDesign& design, const raft::Profile& usual, HelmFile& file) {
+  const raft::Profile& own = design.cluster.profile;
+  if (own.election_timeout != usual.election_timeout)
+    design.set_broker_variable("CAMUNDA_CLUSTER_RAFT_ELECTIONTIMEOUT", "ZEEBE_BROKER_CLUSTER_ELECTIONTIMEOUT", fmt::format("{}ms", own.election_timeout / 1ms), file);
+  if (own.heartbeat != usual.heartbeat)
+    design.set_broker_variable("CAMUNDA_CLUSTER_RAFT_HEARTBEATINTERVAL", "ZEEBE_BROKER_CLUSTER_HEARTBEATINTERVAL", fmt::format("{}ms", own.heartbeat / 1ms), file);
+}
+
 void ask_for_pools(const HelmDesign& design, HelmFile& file) {
   std::vector<std::string> pools;
   for (const NodePool& pool : design.scenario.topology.pools)
@@ -102,27 +119,77 @@ void ask_for_operations(const HelmDesign& design, HelmFile& file) {
   if (operations.failover) file.ask("Practise the failover: if a region is lost, the cluster stops until people remove its brokers.");
 }
 
-std::vector<std::string> helm_head(const Advice& advice, const HelmDesign& design, std::size_t index, const HelmFile& file) {
+// Where a design comes from, for the first lines of its values.
+struct HelmOrigin {
+  std::string command, design;
+  std::vector<std::string> missed{}, notes{};
+  bool has_own_settings = true;  // The user wrote its scenario.
+};
+
+std::vector<std::string> helm_head(const HelmOrigin& origin, const HelmDesign& design, const HelmFile& file) {
   const char* chart = design.release == "8.8" ? "13.12.4" : design.release == "8.9" ? "14.8.0" : "15.0.0";  // Earlier ones ignore the spread.
-  std::vector<std::string> lines{fmt::format("Values for Camunda {} (chart camunda-platform {} or later), written by 'nines advise':", design.release, chart),
-                                 words_of(advice.whole.value().design, advice.needs) + '.'};
+  std::vector<std::string> lines{fmt::format("Values for Camunda {} (chart camunda-platform {} or later), written by '{}':", design.release, chart, origin.command),
+                                 origin.design + '.'};
   for (std::string& line : helm_commands(design, chart + std::string(design.has_subcharts() ? "" : "-0"), file)) lines.push_back(std::move(line));
   lines.emplace_back(design.has_subcharts() ? "Earlier charts ignore orchestration.topologySpreadConstraints."
                                             : "The alphas of chart 15 up to alpha4 ignore orchestration.partitioning.");
-  for (const std::string& missed : advice.missed) lines.push_back("ATTENTION: " + missed);
-  if (const auto unplaced = unplaced_pod(design.scenario, advice.whole.value().evaluation->world(), index))
-    lines.push_back("ATTENTION: " + *unplaced);
-  for (const std::string& warning : advice.warnings) lines.push_back("Note: " + warning);
+  for (const std::string& missed : origin.missed) lines.push_back("ATTENTION: " + missed);
+  const auto index = static_cast<std::size_t>(&design.cluster - design.scenario.clusters.data());
+  if (const auto unplaced = unplaced_pod(design.scenario, to_world(design.scenario), index)) lines.push_back("ATTENTION: " + *unplaced);
+  for (const std::string& note : origin.notes) lines.push_back("Note: " + note);
   return lines;
+}
+
+Result<std::string> values_text(const HelmDesign& design, const HelmOrigin& origin, const Catalogs& catalogs) {
+  if (const auto checked = check_helm_layout(design); !checked) return fail(checked.error());
+  HelmFile file;
+  if (design.is_on_openshift) file.set("global.compatibility.openshift.adaptSecurityContext", "force");
+  ask_for_pools(design, file);
+  add_broker_sizes(design, design.brokers_pool(), file);
+  if (const ProfileEntry* usual = catalogs.profile(design.cluster.profile_name)) add_broker_timers(design, usual->profile, file);
+  add_helm_placement(design, file);
+  file.set("orchestration.podAnnotations", "{nines/release: " + helm_string(design.release) + '}', "For 'nines import helm'.");
+  if (design.component("secondaryStorage") != nullptr)
+    add_helm_storage(design, file);
+  else
+    file.ask("Configure the secondary storage, or switch it off: the scenario describes none. 'nines advise FILE --helm' sizes one.");
+  if (design.cluster.has_services) add_helm_programs(design, file);
+  ask_for_operations(design, file);
+  file.ask("Add what nines does not know: ingress and public URLs, TLS, the licence key and the first administrator.");
+  if (origin.has_own_settings) file.ask("Add the settings of your scenario that these values leave out, such as other timeouts, probes and flow control.");
+  return file.text(helm_head(origin, design, file));
+}
+
+std::optional<Duration> given_time(const Scenario& scenario, const std::string& path) {
+  for (const Explanation& one : scenario.explanations)
+    if (const auto time_s = one.path == path && !one.place.file.empty() ? read_seconds(one.value) : std::nullopt) return from_seconds(*time_s);
+  return std::nullopt;
+}
+
+// The sizes that the scenario gives next to its components: the retention, the disks of a storage on the brokers' nodes, and Optimize's own pool.
+void take_sizes_of_scenario(HelmDesign& design) {
+  const Scenario& scenario = design.scenario;
+  const std::string history = design.cluster.path + ".history.";
+  design.retention = given_time(scenario, history + "retention");
+  design.optimize_retention = given_time(scenario, history + "optimizeRetention").value_or(design.retention.value_or(History::usual_optimize_retention));
+  design.has_own_machines = !scenario.topology.machines.empty();
+  const Component* storage = design.component("secondaryStorage");
+  if (const auto& priced = scenario.costs.secondary_storage; priced && storage != nullptr && storage->node_pool == design.cluster.pools.front() && storage->spec.runs == Runs::process)
+    design.storage = Store{.memory_gib = static_cast<int>((storage->spec.request.memory_bytes + (1 << 30) - 1) >> 30), .disk_gib = static_cast<int>(priced->disk_bytes >> 30)};
+  for (const NodePool& pool : scenario.topology.pools)
+    if (pool.name == "reports")
+      design.reports = Store{.nodes = pool.nodes,
+                             .vcpus = static_cast<double>(pool.machine.cores),
+                             .memory_gib = static_cast<int>(room_on(pool.machine, scenario).memory_bytes >> 30),
+                             .disk_gib = static_cast<int>(pool.disk.size_bytes >> 30)};
 }
 
 }  // namespace
 
 Result<void> check_helm_needs(const Needs& needs, const Catalogs& catalogs) {
-  if (catalogs.profile(needs.profile) == nullptr) return {};  // The search reports it, with the names that would be right.
-  if (helm_release_of(needs, catalogs).empty())
-    return no_values("it knows the charts of camunda-8.8, camunda-8.9 and camunda-8.10, and the profile is " + needs.profile);
-  if (!needs.has_pods()) return no_values("the chart needs the platform kubernetes or openshift");
+  const ProfileEntry* entry = catalogs.profile(needs.profile);
+  if (entry == nullptr) return {};  // The search reports it, with the names that would be right.
+  if (auto checked = check_helm_chart(product_or_default(entry->product), needs.profile, needs.has_pods()); !checked) return checked;
   if (needs.start && needs.start->keeps >= Start::Keeps::brokers) return no_values(uneven_layout);
   return {};
 }
@@ -131,25 +198,35 @@ Result<std::string> helm_values(const Advice& advice, const Catalogs& catalogs) 
   const Needs& needs = advice.needs;
   if (const auto checked = check_helm_needs(needs, catalogs); !checked) return fail(checked.error());
   if (!advice.whole) return no_values("the parts next to the brokers could not be sized; the scenario needs a load in process instances");
-  const Candidate& whole = *advice.whole;
-  const std::size_t index = needs.start ? needs.start->index : 0;
-  const Scenario& scenario = whole.evaluation->scenario();
-  HelmDesign design{needs, *whole.design.installation, scenario, scenario.clusters[index], helm_release_of(needs, catalogs)};
-  design.broker_zones = zones_of_brokers(scenario, design.cluster);
-  design.regions = static_cast<int>(design.broker_zones.size());
-  if (const auto checked = check_helm_layout(design, whole.design.site); !checked) return fail(checked.error());
-  HelmFile file;
-  if (needs.runs_on() == Platform::openshift) file.set("global.compatibility.openshift.adaptSecurityContext", "force");
-  ask_for_pools(design, file);
-  add_broker_sizes(design, design.brokers_pool(), file);
-  add_helm_placement(design, file);
-  file.set("orchestration.podAnnotations", "{nines/release: " + helm_string(design.release) + '}', "For 'nines import helm'.");
-  add_helm_storage(design, file);
-  add_helm_programs(design, file);
-  ask_for_operations(design, file);
-  file.ask("Add what the advice does not know: ingress and public URLs, TLS, the licence key and the first administrator.");
-  if (needs.start) file.ask("Add the settings of your scenario that these values leave out, such as timeouts, probes and flow control.");
-  return file.text(helm_head(advice, design, index, file));
+  const Design& whole = advice.whole->design;
+  const Scenario& scenario = advice.whole->evaluation->scenario();
+  HelmDesign design = helm_design_of(scenario, scenario.clusters[needs.start ? needs.start->index : 0]);
+  if (whole.site.has_small_third && !design.has_named_zones())
+    return no_values(
+        "before 8.10, the chart starts as many brokers at each site, and the small third site has fewer; --without sites=3 leaves such designs out");
+  if (design.component("secondaryStorage") == nullptr) return no_values("the scenario describes no secondary storage under components");
+  design.storage = whole.installation->storage;
+  design.reports = whole.installation->reports;
+  design.retention = needs.business.retention;
+  design.optimize_retention = needs.business.kept_in_optimize();
+  design.is_on_openshift = needs.runs_on() == Platform::openshift;
+  design.has_own_machines = !whole.installation->is_in_cloud;
+  return values_text(design, {"nines advise", words_of(whole, needs), advice.missed, advice.warnings, needs.start.has_value()}, catalogs);
+}
+
+Result<void> check_helm_product(const Scenario& scenario) {
+  if (scenario.clusters.size() > 1) return no_values("the scenario has several clusters; 'nines advise FILE --cluster NAME --helm' writes those of one");
+  const Cluster& cluster = scenario.clusters.front();
+  return check_helm_chart(product_of(cluster), cluster.profile_name, runs_on_kubernetes(scenario));
+}
+
+Result<std::string> helm_values(const Scenario& scenario, const Catalogs& catalogs) {
+  if (const auto checked = check_helm_product(scenario); !checked) return fail(checked.error());
+  const Cluster& cluster = scenario.clusters.front();
+  HelmDesign design = helm_design_of(scenario, cluster);
+  take_sizes_of_scenario(design);
+  const std::string words = fmt::format("{}, with brokers: {}, partitions: {}, replicas: {}", scenario.metadata.name, cluster.brokers, cluster.partitions, cluster.replication);
+  return values_text(design, {"nines", words}, catalogs);
 }
 
 }  // namespace nines::scenarios

@@ -1,4 +1,4 @@
-// Writes an advised installation as values for Camunda's Helm chart: `nines advise --helm`.
+// Writes a design as values for Camunda's Helm chart: `--helm`.
 #pragma once
 
 #include <string>
@@ -14,5 +14,14 @@ Result<void> check_helm_needs(const Needs& needs, const Catalogs& catalogs);
 
 // The values file for Advice::whole. Fails if the chart cannot express that design.
 Result<std::string> helm_values(const Advice& advice, const Catalogs& catalogs);
+
+// Fails if the scenario's product or platform has no chart.
+Result<void> check_helm_product(const Scenario& scenario);
+
+// The values file for a scenario with one cluster. Fails if the chart cannot express it.
+Result<std::string> helm_values(const Scenario& scenario, const Catalogs& catalogs);
+
+// The text of a scenario in the same folder as `values_file`, which reads it with `from:`.
+std::string scenario_of_values(const std::string& values_file, const Scenario& scenario, const Cluster& cluster);
 
 }  // namespace nines::scenarios

@@ -19,6 +19,7 @@
 #include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/file_guard.hpp"
 #include "scenarios/cli/load.hpp"
+#include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/option_table.hpp"
 #include "scenarios/cli/output.hpp"
@@ -131,7 +132,13 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
   const auto values = writes_values ? helm_values(advice, embedded_catalogs()) : Result<std::string>();
   if (writes_values && values) {
     if (!write_with_trace(arguments.helm, *values, {})) return Exit::input_or_output;
-    book.answer.next.push_back("Helm values: " + arguments.helm + "; follow its first lines.");
+    const Scenario& whole = advice.whole.value().evaluation->scenario();
+    if (const auto written = write_scenario_of_values(arguments.helm, whole, whole.clusters[advice.needs.start ? advice.needs.start->index : 0]); !written) {
+      log_errors(written.error());
+      return Exit::input_or_output;
+    }
+    const std::string gate = scenario_next_to(arguments.helm);
+    book.answer.next.push_back("Helm values: " + arguments.helm + "; follow its first lines." + (gate.empty() ? "" : " For CI: " + gate));
   }
   book.brief = brief_of(advice, book.answer);
   const Format format = arguments.format.value_or(Format::table);

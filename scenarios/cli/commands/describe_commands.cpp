@@ -13,6 +13,7 @@
 #include "scenarios/cli/options/command_table.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/commands/file_check.hpp"
+#include "scenarios/cli/commands/list_overview.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
@@ -180,7 +181,9 @@ Exit list(const Arguments& arguments) {
   for (const DiskType& disk : catalogs.disks) rows.push_back({"disks", disk.name, "fsync " + disk.fsync.text()});
   for (const auto& book : catalogs.prices)
     rows.push_back({"prices", book->name, book->currency + "; machines " + joined(cost::machine_types(*book))});
+  put_starters_first(rows);
 
+  if (arguments.operands.empty() && arguments.format.value_or(Format::table) == Format::table) return print(list_overview(rows, view_of(arguments).columns));
   if (!arguments.operands.empty()) {
     const std::vector<std::string> kinds{"scenarios", "sweeps", "profiles", "faults", "distances", "disks", "prices"};
     const std::string& wanted = arguments.operands.front();

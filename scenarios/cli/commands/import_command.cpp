@@ -4,13 +4,17 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/load.hpp"
+#include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/options/words.hpp"
 #include "scenarios/import/helm/chart_version.hpp"
+#include "scenarios/import/cities.hpp"
 #include "scenarios/import/documents.hpp"
 #include "scenarios/import/forms.hpp"
 #include "scenarios/import/kubernetes/kubectl.hpp"
@@ -54,12 +58,18 @@ Result<Deployment> read_files(const std::string& form, const std::vector<SourceF
 }
 
 // The import gives a load of its own only to products whose load is counted in appends.
-void set_load(Deployment& deployment, double per_s) {
+Result<void> set_load(Deployment& deployment, const ImportOptions& options) {
   const auto is_load = [](const ImportedSetting& setting) { return setting.key == "cluster.load"; };
   const bool counts_appends = std::any_of(deployment.settings.begin(), deployment.settings.end(), is_load);
-  const std::string rate = number_text(per_s) + "/s";
+  const std::optional<StatedLoad>& load = options.load;
+  if (counts_appends && (options.tasks || (load && load->counts_tasks)))
+    return fail(Place{}, "only process instances have tasks, and the load of this cluster counts log entries");
+  if (!load) return {};
+  const std::string rate = number_text(load->count / load->unit_s) + (load->counts_tasks ? " tasks/s" : "/s");
+  const std::string tasks = options.tasks ? ", tasksPerInstance: " + number_text(*options.tasks) : "";
   set_key(deployment, "cluster.load",
-          {counts_appends ? "{appends: " + rate + ", size: 1KiB}" : "{processInstances: " + rate + ", payload: 0.5KiB}", "--load"});
+          {counts_appends ? fmt::format("{{appends: {}, size: 1KiB}}", rate) : fmt::format("{{processInstances: {}{}, payload: 0.5KiB}}", rate, tasks), "--load"});
+  return {};
 }
 
 }  // namespace
@@ -93,9 +103,12 @@ Exit import_deployment(const Arguments& arguments) {
     files.push_back({path == "-" ? "<stdin>" : path, as_utf8(std::move(*text))});
     if (const auto added = size.add(files.back()); !added) return refuse(added.error());
   }
-  auto deployment = read_files(first, files, settings, catalogs);
+  auto deployment = read_with_cities(settings, catalogs, [&](const ImportSettings& named) { return read_files(first, files, named, catalogs); });
   if (!deployment) return refuse(deployment.error());
-  if (const auto& load = arguments.import_options.load) set_load(*deployment, *load);
+  if (const auto set = set_load(*deployment, arguments.import_options); !set) {
+    log_errors(set.error());
+    return Exit::usage;
+  }
   const auto text = scenario_text(*deployment);
   if (!text) return refuse(text.error());
   const auto scenario = read_scenario(*text, "imported.yaml", catalogs);
@@ -107,6 +120,7 @@ Exit import_deployment(const Arguments& arguments) {
   for (analysis::Alarm& alarm : unpinned_alarms(*scenario, clusters_in_place(*scenario)))
     deployment->warnings.push_back({deployment->spread.place, std::move(alarm.text)});
   if (!arguments.quiet) tell(deployment->warnings, "warning", log_warning);
+  if (const Exit written = write_helm_option(arguments, *scenario, catalogs); written != Exit::fine) return written;
   if (arguments.out.empty()) return print(*text);
   if (const auto written = write_editable(arguments.out, *text); !written) {
     log_errors(written.error());

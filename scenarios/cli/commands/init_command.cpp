@@ -7,6 +7,7 @@
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/file_guard.hpp"
+#include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/commands/starter.hpp"
@@ -19,7 +20,7 @@ namespace {
 
 bool describes_cluster(const Arguments& arguments) {
   return std::any_of(arguments.typed.begin(), arguments.typed.end(),
-                     [](const std::string& option) { return option != "out" && option != "quiet" && option != "verbose"; });
+                     [](const std::string& option) { return option != "out" && option != "helm" && option != "quiet" && option != "verbose"; });
 }
 
 // The built-in catalogue for `nines init KIND/NAME -o FILE`.
@@ -56,9 +57,12 @@ tl::expected<std::string, Exit> built_in_text(const Arguments& arguments) {
 }
 
 // Returns the text of the new scenario. If options describe a cluster, nines sizes one for them; requirements that it misses are logged and written
-// into the file. Without such options, returns an example.
+// into the file. Without such options, returns the built-in scenario that has the name of the file, or else an example.
 tl::expected<std::string, Exit> text_for(const Arguments& arguments) {
-  if (!describes_cluster(arguments)) return starter_scenario();
+  if (!describes_cluster(arguments)) {
+    const auto known = arguments.operands.empty() ? std::nullopt : library_file(arguments.operands.front());
+    return known ? known->text : starter_scenario();
+  }
   if (arguments.needs.region.empty()) {
     log_error("--region is missing. For example: nines init --region eu-central-1 --load 200/s");
     return tl::unexpected(Exit::usage);
@@ -82,6 +86,14 @@ tl::expected<std::string, Exit> text_for(const Arguments& arguments) {
   return advice.scenario;
 }
 
+Exit write_values_of(const std::string& text, const Arguments& arguments) {
+  if (arguments.helm.empty()) return Exit::fine;
+  const auto scenario = read_scenario(text, "", embedded_catalogs());
+  if (scenario) return write_helm_option(arguments, *scenario, embedded_catalogs());
+  log_error("--helm needs a scenario, not a catalogue or a sweep");
+  return Exit::usage;
+}
+
 }  // namespace
 
 Exit init(const Arguments& arguments) {
@@ -96,12 +108,17 @@ Exit init(const Arguments& arguments) {
   const bool is_catalog = kind != name && !library_file(name);
   const auto text = is_catalog ? built_in_catalog(arguments) : is_copy ? built_in_text(arguments) : text_for(arguments);
   if (!text) return text.error();
+  if (!arguments.helm.empty() && !path.empty() && (is_same_file(path, arguments.helm) || is_same_file(path, scenario_next_to(arguments.helm)))) {
+    log_error("--helm would replace the scenario " + shown(path) + ": name another file");
+    return Exit::input_or_output;
+  }
+  if (const Exit written = write_values_of(*text, arguments); written != Exit::fine) return written;
   if (path.empty()) return print(*text);
   if (const auto written = analysis::write_file(path, *text); !written) {
     log_errors(written.error());
     return Exit::input_or_output;
   }
-  if (library_file(path))
+  if (const auto hidden = library_file(path); hidden && hidden->text != *text)
     log_warning("the file " + shown(path) + " now hides the built-in scenario of this name. To copy that scenario: nines init " + path +
                 " -o mine.yaml");
   const std::string key = kind == "prices" || kind == "faults" || kind == "distances" ? kind : "files";

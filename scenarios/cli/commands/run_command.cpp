@@ -15,6 +15,7 @@
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/options/lines.hpp"
 #include "scenarios/cli/load.hpp"
+#include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/recall.hpp"
@@ -143,6 +144,7 @@ Exit run_scenario(const Arguments& typed) {
   const auto loaded = load(arguments);
   if (!loaded) return loaded.error();
   const Scenario& scenario = loaded->scenario;
+  if (const Exit written = write_helm_option(arguments, scenario, loaded->source->catalogs()); written != Exit::fine) return written;
 
   listen_to_signals();
   auto out = AnswerWriter::open(arguments);

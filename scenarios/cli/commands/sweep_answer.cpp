@@ -14,6 +14,7 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/editable_file.hpp"
+#include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/summary.hpp"
@@ -157,11 +158,20 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
   return print(shown, rest);
 }
 
-// Writes the best design to the file of --write, as a scenario.
+Exit write_values_of_pick(const Arguments& arguments, const LoadedSweep& loaded, const std::vector<Setting>& settings) {
+  const auto scenario = read_scenario({loaded.source.file, loaded.source.text}, loaded.source.basis.get(), *loaded.catalogs, settings);
+  if (scenario) return write_helm_option(arguments, *scenario, *loaded.catalogs);
+  log_errors(scenario.error());
+  return Exit::scenario_invalid;
+}
+
+// Writes the best design to the file of --write as a scenario, and to that of --helm as values.
 Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overview& overview) {
   if (!overview.pick()) {
     const bool is_judged = !overview.lines().empty();
-    log_error(is_judged ? "--write: no design has figures, so none is written" : "--write needs expectations to find the best design: add lines to 'expect:'");
+    const std::string option = arguments.write.empty() ? "--helm" : "--write";
+    log_error(option + (is_judged ? ": no design has figures, so none is written"
+                                  : " needs expectations to find the best design: add lines to 'expect:', or --set 'expect=uptime.all >= 99.99%'"));
     return is_judged ? Exit::expectation_undecided : Exit::usage;
   }
   const Space& space = setup.points->space();
@@ -169,6 +179,7 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
   std::vector<Setting> settings = setup.loaded.source.settings;
   const bool leaves_conditions = overview.has_conditions() && !design_settings(space, point).empty();
   for (Setting& setting : leaves_conditions ? design_settings(space, point) : space.settings(point)) settings.push_back(std::move(setting));
+  if (arguments.write.empty()) return write_values_of_pick(arguments, setup.loaded, settings);
   const std::string values = leaves_conditions ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
   const std::string comment = "# Out of " + setup.provenance.scenario + ": " +
                               (!overview.pick()->missed.empty()       ? "no design meets every expectation; this one comes closest"
@@ -181,7 +192,7 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
     return Exit::input_or_output;
   }
   if (!arguments.quiet) log_plain("Wrote " + arguments.write + ". Next: " + command_line("run", arguments.write) + '\n');
-  return Exit::fine;
+  return arguments.helm.empty() ? Exit::fine : write_values_of_pick(arguments, setup.loaded, settings);
 }
 
 }  // namespace
@@ -216,7 +227,7 @@ Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal
     return Exit::input_or_output;
   }
   if (printed != Exit::fine) return printed;
-  if (!arguments.write.empty())
+  if (!arguments.write.empty() || !arguments.helm.empty())
     if (const Exit wrote = write_pick(arguments, setup, result.overview()); wrote != Exit::fine) return wrote;
   switch (pass_of(arguments, setup) == Pass::any ? result.overview().verdict_of_any() : result.overview().verdict()) {
     case Verdict::failed: return Exit::expectation_failed;

@@ -13,6 +13,7 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/options/environment.hpp"
+#include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/stoppable.hpp"
@@ -119,6 +120,7 @@ Exit sweep(const Arguments& arguments) {
   if (arguments.sweep.list) return list_points(*setup);
   if (const auto refused = refuse_table(arguments, *setup)) return *refused;
   if (const auto refused = refuse_targets(arguments, *setup)) return *refused;
+  if (const Exit checked = check_helm_option(arguments, setup->loaded.scenario); checked != Exit::fine) return checked;
   const std::string folder = journal_of(arguments);
   if (!folder.empty()) setup = as_begun(std::move(*setup), folder);
   if (!setup) return setup.error();

@@ -43,6 +43,7 @@ void check_import(const Arguments& arguments, const Wrong& wrong) {
   const ImportOptions& options = arguments.import_options;
   const std::vector<std::string>& regions = options.settings.regions;
   if (std::set<std::string>(regions.begin(), regions.end()).size() < regions.size()) wrong("--region names a region twice");
+  if (options.tasks && !options.load) wrong("--tasks needs --load");
   if (arguments.operands.empty()) return;
   const std::string& from = arguments.operands.front();
   const bool has_files = arguments.operands.size() > 1;

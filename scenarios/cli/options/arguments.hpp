@@ -122,7 +122,8 @@ struct SubmitOptions {
 struct ImportOptions {
   std::vector<std::string> values;
   ImportSettings settings;
-  std::optional<double> load{};
+  std::optional<StatedLoad> load{};
+  std::optional<double> tasks{};
 };
 
 struct Arguments {

@@ -26,14 +26,13 @@ OptionValue with_yaml_reader(OptionValue value, Premises& out, Errors (*read)(co
 
 }  // namespace
 
-OptionValue stated_load(std::optional<StatedLoad>& out) {
-  constexpr double most_per_s = 1e5;
-  const auto read = [&out](const std::string& text) {
+OptionValue stated_load(std::optional<StatedLoad>& out, std::uint64_t most_per_s) {
+  const auto read = [&out, most_per_s](const std::string& text) {
     out = read_load(text);
-    return out && out->count / out->unit_s > 0 && out->count / out->unit_s <= most_per_s;
+    return out && out->count / out->unit_s > 0 && out->count / out->unit_s <= static_cast<double>(most_per_s);
   };
   return {.read = read,
-          .expected = "up to 100,000 process instances a second, such as 200/s, 20k/day, 5M/year or '100 tasks/s'",
+          .expected = "up to " + analysis::grouped(most_per_s) + " process instances a second, such as 200/s, 20k/day, 5M/year or '100 tasks/s'",
           .stored = if_given(out, [](const StatedLoad& load) { return load.text(); })};
 }
 

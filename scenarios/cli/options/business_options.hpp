@@ -10,7 +10,7 @@
 
 namespace nines::scenarios {
 
-OptionValue stated_load(std::optional<StatedLoad>& out);
+OptionValue stated_load(std::optional<StatedLoad>& out, std::uint64_t most_per_s = 100'000);
 OptionValue count(std::optional<double>& out, double least, double most, const std::string& expected);  // Also "150k" and "150,000".
 OptionValue hours(std::optional<double>& out);                                                          // "8" or "8h"
 OptionValue payload(std::optional<std::int64_t>& out);

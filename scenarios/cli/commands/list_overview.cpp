@@ -1,0 +1,54 @@
+#include "scenarios/cli/commands/list_overview.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/report/words.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+struct Starter {
+  std::string_view name, what;
+};
+constexpr std::array<Starter, 10> starters{{{"camunda-three-zones", "Camunda 8: three brokers in three zones"},
+                                            {"camunda-eks", "Camunda 8 on EKS, with storage and log-ins"},
+                                            {"camunda-two-regions-failover", "Camunda 8 in two regions, with a failover"},
+                                            {"camunda-bare-metal", "Camunda 8 on three servers of your own"},
+                                            {"etcd-three-zones", "etcd: three members in three zones"},
+                                            {"kraft-three-zones", "Kafka: three KRaft controllers"},
+                                            {"nats-three-zones", "NATS JetStream: three servers"},
+                                            {"rabbitmq-three-zones", "RabbitMQ: quorum queues on three nodes"},
+                                            {"redpanda-three-zones", "Redpanda: three brokers"},
+                                            {"consul-redundancy-zones", "Consul: three voters and three standbys"}}};
+
+std::size_t starter_rank(const std::vector<std::string>& row) {
+  const auto* found = std::find_if(starters.begin(), starters.end(), [&](const Starter& one) { return one.name == row[1]; });
+  return static_cast<std::size_t>(found - starters.begin());
+}
+
+}  // namespace
+
+void put_starters_first(ListRows& rows) {
+  std::stable_sort(rows.begin(), rows.end(), [](const auto& a, const auto& b) { return starter_rank(a) < starter_rank(b); });
+}
+
+std::string list_overview(const ListRows& rows, std::size_t columns) {
+  std::string out = "Scenarios to start from:\n";
+  for (const Starter& one : starters) out += fmt::format("  {:<30}{}\n", one.name, one.what);
+  out += '\n' + analysis::wrapped("Answer one with 'nines run NAME', or copy it with 'nines init NAME -o mine.yaml'.", "", columns);
+  out += "\nEverything that is built in:\n";
+  for (auto row = rows.begin(); row != rows.end();) {
+    const std::string& kind = row->front();
+    const auto end = std::find_if(row, rows.end(), [&](const auto& other) { return other.front() != kind; });
+    out += fmt::format("  {:<30}{} {}\n", "nines list " + kind, end - row, kind == "faults" || kind == "distances" || kind == "prices" ? "catalogues" : kind);
+    row = end;
+  }
+  return out;
+}
+
+}  // namespace nines::scenarios
