@@ -35,7 +35,11 @@ bool replaces(const NamedOutput& output, const std::string& path) {
 }
 
 std::vector<NamedOutput> outputs_of(const Arguments& arguments) {
-  std::vector<NamedOutput> all{{"--write", arguments.write}, {"--space", arguments.space}, {"--helm", arguments.helm}, {"--helm", scenario_next_to(arguments.helm)}, {"--out", arguments.out}};
+  std::vector<NamedOutput> all{{"--write", arguments.write},
+                               {"--space", arguments.space},
+                               {"--helm", arguments.helm},
+                               {"--helm", scenario_next_to(arguments.helm)},
+                               {"--out", arguments.out}};
   for (const std::string& path : arguments.answer_paths) all.push_back({"--out", path});
   std::erase_if(all, [](const NamedOutput& output) { return output.path.empty(); });
   return all;

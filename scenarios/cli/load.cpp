@@ -244,7 +244,8 @@ tl::expected<LoadedSweep, Refusal> assemble(std::vector<SourceFile> texts, const
   if (!stands_alone) {
     loaded.is_ad_hoc = !loaded.scenario.sweep;
     if (loaded.is_ad_hoc && varied.empty())
-      return refuse(Exit::scenario_invalid, "nines: error: " + space.file + " has no 'sweep' that says which values to vary. Name them, for example --vary brokers=3,5\n");
+      return refuse(Exit::scenario_invalid,
+                    "nines: error: " + space.file + " has no 'sweep' that says which values to vary. Name them, for example --vary brokers=3,5\n");
     space.sweep = loaded.scenario.sweep.value_or(Sweep{});
     loaded.metadata = loaded.scenario.metadata;
   }
@@ -261,7 +262,8 @@ tl::expected<LoadedSweep, Refusal> assemble(std::vector<SourceFile> texts, const
 
 }  // namespace
 
-tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings, const std::vector<std::string>& varied) {
+tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings,
+                                              const std::vector<std::string>& varied) {
   auto source = source_of(operand);
   if (!source) return tl::unexpected<Refusal>(std::move(source.error()));
   std::vector<SourceFile> texts{*source};

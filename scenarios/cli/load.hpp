@@ -34,7 +34,7 @@ struct LoadedSweep {
   std::vector<SourceFile> own_texts{};      // The sweep's file, and then the scenario that it names, if any.
   std::vector<SourceFile> catalog_files{};  // Those that the scenario and the axes name.
   SharedCatalogs catalogs{};                // With these files. It must outlive the space.
-  bool is_ad_hoc = false;  // No file describes a sweep: all axes come from --vary.
+  bool is_ad_hoc = false;                   // No file describes a sweep: all axes come from --vary.
 };
 
 // Why something cannot be loaded: the exit code, and the text for standard error.
@@ -70,7 +70,8 @@ enum class Wanted : unsigned char { scenario, scenario_or_incident };
 tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings,
                                    Wanted wanted = Wanted::scenario, const std::string& text_of_it = {}, const Attachments& stored = {});
 // `varied` holds the texts of --vary.
-tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings, const std::vector<std::string>& varied = {});
+tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings,
+                                              const std::vector<std::string>& varied = {});
 // Loads a sweep from the texts of its files: first the file that describes the sweep, then the scenario that it names, if any. `stored`
 // holds the catalogue files that it names, and its basis.
 tl::expected<LoadedSweep, Refusal> read_sweep(std::vector<SourceFile> texts, std::optional<TraceFile> trace, const Catalogs& catalogs,

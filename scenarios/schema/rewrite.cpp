@@ -32,7 +32,8 @@ void write_block(const Node& node, std::size_t indent, std::string& out) {
 
 }  // namespace
 
-Result<std::string> rewritten(std::string_view text, const std::string& file, const std::vector<Setting>& settings, const std::string& comment, const Basis* basis, const Catalogs* catalogs) {
+Result<std::string> rewritten(std::string_view text, const std::string& file, const std::vector<Setting>& settings, const std::string& comment,
+                              const Basis* basis, const Catalogs* catalogs) {
   Context context;
   auto root = scenario_tree({file, std::string(text)}, basis, settings, catalogs, context);
   if (!root) return fail(std::move(root.error()));

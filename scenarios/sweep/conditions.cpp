@@ -22,7 +22,8 @@ bool sets_load(const AxisPath& path) {
 }
 
 bool sets_condition(const AxisPath& path) {
-  constexpr std::array<std::string_view, 14> given{".faults.", ".rtt.",
+  constexpr std::array<std::string_view, 14> given{".faults.",
+                                                   ".rtt.",
                                                    ".pool.faults.",
                                                    ".script.",
                                                    ".simulation.",

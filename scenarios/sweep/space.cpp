@@ -103,8 +103,8 @@ struct Space::Parts {
   std::vector<Setting> settings;
   std::optional<TraceFile> trace;
   const Catalogs* catalogs = nullptr;
-  Node base;  // The scenario without its section 'sweep:'.
-  std::vector<Change> changes;  // The settings. They are applied together with the axes, since short names depend on each other.
+  Node base;                            // The scenario without its section 'sweep:'.
+  std::vector<Change> changes;          // The settings. They are applied together with the axes, since short names depend on each other.
   std::vector<std::vector<Laid>> laid;  // For each axis, the values of its paths.
   std::vector<Dimension> dimensions;
   std::uint64_t points = 1;
@@ -113,6 +113,18 @@ struct Space::Parts {
   std::uint64_t seed = 0;              // The seed of the base scenario.
   std::string trace_name;              // The trace file that the base scenario names.
   bool is_imported = false;            // The scenario has `from:`.
+
+  // Applies the settings and these values of the axes.
+  Combination apply(const std::vector<std::size_t>& values, Node& tree, Context& context) const {
+    std::vector<Change> all = changes;
+    for (std::size_t i = 0; i < laid.size(); ++i)
+      for (const Laid& one : laid[i]) {
+        const Change& change = all.emplace_back(Change{one.path->path, one.values[values[i]], one.path->place});
+        if (is_short_name(change.path) && context.explains(change.path))
+          context.explanations.push_back({change.path, change.value.flow(), {}, change.place});
+      }
+    return apply_changes(tree, all, catalogs, context);
+  }
 };
 
 Result<Space> Space::of(SpaceSource source, const Catalogs& catalogs) {
@@ -194,7 +206,15 @@ Result<void> Space::try_values() const {
       if (!can_be) return fail(std::move(first));
     }
   }
-  return {};
+  // Points whose short names contradict each other are left out, unless that leaves none.
+  Context context;
+  for (std::uint64_t point = 0; point < std::min(points(), most_tried); ++point) {
+    Node tree = parts_->base;
+    context = {};
+    if (parts_->apply(coordinates(point), tree, context) == Combination::possible) return {};
+  }
+  if (points() > most_tried) return {};
+  return fail(context.finish());
 }
 
 const std::vector<Dimension>& Space::dimensions() const { return parts_->dimensions; }
@@ -262,13 +282,7 @@ Result<std::optional<Scenario>> Space::without_trace(std::uint64_t point) const 
   Context context;
   context.only = &parts_->explained;
   Node tree = parts_->base;
-  std::vector<Change> changes = parts_->changes;
-  for (std::size_t i = 0; i < parts_->laid.size(); ++i)
-    for (const Laid& one : parts_->laid[i]) {
-      const Change& change = changes.emplace_back(Change{one.path->path, one.values[values[i]], one.path->place});
-      if (is_short_name(change.path) && context.explains(change.path)) context.explanations.push_back({change.path, change.value.flow(), {}, change.place});
-    }
-  if (apply_changes(tree, changes, parts_->catalogs, context) == Combination::contradictory) return std::optional<Scenario>{};
+  if (parts_->apply(values, tree, context) == Combination::contradictory) return std::optional<Scenario>{};
   remove_sweep(tree);
   add_expectations(tree, parts_->sweep.expect);
   Scenario scenario = read_tree(tree, parts_->file, *parts_->catalogs, context);

@@ -53,7 +53,8 @@ std::string scenario_of_values(const std::string& values_file, const Scenario& s
                             {"zones", std::to_string(zones.front().size())},
                             {"nodes", std::to_string(pool.nodes)}};
   if (!pool.type.empty() && scenario.topology.machines.empty()) keys.push_back({"machine", pool.type});
-  if (cluster.load.kind == Load::Kind::process_instances) keys.push_back({"load", '{' + load_of_values(cluster.load) + process_of_values(scenario, cluster) + '}'});
+  if (cluster.load.kind == Load::Kind::process_instances)
+    keys.push_back({"load", '{' + load_of_values(cluster.load) + process_of_values(scenario, cluster) + '}'});
   for (FileKey& key : expectations_of_values(scenario)) keys.push_back(std::move(key));
   std::string text = "# The cluster as the Helm values describe it. Run this file after each change of the values, for example in CI.\n";
   for (const FileKey& key : keys) text += key.name + ": " + key.value + '\n';

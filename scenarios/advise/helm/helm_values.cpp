@@ -14,6 +14,7 @@
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/layout.hpp"
+#include "scenarios/schema/product_rules.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
@@ -92,7 +93,8 @@ void add_broker_sizes(const HelmDesign& design, const NodePool& pool, HelmFile& 
 void add_broker_timers(const HelmDesign& design, const raft::Profile& usual, HelmFile& file) {
   const raft::Profile& own = design.cluster.profile;
   if (own.election_timeout != usual.election_timeout)
-    design.set_broker_variable("CAMUNDA_CLUSTER_RAFT_ELECTIONTIMEOUT", "ZEEBE_BROKER_CLUSTER_ELECTIONTIMEOUT", fmt::format("{}ms", own.election_timeout / 1ms), file);
+    design.set_broker_variable("CAMUNDA_CLUSTER_RAFT_ELECTIONTIMEOUT", "ZEEBE_BROKER_CLUSTER_ELECTIONTIMEOUT",
+                               fmt::format("{}ms", own.election_timeout / 1ms), file);
   if (own.heartbeat != usual.heartbeat)
     design.set_broker_variable("CAMUNDA_CLUSTER_RAFT_HEARTBEATINTERVAL", "ZEEBE_BROKER_CLUSTER_HEARTBEATINTERVAL", fmt::format("{}ms", own.heartbeat / 1ms), file);
 }
@@ -128,8 +130,8 @@ struct HelmOrigin {
 
 std::vector<std::string> helm_head(const HelmOrigin& origin, const HelmDesign& design, const HelmFile& file) {
   const char* chart = design.release == "8.8" ? "13.12.4" : design.release == "8.9" ? "14.8.0" : "15.0.0";  // Earlier ones ignore the spread.
-  std::vector<std::string> lines{fmt::format("Values for Camunda {} (chart camunda-platform {} or later), written by '{}':", design.release, chart, origin.command),
-                                 origin.design + '.'};
+  std::vector<std::string> lines{
+      fmt::format("Values for Camunda {} (chart camunda-platform {} or later), written by '{}':", design.release, chart, origin.command), origin.design + '.'};
   for (std::string& line : helm_commands(design, chart + std::string(design.has_subcharts() ? "" : "-0"), file)) lines.push_back(std::move(line));
   lines.emplace_back(design.has_subcharts() ? "Earlier charts ignore orchestration.topologySpreadConstraints."
                                             : "The alphas of chart 15 up to alpha4 ignore orchestration.partitioning.");
@@ -156,7 +158,8 @@ Result<std::string> values_text(const HelmDesign& design, const HelmOrigin& orig
   if (design.cluster.has_services) add_helm_programs(design, file);
   ask_for_operations(design, file);
   file.ask("Add what nines does not know: ingress and public URLs, TLS, the licence key and the first administrator.");
-  if (origin.has_own_settings) file.ask("Add the settings of your scenario that these values leave out, such as other timeouts, probes and flow control.");
+  if (origin.has_own_settings)
+    file.ask("Add the settings of your scenario that these values leave out, such as other timeouts, probes and flow control.");
   return file.text(helm_head(origin, design, file));
 }
 
@@ -174,8 +177,10 @@ void take_sizes_of_scenario(HelmDesign& design) {
   design.optimize_retention = given_time(scenario, history + "optimizeRetention").value_or(design.retention.value_or(History::usual_optimize_retention));
   design.has_own_machines = !scenario.topology.machines.empty();
   const Component* storage = design.component("secondaryStorage");
-  if (const auto& priced = scenario.costs.secondary_storage; priced && storage != nullptr && storage->node_pool == design.cluster.pools.front() && storage->spec.runs == Runs::process)
-    design.storage = Store{.memory_gib = static_cast<int>((storage->spec.request.memory_bytes + (1 << 30) - 1) >> 30), .disk_gib = static_cast<int>(priced->disk_bytes >> 30)};
+  if (const auto& priced = scenario.costs.secondary_storage;
+      priced && storage != nullptr && storage->node_pool == design.cluster.pools.front() && storage->spec.runs == Runs::process)
+    design.storage = Store{.memory_gib = static_cast<int>((storage->spec.request.memory_bytes + (1 << 30) - 1) >> 30),
+                           .disk_gib = static_cast<int>(priced->disk_bytes >> 30)};
   for (const NodePool& pool : scenario.topology.pools)
     if (pool.name == "reports")
       design.reports = Store{.nodes = pool.nodes,
@@ -215,7 +220,8 @@ Result<std::string> helm_values(const Advice& advice, const Catalogs& catalogs) 
 }
 
 Result<void> check_helm_product(const Scenario& scenario) {
-  if (scenario.clusters.size() > 1) return no_values("the scenario has several clusters; 'nines advise FILE --cluster NAME --helm' writes those of one");
+  if (scenario.clusters.size() > 1)
+    return no_values("the scenario has several clusters; 'nines advise FILE --cluster NAME --helm' writes those of one");
   const Cluster& cluster = scenario.clusters.front();
   return check_helm_chart(product_of(cluster), cluster.profile_name, runs_on_kubernetes(scenario));
 }
@@ -225,7 +231,8 @@ Result<std::string> helm_values(const Scenario& scenario, const Catalogs& catalo
   const Cluster& cluster = scenario.clusters.front();
   HelmDesign design = helm_design_of(scenario, cluster);
   take_sizes_of_scenario(design);
-  const std::string words = fmt::format("{}, with brokers: {}, partitions: {}, replicas: {}", scenario.metadata.name, cluster.brokers, cluster.partitions, cluster.replication);
+  const std::string words =
+      fmt::format("{}, with brokers: {}, partitions: {}, replicas: {}", scenario.metadata.name, cluster.brokers, cluster.partitions, cluster.replication);
   return values_text(design, {"nines", words}, catalogs);
 }
 

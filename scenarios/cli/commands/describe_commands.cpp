@@ -183,7 +183,8 @@ Exit list(const Arguments& arguments) {
     rows.push_back({"prices", book->name, book->currency + "; machines " + joined(cost::machine_types(*book))});
   put_starters_first(rows);
 
-  if (arguments.operands.empty() && arguments.format.value_or(Format::table) == Format::table) return print(list_overview(rows, view_of(arguments).columns));
+  if (arguments.operands.empty() && arguments.format.value_or(Format::table) == Format::table)
+    return print(list_overview(rows, view_of(arguments).columns));
   if (!arguments.operands.empty()) {
     const std::vector<std::string> kinds{"scenarios", "sweeps", "profiles", "faults", "distances", "disks", "prices"};
     const std::string& wanted = arguments.operands.front();

@@ -68,7 +68,8 @@ Result<void> set_load(Deployment& deployment, const ImportOptions& options) {
   const std::string rate = number_text(load->count / load->unit_s) + (load->counts_tasks ? " tasks/s" : "/s");
   const std::string tasks = options.tasks ? ", tasksPerInstance: " + number_text(*options.tasks) : "";
   set_key(deployment, "cluster.load",
-          {counts_appends ? fmt::format("{{appends: {}, size: 1KiB}}", rate) : fmt::format("{{processInstances: {}{}, payload: 0.5KiB}}", rate, tasks), "--load"});
+          {counts_appends ? fmt::format("{{appends: {}, size: 1KiB}}", rate) : fmt::format("{{processInstances: {}{}, payload: 0.5KiB}}", rate, tasks),
+           "--load"});
   return {};
 }
 

@@ -41,12 +41,13 @@ std::string list_overview(const ListRows& rows, std::size_t columns) {
   std::string out = "Scenarios to start from:\n";
   for (const Starter& one : starters) out += fmt::format("  {:<30}{}\n", one.name, one.what);
   out += '\n' + analysis::wrapped("Answer one with 'nines run NAME', or copy it with 'nines init NAME -o mine.yaml'.", "", columns);
-  out += "\nEverything that is built in:\n";
   for (auto row = rows.begin(); row != rows.end();) {
     const std::string& kind = row->front();
-    const auto end = std::find_if(row, rows.end(), [&](const auto& other) { return other.front() != kind; });
-    out += fmt::format("  {:<30}{} {}\n", "nines list " + kind, end - row, kind == "faults" || kind == "distances" || kind == "prices" ? "catalogues" : kind);
-    row = end;
+    std::vector<std::string> names;
+    for (; row != rows.end() && row->front() == kind; ++row)
+      if (starter_rank(*row) == starters.size()) names.push_back((*row)[1]);
+    out += fmt::format("\n{}{} (details: nines list {}):\n", kind == "scenarios" ? "More " : "", kind == "scenarios" ? kind : analysis::capitalized(kind), kind);
+    out += analysis::wrapped(fmt::format("{}", fmt::join(names, ", ")), "  ", columns);
   }
   return out;
 }

@@ -77,7 +77,9 @@ Gate gate_for_any(const SweepSetup& setup, const Overview& overview, const Overv
 }
 
 // With --vary alone, the user asks which design is enough, so it is no failure that some are not.
-Pass pass_of(const Arguments& arguments, const SweepSetup& setup) { return arguments.sweep.pass.value_or(setup.loaded.is_ad_hoc ? Pass::any : Pass::all); }
+Pass pass_of(const Arguments& arguments, const SweepSetup& setup) {
+  return arguments.sweep.pass.value_or(setup.loaded.is_ad_hoc ? Pass::any : Pass::all);
+}
 
 std::vector<Gate> gates_of(const Arguments& arguments, const SweepSetup& setup, const Overview& overview) {
   if (const auto& pick = overview.pick(); pick && pass_of(arguments, setup) == Pass::any) return {gate_for_any(setup, overview, *pick)};
@@ -186,7 +188,8 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
                                : std::isfinite(overview.pick()->cost) ? "the cheapest design that meets every expectation"
                                                                       : "the best design that meets every expectation; no prices are known") +
                               ".\n# " + analysis::plain(values) + '\n';
-  const auto text = rewritten(setup.loaded.source.text, setup.loaded.source.file, settings, comment, setup.loaded.source.basis.get(), setup.loaded.catalogs.get());
+  const auto text =
+      rewritten(setup.loaded.source.text, setup.loaded.source.file, settings, comment, setup.loaded.source.basis.get(), setup.loaded.catalogs.get());
   if (const auto written = text.and_then([&](const std::string& scenario) { return write_editable(arguments.write, scenario); }); !written) {
     log_errors(written.error());
     return Exit::input_or_output;

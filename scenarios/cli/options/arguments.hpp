@@ -87,7 +87,7 @@ struct FitOptions {
 
 // These values replace those of the scenario.
 struct IncidentOptions {
-  std::string name;  // Empty: the first incident of the scenario. If it has none, a zone is lost.
+  std::string name;     // Empty: the first incident of the scenario. If it has none, a zone is lost.
   SingleFault fault{};  // If it has a mode, it replaces the incidents of the scenario.
   std::optional<Duration> length;
   std::optional<double> rate;

@@ -34,7 +34,7 @@ OptionValue flag(bool& out);                                  // The option has 
 OptionValue single_word(bool& out, const std::string& word);  // The option has one possible value.
 OptionValue text(std::string& out, const std::string& words = "");
 OptionValue text(std::string& out, bool (*is_valid)(std::string_view), const std::string& expected);
-OptionValue texts(std::vector<std::string>& out);  // Each time that the option is given, it adds a text.
+OptionValue texts(std::vector<std::string>& out);                                     // Each time that the option is given, it adds a text.
 OptionValue assignments(std::vector<std::string>& out, const std::string& expected);  // The same for texts of the form NAME=VALUE.
 OptionValue list(std::vector<std::string>& out, bool (*is_valid)(std::string_view), const std::string& expected);  // "a,b,c"
 

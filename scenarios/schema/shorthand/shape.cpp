@@ -71,7 +71,8 @@ class Reshaping {
     }
     // Spare nodes stay, since other programs run on them.
     const int nodes = counts.brokers == old_.brokers ? places.nodes() : counts.brokers + std::max(0, places.nodes() - old_.brokers);
-    if (!places.add_nodes(std::max({nodes, asked.zones.value_or(1), asked.regions.value_or(1)}) - places.nodes(), place_)) return Combination::possible;
+    if (!places.add_nodes(std::max({nodes, asked.zones.value_or(1), asked.regions.value_or(1)}) - places.nodes(), place_))
+      return Combination::possible;
     places.write(changes_.fixed_paths, place_);
     write(counts);
     follow_with_placement(counts, places);
@@ -107,7 +108,8 @@ class Reshaping {
   }
 
   std::string contradiction(const AskedCounts& asked, const ClusterCounts& counts) const {
-    for (const auto& [count, noun] : {std::pair(counts.replicas, "replicas"), {asked.zones.value_or(1), "zones"}, {asked.regions.value_or(1), "regions"}})
+    for (const auto& [count, noun] :
+         {std::pair(counts.replicas, "replicas"), {asked.zones.value_or(1), "zones"}, {asked.regions.value_or(1), "regions"}})
       if (count > counts.brokers) return fmt::format("{} {} need as many {}s, not {}", count, noun, product_.words.broker, counts.brokers);
     return {};
   }

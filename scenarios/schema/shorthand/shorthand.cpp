@@ -98,13 +98,15 @@ void set_region(Node& root, const Node& value, const Place& place, Context& cont
 
 void set_machine(Node& root, const Node& value, const Place& place, Context& context) {
   for (const ClusterNode& cluster : clusters_of(root))
-    for (const std::string& name : tree::pool_names_of(root, *cluster.node)) lay_over(root, "topology.nodePools." + name + ".type", value, place, context);
+    for (const std::string& name : tree::pool_names_of(root, *cluster.node))
+      lay_over(root, "topology.nodePools." + name + ".type", value, place, context);
 }
 
 // Null after an error, which names this key of the first cluster.
 Node* only_cluster(Node& root, const char* key, const Node& value, const Place& place, Context& context) {
   const std::vector<ClusterNode> clusters = clusters_of(root);
-  if (clusters.size() > 1) context.error(place, "this scenario has several clusters; name one: --set " + clusters.front().path + key + '=' + value.text);
+  if (clusters.size() > 1)
+    context.error(place, "this scenario has several clusters; name one: --set " + clusters.front().path + key + '=' + value.text);
   return clusters.size() == 1 ? clusters.front().node : nullptr;
 }
 
@@ -183,7 +185,8 @@ Combination apply_changes(Node& root, const std::vector<Change>& changes, const 
     const auto replaces_it = [&](const Change& other) { return is_of_shape(other) && stands_for(other.path, change->path); };
     if (is_of_shape(*change)) {
       shape.*(short_name_row(change->path)->shape) = &*change;
-    } else if (const bool is_replaced = std::any_of(std::max(change, first), changes.end(), replaces_it); change < first || is_replaced || decides_shape(*change)) {
+    } else if (const bool is_replaced = std::any_of(std::max(change, first), changes.end(), replaces_it);
+               change < first || is_replaced || decides_shape(*change)) {
       apply_alone(root, *change, catalogs, context);
       if (!is_replaced) shape.fixed_paths.push_back(change->path);
     } else {

@@ -42,13 +42,12 @@ std::vector<std::string> places_with_nodes(failure::Scope scope, const Scenario&
 
 Result<std::vector<std::string>> usual_place(const std::string& name, const Scenario& scenario, const Catalogs& catalogs, const Place& place) {
   using enum failure::Scope;
-  const Cluster& cluster = scenario.clusters.front();
   const failure::Mode* mode = mode_called(name, scenario, catalogs);
   const bool hits_cluster = mode != nullptr ? mode->rollout.has_value() : name == "export-stop" || name == "cut-clients";
-  const failure::Scope scope = hits_cluster ? failure::Scope::cluster : mode != nullptr ? mode->scope : broker;
+  const failure::Scope scope = hits_cluster ? cluster : mode != nullptr ? mode->scope : broker;
   std::vector<std::string> names{"leader"};
   const std::size_t needed = scope == zone_pair || scope == region_pair ? 2 : 1;
-  if (scope == failure::Scope::cluster) names = {cluster.name};
+  if (scope == cluster) names = {scenario.clusters.front().name};
   if (scope == backbone) names = {"backbone"};
   if (scope == component || scope == external) names = {"secondaryStorage"};
   if (needed == 2 || scope == rack || scope == pool_in_zone) names = places_with_nodes(scope, scenario);
