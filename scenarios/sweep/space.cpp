@@ -104,7 +104,7 @@ struct Space::Parts {
   std::optional<TraceFile> trace;
   const Catalogs* catalogs = nullptr;
   Node base;                            // The scenario without its section 'sweep:'.
-  std::vector<Change> changes;          // The settings. They are applied together with the axes, since short names depend on each other.
+  std::vector<ParsedSetting> changes;   // The settings. They are applied together with the axes, since short names depend on each other.
   std::vector<std::vector<Laid>> laid;  // For each axis, the values of its paths.
   std::vector<Dimension> dimensions;
   std::uint64_t points = 1;
@@ -116,10 +116,10 @@ struct Space::Parts {
 
   // Applies the settings and these values of the axes.
   Combination apply(const std::vector<std::size_t>& values, Node& tree, Context& context) const {
-    std::vector<Change> all = changes;
+    std::vector<ParsedSetting> all = changes;
     for (std::size_t i = 0; i < laid.size(); ++i)
       for (const Laid& one : laid[i]) {
-        const Change& change = all.emplace_back(Change{one.path->path, one.values[values[i]], one.path->place});
+        const ParsedSetting& change = all.emplace_back(ParsedSetting{one.path->path, one.values[values[i]], one.path->place});
         if (is_short_name(change.path) && context.explains(change.path))
           context.explanations.push_back({change.path, change.value.flow(), {}, change.place});
       }
@@ -143,7 +143,7 @@ Result<Space> Space::of(SpaceSource source, const Catalogs& catalogs) {
   if (!base) return fail(std::move(base.error()));
   remove_sweep(*base);
   parts->base = *base;
-  parts->changes = changes_of(left_by_import(source.basis.get(), parts->settings), context);
+  parts->changes = parsed_settings(left_by_import(source.basis.get(), parts->settings), context);
   apply_changes(*base, parts->changes, &catalogs, context);
   remove_sweep(*base);
   add_expectations(*base, sweep.expect);

@@ -88,7 +88,7 @@ tl::expected<std::string, Exit> text_for(const Arguments& arguments) {
 
 Exit write_values_of(const std::string& text, const Arguments& arguments) {
   if (arguments.helm.empty()) return Exit::fine;
-  const auto scenario = read_scenario(text, "", embedded_catalogs());
+  const auto scenario = read_scenario(text, "scenario.yaml", embedded_catalogs());
   if (scenario) return write_helm_option(arguments, *scenario, embedded_catalogs());
   log_error("--helm needs a scenario, not a catalogue or a sweep");
   return Exit::usage;

@@ -40,7 +40,7 @@ void put_starters_first(ListRows& rows) {
 std::string list_overview(const ListRows& rows, std::size_t columns) {
   std::string out = "Scenarios to start from:\n";
   for (const Starter& one : starters) out += fmt::format("  {:<30}{}\n", one.name, one.what);
-  out += '\n' + analysis::wrapped("Answer one with 'nines run NAME', or copy it with 'nines init NAME -o mine.yaml'.", "", columns);
+  out += '\n' + analysis::wrapped("Answer one: nines run NAME. Copy one: nines init NAME -o mine.yaml", "", columns);
   for (auto row = rows.begin(); row != rows.end();) {
     const std::string& kind = row->front();
     std::vector<std::string> names;

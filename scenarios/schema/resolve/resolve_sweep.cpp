@@ -76,7 +76,7 @@ void check_axes(const Node& root, const std::vector<Axis>& axes, Context& contex
       Context trial;
       const std::vector<std::string> nothing;
       trial.only = &nothing;
-      std::vector<Change> changes;
+      std::vector<ParsedSetting> changes;
       for (const AxisPath& path : axis.paths) {
         if (is_short_name(path.path)) changed = base;  // It moves other keys along, so the next value does not undo it.
         const auto value = value_of(path.values[i]);

@@ -83,8 +83,8 @@ std::optional<Node> value_of(const WrittenText& written) {
   return std::move(*value);
 }
 
-std::vector<Change> changes_of(const std::vector<Setting>& settings, Context& context) {
-  std::vector<Change> changes;
+std::vector<ParsedSetting> parsed_settings(const std::vector<Setting>& settings, Context& context) {
+  std::vector<ParsedSetting> changes;
   for (const auto& setting : settings) {
     const bool is_in_file = setting.place.line > 0;
     const Place place = is_in_file ? setting.place : Place{"--set " + setting.path.substr(0, 200) + '=' + setting.value.substr(0, 200), 0, 0};
@@ -98,7 +98,7 @@ std::vector<Change> changes_of(const std::vector<Setting>& settings, Context& co
 }
 
 void apply_settings(Node& root, const std::vector<Setting>& settings, Context& context, const Catalogs* catalogs) {
-  apply_changes(root, changes_of(settings, context), catalogs, context);
+  apply_changes(root, parsed_settings(settings, context), catalogs, context);
 }
 
 }  // namespace nines::scenarios

@@ -9,6 +9,7 @@
 #include "scenarios/catalog/reader/places.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
 #include "scenarios/schema/shorthand/tree.hpp"
+#include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -73,6 +74,8 @@ PoolPlaces::PoolPlaces(Node& root, const Catalogs& catalogs, Context& context)
   }
   before_ = used_;
 }
+
+int PoolPlaces::zones() const { return static_cast<int>(zones_in_turn(used_).size()); }
 
 int PoolPlaces::nodes() const {
   int sum = 0;
@@ -146,7 +149,8 @@ void PoolPlaces::declare(const Area& area, const Place& place) {
   for (const std::string& zone : area.zones) {
     if (zones == nullptr || is_among(known.zones, zone)) continue;
     known.zones.push_back(zone);
-    zones->items.push_back(tree::scalar(zone.substr(area.name.size() + 1), place));
+    Node& name = zones->items.emplace_back(tree::scalar(zone.substr(area.name.size() + 1), place));
+    name.quoted = is_digit(name.text[0]);  // Azure numbers its zones.
   }
 }
 
@@ -228,7 +232,7 @@ void PoolPlaces::write(const PlaceNames& fixed_paths, const Place& place) {
       dealt += static_cast<std::size_t>(pool.nodes);
     }
     zones.resize(std::min(zones.size(), static_cast<std::size_t>(pool.nodes)));
-    if (zones != pool.zones) tree::put(*pool.node, "zones", patterns_of(zones, place));
+    if (has_moved_ || zones != pool.zones) tree::put(*pool.node, "zones", patterns_of(zones, place));
   }
 }
 

@@ -15,6 +15,7 @@ class PoolPlaces {
 
   bool is_valid() const { return !used_.empty(); }  // False if the reader will refuse the topology.
   int regions() const { return static_cast<int>(used_.size()); }
+  int zones() const;  // In all these regions together.
   int nodes() const;  // Of the brokers' pools.
   bool has_moved() const { return has_moved_; }
 

@@ -25,7 +25,7 @@ struct AskedCounts {
   std::optional<int> brokers, replicas, partitions, zones, regions;
 };
 
-std::optional<int> count_in(const Change* change, int most, Context& context) {
+std::optional<int> count_in(const ParsedSetting* change, int most, Context& context) {
   if (change == nullptr) return std::nullopt;
   const auto number = read_whole(change->value.text);
   if (number && *number >= 1 && *number <= most) return static_cast<int>(*number);
@@ -64,6 +64,7 @@ class Reshaping {
     const int regions_before = places.regions();
     if (asked.regions && !places.use_regions(*asked.regions, changes_.regions->place)) return Combination::possible;
     if (asked.zones && !places.use_zones(*asked.zones, changes_.zones->place)) return Combination::possible;
+    if (asked.zones) asked.zones = places.zones();  // Each needs a broker.
     const ClusterCounts counts = counts_for(asked, places.regions() == regions_before ? std::nullopt : asked.regions);
     if (const std::string why = contradiction(asked, counts); !why.empty()) {
       context_.error(place_, why);
@@ -115,7 +116,7 @@ class Reshaping {
   }
 
   void write(const ClusterCounts& counts) {
-    const auto put = [&](const char* key, int now, int before, const Change* own) {
+    const auto put = [&](const char* key, int now, int before, const ParsedSetting* own) {
       if (now != before || own != nullptr) tree::put(*cluster_.node, key, tree::scalar(std::to_string(now), own != nullptr ? own->place : place_));
     };
     put("brokers", counts.brokers, old_.brokers, changes_.brokers);
@@ -137,7 +138,7 @@ class Reshaping {
   }
 
   // Some products refuse a timeout of too few heartbeats.
-  void set_election_timeout(const Change& change) {
+  void set_election_timeout(const ParsedSetting& change) {
     const auto timeout_s = read_seconds(change.value.text);
     const double heartbeat_s = read_seconds(tree::text_at(tree::entry(cluster_.node, "raft"), "heartbeat")).value_or(seconds(profile_.profile.heartbeat));
     lay_over(*cluster_.node, "raft.electionTimeout", change.value, change.place, context_);
@@ -167,7 +168,7 @@ class Reshaping {
 
 // Sets the round trip between all regions. If the brokers have one region and its number is not asked for, the sites are its zones.
 void set_round_trip(Node& root, const ShapeChanges& changes, const Catalogs& catalogs, Context& context) {
-  const Change& rtt = *changes.rtt;
+  const ParsedSetting& rtt = *changes.rtt;
   constexpr double longest_s = 60;
   if (const auto trip_s = read_seconds(rtt.value.text); !trip_s || *trip_s < 0 || *trip_s > longest_s) {
     context.error(rtt.place, fmt::format("expected a round-trip time such as 80ms, not '{:.60}'", rtt.value.flow()));
@@ -194,7 +195,7 @@ void set_round_trip(Node& root, const ShapeChanges& changes, const Catalogs& cat
   tree::put(*topology, "distances", std::move(distances));
 }
 
-Combination reshape_cluster(Node& root, const ShapeChanges& changes, const Change& first, const Catalogs& catalogs, Context& context) {
+Combination reshape_cluster(Node& root, const ShapeChanges& changes, const ParsedSetting& first, const Catalogs& catalogs, Context& context) {
   const std::vector<tree::ClusterNode> clusters = tree::clusters_of(root);
   if (clusters.size() > 1)
     context.error(first.place, fmt::format("'{}' needs a scenario with one cluster, and this one has {}. Use the path of a key, such as {}.brokers",
@@ -210,7 +211,7 @@ Combination reshape_cluster(Node& root, const ShapeChanges& changes, const Chang
 
 Combination reshape(Node& root, const ShapeChanges& changes, const Catalogs& catalogs, Context& context) {
   const auto of_cluster = {changes.brokers, changes.replicas, changes.regions, changes.zones, changes.partitions, changes.election_timeout};
-  const auto* first = std::find_if(of_cluster.begin(), of_cluster.end(), [](const Change* change) { return change != nullptr; });
+  const auto* first = std::find_if(of_cluster.begin(), of_cluster.end(), [](const ParsedSetting* change) { return change != nullptr; });
   const Combination combination = first == of_cluster.end() ? Combination::possible : reshape_cluster(root, changes, **first, catalogs, context);
   if (changes.rtt != nullptr) set_round_trip(root, changes, catalogs, context);
   return combination;

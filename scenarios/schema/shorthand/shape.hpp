@@ -7,7 +7,8 @@ namespace nines::scenarios {
 
 // The last change of each short name, or null.
 struct ShapeChanges {
-  const Change *brokers = nullptr, *replicas = nullptr, *partitions = nullptr, *zones = nullptr, *regions = nullptr, *rtt = nullptr, *election_timeout = nullptr;
+  const ParsedSetting *brokers = nullptr, *replicas = nullptr, *partitions = nullptr, *zones = nullptr, *regions = nullptr, *rtt = nullptr,
+                      *election_timeout = nullptr;
   std::vector<std::string> fixed_paths;  // Earlier settings name them, so no short name moves them along.
 };
 

@@ -20,8 +20,8 @@ using tree::entry;
 
 struct ShortName {
   std::string_view name;
-  std::string_view path;               // A pattern for the key that holds this value.
-  const Change* ShapeChanges::*shape;  // Null if the name can be applied alone.
+  std::string_view path;                      // A pattern for the key that holds this value.
+  const ParsedSetting* ShapeChanges::*shape;  // Null if the name can be applied alone.
 };
 constexpr ShortName short_name_rows[] = {{"brokers", "cluster*.brokers", &ShapeChanges::brokers},
                                          {"members", "cluster*.brokers", &ShapeChanges::brokers},
@@ -129,19 +129,19 @@ void set_tasks(Node& root, const Node& value, const Place& place, Context& conte
   lay_over(*cluster, "load.tasksPerInstance", value, place, context);
 }
 
-void apply_alone(Node& root, const Change& change, const Catalogs* catalogs, Context& context) {
+void apply_alone(Node& root, const ParsedSetting& change, const Catalogs* catalogs, Context& context) {
   const cost::PriceBook* cloud = change.path == "region" && catalogs != nullptr ? tree::cloud_of(root, *catalogs) : nullptr;
   const cost::Region* in_city = cloud == nullptr ? nullptr : region_at(*cloud, change.value.text);
   lay_over(root, change.path, in_city == nullptr ? change.value : tree::scalar(in_city->name, change.value.place), change.place, context);
 }
 
-bool is_of_shape(const Change& change) {
+bool is_of_shape(const ParsedSetting& change) {
   const ShortName* row = short_name_row(change.path);
   return row != nullptr && row->shape != nullptr;
 }
 
 // Whether the result of the short names for the shape depends on this change.
-bool decides_shape(const Change& change) {
+bool decides_shape(const ParsedSetting& change) {
   return change.path == "region" || change.path == "machine" || change.path.starts_with("catalogs") || glob("cluster*.profile", change.path);
 }
 
@@ -177,12 +177,12 @@ bool lay_shorthand(Node& root, std::string_view path, const Node& value, const P
   return true;
 }
 
-Combination apply_changes(Node& root, const std::vector<Change>& changes, const Catalogs* catalogs, Context& context) {
+Combination apply_changes(Node& root, const std::vector<ParsedSetting>& changes, const Catalogs* catalogs, Context& context) {
   const auto first = std::find_if(changes.begin(), changes.end(), is_of_shape);
   ShapeChanges shape;
-  std::vector<const Change*> later;
+  std::vector<const ParsedSetting*> later;
   for (auto change = changes.begin(); change != changes.end(); ++change) {
-    const auto replaces_it = [&](const Change& other) { return is_of_shape(other) && stands_for(other.path, change->path); };
+    const auto replaces_it = [&](const ParsedSetting& other) { return is_of_shape(other) && stands_for(other.path, change->path); };
     if (is_of_shape(*change)) {
       shape.*(short_name_row(change->path)->shape) = &*change;
     } else if (const bool is_replaced = std::any_of(std::max(change, first), changes.end(), replaces_it);
@@ -196,7 +196,7 @@ Combination apply_changes(Node& root, const std::vector<Change>& changes, const 
   if (first == changes.end()) return Combination::possible;
   if (catalogs == nullptr) context.error(first->place, "'" + first->path + "' needs the catalogues");
   const Combination combination = catalogs == nullptr ? Combination::possible : reshape(root, shape, *catalogs, context);
-  for (const Change* change : later) apply_alone(root, *change, catalogs, context);
+  for (const ParsedSetting* change : later) apply_alone(root, *change, catalogs, context);
   return combination;
 }
 

@@ -19,18 +19,18 @@ bool is_short_name(std::string_view path);
 bool stands_for(std::string_view name, std::string_view path);
 
 // A setting whose value is parsed.
-struct Change {
+struct ParsedSetting {
   std::string path;
   Node value;
   Place place;
 };
-std::vector<Change> changes_of(const std::vector<Setting>& settings, Context& context);
+std::vector<ParsedSetting> parsed_settings(const std::vector<Setting>& settings, Context& context);
 
 // `contradictory`: no cluster has all these numbers, such as 5 replicas on 3 brokers. The context has an error then, too.
 enum class Combination : std::uint8_t { possible, contradictory };
 
 // Applies changes in their order. The short names for the shape of a cluster are applied together, in the place of the first one, so their own order
 // does not matter. They need `catalogs`.
-Combination apply_changes(Node& root, const std::vector<Change>& changes, const Catalogs* catalogs, Context& context);
+Combination apply_changes(Node& root, const std::vector<ParsedSetting>& changes, const Catalogs* catalogs, Context& context);
 
 }  // namespace nines::scenarios

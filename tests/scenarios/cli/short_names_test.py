@@ -74,6 +74,8 @@ class ShortNames(unittest.TestCase):
             ("camunda-five-brokers", ["regions=3"], (6, 3, 6)),
             ("camunda-single-node", ["regions=3"], (3, 3, 3)),
             ("camunda-two-regions-storage", ["regions=1"], (6, 3, 6)),
+            ("camunda-two-regions-storage", ["zones=2", "regions=3"], (6, 3, 6)),
+            ("etcd-three-zones", ["zones=3", "regions=3"], (9, 9, 9)),
             ("camunda-eks", ["brokers=6"], (6, 3, 9)),
         ):
             with self.subTest(name=name, settings=settings):

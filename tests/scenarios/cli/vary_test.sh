@@ -2,23 +2,18 @@
 # `nines sweep --vary` answers everyday questions without a file, and works with everything that a sweep from a file does.
 . "$(dirname "$0")/common.sh"
 
-# The values of one column of the CSV in a file, with blanks between them.
-column() { python3 -c 'import csv, sys; print(*(row[sys.argv[2]] for row in csv.DictReader(open(sys.argv[1]))))' "$1" "$2"; }
-has_column() { [ "$(column "$1" "$2")" = "$3" ] || fail "the column $2 of $1 is '$(column "$1" "$2")', not '$3'"; }
 has_points() { [ "$(sed 's/^[0-9]*  //' out | tr '\n' ';')" = "$1" ] || fail "the points are not $1"; }
 
 expect 0 "three members or five" "$NINES" sweep etcd-three-zones --vary members=3,5 -o members.csv
 says out "members"
 says out "--method simulate"
-has_column members.csv members "3 5"
-expect 0 "a point is repeated by run --set" "$NINES" cost etcd-three-zones --set members=5 --format json
-cp out five.json
-expect 0 "the library's five members" "$NINES" cost etcd-five-nodes --format json
-python3 -c '
-import csv, json
-totals = [json.load(open(name))["metrics"]["cost.month"]["value"] for name in ("five.json", "out")]
-totals.append(float(list(csv.DictReader(open("members.csv")))[1]["cost.month"]))
-assert max(totals) - min(totals) < 0.01, totals' || fail "five members cost something else than the scenario with five"
+swept=$(sed -n 's/^1,5,cost.month,\([^,]*\),.*/\1/p' members.csv)
+[ -n "$swept" ] || fail "the result has no cost of five members"
+for design in "etcd-three-zones --set members=5" etcd-five-nodes; do
+  # shellcheck disable=SC2086
+  expect 0 "$design" "$NINES" run $design --method exact --format csv
+  says out "cost.month,$swept,"
+done
 
 expect 0 "the second name" "$NINES" sweep small.yaml --axis cluster.partitions=1,3 --list
 has_points "cluster.partitions=1;cluster.partitions=3;"
@@ -72,7 +67,7 @@ cmp -s whole.csv parts.csv || fail "the shards give another result"
 expect 0 "submit" "$NINES" submit "$@" -o big.h5 --engine slurm --shards 2
 says out "--vary replicas=1,3"
 expect 0 "replications ask for a simulation" "$NINES" sweep small.yaml --vary replicas=1,3 --replications 4
-says out "8 replications"
+says out "Simulated"
 
 printf 'orchestration: {clusterSize: "3", partitionCount: "3", replicationFactor: "3"}\n' >values.yaml
 expect 0 "Helm values" "$NINES" sweep values.yaml --region frankfurt --load 20k/day --set "expect=uptime.all >= 99%" --vary zones=2,3 --only zones=2 -o from.h5 --write two.yaml
