@@ -26,7 +26,6 @@ install(DIRECTORY scenarios/guide scenarios/ci DESTINATION ${doc}/nines/scenario
 foreach(folder models analysis tests scenarios/catalog scenarios/library)
   install(FILES ${folder}/README.md DESTINATION ${doc}/nines/${folder} COMPONENT cli)
 endforeach()
-install(FILES models/members.md DESTINATION ${doc}/nines/models COMPONENT cli)
 install(FILES scenarios/schema/scenario.schema.json DESTINATION ${CMAKE_INSTALL_DATADIR}/nines COMPONENT cli)
 install(DIRECTORY scenarios/catalog/census DESTINATION ${doc}/nines/scenarios/catalog COMPONENT cli PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY scenarios/library DESTINATION ${doc}/nines COMPONENT cli)

@@ -149,7 +149,7 @@ cluster: {raft: {electionTimeout: 5s}}
 ```
 )"},
     {"cluster.start", R"(After each stop, a broker opens its state and then catches up or replays its log. These keys override the costs in the profile.
-[The page on models](../../models/README.md#starts-take-time) describes the steps. `nines import` reads `probe` from the
+[The page on models](how/restarts.md#starts-take-time) describes the steps. `nines import` reads `probe` from the
 startup probe or, without one, the liveness probe.
 
 ```yaml

@@ -61,7 +61,7 @@ std::string unit_of(Quantity quantity) {
   return "";
 }
 
-// The table in analysis/README.md explains every metric. To rewrite it, run this test with NINES_GOLDEN=1.
+// The table in scenarios/guide/metrics.md explains every metric. To rewrite it, run this test with NINES_GOLDEN=1.
 TEST(KnownMetrics, AreAllExplainedOnThePage) {
   std::string table = "| metric | unit | meaning |\n|---|---|---|\n";
   for (const MetricSection& section : metric_sections()) {
@@ -70,7 +70,7 @@ TEST(KnownMetrics, AreAllExplainedOnThePage) {
       if (metric.section == section.key)
         table += "| `" + std::string(metric.name) + "` | " + unit_of(metric.quantity) + " | " + std::string(metric.meaning) + " |\n";
   }
-  const std::string path = source_path("analysis/README.md");
+  const std::string path = source_path("scenarios/guide/metrics.md");
   std::ostringstream read;
   read << std::ifstream(path).rdbuf();
   const std::string page = read.str(), first = "<!-- known_metrics_test.cpp -->\n", last = "<!-- end -->";

@@ -261,7 +261,7 @@ TEST(Catalogues, HoldEachNameOnce) {
 TEST(Catalogues, NothingCallsAReleasedCamundaPreliminary) {
   for (const char* file :
        {"scenarios/catalog/profiles/zeebe-8.10.yaml", "scenarios/catalog/charts/8.10.yaml", "scenarios/catalog/services/camunda-8.10.yaml",
-        "scenarios/library/camunda-three-regions.yaml", "scenarios/library/camunda-three-regions-2-2-1.yaml", "models/README.md"})
+        "scenarios/library/camunda-three-regions.yaml", "scenarios/library/camunda-three-regions-2-2-1.yaml", "scenarios/guide/how/raft.md"})
     for (const char* words : {"preliminary", "in preparation", "not released"})
       EXPECT_EQ(text_of(source_tree() / file).find(words), std::string::npos) << file << ": " << words;
 }

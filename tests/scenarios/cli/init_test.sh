@@ -12,7 +12,7 @@ sizes() {
   silent err
 }
 
-# The example of the README: Frankfurt, 200 process instances a second, 99.95 %, 2,000 USD a month. Checked by simulation and by the exact method.
+# An example: Frankfurt, 200 process instances a second, 99.95 %, 2,000 USD a month. Checked by simulation and by the exact method.
 sizes frankfurt.yaml --cloud aws --region eu-central-1 --load 200/s --uptime 99.95% --budget 2000
 for text in "processInstances: 200/s" "uptime.all >= 99.95%" "demand_met >= 99.95%" "cost.month <= 2000 USD" "without a zone" "a month"; do says frankfurt.yaml "$text"; done
 if grep -q ATTENTION frankfurt.yaml; then fail "Frankfurt is not reached"; fi

@@ -1,62 +1,81 @@
 #!/bin/sh
-# Tests that README.md and the pages of the manual are up to date: they show the answers of this program, their commands lead to a decision, and their
-# links and options exist. To update the answers, run NINES_REGENERATE=1 sh tests/run.sh -R readme.
+# Follows the tutorial from top to bottom in an empty folder, then README.md and the other pages of the manual in the same folder. Also checks their
+# links and options. To update the output that the pages show, run NINES_REGENERATE=1 sh tests/run.sh -R readme.
+#
+# A block with the language 'yaml' whose first line is '# NAME.yaml' is saved as that file, and must be valid.
+# In a block with the language 'sh', each command must end with 0, or with N if its comment says 'ends with N'.
+# In a block without a language, each line '$ COMMAND' is followed by the command's output. If the last line is '...', only the beginning is shown.
+# Indented commands are not run, because they need other files or machines.
 . "$(dirname "$0")/common.sh"
 tree=${NINES_SOURCE_DIR:?the source tree}
 readme=$tree/README.md
 guide=$tree/scenarios/guide
-tasks=$(ls "$guide"/*.md | grep -v '/format.md$')
+pages=$(find "$guide" -name '*.md' ! -name format.md | sort)   # format_test.sh checks the generated page.
+mkdir bin folder
+ln -s "$NINES" bin/nines
 
-# same PAGE: checks that the page is equal to the file `written`, which is the same page with the answers of this program.
-same() {
-  [ "${NINES_REGENERATE:-}" != 1 ] || cat written >"$1"
-  diff "$1" written >out || fail "$1 shows (<) another answer than the program prints (>); NINES_REGENERATE=1 corrects it"
+# run COMMAND: runs a line of a page in the folder. Its exit code is in $got.
+run() {
+  got=0
+  (cd folder && PATH=$scratch/bin:$PATH timeout 240 sh -c "${1#build/release/}") >out 2>err </dev/null || got=$?
 }
 
-# answers PAGE: checks the answers on a page. In blocks without a language, the output of a command follows its line '$ nines ...'. If the last line
-# of the output is '...', the page shows only the beginning.
-answers() {
-  awk 'function print_answer(  line, n) {
-         while ((command | getline line) > 0) if (last != "..." || ++n < lines) print line
-         close(command)
-         if (last == "...") print last
-         command = last = lines = ""
-       }
-       command && /^(```|\$ )/ { print_answer() }
-       command { last = $0; ++lines; next }
-       { print }
-       /^```/ { inside = !inside; plain = inside && $0 == "```" }
-       plain && /^\$ / { command = substr($0, 3) " 2>>err"; sub(/^(build\/release\/)?nines/, ENVIRON["NINES"], command) }' "$1" >written
-  same "$1"
+save_block() {
+  name=$(sed -n '1s/^# \([a-z-]*\.yaml\)$/\1/p' block)
+  [ "$name" ] || return 0
+  [ ! -e "folder/$name" ] || cmp -s block "folder/$name" || fail "$page: another page has a different $name"
+  cp block "folder/$name"
+  expect 0 "$page: $name" "$NINES" validate "folder/$name"
 }
 
-answers "$readme"
+run_block() {
+  # The tests in analysis/notebooks run the notebooks.
+  sed -e ':line' -e '/\\$/{N;s/\\\n//;b line' -e '}' block | grep -v -e '^#' -e 'jupyter notebook' >commands
+  while IFS= read -r command; do
+    code=$(printf '%s\n' "$command" | sed -n 's/.*#.*ends with \([0-9]\).*/\1/p')
+    run "$command"
+    [ "$got" = "${code:-0}" ] || fail "$page: $command: exit code $got"
+  done <commands
+}
 
-# The commands of the README lead to a decision between two designs. The first command builds the program. It is skipped, because the program exists
-# already.
-sed -n '/^```sh$/,/^```$/p' "$readme" | grep -v -e '^```' -e '^#' | sed -e ':line' -e '/\\$/{N;s/\\\n//;b line' -e '}' >commands
-[ "$(wc -l <commands)" -le 6 ] || fail "more than six commands"
-[ "$(head -n 1 commands)" = "sh scenarios/demo.sh" ] || fail "the first command does not build the program"
-sed 1d commands >rest
-while read -r program words; do
-  [ "$program" = build/release/nines ] || fail "the first command does not build $program"
-  expect 0 "nines $words" "$NINES" $words
-done <rest
-sed '1d;/^$/,$d' out >printed   # The verdict: below the names of the designs, above their figures.
-awk '/^```/ { if (shown) while ((getline line <"printed") > 0) print line
-              inside = !inside; shown = inside && $0 == "```" && ++blocks == 2 }
-     !shown || /^```/' "$readme" >written
-same "$readme"
-tr -s ' \n' ' ' <printed >verdict
-says verdict "mine.yaml is down"
-says verdict "for each minute saved"
+# Replaces the output in the block with that of the program.
+renew_block() {
+  grep '^\$ ' block >commands || return 0
+  lines=$(awk '/^\$ / { shown = 0 } $0 == "..." { print shown - 1 } { ++shown }' block)
+  : >block
+  while IFS= read -r command; do
+    run "${command#??}"
+    printf '%s\n' "$command" >>block
+    case $got in 0) ;; 4 | 5) echo "[exit code $got]" >>out ;; *) fail "$page: $command: exit code $got" ;; esac
+    sed -n "1,${lines:-\$}p" out >>block
+  done <commands
+  [ -z "$lines" ] || echo ... >>block
+}
 
-# The design in mine.yaml meets the requirements. Its expectations hold, because `run` ended with 0. Its metrics are checked here.
-for part in eu-central-1 "processInstances: 20000/day" "busyHours: 8" "uptime.all >= 99.95%" "demand_met >= 99.95%" "cost.month <= 2500 EUR"; do says mine.yaml "$part"; done
-says one-zone.yaml "replication: 3"
-says nines-values.yaml "podDisruptionBudget"
-says decision.html "Frankfurt"
-expect 0 "the figures" "$NINES" run mine.yaml --method exact --format csv
+# follow PAGE: does what the page says, and checks that it shows the output of this program.
+follow() {
+  page=$1 fence=
+  while IFS= read -r line <&3; do
+    if [ "$fence" ] && [ "$line" != '```' ]; then printf '%s\n' "$line" >>block; continue; fi
+    case $fence in '```yaml') save_block ;; '```sh') run_block ;; '```') renew_block ;; esac
+    case $fence,$line in ,'```'*) fence=$line && : >block ;; '```'*) fence= && cat block >&4 ;; esac
+    printf '%s\n' "$line" >&4
+  done 3<"$page" 4>written
+  [ "${NINES_REGENERATE:-}" != 1 ] || cmp -s "$page" written || cat written >"$page"
+  diff "$page" written >out || fail "$page shows (<) other output than the program prints (>); NINES_REGENERATE=1 corrects it"
+}
+
+follow "$guide/tutorial.md"
+for file in mine.yaml better.yaml advice.yaml decision.html; do [ -s "folder/$file" ] || fail "the tutorial does not write $file"; done
+follow "$readme"
+
+# The README's advice meets its requirements.
+for part in eu-central-1 "processInstances: 20000/day" "busyHours: 8" "uptime.all >= 99.95%" "demand_met >= 99.95%" "cost.month <= 2500 EUR"; do
+  says folder/advice.yaml "$part"
+done
+says folder/nines-values.yaml "podDisruptionBudget"
+says folder/decision.html "Frankfurt"
+expect 0 "the figures" "$NINES" run folder/advice.yaml --method exact --format csv
 while read -r metric relation limit; do
   awk -F, "\$1 == \"$metric\" { met = \$2 $relation $limit } END { exit !met }" out || fail "not $metric $relation $limit"
 done <<'END'
@@ -67,42 +86,36 @@ throughput.zone_lost >= 0.7
 cost.month <= 2500
 END
 
-# On the pages of the manual, the scenarios are valid, and the answers are right for them and for the mine.yaml that describe.md creates first.
-rm mine.yaml
-expect 0 "the scenario of the manual" "$NINES" $(sed -n 's/^ *nines \(init --cloud .*\)/\1/p' "$guide/describe.md")
-awk '/^```/ { inside = $0 == "```yaml"; blocks += inside; next } inside { print >("block-" blocks) }' $tasks
-for block in $(grep -l apiVersion block-*); do
-  name=$(sed -n 's/.*name: \([a-z]*\).*/\1/p' "$block" | head -n 1).yaml
-  mv "$block" "$name"
-  expect 0 "the scenario $name" "$NINES" validate "$name"
-done
-for page in $tasks; do answers "$page"; done
+# One example serves all pages: none of them replaces a file that the reader has written.
+cp folder/mine.yaml mine.yaml
+for each in $pages; do [ "$each" = "$guide/tutorial.md" ] || follow "$each"; done
+: >out
+cmp -s folder/mine.yaml mine.yaml || fail "a page changes mine.yaml"
+! ls folder | grep '\.bak$' || fail "a page replaces a file of another page"
 
-# The README fits on two screens and lists all pages of the manual. The links of all pages lead to files that exist.
+# The README fits on two screens, and the index lists all pages.
 [ "$(wc -l <"$readme")" -le 100 ] || fail "README.md is longer than 100 lines"
-for page in "$readme" "$guide"/*.md; do
-  [ "$page" != "$guide/format.md" ] || continue   # It consists of wide tables; format_test.sh checks it.
-  [ "$(LC_ALL=C.UTF-8 wc -L <"$page")" -le 120 ] || fail "$page is wider than 120 columns"
-  for link in $(grep -o ']([^)]*)' "$page" | sed 's/^](//; s/[#)].*//'); do
-    [ -e "$(dirname "$page")/$link" ] || fail "$page links to $link, which does not exist"
-  done
-  name=$(basename "$page")
-  [ "$name" = README.md ] || grep -qF "(scenarios/guide/$name)" "$readme" || fail "README.md does not list $name"
-  [ "$name" = README.md ] || grep -qF "($name)" "$guide/README.md" || fail "$guide/README.md does not list $name"
+says "$readme" "under the same injected faults"
+for page in $pages "$guide/format.md"; do
+  [ "$page" = "$guide/README.md" ] || says "$guide/README.md" "(${page#"$guide"/})"
+done
+for page in "$readme" $pages; do
+  [ "$page" = "$guide/metrics.md" ] || [ "$(LC_ALL=C.UTF-8 wc -L <"$page")" -le 120 ] || fail "$page is wider than 120 columns"
 done
 
-# Links to a section must name one that exists. GitHub writes its name in lower case, with '-' between words and without other signs.
+# Links lead to files and sections that exist. GitHub writes a section's name in lower case, with '-' between words and without other signs.
 sections() { sed -n 's/^##* //p' "$1" | tr 'A-Z ' 'a-z-' | tr -cd 'a-z0-9_\n-'; }
-for page in "$readme" $tasks; do
-  for link in $(grep -o ']([^)]*#[^)]*)' "$page" | sed 's/^](//; s/)$//'); do
+for page in "$readme" $pages $(find "$tree/models" "$tree/analysis" "$tree/scenarios" -name README.md); do
+  for link in $(grep -o ']([^)]*)' "$page" | sed 's/^](//; s/)$//'); do
     target=$(dirname "$page")/${link%#*}
     [ "${link%#*}" ] || target=$page
-    sections "$target" | grep -qx -e "${link#*#}" || fail "$page links to $link: the page has no such section"
+    [ -e "$target" ] || fail "$page links to $link, which does not exist"
+    case $link in *'#'*) sections "$target" | grep -qx -e "${link#*#}" || fail "$page links to $link: the page has no such section" ;; esac
   done
 done
 
 # The pages contain commands in blocks and, between backticks, in sentences. The options of these commands must exist.
-for page in "$readme" "$guide"/*.md; do
+for page in "$readme" $pages "$guide/format.md"; do
   sed -n 's/#.*//; s/^ *\(.* \|build.release.\|\)nines \([a-z]* .*\)/\2/p' "$page"
   tr '\n' ' ' <"$page" | grep -o '`nines [a-z]* [^`]*`' | sed 's/^`nines //; s/`$//'
 done | grep -e ' --' | sort -u >calls

@@ -86,7 +86,7 @@ TEST_P(LawAndIncident, AgreeOnWhatASaturatedClusterCarriesAndOnWhatBinds) {
                 condition.scenario.c_str(), condition.name.c_str(), law.per_s, name(law.binding.resource), 100 * (lead - 1), name(law.next.resource),
                 measured.per_s, 100 * (measured.per_s / law.per_s - 1), measured.outstanding, name(*busiest, d).c_str(), 100 * busiest->utilisation);
     if (lead >= 1.15) {
-      // The one known deviation, see models/README.md: these members have CPU, thread and network within about 20 % of each other.
+      // The one known deviation, see guide/how/load.md: these members have CPU, thread and network within about 20 % of each other.
       const double tolerance = GetParam() == "etcd-five-nodes" ? 0.08 : 0.03;
       EXPECT_NEAR(measured.per_s, law.per_s, tolerance * law.per_s);
       EXPECT_STREQ(name(busiest->resource), name(law.binding.resource));
