@@ -65,7 +65,7 @@ class FirstScreen(unittest.TestCase):
     def test_an_advice_takes_at_most_25_lines(self):
         for call in ("--region frankfurt --load 20,000/day --tasks 10 --retention 30days --uptime 99.95% --budget 2500EUR --helm values.yaml",
                      "--profile etcd-3.6 --region frankfurt --load 500/s --rto 1h --rpo 5min --latency 200ms --budget 5000EUR",
-                     "--profile nats-2.11 --region us-east-1"):
+                     "--profile nats-2.14 --region us-east-1"):
             with self.subTest(call):
                 text = self.nines("advise " + call)
                 self.assertLessEqual(len(without_alarms(text)), 25, text)
