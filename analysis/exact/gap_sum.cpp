@@ -83,6 +83,9 @@ void GapSum::add(const std::vector<Excess>& life) {
     one.add(life[m * clusters_ + cluster_], per_s_[m]);
     failover_times_.add(life[m * clusters_ + cluster_].failover_times, per_s_[m], lives_);
     total.add(one, 1);
+    failover_squares_[m].numbers += one.failovers * one.failovers;
+    failover_squares_[m].mixed += one.failovers * one.failover_s;
+    failover_squares_[m].times += one.failover_s * one.failover_s;
     for (double Excess::*field : fields) {
       const double squares = add_to_mean(one.*field, lives_, by_mode_[m].*field);
       if (field == &Excess::some_s) some_squares_[m] += squares;
@@ -96,7 +99,7 @@ void GapSum::add(const std::vector<Excess>& life) {
 }
 
 std::size_t GapSum::bytes() const {
-  return sizeof(*this) + per_s_.size() * (sizeof(Excess) + 2 * sizeof(double) + sizeof(std::uint32_t)) + failover_times_.bytes();
+  return sizeof(*this) + per_s_.size() * (sizeof(Excess) + sizeof(FailoverSquares) + 2 * sizeof(double) + sizeof(std::uint32_t)) + failover_times_.bytes();
 }
 
 std::uint64_t GapSum::faults() const {
@@ -126,6 +129,21 @@ bool GapSum::is_very_rare(std::size_t mode) const { return is_rarer_than(very_ra
 
 GapSum::Mean GapSum::some_of(std::size_t mode) const {
   return {.value = std::max(0.0, by_mode_[mode].some_s), .error = std::sqrt(variance_of_mean(some_squares_[mode], lives_))};
+}
+
+// The error of a ratio follows from the spread of time - ratio * number (Cochran, Sampling Techniques, 6.4).
+std::optional<GapSum::Mean> GapSum::failover_after(std::span<const std::size_t> modes) const {
+  Excess all;
+  for (const std::size_t m : modes) all.add(by_mode_[m], 1);
+  if (all.failovers <= 0) return std::nullopt;
+  Mean ratio{.value = std::max(0.0, all.failover_s / all.failovers)};
+  for (const std::size_t m : modes) {
+    const auto& [numbers, mixed, times] = failover_squares_[m];
+    const double mean = by_mode_[m].failover_s - ratio.value * by_mode_[m].failovers;
+    const double squares = times - 2 * ratio.value * mixed + ratio.value * ratio.value * numbers - static_cast<double>(lives_) * mean * mean;
+    ratio.error += std::sqrt(variance_of_mean(std::max(0.0, squares), lives_)) / all.failovers;
+  }
+  return ratio;
 }
 
 double GapSum::unseen_per_s() const {

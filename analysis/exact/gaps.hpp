@@ -7,6 +7,7 @@
 #include <limits>
 #include <memory>
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -103,7 +104,8 @@ class GapSum {
   Mean delayed() const { return mean(&Excess::delayed_s); }
   Mean failovers() const { return mean(&Excess::failovers); }
   Mean failover_time() const { return mean(&Excess::failover_s); }
-  const Excess& of_mode(std::size_t mode) const { return by_mode_[mode]; }  // Its part of the values above.
+  // The mean length of the failovers after faults of these modes, in seconds. Absent if there was none. The error holds however the modes are correlated.
+  std::optional<Mean> failover_after(std::span<const std::size_t> modes) const;
   const FailoverTimes& failover_times() const { return failover_times_; }
   bool is_negligible(std::size_t mode) const;  // Is the mode rare, and has it added next to nothing to any of the figures above?
   bool is_very_rare(std::size_t mode) const;
@@ -126,6 +128,10 @@ class GapSum {
   Excess largest_, smallest_;     // Of one life.
   std::vector<Excess> by_mode_;
   std::vector<double> some_squares_;  // By mode.
+  struct FailoverSquares {            // Sums over lives, of the products of a mode's number of failovers and their time.
+    double numbers = 0, mixed = 0, times = 0;
+  };
+  std::vector<FailoverSquares> failover_squares_ = std::vector<FailoverSquares>(per_s_.size());
   FailoverTimes failover_times_;
 };
 

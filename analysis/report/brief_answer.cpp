@@ -75,7 +75,7 @@ AnswerLine brief_throughput_line(const ClusterFigures& figures, const char* zone
   const Metric* healthy = figures.find(named::throughput_healthy);
   if (line.words.empty() || !is_beyond_measured(*healthy, *figures.metrics).value_or(false)) return line;
   const double measured = measured_for(*healthy, *figures.metrics).value_or(0);
-  line.words += measured > 0 ? "; untested above " + rate_number(measured) : "; untested";
+  line.words += measured > 0 ? "; untested above " + throughput_said(measured, figures.cluster.commands) : "; untested";
   return line;
 }
 

@@ -165,16 +165,20 @@ void add_failovers(const std::string& at, const GapSum& sum, const Gaps& gaps, a
 
 void add_failovers_by_kind(const std::string& at, const world::Options& world, const GapSum& sum, analysis::Metrics& out) {
   for (const auto& [name, is_planned] : {std::pair{named::failover_unplanned, false}, std::pair{named::failover_planned, true}}) {
-    analysis::Excess all;
+    std::vector<std::size_t> modes;
     for (std::size_t m = 0; m < world.modes.size(); ++m)
-      if (traits(world.modes[m].effect).planned == is_planned) all.add(sum.of_mode(m), 1);
-    Metric mean{.name = at + name, .value = {}, .low = {}, .high = {}, .unit = "s", .method = "no failovers seen"};
-    mean.origin = analysis::Origin::simulated;
-    if (all.failovers > 0) {
-      mean.value = std::max(0.0, all.failover_s / all.failovers);
-      mean.method = "ratio over " + analysis::counted(sum.lives(), "samples") + ", no interval";
-    }
-    out.push_back(std::move(mean));
+      if (traits(world.modes[m].effect).planned == is_planned) modes.push_back(m);
+    const auto mean = sum.failover_after(modes);
+    if (!mean) continue;
+    const double deviation = mean->error * std::sqrt(static_cast<double>(sum.lives()));
+    const analysis::Interval limits = analysis::student(mean->value, deviation, sum.lives(), analysis::confidence);
+    out.push_back({.name = at + name,
+                   .value = mean->value,
+                   .low = std::max(0.0, limits.low),
+                   .high = limits.high,
+                   .unit = "s",
+                   .method = "ratio over " + analysis::counted(sum.lives(), "samples"),
+                   .origin = analysis::Origin::simulated});
   }
 }
 

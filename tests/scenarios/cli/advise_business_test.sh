@@ -9,7 +9,7 @@ flat() {
 }
 
 # A call for brokers alone keeps its exit code, and says what it leaves out.
-expect 0 "brokers alone" "$NINES" advise --region us-east-1 --load 20/s --budget 600 --machine m6i.large --write brokers.yaml
+expect 0 "brokers alone" "$NINES" advise --region us-east-1 --load 20/s --budget 600 --machine m6i.large --write brokers.yaml --full
 for text in "assumed to have one task. With ten" "more than the budget of 600 USD" "Whole bill" "Not included the licence" "log in 99." \
   "It has 1 broker, 1 partition"; do flat "$text"; done
 expect 4 "the same budget for everything" "$NINES" advise --region us-east-1 --load 20/s --budget 600 --machine m6i.large --whole --write whole.yaml
@@ -20,7 +20,7 @@ expect 0 "no margin" "$NINES" advise --region us-east-1 --load 200/s --machine m
 flat "This design has no margin"
 
 # Cities, currencies and areas.
-expect 0 "Germany" "$NINES" advise --region Frankfurt --data-in DE --load 5M/year --busiest-day 150k --tasks 10 --budget '2,500 EUR' \
+expect 0 "Germany" "$NINES" advise --full --region Frankfurt --data-in DE --load 5M/year --busiest-day 150k --tasks 10 --budget '2,500 EUR' \
   --machine m6i.xlarge --write germany.yaml
 for text in "5,000,000 instances a year in Frankfurt (eu-central-1)" "20,000 on each of 250 days; 150,000 on the busiest day, in 8 hours: 5.21 instances/s" \
   "EUR a month; the budget is 2,500" "AWS has no second region in Germany"; do flat "$text"; done
@@ -63,7 +63,7 @@ round-trips:
 machines:
   vm: {cores: 4, memory: 16GiB, price: 120 EUR/month}
 END
-expect 0 "own sites" "$NINES" advise plan/sites.yaml --write sites.yaml -o sites.h5
+expect 0 "own sites" "$NINES" advise plan/sites.yaml --write sites.yaml -o sites.h5 --full
 for text in "Take 4 brokers in berlin and hamburg" "order: 1.2 tasks" "One site?" "A warm standby?" "Three sites?" "that needs camunda-8.10"; do flat "$text"; done
 cp plan/sites.yaml needs.yaml
 rm -r plan

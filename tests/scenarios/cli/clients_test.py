@@ -141,7 +141,7 @@ class Clients(unittest.TestCase):
         for call in ("--region westeurope --load 300/s --tasks 10 --retention 7days", "--region frankfurt --load 20,000/day --tasks 10",
                      "--profile nats-2.14 --region us-east-1 --load 5000/s", "--profile redpanda-24 --region us-east-1 --load 5000/s"):
             with self.subTest(call):
-                said = self.text("advise " + call)
+                said = self.text("advise --full " + call)
                 self.assertNotRegex(said, r"Better\? Yes: [^.]*one zone")
                 self.assertRegex(said, r"One zone\? [^?]*(adds [^?]* of downtime|(more|times as many) requests fail)")
 

@@ -95,7 +95,7 @@ class FirstScreen(unittest.TestCase):
                 self.assertGreaterEqual(best["value"], 0.95 * common)
 
     def test_explain_names_a_practice_if_hardware_does_not_help(self):
-        self.assertRegex(self.explained("camunda-three-zones --set operations.coverage=8x5"), r"(Best change|Most gain) keep people on call around the clock")
+        self.assertRegex(self.explained("camunda-three-zones --set operations.coverage=8x5 --set expect=[]"), r"(Best change|Most gain) keep people on call around the clock")
         text = self.explained("etcd-five-nodes --set faults.site-loss=off --set faults.region-outage=off")
         self.assertIn("Best change detect and repair major operator errors in half the time", text)
 

@@ -103,7 +103,7 @@ class ProductRules(unittest.TestCase):
         return self.text("incident s.yaml", f"incidents={{it: {{length: {length}, script: [{script}]}}}}", *settings)
 
     def test_redpanda_keeps_seven_days_on_two_physical_cores(self):
-        call = "advise --profile redpanda-24 --load 500/s --payload 1KB --region "
+        call = "advise --full --profile redpanda-24 --load 500/s --payload 1KB --region "
         in_azure = self.text(call + "westeurope")
         self.assertRegex(in_azure, r"of type Standard_D4\w+\.")
         self.assertIn("asks for 2 physical cores", in_azure)
@@ -198,7 +198,7 @@ class ProductRules(unittest.TestCase):
             self.text("incident s.yaml")
             self.text(f"fuzz --profile {profile} --seeds 20")
             for call in ("run s.yaml --replications 5", "explain s.yaml", f"advise --profile {profile} --region us-east-1 --load 20/s"):
-                answer = self.text(call)
+                answer = self.text(call + " --full")
                 self.assertIn("elections and capacity assumed, not measured", answer)
                 self.assertEqual("Unsealing by hand: 20 min after a crash" in answer, profile == "vault", answer)
 

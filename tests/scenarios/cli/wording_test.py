@@ -34,7 +34,7 @@ CASES: list[tuple[str, list[str], list[str]]] = [
     ("explain camunda-three-regions --full", ["Availability", "Main causes", "Weak point"], ["it stops if any two of the three zones fail"]),
     ("incident camunda-three-zones --load 10/s --full", ["Completed", "Errors", "Outage", "Latency"], ["for 3 min 20 s", "time out"]),
     ("cost camunda-eks", ["Platform", "Machines", "Not included"], []),
-    ("advise --region us-east-1 --profile etcd-3.5 --machine m6i.large --only regions=1 --only copies=3", ["Availability", "Throughput", "Cost"], []),
+    ("advise --region us-east-1 --profile etcd-3.5 --machine m6i.large --only regions=1 --only copies=3", ["Cost", "Availability", "Throughput"], []),
     (WORTH + "50000_USD/h --full", ["Availability", "Downtime", "Quorum loss", "Failover", "Throughput", "Latency", "Data loss", "Cost"],
      ["At your 50,000 USD for an hour of downtime, it is worth it"]),
     (WORTH + "500_USD/h", [], ["At your 500 USD for an hour of downtime, it is not worth it"]),
