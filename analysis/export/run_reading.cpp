@@ -13,6 +13,7 @@
 
 #include "analysis/export/guarded_reading.hpp"
 #include "analysis/export/stored_values.hpp"
+#include "analysis/export/sweep_reading.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "models/world/record.hpp"
 
@@ -132,6 +133,8 @@ Result<RunReading> read_run(const std::string& path) {
     out.alarms = read_alarms(reader, "alarms");
     read_clusters(reader, out);
   });
+  if (!done && is_sweep(path))
+    return fail(Place{}, path + " contains several designs. Write the best one as a scenario: nines report " + path + " --write best.yaml");
   if (!done) return fail(done.error());
   std::vector<std::string> names;
   names.reserve(out.clusters.size());

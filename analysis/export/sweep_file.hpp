@@ -19,6 +19,17 @@
 
 namespace nines::analysis {
 
+// How the points rank among each other.
+struct SweepStandings {
+  struct Point {
+    std::uint64_t point = 0;
+    std::uint8_t verdict = 0;  // An index in `verdicts`.
+    bool is_on_frontier = false, is_best = false;
+  };
+  std::vector<std::string> verdicts;  // Their keys: "met", "missed".
+  std::vector<Point> points{};        // In increasing order.
+};
+
 class SweepFile {
  public:
   // Fails at once where `path` cannot be written, and where two axes or an axis and a metric would have one name in the file.
@@ -26,6 +37,7 @@ class SweepFile {
 
   // Points in increasing order. Every metric of a row is one of the shape's, by name and unit; a row may have fewer.
   void add(std::uint64_t point, const SweepRow& row);
+  void add(const SweepStandings& standings);  // At most once.
 
   // `sweep_text`: the sweep as it was written. Equal rows give equal bytes only if `from` says nothing that differs: leave the number of
   // threads out of its command.

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 #include <map>
+#include <memory>
 #include <set>
 #include <utility>
 
@@ -15,7 +16,7 @@
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/sweep/design_table.hpp"
 #include "scenarios/sweep/metric_columns.hpp"
-#include "scenarios/sweep/overview.hpp"
+#include "scenarios/sweep/standings.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -244,6 +245,25 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
   });
   add_limits(space, lines, advice, designs.all);
   return designs;
+}
+
+EachRow stored_rows(const Space& space, const analysis::SweepStream& stream) {
+  return [&stream, lines = std::make_shared<PointExpectations>(space)](const std::function<void(Row &&)>& to) {
+    stream.each([&](std::uint64_t point, SweepRow&& row) { to(overview_row(point, std::move(row), lines->at(point))); });
+  };
+}
+
+analysis::SweepStandings stored_standings(const Space& space, const analysis::SweepStream& stream, const std::optional<StoredAdvice>& advice) {
+  PointExpectations lines(space);
+  Overview overview(space);
+  std::uint64_t only_priced = 0;
+  const RowDigests ranked = digests_of(overview_rows(stream, advice, lines, only_priced), overview);
+  analysis::SweepStandings standings = empty_standings();
+  stored_rows(space, stream)([&](Row&& row) {
+    auto& point = standings.points.emplace_back(ranked.index_of(row.point) ? ranked_point(row, overview) : unranked_point(row));
+    if (advice && advice->point) point.is_best = row.point == *advice->point && sweep_verdict(row.expectations) == SweepVerdict::passed;
+  });
+  return standings;
 }
 
 std::vector<bool> sample_for_page(std::span<const analysis::Aims> aims, const std::vector<std::vector<bool>>& groups) {

@@ -7,14 +7,22 @@
 #include <vector>
 
 #include "analysis/choose/pareto.hpp"
+#include "analysis/export/sweep_file.hpp"
 #include "analysis/export/sweep_reading.hpp"
 #include "scenarios/report/designs.hpp"
 #include "scenarios/report/stored_advice.hpp"
+#include "scenarios/sweep/overview.hpp"
 
 namespace nines::scenarios {
 
 // `advice` is absent for a sweep. Of an advice, only the designs whose availability the search solved become rows.
 Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, const std::optional<StoredAdvice>& advice);
+
+// The rows of a result, as `nines sweep` passed them to its overview. The space and the stream must outlive them.
+EachRow stored_rows(const Space& space, const analysis::SweepStream& stream);
+
+// The standing of every design of a result, by the same overview as its page. A design that an advice only priced is never on the frontier.
+analysis::SweepStandings stored_standings(const Space& space, const analysis::SweepStream& stream, const std::optional<StoredAdvice>& advice);
 
 // Marks at most `most_designs` designs: the members of each group in turn. Of a group that does not fit, it takes a sample that is evenly spread over
 // the costs.

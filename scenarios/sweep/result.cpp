@@ -12,6 +12,7 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/compare/gate.hpp"
+#include "scenarios/sweep/standings.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
 
@@ -126,14 +127,18 @@ std::size_t SweepResult::build_of(std::uint64_t point) const {
   return static_cast<std::size_t>(std::find(shape_.builds.begin(), shape_.builds.end(), found->second) - shape_.builds.begin());
 }
 
-Result<void> SweepResult::write(const std::string& path, ResultKind kind, const analysis::Provenance& from, const std::string& sweep_text) const {
+Result<void> SweepResult::write(const std::string& path, ResultKind kind, const analysis::Provenance& from, const std::string& sweep_text,
+                                const analysis::SweepStandings* standings) const {
   if (kind == ResultKind::hdf5) {
     auto file = analysis::SweepFile::create(path, shape_);
     if (!file) return fail(std::move(file.error()));
+    analysis::SweepStandings own = empty_standings();
     rows_([&](Row&& row) {
       const std::uint64_t point = row.point;
+      if (standings == nullptr) own.points.push_back(ranked_point(row, overview_));
       file->add(point, row_of(std::move(row), build_of(point)));
     });
+    file->add(standings != nullptr ? *standings : own);
     return file->finish(from, sweep_text);
   }
   auto table = analysis::SweepTable::create(path, shape_, kind == ResultKind::csv ? analysis::SweepLines::Format::csv : analysis::SweepLines::Format::jsonl);

@@ -14,6 +14,10 @@
 #include "scenarios/sweep/space.hpp"
 #include "sim/base/result.hpp"
 
+namespace nines::analysis {
+struct SweepStandings;
+}
+
 namespace nines::scenarios {
 
 enum class ResultKind : std::uint8_t { hdf5, csv, jsonl };
@@ -35,7 +39,9 @@ class SweepResult {
   const std::vector<std::string>& notes() const { return notes_; }
 
   // Writes the complete file or nothing. The fingerprint is added to `from`. `sweep_text` is the text of the file that defines the sweep.
-  Result<void> write(const std::string& path, ResultKind kind, const analysis::Provenance& from, const std::string& sweep_text) const;
+  // An HDF5 file gets `standings`, or those of the overview if it is null.
+  Result<void> write(const std::string& path, ResultKind kind, const analysis::Provenance& from, const std::string& sweep_text,
+                     const analysis::SweepStandings* standings = nullptr) const;
   // Produces the same content as text, in pieces. Only for CSV and JSON lines.
   void print(ResultKind kind, const std::function<void(const std::string&)>& to) const;
   // The content of the HDF5 file without the file. The result must outlive the stream.

@@ -16,7 +16,6 @@
 #include "scenarios/advise/helm/helm_values.hpp"
 #include "scenarios/cli/commands/advise_inputs.hpp"
 #include "scenarios/cli/commands.hpp"
-#include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/file_guard.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/helm_files.hpp"
@@ -27,6 +26,7 @@
 #include "scenarios/cli/commands/sweep_files.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/sweep/result.hpp"
 #include "scenarios/text/render.hpp"
@@ -70,8 +70,13 @@ Result<void> write_advice_files(const AdviceInputs& inputs, const Relocation& re
     from.fingerprint = result->fingerprint();
     return *result;
   };
-  return AnswerWriter(arguments).write([&](Format format) { return advice_text(book, format); },
-                                       [&](const AnswerFile& file) { return designs().write(file.path, result_kind_of(file), from, adviser.text()); },
+  const auto write_designs = [&](const AnswerFile& file) {
+    const SweepResult& all = designs();
+    const auto standings = file.format == Format::hdf5 ? stored_standings(adviser.space(), all.stream(from, adviser.text()), stored_advice(from))
+                                                       : analysis::SweepStandings();
+    return all.write(file.path, result_kind_of(file), from, adviser.text(), &standings);
+  };
+  return AnswerWriter(arguments).write([&](Format format) { return advice_text(book, format); }, write_designs,
                                        [&] { return page_of_sweep(arguments, designs().stream(from, adviser.text())); });
 }
 
@@ -106,16 +111,6 @@ tl::expected<Needs, Exit> needs_of(const AdviceInputs& inputs, const Relocation&
   log_error(needs.cluster.empty() ? "--region is missing. For example: nines advise --region eu-central-1 --load 200/s --uptime 99.95%"
                                   : "--cluster needs a scenario. For example: nines advise mine.yaml --cluster orders");
   return tl::unexpected(Exit::usage);
-}
-
-// Writes a scenario, and the copies that it needs of its trace and catalogues. Errors are logged.
-bool write_with_trace(const std::string& file, const std::string& text, const Relocation& relocated) {
-  auto written = relocated.copy ? analysis::write_file(relocated.copy->name, relocated.copy->text) : Result<void>();
-  for (const SourceFile& copy : relocated.catalog_copies)
-    if (written) written = analysis::write_file(copy.name, copy.text);
-  if (written) written = write_editable(file, text);
-  if (!written) log_errors(written.error());
-  return written.has_value();
 }
 
 // Writes the answer, the recommended scenario and all designs.

@@ -7,11 +7,13 @@
 
 #include <fmt/format.h>
 
+#include "analysis/export/pending_file.hpp"
 #include "analysis/export/run_reading.hpp"
 #include "analysis/export/sweep_reading.hpp"
 #include "scenarios/advise/advice_answer.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/cli/commands/advise_process.hpp"
+#include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/recall.hpp"
@@ -185,6 +187,15 @@ Relocation relocation(const AdviceInputs& inputs, const std::string& new_file) {
   out.trace = out.copy ? path_from(new_file, out.copy->name) : moved(scenario.trace->file);
   set("faults.trace.file", scenario.trace->file, out.trace);
   return out;
+}
+
+bool write_with_trace(const std::string& file, const std::string& text, const Relocation& relocated) {
+  auto written = relocated.copy ? analysis::write_file(relocated.copy->name, relocated.copy->text) : Result<void>();
+  for (const SourceFile& copy : relocated.catalog_copies)
+    if (written) written = analysis::write_file(copy.name, copy.text);
+  if (written) written = write_editable(file, text);
+  if (!written) log_errors(written.error());
+  return written.has_value();
 }
 
 std::vector<analysis::Provenance::Attachment> attachments_of(const AdviceInputs& inputs, const Relocation& relocated, const Advice& advice) {

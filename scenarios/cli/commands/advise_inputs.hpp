@@ -32,6 +32,8 @@ struct Relocation {
   std::vector<SourceFile> catalog_copies{};  // Those to write, for the same reason as `copy`.
 };
 Relocation relocation(const AdviceInputs& inputs, const std::string& new_file);
+// Writes a scenario, and the copies that it needs of its trace and catalogues. Errors are logged.
+bool write_with_trace(const std::string& file, const std::string& text, const Relocation& relocated);
 
 // What a result file must hold, so that --from works without the files and other commands find the advised design.
 std::vector<analysis::Provenance::Attachment> attachments_of(const AdviceInputs& inputs, const Relocation& relocated, const Advice& advice);

@@ -12,6 +12,7 @@
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/recall.hpp"
+#include "scenarios/cli/commands/report_designs.hpp"
 #include "scenarios/cli/commands/report_inputs.hpp"
 #include "scenarios/cli/commands/report_page.hpp"
 #include "scenarios/cli/signals.hpp"
@@ -58,6 +59,7 @@ Designs compared_answers(const std::vector<Reported>& subjects) {
 }  // namespace
 
 Exit report(const Arguments& arguments) {
+  if (!arguments.write.empty() || arguments.format || !arguments.sweep.only.empty()) return report_designs(arguments);
   const std::string path = arguments.out.empty() ? default_file : arguments.out;
   if (!may_be_written(path)) {
     log_error(shown(path) + " already exists and is no page of nines report: it is not overwritten. Name another file with -o");

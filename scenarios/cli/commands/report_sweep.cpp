@@ -81,24 +81,31 @@ MaybeReported of_sweep_point(Arguments again, const analysis::SweepStream& strea
 
 }  // namespace
 
-MaybeReported reported_sweep(const Arguments& again, const analysis::SweepStream& stream, const std::string& file) {
+tl::expected<StoredSpace, Exit> stored_space(const Arguments& again, const analysis::SweepStream& stream) {
   const std::string& name = again.operands.front();
-  const auto sweep = stored_sweep(stream.provenance, stream.sweep_text, again);
+  auto sweep = stored_sweep(stream.provenance, stream.sweep_text, again);
   if (!sweep) return page_refused(sweep.error());
   if (sweep->scenario.trace && !sweep->source.trace)
     return page_refused(name + " replays recorded faults, which are not in the file: repeat the sweep with this version of nines", Exit::input_or_output);
-  const auto space = Space::of(sweep->source, *sweep->catalogs);
+  auto space = Space::of(sweep->source, *sweep->catalogs);
   if (!space || space->points() != stream.points)
     return page_refused(name + " does not fit its own sweep: repeat the sweep with this version of nines", Exit::input_or_output);
   const bool is_advice = recorded_arguments(stream.provenance.command).value().command == Command::advise;
-  const auto advice = is_advice ? std::optional(stored_advice(stream.provenance)) : std::nullopt;
-  Designs designs = sweep_designs(*space, stream, advice);
+  return StoredSpace{std::move(*sweep), std::move(*space), is_advice ? std::optional(stored_advice(stream.provenance)) : std::nullopt};
+}
+
+MaybeReported reported_sweep(const Arguments& again, const analysis::SweepStream& stream, const std::string& file) {
+  const std::string& name = again.operands.front();
+  const auto stored = stored_space(again, stream);
+  if (!stored) return tl::unexpected(stored.error());
+  const auto& [sweep, space, advice] = *stored;
+  Designs designs = sweep_designs(space, stream, advice);
   if (advice) designs.paper = advice->paper;
   if (designs.counts.all == 0) return page_refused(name + " has no designs", Exit::input_or_output);
-  designs.question = is_advice ? stream.provenance.question : sweep->metadata.question;
+  designs.question = advice ? stream.provenance.question : sweep.metadata.question;
   if (!designs.detailed) return Reported{.designs = std::move(designs)};
   const DesignRow& design = designs.all[*designs.detailed];
-  MaybeReported found = of_sweep_point(again, stream, file, space->settings(design.point), stored_point(stream, design, sweep->scenario.metadata.name));
+  MaybeReported found = of_sweep_point(again, stream, file, space.settings(design.point), stored_point(stream, design, sweep.scenario.metadata.name));
   if (found) found->designs = std::move(designs);
   return found;
 }

@@ -20,13 +20,11 @@
 namespace nines::scenarios {
 namespace {
 
-// Advice of earlier releases does not name its choice. It is the cheapest design that met the requirements.
-std::optional<std::uint64_t> advised_point(const std::string& file, const analysis::Provenance& from, const Space& space) {
+// Reads the rows only if the file does not name its choice.
+std::optional<std::uint64_t> advised_point_in(const std::string& file, const analysis::Provenance& from, const Space& space) {
   if (const auto point = advised_design(from); point && *point < space.points()) return point;
   const auto stream = analysis::stream_sweep(file);
-  if (!stream || stream->points != space.points()) return std::nullopt;
-  const Designs designs = sweep_designs(space, *stream, StoredAdvice{});
-  return designs.chosen ? std::optional(designs.all[*designs.chosen].point) : std::nullopt;
+  return stream && stream->points == space.points() ? advised_point(*stream, space) : std::nullopt;
 }
 
 // The paths that the sweep varies and that no typed setting fixes.
@@ -44,6 +42,12 @@ std::vector<std::string> open_axes(const Space& space, const std::vector<Setting
 
 }  // namespace
 
+std::optional<std::uint64_t> advised_point(const analysis::SweepStream& stream, const Space& space) {
+  if (const auto point = advised_design(stream.provenance); point && *point < space.points()) return point;
+  const Designs designs = sweep_designs(space, stream, StoredAdvice{});
+  return designs.chosen ? std::optional(designs.all[*designs.chosen].point) : std::nullopt;
+}
+
 tl::expected<Arguments, Exit> with_stored_design(const Arguments& typed, const analysis::StoredInputs& stored) {
   const std::string& file = typed.operands.front();
   auto again = with_stored_scenario(typed, stored);
@@ -56,7 +60,7 @@ tl::expected<Arguments, Exit> with_stored_design(const Arguments& typed, const a
   const auto sweep = stored_sweep(stored.provenance, stored.sweep_text, *again);
   const auto space = sweep ? Space::of(sweep->source, *sweep->catalogs) : Result<Space>(fail(Errors{}));
   const bool is_advice = recorded_arguments(stored.provenance.command).value().command == Command::advise;
-  if (const auto point = is_advice && space ? advised_point(file, stored.provenance, *space) : std::nullopt) {
+  if (const auto point = is_advice && space ? advised_point_in(file, stored.provenance, *space) : std::nullopt) {
     again->settings = space->settings(*point);
     again->settings.insert(again->settings.end(), typed.settings.begin(), typed.settings.end());
     if (!typed.quiet)

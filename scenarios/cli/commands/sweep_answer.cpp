@@ -100,21 +100,6 @@ std::string headline_of(const Overview& overview, const SweepSetup& setup) {
          (overview.replications() == 0 ? std::string("solved") : analysis::counted(overview.replications(), "replications"));
 }
 
-Exit print_rows(const SweepResult& result, ResultKind kind) {
-  Exit exit = Exit::fine;
-  std::string waiting;
-  const auto flush = [&] {
-    if (exit == Exit::fine) exit = print(waiting);
-    waiting.clear();
-  };
-  result.print(kind, [&](const std::string& lines) {
-    waiting += lines;
-    if (waiting.size() > (std::size_t{1} << 16)) flush();
-  });
-  flush();
-  return exit;
-}
-
 analysis::Book book_of(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
   analysis::Book all = result.overview().book(setup.provenance.scenario);
   all.answer.table = design_table(setup.points->space(), result.overview(), result.rows(), table_choice(arguments));
@@ -160,6 +145,11 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
   return print(shown, rest);
 }
 
+// Whether the best design is written without the conditions of its point.
+bool leaves_conditions(const Space& space, const Overview& overview) {
+  return overview.has_conditions() && !design_settings(space, overview.pick()->point).empty();
+}
+
 Exit write_values_of_pick(const Arguments& arguments, const LoadedSweep& loaded, const std::vector<Setting>& settings) {
   const auto scenario = read_scenario({loaded.source.file, loaded.source.text}, loaded.source.basis.get(), *loaded.catalogs, settings);
   if (scenario) return write_helm_option(arguments, *scenario, *loaded.catalogs);
@@ -178,11 +168,9 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
   }
   const Space& space = setup.points->space();
   const std::uint64_t point = overview.pick()->point;
-  std::vector<Setting> settings = setup.loaded.source.settings;
-  const bool leaves_conditions = overview.has_conditions() && !design_settings(space, point).empty();
-  for (Setting& setting : leaves_conditions ? design_settings(space, point) : space.settings(point)) settings.push_back(std::move(setting));
+  const std::vector<Setting> settings = pick_settings(setup.loaded.source, space, overview);
   if (arguments.write.empty()) return write_values_of_pick(arguments, setup.loaded, settings);
-  const std::string values = leaves_conditions ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
+  const std::string values = leaves_conditions(space, overview) ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
   const std::string comment = "# Out of " + setup.provenance.scenario + ": " +
                               (!overview.pick()->missed.empty()       ? "no design meets every expectation; this one comes closest"
                                : std::isfinite(overview.pick()->cost) ? "the cheapest design that meets every expectation"
@@ -199,6 +187,29 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
 }
 
 }  // namespace
+
+Exit print_rows(const SweepResult& result, ResultKind kind) {
+  Exit exit = Exit::fine;
+  std::string waiting;
+  const auto flush = [&] {
+    if (exit == Exit::fine) exit = print(waiting);
+    waiting.clear();
+  };
+  result.print(kind, [&](const std::string& lines) {
+    waiting += lines;
+    if (waiting.size() > (std::size_t{1} << 16)) flush();
+  });
+  flush();
+  return exit;
+}
+
+std::vector<Setting> pick_settings(const SpaceSource& source, const Space& space, const Overview& overview) {
+  const std::uint64_t point = overview.pick()->point;
+  std::vector<Setting> settings = source.settings;
+  for (Setting& setting : leaves_conditions(space, overview) ? design_settings(space, point) : space.settings(point))
+    settings.push_back(std::move(setting));
+  return settings;
+}
 
 std::optional<Exit> refuse_table(const Arguments& arguments, const SweepSetup& setup) {
   const auto checked = check(table_choice(arguments), setup.points->space());

@@ -22,4 +22,10 @@ std::optional<Exit> refuse_table(const Arguments& arguments, const SweepSetup& s
 Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal& journal, const std::string& stop_reason, const std::string& note,
                     std::vector<Row> unfinished = {});
 
+// Prints all rows as CSV or JSON lines.
+Exit print_rows(const SweepResult& result, ResultKind kind);
+
+// The settings that turn the sweep's scenario into its best design. The overview must have a pick.
+std::vector<Setting> pick_settings(const SpaceSource& source, const Space& space, const Overview& overview);
+
 }  // namespace nines::scenarios

@@ -70,6 +70,18 @@ expect 2 "a sweep without its result" "$NINES" report sweep.yaml -o sweep.html
 says err "nines sweep sweep.yaml -o result.h5"
 expect 2 "a sweep and a scenario" "$NINES" report copies.h5 small.yaml -o two.html
 one_error
+expect 0 "a design of a sweep as a scenario" "$NINES" report copies.h5 --only replication=3 --write three.yaml
+says three.yaml "replication: 3"
+expect 0 "the written design" "$NINES" validate three.yaml
+expect 2 "a value that the sweep lacks" "$NINES" report copies.h5 --only replication=9 --write nine.yaml
+one_error
+expect 2 "--only without --write" "$NINES" report copies.h5 --only 0
+expect 2 "a scenario and a page at once" "$NINES" report copies.h5 --write both.yaml -o both.html
+expect 8 "a design of a scenario" "$NINES" report small.yaml --write copy.yaml
+expect 0 "the ranks of the designs" "$NINES" report copies.h5 --format json
+says out '"frontier": true'
+expect 8 "a sweep's result as a run" "$NINES" run copies.h5
+says err "nines report copies.h5 --write best.yaml"
 expect 0 "a sweep as CSV" "$NINES" sweep sweep.yaml --method exact -o copies.csv --quiet
 expect 8 "the page of a CSV file" "$NINES" report copies.csv -o csv.html
 one_error

@@ -1,0 +1,124 @@
+#include "scenarios/cli/commands/report_designs.hpp"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "analysis/report/format.hpp"
+#include "analysis/stats/text.hpp"
+#include "scenarios/cli/commands/advise_inputs.hpp"
+#include "scenarios/cli/commands/report_sweep.hpp"
+#include "scenarios/cli/commands/stored_design.hpp"
+#include "scenarios/cli/commands/sweep_answer.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/output.hpp"
+#include "scenarios/cli/recall.hpp"
+#include "scenarios/cli/view.hpp"
+#include "scenarios/report/sweep_designs.hpp"
+#include "scenarios/schema/rewrite.hpp"
+#include "scenarios/sweep/selection.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+// Returns a sentence, or nothing if the options fit together.
+std::string misused_options(const Arguments& typed) {
+  if (typed.write.empty() && !typed.sweep.only.empty()) return "--only chooses the design for --write: add --write FILE";
+  const std::string option = typed.write.empty() ? "--format" : "--write";
+  if (!typed.out.empty() || (typed.format && !typed.write.empty())) return "use only one of --out, --write and --format";
+  if (!typed.settings.empty()) return option + " takes a result as it is: leave out --set and its short forms";
+  if (typed.operands.size() > 1) return option + " takes one result";
+  return {};
+}
+
+Exit print_standings(const analysis::SweepStandings& standings) {
+  std::string text = R"({"schema_version": 1, "tool": "nines", "designs": [)";
+  for (const analysis::SweepStandings::Point& one : standings.points)
+    text += fmt::format(R"({}{{"point": {}, "verdict": "{}", "frontier": {}, "best": {}}})", &one == standings.points.data() ? "\n  " : ",\n  ",
+                        one.point, standings.verdicts[one.verdict], one.is_on_frontier, one.is_best);
+  return print(text + "\n]}\n");
+}
+
+struct ChosenDesign {
+  std::vector<Setting> settings;
+  std::string description;
+};
+using MaybeChosen = tl::expected<ChosenDesign, Exit>;  // The error is logged already.
+
+MaybeChosen selected_design(const Arguments& typed, const Space& space, const analysis::SweepStream& stream) {
+  const auto selection = Selection::of(space, typed.sweep.only);
+  if (!selection) return page_refused(selection.error(), Exit::usage);
+  std::vector<std::uint64_t> points;
+  stream.each([&](std::uint64_t point, analysis::SweepRow&&) {
+    if (selection->holds(space, point)) points.push_back(point);
+  });
+  if (points.size() != 1)
+    return page_refused(fmt::format("--only must choose one design of {}, not {}", typed.operands.front(), points.size()), Exit::usage);
+  return ChosenDesign{space.settings(points.front()), fmt::format("Design {}", points.front())};
+}
+
+MaybeChosen best_design(const std::string& file, const StoredSpace& stored, const analysis::SweepStream& stream) {
+  const Space& space = stored.space;
+  if (stored.advice) {
+    const auto point = advised_point(stream, space);
+    if (!point) return page_refused(file + " advises no design: choose one with --only", Exit::usage);
+    return ChosenDesign{space.settings(*point), "The advised design"};
+  }
+  const SweepResult result(space, stored_rows(space, stream));
+  const auto& pick = result.overview().pick();
+  if (!pick)
+    return page_refused(file + " has no best design, because nothing is expected or no design has figures: choose one with --only", Exit::usage);
+  if (!pick->missed.empty()) log_warning("no design of " + file + " meets every expectation; this one comes closest");
+  return ChosenDesign{pick_settings(stored.sweep.source, space, result.overview()), pick->missed.empty() ? "The best design" : "The closest design"};
+}
+
+// The new file needs neither the result nor the files that its scenario was read from.
+Exit write_design(const Arguments& again, const std::string& description, const std::string& name) {
+  const auto loaded = load_stored(again, again.recorded_operand);
+  if (!loaded) return page_refused(loaded.error()).value();
+  const Inputs& inputs = loaded->source->inputs();
+  const Relocation relocated = relocation({.arguments = again, .start = loaded->source}, again.write);
+  std::vector<Setting> settings = loaded->source->settings();
+  settings.insert(settings.end(), relocated.settings.begin(), relocated.settings.end());
+  const std::string comment = "# " + analysis::plain(description + " of " + name) + ".\n";
+  const auto text = rewritten(inputs.scenario.text, inputs.scenario.name, settings, comment, inputs.basis.get(), &loaded->source->catalogs());
+  if (!text) return page_refused(text.error()).value();
+  if (!write_with_trace(again.write, *text, relocated)) return Exit::input_or_output;
+  if (!again.quiet) log_plain("Wrote " + again.write + ". Next: " + command_line("run", again.write) + '\n');
+  return Exit::fine;
+}
+
+Exit report_sweep_designs(Arguments again) {
+  const std::string file = again.operands.front();
+  const auto stream = analysis::stream_sweep(file);
+  if (!stream) return page_refused(stream.error()).value();
+  const auto stored = stored_space(again, *stream);
+  if (!stored) return stored.error();
+  if (again.format == Format::json) return print_standings(stored_standings(stored->space, *stream, stored->advice));
+  if (again.format)
+    return print_rows(SweepResult(stored->space, stored_rows(stored->space, *stream)), again.format == Format::csv ? ResultKind::csv : ResultKind::jsonl);
+  auto design = again.sweep.only.empty() ? best_design(file, *stored, *stream) : selected_design(again, stored->space, *stream);
+  if (!design) return design.error();
+  again.settings = std::move(design->settings);
+  return write_design(again, design->description, stream->provenance.scenario);
+}
+
+}  // namespace
+
+Exit report_designs(const Arguments& typed) {
+  if (const std::string wrong = misused_options(typed); !wrong.empty()) return page_refused(wrong, Exit::usage).value();
+  const std::string& file = typed.operands.front();
+  if (!analysis::is_hdf5(file)) return page_refused(file + " is not an .h5 result, which --write and --format need", Exit::input_or_output).value();
+  const auto stored = analysis::read_stored_inputs(file);
+  if (!stored) return page_refused(stored.error()).value();
+  auto again = with_stored_scenario(typed, *stored);
+  if (!again) return page_refused(again.error()).value();
+  if (stored->kind == analysis::StoredInputs::Kind::sweep) return report_sweep_designs(std::move(*again));
+  if (typed.format || !typed.sweep.only.empty())
+    return page_refused(file + " has one design: --format and --only need the result of a sweep or an advice", Exit::usage).value();
+  return write_design(*again, "The scenario of a result", stored->provenance.scenario);
+}
+
+}  // namespace nines::scenarios

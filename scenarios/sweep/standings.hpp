@@ -1,0 +1,14 @@
+// The verdict on each design of a sweep, and whether it is on the frontier or the best one. Result files store them.
+#pragma once
+
+#include "analysis/export/sweep_file.hpp"
+#include "scenarios/sweep/overview.hpp"
+
+namespace nines::scenarios {
+
+analysis::SweepStandings empty_standings();                      // With the keys of all verdicts.
+analysis::SweepStandings::Point unranked_point(const Row& row);  // Only the verdict.
+// The row is one of the finished overview. As in the table of a sweep, only a design that passes its expectations can be the best.
+analysis::SweepStandings::Point ranked_point(const Row& row, const Overview& overview);
+
+}  // namespace nines::scenarios
