@@ -2,25 +2,29 @@
 
     import nines
     nines.run("camunda-three-zones", set={"cluster.partitions": 6}, method="exact")["uptime.all"].value
-    designs = nines.sweep("camunda-three-zones", axes={"cluster.replication": [1, 3]}, method="exact")
+    designs = nines.sweep("camunda-three-zones", vary={"replicas": [1, 3]}, method="exact")
     designs.to_dataframe()
     designs.plot(x="cost.month", y="downtime.minutes_per_year")
+    nines.explain(designs)  # Its best design.
+    designs.save("designs.html")
     nines.open("result.h5")
 
 Keywords are the options of the command: `max_time="60s"` is `--max-time 60s`. `nines COMMAND --help` lists them.
 """
-from .commands import advise, compare, incident, run, sweep
+from .commands import advise, compare, cost, explain, incident, report, run, sweep
 from .designs import Advice, Comparison, Designs, Sweep
 from .errors import AlarmWarning, Error, FileError, NinesWarning, Problem, ProgramError, ScenarioError, UsageError
 from .opening import open
 from .process import find_program
-from .results import Incident, Result, Run
+from .recall import Design
+from .results import Bill, Explanation, Incident, Result, Run
 from .values import Alarm, DesignVerdict, Expectation, Metric
 
 __version__ = "0.2.0"
 
 __all__ = [
-    "run", "sweep", "compare", "advise", "incident", "open", "find_program",
-    "Result", "Run", "Designs", "Sweep", "Comparison", "Advice", "Incident", "Metric", "Alarm", "Expectation", "DesignVerdict",
+    "run", "explain", "cost", "sweep", "compare", "advise", "incident", "report", "open", "find_program",
+    "Result", "Run", "Explanation", "Bill", "Designs", "Sweep", "Comparison", "Advice", "Incident", "Design",
+    "Metric", "Alarm", "Expectation", "DesignVerdict",
     "Error", "ScenarioError", "Problem", "UsageError", "FileError", "ProgramError", "NinesWarning", "AlarmWarning",
 ]

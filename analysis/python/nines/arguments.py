@@ -51,7 +51,7 @@ def file_operand(path: "str | os.PathLike[str]") -> str:
 def options(keywords: Mapping[str, Any]) -> list[str]:
     """`max_time="60s"` becomes --max-time=60s, True a flag, a list a repeated option, and a dict KEY=VALUE pairs.
 
-    None and False leave the option out. A trailing underscore avoids a reserved word: `from_`.
+    None and False leave the option out. A trailing underscore avoids a reserved word: `from_`, `for_`.
     """
     words = []
     for keyword, given in keywords.items():
@@ -63,14 +63,16 @@ def options(keywords: Mapping[str, Any]) -> list[str]:
         if value is True:
             words.append(f"--{name}")
         elif isinstance(value, dict):
-            words += [f"--{name}={key}={_typed(entry)}" for key, entry in value.items()]
+            words += [f"--{name}={key}={_joined(entry) if name == 'vary' else _typed(entry)}" for key, entry in value.items()]
         elif isinstance(value, list) and name not in _JOINED:
             words += [f"--{name}={_typed(entry)}" for entry in value]
-        elif isinstance(value, list):
-            words.append(f"--{name}={','.join(map(_typed, value))}")
         else:
-            words.append(f"--{name}={_typed(value)}")
+            words.append(f"--{name}={_joined(value)}")
     return words
+
+
+def _joined(value: Any) -> str:
+    return ",".join(map(_typed, value)) if isinstance(value, list) else _typed(value)
 
 
 def _typed(value: Any) -> str:

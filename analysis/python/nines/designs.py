@@ -1,13 +1,16 @@
 """Results with several designs: those of `sweep`, `advise` and `compare`."""
 import functools
+import json
 import warnings
+from collections.abc import Callable
 from typing import Any
 
 import numpy as np
 import pandas as pd
 
-from . import frames, stored
-from .errors import NinesWarning, unknown
+from . import frames, recall, stored
+from .errors import Error, NinesWarning, UsageError, unknown
+from .recall import Design
 from .results import Result
 from .values import MAIN_METRICS, Alarm, Verdict, worst
 
@@ -18,17 +21,19 @@ class Designs(Result):
     def to_dataframe(self, intervals: bool = False) -> pd.DataFrame:
         """One row for each design: its axes, `verdict`, `alarms` and its metrics. A metric that no design has is left out.
 
+        `design_verdict` is the program's verdict from expectations and alarms together; `verdict` is about the expectations alone.
+        A sweep and an advice also have `frontier` (no other design beats this one) and `best` (the answer recommends it).
         `intervals` adds METRIC.low and .high (95 %), and .band_low and .band_high (the range of the inputs).
         `attrs["units"]` has the unit of each column. An axis with a unit holds seconds, bytes or a rate per second,
         and AXIS.label holds the value as written.
         """
         return self._read(intervals)
 
-    def _read(self, intervals: bool) -> pd.DataFrame:
+    def _read(self, intervals: bool, standings: list[dict[str, Any]] | None = None) -> pd.DataFrame:
         if self.hdf5 is None:
             return frames.of_evaluations(self.json.get("evaluations") or frames.evaluations_of_tables(self.json), intervals)
         with stored.opened(self.hdf5) as file:
-            return frames.of_grid(file, intervals)
+            return frames.of_grid(file, intervals, standings)
 
     @functools.cached_property
     def _frame(self) -> pd.DataFrame:
@@ -67,7 +72,8 @@ class Designs(Result):
             return None
         axes = [axis + ".label" if axis + ".label" in frame else axis for axis in frame.attrs["axes"]]
         metrics = [name for name in frame if name.endswith(MAIN_METRICS) and name not in axes]
-        summary = frame.filter([*axes, *metrics, "verdict", *(["alarms"] if self.alarms else [])])
+        verdicts = list(frames.STANDINGS) if "design_verdict" in frame else ["verdict"]
+        summary = frame.filter([*axes, *metrics, *verdicts, *(["alarms"] if self.alarms else [])])
         names = {name: f"{name} ({self.units[name]})" for name in metrics if self.units.get(name, "1") != "1"}
         return summary.rename(columns={**names, **dict(zip(axes, frame.attrs["axes"]))})
 
@@ -75,10 +81,47 @@ class Designs(Result):
 class _Searched(Designs):
     """The designs of a search. Only its HDF5 file has all of them."""
 
+    has_hdf5 = True
+
     def to_dataframe(self, intervals: bool = False) -> pd.DataFrame:
         if self.hdf5 is None:
             warnings.warn("JSON holds only the designs that the answer names; an .h5 file holds all designs", NinesWarning, stacklevel=2)
-        return super().to_dataframe(intervals)
+        return self._read(intervals, self._standings)
+
+    def scenario(self, row: "int | pd.Series | None" = None) -> Design:
+        """The design in a row of `to_dataframe()`, given as the row or its index. Every command takes it, and `save("FILE.yaml")` writes it.
+
+        Without a row, this is the best design. If none meets the expectations, it is the closest one.
+        """
+        best = super().scenario()
+        if row is None:
+            return best
+        with stored.opened(self._file()) as file:
+            points = np.flatnonzero(file["included"][...])
+        index = row.name if isinstance(row, pd.Series) else row
+        if isinstance(index, bool) or not isinstance(index, (int, np.integer)) or not 0 <= index < len(points):
+            raise UsageError(f"scenario() takes one row of to_dataframe() or its index, from 0 to {len(points) - 1}")
+        return Design(f"design {index}", best.source, int(points[index]))
+
+    @functools.cached_property
+    def _standings(self) -> list[dict[str, Any]] | None:
+        """Files of earlier releases do not store the verdicts and the frontier, so the program computes them."""
+        if self.hdf5 is None:
+            return None
+        with stored.opened(self.hdf5) as file:
+            if frames.has_standings(file):
+                return None
+        try:
+            return list(json.loads(self._stored().printed("--format=json"))["designs"])
+        except Error as error:
+            warnings.warn(f"the columns {', '.join(frames.STANDINGS)} are missing: {error}", NinesWarning, stacklevel=4)
+            return None
+
+    def _formats(self) -> dict[str, Callable[[], bytes]]:
+        if self.hdf5 is None:
+            return super()._formats()
+        rows = {"." + kind: functools.partial(self._stored().printed, "--format=" + kind) for kind in ("csv", "jsonl")}
+        return super()._formats() | {".html": self._page, **rows}
 
     def _lines(self) -> list[str]:
         if self.hdf5 is None or self.answer:
@@ -140,6 +183,8 @@ class Advice(_Searched):
 class Comparison(Designs):
     """Scenarios side by side; the column `design` has their names. `table("differences")` has the differences of two scenarios with their intervals."""
 
+    _again: "Callable[..., Comparison] | None" = None  # Repeats the command.
+
     @property
     def verdict(self) -> Verdict:
         """The outcome of `gate=True`; "none" without a gate."""
@@ -147,3 +192,16 @@ class Comparison(Designs):
         # Files of earlier versions have no "verdict".
         verdicts = {self.json["verdict"]} if "verdict" in self.json else {row["verdict"] for row in self.json.get("gates", {}).get("rows", [])}
         return by_exit_code.get(self.exit_code) or worst(verdicts)
+
+    def _formats(self) -> dict[str, Callable[[], bytes]]:
+        return super()._formats() | {".html": self._page}
+
+    def _page(self) -> bytes:
+        """The decision paper needs the scenarios, which the JSON does not contain. So the comparison is repeated if they are known."""
+        if self._again is None:
+            return super()._page()
+        with recall.temporary_folder() as folder, warnings.catch_warnings():
+            warnings.simplefilter("ignore", NinesWarning)
+            if self._again(out=folder / "page.html").json != self.json:
+                raise UsageError('the comparison now gives other figures, so its page would differ: pass out="FILE.html" to compare')
+            return (folder / "page.html").read_bytes()

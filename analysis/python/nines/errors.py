@@ -1,8 +1,11 @@
 """Exceptions and warnings. A failed expectation and an alarm are not errors: they are part of the result."""
 import difflib
 import re
+import signal
 from collections.abc import Iterable
 from dataclasses import dataclass
+
+ANSWERED = (0, 4, 5, 7)  # Exit codes: fine, an expectation failed, the second scenario is worse, an expectation is undecided.
 
 
 class Error(Exception):
@@ -50,6 +53,17 @@ class NinesWarning(UserWarning):
 
 class AlarmWarning(NinesWarning):
     """A result has an alarm: read it before you rely on the figures."""
+
+
+REFUSALS: dict[int, type[Error]] = {2: UsageError, 3: ScenarioError, 8: FileError}  # By exit code.
+
+
+def failure(exit_code: int, messages: str) -> Error:
+    """The exception for a program that gave no answer."""
+    if exit_code in REFUSALS:
+        return REFUSALS[exit_code](messages)
+    how = f"was ended by a signal ({signal.strsignal(-exit_code)})" if exit_code < 0 else f"ended with exit code {exit_code}"
+    return ProgramError(f"nines {how} and gave no answer\n{messages}".rstrip())
 
 
 def _problems_in(text: str) -> list[Problem]:

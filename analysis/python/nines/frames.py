@@ -12,6 +12,7 @@ from .results import alarms_in
 from .values import LIMITS, Alarm
 
 _NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
+STANDINGS = {"design_verdict": "verdict", "frontier": "frontier", "best": "best"}  # Columns, and the keys that the program has for them.
 
 
 class Columns:
@@ -34,8 +35,8 @@ class Columns:
         return frame
 
 
-def of_grid(file: Any, intervals: bool) -> pd.DataFrame:
-    """The designs in the HDF5 file of a sweep or an advice, without those that `where` left out."""
+def of_grid(file: Any, intervals: bool, standings: list[dict[str, Any]] | None = None) -> pd.DataFrame:
+    """The designs in the HDF5 file of a sweep or an advice, without those that `where` left out. `standings` is for a file that stores none."""
     included = file["included"]
     points = np.flatnonzero(included[...])
     columns = Columns()
@@ -43,6 +44,7 @@ def of_grid(file: Any, intervals: bool) -> pd.DataFrame:
         _add_axis(columns, file, dimension, positions)
     columns.add("verdict", stored.decoded(file["expectations"], points))
     columns.add("alarms", _alarm_kinds(file, points))
+    _add_standings(columns, file, points, standings)
     _add_metrics(columns, file, points, intervals)
     if (replications := stored.decoded(file["replications"], points)).any():
         columns.add("replications", replications, "1")
@@ -90,6 +92,22 @@ def _alarm_kinds(file: Any, points: Any) -> Any:
     return kinds
 
 
+def has_standings(file: Any) -> bool:
+    return "design.verdict" in file.variables
+
+
+def _add_standings(columns: Columns, file: Any, points: Any, standings: list[dict[str, Any]] | None) -> None:
+    for name, key in STANDINGS.items():
+        if has_standings(file):
+            variable = file["design." + key]
+            values = stored.decoded(variable, points) if key == "verdict" else variable[...].ravel()[points] != 0
+        elif standings:
+            values = np.array([design[key] for design in standings], dtype=object if key == "verdict" else bool)
+        else:
+            return
+        columns.add("design." + key if name in columns.values else name, values)  # An axis keeps its name.
+
+
 def _add_metrics(columns: Columns, file: Any, points: Any, intervals: bool) -> None:
     metrics = {name: variable for name, variable in file.variables.items() if "metric" in variable.ncattrs()}
     counts = collections.Counter(variable.metric for variable in metrics.values())
@@ -120,6 +138,8 @@ def of_evaluations(evaluations: list[dict[str, Any]], intervals: bool) -> pd.Dat
     columns.add("design", np.array([design["name"] for design in evaluations], dtype=object))
     kinds = [", ".join(dict.fromkeys(alarm["kind"] for alarm in design["alarms"])) or "none" for design in evaluations]
     columns.add("alarms", np.array(kinds, dtype=object))
+    if any("design_verdict" in design for design in evaluations):
+        columns.add("design_verdict", np.array([design.get("design_verdict", {}).get("kind") for design in evaluations], dtype=object))
     metrics = dict.fromkeys((name, metric["unit"]) for design in evaluations for name, metric in design["metrics"].items())
     counts = collections.Counter(name for name, _ in metrics)
     for name, unit in metrics:

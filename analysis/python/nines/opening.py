@@ -8,19 +8,21 @@ from typing import Any
 from . import stored
 from .designs import Advice, Comparison, Sweep
 from .errors import AlarmWarning, FileError
-from .results import Incident, Result, Run
+from .results import Bill, Explanation, Incident, Result, Run
 
-# Keys that only the JSON of one command has. Other commands, such as `explain` and `cost`, give a plain Result.
+# The first of these keys that a JSON has tells its command. Other commands give a plain Result.
 _KINDS: dict[str, type[Result]] = {
     "expect": Run, "timeline": Incident, "availability": Comparison, "differences": Comparison, "reasons": Advice, "ways_out": Advice,
     "front": Sweep, "frontier": Sweep, "best": Sweep, "point_alarms": Sweep,
+    "attribution": Explanation, "reference": Explanation, "survival": Explanation, "items": Bill,
 }
 
 
 def open(path: "str | os.PathLike[str]") -> Any:
     """Reads a result of any release: the .h5 file of a run, a sweep, an advice or an incident, or the JSON of a command.
 
-    Returns a Run, Sweep, Advice, Incident, Comparison or Result. Raises FileError for a damaged file and for any other file.
+    Returns a Run, Sweep, Advice, Incident, Comparison, Explanation, Bill or Result.
+    Raises FileError for a damaged file and for any other file.
     """
     file = pathlib.Path(path).expanduser()
     try:
@@ -34,6 +36,7 @@ def open(path: "str | os.PathLike[str]") -> Any:
         raise FileError(f"cannot read {file}: {error}") from None
     except (LookupError, TypeError, AttributeError, ValueError, OSError, RuntimeError) as error:
         raise FileError(f"cannot read {file}: it is damaged or incomplete ({error})") from error
+    result._path = file.absolute()
     warn_of_alarms(result, stacklevel=3)
     return result
 

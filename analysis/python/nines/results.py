@@ -1,4 +1,4 @@
-"""What all results have in common, and the results of `run` and `incident`."""
+"""What all results have in common, and the results of `run`, `explain`, `cost` and `incident`."""
 import collections
 import functools
 import html
@@ -7,7 +7,7 @@ import os
 import pathlib
 import shutil
 import textwrap
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import asdict
 from typing import Any
 
@@ -15,6 +15,7 @@ import pandas as pd
 
 from . import stored
 from .errors import FileError, UsageError, unknown
+from .recall import Design, Stored
 from .values import LIMITS, MAIN_METRICS, Alarm, DesignVerdict, Expectation, Metric, Verdict, as_text, worst
 
 _SHOWN_ALARMS, _SHOWN_ROWS = 5, 30
@@ -25,6 +26,10 @@ class Result:
 
     A command returns both. `nines.open` returns the one that the file has.
     """
+
+    has_hdf5 = False  # Whether the command writes such a file.
+    _kept: Mapping[str, bytes] = {}  # The other files that the command wrote, by their endings.
+    _path: pathlib.Path | None = None  # The file that the result was read from.
 
     def __init__(self, data: dict[str, Any] | None = None, hdf5: bytes | None = None, exit_code: int | None = None, text: str = "") -> None:
         self.json = data or {}  # What `--format json` prints.
@@ -84,14 +89,21 @@ class Result:
         dataset.set_close(None)
         return dataset
 
+    def scenario(self) -> Design:
+        """The scenario that this result answers. `save("FILE.yaml")` writes it."""
+        if self.hdf5 is None:
+            raise UsageError("this result does not contain its scenario: only a run, an incident, a sweep, an advice and their .h5 files do")
+        return Design(self.title, self._stored())
+
     def save(self, path: "str | os.PathLike[str]") -> None:
-        """Writes the result as the program would, to a file that ends in .h5 or .json."""
-        target = pathlib.Path(path).expanduser()
-        contents = {".h5": self.hdf5, ".json": (json.dumps(self.json, indent=2, ensure_ascii=False) + "\n").encode() if self.json else None}
-        content = contents.get(target.suffix)
-        if content is None:
-            endings = " or ".join(ending for ending, there in contents.items() if there)
-            raise UsageError(f"cannot save this result as {target.name}: the name must end in {endings}")
+        """Writes the file that the command's -o would write: .h5, .json, a page (.html), .md, .csv and so on.
+
+        A page takes some seconds. A file that was opened can be saved in fewer formats.
+        """
+        target, formats = pathlib.Path(path).expanduser(), self._formats()
+        if target.suffix not in formats:
+            raise UsageError(f"cannot save this result as {target.name}: the name must end in {' or '.join(formats)}")
+        content = formats[target.suffix]()
         pending = target.with_name(f".{target.name}.{os.getpid()}.tmp")  # A failed write must not destroy an older file.
         try:
             try:
@@ -118,6 +130,22 @@ class Result:
         if not self._text and (summary := self._summary()) is not None:
             page += summary.to_html(max_rows=_SHOWN_ROWS, float_format=as_text, escape=True)
         return f'<div class="tex2jax_ignore mathjax_ignore">{page}</div>'
+
+    def _formats(self) -> dict[str, Callable[[], bytes]]:
+        """For each ending that `save` accepts, the function that gives the content."""
+        formats: dict[str, Callable[[], bytes]] = {".h5": self._file} if self.hdf5 else {}
+        if self.json:
+            formats[".json"] = self._json_file
+        return formats | {ending: functools.partial(bytes, content) for ending, content in self._kept.items()}
+
+    def _json_file(self) -> bytes:
+        return (json.dumps(self.json, indent=2, ensure_ascii=False) + "\n").encode()
+
+    def _stored(self) -> Stored:
+        return Stored(self.hdf5, ".h5", self._path) if self.hdf5 else Stored(self._json_file(), ".json")
+
+    def _page(self) -> bytes:
+        return self._stored().written("report", ".html")
 
     def _lines(self) -> list[str]:
         return self.answer
@@ -148,6 +176,8 @@ class Result:
 
 class Run(Result, Mapping[str, Metric]):
     """The answer for one scenario. It maps the names of metrics to their values: `run["uptime.all"].value`."""
+
+    has_hdf5 = True
 
     @functools.cached_property
     def _metrics(self) -> dict[str, Metric]:
@@ -198,6 +228,12 @@ class Run(Result, Mapping[str, Metric]):
             frame.attrs["units"] = {name: variable.units for name, variable in variables.items() if "units" in variable.ncattrs()}
         return frame
 
+    def _formats(self) -> dict[str, Callable[[], bytes]]:
+        formats = super()._formats() | {".html": self._page}
+        if self._kept:  # The run is repeated. Writing JUnit with every run would warn of each scenario without expectations.
+            formats[".xml"] = lambda: self._stored().written("run", ".xml")
+        return formats
+
     def _alarms(self) -> list[Alarm]:
         if self.json:
             return [Alarm(one["kind"], one["text"], one.get("cluster") or "") for one in self.json.get("alarms", [])]
@@ -212,8 +248,26 @@ class Run(Result, Mapping[str, Metric]):
         return self.answer + figures + [f"{one.verdict}: {one.text}" for one in self.expectations or []]
 
 
+class Explanation(Result):
+    """What causes the downtime, and what would help. `table("improvements")` has the changes; `tables` names all tables."""
+
+    def to_dataframe(self) -> pd.DataFrame:
+        """One row for each cause of downtime; with `against="reference"`, for each difference from the reference architecture."""
+        return self.table("reference" if "reference" in self.tables and "attribution" not in self.tables else "attribution")
+
+
+class Bill(Result):
+    """The costs of a month. `table("categories")` has the sums, and `table("sources")` the sources of the prices."""
+
+    def to_dataframe(self) -> pd.DataFrame:
+        """One row for each item."""
+        return self.table("items")
+
+
 class Incident(Result):
     """One simulated incident, second by second."""
+
+    has_hdf5 = True
 
     def to_dataframe(self) -> pd.DataFrame:
         """One row for each interval, which lasts `from` one second `to` another. Counts are totals of the interval, and intervals differ in length."""
@@ -231,6 +285,10 @@ class Incident(Result):
         frame = pd.DataFrame(columns)
         frame.attrs["units"] = {name: units.get(name, "1") for name in columns}
         return frame
+
+    def _formats(self) -> dict[str, Callable[[], bytes]]:
+        """The page is a film, for which the program plays the incident again."""
+        return super()._formats() | ({".html": lambda: self._stored().written("incident", ".html")} if self.hdf5 else {})
 
     def _summary(self) -> pd.DataFrame | None:
         if "phases" in self.tables:

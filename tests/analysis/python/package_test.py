@@ -124,6 +124,7 @@ class Commands(Case):
         self.assertNotIn(str(TEMPORARY), repr(compared) + json.dumps(compared.json))
         compared.save("compared.json")
         self.assertEqual(nines.open("compared.json").verdict, "failed")
+        self.assertEqual(list(compared["design_verdict"]), ["met", "missed"])
 
     def test_the_trace_of_a_dict_lies_in_the_current_folder(self):
         pathlib.Path("log.csv").write_text("start,end,element\n3600,7200,pool-0\n40000000,40000060,pool-1\n")
@@ -146,6 +147,48 @@ class Commands(Case):
         self.assertAlmostEqual(advice.design["cost.month"], advice.table("design").cost[0])
         advice.save("advice.json")
         self.assertAlmostEqual(nines.open("advice.json").design["cost.month"], advice.design["cost.month"])
+        frame = advice.to_dataframe()
+        self.assertEqual((list(frame.index[frame.best]), advice.design.design_verdict, advice.design.frontier), ([advice.design.name], "met", True))
+        self.assertEqual(list(frame.design_verdict == "missed"), list(frame.verdict == "failed"))
+        self.assertAlmostEqual(nines.run(advice, method="exact")["cost.month"].value, advice.design["cost.month"])
+        self.assertNotIn("advice.yaml", repr(advice))
+
+    def test_explain_and_cost_have_their_tables_and_formats(self):
+        why, bill = nines.explain(RUN), nines.cost(SMALL)
+        self.assertEqual(list(why.to_dataframe()["mode"])[0], "crash")
+        self.assertAlmostEqual(bill.to_dataframe().amount.sum(), RUN["cost.month"].value)
+        self.assertEqual(repr(bill).splitlines()[:3], program("cost", "small.yaml").splitlines()[:3])
+        why.save("cluster.mmd")
+        self.assertEqual(pathlib.Path("cluster.mmd").read_text(), program("explain", "small.yaml", "--format", "mermaid"))
+        for result in (why, bill):
+            result.save("other.json")
+            self.assertIs(type(nines.open("other.json")), type(result))
+            self.assertIn("<pre", result._repr_html_())
+
+
+class DesignsAsInput(Case):
+    def test_a_sweep_stands_for_its_best_design(self):
+        best = SWEEP.to_dataframe().query("best").iloc[0]
+        run = nines.run(SWEEP, method="exact")
+        self.assertEqual((run[DOWN].value, run["cost.month"].value), (best[DOWN], best["cost.month"]))
+        self.assertEqual(list(nines.sweep(SWEEP, axes={"cluster.partitions": [1, 2]}, method="exact")[DOWN])[0], best[DOWN])
+
+    def test_any_row_is_a_scenario(self):
+        frame = SWEEP.to_dataframe()  # `where` left points out, so rows and points have other numbers.
+        compared = nines.compare(SWEEP.scenario(3), SWEEP.scenario(frame.loc[5]), method="exact")
+        self.assertEqual(list(compared[DOWN]), list(frame[DOWN][[3, 5]]))
+        self.assertAlmostEqual(nines.cost(SWEEP.scenario(0)).to_dataframe().amount.sum(), frame["cost.month"][0])
+        self.assertEqual(nines.incident(SWEEP.scenario(0), length="10s").to_xarray().leader.max(), 0)
+        compared.save("paper.html")
+        self.assertNotIn(str(TEMPORARY), pathlib.Path("paper.html").read_text())
+
+    def test_a_design_keeps_a_trace_whose_file_is_gone(self):
+        trace = pathlib.Path("gone.csv")
+        trace.write_text("start,end,element\n3600,7200,pool-0\n40000000,40000060,pool-1\n")
+        with warnings.catch_warnings(action="ignore"):
+            traced = nines.sweep({**SMALL, "faults": {"trace": "gone.csv"}}, axes={"cluster.replication": [1, 3]}, replications=1)
+            trace.unlink()
+            self.assertEqual(nines.run(traced.scenario(0))[DOWN].value, traced[DOWN][0])
 
 
 class Sweeps(Case):
@@ -154,12 +197,21 @@ class Sweeps(Case):
         self.assertEqual(list(frame.columns[:8]), ["brokers", "cluster.brokers", "topology.nodePools.pool.nodes", "cluster.replication",
                                                    "faults.crash.rate", "faults.crash.rate.label", "verdict", "alarms"])
         self.assertEqual(list(zip(frame.brokers, frame["cluster.replication"])), [(1, 1)] * 2 + [(3, 1)] * 2 + [(3, 3)] * 2)
-        self.assertEqual(list(frame.select_dtypes(object)), ["faults.crash.rate.label", "verdict", "alarms"])
+        self.assertEqual(list(frame.select_dtypes(object)), ["faults.crash.rate.label", "verdict", "alarms", "design_verdict"])
         self.assertFalse(frame.isna().all().any())
         self.assertEqual(list(frame.verdict), ["failed"] * 4 + ["passed"] * 2)
         self.assertEqual((SWEEP.verdict, len(SWEEP), SWEEP.units["faults.crash.rate"], SWEEP.units[DOWN]), ("failed", 6, "1/s", "min/year"))
         np.testing.assert_allclose(frame["faults.crash.rate"] * 365.25 * 86400, [3, 6] * 3)
         self.assertIn("client.us-east-1/a.uptime", nines.sweep(SMALL, axes={"cluster.partitions": range(1, 3)}).to_dataframe())
+
+    def test_verdict_frontier_and_best_are_those_of_the_program(self):
+        frame = SWEEP.to_dataframe()
+        self.assertEqual(list(frame.design_verdict), ["missed"] * 4 + ["met"] * 2)
+        self.assertEqual(sorted(frame[DOWN][frame.frontier]), sorted(SWEEP.table("frontier").downtime))
+        SWEEP.save("ranked.h5")
+        recomputed = pd.DataFrame(json.loads(program("report", "ranked.h5", "--format", "json"))["designs"])
+        self.assertEqual(recomputed[["verdict", "frontier", "best"]].values.tolist(), frame[["design_verdict", "frontier", "best"]].values.tolist())
+        self.assertEqual(xarray.load_dataset("ranked.h5")["design.best"].sum(), frame.best.sum())
 
     def test_rows_equal_the_cells_of_the_file(self):
         SWEEP.save("sweep.h5")
@@ -190,6 +242,7 @@ class Sweeps(Case):
         alarmed, emptied = nines.open("alarmed.h5"), nines.open("emptied.h5")
         self.assertEqual([(alarm.kind, alarm.design) for alarm in alarmed.alarms], [("too_small", "cluster.load.processInstances=500/s")])
         self.assertIn("Alarm too_small", repr(alarmed))
+        self.assertEqual((list(alarmed["design_verdict"]), list(alarmed["best"])), (["met", "cannot_work"], [True, False]))
         self.assertEqual((list(emptied["alarms"]), list(emptied[DOWN].isna())), (["none", "too_small"], [False, True]))
         self.assertIn("with an alarm: 1", alarmed.plot().get_legend_handles_labels()[1])
         self.assertIn("not drawn, no value: 1", emptied.plot().get_legend_handles_labels()[1])
@@ -237,7 +290,11 @@ class Errors(Case):
             (nines.UsageError, "no-such-option", lambda: nines.run(SMALL, no_such_option=3)),
             (nines.UsageError, "only on the command line", lambda: nines.run(SMALL, format="csv")),
             (nines.UsageError, "only with axes", lambda: nines.sweep("sweep-camunda-sizes", where="brokers > 1")),
-            (nines.UsageError, "must end in .h5 or .json", lambda: RUN.save("run.csv")),
+            (nines.UsageError, "must end in .h5 or .json", lambda: RUN.save("run.pdf")),
+            (nines.UsageError, "cannot write run.pdf", lambda: nines.run(SMALL, out="run.pdf")),
+            (nines.UsageError, "from 0 to 5", lambda: SWEEP.scenario(6)),
+            (nines.UsageError, "does not contain its scenario", lambda: nines.run(nines.cost(SMALL))),
+            (TypeError, "designs.scenario(row)", lambda: nines.run(SWEEP.to_dataframe().loc[0])),
             (nines.FileError, "cannot write", lambda: RUN.save("no/folder.h5")),
             (TypeError, "not int", lambda: nines.run(3)),
         ]:
@@ -304,6 +361,33 @@ class Files(Case):
         self.assertEqual((nines.open("run.json").verdict, nines.open("run.h5").verdict), ("passed", None))
         self.assertEqual(json.loads(program("run", "run.h5", "--format", "json"))["fingerprint"], RUN.json["fingerprint"])
 
+    def test_save_writes_what_the_option_out_writes(self):
+        for result, command, endings in ((RUN, "run", (".md", ".csv", ".jsonl", ".xml")), (SWEEP, "sweep", (".md", ".xml", ".csv"))):
+            scenario = SMALL if result is RUN else "small.yaml"
+            keys = {} if result is RUN else {"axes": AXES, "where": "cluster.replication <= cluster.brokers", "method": "exact"}
+            getattr(nines, command)(scenario, out=[f"written{ending}" for ending in endings], **keys)
+            for ending in endings:
+                result.save(f"saved{ending}")
+                saved, written = pathlib.Path(f"saved{ending}"), pathlib.Path(f"written{ending}")
+                with self.subTest(command + ending):
+                    if command + ending == "sweep.csv":  # An .h5 file has one text of the method for all designs.
+                        pd.testing.assert_frame_equal(*(pd.read_csv(file).dropna(subset="value").drop(columns="method").reset_index(drop=True)
+                                                        for file in (saved, written)))
+                    elif command + ending == "run.xml":  # It names the file that was run.
+                        self.assertIn('failures="0"', saved.read_text())
+                    else:
+                        self.assertEqual(saved.read_text(), written.read_text())
+
+    def test_pages_need_no_temporary_file(self):
+        SWEEP.save("sweep.html")
+        nines.incident(SMALL, length="10s").save("film.html")
+        nines.report(RUN, out="run.html")
+        for name, is_report in (("sweep.html", True), ("film.html", False), ("run.html", True)):
+            page = pathlib.Path(name).read_text()
+            self.assertEqual('content="nines report"' in page, is_report, name)
+            self.assertIn("small", page)
+            self.assertNotIn(str(TEMPORARY), page)
+
     def test_opens_the_results_of_all_releases(self):
         kinds = {"sweep": nines.Sweep, "designs": nines.Advice, "incident": nines.Incident, "compared": nines.Comparison}
         opened = 0
@@ -315,21 +399,23 @@ class Files(Case):
                     with self.subTest(file), warnings.catch_warnings(action="ignore", category=nines.AlarmWarning):
                         result = nines.open(file)
                         self.assertIs(type(result), kinds.get(file.stem.removeprefix("team-"), nines.Run))
-                        self.assertGreater(len(result.to_dataframe()), 1)
+                        frame = result.to_dataframe()
+                        self.assertGreater(len(frame), 1)
+                        if isinstance(result, (nines.Sweep, nines.Advice)):
+                            self.assertTrue(frame.frontier.any())
+                            self.assertEqual(set(frame.design_verdict[frame.verdict == "failed"]) - {"cannot_work", "unsupported"} - {"missed"}, set())
                         self.assertIn(result.title, repr(result))
                         self.assertIn("<pre", result._repr_html_())
                         opened += 1
         self.assertGreaterEqual(opened, 16)
         self.assertEqual(nines.open("e527e878/run.h5")[DOWN].value, nines.open("e527e878/compared.json")[DOWN][0])
+        older = nines.open("e527e878/designs.h5")
+        self.assertEqual(older["best"].sum(), 1)
+        self.assertGreater(len(nines.cost(older).to_dataframe()), 1)
+        with mock.patch.dict(os.environ, NINES="missing"), self.assertWarnsRegex(nines.NinesWarning, "frontier, best are missing"):
+            self.assertIn(DOWN, nines.open("e527e878/sweep.h5").to_dataframe())
         pathlib.Path("cut.h5").write_bytes(pathlib.Path("695673d/run.h5").read_bytes()[:-5000])  # The first release wrote no checksum.
         self.assertRaisesRegex(nines.FileError, "damaged", nines.open, "cut.h5")
-
-    def test_opens_the_json_of_other_commands(self):
-        for command in ("cost", "explain"):
-            pathlib.Path("other.json").write_text(program(command, "small.yaml", "--format", "json"))
-            result = nines.open("other.json")
-            self.assertIs(type(result), nines.Result)
-            self.assertGreater(len(result.table(result.tables[0])), 0)
 
     def test_refuses_damaged_files_and_other_files(self):
         netCDF4.Dataset("foreign.h5", "w").close()
