@@ -1,7 +1,5 @@
 #include "scenarios/sweep/standings.hpp"
 
-#include "scenarios/run/figures/expect.hpp"
-
 namespace nines::scenarios {
 
 analysis::SweepStandings empty_standings() {
@@ -18,7 +16,7 @@ analysis::SweepStandings::Point unranked_point(const Row& row) {
 analysis::SweepStandings::Point ranked_point(const Row& row, const Overview& overview) {
   analysis::SweepStandings::Point point = unranked_point(row);
   point.is_on_frontier = overview.is_on_frontier(row.point);
-  point.is_best = overview.is_best(row.point) && !row.expectations.empty() && worst(row.expectations) == analysis::Verdict::passed;
+  point.is_best = overview.pick() && overview.is_best(row.point) && analysis::verdict_of(row.expectations, row.alarms).is_met();
   return point;
 }
 

@@ -8,7 +8,7 @@ namespace nines::scenarios {
 
 analysis::SweepStandings empty_standings();                      // With the keys of all verdicts.
 analysis::SweepStandings::Point unranked_point(const Row& row);  // Only the verdict.
-// The row is one of the finished overview. As in the table of a sweep, only a design that passes its expectations can be the best.
+// The row is one of the finished overview. Only a design whose verdict is "met" can be the best.
 analysis::SweepStandings::Point ranked_point(const Row& row, const Overview& overview);
 
 }  // namespace nines::scenarios

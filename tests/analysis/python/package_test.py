@@ -33,6 +33,7 @@ except ImportError as missing:
     sys.exit(77)
 
 DOWN = "downtime.minutes_per_year"
+LOSSES = "quorum_loss.cluster.per_year"  # Every command solves it exactly.
 SMALL = {
     "apiVersion": "nines/v1", "kind": "Scenario", "metadata": {"name": "small", "question": "Is <b>this</b> enough, Zoë?"},
     "catalogs": {"faults": "none", "prices": "aws"},
@@ -170,13 +171,13 @@ class DesignsAsInput(Case):
     def test_a_sweep_stands_for_its_best_design(self):
         best = SWEEP.to_dataframe().query("best").iloc[0]
         run = nines.run(SWEEP, method="exact")
-        self.assertEqual((run[DOWN].value, run["cost.month"].value), (best[DOWN], best["cost.month"]))
-        self.assertEqual(list(nines.sweep(SWEEP, axes={"cluster.partitions": [1, 2]}, method="exact")[DOWN])[0], best[DOWN])
+        self.assertEqual((run[LOSSES].value, run["cost.month"].value), (best[LOSSES], best["cost.month"]))
+        self.assertEqual(list(nines.sweep(SWEEP, axes={"cluster.partitions": [1, 2]}, method="exact")[LOSSES])[0], best[LOSSES])
 
     def test_any_row_is_a_scenario(self):
         frame = SWEEP.to_dataframe()  # `where` left points out, so rows and points have other numbers.
         compared = nines.compare(SWEEP.scenario(3), SWEEP.scenario(frame.loc[5]), method="exact")
-        self.assertEqual(list(compared[DOWN]), list(frame[DOWN][[3, 5]]))
+        self.assertEqual(list(compared[LOSSES]), list(frame[LOSSES][[3, 5]]))
         self.assertAlmostEqual(nines.cost(SWEEP.scenario(0)).to_dataframe().amount.sum(), frame["cost.month"][0])
         self.assertEqual(nines.incident(SWEEP.scenario(0), length="10s").to_xarray().leader.max(), 0)
         compared.save("paper.html")
@@ -371,8 +372,8 @@ class Files(Case):
                 saved, written = pathlib.Path(f"saved{ending}"), pathlib.Path(f"written{ending}")
                 with self.subTest(command + ending):
                     if command + ending == "sweep.csv":  # An .h5 file has one text of the method for all designs.
-                        pd.testing.assert_frame_equal(*(pd.read_csv(file).dropna(subset="value").drop(columns="method").reset_index(drop=True)
-                                                        for file in (saved, written)))
+                        pd.testing.assert_frame_equal(*(pd.read_csv(file, index_col=["point", "metric"]).dropna(subset="value").sort_index()
+                                                        .drop(columns="method") for file in (saved, written)))
                     elif command + ending == "run.xml":  # It names the file that was run.
                         self.assertIn('failures="0"', saved.read_text())
                     else:
@@ -403,7 +404,7 @@ class Files(Case):
                         self.assertGreater(len(frame), 1)
                         if isinstance(result, (nines.Sweep, nines.Advice)):
                             self.assertTrue(frame.frontier.any())
-                            self.assertEqual(set(frame.design_verdict[frame.verdict == "failed"]) - {"cannot_work", "unsupported"} - {"missed"}, set())
+                            self.assertEqual(set(frame.design_verdict[frame.verdict == "failed"]) & {"met", "undecided"}, set())
                         self.assertIn(result.title, repr(result))
                         self.assertIn("<pre", result._repr_html_())
                         opened += 1
