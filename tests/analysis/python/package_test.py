@@ -178,8 +178,9 @@ class DesignsAsInput(Case):
         frame = SWEEP.to_dataframe()  # `where` left points out, so rows and points have other numbers.
         compared = nines.compare(SWEEP.scenario(3), SWEEP.scenario(frame.loc[5]), method="exact")
         self.assertEqual(list(compared[LOSSES]), list(frame[LOSSES][[3, 5]]))
-        self.assertAlmostEqual(nines.cost(SWEEP.scenario(0)).to_dataframe().amount.sum(), frame["cost.month"][0])
-        self.assertEqual(nines.incident(SWEEP.scenario(0), length="10s").to_xarray().leader.max(), 0)
+        self.assertAlmostEqual(nines.cost(SWEEP.scenario(2)).to_dataframe().amount.sum(), frame["cost.month"][2])
+        played = nines.incident(SWEEP.scenario(2), fault="crash", for_="5s", length="80s")
+        self.assertIn("replication: 1", played.attrs["scenario_text"])
         compared.save("paper.html")
         self.assertNotIn(str(TEMPORARY), pathlib.Path("paper.html").read_text())
 
