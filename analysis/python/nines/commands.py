@@ -58,9 +58,11 @@ def sweep(scenario: Scenario, *, vary: Mapping[str, Any] | None = None, axes: Ma
     """Answers all combinations of some values. `method` is "simulate", "exact" or "adaptive".
 
     `vary={"members": [3, 5]}` is --vary: a short name moves all values that belong together. `axes`, `where`, `expect` and `repeats` are
-    the keys of a sweep file. Without `vary` and `axes`, `scenario` must define the sweep.
+    the keys of a sweep file. With `vary` alone, `expect` replaces the scenario's rules. Without `vary` and `axes`, `scenario` must define the sweep.
     With `out="FILE.h5"`, an interrupted sweep keeps its journal, and `resume=True` continues it.
     """
+    if vary and axes is None and expect is not None:
+        set, expect = {**(set or {}), "expect": [expect] if isinstance(expect, str) else expect}, None
     keys = {key: value for key, value in {"axes": axes, "where": where, "expect": expect, "repeats": repeats}.items() if value is not None}
     if keys and axes is None:
         raise UsageError(f"{' and '.join(keys)}= can be used only with axes=; a sweep file has its own")

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 from . import arguments, process
-from .errors import ANSWERED, NinesWarning, failure
+from .errors import ANSWERED, NinesWarning, UsageError, failure
 from .progress import ProgressLine
 
 
@@ -56,7 +56,12 @@ class Design:
 
     def save(self, path: "str | os.PathLike[str]") -> None:
         """Writes a scenario file. A trace or a catalogue that only the result still has is written next to it."""
-        self.source.printed(*arguments.options({"write": os.path.expanduser(path), "only": self.point}))
+        try:
+            self.source.printed(*arguments.options({"write": os.path.expanduser(path), "only": self.point}))
+        except UsageError as error:
+            if self.point is not None:
+                raise
+            raise UsageError(f"{error}\nIn Python, designs.scenario(row) chooses a design.") from None
 
 
 def call(command: str, words: Sequence[str], folder: pathlib.Path) -> bytes:

@@ -184,6 +184,12 @@ class DesignsAsInput(Case):
         compared.save("paper.html")
         self.assertNotIn(str(TEMPORARY), pathlib.Path("paper.html").read_text())
 
+    def test_a_design_of_short_names_has_all_its_values(self):
+        sizes = nines.sweep("etcd-three-zones", vary={"members": range(3, 6, 2)}, rtt="2ms", expect="cost.month >= 600 USD")
+        self.assertEqual((list(sizes["members"]), list(sizes["best"])), ([3, 5], [False, True]))
+        self.assertAlmostEqual(nines.cost(sizes).to_dataframe().amount.sum(), sizes["cost.month"][1])
+        self.assertGreater(sizes["cost.month"][1], sizes["cost.month"][0])
+
     def test_a_design_keeps_a_trace_whose_file_is_gone(self):
         trace = pathlib.Path("gone.csv")
         trace.write_text("start,end,element\n3600,7200,pool-0\n40000000,40000060,pool-1\n")
