@@ -45,7 +45,7 @@ def measured(name, text, jobs, folder):
     with open(sweep, "w") as file:
         file.write(text)
     with open(os.path.join(folder, "err"), "w+") as err:
-        process = subprocess.Popen([NINES, "sweep", sweep, "-o", out, "--jobs", str(jobs)], stdout=subprocess.DEVNULL, stderr=err)
+        process = subprocess.Popen([NINES, "sweep", sweep, "-o", out, "--jobs", str(jobs), "--verbose"], stdout=subprocess.DEVNULL, stderr=err)
         _, status, usage = os.wait4(process.pid, 0)
         err.seek(0)
         said = err.read()

@@ -4,12 +4,13 @@
 #include <array>
 #include <cmath>
 #include <cstddef>
+#include <functional>
 #include <utility>
 
 namespace nines::analysis {
 namespace {
 
-using Penalties = std::array<float, 4>;                          // Less is better in each.
+using Penalties = std::array<float, 4 + Aims::most_others>;                          // Less is better in each.
 constexpr double minutes_in_a_percent = 365.25 * 24 * 60 / 100;  // Tables print the downtime as a percentage of uptime.
 
 // Rounds to `digits` significant digits, but to whole numbers at most, as tables do.
@@ -20,7 +21,14 @@ float as_printed(double value, int digits) {
   return static_cast<float>(std::round(value / unit) * unit);
 }
 
-bool is_no_worse(const Penalties& a, const Penalties& b) { return a[1] <= b[1] && a[2] <= b[2] && a[3] <= b[3]; }
+// Tables print a time with two digits in a unit that fits its size.
+float with_two_digits(float figure) {
+  const auto value = static_cast<double>(figure);
+  const double scale = std::isfinite(value) && value > 1 ? std::pow(10, std::floor(std::log10(value))) : 1;
+  return as_printed(value / scale, 2) * static_cast<float>(scale);
+}
+
+bool is_no_worse(const Penalties& a, const Penalties& b) { return std::equal(a.begin() + 1, a.end(), b.begin() + 1, std::less_equal()); }
 
 }  // namespace
 
@@ -33,6 +41,7 @@ std::vector<bool> pareto_frontier(std::span<const Aims> designs) {
     const Aims& aims = designs[i];
     if (std::isnan(aims.downtime)) continue;
     order.push_back({{as_printed(aims.cost, 2), printed_downtime(aims.downtime), as_printed(aims.quorum_losses, 2), as_printed(-aims.throughput, 3)}, i});
+    std::transform(aims.others.begin(), aims.others.end(), order.back().first.end() - Aims::most_others, with_two_digits);
   }
   std::sort(order.begin(), order.end());
   std::vector<bool> frontier(designs.size());

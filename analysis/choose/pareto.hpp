@@ -1,6 +1,8 @@
-// The Pareto frontier of designs over cost and three aims: little downtime, few quorum losses and a high throughput.
+// The Pareto frontier of designs over cost and three aims: little downtime, few quorum losses and a high throughput. A sweep may add others.
 #pragma once
 
+#include <array>
+#include <cstddef>
 #include <limits>
 #include <span>
 #include <vector>
@@ -14,9 +16,11 @@ struct Aims {
   double downtime = unknown;       // Minutes a year.
   double quorum_losses = unknown;  // A year.
   double throughput = unknown;     // A second, while everything runs.
+  static constexpr std::size_t most_others = 6;
+  std::array<float, most_others> others{};  // Further figures, such as the RPO. Less is better in each.
 };
 
-// For each design, whether it is on the frontier: no other design is at least as good in all four figures and better in one. Figures are compared as
+// For each design, whether it is on the frontier: no other design is at least as good in all figures and better in one. Figures are compared as
 // tables print them, with two or three digits, so noise in further digits puts no design on the frontier.
 // An unknown figure counts as the worst. A design without a downtime is never on the frontier.
 std::vector<bool> pareto_frontier(std::span<const Aims> designs);

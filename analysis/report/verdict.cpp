@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "analysis/choose/pareto.hpp"
+#include "analysis/report/detail/tie_break.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -115,10 +116,20 @@ bool DesignRank::operator<(const DesignRank& other) const {
   const auto key = [](const DesignRank& rank) {
     const bool is_enough = rank.is_judged && rank.kind == DesignVerdict::Kind::met;
     const float down = printed_downtime(rank.downtime);
-    return std::tuple(rank.kind, rank.missed, is_enough ? 0 : down, rank.cost, rank.alarms, printed_minutes(rank.failed_requests), down,
-                      -rank.throughput, rank.failed_requests, rank.downtime);
+    return std::tuple(rank.kind, rank.missed, is_enough ? 0 : down, printed_cost(rank.cost), rank.alarms, printed_minutes(rank.failed_requests), down,
+                      -std::round(rank.throughput), rank.cost, -rank.throughput, rank.failed_requests, rank.downtime);
   };
   return key(*this) < key(other);
+}
+
+double printed_cost(double amount) { return amount >= 10 ? std::round(amount) : std::round(100 * amount) / 100; }
+
+std::string tie_break_said(const DesignRank& first, const DesignRank& second) {
+  if (first.alarms < second.alarms) return "has the fewest alarms";
+  if (printed_minutes(first.failed_requests) < printed_minutes(second.failed_requests)) return "lets the fewest requests fail";
+  if (printed_downtime(first.downtime) < printed_downtime(second.downtime)) return "has the least downtime";
+  if (std::round(first.throughput) > std::round(second.throughput)) return "has the highest throughput";
+  return "ties for the least downtime";
 }
 
 double failed_requests_of(const Metrics& metrics) {

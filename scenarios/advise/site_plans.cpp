@@ -29,7 +29,7 @@ class SitePlanner {
     const world::Options world = to_world(*scenario);
     for (const Excess& excess : excesses_of(*scenario, world, choices_.cluster)) {
       if (excess.subject == "election_timeout" && !needs_.start) {
-        const double least_s = scenario->clusters[choices_.cluster].support.round_trips * longest_round_trip_s(world, choices_.cluster);
+        const double least_s = least_election_timeout(scenario->clusters[choices_.cluster], world, choices_.cluster).seconds;
         site.election_timeout = from_seconds(std::ceil(least_s));
       } else if (excess.subject != "arm" && excess.subject != "iops" && excess.subject != "replication") {  // These depend on the design.
         site.unsupported += (site.unsupported.empty() ? "" : ". ") + excess.sentence;

@@ -21,7 +21,7 @@ bool is_of_the_design(const std::string& path) {
   return true;
 }
 
-constexpr const char *number_of_machines = "the number of machines", *number_of_brokers = "the number of brokers and partitions";
+constexpr const char *number_of_machines = "the number of machines", *number_of_brokers = "the number of brokers", *number_of_partitions = "the number of partitions", *number_of_replicas = "the number of replicas";
 
 // If only one of two scenarios has a section, the defaults of that section appear as differences. They apply to the other scenario too.
 bool is_a_default_of_both(const ChangedSetting& changed) {
@@ -63,8 +63,9 @@ std::string subject_of(const ChangedSetting& changed) {
   if (has(".profile") || has(".raft")) return "the product, its version or its timers";
   if (has(".components")) return "the components";
   if (has(".load")) return "the load";
-  if (has(".replication")) return "the number of replicas";
-  if (has(".brokers") || has(".partitions")) return number_of_brokers;
+  if (has(".replication")) return number_of_replicas;
+  if (has(".partitions")) return number_of_partitions;
+  if (has(".brokers")) return number_of_brokers;
   if (has(".spread") || has(".placement")) return "the placement of replicas";
   if (has(".nodePool")) return number_of_machines;
   return "other settings of the cluster";
@@ -138,8 +139,16 @@ std::vector<std::string> subjects_of(const std::vector<ChangedSetting>& changed)
     std::string subject = subject_of(one);
     if (std::find(subjects.begin(), subjects.end(), subject) == subjects.end()) subjects.push_back(std::move(subject));
   }
-  if (std::find(subjects.begin(), subjects.end(), number_of_brokers) != subjects.end())  // More brokers need more machines, so this is one change.
-    subjects.erase(std::remove(subjects.begin(), subjects.end(), number_of_machines), subjects.end());
+  const auto first_of = [&](const char* subject) {
+    return std::find_if(changed.begin(), changed.end(), [&](const ChangedSetting& one) { return subject_of(one) == subject; });
+  };
+  const auto brokers = first_of(number_of_brokers), replicas = first_of(number_of_replicas);
+  if (brokers == changed.end()) return subjects;
+  // Machines and partitions grow with the brokers, and so do the replicas if every broker holds one. That is one change.
+  std::erase(subjects, number_of_machines);
+  if (replicas != changed.end() && replicas->base == brokers->base && replicas->head == brokers->head) std::erase(subjects, number_of_replicas);
+  if (std::erase(subjects, number_of_partitions) > 0)
+    std::replace(subjects.begin(), subjects.end(), std::string(number_of_brokers), std::string("the number of brokers and partitions"));
   return subjects;
 }
 

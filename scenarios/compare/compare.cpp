@@ -188,6 +188,12 @@ analysis::Sheet price(const std::vector<Line>& lines) {
 // The price of one avoided minute of downtime.
 double per_minute(double per_month, double minutes_a_year) { return per_month * 12 / minutes_a_year; }
 
+// For an amount that is divided by a difference in downtime, which is not known to more than two digits.
+std::string rough_money_said(double amount, const std::string& currency) {
+  const double unit = amount < 100 ? 0 : std::pow(10, std::floor(std::log10(amount)) - 1);
+  return analysis::money_said(unit > 0 ? std::round(amount / unit) * unit : amount, currency);
+}
+
 // The index of the line's cluster in its scenario. Absent if only the metrics are known.
 std::optional<std::size_t> index_of(const Line& line) {
   if (line.side->scenario == nullptr) return std::nullopt;
@@ -265,7 +271,7 @@ std::optional<double> hourly_cost(const std::vector<Line>& lines, const std::str
 // `saved` is in minutes a year, has a value and is certainly positive. `extra` is what that costs a month.
 std::string worth_sentence(const analysis::Difference& saved, double extra, std::optional<double> hourly, const std::string& currency) {
   const auto even_at = [&](double minutes) { return 60 * per_minute(extra, minutes); };
-  const std::string limit = analysis::money_said(even_at(*saved.value), currency);
+  const std::string limit = rough_money_said(even_at(*saved.value), currency);
   if (!hourly) return "It is worth the money where an hour of downtime costs you more than " + limit + '.';
   const char* verdict = *hourly > even_at(*saved.low)                  ? "it is worth it"
                         : saved.high && *hourly < even_at(*saved.high) ? "it is not worth it"
@@ -283,8 +289,8 @@ void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answ
   std::optional<double> dearer;  // How much more HEAD costs a month than BASE.
   if (paid != nullptr && pays != nullptr && paid->value && pays->value && paid->unit == pays->unit) dearer = *pays->value - *paid->value;
   const std::string money = pays == nullptr ? std::string() : money_of(*pays);
-  if (!head_is_better && !base_is_better) {
-    std::string sentence = more.value && *more.value == 0 ? "Both are down for equally long" : "It is uncertain which of the two is down less";
+  if (are_down_alike(*was, *is) || (!head_is_better && !base_is_better)) {
+    std::string sentence = more.value && *more.value == 0 ? "Both are down for equally long" : are_down_alike(*was, *is) ? "Both are down about " + analysis::time_said(60 * is->value.value_or(0)) + " a year" : "It is uncertain which of the two is down less";
     if (dearer && std::fabs(*dearer) >= 0.5)
       sentence +=
           "; " + analysis::plain(*dearer > 0 ? base.name : head.name) + " costs " + analysis::money_said(std::fabs(*dearer), money) + " a month less";
@@ -310,7 +316,7 @@ void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answ
     return;
   }
   answer.sentences.push_back(sentence + ", for " + analysis::money_said(extra, money) +
-                             " a month more: " + analysis::money_said(per_minute(extra, minutes), money) + " for each minute saved.");
+                             " a month more: " + rough_money_said(per_minute(extra, minutes), money) + " for each minute saved.");
   if (!base.is_ruled_out() && !head.is_ruled_out())
     answer.sentences.push_back(worth_sentence(scaled(more, head_is_better ? -1 : 1), extra, hourly_cost({base, head}, money), money));
 }
@@ -381,7 +387,7 @@ void add_worth(const std::vector<Line>& all_lines, const std::vector<DesignColum
       words = ruled_out.empty() ? "the cheapest" : "the cheapest that is not ruled out";
     else if (one.per_minute)
       words =
-          analysis::money_said(*one.per_minute, money_of(*line.cost(named::cost_month))) + " for each minute saved, against " + lines[*one.against].name;
+          rough_money_said(*one.per_minute, money_of(*line.cost(named::cost_month))) + " for each minute saved, against " + lines[*one.against].name;
     else
       words = (one.beyond_doubt ? "down less than " : "not measurably better than ") + lines[*one.against].name;
     if (!one.beaten) worth_it.push_back(analysis::plain(line.name));
@@ -406,7 +412,9 @@ analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vecto
   answer.table = comparison_table(columns);
   if (lines.size() == 2) {
     add_verdict(lines[0], lines[1], answer);
+    const Metric *one = lines[0].find(named::downtime), *other = lines[1].find(named::downtime);
     for (const RankedPair& pair : rankings) {
+      if (one != nullptr && other != nullptr && are_down_alike(*one, *other)) continue;
       const std::vector<std::string> sentences = ranking_sentences(pair);
       answer.sentences.insert(answer.sentences.begin() + (answer.sentences.empty() ? 0 : 1), sentences.begin(), sentences.end());
     }

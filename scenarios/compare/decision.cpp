@@ -4,6 +4,8 @@
 #include <cmath>
 #include <set>
 
+#include "analysis/report/detail/tie_break.hpp"
+#include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/run/figures/expect.hpp"
@@ -39,8 +41,12 @@ bool have_comparable_bills(const std::vector<JudgedSide>& all) {
   return units.size() == 1;
 }
 
+bool cost_the_same(const JudgedSide& one, const JudgedSide& other) {
+  return analysis::printed_cost(one.cost.value_or(0)) == analysis::printed_cost(other.cost.value_or(0));
+}
+
 bool is_surely_down_less(const JudgedSide& one, const JudgedSide& other) {
-  return one.down != nullptr && other.down != nullptr && change_of(*one.side, *other.side, *one.down, *other.down).by.low.value_or(0) > 0;
+  return one.down != nullptr && other.down != nullptr && !are_down_alike(*one.down, *other.down) && change_of(*one.side, *other.side, *one.down, *other.down).by.low.value_or(0) > 0;
 }
 
 // Absent if only the metrics are known.
@@ -92,7 +98,8 @@ void decide_by_downtime(const std::string& among, const KnownOfAll& known, Decis
       !known.price ? end : std::min_element(all.begin(), end, [](const JudgedSide& a, const JudgedSide& b) { return a.cost < b.cost; });
   if (cheapest != end && !is_surely_down_less(all.front(), *cheapest)) {
     std::rotate(all.begin(), cheapest, cheapest + 1);
-    decision.reason = among + "is the cheapest, and no other is measurably more available.";
+    const bool is_alone = std::none_of(all.begin() + 1, end, [&](const JudgedSide& other) { return cost_the_same(all.front(), other); });
+    decision.reason = among + (is_alone ? "is the cheapest" : "costs no more than any other") + ", and no other is measurably more available.";
     return;
   }
   decision.reason = std::string(known.price ? "It is not the cheapest. " : "") + "No design has requirements that say what is enough.";
@@ -115,6 +122,8 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
     decision.reason = "Each is judged by its own, so none is recommended.";
   } else if (known.total) {
     decision.reason = among + "has the lowest sum of the bill and the cost of downtime.";
+  } else if (known.requirements && known.price && cost_the_same(all[0], all[1])) {
+    decision.reason = "Of the designs that meet every requirement at the lowest price, it " + analysis::tie_break_said(rank_of(all[0], known), rank_of(all[1], known)) + '.';
   } else if (known.requirements) {
     decision.reason = among + (known.price ? "is the cheapest." : "lets the fewest requests fail. The bills cannot be compared.");
   } else {
@@ -123,6 +132,10 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
 }
 
 }  // namespace
+
+bool are_down_alike(const analysis::Metric& one, const analysis::Metric& other) {
+  return one.value && other.value && analysis::time_said(60 * *one.value) == analysis::time_said(60 * *other.value);
+}
 
 bool has_requirements(const Side& side) { return side.scenario != nullptr && !side.scenario->expect.empty(); }
 

@@ -38,4 +38,7 @@ Decision decide(const std::vector<Side>& sides);
 
 bool has_requirements(const Side& side);
 
+// Whether two downtimes are printed as the same figure. Their difference is then too small to choose by, however exactly it is known.
+bool are_down_alike(const analysis::Metric& one, const analysis::Metric& other);
+
 }  // namespace nines::scenarios

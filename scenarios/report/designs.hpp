@@ -64,6 +64,10 @@ struct Designs {
   Counts counts{};
   std::optional<std::size_t> detailed{};  // The design that the page shows in detail.
   std::shared_ptr<const Paper> paper{};   // Of an advice or a comparison. Null for an advice that an earlier release stored.
+  // Of a sweep: see Overview::reason(), extremes() and aims_said().
+  std::string reason{}, aims{};
+  bool is_chosen_by_price = true;
+  std::vector<analysis::AnswerLine> extremes{};
 };
 
 // A page shows no more.

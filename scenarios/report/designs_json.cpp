@@ -12,6 +12,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "analysis/report/detail/verdict.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/report/answer_parts.hpp"
 #include "scenarios/sweep/aims.hpp"
@@ -187,7 +188,8 @@ Json row_json(const DesignRow& design, const std::vector<PageMetric>& metrics) {
   for (const analysis::Alarm& alarm : design.alarms) alarms.push_back(alarm.text);
   return {{"figures", std::move(figures)},       {"verdict", analysis::word(design.expectations)},
           {"frontier", !design.is_beaten},       {"best", design.is_best},
-          {"replications", design.replications}, {"alarms", std::move(alarms)}};
+          {"replications", design.replications}, {"alarms", std::move(alarms)},
+ {"works", analysis::verdict_of({}, design.alarms).is_met()}};
 }
 
 }  // namespace
@@ -208,6 +210,8 @@ std::string designs_json(const Designs& designs) {
     rows.back()["at"] = at[r];
     rows.back()["limits"] = set;
   }
+  Json extremes = Json::array();
+  for (const analysis::AnswerLine& line : designs.extremes) extremes.push_back(line.figure + ": " + line.words + '.');
   const Designs::Counts& counts = designs.counts;
   const Json all{{"kind", kinds.at(static_cast<std::size_t>(designs.kind))},
                  {"name", designs.name},
@@ -228,6 +232,10 @@ std::string designs_json(const Designs& designs) {
                  {"traded_metrics", designs.traded_metrics},
                  {"limits", std::move(limits)},
                  {"chosen", index(designs.chosen)},
+                 {"reason", designs.reason},
+                 {"chosen_by_price", designs.is_chosen_by_price},
+                 {"extremes", std::move(extremes)},
+                 {"aims", designs.aims},
                  {"detailed", index(designs.detailed)},
                  {"rows", std::move(rows)}};
   return all.dump(-1, ' ', false, Json::error_handler_t::replace);

@@ -211,6 +211,14 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
   // Without conditions, the table of the answer would repeat that of the page.
   if (has_conditions && !advice) designs.answer.table = design_table(space, overview, rows, {});
 
+  designs.aims = overview.aims_said("downtime");
+  if (!advice) designs.extremes = overview.extremes();
+  if (!advice && overview.pick()) {
+    Overview::Reason reason = overview.reason();
+    designs.reason = std::move(reason.words);
+    designs.is_chosen_by_price = reason.is_price;
+  }
+
   std::optional<std::size_t> picked = advice ? digests.index_of(advice->point) : std::nullopt;
   if (!picked && overview.pick()) picked = digests.index_of(overview.pick()->point);
   std::vector<bool> frontier(size), best(size);

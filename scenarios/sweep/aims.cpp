@@ -9,6 +9,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/sweep/rows.hpp"
+#include "sim/base/check.hpp"
 
 namespace nines::scenarios {
 
@@ -45,7 +46,7 @@ void keep_cluster(const std::string& cluster, analysis::Metrics& metrics) {
   });
 }
 
-analysis::Aims aims_of(const analysis::Metrics& metrics) {
+analysis::Aims aims_of(const analysis::Metrics& metrics, std::span<const std::string> others) {
   // What was never seen has only an upper limit, which is the cautious figure.
   const auto at_most = [](const analysis::Metric* metric) {
     return metric == nullptr ? analysis::Aims::unknown : metric->value.value_or(metric->high.value_or(analysis::Aims::unknown));
@@ -53,10 +54,16 @@ analysis::Aims aims_of(const analysis::Metrics& metrics) {
   const auto value = [](const analysis::Metric* metric) {
     return metric == nullptr ? analysis::Aims::unknown : metric->value.value_or(analysis::Aims::unknown);
   };
-  return {.cost = value(find(metrics, analysis::named::cost_month)),
+  analysis::Aims aims{.cost = value(find(metrics, analysis::named::cost_month)),
           .downtime = at_most(most_down(metrics)),
           .quorum_losses = at_most(worst_of(metrics, analysis::named::quorum_per_year)),
           .throughput = value(worst_of(metrics, analysis::named::throughput_healthy))};
+  SIM_CHECK(others.size() <= aims.others.size(), "the frontier has room for all metrics of the axes");
+  for (std::size_t i = 0; i < others.size(); ++i) {
+    const analysis::Metric* metric = worst_of(metrics, others[i]);
+    aims.others.at(i) = static_cast<float>(others[i] == analysis::named::requests_succeeded ? 1 - value(metric) : at_most(metric));
+  }
+  return aims;
 }
 
 std::vector<bool> frontier_of(const Space& space, std::span<const std::uint64_t> points, std::span<const analysis::Aims> aims) {

@@ -20,7 +20,8 @@ const analysis::Metric* worst_of(const analysis::Metrics& metrics, std::string_v
 std::string varied_cluster(const Space& space);
 void keep_cluster(const std::string& cluster, analysis::Metrics& metrics);  // Removes the metrics of other clusters, unless `cluster` is empty.
 
-analysis::Aims aims_of(const analysis::Metrics& metrics);
+// `others` names further metrics that count, as metrics_of_axes() gives them.
+analysis::Aims aims_of(const analysis::Metrics& metrics, std::span<const std::string> others = {});
 
 // For each of `points`, whether it is on the frontier of the points that have the same conditions. `aims` has one element for each point.
 std::vector<bool> frontier_of(const Space& space, std::span<const std::uint64_t> points, std::span<const analysis::Aims> aims);

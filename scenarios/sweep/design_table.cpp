@@ -218,6 +218,7 @@ class DesignTable {
     }
     line.verdict = verdict_cell(row);
     if (overview_.is_best(row.point) && line.verdict.starts_with("pass")) line.verdict.replace(0, 4, "best");
+    if (overview_.is_best(row.point) && row.expectations.empty() && !overview_.has_conditions()) line.verdict.insert(0, "best");
     const bool shows_only_best = overview_.has_conditions() && !shows_all_ && !order_;
     if (!shows_only_best && overview_.is_on_frontier(row.point)) line.verdict += line.verdict.empty() ? "*" : " *";
     line.error = widest_side(most_down(row.metrics));
@@ -279,8 +280,8 @@ class DesignTable {
     std::vector<std::string>& notes = table.notes;
     if (!equal_.empty()) notes.push_back(fmt::format("In all rows: {}.", fmt::join(equal_, "; ")));
     if (has_verdict("*"))
-      notes.push_back(fmt::format("{} in cost, uptime, quorum losses and throughput.",
-                                  all_verdicts_are("*") ? "These are the frontier: no design beats one of them" : "* Frontier: no design beats it"));
+      notes.push_back(fmt::format("{} in {}.", all_verdicts_are("*") ? "These are the frontier: no design beats one of them" : "* Frontier: no design beats it",
+                                  overview_.aims_said("uptime")));
     if (has_verdict("!")) notes.emplace_back("! It has an alarm: --section point_alarms lists them.");
     if (has_verdict("open")) notes.emplace_back("open: the 95 % interval neither meets nor misses an expectation.");
     if (!missing_.empty())

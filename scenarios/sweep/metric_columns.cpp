@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <cmath>
 #include <utility>
 
@@ -58,7 +59,7 @@ analysis::AnswerTable::Heading column_heading(std::string_view name, std::string
                                                                                          {named::failover_per_year, "Failovers"},
                                                                                          {named::latency_p99, "Latency p99"},
                                                                                          {"rto.site-loss", "Location lost: RTO"},
-                                                                                         {"rpo.site-loss", "Location lost: RPO"}}};
+                                                                                         {"rpo.site-loss", "Location lost: mean RPO"}}};
   const auto* const known = std::find_if(titles.begin(), titles.end(), [&](const auto& one) { return one.first == name; });
   analysis::AnswerTable::Heading heading{std::string(known == titles.end() ? name : known->second), {}, analysis::AnswerTable::Align::right};
   switch (column_quantity(name)) {
@@ -70,6 +71,13 @@ analysis::AnswerTable::Heading column_heading(std::string_view name, std::string
     default: break;
   }
   return heading;
+}
+
+std::string column_called(std::string_view name) {
+  std::string title = column_heading(name, {}).title;
+  const bool is_abbreviation = title.size() > 1 && std::isupper(static_cast<unsigned char>(title[1])) != 0;
+  if (!is_abbreviation) title[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(title[0])));
+  return title;
 }
 
 std::string column_cell(const analysis::Metric& metric) {

@@ -21,4 +21,6 @@ analysis::AnswerTable::Heading column_heading(std::string_view name, std::string
 // The unit of a cell is left to the heading, except for times and shares. What was never seen prints as its bound: "≤ 0.3".
 std::string column_cell(const analysis::Metric& metric);
 
+std::string column_called(std::string_view name);  // Its heading inside a sentence: "failover p99", "RPO".
+
 }  // namespace nines::scenarios

@@ -7,12 +7,15 @@
 #include <tuple>
 #include <utility>
 
+#include "analysis/report/detail/tie_break.hpp"
 #include "analysis/report/detail/verdict.hpp"
+#include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "scenarios/sweep/conditions.hpp"
+#include "scenarios/sweep/metric_columns.hpp"
 #include "sim/base/hash.hpp"
 
 namespace nines::scenarios {
@@ -63,7 +66,7 @@ Overview::Standing Overview::standing_of(const Figures& figures) const {
 
 bool Overview::ranks_before(const Figures& one, const Figures& other) const { return standing_of(one) < standing_of(other); }
 
-Overview::Overview(const Space& space) : space_(&space), cluster_(varied_cluster(space)) {}
+Overview::Overview(const Space& space) : space_(&space), cluster_(varied_cluster(space)), timeouts_(TimeoutAxis::of(space)), traded_(metrics_of_axes(space)) {}
 
 analysis::Aims Overview::aims_at(const Figures& figures) const {
   return {.cost = one_currency_ ? figures.cost : none,
@@ -92,7 +95,8 @@ void Overview::add(const Row& row) {
     }
   }
   figures.history = hash_of(row.fingerprint);
-  const analysis::Aims aims = aims_of(metrics);
+  const analysis::Aims aims = aims_of(metrics, traded_);
+  if (!traded_.empty()) of_traded_.push_back(aims.others);
   figures.quorum_losses = aims.quorum_losses;
   figures.throughput = aims.throughput;
   figures.missed =
@@ -147,14 +151,91 @@ void Overview::mark_frontier() {
   for (const Figures& figures : points_) {
     points.push_back(figures.point);
     aims.push_back(aims_at(figures));
+    if (!traded_.empty()) aims.back().others = of_traded_[aims.size() - 1];
   }
   const std::vector<bool> marks = frontier_of(*space_, points, aims);
   for (std::size_t i = 0; i < marks.size(); ++i) points_[i].is_on_frontier = marks[i];
 }
 
+// A metric that is the same for all designs decides nothing, so it is not named.
+std::string Overview::aims_said(std::string_view downtime) const {
+  std::vector<std::string> words{"cost", std::string(downtime), "quorum losses", "throughput"};
+  for (std::size_t i = 0; i < traded_.size(); ++i) {
+    const auto differ = [i](const auto& a, const auto& b) { return a.at(i) != b.at(i) && !(std::isnan(a.at(i)) && std::isnan(b.at(i))); };
+    if (std::adjacent_find(of_traded_.begin(), of_traded_.end(), differ) != of_traded_.end()) words.push_back(column_called(traded_[i]));
+  }
+  return analysis::listed(words);
+}
+
+void Overview::choose_timeouts() {
+  if (!timeouts_) return;
+  std::map<std::uint64_t, std::vector<Figures*>> lines;
+  for (Figures& figures : points_)
+    if (figures.has_figures && figures.verdict == analysis::DesignVerdict::Kind::met) lines[timeouts_->line_of(figures.point)].push_back(&figures);
+  for (const auto& [line, working] : lines) {
+    const auto fewest_alarms = (*std::min_element(working.begin(), working.end(), [](const Figures* a, const Figures* b) { return a->alarms < b->alarms; }))->alarms;
+    std::vector<std::uint64_t> candidates;
+    for (const Figures* figures : working)
+      if (figures->alarms == fewest_alarms) candidates.push_back(figures->point);
+    const std::uint64_t preferred = timeouts_->preferred(candidates);
+    for (Figures* figures : working) figures->is_passed_over = figures->point != preferred;
+  }
+}
+
+bool Overview::varies_only_timeout() const {
+  return timeouts_ && points_.size() > 1 && std::all_of(points_.begin(), points_.end(), [&](const Figures& figures) {
+           return timeouts_->line_of(figures.point) == timeouts_->line_of(points_.front().point);
+         });
+}
+
+// The best other design that meets every expectation, and costs what the pick costs. Under several conditions, it is compared at those of the pick.
+const Overview::Figures* Overview::rival_at_same_price() const {
+  const Figures& picked = figures_at(pick_.value().point);
+  const auto price = [&](const Figures& figures) { return analysis::printed_cost(standing_of(figures).rank.cost); };
+  const std::uint64_t conditions = parts_of(*space_, picked.point).conditions;
+  const Figures* rival = nullptr;
+  for (const Figures& figures : points_) {
+    if (&figures == &picked || !figures.has_figures || figures.verdict != analysis::DesignVerdict::Kind::met || price(figures) != price(picked)) continue;
+    if ((figures.is_passed_over && best_.size() == 1) || parts_of(*space_, figures.point).conditions != conditions) continue;
+    if (rival == nullptr || ranks_before(figures, *rival)) rival = &figures;
+  }
+  return rival;
+}
+
+Overview::Reason Overview::reason() const {
+  const Figures& picked = figures_at(pick_.value().point);
+  if (picked.verdict != analysis::DesignVerdict::Kind::met || !pick_.value().missed.empty())
+    return {pick_.value().missed.empty() ? "it meets the expectations, but has an alarm" : "it misses the fewest expectations", true};
+  const std::string where = has_conditions() ? " under all conditions" : "";
+  const auto that = [&](const char* works, const char* meets) {
+    if (lines_.empty()) return std::string(" that ") + works;
+    return " that " + (good_but_flawed_ > 0 ? works + std::string(" and ") : "") + meets + " every expectation" + where;
+  };
+  const bool is_priced = one_currency_ && std::isfinite(picked.cost);
+  const std::uint64_t rivals = good_ - good_but_flawed_;
+  if (varies_only_timeout()) return {timeouts_.value().reason(picked.point) + that("works", "meets")};
+  if (rivals == 1) {
+    const auto costs_otherwise = [&](const Figures& other) { return analysis::printed_cost(other.cost) != analysis::printed_cost(picked.cost); };
+    return {"the only one" + that("works", "meets"), is_priced && std::any_of(points_.begin(), points_.end(), costs_otherwise)};
+  }
+  const std::string among = analysis::grouped(rivals) + that("work", "meet");
+  Reason reason{(is_priced ? "the cheapest of " : "the best of ") + among, true};
+  if (const Figures* rival = rival_at_same_price()) {
+    const std::string why = analysis::tie_break_said(standing_of(picked).rank, standing_of(*rival).rank);
+    reason = {"of " + among + (is_priced ? ", none is cheaper, and at this price it " : ", it ") + why};
+  }
+  const auto is_passed_over_for_pick = [&](const Figures& other) {
+    return other.is_passed_over && timeouts_.value().line_of(other.point) == timeouts_.value().line_of(picked.point);
+  };
+  if (best_.size() == 1 && std::any_of(points_.begin(), points_.end(), is_passed_over_for_pick))
+    reason = {reason.words + "; its election timeout is " + timeouts_.value().reason(picked.point) + " that works"};
+  return reason;
+}
+
 void Overview::find_best_by_conditions() {
   best_.clear();
   for (const Figures& figures : points_) {
+    if (figures.is_passed_over) continue;
     std::uint64_t& best = best_.try_emplace(parts_of(*space_, figures.point).conditions, figures.point).first->second;
     if (best != figures.point && ranks_before(figures, figures_at(best))) best = figures.point;
   }
@@ -183,7 +264,8 @@ const Overview::Figures* Overview::weigh_designs() {
       if (standing.unmet > 0) ++good_but_flawed_;
     }
     if (left_out == 0 && std::none_of(first, last, [](const Figures* figures) { return figures->has_failed; })) ++open_;
-    if (chosen == nullptr || standing < best) {
+    const bool is_passed_over = best_.size() == 1 && worst->is_passed_over;
+    if (!is_passed_over && (chosen == nullptr || standing < best)) {
       chosen = worst;
       best = standing;
       pick_left_out_ = left_out;
@@ -195,15 +277,16 @@ const Overview::Figures* Overview::weigh_designs() {
 
 void Overview::finish(const EachRow& rows) {
   mark_frontier();
+  choose_timeouts();
   find_best_by_conditions();
   const Figures* chosen = weigh_designs();
-  if (chosen != nullptr && !chosen->has_figures) pick_.reset();
-  if (!pick_) return;
-  if (chosen->point != pick_->point)
+  const bool needs_no_expectations = chosen != nullptr && chosen->verdict == analysis::DesignVerdict::Kind::met && varies_only_timeout();
+  if (chosen == nullptr || !chosen->has_figures || (!pick_ && !needs_no_expectations)) return pick_.reset();
+  if (!pick_ || chosen->point != pick_->point)
     rows([&](Row&& row) {
       if (row.point == chosen->point) take_as_pick(*chosen, row);
     });
-  if (pick_left_out_ > 0)
+  if (pick_ && pick_left_out_ > 0)
     pick_->missed.push_back({.text = "all conditions",
                              .verdict = Verdict::failed,
                              .because = "'where' leaves it out under " + analysis::counted(pick_left_out_, "conditions")});

@@ -8,18 +8,17 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "analysis/choose/pareto.hpp"
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/paired.hpp"
 #include "analysis/report/sheets.hpp"
 #include "scenarios/sweep/rows.hpp"
 #include "scenarios/sweep/space.hpp"
-
-namespace nines::analysis {
-struct Aims;
-}
+#include "scenarios/sweep/timeout_axis.hpp"
 
 namespace nines::scenarios {
 
@@ -53,7 +52,7 @@ class Overview {
   analysis::Verdict verdict_of_any() const;  // The best verdict of any design. A design must meet the expectations under all conditions.
 
   // The recommended point: the first by analysis::DesignRank, so the cheapest one whose verdict is "met". In a sweep
-  // with conditions, it is the worst point of the design that does best under all of them.
+  // with conditions, it is the worst point of the design that does best under all of them. Between election timeouts, TimeoutAxis decides.
   struct Pick {
     std::uint64_t point = 0;
     std::vector<analysis::Expectation> missed;  // Empty if the point meets every expectation.
@@ -61,7 +60,18 @@ class Overview {
     analysis::Metrics metrics{};
     std::vector<analysis::Alarm> alarms{};
   };
-  const std::optional<Pick>& pick() const { return pick_; }  // Empty if the sweep has no expectations.
+  const std::optional<Pick>& pick() const { return pick_; }  // Empty without expectations, unless only the election timeout varies.
+
+  // Why the pick is recommended, or comes closest. There must be a pick.
+  struct Reason {
+    std::string words;      // "the cheapest of 8 that meet every expectation"
+    bool is_price = false;  // Otherwise its figures do not set it apart, and an answer must name the design.
+  };
+  Reason reason() const;
+  // Without a pick and without conditions: the cheapest design that works, and the one with the least downtime.
+  std::vector<analysis::AnswerLine> extremes() const;
+  // What the frontier weighs: "cost, uptime, quorum losses, throughput and RPO". `downtime` is the word for the second.
+  std::string aims_said(std::string_view downtime) const;
 
   // For points that were added.
   bool is_on_frontier(std::uint64_t point) const;
@@ -81,6 +91,7 @@ class Overview {
     std::uint16_t missed = 0;  // The number of expectations that are failed or undecided.
     std::uint8_t alarms = 0;
     bool has_figures = true, has_failed = false, is_on_frontier = false;
+    bool is_passed_over = false;  // It works, but so does the same design with a better election timeout.
     analysis::DesignVerdict::Kind verdict{};
     float failed_requests = 0;
   };
@@ -91,6 +102,9 @@ class Overview {
   const Figures& figures_at(std::uint64_t point) const;
   void take_as_pick(const Figures& figures, const Row& row);
   void mark_frontier();
+  void choose_timeouts();
+  bool varies_only_timeout() const;
+  const Figures* rival_at_same_price() const;
   void find_best_by_conditions();
   const Figures* weigh_designs();
 
@@ -111,6 +125,9 @@ class Overview {
   const Space* space_;
   std::string cluster_;         // See varied_cluster().
   std::deque<Figures> points_;  // A deque needs no free memory for a copy when it grows, which matters for millions of points.
+  std::optional<TimeoutAxis> timeouts_;
+  std::vector<std::string> traded_;                          // See metrics_of_axes().
+  std::deque<decltype(analysis::Aims::others)> of_traded_;  // Their figures for each of points_. Empty if there are no such metrics.
   std::uint64_t replications_ = 0, solved_ = 0, unanswered_ = 0;
   double years_ = 0;
   std::string money_;  // "USD/month". Empty if no point has a bill.

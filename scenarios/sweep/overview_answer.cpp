@@ -4,10 +4,12 @@
 #include <algorithm>
 #include <cmath>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "analysis/report/detail/tie_break.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
@@ -60,8 +62,33 @@ void Overview::add_changes(analysis::ShortAnswer& answer) const {
   if (std::all_of(best_.begin(), best_.end(), is_same)) answer.lines.push_back({"Choice", words.design(first) + " under all conditions"});
 }
 
+std::vector<analysis::AnswerLine> Overview::extremes() const {
+  std::vector<const Figures*> all = comparable();
+  std::erase_if(all, [](const Figures* figures) { return figures->verdict != analysis::DesignVerdict::Kind::met || figures->is_passed_over; });
+  if (pick_ || best_.size() != 1 || !one_currency_ || all.size() < 2) return {};
+  const auto price = [](const Figures* figures) { return analysis::printed_cost(figures->cost); };
+  const auto down = [](const Figures* figures) { return analysis::time_said(60 * figures->downtime); };
+  const auto money = [&](double amount) { return analysis::money_said(amount, money_.substr(0, money_.find('/'))) + " a month"; };
+  const auto is_down_less = [&](const Figures* one, const Figures* other) { return down(one) != down(other) && fewer_minutes(*other, *one).low.value_or(0) > 0; };
+  std::sort(all.begin(), all.end(), [&](const Figures* a, const Figures* b) { return std::tuple(price(a), a->downtime, a->point) < std::tuple(price(b), b->downtime, b->point); });
+  const Figures* cheapest = all.front();
+  const Figures* least = *std::min_element(all.begin(), all.end(), [](const Figures* a, const Figures* b) { return a->downtime < b->downtime; });
+  least = *std::find_if(all.begin(), all.end(), [&](const Figures* figures) { return !is_down_less(least, figures); });
+  const AxisWords words(*space_);
+  if (price(cheapest) == price(all.back())) {
+    const auto alike = static_cast<std::uint64_t>(std::count_if(all.begin(), all.end(), [&](const Figures* other) { return !is_down_less(cheapest, other); }));
+    const std::string which = alike == all.size() ? "all are alike" : words.design(cheapest->point) + (alike > 1 ? " and " + analysis::counted(alike - 1, "others") : "");
+    return {{"Cost", money(cheapest->cost) + " for each design"}, {"Least downtime", fmt::format("{}: {} a year", which, down(cheapest))}};
+  }
+  return {{price(cheapest) == price(all[1]) ? "Lowest price" : "Cheapest",
+           fmt::format("{}: {}, {} of downtime a year", words.design(cheapest->point), money(cheapest->cost), down(cheapest))},
+          {"Least downtime", least == cheapest ? "the same design; a higher price buys no measurable uptime"
+                                               : fmt::format("{}: {} a year, for {} more", words.design(least->point), down(least), money(price(least) - price(cheapest)))}};
+}
+
 void Overview::add_pick(analysis::ShortAnswer& answer) const {
   if (!pick_) {
+    for (analysis::AnswerLine& line : extremes()) answer.lines.push_back(std::move(line));
     answer.lines.push_back({"Best design", std::string(has_conditions() ? "the one with the least downtime; " : "") +
                                                "add 'expect:' to get the cheapest one that is good enough"});
     return;
@@ -72,17 +99,15 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
   if (is_priced) figures.push_back(analysis::money_said(pick_->cost, money_.substr(0, money_.find('/'))) + " a month");
   const std::string where = has_conditions() ? " under all conditions" : "";
   const bool is_met = figures_at(pick_->point).verdict == analysis::DesignVerdict::Kind::met && pick_->missed.empty();
-  const std::uint64_t rivals = good_ - good_but_flawed_;
   const bool names_flaws = good_but_flawed_ > 0;
-  std::string words = rivals == 1 ? fmt::format("the only one that {}meets every expectation{}", names_flaws ? "works and " : "", where)
-                                  : fmt::format("the {} of {} that {}meet every expectation{}", is_priced ? "cheapest" : "best",
-                                                analysis::grouped(rivals), names_flaws ? "work and " : "", where);
+  const Reason why = reason();
+  const std::string design = AxisWords(*space_).design(pick_->point);
+  std::string words = why.is_price || design.empty() ? why.words : design + ": " + why.words;
   if (!is_met) {
     const char* none = names_flaws ? "No design that works and is supported meets every expectation"
                        : open_ > 0 ? "It is undecided whether a design meets every expectation"
                                    : "No design meets every expectation";
     answer.alarms.push_back(none + where + '.');
-    words = pick_->missed.empty() ? "it meets the expectations, but has an alarm" : "it misses the fewest expectations";
   }
   if (!figures.empty()) words += fmt::format("; {}{}", has_conditions() ? "at worst " : "", fmt::join(figures, ", "));
   answer.lines.push_back({!is_met ? "Closest" : has_conditions() ? "Safe choice" : "Best design", words});

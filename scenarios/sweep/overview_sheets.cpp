@@ -175,7 +175,7 @@ analysis::Sheet Overview::best() const {
 analysis::Sheet Overview::frontier() const {
   analysis::Sheet sheet{.key = "frontier",
                         .title = {},
-                        .method = "designs that no other beats in cost, downtime, quorum losses and throughput together",
+                        .method = "designs that no other beats in " + aims_said("downtime") + " together",
                         .columns = columns_of(*space_, {{"downtime", "", "min/year"},
                                                         {"quorum_losses", "", "1/year"},
                                                         {"throughput", "", "1/s"},

@@ -111,15 +111,13 @@ async function conditions() {
   await shows(page, '.note', /^Shown for zone-outage rate 2\/year\.$/);
 }
 
-// Without prices, a sweep passes over a design that has an alarm. The page must not say that its choice is down least of all.
-async function alarm_of_better_design() {
-  const page = await opened(
-    changed('sizes', 'passed-over', designs => {
-      designs.metrics.find(metric => metric.name === 'cost.month').name = 'cost.compute';
-      designs.rows.find((row, i) => row.verdict === 'passed' && i !== designs.chosen).alarms = ['It is too small.'];
-    }),
-  );
-  await shows(page, 'header p', /has the least downtime of those with the fewest alarms\.$/);
+async function equal_prices() {
+  const page = await opened('timers');
+  await check_first_screen(page);
+  await shows(page, 'h1', /^Recommended: election timeout 1s$/);
+  await shows(page, 'header p', /^The shortest one of at least 10 round trips \(.*\) that works and meets every expectation\./);
+  await shows(page, '.outside', /Above the chart: 99\.9 % allows 526 min$/);
+  await shows(page, '.figure text', /^min a year, not from 0$/, /ruled out by an alarm$/);
 }
 
 async function user_texts() {
@@ -170,6 +168,6 @@ async function advice() {
   await check_layout(alarmed);
 }
 
-await Promise.all([sweep(), conditions(), alarm_of_better_design(), user_texts(), advice()]);
+await Promise.all([sweep(), conditions(), equal_prices(), user_texts(), advice()]);
 await browser.close();
 finish();

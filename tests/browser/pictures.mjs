@@ -18,5 +18,9 @@ await report.mouse.move(0, 0);
 const height = await report.locator('#places details').evaluate(table => table.getBoundingClientRect().top + scrollY);
 await report.screenshot({path: `${folder}/report.png`, fullPage: true, clip: {x: 0, y: 0, width: 1200, height}});
 
+// The first page of a decision paper.
+const decision = await open(browser, `${folder}/decision.html`, {width: 900});
+await decision.locator('#paper .sheet').first().screenshot({path: `${folder}/paper.png`});
+
 await browser.close();
 finish();

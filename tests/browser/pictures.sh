@@ -1,5 +1,5 @@
 #!/bin/sh
-# Renews scenarios/guide/sweep.png, scenarios/guide/report.png and the sample data of the report. $NINES is the path of the program.
+# Renews sweep.png, report.png and paper.png in scenarios/guide, and the sample data of the report. $NINES is the path of the program.
 set -e
 NINES=$(realpath "${NINES:?the path of the program}")
 NINES_SOURCE_DIR=$(realpath "$(dirname "$0")/../..")
@@ -11,12 +11,13 @@ cd "$folder"
 
 "$NINES" sweep sweep-camunda-sizes --method exact --pass any --quiet -o sweep.html >out
 "$NINES" report camunda-three-zones -o report.html >out
+"$NINES" advise --region frankfurt --load 20,000/day --tasks 10 --retention 30days --uptime 99.95% --budget 2500EUR --quiet -o decision.html >out
 node "$NINES_SOURCE_DIR/tests/browser/pictures.mjs" "$folder"
 # A palette makes the files a third as large. Pillow comes with matplotlib, which the notebooks need.
 /usr/bin/python3 - "$NINES_SOURCE_DIR/scenarios/guide" <<'PY'
 import sys
 from PIL import Image
-for name in ("sweep.png", "report.png"):
+for name in ("sweep.png", "report.png", "paper.png"):
     Image.open(name).convert("RGB").quantize(256, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE).save(f"{sys.argv[1]}/{name}", optimize=True)
 PY
 sed -n "s/.*id=\"data\">\(.*\)<.script>$/document.getElementById('data').textContent = JSON.stringify(\1);/p" sweep.html \

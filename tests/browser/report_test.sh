@@ -1,4 +1,4 @@
-# The pages of nines report in a real browser: a scenario, a comparison, three sweeps and an advice. report_long.sh has more.
+# The pages of nines report in a real browser: a scenario, a comparison, four sweeps and an advice. report_long.sh has more.
 . "$NINES_SOURCE_DIR/tests/browser/prepare.sh"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
@@ -50,8 +50,19 @@ sweep:
     layout: {zip: {cluster.replication: [1, 3]}, labels: ["=1+1", "<img src=x>;@A1"]}
     cluster.partitions: [1, 2]
 YAML
-for sweep in rates texts; do "$NINES" sweep $sweep.yaml --method exact --quiet -o $sweep.html >out; done
+# One price, and a limit that is far from all designs.
+cat >timers.yaml <<'YAML'
+apiVersion: nines/v1
+kind: Sweep
+metadata: {name: timers}
+scenario: etcd-three-zones
+axes:
+  cluster.raft.electionTimeout: [300ms, 1s, 5s]
+expect: [uptime.all >= 99.9%]
+YAML
+for sweep in rates texts timers; do "$NINES" sweep $sweep.yaml --method exact --quiet -o $sweep.html >out; done
 "$NINES" advise --region us-east-1 --budget '1200 USD' --only copies=3 --only brokers=3 --only partitions=3 --machine m7i.xlarge --quiet -o advice.html >out ||
   { cat out; exit 1; }
 node "$NINES_SOURCE_DIR/tests/browser/designs.mjs" "$folder" || exit 1
+node "$NINES_SOURCE_DIR/tests/browser/axes.mjs" "$folder/timers.html" "$folder/advice.html" || exit 1
 node "$NINES_SOURCE_DIR/tests/browser/paper.mjs" "$folder" advice both long_texts

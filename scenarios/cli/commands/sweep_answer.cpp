@@ -82,7 +82,7 @@ Pass pass_of(const Arguments& arguments, const SweepSetup& setup) {
 }
 
 std::vector<Gate> gates_of(const Arguments& arguments, const SweepSetup& setup, const Overview& overview) {
-  if (const auto& pick = overview.pick(); pick && pass_of(arguments, setup) == Pass::any) return {gate_for_any(setup, overview, *pick)};
+  if (const auto& pick = overview.pick(); pick && !overview.lines().empty() && pass_of(arguments, setup) == Pass::any) return {gate_for_any(setup, overview, *pick)};
   return gates_for_all(setup, overview);
 }
 
@@ -172,9 +172,7 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
   if (arguments.write.empty()) return write_values_of_pick(arguments, setup.loaded, settings);
   const std::string values = leaves_conditions(space, overview) ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
   const std::string comment = "# Out of " + setup.provenance.scenario + ": " +
-                              (!overview.pick()->missed.empty()       ? "no design meets every expectation; this one comes closest"
-                               : std::isfinite(overview.pick()->cost) ? "the cheapest design that meets every expectation"
-                                                                      : "the best design that meets every expectation; no prices are known") +
+                              (overview.pick()->missed.empty() ? overview.reason().words : "no design meets every expectation; this one comes closest") +
                               ".\n# " + analysis::plain(values) + '\n';
   const auto text =
       rewritten(setup.loaded.source.text, setup.loaded.source.file, settings, comment, setup.loaded.source.basis.get(), setup.loaded.catalogs.get());

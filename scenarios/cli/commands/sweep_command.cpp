@@ -241,7 +241,7 @@ Exit sweep(const Arguments& arguments) {
       return Exit::interrupted;
     }
     std::string note;
-    if (worked.units > 0 && !arguments.quiet) {
+    if (worked.units > 0 && arguments.verbose) {
       const double all = worked.busy_s + worked.handing_out_s + worked.journal_s + worked.idle_s;
       const auto each = [&](double seconds) { return analysis::significant(1e6 * seconds / static_cast<double>(worked.units), 3) + " us"; };
       log_plain("Workers: " + analysis::counted(worked.units, "units") + ", " + analysis::human_time(worked.busy_s - away_s, 3) +

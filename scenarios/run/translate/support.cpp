@@ -18,7 +18,7 @@ namespace {
 
 std::optional<std::string> too_short_timeout(const Cluster& written, const world::Options& world, std::size_t cluster) {
   if (written.support.round_trips == 0) return std::nullopt;
-  const double least_s = written.support.round_trips * longest_round_trip_s(world, cluster);
+  const double least_s = least_election_timeout(written, world, cluster).seconds;
   const double timeout_s = seconds(world.clusters[cluster].profile.election_timeout);
   if (timeout_s >= least_s) return std::nullopt;
   return fmt::format("The tuning guide of {} asks for an election timeout of at least {} round trips: {} here, not {}", written.profile_name,
@@ -58,6 +58,11 @@ void add_distance_excesses(const Cluster& written, const world::Options& world, 
 }
 
 }  // namespace
+
+LeastElectionTimeout least_election_timeout(const Cluster& written, const world::Options& world, std::size_t cluster) {
+  const int round_trips = written.support.round_trips > 0 ? written.support.round_trips : 10;
+  return {round_trips, round_trips * longest_round_trip_s(world, cluster)};
+}
 
 double longest_round_trip_s(const world::Options& world, std::size_t cluster) {
   const auto one_way_s = [&](const world::Replica& from, const world::Replica& to) {

@@ -35,6 +35,14 @@ std::vector<Excess> excesses_of(const Scenario& scenario, const world::Options& 
 
 double longest_round_trip_s(const world::Options& world, std::size_t cluster);  // Between two replicas of a partition, on average.
 
+// The shortest election timeout that is advisable: as many round trips as the vendor asks for, or else ten. The Raft paper (5.6) asks for an order of
+// magnitude between the two.
+struct LeastElectionTimeout {
+  int round_trips = 0;
+  double seconds = 0;
+};
+LeastElectionTimeout least_election_timeout(const Cluster& written, const world::Options& world, std::size_t cluster);
+
 // A sentence for each limit that the cluster exceeds; absent if its release supports it. The text does not name the cluster.
 std::optional<std::string> unsupported(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 // The same as an alarm, with one subject for each limit.

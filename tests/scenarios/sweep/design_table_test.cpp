@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -29,6 +30,8 @@ struct Invented {
   const char* currency = "USD/month";
   std::vector<analysis::Alarm> alarms{};
   double throughput = 100;
+  std::optional<double> rpo_s{};
+  bool has_expectation = true;
 };
 
 // The points of a space have these figures, in their order.
@@ -38,9 +41,10 @@ class Swept {
     for (const Invented& one : points) {
       Row& row = rows_.emplace_back();
       row.point = rows_.size() - 1;
-      row.metrics = {{.name = "downtime.minutes_per_year", .value = one.minutes, .low = {}, .high = {}, .unit = "min/year", .method = ""},
+      row.metrics = {{.name = "downtime.minutes_per_year", .value = one.minutes, .low = one.minutes, .high = one.minutes, .unit = "min/year", .method = ""},
                      {.name = "cost.month", .value = one.cost, .low = {}, .high = {}, .unit = one.currency, .method = ""}};
-      row.expectations = {{.text = "uptime.all >= 99.9%", .verdict = one.verdict, .because = "invented"}};
+      if (one.rpo_s) row.metrics.push_back({.name = "rpo", .value = one.rpo_s, .low = {}, .high = {}, .unit = "s", .method = ""});
+      if (one.has_expectation) row.expectations = {{.text = "uptime.all >= 99.9%", .verdict = one.verdict, .because = "invented"}};
       row.metrics.push_back({.name = "throughput.healthy", .value = one.throughput, .low = {}, .high = {}, .unit = "1/s", .method = ""});
       row.alarms = one.alarms;
       overview_.add(row);
@@ -116,6 +120,55 @@ TEST(SweepChoice, PassesOverADesignThatIsTooSmallForItsLoad) {
 TEST(SweepChoice, PrefersThroughputToADowntimeThatNoTableShows) {
   const Swept swept("cluster.partitions: [1, 2]", {{.cost = 500, .minutes = 56.1, .throughput = 300}, {.cost = 500, .minutes = 56.2, .throughput = 450}});
   EXPECT_EQ(swept.column("Verdict"), (Texts{"pass", "best *"}));
+}
+
+bool says(const Swept& swept, const std::string& words) { return swept.answer().find(words) != std::string::npos; }
+
+TEST(SweepChoice, NamesWhatDecidesAtEqualPrices) {
+  const std::string axes = "cluster.partitions: [1, 2, 3]";
+  const Swept by_downtime(axes, {{500.1, 90}, {500.3, 50}, {900, 10}});
+  EXPECT_TRUE(says(by_downtime, "partitions 2: of 3 that meet every expectation, none is cheaper, and at this price it has the least downtime")) << by_downtime.answer();
+  const Invented warned{.cost = 500, .minutes = 10, .alarms = {{analysis::Alarm::Kind::warning, "", "Odd."}}};
+  EXPECT_TRUE(says(Swept(axes, {warned, {500, 50}}), "it has the fewest alarms"));
+  EXPECT_TRUE(says(Swept(axes, {{500, 50}, {500, 50}}), "it ties for the least downtime"));
+  EXPECT_TRUE(says(Swept(axes, {{500, 90}, {600, 50}}), "the cheapest of 2 that meet every expectation"));
+}
+
+TEST(SweepChoice, TakesTheShortestElectionTimeoutThatWorks) {
+  const std::string axes = "cluster.raft.electionTimeout: [5s, 1s, 2s]";
+  const Swept swept(axes, {{499, 40}, {500, 900, Verdict::failed}, {500, 50}});
+  EXPECT_EQ(swept.overview().pick().value().point, 2U);
+  EXPECT_TRUE(says(swept, "election timeout 2s: the shortest one of at least 10 round trips")) << swept.answer();
+  const Invented unjudged{.cost = 500, .minutes = 50, .has_expectation = false};
+  EXPECT_EQ(Swept(axes, {unjudged, unjudged, unjudged}).overview().pick().value().point, 1U) << "the rule needs no expectations";
+  const Swept two("cluster.raft.electionTimeout: [5s, 2s], cluster.partitions: [1, 2]", {{900, 10}, {500, 40}, {900, 20}, {500, 50}});
+  EXPECT_EQ(two.overview().pick().value().point, 3U);
+  EXPECT_TRUE(says(two, "its election timeout is the shortest one")) << two.answer();
+}
+
+TEST(SweepChoice, PassesOverAnElectionTimeoutOfFewRoundTrips) {
+  const Invented good{500, 50};
+  const std::string timers = "cluster.raft.heartbeat: [1ms], cluster.raft.electionTimeout: ";
+  EXPECT_EQ(Swept(timers + "[2ms, 1s, 2s]", {good, good, good}).overview().pick().value().point, 1U);
+  const Swept too_short(timers + "[2ms, 3ms]", {good, good});
+  EXPECT_TRUE(says(too_short, "election timeout 3ms: shorter than the advisable 10 round trips")) << too_short.answer();
+}
+
+TEST(SweepChoice, WithoutExpectationsSaysWhatMoneyBuys) {
+  const auto design = [](double cost, double minutes) { return Invented{.cost = cost, .minutes = minutes, .has_expectation = false}; };
+  const std::string axes = "cluster.partitions: [1, 2, 3]";
+  const Swept dearer(axes, {design(500, 90), design(650, 40.2), design(900, 40.1)});
+  EXPECT_TRUE(says(dearer, "partitions 1: 500 USD a month, 90 min of downtime a year")) << dearer.answer();
+  EXPECT_TRUE(says(dearer, "partitions 2: 40 min a year, for 150 USD a month more")) << dearer.answer();
+  EXPECT_TRUE(says(Swept(axes, {design(500, 42.2), design(800, 42)}), "a higher price buys no measurable uptime"));
+  EXPECT_TRUE(says(Swept(axes, {design(500, 90), design(500, 42)}), "500 USD a month for each design"));
+}
+
+TEST(DesignTable, TheFrontierWeighsTheMetricsOfTheAxes) {
+  const Swept swept("operations.backup.every: [24h, 1h, 2h]",
+                    {{.cost = 500, .minutes = 50, .rpo_s = 86400}, {.cost = 600, .minutes = 50, .rpo_s = 3600}, {.cost = 700, .minutes = 50, .rpo_s = 7200}});
+  EXPECT_EQ(swept.column("Verdict"), (Texts{"best *", "pass *", "pass"}));
+  EXPECT_EQ(swept.overview().aims_said("uptime"), "cost, uptime, quorum losses, throughput and RPO");
 }
 
 TEST(SweepChoice, ComparesNoPricesInDifferentCurrencies) {

@@ -18,7 +18,7 @@ ranks() {
 same_bytes() {
   "$plain" sweep $1.yaml -o $1.h5 --jobs 2 -q >$1.txt || fail "$1, one process"
   mkdir ranks
-  ranks 3 "$mpi" sweep $1.yaml -o ranks/$1.h5 >ranks/$1.txt 2>ranks/err.txt || fail "$1, three ranks: $(cat ranks/err.txt)"
+  ranks 3 "$mpi" sweep $1.yaml -o ranks/$1.h5 --verbose >ranks/$1.txt 2>ranks/err.txt || fail "$1, three ranks: $(cat ranks/err.txt)"
   cmp $1.h5 ranks/$1.h5 || fail "$1: three ranks give other bytes than one process"
   cmp $1.txt ranks/$1.txt || fail "$1: three ranks do not speak as one"
   [ ! -e ranks/$1.h5.journal ] || fail "$1: the journal stays behind"

@@ -101,7 +101,7 @@ function designs_notes() {
   const is_advice = kind === 'advice' && counts.with_downtime < counts.all,
     available = is_advice ? counts.with_downtime : counts.all;
   return [
-    `A design is on the frontier if no other one is as good in cost, downtime, quorum losses and throughput, and better in one of them${conditions.length > 0 ? ', under the same conditions' : ''}.`,
+    `A design is on the frontier if no other one is as good in ${designs.aims || 'cost, downtime, quorum losses and throughput'}, and better in one of them${conditions.length > 0 ? ', under the same conditions' : ''}.`,
     downtime_variable &&
       rows.some(row => downtime_variable.figure(row).rare !== null) &&
       'The range is the downtime if failures are rarer or more frequent than assumed.',

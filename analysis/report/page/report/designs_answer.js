@@ -31,6 +31,12 @@ function conditions_headline() {
   ];
 }
 
+function advice_reason() {
+  if (!is_number(cost_variable?.of(chosen_row))) return 'it has the least downtime';
+  const ties = designs.rows.some(row => row !== chosen_row && row.verdict === 'passed' && cost_variable.cell(row) === cost_variable.cell(chosen_row));
+  return ties ? 'none is cheaper' : 'it is the cheapest';
+}
+
 // The title of the page, and the sentence below it.
 function designs_headline() {
   const {answer, counts, kind} = designs;
@@ -39,21 +45,15 @@ function designs_headline() {
   if (!chosen_row)
     return [
       kind === 'advice' ? 'No design meets every requirement' : downtime_span(),
-      counts.frontier > 0 && `On the frontier: ${whole(counts.frontier)} of ${counted(counts.all, 'design', 'designs')}.`,
+      designs.extremes.join(' ') || (counts.frontier > 0 && `On the frontier: ${whole(counts.frontier)} of ${counted(counts.all, 'design', 'designs')}.`),
     ];
   const name = name_of(chosen_row),
     facts = price_and_downtime(chosen_row);
-  if (chosen_row.verdict !== 'passed') return [`No design meets every ${requirement_word}`, `Closest: ${name}${facts && ` (${facts})`}.`];
-  // At equal cost, a sweep prefers fewer alarms to less downtime. Costs in several currencies are not compared.
-  const is_priced = all_metrics.filter(one => one.name === 'cost.month').length === 1 && cost_variable.of(chosen_row) !== null,
-    avoids_alarms = kind === 'sweep' && designs.rows.some(row => row.verdict === 'passed' && row.alarms.length > chosen_row.alarms.length);
-  const has_cheaper = is_priced && kind === 'sweep' && designs.rows.some(row => row.verdict === 'passed' && (cost_variable.of(row) ?? Infinity) < cost_variable.of(chosen_row));
-  const best = is_priced ? 'is the cheapest' + (has_cheaper ? ' that carries its load' : '') : 'has the least downtime' + (avoids_alarms ? ' of those with the fewest alarms' : ''),
-    why =
-      kind === 'advice' || conditions.length > 0
-        ? `Of the designs that meet every ${requirement_word}, it ${best}.`
-        : `${whole(counts.passed)} of ${counted(counts.all, 'design', 'designs')} ${counts.passed === 1 ? 'meets' : 'meet'} every expectation, and this one ${best}.`;
-  return [`Recommended: ${facts}`, `Design: ${name}. ${why}`];
+  if (!is_recommended())
+    return [`No design ${chosen_row.works ? '' : 'works and '}meets every ${requirement_word}`, `Closest: ${name}${facts && ` (${facts})`}.`];
+  if (kind === 'advice') return [`Recommended: ${facts}`, `Design: ${name}. Of the designs that meet every requirement, ${advice_reason()}.`];
+  const why = capital(designs.reason);
+  return designs.chosen_by_price ? [`Recommended: ${facts}`, `Design: ${name}. ${why}.`] : [`Recommended: ${name}`, `${why}. ${facts && capital(facts) + '.'}`];
 }
 
 // Only the first alarm stands above the chart, so that the chart stays on the first screen.

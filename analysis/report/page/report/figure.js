@@ -30,6 +30,10 @@ function legend_entries(scene, paint) {
   const has = test => scene.plotted.some(test),
     tone = scene.series.length > 1 ? 'soft' : null,
     usual = has(row => row.verdict === 'passed') || !has(row => row.verdict !== 'none') ? 'passed' : scene.plotted[0]?.verdict;
+  const flaws = [
+    has(row => row.verdict === 'failed') && `misses ${designs.kind === 'advice' ? 'a requirement' : 'an expectation'}`,
+    has(row => row.verdict !== 'failed' && !row.works) && 'is ruled out by an alarm',
+  ].filter(Boolean);
   const mark = (text, verdict, frontier) => ({text, draw: (x, y) => mark_shape(x, y, {verdict, frontier}, paint, tone)});
   const stroke = (x, y) => svg('path', {d: `M${x - 8},${y - 4}h7v8h8`, fill: 'none', stroke: paint('works'), 'stroke-width': 1.5, opacity: 0.55});
   return [
@@ -39,7 +43,7 @@ function legend_entries(scene, paint) {
     },
     has(row => row.frontier) && mark('On the frontier', usual, true),
     has(row => !row.frontier) && mark('Hollow: beaten by another', usual, false),
-    has(row => row.verdict === 'failed') && mark(`Misses ${designs.kind === 'advice' ? 'a requirement' : 'an expectation'}`, 'failed', true),
+    flaws.length > 0 && mark(capital(flaws.join(' or ')), 'failed', true),
     has(row => row.verdict === 'undecided') && mark('Undecided', 'undecided', true),
     scene.series.length === 0 &&
       steps_of(scene.plotted, scene.view.across, scene.view.panels[0]).length > 0 && {

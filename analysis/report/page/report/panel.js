@@ -5,9 +5,10 @@
 const chart_text = (x, y, text, attributes) => svg('text', {x: +x.toFixed(1), y: +y.toFixed(1), ...attributes}, text);
 const halo = paint => ({stroke: paint('paper'), 'stroke-width': 4, 'stroke-linejoin': 'round', 'paint-order': 'stroke'});
 
-// The shape says whether a design meets its expectations. It is filled if the design is on the frontier.
-function mark_shape(x, y, {verdict, frontier}, paint, tone, radius = frontier ? 5.5 : 4) {
-  const colour = paint(tone ?? {failed: 'lost', undecided: 'soft'}[verdict] ?? 'works'),
+// The shape says whether a design works and meets its expectations. It is filled if the design is on the frontier.
+function mark_shape(x, y, {verdict: judged, frontier, works = true}, paint, tone, radius = frontier ? 5.5 : 4) {
+  const verdict = works ? judged : 'failed',
+    colour = paint(tone ?? {failed: 'lost', undecided: 'soft'}[verdict] ?? 'works'),
     look = {
       fill: frontier ? colour : paint('paper'),
       stroke: frontier ? paint('paper') : colour,
@@ -33,27 +34,40 @@ function mark_shape(x, y, {verdict, frontier}, paint, tone, radius = frontier ? 
 const ring = (x, y, paint, radius = 9.5) =>
   svg('circle', {cx: x.toFixed(1), cy: y.toFixed(1), r: radius, fill: 'none', stroke: paint('ink'), 'stroke-width': 2});
 const is_ringed = row => row === chosen_row || row.best;
-const chosen_word = () => (chosen_row.verdict === 'passed' ? 'Recommended' : 'Closest');
+const is_recommended = () => ['passed', 'none'].includes(chosen_row.verdict) && (chosen_row.works || designs.kind === 'advice');
+const chosen_word = () => (is_recommended() ? 'Recommended' : 'Closest');
 
-const title_with_unit = (variable, scale) => [scale.unit, scale.is_log && 'log scale'].filter(Boolean).join(', ');
+const title_with_unit = (variable, scale) => [scale.unit, scale.is_log && 'log scale', scale.is_cut && 'not from 0'].filter(Boolean).join(', ');
 
 // The scales of a panel, and the area inside its ticks and titles.
 function panel_frame(scene, up, box) {
   const {across} = scene.view,
     rows = scene.plotted.filter(row => up.of(row) !== null),
-    all_up = lines_on(up, scene.rows),
-    // A requirement far above all designs would squeeze them together.
-    is_far = line => rows.length > 0 && !['uptime', 'level'].includes(up.quantity) && rows.every(row => line.value > 20 * up.of(row)),
-    lines = {across: lines_on(across, scene.rows), up: all_up.filter(line => !is_far(line)), above: all_up.filter(is_far)};
-  const values = (variable, list, own) => [...list.map(variable.of), ...own.map(line => line.value)];
-  const horizontal = scale_of(across, values(across, scene.plotted, lines.across), box.width < 460 ? 4 : 6, scene.end),
-    vertical = scale_of(up, values(up, rows, lines.up), box.height < 260 ? 3 : 5);
+    all = {across: lines_on(across, scene.rows), up: lines_on(up, scene.rows)},
+    values = list => list.map(line => line.value);
+  const horizontal = scale_of(across, rows.length > 0 ? rows : scene.plotted, values(all.across), box.width < 460 ? 4 : 6),
+    vertical = scale_of(up, rows, values(all.up), box.height < 260 ? 3 : 5);
+  // -1 if a line lies before the start of its axis, 1 if it lies beyond the end.
+  const side = (scale, line) => (scale.share(line.value) > 1.001) - (scale.share(line.value) < -0.001),
+    at_side = (list, scale, wanted) => list.filter(line => side(scale, line) === wanted),
+    [below, inside_up, above] = [-1, 0, 1].map(wanted => at_side(all.up, vertical, wanted)),
+    [left, inside_across, right] = [-1, 0, 1].map(wanted => at_side(all.across, horizontal, wanted)),
+    lines = {across: inside_across, up: inside_up, above, below, left, right};
   const margin = Math.min(box.width / 3, Math.max(36, ...vertical.ticks.map(tick => text_width(tick.text)))) + 10,
     area = {left: box.x + margin, right: box.x + box.width - 4, top: box.y + 32, bottom: box.y + box.height - (box.has_title_below ? 42 : 24)};
   const x = value => area.left + horizontal.share(value) * (area.right - area.left),
     y = value => area.bottom - vertical.share(value) * (area.bottom - area.top);
   return {box, area, across, up, rows, lines, horizontal, vertical, x, y, point: row => ({x: x(across.of(row)), y: y(up.of(row))})};
 }
+
+// The zigzag at the start of an axis that does not start at 0.
+const axis_break = (x, y, kind, paint) =>
+  svg(
+    'g',
+    {class: `break ${kind}`, transform: `translate(${x} ${y}) rotate(${kind === 'vertical' ? -90 : 0})`},
+    svg('path', {d: 'M4,0h12', stroke: paint('paper'), 'stroke-width': 3}),
+    svg('path', {d: 'M0,0h4l3,-4l6,8l3,-4h4', fill: 'none', stroke: paint('soft'), 'stroke-width': 1.3}),
+  );
 
 function panel_axes({box, area, across, up, horizontal, vertical, x, y}, paint) {
   const soft = {fill: paint('soft')},
@@ -72,12 +86,23 @@ function panel_axes({box, area, across, up, horizontal, vertical, x, y}, paint) 
     after + text_width(unit) <= box.x + box.width && chart_text(after, box.y + 15, unit, soft),
     ...readable_ticks(beside, tick => [tick.at - 9, tick.at + 9]).flatMap(tick => [
       svg('line', {x1: area.left, x2: area.right, y1: tick.at, y2: tick.at, stroke: paint('line')}),
-      chart_text(area.left - 8, tick.at + 4, tick.text, {...soft, 'text-anchor': 'end'}),
+      chart_text(area.left - 8, tick.at + 4, tick.text, {...soft, 'text-anchor': 'end', class: 'tick-vertical'}),
     ]),
-    svg('line', {x1: area.left, x2: area.right, y1: area.bottom, y2: area.bottom, stroke: paint('other')}),
+    svg('line', {
+      x1: area.left,
+      x2: area.right,
+      y1: area.bottom,
+      y2: area.bottom,
+      stroke: paint('other'),
+      class: 'axis',
+      'data-top': area.top,
+      'data-log': [horizontal.is_log && 'horizontal', vertical.is_log && 'vertical'].filter(Boolean).join(' '),
+    }),
+    vertical.is_cut && axis_break(area.left, area.bottom, 'vertical', paint),
+    horizontal.is_cut && axis_break(area.left + 6, area.bottom, 'horizontal', paint),
     ...readable_ticks(below, tick => [tick.centre - tick.half - 5, tick.centre + tick.half + 5]).flatMap(tick => [
       svg('line', {x1: tick.at, x2: tick.at, y1: area.bottom, y2: area.bottom + 4, stroke: paint('other')}),
-      chart_text(tick.centre, area.bottom + 20, tick.text, {...soft, 'text-anchor': 'middle'}),
+      chart_text(tick.centre, area.bottom + 20, tick.text, {...soft, 'text-anchor': 'middle', class: 'tick-horizontal'}),
     ]),
     box.has_title_below &&
       chart_text(
@@ -93,17 +118,24 @@ function panel_axes({box, area, across, up, horizontal, vertical, x, y}, paint) 
   ];
 }
 
-// The requirements as dashed lines, and their labels.
+// The requirements as dashed lines, and their labels. One that lies outside the chart has only a label, at that edge.
 function panel_limits({area, lines, x, y}, placer, paint, is_main) {
   const dashed = {class: 'limit', stroke: paint('ink'), 'stroke-dasharray': '5 4', 'stroke-width': 1.2},
     strokes = [],
     labels = [];
-  function label(text, corners) {
+  function label(text, corners, kind = 'limit-label') {
     const width = text_width(text),
       box = placer.take(corners(width).map(([left, top], i) => ({x: left, y: top, width, height: line_height, penalty: i / 4})));
-    if (box) labels.push(chart_text(box.x, box.y + 13, text, {fill: paint('ink'), ...halo(paint)}));
+    if (box) labels.push(chart_text(box.x, box.y + 13, text, {class: kind, fill: paint('ink'), ...halo(paint)}));
   }
-  for (const line of lines.above) label(`Above the chart: ${line.text}`, () => [0, 1].map(row => [area.left + 4, area.top + line_height * row]));
+  const starts = width => [area.left + 12, area.right - width - 2, (area.left + area.right - width) / 2],
+    from_top = count => Array.from({length: count}, (_, row) => area.top - 6 + line_height * row),
+    from_bottom = count => Array.from({length: count}, (_, row) => area.bottom - 3 - line_height * (row + 1)),
+    at_edge = (text, lefts, tops) => label(fitted(text, area.right - area.left - 14), width => tops.flatMap(top => lefts(width).map(left => [left, top])), 'outside');
+  for (const line of lines.above) at_edge(`↑ Above the chart: ${line.text}`, starts, from_top(4));
+  for (const line of lines.below) at_edge(`↓ Below the chart: ${line.text}`, starts, from_bottom(4));
+  for (const line of is_main ? lines.left : []) at_edge(`← Off the chart: ${line.text}`, () => [area.left + 12], from_top(8));
+  for (const line of is_main ? lines.right : []) at_edge(`Off the chart: ${line.text} →`, width => [area.right - width - 2], from_top(8));
   for (const line of lines.up) {
     const at = y(line.value);
     strokes.push(svg('line', {x1: area.left, x2: area.right, y1: at, y2: at, ...dashed}));
@@ -114,7 +146,7 @@ function panel_limits({area, lines, x, y}, placer, paint, is_main) {
       ]),
     );
   }
-  for (const line of lines.across.filter(one => x(one.value) <= area.right + 0.5)) {
+  for (const line of lines.across) {
     const at = x(line.value);
     strokes.push(svg('line', {x1: at, x2: at, y1: area.top, y2: area.bottom, ...dashed}));
     if (is_main) label(line.text, width => [0, 1, 2, 3].flatMap(row => [at + 5, at - width - 5].map(left => [left, area.top + 2 + 22 * row])));

@@ -28,7 +28,7 @@ function axis_scale(axis, values) {
   const [low, high] = [marks[0]?.value ?? 0, marks.at(-1)?.value ?? 0],
     is_log = axis.has_numbers && low > 0 && high / low >= 16 && marks[marks.length >> 1].value < (low + high) / 3,
     warp = is_log ? Math.log : value => value,
-    margin = axis.has_numbers ? 0.05 : 0.5 / Math.max(1, marks.length);
+    margin = axis.has_numbers ? 0.05 : 0.5 / Math.max(2.5, marks.length);
   const share = value => (high === low ? 0.5 : margin + ((1 - 2 * margin) * (warp(value) - warp(low))) / (warp(high) - warp(low)));
   return {share, ticks: marks, unit: '', is_log};
 }
@@ -51,31 +51,67 @@ function log_ticks(low, high, count) {
     .filter(tick => tick >= low);
 }
 
-// Starts at 0, or is logarithmic if the values span orders of magnitude. An availability is scaled by what it lacks of 100 %.
-function metric_scale(variable, values, count, end = Infinity) {
-  const is_uptime = ['uptime', 'level'].includes(variable.quantity),
+// Designs that differ fill at least this share of an axis. Zero and the requirements are on the axis only as far as that allows.
+const least_filled = 0.52;
+
+// At least three round numbers in the range.
+function linear_ticks(from, to, count) {
+  for (let wanted = count; ; ++wanted) {
+    const step = ticks(to - from, wanted)[1],
+      first = Math.ceil(from / step - 1e-9),
+      length = Math.floor(to / step + 1e-9) - first + 1;
+    if (!(length < 3)) return Array.from({length}, (_, i) => +((first + i) * step).toPrecision(12));
+  }
+}
+
+// The range of an axis for designs from `low` to `high`, with as many of `wanted` as fit. All are positions along the axis, none below `floor`.
+function filled_range(low, high, wanted, floor) {
+  const padded = ([from, to]) => [Math.max(floor, from - 0.08 * (to - from)), to + 0.08 * (to - from)];
+  let range = [low, high];
+  for (const one of wanted) {
+    const wider = [Math.min(range[0], one), Math.max(range[1], one)],
+      [from, to] = padded(wider);
+    if (high - low >= least_filled * (to - from)) range = wider;
+  }
+  return padded(range);
+}
+
+// Fits the designs, and is logarithmic if they span orders of magnitude. If they do not differ, it starts at 0. An availability is scaled by what it
+// lacks of 100 %. `is_cut` says that a linear axis does not start at 0.
+function metric_scale(variable, rows, limits, count) {
+  const values = rows.map(variable.of),
+    is_uptime = ['uptime', 'level'].includes(variable.quantity),
     [factor, unit] = axis_unit(variable, Math.max(0, ...values));
-  const size = value => (is_uptime ? 1 - value : value * factor),
+  const size = value => Math.max(0, is_uptime ? 1 - value : value * factor),
     sizes = values.map(size),
     most = Math.max(0, ...sizes),
-    least = Math.min(...sizes.filter(one => one > 1e-12));
-  const is_log = end === Infinity && most / least > 30,
-    top = end < Infinity ? end : most * (is_log ? 2 : 1.1) || 1,
-    lowest = least / 2,
-    marks = (is_log ? log_ticks(lowest, top, count) : ticks(top, count + 1)).filter(tick => tick <= top);
+    least = Math.min(...sizes.filter(one => one > 1e-12)),
+    differ = new Set(values.map(variable.said)).size > 1 && most - Math.min(...sizes) > 1e-12,
+    is_log = differ && most / least > 30;
   const has_zero = is_log && sizes.some(one => one <= 1e-12),
-    bottom = has_zero ? lowest / 3 : lowest;
-  const part = one => (is_log ? Math.log(Math.max(one, bottom) / bottom) / Math.log(top / bottom) : one / top);
-  const text = tick => (is_uptime ? String(+(100 - 100 * tick).toFixed(10)) : tick.toLocaleString('en-US', {maximumFractionDigits: 12}));
+    place = one => (is_log ? Math.log(Math.max(one, has_zero ? least / 6 : 1e-12)) : one),
+    [low, high] = [place(Math.min(...sizes)), place(most)],
+    distance = one => Math.max(low - one, one - high),
+    wanted = limits.map(limit => place(size(limit))).sort((a, b) => distance(a) - distance(b));
+  const [from, to] = differ
+    ? filled_range(low, high, is_log ? wanted : [...wanted, 0], has_zero ? low : is_log ? -Infinity : 0)
+    : [0, 1.15 * Math.max(most, ...wanted.filter(one => most === 0 || one <= 5 * most)) || 1];
+  const marks = is_log
+    ? log_ticks(has_zero ? least / 2 : Math.exp(from), Math.exp(to), count).filter(tick => place(tick) <= to)
+    : linear_ticks(from, to, count + 1);
+  const part = value => (place(size(value)) - from) / (to - from),
+    text = tick => (is_uptime ? String(+(100 - 100 * tick).toFixed(10)) : tick.toLocaleString('en-US', {maximumFractionDigits: 12}));
   return {
-    share: value => (is_uptime ? 1 - part(size(value)) : part(size(value))),
+    share: value => (is_uptime ? 1 - part(value) : part(value)),
     ticks: [...(has_zero ? [0] : []), ...marks].map(tick => ({value: is_uptime ? 1 - tick : tick / factor, text: text(tick)})),
     unit: is_uptime ? '%' : unit,
     is_log,
+    is_cut: !is_log && (is_uptime || from > 0),
   };
 }
 
-const scale_of = (variable, values, count, end) => (variable.is_axis ? axis_scale(variable, values) : metric_scale(variable, values, count, end));
+const scale_of = (variable, rows, limits, count) =>
+  variable.is_axis ? axis_scale(variable, rows.map(variable.of)) : metric_scale(variable, rows, limits, count);
 
 // Keeps the ticks that do not touch the one before. `extent` gives the pixels that a tick's text covers along its axis.
 function readable_ticks(all, extent) {

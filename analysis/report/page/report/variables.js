@@ -19,7 +19,7 @@ const metric_titles = {
   rto: 'RTO',
   rpo: 'RPO',
   'rto.site-loss': 'RTO after the loss of the location',
-  'rpo.site-loss': 'RPO after the loss of the location',
+  'rpo.site-loss': 'Mean RPO after the loss of the location',
   'data_loss.per_year': 'Data losses',
   'throughput.healthy': 'Throughput',
   'throughput.long_run': 'Throughput in the long run',
@@ -139,6 +139,6 @@ function lines_on(variable, rows) {
   const [first = [], ...others] = [...new Set(rows.map(row => row.limits))].map(set =>
     designs.limits[set].map(limit => line_on(subject, limit)).filter(Boolean),
   );
-  const has = (lines, line) => lines.some(one => one.value === line.value);
+  const has = (lines, line) => lines.some(one => Math.abs(one.value - line.value) <= (subject.quantity === 'rate' ? 0.005 * line.value : 0));
   return first.filter((line, i) => !has(first.slice(0, i), line) && others.every(lines => has(lines, line)));
 }
