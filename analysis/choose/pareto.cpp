@@ -10,7 +10,7 @@
 namespace nines::analysis {
 namespace {
 
-using Penalties = std::array<float, 4 + Aims::most_others>;                          // Less is better in each.
+using Penalties = std::array<float, 4 + Aims::most_others>;      // Less is better in each.
 constexpr double minutes_in_a_percent = 365.25 * 24 * 60 / 100;  // Tables print the downtime as a percentage of uptime.
 
 // Rounds to `digits` significant digits, but to whole numbers at most, as tables do.

@@ -21,7 +21,8 @@ bool is_of_the_design(const std::string& path) {
   return true;
 }
 
-constexpr const char *number_of_machines = "the number of machines", *number_of_brokers = "the number of brokers", *number_of_partitions = "the number of partitions", *number_of_replicas = "the number of replicas";
+constexpr const char *number_of_machines = "the number of machines", *number_of_brokers = "the number of brokers",
+                     *number_of_partitions = "the number of partitions", *number_of_replicas = "the number of replicas";
 
 // If only one of two scenarios has a section, the defaults of that section appear as differences. They apply to the other scenario too.
 bool is_a_default_of_both(const ChangedSetting& changed) {

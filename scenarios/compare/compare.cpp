@@ -290,7 +290,9 @@ void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answ
   if (paid != nullptr && pays != nullptr && paid->value && pays->value && paid->unit == pays->unit) dearer = *pays->value - *paid->value;
   const std::string money = pays == nullptr ? std::string() : money_of(*pays);
   if (are_down_alike(*was, *is) || (!head_is_better && !base_is_better)) {
-    std::string sentence = more.value && *more.value == 0 ? "Both are down for equally long" : are_down_alike(*was, *is) ? "Both are down about " + analysis::time_said(60 * is->value.value_or(0)) + " a year" : "It is uncertain which of the two is down less";
+    std::string sentence = more.value && *more.value == 0 ? "Both are down for equally long"
+                           : are_down_alike(*was, *is)    ? "Both are down about " + analysis::time_said(60 * is->value.value_or(0)) + " a year"
+                                                          : "It is uncertain which of the two is down less";
     if (dearer && std::fabs(*dearer) >= 0.5)
       sentence +=
           "; " + analysis::plain(*dearer > 0 ? base.name : head.name) + " costs " + analysis::money_said(std::fabs(*dearer), money) + " a month less";
@@ -319,6 +321,26 @@ void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answ
                              " a month more: " + rough_money_said(per_minute(extra, minutes), money) + " for each minute saved.");
   if (!base.is_ruled_out() && !head.is_ruled_out())
     answer.sentences.push_back(worth_sentence(scaled(more, head_is_better ? -1 : 1), extra, hourly_cost({base, head}, money), money));
+}
+
+// Names the design that survives more, which the downtime hardly shows if such failures are rare.
+void add_survival(const DesignColumn& one, const DesignColumn& other, analysis::ShortAnswer& answer) {
+  const auto &first = one.figures.cluster.survives, &second = other.figures.cluster.survives;
+  if (!first || !second) return;
+  if (first->region != second->region)
+    answer.sentences.push_back("Only " + analysis::plain((first->region ? one : other).name) + " keeps its quorum when a region fails.");
+  if (first->machines == second->machines) return;
+  const bool is_first = first->machines > second->machines;
+  const analysis::SurvivedFailures &more = is_first ? *first : *second, &fewer = is_first ? *second : *first;
+  const DesignColumn& better = is_first ? one : other;
+  const auto count = [](std::size_t machines) { return machines == 0 ? std::string("none") : std::to_string(machines); };
+  const auto in_upgrade = [&](const analysis::SurvivedFailures& survives) {
+    return survives.has_upgrades && survives.machines > 0 ? ", or " + count(survives.upgrading.value_or(0)) + " during an upgrade" : std::string();
+  };
+  const std::string noun = "failed " + (more.shares_machines ? std::string("machine") : better.figures.cluster.words.broker);
+  answer.sentences.push_back(analysis::plain(better.name) + " survives " + analysis::number_of(more.machines, noun.c_str(), (noun + 's').c_str()) +
+                             in_upgrade(more) + "; " + analysis::plain((is_first ? other : one).name) + " survives " + count(fewer.machines) +
+                             in_upgrade(fewer) + '.');
 }
 
 // Names the subjects in which two designs differ, if there are several. The comparison cannot say what each change contributes.
@@ -386,8 +408,7 @@ void add_worth(const std::vector<Line>& all_lines, const std::vector<DesignColum
     else if (!one.against)
       words = ruled_out.empty() ? "the cheapest" : "the cheapest that is not ruled out";
     else if (one.per_minute)
-      words =
-          rough_money_said(*one.per_minute, money_of(*line.cost(named::cost_month))) + " for each minute saved, against " + lines[*one.against].name;
+      words = rough_money_said(*one.per_minute, money_of(*line.cost(named::cost_month))) + " for each minute saved, against " + lines[*one.against].name;
     else
       words = (one.beyond_doubt ? "down less than " : "not measurably better than ") + lines[*one.against].name;
     if (!one.beaten) worth_it.push_back(analysis::plain(line.name));
@@ -418,6 +439,7 @@ analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vecto
       const std::vector<std::string> sentences = ranking_sentences(pair);
       answer.sentences.insert(answer.sentences.begin() + (answer.sentences.empty() ? 0 : 1), sentences.begin(), sentences.end());
     }
+    add_survival(columns[0], columns[1], answer);
     add_differences(*lines[0].side, *lines[1].side, answer);
     return answer;
   }

@@ -67,6 +67,7 @@ analysis::AnswerTable comparison_table(const std::vector<DesignColumn>& designs)
     return served != nullptr && (served->value || served->low) ? analysis::availability_said(*served) + " succeed" : std::string();
   });
   add("Downtime", downtime_cell);
+  add("Survives", [](const DesignColumn& design) { return analysis::survives_said(design.figures); });
   add("Quorum loss", [](const DesignColumn& design) { return analysis::quorum_loss_line(design.figures).words; });
   add("Failover", [](const DesignColumn& design) { return analysis::failover_line(design.figures).words; });
   add("Throughput", [](const DesignColumn& design) { return analysis::throughput_line(design.figures).words; });

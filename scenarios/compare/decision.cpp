@@ -46,7 +46,8 @@ bool cost_the_same(const JudgedSide& one, const JudgedSide& other) {
 }
 
 bool is_surely_down_less(const JudgedSide& one, const JudgedSide& other) {
-  return one.down != nullptr && other.down != nullptr && !are_down_alike(*one.down, *other.down) && change_of(*one.side, *other.side, *one.down, *other.down).by.low.value_or(0) > 0;
+  return one.down != nullptr && other.down != nullptr && !are_down_alike(*one.down, *other.down) &&
+         change_of(*one.side, *other.side, *one.down, *other.down).by.low.value_or(0) > 0;
 }
 
 // Absent if only the metrics are known.
@@ -123,7 +124,8 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
   } else if (known.total) {
     decision.reason = among + "has the lowest sum of the bill and the cost of downtime.";
   } else if (known.requirements && known.price && cost_the_same(all[0], all[1])) {
-    decision.reason = "Of the designs that meet every requirement at the lowest price, it " + analysis::tie_break_said(rank_of(all[0], known), rank_of(all[1], known)) + '.';
+    decision.reason = "Of the designs that meet every requirement at the lowest price, it " +
+                      analysis::tie_break_said(rank_of(all[0], known), rank_of(all[1], known)) + '.';
   } else if (known.requirements) {
     decision.reason = among + (known.price ? "is the cheapest." : "lets the fewest requests fail. The bills cannot be compared.");
   } else {

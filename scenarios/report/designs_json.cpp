@@ -186,10 +186,13 @@ Json row_json(const DesignRow& design, const std::vector<PageMetric>& metrics) {
   Json figures = Json::array(), alarms = Json::array();
   for (const PageMetric& metric : metrics) figures.push_back(figure_json(metric, design.metrics));
   for (const analysis::Alarm& alarm : design.alarms) alarms.push_back(alarm.text);
-  return {{"figures", std::move(figures)},       {"verdict", analysis::word(design.expectations)},
-          {"frontier", !design.is_beaten},       {"best", design.is_best},
-          {"replications", design.replications}, {"alarms", std::move(alarms)},
- {"works", analysis::verdict_of({}, design.alarms).is_met()}};
+  return {{"figures", std::move(figures)},
+          {"verdict", analysis::word(design.expectations)},
+          {"frontier", !design.is_beaten},
+          {"best", design.is_best},
+          {"replications", design.replications},
+          {"alarms", std::move(alarms)},
+          {"works", analysis::verdict_of({}, design.alarms).is_met()}};
 }
 
 }  // namespace

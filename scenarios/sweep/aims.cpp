@@ -55,10 +55,10 @@ analysis::Aims aims_of(const analysis::Metrics& metrics, std::span<const std::st
     return metric == nullptr ? analysis::Aims::unknown : metric->value.value_or(analysis::Aims::unknown);
   };
   analysis::Aims aims{.cost = value(find(metrics, analysis::named::cost_month)),
-          .downtime = at_most(most_down(metrics)),
-          .quorum_losses = at_most(worst_of(metrics, analysis::named::quorum_per_year)),
-          .throughput = value(worst_of(metrics, analysis::named::throughput_healthy))};
-  SIM_CHECK(others.size() <= aims.others.size(), "the frontier has room for all metrics of the axes");
+                      .downtime = at_most(most_down(metrics)),
+                      .quorum_losses = at_most(worst_of(metrics, analysis::named::quorum_per_year)),
+                      .throughput = value(worst_of(metrics, analysis::named::throughput_healthy))};
+  SIM_CHECK(others.size() < aims.others.size(), "the frontier has room for the metrics of the axes and for the verdict");
   for (std::size_t i = 0; i < others.size(); ++i) {
     const analysis::Metric* metric = worst_of(metrics, others[i]);
     aims.others.at(i) = static_cast<float>(others[i] == analysis::named::requests_succeeded ? 1 - value(metric) : at_most(metric));

@@ -30,13 +30,16 @@ std::vector<std::string> usual_metrics() {
 
 std::vector<std::string> metrics_of_axes(const Space& space) {
   const auto has_axis = [&](std::string_view key) {
-    const auto sets_it = [&](const Dimension& path) { return (path.name + '.').find(key) != std::string::npos; };
+    const auto sets_it = [&](const Dimension& path) { return ('.' + path.name + '.').find(key) != std::string::npos; };
     return std::any_of(space.dimensions().begin(), space.dimensions().end(),
                        [&](const Dimension& axis) { return sets_it(axis) || std::any_of(axis.also.begin(), axis.also.end(), sets_it); });
   };
+  const auto is_axis = [&](std::string_view name) {
+    return std::any_of(space.dimensions().begin(), space.dimensions().end(), [&](const Dimension& axis) { return axis.name == name; });
+  };
   std::vector<std::string> metrics;
-  if (has_axis(".raft.")) metrics.insert(metrics.end(), {named::failover_p99, named::failover_per_year});
-  if (has_axis("operations.backup.") || has_axis("operations.standby.") || has_axis("operations.failover."))
+  if (has_axis(".raft.") || has_axis(".election-timeout.")) metrics.insert(metrics.end(), {named::failover_p99, named::failover_per_year});
+  if (has_axis("operations.backup.") || has_axis("operations.standby.") || has_axis("operations.failover.") || is_axis("regions"))
     metrics.insert(metrics.end(), {named::rto, named::rpo});
   if (has_axis(".client.") || has_axis(".components.")) metrics.emplace_back(named::requests_succeeded);
   if (has_axis(".load.")) metrics.emplace_back(named::latency_p99);

@@ -66,7 +66,11 @@ Overview::Standing Overview::standing_of(const Figures& figures) const {
 
 bool Overview::ranks_before(const Figures& one, const Figures& other) const { return standing_of(one) < standing_of(other); }
 
-Overview::Overview(const Space& space) : space_(&space), cluster_(varied_cluster(space)), timeouts_(TimeoutAxis::of(space)), traded_(metrics_of_axes(space)) {}
+Overview::Overview(const Space& space)
+    : space_(&space), cluster_(varied_cluster(space)), timeouts_(TimeoutAxis::of(space)), traded_(metrics_of_axes(space)) {
+  // The downtime includes their effect. Otherwise every longer election timeout would be on the frontier.
+  std::erase(traded_, analysis::named::failover_per_year);
+}
 
 analysis::Aims Overview::aims_at(const Figures& figures) const {
   return {.cost = one_currency_ ? figures.cost : none,
@@ -107,6 +111,7 @@ void Overview::add(const Row& row) {
   figures.failed_requests = static_cast<float>(analysis::failed_requests_of(metrics));
   figures.has_failed = worst(row.expectations) == Verdict::failed;
   points_.push_back(figures);
+  if (points_.size() <= few_designs) metrics_of_first_.push_back(row.metrics);
   ++designs_;
   if (figures.missed == 0) ++good_;
   if (row.metrics.empty()) ++unanswered_;
@@ -152,6 +157,8 @@ void Overview::mark_frontier() {
     points.push_back(figures.point);
     aims.push_back(aims_at(figures));
     if (!traded_.empty()) aims.back().others = of_traded_[aims.size() - 1];
+    // The verdict is an aim too: a design that is ruled out beats none that can be chosen.
+    aims.back().others.back() = figures.verdict == analysis::DesignVerdict::Kind::met ? 0 : 1;
   }
   const std::vector<bool> marks = frontier_of(*space_, points, aims);
   for (std::size_t i = 0; i < marks.size(); ++i) points_[i].is_on_frontier = marks[i];
@@ -164,6 +171,8 @@ std::string Overview::aims_said(std::string_view downtime) const {
     const auto differ = [i](const auto& a, const auto& b) { return a.at(i) != b.at(i) && !(std::isnan(a.at(i)) && std::isnan(b.at(i))); };
     if (std::adjacent_find(of_traded_.begin(), of_traded_.end(), differ) != of_traded_.end()) words.push_back(column_called(traded_[i]));
   }
+  const auto is_met = [](const Figures& figures) { return figures.verdict == analysis::DesignVerdict::Kind::met; };
+  if (std::any_of(points_.begin(), points_.end(), is_met) && !std::all_of(points_.begin(), points_.end(), is_met)) words.emplace_back("verdict");
   return analysis::listed(words);
 }
 
@@ -173,7 +182,8 @@ void Overview::choose_timeouts() {
   for (Figures& figures : points_)
     if (figures.has_figures && figures.verdict == analysis::DesignVerdict::Kind::met) lines[timeouts_->line_of(figures.point)].push_back(&figures);
   for (const auto& [line, working] : lines) {
-    const auto fewest_alarms = (*std::min_element(working.begin(), working.end(), [](const Figures* a, const Figures* b) { return a->alarms < b->alarms; }))->alarms;
+    const auto fewest_alarms =
+        (*std::min_element(working.begin(), working.end(), [](const Figures* a, const Figures* b) { return a->alarms < b->alarms; }))->alarms;
     std::vector<std::uint64_t> candidates;
     for (const Figures* figures : working)
       if (figures->alarms == fewest_alarms) candidates.push_back(figures->point);
@@ -195,7 +205,8 @@ const Overview::Figures* Overview::rival_at_same_price() const {
   const std::uint64_t conditions = parts_of(*space_, picked.point).conditions;
   const Figures* rival = nullptr;
   for (const Figures& figures : points_) {
-    if (&figures == &picked || !figures.has_figures || figures.verdict != analysis::DesignVerdict::Kind::met || price(figures) != price(picked)) continue;
+    if (&figures == &picked || !figures.has_figures || figures.verdict != analysis::DesignVerdict::Kind::met || price(figures) != price(picked))
+      continue;
     if ((figures.is_passed_over && best_.size() == 1) || parts_of(*space_, figures.point).conditions != conditions) continue;
     if (rival == nullptr || ranks_before(figures, *rival)) rival = &figures;
   }

@@ -110,6 +110,7 @@ class Overview {
 
   analysis::ShortAnswer answer(const std::string& name) const;
   void add_pick(analysis::ShortAnswer& answer) const;
+  void add_survival(analysis::ShortAnswer& answer) const;
   void add_changes(analysis::ShortAnswer& answer) const;
   void add_alarms(analysis::ShortAnswer& answer) const;
 
@@ -123,10 +124,12 @@ class Overview {
   analysis::Sheet alarms() const;
 
   const Space* space_;
-  std::string cluster_;         // See varied_cluster().
-  std::deque<Figures> points_;  // A deque needs no free memory for a copy when it grows, which matters for millions of points.
+  std::string cluster_;                          // See varied_cluster().
+  std::deque<Figures> points_;                   // A deque needs no free memory for a copy when it grows, which matters for millions of points.
+  static constexpr std::size_t few_designs = 5;  // With no more, the answer says what each one survives.
+  std::vector<analysis::Metrics> metrics_of_first_;
   std::optional<TimeoutAxis> timeouts_;
-  std::vector<std::string> traded_;                          // See metrics_of_axes().
+  std::vector<std::string> traded_;                         // See metrics_of_axes().
   std::deque<decltype(analysis::Aims::others)> of_traded_;  // Their figures for each of points_. Empty if there are no such metrics.
   std::uint64_t replications_ = 0, solved_ = 0, unanswered_ = 0;
   double years_ = 0;

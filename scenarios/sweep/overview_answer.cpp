@@ -9,11 +9,14 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/detail/tie_break.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/explain/improve.hpp"
+#include "scenarios/run/figures/subject.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
 
@@ -69,26 +72,56 @@ std::vector<analysis::AnswerLine> Overview::extremes() const {
   const auto price = [](const Figures* figures) { return analysis::printed_cost(figures->cost); };
   const auto down = [](const Figures* figures) { return analysis::time_said(60 * figures->downtime); };
   const auto money = [&](double amount) { return analysis::money_said(amount, money_.substr(0, money_.find('/'))) + " a month"; };
-  const auto is_down_less = [&](const Figures* one, const Figures* other) { return down(one) != down(other) && fewer_minutes(*other, *one).low.value_or(0) > 0; };
-  std::sort(all.begin(), all.end(), [&](const Figures* a, const Figures* b) { return std::tuple(price(a), a->downtime, a->point) < std::tuple(price(b), b->downtime, b->point); });
+  const auto is_down_less = [&](const Figures* one, const Figures* other) {
+    return down(one) != down(other) && fewer_minutes(*other, *one).low.value_or(0) > 0;
+  };
+  std::sort(all.begin(), all.end(), [&](const Figures* a, const Figures* b) {
+    return std::tuple(price(a), a->downtime, a->point) < std::tuple(price(b), b->downtime, b->point);
+  });
   const Figures* cheapest = all.front();
   const Figures* least = *std::min_element(all.begin(), all.end(), [](const Figures* a, const Figures* b) { return a->downtime < b->downtime; });
   least = *std::find_if(all.begin(), all.end(), [&](const Figures* figures) { return !is_down_less(least, figures); });
   const AxisWords words(*space_);
   if (price(cheapest) == price(all.back())) {
-    const auto alike = static_cast<std::uint64_t>(std::count_if(all.begin(), all.end(), [&](const Figures* other) { return !is_down_less(cheapest, other); }));
-    const std::string which = alike == all.size() ? "all are alike" : words.design(cheapest->point) + (alike > 1 ? " and " + analysis::counted(alike - 1, "others") : "");
-    return {{"Cost", money(cheapest->cost) + " for each design"}, {"Least downtime", fmt::format("{}: {} a year", which, down(cheapest))}};
+    const auto alike =
+        static_cast<std::uint64_t>(std::count_if(all.begin(), all.end(), [&](const Figures* other) { return !is_down_less(cheapest, other); }));
+    const std::string others = alike > 1 ? fmt::format(" ({} of the {} designs are as good)", alike, all.size()) : "";
+    return {{"Cost", money(cheapest->cost) + " for each design"},
+            {"Least downtime", alike == all.size() ? fmt::format("all have about {} a year", down(cheapest))
+                                                   : fmt::format("{}: {} a year{}", words.design(cheapest->point), down(cheapest), others)}};
   }
   return {{price(cheapest) == price(all[1]) ? "Lowest price" : "Cheapest",
            fmt::format("{}: {}, {} of downtime a year", words.design(cheapest->point), money(cheapest->cost), down(cheapest))},
-          {"Least downtime", least == cheapest ? "the same design; a higher price buys no measurable uptime"
-                                               : fmt::format("{}: {} a year, for {} more", words.design(least->point), down(least), money(price(least) - price(cheapest)))}};
+          {"Least downtime",
+           least == cheapest ? "the same design; a higher price buys no measurable uptime"
+                             : fmt::format("{}: {} a year, for {} more", words.design(least->point), down(least), money(price(least) - price(cheapest)))}};
+}
+
+// Adds nothing if all designs survive the same.
+void Overview::add_survival(analysis::ShortAnswer& answer) const {
+  if (points_.size() > few_designs || best_.size() != 1) return;
+  const AxisWords words(*space_);
+  std::vector<analysis::AnswerLine> lines;
+  std::set<std::string> different;
+  for (std::size_t i = 0; i < points_.size(); ++i) {
+    const auto read = space_->without_trace(points_[i].point);
+    if (!read || !*read || !points_[i].has_figures) continue;
+    const std::vector<Cluster>& clusters = (*read)->clusters;
+    const auto varied = std::find_if(clusters.begin(), clusters.end(), [&](const Cluster& one) { return clusters.size() == 1 || one.name == cluster_; });
+    if (varied == clusters.end()) return;
+    const std::string survives = analysis::survives_said({&metrics_of_first_[i], clusters.size() == 1 ? "" : cluster_ + '.',
+                                                          subject_of(*varied, to_world(**read), static_cast<std::size_t>(varied - clusters.begin()))});
+    if (survives.empty()) continue;
+    different.insert(survives);
+    lines.push_back({"Survives", words.design(points_[i].point) + ": " + survives});
+  }
+  if (different.size() > 1) answer.lines.insert(answer.lines.end(), lines.begin(), lines.end());
 }
 
 void Overview::add_pick(analysis::ShortAnswer& answer) const {
   if (!pick_) {
     for (analysis::AnswerLine& line : extremes()) answer.lines.push_back(std::move(line));
+    add_survival(answer);
     answer.lines.push_back({"Best design", std::string(has_conditions() ? "the one with the least downtime; " : "") +
                                                "add 'expect:' to get the cheapest one that is good enough"});
     return;
@@ -119,6 +152,7 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
     answer.lines.push_back({has_failed ? "Not met" : "Undecided", analysis::plain(missed.text + at + " (" + missed.because + ')'),
                             has_failed ? analysis::AnswerLine::Mark::bad : analysis::AnswerLine::Mark::open});
   }
+  add_survival(answer);
 }
 
 // The alarms of the pick come first of all. Of other points, the first alarm of each kind gets a line, and a warning shares it with the others of its point.

@@ -12,7 +12,9 @@
 namespace nines::scenarios {
 namespace {
 
-bool sets_timeouts(const Dimension& path) { return path.name.ends_with(".raft.electionTimeout") && path.numbers.size() > 1; }
+bool sets_timeouts(const Dimension& path) {
+  return (path.name == "election-timeout" || path.name.ends_with(".raft.electionTimeout")) && path.numbers.size() > 1;
+}
 
 // `path` is that of the timeout, and names its cluster if there are several.
 LeastElectionTimeout least_timeout_at(const Space& space, const std::string& path, std::uint64_t point) {

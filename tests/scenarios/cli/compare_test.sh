@@ -26,6 +26,15 @@ expect 0 "what is simulated" "$NINES" compare --full priced.yaml small.yaml --re
 says out "has no bill"
 says out "over the years"
 
+expect 0 "three members or five" "$NINES" compare etcd-three-zones etcd-five-nodes --method exact -q
+tr -s ' \n' ' ' <out >joined
+says joined "Both are down about"
+says joined "etcd-five-nodes survives 2 failed members, or 1 during an upgrade; etcd-three-zones survives 1, or none during an upgrade."
+says out "Survives"
+grep -qE "partitions|ranking" out && fail "a difference that does not exist, or a ranking of equal figures"
+expect 0 "a price of downtime" "$NINES" compare camunda-single-zone camunda-three-zones --method exact -q
+tr -s ' \n' ' ' <out | grep -qE "costs you more than [0-9],?[0-9][0,]* USD" || fail "the break-even price has more than two digits"
+
 expect 2 "one alone" "$NINES" compare priced.yaml
 says err "two or more"
 expect 2 "a format without a meaning" "$NINES" compare priced.yaml larger.yaml --format jsonl

@@ -88,4 +88,10 @@ expect 0 "several clusters" "$NINES" sweep both.yaml --method exact -q -o both.h
 has_row '1 +99\.9[0-8].*'
 has_row '3 +99\.999.*'
 says out "those of cluster orders"
+says out "Survives"
+
+expect 0 "the workers' times" "$NINES" sweep both.yaml --method exact --verbose
+says err "Workers: "
+expect 0 "no times without --verbose" "$NINES" sweep both.yaml --method exact
+grep -q "Workers: " err && fail "the workers' times are printed without --verbose"
 finish

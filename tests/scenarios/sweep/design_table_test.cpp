@@ -113,7 +113,7 @@ TEST(SweepChoice, OneDesignMustFitUnderAllConditions) {
 TEST(SweepChoice, PassesOverADesignThatIsTooSmallForItsLoad) {
   const Invented small{.cost = 200, .minutes = 50, .alarms = {{analysis::Alarm::Kind::too_small, "", "Too small."}}};
   const Swept swept("cluster.partitions: [1, 2]", {small, {500, 90}});
-  EXPECT_EQ(swept.column("Verdict"), (Texts{"pass! *", "best"}));
+  EXPECT_EQ(swept.column("Verdict"), (Texts{"pass! *", "best *"}));
   EXPECT_NE(swept.answer().find("works and meets every expectation"), std::string::npos) << swept.answer();
 }
 
@@ -127,7 +127,8 @@ bool says(const Swept& swept, const std::string& words) { return swept.answer().
 TEST(SweepChoice, NamesWhatDecidesAtEqualPrices) {
   const std::string axes = "cluster.partitions: [1, 2, 3]";
   const Swept by_downtime(axes, {{500.1, 90}, {500.3, 50}, {900, 10}});
-  EXPECT_TRUE(says(by_downtime, "partitions 2: of 3 that meet every expectation, none is cheaper, and at this price it has the least downtime")) << by_downtime.answer();
+  EXPECT_TRUE(says(by_downtime, "partitions 2: of 3 that meet every expectation, none is cheaper, and at this price it has the least downtime"))
+      << by_downtime.answer();
   const Invented warned{.cost = 500, .minutes = 10, .alarms = {{analysis::Alarm::Kind::warning, "", "Odd."}}};
   EXPECT_TRUE(says(Swept(axes, {warned, {500, 50}}), "it has the fewest alarms"));
   EXPECT_TRUE(says(Swept(axes, {{500, 50}, {500, 50}}), "it ties for the least downtime"));
