@@ -145,7 +145,7 @@ async function user_texts() {
 async function advice() {
   const page = await opened('advice');
   await check_first_screen(page);
-  await shows(page, '.figure text', /^Budget 1,200 USD$/, /^154\/s with headroom$/, /^Outside the chart: \d+ designs above 1,500 USD a month\.$/);
+  await shows(page, '.figure text', /^Off the chart: Budget 1,200 USD →$/, /At least 154\/s$/, /^Outside the chart: \d+ designs above 1,500 USD a month\.$/);
   await shows(page, '#answer-of-all .lines b', /^One zone\?$/);
   await shows(page, '.notes p', /^The search priced [\d,]+ designs\. It solved the availability of \d+/);
   const near = await points(page);

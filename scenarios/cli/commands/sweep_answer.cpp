@@ -82,7 +82,8 @@ Pass pass_of(const Arguments& arguments, const SweepSetup& setup) {
 }
 
 std::vector<Gate> gates_of(const Arguments& arguments, const SweepSetup& setup, const Overview& overview) {
-  if (const auto& pick = overview.pick(); pick && !overview.lines().empty() && pass_of(arguments, setup) == Pass::any) return {gate_for_any(setup, overview, *pick)};
+  if (const auto& pick = overview.pick(); pick && !overview.lines().empty() && pass_of(arguments, setup) == Pass::any)
+    return {gate_for_any(setup, overview, *pick)};
   return gates_for_all(setup, overview);
 }
 
