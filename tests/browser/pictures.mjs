@@ -18,8 +18,10 @@ await report.mouse.move(0, 0);
 const height = await report.locator('#places details').evaluate(table => table.getBoundingClientRect().top + scrollY);
 await report.screenshot({path: `${folder}/report.png`, fullPage: true, clip: {x: 0, y: 0, width: 1200, height}});
 
-// The first page of a decision paper.
-const decision = await open(browser, `${folder}/decision.html`, {width: 900});
+// The first page of a decision paper, as it is printed on A4.
+const decision = await open(browser, `${folder}/decision.html`, {width: 794});
+await decision.emulateMedia({media: 'print'});
+await decision.locator('#paper .sheet').first().evaluate(sheet => (sheet.style.padding = '12mm'));
 await decision.locator('#paper .sheet').first().screenshot({path: `${folder}/paper.png`});
 
 await browser.close();
