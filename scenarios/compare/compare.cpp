@@ -206,7 +206,7 @@ std::optional<std::size_t> index_of(const Line& line) {
 std::optional<analysis::Subject::Cluster> cluster_of(const Line& line) {
   const auto c = index_of(line);
   if (!c) return std::nullopt;
-  return subject_of(line.side->scenario->clusters[*c], to_world(*line.side->scenario), *c);
+  return subject_with_layout(*line.side->scenario, to_world(*line.side->scenario), *c);
 }
 
 std::optional<RankedPair> ranked_pair(const Line& one, const Line& other) {

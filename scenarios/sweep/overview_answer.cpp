@@ -109,8 +109,9 @@ void Overview::add_survival(analysis::ShortAnswer& answer) const {
     const std::vector<Cluster>& clusters = (*read)->clusters;
     const auto varied = std::find_if(clusters.begin(), clusters.end(), [&](const Cluster& one) { return clusters.size() == 1 || one.name == cluster_; });
     if (varied == clusters.end()) return;
-    const std::string survives = analysis::survives_said({&metrics_of_first_[i], clusters.size() == 1 ? "" : cluster_ + '.',
-                                                          subject_of(*varied, to_world(**read), static_cast<std::size_t>(varied - clusters.begin()))});
+    const std::string survives =
+        analysis::survives_said({&metrics_of_first_[i], clusters.size() == 1 ? "" : cluster_ + '.',
+                                 subject_with_layout(**read, to_world(**read), static_cast<std::size_t>(varied - clusters.begin()))});
     if (survives.empty()) continue;
     different.insert(survives);
     lines.push_back({"Survives", words.design(points_[i].point) + ": " + survives});

@@ -118,6 +118,15 @@ analysis::Subject::Cluster subject_of(const Cluster& written, const world::Optio
   return cluster;
 }
 
+analysis::Subject::Cluster subject_with_layout(const Scenario& scenario, const world::Options& world, std::size_t index) {
+  using StorageNode = workload::SecondaryStorage::Node;
+  analysis::Subject::Cluster cluster = subject_of(scenario.clusters[index], world, index);
+  cluster.layout = layout_behind_figures(scenario, world, index);
+  // For a cluster in one zone, the answer gives the throughput after a node fails.
+  cluster.has_fragile_storage = storage_stops_with(cluster.zones > 1 ? &StorageNode::zone : &StorageNode::host, scenario, world, index);
+  return cluster;
+}
+
 analysis::Subject subject_of(const Scenario& scenario, const world::Options& world, const CostAnswer& costs) {
   analysis::Subject subject;
   if (const auto price = costs.words()) {
@@ -128,13 +137,7 @@ analysis::Subject subject_of(const Scenario& scenario, const world::Options& wor
   subject.on_call = scenario.operations.value_or(Operations{}).coverage;
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const failure::Mode& mode) { return mode.effect == failure::Effect::cut_clients; }))
     subject.clients = scenario.topology.clients == Clients::inside ? analysis::Subject::Clients::inside : analysis::Subject::Clients::outside;
-  for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
-    using StorageNode = workload::SecondaryStorage::Node;
-    analysis::Subject::Cluster& cluster = subject.clusters.emplace_back(subject_of(scenario.clusters[c], world, c));
-    cluster.layout = layout_behind_figures(scenario, world, c);
-    // For a cluster in one zone, the answer gives the throughput after a node fails.
-    cluster.has_fragile_storage = storage_stops_with(cluster.zones > 1 ? &StorageNode::zone : &StorageNode::host, scenario, world, c);
-  }
+  for (std::size_t c = 0; c < scenario.clusters.size(); ++c) subject.clusters.push_back(subject_with_layout(scenario, world, c));
   return subject;
 }
 

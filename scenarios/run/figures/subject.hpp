@@ -9,6 +9,8 @@
 namespace nines::scenarios {
 
 analysis::Subject::Cluster subject_of(const Cluster& written, const world::Options& world, std::size_t index);
+// The same, and what its survival of a zone depends on: the layout of its brokers, and its secondary storage.
+analysis::Subject::Cluster subject_with_layout(const Scenario& scenario, const world::Options& world, std::size_t index);
 analysis::Subject subject_of(const Scenario& scenario, const world::Options& world, const CostAnswer& costs);
 
 }  // namespace nines::scenarios
