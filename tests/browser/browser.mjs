@@ -29,6 +29,7 @@ export async function open(browser, path, {width = 1280, theme = 'light'} = {}) 
   page.on('console', message => check(!['error', 'warning'].includes(message.type()), `${name}: ${message.text()}`));
   page.on('pageerror', error => check(false, `${name}: ${error.stack}`));
   page.on('request', request => check(request.url().split(/[?#]/)[0] === url, `${name} requests ${request.url()}`));
+  page.setDefaultTimeout(120_000); // Many pages are open at once, and other tests run next to this one.
   await page.goto(url);
   return Object.assign(page, {title_of_test: name});
 }

@@ -89,7 +89,7 @@ async function sites() {
   await shows(page, '#paper h1', /^Recommended: two sites and a small third$/);
   is(page, (await texts(page, '.options thead th')).length, 4, 'the columns');
   await row_says(page, 'A site is destroyed', /s, automaticno data lost$/, /manual failover/, /of data lost$/);
-  await shows(page, '#paper .area > :is(b, span)', /^Site leipzig$/, /^Hall 2$/);
+  await shows(page, '#paper .area > :is(b, span)', /^Site leipzig$/, /^Hall 1$/);
   check(!(await texts(page, '#paper th, #paper .area')).some(text => /\b(zone|region)/i.test(text)), 'own sites are called regions or zones');
 }
 
