@@ -1,4 +1,4 @@
-// The scenario that reads a file of values with `from:`. It adds what values cannot say: place, machines, load and expectations.
+// The scenario that reads a file of values with `from:`. It adds what values cannot say: place, machines, load, people and expectations.
 #include <algorithm>
 #include <set>
 
@@ -55,6 +55,8 @@ std::string scenario_of_values(const std::string& values_file, const Scenario& s
   if (!pool.type.empty() && scenario.topology.machines.empty()) keys.push_back({"machine", pool.type});
   if (cluster.load.kind == Load::Kind::process_instances)
     keys.push_back({"load", '{' + load_of_values(cluster.load) + process_of_values(scenario, cluster) + '}'});
+  if (const auto& operations = scenario.operations; operations && (operations->failover || operations->coverage != Operations{}.coverage))
+    keys.push_back({"operations", fmt::format("{{coverage: {}{}}}", operations->coverage, operations->failover ? ", failover: {}" : "")});
   for (FileKey& key : expectations_of_values(scenario)) keys.push_back(std::move(key));
   std::string text = "# The cluster as the Helm values describe it. Run this file after each change of the values, for example in CI.\n";
   for (const FileKey& key : keys) text += key.name + ": " + key.value + '\n';
