@@ -38,18 +38,19 @@ run_block() {
   done <commands
 }
 
-# Replaces the output in the block with that of the program.
+# Puts the program's output into the block. If a command breaks, the block stays as it is.
 renew_block() {
   grep '^\$ ' block >commands || return 0
   lines=$(awk '/^\$ / { shown = 0 } $0 == "..." { print shown - 1 } { ++shown }' block)
-  : >block
+  : >renewed
   while IFS= read -r command; do
     run "${command#??}"
-    printf '%s\n' "$command" >>block
-    case $got in 0) ;; 4 | 5) echo "[exit code $got]" >>out ;; *) fail "$page: $command: exit code $got" ;; esac
-    sed -n "1,${lines:-\$}p" out >>block
+    printf '%s\n' "$command" >>renewed
+    case $got in 0) ;; 4 | 5) echo "[exit code $got]" >>out ;; *) fail "$page: $command: exit code $got" && return ;; esac
+    sed -n "1,${lines:-\$}p" out >>renewed
   done <commands
-  [ -z "$lines" ] || echo ... >>block
+  [ -z "$lines" ] || echo ... >>renewed
+  mv renewed block
 }
 
 # follow PAGE: does what the page says, and checks that it shows the output of this program.
@@ -67,6 +68,7 @@ follow() {
 
 follow "$guide/tutorial.md"
 for file in mine.yaml better.yaml advice.yaml decision.html; do [ -s "folder/$file" ] || fail "the tutorial does not write $file"; done
+expect 5 "the tutorial's gate" "$NINES" compare folder/better.yaml folder/mine.yaml --gate --method exact
 follow "$readme"
 
 # The README's advice meets its requirements.
