@@ -282,7 +282,7 @@ double Evaluation::failures_without_gaps(std::size_t cluster) const {
   const analysis::Model model = analysis::model_of(solvable).value();
   const analysis::QuorumAnswer lost = analysis::QuorumSolver(model, cluster).solve(analysis::laws_of(model));
   const clients::Rules& rules = world().services.clients[cluster].rules;
-  const double on_ways = analysis::lost_on_ways(world(), cluster, seconds(analysis::RepairTimes(world()).election()));
+  const double on_ways = analysis::lost_on_ways(world(), cluster, std::vector(world().modes.size(), seconds(analysis::RepairTimes(world()).election())));
   return rules.free_share * lost.every.fraction + (1 - rules.free_share) * lost.mean.fraction + (1 - analysis::ways_off) * on_ways;
 }
 

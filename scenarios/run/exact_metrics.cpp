@@ -115,6 +115,14 @@ std::optional<Share> failing_without(const world::Options& world, std::size_t cl
   return sum;
 }
 
+// In seconds, multiplied by `factor`. A mode without a sampled failover gets the mean of all.
+std::vector<double> failovers_by_mode(const world::Options& world, const GapSum& sum, double factor) {
+  const GapSum::Mean of_all{.value = sum.failovers().value > 0 ? sum.failover_time().value / sum.failovers().value : 0};
+  std::vector<double> all(world.modes.size());
+  for (std::size_t m = 0; m < all.size(); ++m) all[m] = factor * sum.failover_after({&m, 1}).value_or(of_all).value;
+  return all;
+}
+
 // `out` has the cluster's uptimes, unless nothing can hit its brokers.
 void add_requests(const world::Options& world, std::size_t cluster, const GapSum& sum,
                   const std::vector<std::optional<analysis::CapabilityAnswer>>& solved, analysis::Metrics& out) {
@@ -127,11 +135,11 @@ void add_requests(const world::Options& world, std::size_t cluster, const GapSum
   // Starts are delayed only if all partitions wait at once.
   const bool wait_together = world.clusters[cluster].partitions.size() == 1 || world.services.clients[cluster].brokers.size() == 1;
   const double delayed = (wait_together ? 1 : 1 - free_share) * sum.delayed().value;
-  const double failover_s = sum.failovers().value > 0 ? sum.failover_time().value / sum.failovers().value : 0;
-  const double lost = analysis::lost_on_ways(world, cluster, failover_s);
-  // Clients that talk to leaders lose only what they wait beyond the failover, and that after a silent fault can differ from the mean of all.
+  const double lost = analysis::lost_on_ways(world, cluster, failovers_by_mode(world, sum, 1));
+  // Clients that talk to leaders lose only what they wait beyond the failover, so its spread matters too.
   const bool follows_leaders = world.services.clients[cluster].rules.way == clients::Way::leader;
-  const double off = analysis::ways_off * lost + (follows_leaders ? lost - analysis::lost_on_ways(world, cluster, (1 + analysis::ways_off) * failover_s) : 0);
+  const double off = analysis::ways_off * lost +
+                     (follows_leaders ? lost - analysis::lost_on_ways(world, cluster, failovers_by_mode(world, sum, 1 + analysis::ways_off)) : 0);
   Share failed = *failing + analysis::Gap{lost - delayed, lost - delayed - off, lost - delayed + off};
   failed.value = std::max(failed.value, failed.low);
   out.push_back(uptime_metric(name, failed, "as the uptimes; what clients lose on their way is approximated fault by fault"));

@@ -166,10 +166,10 @@ class Ways {
 
 }  // namespace
 
-double lost_on_ways(const world::Options& options, std::size_t cluster, double failover_s) {
+double lost_on_ways(const world::Options& options, std::size_t cluster, std::span<const double> failover_s) {
   Ways ways(options, cluster);
   double sum = 0;
-  for (const failure::Mode& mode : options.modes) sum += ways.lost_by(mode, failover_s);
+  for (std::size_t m = 0; m < options.modes.size(); ++m) sum += ways.lost_by(options.modes[m], failover_s[m]);
   return sum;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <span>
 
 #include "models/world/options.hpp"
 
@@ -11,7 +12,7 @@ namespace nines::analysis {
 inline constexpr double ways_off = 0.25;
 
 // The share of a cluster's commands that fail so. It leaves out those that fail anyway, because their partition has no leader or a program is down.
-// `failover_s` is the mean time of a failover.
-double lost_on_ways(const world::Options& options, std::size_t cluster, double failover_s);
+// `failover_s` is the mean time of a failover after a fault of each mode.
+double lost_on_ways(const world::Options& options, std::size_t cluster, std::span<const double> failover_s);
 
 }  // namespace nines::analysis
