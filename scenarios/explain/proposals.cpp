@@ -84,12 +84,12 @@ class Changes {
         add("run a second identity provider, because commands need its tokens", {of_cluster("components.identityProvider.replicas", "2")});
   }
 
-  // Below a second or ten round trips, load and pauses that the model lacks would start elections (etcd's tuning guide).
+  // Assumption: below a second or a few heartbeats, delays under load that the model lacks would start elections.
   void add_detection() {
-    constexpr double round_trips = 10, heartbeats = 4;
+    constexpr int heartbeats = 4;
     const raft::Profile& profile = world_.clusters[index_].profile;
     const Duration shorter = std::chrono::duration_cast<std::chrono::milliseconds>(profile.election_timeout / 2);
-    if (shorter < 1s || seconds(shorter) < std::max(round_trips * longest_round_trip_s(world_, index_), heartbeats * seconds(profile.heartbeat)))
+    if (shorter < 1s || shorter < heartbeats * profile.heartbeat || seconds(shorter) < least_election_timeout(cluster_, world_, index_).seconds)
       return;
     add("detect a lost leader in half the time (test that under load first)", {of_cluster("raft.electionTimeout", fmt::format("{}ms", shorter / 1ms))});
     all_.back().kind = Improvement::Kind::timer;

@@ -17,6 +17,7 @@
 #include "scenarios/explain/improve.hpp"
 #include "scenarios/run/figures/subject.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "scenarios/schema/shorthand/shorthand.hpp"
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
 
@@ -145,8 +146,14 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
   }
   if (!figures.empty()) words += fmt::format("; {}{}", has_conditions() ? "at worst " : "", fmt::join(figures, ", "));
   answer.lines.push_back({!is_met ? "Closest" : has_conditions() ? "Safe choice" : "Best design", words});
-  for (const Setting& setting : design_settings(*space_, pick_->point))
-    answer.lines.push_back({.figure = "Write", .words = analysis::plain(as_written(setting)), .topic = analysis::AnswerLine::Topic::setting});
+  std::string options;  // A short name is no key of a file.
+  for (const Setting& setting : design_settings(*space_, pick_->point)) {
+    if (is_short_name(setting.path))
+      options += (options.empty() ? "--set " : " --set ") + setting.path + '=' + setting.value;
+    else
+      answer.lines.push_back({.figure = "Write", .words = analysis::plain(as_written(setting)), .topic = analysis::AnswerLine::Topic::setting});
+  }
+  analysis::add_line({"Run with", analysis::plain(options)}, answer.lines);
   const std::string at = has_conditions() ? " at " + AxisWords(*space_).conditions(pick_->point) : "";
   for (const analysis::Expectation& missed : pick_->missed) {
     const bool has_failed = missed.verdict == analysis::Verdict::failed;
