@@ -99,7 +99,13 @@ void GapSum::add(const std::vector<Excess>& life) {
 }
 
 std::size_t GapSum::bytes() const {
-  return sizeof(*this) + per_s_.size() * (sizeof(Excess) + sizeof(FailoverSquares) + 2 * sizeof(double) + sizeof(std::uint32_t)) + failover_times_.bytes();
+  return sizeof(*this) + per_s_.size() * (sizeof(Excess) + 2 * sizeof(double) + sizeof(std::uint32_t)) +
+         failover_squares_.size() * sizeof(FailoverSquares) + failover_times_.bytes();
+}
+
+void GapSum::forget_failover_times() {
+  failover_times_ = {};
+  failover_squares_ = std::vector<FailoverSquares>();
 }
 
 std::uint64_t GapSum::faults() const {

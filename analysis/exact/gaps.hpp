@@ -114,7 +114,7 @@ class GapSum {
   // Where no fault left a gap: at most so many of them did (rule of three, each mode by itself). Infinity before the first life.
   double unseen_per_s() const;
 
-  void forget_failover_times() { failover_times_ = {}; }  // They take most of the memory.
+  void forget_failover_times();  // They take most of the memory. Afterwards, add() and failover_after() must not be called.
   std::size_t bytes() const;
 
  private:

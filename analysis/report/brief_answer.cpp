@@ -83,7 +83,7 @@ std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Sub
   const Subject::Cluster& cluster = figures.cluster;
   std::vector<std::string> all;
   if (const Metric* assumed = figures.find(named::downtime_assumed); assumed_said(assumed))
-    all.push_back("failure rates (" + fixed(100 * assumed->value.value_or(0), 0) + " % of the downtime)");
+    all.push_back("failure rates behind " + fixed(100 * assumed->value.value_or(0), 0) + " % of downtime");
   if (!subject.on_call.empty() && !subject.nothing_fails) all.push_back("people on call " + plain(subject.on_call));
   if (subject.clients != Subject::Clients::anywhere)
     all.emplace_back(subject.clients == Subject::Clients::inside ? "local clients" : "remote clients");

@@ -30,7 +30,7 @@ std::string places_said(const ClusterFigures& figures, const SurvivedFailures& s
     return "a " + zone + " only by chance (" + said(std::min(99.0, 100 * *chance->value)) + " %)";
   const bool has_zone = survives.zone && (chance == nullptr || chance->value != 0.0);
   std::string words = !has_zone ? "not every " + zone : "any " + (survives.region ? region : zone);
-  if (!has_zone && figures.cluster.zones == 1) words = "no " + zone;
+  if (!has_zone && figures.cluster.zones == 1) words = "not the loss of its " + zone;
   if (has_zone && figures.cluster.layout == Subject::Cluster::Layout::pinned) words += figures.cluster.words.say(" if {broker}s are pinned");
   if (has_zone) words += exceptions_said(figures, survives);
   if (survives.region || figures.cluster.regions.size() < 2) return words;
@@ -39,7 +39,7 @@ std::string places_said(const ClusterFigures& figures, const SurvivedFailures& s
 
 std::string machines_said(const ProductWords& words, const SurvivedFailures& survives) {
   const std::string noun = survives.shares_machines ? "machine" : words.broker;
-  if (survives.machines == 0) return "not every " + noun + (survives.has_upgrades && !survives.upgrading ? ", nor an upgrade" : "");
+  if (survives.machines == 0) return "not the loss of one " + noun + (survives.has_upgrades && !survives.upgrading ? ", nor an upgrade" : "");
   std::string all = number_of(survives.machines, noun.c_str(), (noun + 's').c_str());
   if (!survives.has_upgrades) return all;
   if (!survives.upgrading) return all + ", but no upgrade";

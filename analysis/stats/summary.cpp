@@ -431,9 +431,10 @@ void Summary::add_cluster_metrics(std::size_t index, Metrics& out) const {
   if (layout.may_lose_data) out.push_back(metric(at + named::data_loss, cluster.data_loss.counts(exposure_years, 1, "data losses"), 1, "1/year"));
   out.push_back(metric(at + named::failover_per_year, cluster.failover_count.counts(exposure_years, partitions, "failovers"), 1, "1/year"));
   out.push_back(metric(at + named::failover_mean, cluster.failover_mean.estimate("failovers"), 1, "s"));
-  if (const auto& kinds = cluster.failover_kinds)
-    for (const auto& [name, kind] : {std::pair{named::failover_unplanned, &kinds->unplanned}, std::pair{named::failover_planned, &kinds->planned}})
-      if (const Estimate mean = kind->estimate("failovers"); mean.value) out.push_back(metric(at + name, mean, 1, "s"));
+  if (const auto& kinds = cluster.failover_kinds) {
+    out.push_back(metric(at + named::failover_unplanned, kinds->unplanned.estimate("failovers"), 1, "s"));
+    out.push_back(metric(at + named::failover_planned, kinds->planned.estimate("failovers"), 1, "s"));
+  }
   const auto durations = [](const Sketch::Ranked& ranked) { return [&ranked](std::uint64_t rank) { return seconds(ranked.at(rank)); }; };
   const Sketch& failovers = cluster.failovers;
   const Sketch::Ranked failover_ranks = failovers.ranked();

@@ -28,7 +28,7 @@ struct DowntimeSplit {
 // Absent if the downtime or its causes are not known.
 std::optional<DowntimeSplit> downtime_split(const world::Options& world, std::size_t cluster, const analysis::ClusterFigures& figures);
 
-std::string hardware_said(const DowntimeSplit& split);               // "can remove at most 8 min; 36 min remain: ..."
+std::string hardware_said(const DowntimeSplit& split);               // "more of it removes at most 8 min a year, but not ..."
 std::string practice_said(const DowntimeSplit::Practice& practice);  // "halve the length of ...; saves about 6 min a year"
 
 }  // namespace nines::scenarios

@@ -176,17 +176,16 @@ void add_failovers_by_kind(const std::string& at, const world::Options& world, c
     std::vector<std::size_t> modes;
     for (std::size_t m = 0; m < world.modes.size(); ++m)
       if (traits(world.modes[m].effect).planned == is_planned) modes.push_back(m);
+    Metric& metric = out.emplace_back(Metric{.name = at + name, .value = {}, .low = {}, .high = {}, .unit = "s", .method = "no failovers seen"});
+    metric.origin = analysis::Origin::simulated;
     const auto mean = sum.failover_after(modes);
     if (!mean) continue;
     const double deviation = mean->error * std::sqrt(static_cast<double>(sum.lives()));
     const analysis::Interval limits = analysis::student(mean->value, deviation, sum.lives(), analysis::confidence);
-    out.push_back({.name = at + name,
-                   .value = mean->value,
-                   .low = std::max(0.0, limits.low),
-                   .high = limits.high,
-                   .unit = "s",
-                   .method = "ratio over " + analysis::counted(sum.lives(), "samples"),
-                   .origin = analysis::Origin::simulated});
+    metric.value = mean->value;
+    metric.low = std::max(0.0, limits.low);
+    metric.high = limits.high;
+    metric.method = "ratio over " + analysis::counted(sum.lives(), "samples");
   }
 }
 

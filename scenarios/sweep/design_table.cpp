@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -66,8 +67,9 @@ std::optional<SortOrder> sort_order(std::string name, const Space& space) {
 // An alarm says more than the expectations do.
 std::string verdict_cell(const Row& row) {
   using Kind = analysis::Alarm::Kind;
-  for (const auto& [kind, word] : {std::pair{Kind::unstable, "unstable"}, std::pair{Kind::unsolved, "not solved"},
-                                   std::pair{Kind::cannot_work, "cannot work"}, std::pair{Kind::unsupported, "unsupported"}})
+  for (const auto& [kind, word] :
+       {std::pair{Kind::unstable, "unstable"}, std::pair{Kind::unsolved, "not solved"}, std::pair{Kind::cannot_work, "cannot work"},
+        std::pair{Kind::too_small, "too small"}, std::pair{Kind::unsupported, "unsupported"}})
     if (std::any_of(row.alarms.begin(), row.alarms.end(), [of = kind](const analysis::Alarm& alarm) { return alarm.kind == of; })) return word;
   const analysis::Verdict verdict = worst(row.expectations);
   const std::string word = row.expectations.empty()               ? ""
@@ -217,8 +219,9 @@ class DesignTable {
       has_clusters_ = has_clusters_ || (metric != nullptr && metric->name != column.name);
     }
     line.verdict = verdict_cell(row);
-    if (overview_.is_best(row.point) && line.verdict.starts_with("pass")) line.verdict.replace(0, 4, "best");
-    if (overview_.is_best(row.point) && row.expectations.empty() && !overview_.has_conditions()) line.verdict.insert(0, "best");
+    const bool is_best = overview_.is_best(row.point) && analysis::verdict_of({}, row.alarms).is_met();
+    if (is_best && line.verdict.starts_with("pass")) line.verdict.replace(0, 4, "best");
+    if (is_best && row.expectations.empty() && !overview_.has_conditions()) line.verdict.insert(0, "best");
     const bool shows_only_best = overview_.has_conditions() && !shows_all_ && !order_;
     if (!shows_only_best && overview_.is_on_frontier(row.point)) line.verdict += line.verdict.empty() ? "*" : " *";
     line.error = widest_side(most_down(row.metrics));

@@ -105,8 +105,9 @@ void Overview::add_survival(analysis::ShortAnswer& answer) const {
   std::vector<analysis::AnswerLine> lines;
   std::set<std::string> different;
   for (std::size_t i = 0; i < points_.size(); ++i) {
-    const auto read = space_->without_trace(points_[i].point);
+    auto read = space_->without_trace(points_[i].point);
     if (!read || !*read || !points_[i].has_figures) continue;
+    (*read)->trace.reset();  // It is not read, and the placement does not depend on it.
     const std::vector<Cluster>& clusters = (*read)->clusters;
     const auto varied = std::find_if(clusters.begin(), clusters.end(), [&](const Cluster& one) { return clusters.size() == 1 || one.name == cluster_; });
     if (varied == clusters.end()) return;

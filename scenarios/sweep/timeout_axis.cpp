@@ -18,9 +18,10 @@ bool sets_timeouts(const Dimension& path) {
 
 // `path` is that of the timeout, and names its cluster if there are several.
 LeastElectionTimeout least_timeout_at(const Space& space, const std::string& path, std::uint64_t point) {
-  const auto read = space.without_trace(point);
+  auto read = space.without_trace(point);
   if (!read || !*read) return {};
-  const Scenario& scenario = **read;
+  Scenario& scenario = **read;
+  scenario.trace.reset();  // It is not read, and the distances do not depend on it.
   std::size_t cluster = 0;
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
     if (path.starts_with("clusters." + scenario.clusters[c].name + '.')) cluster = c;

@@ -137,7 +137,9 @@ std::vector<std::string> helm_head(const HelmOrigin& origin, const HelmDesign& d
                                             : "The alphas of chart 15 up to alpha4 ignore orchestration.partitioning.");
   for (const std::string& missed : origin.missed) lines.push_back("ATTENTION: " + missed);
   const auto index = static_cast<std::size_t>(&design.cluster - design.scenario.clusters.data());
-  if (const auto unplaced = unplaced_pod(design.scenario, to_world(design.scenario), index)) lines.push_back("ATTENTION: " + *unplaced);
+  Scenario without_trace = design.scenario;  // A sweep has not read the trace of its best design.
+  without_trace.trace.reset();
+  if (const auto unplaced = unplaced_pod(without_trace, to_world(without_trace), index)) lines.push_back("ATTENTION: " + *unplaced);
   for (const std::string& note : origin.notes) lines.push_back("Note: " + note);
   return lines;
 }
@@ -155,7 +157,10 @@ Result<std::string> values_text(const HelmDesign& design, const HelmOrigin& orig
     add_helm_storage(design, file);
   else
     file.ask("Configure the secondary storage, or switch it off: the scenario describes none. 'nines advise FILE --helm' sizes one.");
-  if (design.cluster.has_services) add_helm_programs(design, file);
+  if (design.cluster.has_services)
+    add_helm_programs(design, file);
+  else
+    file.set("connectors.enabled", "false", "The scenario has no room for them.");
   ask_for_operations(design, file);
   file.ask("Add what nines does not know: ingress and public URLs, TLS, the licence key and the first administrator.");
   if (origin.has_own_settings)

@@ -170,6 +170,8 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
   const Space& space = setup.points->space();
   const std::uint64_t point = overview.pick()->point;
   const std::vector<Setting> settings = pick_settings(setup.loaded.source, space, overview);
+  if (!arguments.helm.empty() && !overview.pick()->missed.empty())
+    log_warning("no design meets every expectation; the Helm values are those of the closest one");
   if (arguments.write.empty()) return write_values_of_pick(arguments, setup.loaded, settings);
   const std::string values = leaves_conditions(space, overview) ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
   const std::string comment = "# Out of " + setup.provenance.scenario + ": " +

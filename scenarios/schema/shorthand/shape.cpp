@@ -137,13 +137,14 @@ class Reshaping {
     tree::erase(cluster_.node, "placement");
   }
 
-  // Some products refuse a timeout of too few heartbeats.
+  // Some products refuse a timeout of too few heartbeats. The others get as many as etcd needs, or one late heartbeat would start an election.
   void set_election_timeout(const ParsedSetting& change) {
     const auto timeout_s = read_seconds(change.value.text);
     const double heartbeat_s = read_seconds(tree::text_at(tree::entry(cluster_.node, "raft"), "heartbeat")).value_or(seconds(profile_.profile.heartbeat));
     lay_over(*cluster_.node, "raft.electionTimeout", change.value, change.place, context_);
-    if (!timeout_s || product_.least_heartbeats == 0 || is_fixed("raft.heartbeat")) return;
-    const auto longest = std::chrono::floor<std::chrono::milliseconds>(from_seconds(*timeout_s) / product_.least_heartbeats);
+    if (!timeout_s || is_fixed("raft.heartbeat")) return;
+    const int heartbeats = product_.least_heartbeats > 0 ? product_.least_heartbeats : 5;
+    const auto longest = std::chrono::floor<std::chrono::milliseconds>(from_seconds(*timeout_s) / heartbeats);
     if (longest > 0ms && longest < from_seconds(heartbeat_s))
       lay_over(*cluster_.node, "raft.heartbeat", tree::scalar(fmt::format("{}ms", longest.count()), change.place), change.place, context_);
   }

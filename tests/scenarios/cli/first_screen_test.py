@@ -88,14 +88,15 @@ class FirstScreen(unittest.TestCase):
             with self.subTest(name):
                 text = self.explained(name)
                 down = minutes(re.search(r"(\S+ \S+) of downtime a year", text)[1])
-                parts = re.search(r"can remove at most (\S+ \S+) a year; it cannot remove (\S+ \S+) of faults(?: .*? and (\S+ \S+) of elections)?", text)
+                parts = re.search(r"removes at most (\S+ \S+) a year, but not (\S+ \S+) of faults(?: .*? and (\S+ \S+) of elections)?", text)
                 removable, common, elections = (minutes(part or "0 s") for part in parts.groups())
                 self.assertAlmostEqual((removable + common + elections) / down, 1, delta=0.05)
                 best = json.loads(self.nines("run camunda-three-regions-2-2-1 --method exact --format json"))["metrics"]["downtime.minutes_per_year"]
                 self.assertGreaterEqual(best["value"], 0.95 * common)
 
     def test_explain_names_a_practice_if_hardware_does_not_help(self):
-        self.assertRegex(self.explained("camunda-three-zones --set operations.coverage=8x5 --set expect=[]"), r"(Best change|Most gain) keep people on call around the clock")
+        text = self.explained("camunda-three-zones --set operations.coverage=8x5 --set expect=uptime.all>=99%")
+        self.assertRegex(text, r"(Best change|Most gain) keep people on call around the clock")
         text = self.explained("etcd-five-nodes --set faults.site-loss=off --set faults.region-outage=off")
         self.assertIn("Best change detect and repair major operator errors in half the time", text)
 

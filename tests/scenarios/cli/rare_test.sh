@@ -14,7 +14,8 @@ expect 0 "another seed, more precisely" "$NINES" run five.yaml --method rare --f
 grep '^quorum_loss.cluster.fraction' out | awk -F, '{ exit !($2 > 1.235e-9 && $2 < 1.26e-9 && ($4 - $3) / $2 <= 0.0101) }' || fail "to 0.5 %"
 
 expect 0 "the diagnostics are told" "$NINES" run --full five.yaml --method rare
-says out "mean likelihood ratio"
+tr -s ' \n' ' ' <out >joined
+says joined "mean likelihood ratio"
 says out "gaps by t interval"
 says out "simulation and solution agree; quorum p ="
 

@@ -87,8 +87,9 @@ class ShortNames(unittest.TestCase):
         self.assertEqual(counts("etcd-three-zones", *reversed(settings)), (5, 5, 7))
         self.assertEqual(counts("camunda-three-zones", "zones=3", "cluster.replication=3", "replicas=1")[1], 1)
 
-    def test_a_short_election_timeout_shortens_the_heartbeat_of_etcd(self) -> None:
+    def test_a_short_election_timeout_shortens_the_heartbeat(self) -> None:
         self.assertEqual(values("etcd-three-zones", "election-timeout=300ms")["cluster.raft.heartbeat"], "60ms")
+        self.assertEqual(values("camunda-three-zones", "election-timeout=500ms")["cluster.raft.heartbeat"], "100ms")
         self.assertEqual(values("etcd-three-zones", "election-timeout=2s")["cluster.raft.heartbeat"], "100ms")
 
     def test_further_regions_keep_the_data_where_it_must_stay(self) -> None:

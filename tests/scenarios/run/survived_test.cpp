@@ -51,7 +51,7 @@ TEST(Survived, AgreesWithTryingEverySetOfMachinesAndEveryZone) {
 TEST(Survived, AnUpgradeUsesUpOneFailure) {
   EXPECT_EQ(survival_words("etcd-three-zones"), "any zone; 1 member, none during an upgrade");
   EXPECT_EQ(survival_words("etcd-five-nodes"), "any zone; 2 members, 1 during an upgrade");
-  EXPECT_EQ(survival_words("camunda-replication-two"), "not every zone; not every broker, nor an upgrade");
+  EXPECT_EQ(survival_words("camunda-replication-two"), "not every zone; not the loss of one broker, nor an upgrade");
 }
 
 TEST(Survived, MembersOnOneMachineFailTogether) {
