@@ -11,10 +11,9 @@
 namespace nines::scenarios {
 namespace {
 
-// Larger disks outlast a stop of exports, although it hits the whole cluster.
+// A stop of exports does not count: it hits the whole cluster, but larger disks outlast it.
 bool hits_any_layout(const failure::Mode& mode) {
-  const bool fills_disks = mode.effect == failure::Effect::full_disk || mode.effect == failure::Effect::export_stop;
-  return (mode.scope == failure::Scope::cluster && !fills_disks) || mode.scope == failure::Scope::backbone;
+  return traits(mode.effect).hits_brokers() && (mode.scope == failure::Scope::cluster || mode.scope == failure::Scope::backbone);
 }
 
 std::string minutes_said(double minutes) { return analysis::time_said(60 * minutes); }
@@ -25,19 +24,20 @@ std::optional<DowntimeSplit> downtime_split(const world::Options& world, std::si
   const auto down = figures.value(analysis::named::downtime), without_quorum = figures.value(analysis::named::quorum_fraction);
   if (!down || !without_quorum || *down <= 0) return std::nullopt;
   DowntimeSplit split;
-  double explained = 0;
+  double explained = 0, locked_out = 0;
   for (const failure::Mode& mode : world.modes) {
     const double minutes = *down * figures.value(analysis::named::downtime_share + mode.name).value_or(0);
     explained += minutes;
     if (hits_any_layout(mode)) split.common += minutes;
-    const bool is_planned = mode.effect == failure::Effect::planned_stop;
+    if (!traits(mode.effect).hits_brokers() && mode.scope != failure::Scope::cluster) locked_out += minutes;  // The way into a place is cut.
+    const bool is_planned = traits(mode.effect).planned;
     const bool is_of_the_team = is_planned || (hits_any_layout(mode) && mode.scope == failure::Scope::cluster);
     if (is_of_the_team && minutes > split.practice.value_or(DowntimeSplit::Practice{}).minutes) split.practice = {mode.name, is_planned, minutes};
   }
   if (explained <= 0) return std::nullopt;
   split.common = std::min(split.common, *down);
   const double full_disks = analysis::full_disk_shares(world, cluster).some.value * minutes_a_year;
-  split.removable = std::min(*down - split.common, std::max(0.0, *without_quorum * minutes_a_year - split.common) + full_disks);
+  split.removable = std::min(*down - split.common, std::max(0.0, *without_quorum * minutes_a_year - split.common) + full_disks + locked_out);
   split.elections = *down - split.common - split.removable;
   return split;
 }

@@ -99,7 +99,7 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
     one.saves_downtime = one.minutes_a_year >= least;
     if (!one.saves_downtime && saved->minutes < least) continue;
     if (one.saves_downtime) one.ranking = variants.ranking(*variant, cluster);
-    if (one.kind != Improvement::Kind::staff) one.per_month = variants.extra_price(*variant);
+    one.per_month = variants.extra_price(*variant);
     good.push_back(std::move(one));
   }
   // The price of a timer is a risk, and that of staff is not known, so they rank last. At the same price, the larger gain comes first.

@@ -11,7 +11,7 @@
 #include "analysis/export/pending_file.hpp"
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/advice_answer.hpp"
-#include "scenarios/advise/advice_brief.hpp"
+#include "scenarios/advise/answer/advice_brief.hpp"
 #include "scenarios/advise/advise.hpp"
 #include "scenarios/advise/helm/helm_values.hpp"
 #include "scenarios/cli/commands/advise_inputs.hpp"

@@ -1,4 +1,4 @@
-#include "scenarios/advise/advice_brief.hpp"
+#include "scenarios/advise/answer/advice_brief.hpp"
 
 #include <algorithm>
 #include <cmath>
