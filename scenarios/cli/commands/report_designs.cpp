@@ -7,7 +7,9 @@
 #include <fmt/format.h>
 
 #include "analysis/report/format.hpp"
+#include "analysis/report/layout.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/commands/advise_inputs.hpp"
 #include "scenarios/cli/commands/report_sweep.hpp"
 #include "scenarios/cli/commands/stored_design.hpp"
