@@ -7,8 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "models/quorum/quorum.hpp
-models/raft/types.hpp"
+#include "models/raft/types.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
 #include "scenarios/schema/shorthand/pool_places.hpp"
