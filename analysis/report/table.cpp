@@ -191,7 +191,7 @@ std::string figures(const Report& report, Color color, const std::vector<std::st
   out += '\n';
   for (const std::string& warning : report.warnings) out += paint.bold("Note:") + paragraph("Note: " + plain(warning), "").substr(5);
   for (const std::string& line : self_check_lines(report)) out += paragraph(plain(line), "");
-  out += paragraph(provenance_line(report), "");
+  out += provenance_line(report) + '\n';  // Wrapping it would depend on how long the run took.
   if (const std::string line = assumptions_line(report); !line.empty()) out += paragraph(line, "");
   return out;
 }

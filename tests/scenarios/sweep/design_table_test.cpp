@@ -113,7 +113,7 @@ TEST(SweepChoice, OneDesignMustFitUnderAllConditions) {
 TEST(SweepChoice, PassesOverADesignThatIsTooSmallForItsLoad) {
   const Invented small{.cost = 200, .minutes = 50, .alarms = {{analysis::Alarm::Kind::too_small, "", "Too small."}}};
   const Swept swept("cluster.partitions: [1, 2]", {small, {500, 90}});
-  EXPECT_EQ(swept.column("Verdict"), (Texts{"pass! *", "best *"}));
+  EXPECT_EQ(swept.column("Verdict"), (Texts{"too small *", "best *"}));
   EXPECT_NE(swept.answer().find("works and meets every expectation"), std::string::npos) << swept.answer();
 }
 
