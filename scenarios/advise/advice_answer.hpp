@@ -1,9 +1,12 @@
 // An advice as sentences that can be read aloud, and as tables.
 #pragma once
 
-#include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/sheets.hpp"
 #include "scenarios/advise/advice.hpp"
+
+namespace nines::analysis {
+struct ClusterFigures;
+}
 
 namespace nines::scenarios {
 

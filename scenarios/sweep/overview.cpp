@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "analysis/choose/pareto.hpp"
 #include "analysis/report/detail/tie_break.hpp"
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/words.hpp"

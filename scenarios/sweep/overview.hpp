@@ -2,6 +2,7 @@
 // an expectation.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -11,14 +12,17 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/choose/pareto.hpp"
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/paired.hpp"
 #include "analysis/report/sheets.hpp"
 #include "scenarios/sweep/rows.hpp"
 #include "scenarios/sweep/space.hpp"
-#include "scenarios/sweep/timeout_axis.hpp"
+#include "scenarios/sweep/detail/timeout_axis.hpp"
+
+namespace nines::analysis {
+struct Aims;
+}
 
 namespace nines::scenarios {
 
@@ -129,8 +133,8 @@ class Overview {
   static constexpr std::size_t few_designs = 5;  // With no more, the answer says what each one survives.
   std::vector<analysis::Metrics> metrics_of_first_;
   std::optional<TimeoutAxis> timeouts_;
-  std::vector<std::string> traded_;                         // See metrics_of_axes().
-  std::deque<decltype(analysis::Aims::others)> of_traded_;  // Their figures for each of points_. Empty if there are no such metrics.
+  std::vector<std::string> traded_;             // See metrics_of_axes().
+  std::deque<std::array<float, 6>> of_traded_;  // Aims::others for each of points_. Empty if there are no such metrics.
   std::uint64_t replications_ = 0, solved_ = 0, unanswered_ = 0;
   double years_ = 0;
   std::string money_;  // "USD/month". Empty if no point has a bill.

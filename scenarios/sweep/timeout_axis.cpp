@@ -1,4 +1,4 @@
-#include "scenarios/sweep/timeout_axis.hpp"
+#include "scenarios/sweep/detail/timeout_axis.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -8,7 +8,7 @@ lacks() { ! grep -qF -- "$1" out || fail "the answer says '$1'"; }
 expect 0 "one design is enough" "$NINES" sweep sweep-camunda-sizes --method exact --pass any -q
 [ "$(LC_ALL=C.UTF-8 wc -L <out)" -le 80 ] || fail "the answer is wider than 80 columns"
 has_row 'brokers +replicas +zones +Uptime +losses +Throughput +lost +Cost +Verdict'
-has_row '1 +1 +a +99\.9[0-9]+ +[0-9]+ +[0-9.]+ +0 +[0-9]+ +pass! \*'
+has_row '1 +1 +a +99\.9[0-9]+ +[0-9]+ +[0-9.]+ +0 +[0-9]+ +too small \*'
 has_row '3 +3 +a +99\.9[0-9]+ +0\.[0-9]+ +[0-9]+ +0 +[0-9]+ +best \*'
 has_row '3 +3 +all +99\.98[0-9] +0\.[0-9]+ +[0-9]+ +[1-9][0-9]+ +[0-9]+ +pass \*'
 
