@@ -2,11 +2,9 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -19,6 +17,7 @@
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/text/release.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -71,22 +70,6 @@ void add_changes_of_size(const Scenario& base, std::size_t index, const Cluster&
     add("", "More " + brokers, &Cluster::brokers, "brokers", steps.more_brokers);
   if (is.partitions > was.partitions && steps.more_partitions)
     add("", "More " + partitions, &Cluster::partitions, "partitions", product_of(is).steps.more_partitions);
-}
-
-// Major, minor and patch, as far as the text has them: "v3.5.21-debian-12" gives 3, 5 and 21.
-std::vector<int> numbers_of_release(std::string_view text) {
-  if (text.starts_with('v')) text.remove_prefix(1);
-  std::vector<int> numbers;
-  while (numbers.size() < 3) {
-    int number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (error != std::errc{} || number < 0) break;
-    numbers.push_back(number);
-    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
-    if (!text.starts_with('.')) break;
-    text.remove_prefix(1);
-  }
-  return numbers;
 }
 
 // An import may only assume its profile, so there the files count. If they name no release, a profile that the user gives does.

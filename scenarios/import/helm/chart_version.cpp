@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <array>
+#include <vector>
 
 #include "scenarios/import/helm/chart_keys.hpp"
 #include "scenarios/import/kubernetes/programs.hpp"
 #include "scenarios/text/quantity.hpp"
+#include "scenarios/text/release.hpp"
 #include "scenarios/text/suggest.hpp"
 
 namespace nines::scenarios {
@@ -13,24 +15,9 @@ namespace {
 
 constexpr std::string_view chart_prefix = "camunda-platform-", numerals = "0123456789";
 
-struct Numbers {
-  std::int64_t major = 0;
-  std::string minor;  // Empty if the version has only one number.
-};
-
-// The first two numbers of a version.
-Numbers first_numbers(std::string_view text) {
-  const std::size_t first = text.find_first_of(numerals);
-  if (first == std::string_view::npos) return {};
-  text.remove_prefix(first);
-  const std::size_t end = std::min(text.find_first_not_of(numerals), text.size());
-  const auto major = end <= 4 ? read_whole(text.substr(0, end)) : std::nullopt;
-  if (!major) return {};
-  text.remove_prefix(end);
-  if (!text.starts_with('.')) return {*major, {}};
-  text.remove_prefix(1);
-  const std::string_view minor = text.substr(0, text.find_first_not_of(numerals));
-  return {*major, minor.size() <= 4 ? std::string(minor) : std::string()};
+// A version may follow the chart's name, or the sign of a range.
+std::vector<int> numbers_of_version(std::string_view text) {
+  return numbers_of_release(text.substr(std::min(text.find_first_of(numerals), text.size())));
 }
 
 // Keys that bear on the answer and came within a release: values.yaml at the tags of camunda/camunda-platform-helm.
@@ -51,13 +38,8 @@ std::array<std::int64_t, 3> newest_allowed(std::string_view text) {
   std::array<std::int64_t, 3> numbers{any, any, any};
   const bool is_open = text.find_first_of("^>|") != std::string_view::npos || text.find(" - ") != std::string_view::npos;
   const std::size_t fixed = is_open ? 1 : text.starts_with('~') ? 2 : 3;
-  text.remove_prefix(std::min(text.find_first_of(numerals), text.size()));
-  for (std::size_t i = 0; i < fixed; ++i) {
-    const std::size_t end = std::min(text.find_first_not_of(numerals), text.size());
-    numbers.at(i) = read_whole(text.substr(0, end)).value_or(any);
-    if (!text.substr(end).starts_with('.')) break;
-    text.remove_prefix(end + 1);
-  }
+  const std::vector<int> written = numbers_of_version(text);
+  for (std::size_t i = 0; i < std::min(fixed, written.size()); ++i) numbers.at(i) = written[i];
   return numbers;
 }
 
@@ -122,10 +104,11 @@ std::vector<std::string> chart_versions(const Catalogs& catalogs) {
 
 std::string camunda_release(std::string_view version) {
   if (version.starts_with('<')) return {};
-  const Numbers numbers = first_numbers(version);
-  if (numbers.major == 8) return numbers.minor.empty() ? std::string() : "8." + numbers.minor;
+  const std::vector<int> numbers = numbers_of_version(version);
+  const int major = numbers.empty() ? 0 : numbers[0];
+  if (major == 8) return numbers.size() > 1 && numbers[1] < 10'000 ? "8." + std::to_string(numbers[1]) : std::string();
   // Charts 9 to 15 are those of Camunda 8.4 to 8.10 (Chart.yaml of each in camunda/camunda-platform-helm).
-  return numbers.major >= 9 && numbers.major < 100 ? "8." + std::to_string(numbers.major - 5) : std::string();
+  return major >= 9 && major < 100 ? "8." + std::to_string(major - 5) : std::string();
 }
 
 const ChartDefaults* find_chart(const Catalogs& catalogs, std::string_view release) {
@@ -183,7 +166,7 @@ Result<Said<std::string>> choose_release(const ImportSettings& settings, const S
 ChartRelease chart_release(const std::string& release, const ImportSettings& settings, const Said<std::string>& version, const Catalogs& catalogs) {
   ChartRelease out{release, {}, *find_chart(catalogs, release)};
   for (const std::string& named : {version.value, settings.chart_version, settings.exact_chart})
-    if (first_numbers(named).major > 8 && camunda_release(named) == release) out.version = named;
+    if (numbers_of_version(named) >= std::vector{9} && camunda_release(named) == release) out.version = named;
   for (const LaterKey& later : later_keys)
     if (comes_later(later, out)) {
       std::erase(out.chart.keys[std::string(later.section)], later.key);
