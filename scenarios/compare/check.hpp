@@ -59,6 +59,8 @@ Checks spot_checks(const Side& base, const Side& head, const GateRules& rules);
 
 // The same for ephemeral disks.
 Checks disk_checks(const Side& base, const Side& head, const GateRules& rules);
+// Memory, or a local disk that is lost when its node is replaced, such as an emptyDir.
+std::vector<std::string> pools_with_ephemeral_disks(const Scenario& scenario);
 
 // One check for each alarm that only HEAD has, or one that passes. An alarm that `others` already report gets none.
 Checks alarm_checks(const Side& base, const Side& head, const GateRules& rules, const Checks& others);

@@ -21,16 +21,6 @@ struct QuorumRisk {
   std::vector<std::string> (*pools)(const Scenario&);
 };
 
-// Memory, or a local disk that is lost when its node is replaced, such as an emptyDir.
-std::vector<std::string> pools_with_ephemeral_disks(const Scenario& scenario) {
-  const auto loses_disks = [](const failure::Mode& mode) { return mode.name == "node-replacement" && traits(mode.effect).damages_disks(); };
-  const bool are_local_disks_lost = std::any_of(scenario.faults.begin(), scenario.faults.end(), loses_disks);
-  std::vector<std::string> names;
-  for (const NodePool& pool : scenario.topology.pools)
-    if (pool.disk.type == "memory" || (pool.disk.type == "local-nvme" && are_local_disks_lost)) names.push_back(pool.name);
-  return names;
-}
-
 constexpr QuorumRisk spot_risk{check_named::spot, "spot machines", "Spot machines",
                                "the provider can take back spot machines in several zones at once, and the downtime does not count that", spot_pools};
 constexpr QuorumRisk disk_risk{check_named::disks, "ephemeral disks", "Ephemeral disks",
@@ -95,6 +85,15 @@ Checks quorum_checks(const QuorumRisk& risk, const Side& base, const Side& head,
 }
 
 }  // namespace
+
+std::vector<std::string> pools_with_ephemeral_disks(const Scenario& scenario) {
+  const auto loses_disks = [](const failure::Mode& mode) { return mode.name == "node-replacement" && traits(mode.effect).damages_disks(); };
+  const bool are_local_disks_lost = std::any_of(scenario.faults.begin(), scenario.faults.end(), loses_disks);
+  std::vector<std::string> names;
+  for (const NodePool& pool : scenario.topology.pools)
+    if (pool.disk.type == "memory" || (pool.disk.type == "local-nvme" && are_local_disks_lost)) names.push_back(pool.name);
+  return names;
+}
 
 Checks spot_checks(const Side& base, const Side& head, const GateRules& rules) { return quorum_checks(spot_risk, base, head, rules); }
 

@@ -108,9 +108,11 @@ void add_smaller_volumes(const Scenario& base, const Scenario& head, const Clust
   std::vector<std::string> pools = cluster.pools;
   for (const Component& component : cluster.components)
     if (component.spec.name == "secondaryStorage") pools.push_back(component.node_pool);
+  const std::vector<std::string> without_volumes = pools_with_ephemeral_disks(base);
   for (const NodePool& is : head.topology.pools) {
     if (std::find(pools.begin(), pools.end(), is.name) == pools.end()) continue;
     for (const NodePool& was : base.topology.pools) {
+      if (std::find(without_volumes.begin(), without_volumes.end(), was.name) != without_volumes.end()) continue;
       const bool are_only_ones = was_on == std::vector{was.name} && cluster.pools == std::vector{is.name};
       if ((was.name != is.name && !are_only_ones) || is.disk.size_bytes >= was.disk.size_bytes) continue;
       const auto size = [](const NodePool& pool) { return analysis::size_said(static_cast<double>(pool.disk.size_bytes)); };

@@ -39,7 +39,7 @@ std::string read_release(const SeenProgram& broker, const BrokerProperties& prop
   const Said<std::string> named = named_release(broker, inputs);
   const Node* image = broker.container->find("image");
   const bool is_of_image = image != nullptr && named.is_given && broker.image().release == named.value;
-  deployment.version = {is_of_image ? tag_of_image(*image) : named.value, {}, named.place};
+  deployment.version = {is_of_image ? broker.image().tag : named.value, {}, named.place};
   if (const std::string& release = inputs.settings.chart_version; !release.empty()) {
     deployment.profile = {"camunda-" + release, "--chart-version", {}, true};
     return release;

@@ -220,16 +220,19 @@ class ComposeReader {
 
   // `named` is the path of the configuration that the service's command names.
   void add_file(const Node& reference, const std::string& path, const std::string& target, const std::string& named, Configuration& configuration) {
-    const auto ends = {".yaml", ".yml", ".properties", ".json", ".hcl", ".toml", ".conf"};
+    const auto ends = {".yaml", ".yml", ".properties", ".json", ".hcl", ".toml", ".conf", ".config"};
+    const std::string folder = target.ends_with('/') ? target : target + '/';
     bool is_read = false;
     if (std::any_of(ends.begin(), ends.end(), [&](const char* end) { return target.ends_with(end); }))
       is_read = mount(reference, path, target, configuration);
-    else if (!target.empty() && (named + '/').starts_with(target.ends_with('/') ? target : target + '/'))
+    else if (!target.empty() && (named + '/').starts_with(folder))
       is_read = mount(reference, named.size() <= target.size() ? path : path + '/' + named.substr(target.size()), named, configuration);
     else if (is_folder_of_settings(target, configuration))
       for (const std::string& name : files_that_spring_loads(configuration))
         is_read = mount(reference, path + name, target + name, configuration) || is_read;
-    else
+    else if (folder.ends_with("/etc/rabbitmq/"))
+      is_read = mount(reference, path + "/rabbitmq.conf", folder + "rabbitmq.conf", configuration);
+    else if (!folder.ends_with("/rabbitmq/conf.d/") && !folder.ends_with("/rabbitmq/conf/"))  // The names of the files in these are not known.
       return;
     if (!is_read) configuration.missing.push_back(unreadable(reference, path));
   }

@@ -65,6 +65,15 @@ void choose_disk(const Catalogs& catalogs, Deployment& deployment) {
   choose_catalogs(catalogs, deployment, {}, {});
 }
 
+// A folder of the host keeps the data, because these brokers never move.
+void choose_disk_under(const DataVolume& volume, const Catalogs& catalogs, Deployment& deployment) {
+  if (volume.is_on_host) return choose_disk(catalogs, deployment);
+  deployment.loses_disk = volume.is_lost;
+  choose_disk(catalogs, deployment);
+  if (volume.is_lost.value) deployment.disk_type.place = volume.is_lost.place;
+  if (volume.is_in_memory) deployment.disk_type = {"memory", volume.is_lost.how + ": the data is only in memory", volume.is_lost.place, true};
+}
+
 }  // namespace
 
 Result<Deployment> read_compose(const std::vector<Node>& documents, const ReadNeighbour& read_neighbour, const ImportInputs& inputs) {
@@ -84,7 +93,7 @@ Result<Deployment> read_compose(const std::vector<Node>& documents, const ReadNe
       errors.push_back({unread.place, shown_name(unread.name, 100) + " is not read; " + unread.advice});
     return fail(std::move(errors));
   }
-  keep_one_cluster(*brokers, inputs, deployment);
+  keep_one_cluster(*brokers, *programs, inputs, deployment);
   if (auto read = read_brokers(*brokers, *programs, inputs, deployment); !read) return fail(std::move(read.error()));
   const int services = processes_of(*brokers), size = deployment.brokers.value;
   const bool is_size_known = deployment.brokers.is_given || !brokers->front()->configuration.missing.empty();
@@ -101,11 +110,7 @@ Result<Deployment> read_compose(const std::vector<Node>& documents, const ReadNe
     if (auto placed = place_on_own_machines(inputs, deployment); !placed) return fail(std::move(placed.error()));
   }
   name_unread_keys(*brokers->front(), deployment);
-  const DataVolume volume = volume_of_services(*brokers, inputs, deployment.warnings);
-  deployment.loses_disk = volume.is_lost;
-  choose_disk(inputs.catalogs, deployment);
-  if (volume.is_lost.value) deployment.disk_type.place = volume.is_lost.place;
-  if (volume.is_in_memory) deployment.disk_type = {"memory", volume.is_lost.how + ": the data is only in memory", volume.is_lost.place, true};
+  choose_disk_under(volume_of_services(*brokers, inputs, deployment.warnings), inputs.catalogs, deployment);
   read_store_in_memory(*brokers->front(), inputs.files, deployment);
   return deployment;
 }
@@ -115,7 +120,7 @@ bool is_static_pod(const SeenProgram& program) {
   return program.label("tier") == "control-plane" || text_below(*program.spec, {"hostNetwork"}) == "true";
 }
 
-Result<void> read_static_pods(const Brokers& members, const ImportInputs& inputs, Deployment& deployment) {
+Result<void> read_static_pods(const Brokers& members, const DataVolume& volume, const ImportInputs& inputs, Deployment& deployment) {
   const Place& place = members.front()->replicas.place;
   deployment.platform = {"vm", "read: a static pod never moves to another node", place, true};
   if (auto read = read_brokers(members, {}, inputs, deployment); !read) return read;
@@ -128,7 +133,7 @@ Result<void> read_static_pods(const Brokers& members, const ImportInputs& inputs
         {"the list of nodes", {}, place, "to place the members, also give what 'kubectl get pods -n kube-system -o json' prints"});
   if (auto placed = place_on_own_machines({inputs.files, settings, inputs.catalogs}, deployment); !placed) return placed;
   fit_pods_on_nodes({}, settings, inputs.catalogs, deployment);
-  choose_disk(inputs.catalogs, deployment);
+  choose_disk_under(volume, inputs.catalogs, deployment);
   return {};
 }
 

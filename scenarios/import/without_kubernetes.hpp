@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "scenarios/import/brokers.hpp"
+#include "scenarios/import/kubernetes/volumes.hpp"
 #include "scenarios/import/forms.hpp"
 
 namespace nines::scenarios {
@@ -16,6 +17,6 @@ Result<Deployment> read_without_places(const ImportInputs& inputs);
 
 // A static pod of etcd, as kubeadm and RKE2 write one on each node of the control plane. No scheduler places it, and its data is on the node's disk.
 bool is_static_pod(const SeenProgram& program);
-Result<void> read_static_pods(const Brokers& members, const ImportInputs& inputs, Deployment& deployment);
+Result<void> read_static_pods(const Brokers& members, const DataVolume& volume, const ImportInputs& inputs, Deployment& deployment);
 
 }  // namespace nines::scenarios

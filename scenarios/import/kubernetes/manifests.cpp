@@ -8,6 +8,7 @@
 #include "scenarios/import/kubernetes/pins.hpp"
 #include "scenarios/import/kubernetes/pod_fitting.hpp"
 #include "scenarios/import/kubernetes/running_pods.hpp"
+#include "scenarios/import/products/data_folder.hpp"
 #include "scenarios/import/products/joins.hpp"
 #include "scenarios/import/products/members.hpp"
 #include "scenarios/import/seen_components.hpp"
@@ -182,13 +183,16 @@ Result<void> read_budgets(const SeenProgram& broker, const Lists& lists, Deploym
 
 Result<Deployment> read_manifests(Brokers& brokers, const std::vector<SeenProgram>& programs, const Lists& lists, const ImportInputs& inputs) {
   Deployment deployment;
-  if (brokers.front()->role != Role::zeebe) keep_one_cluster(brokers, inputs, deployment);
+  if (brokers.front()->role == Role::zeebe)
+    warn_of_too_many_members(brokers, deployment.warnings);
+  else
+    keep_one_cluster(brokers, programs, inputs, deployment);
   const SeenProgram& first = *brokers.front();
-  if (is_static_pod(first)) return read_static_pods(brokers, inputs, deployment).map([&] { return std::move(deployment); });
+  const auto volume = volume_of_pods(brokers, lists, inputs, deployment.warnings);
+  if (!volume) return fail(volume.error());
+  if (is_static_pod(first)) return read_static_pods(brokers, *volume, inputs, deployment).map([&] { return std::move(deployment); });
   const std::vector<SeenProgram> neighbours = neighbours_of(brokers, programs);
   deployment.platform.how = "read: resources of Kubernetes";
-  const auto volume = data_volume_of(first, lists);
-  if (!volume) return fail(volume.error());
   const auto place = [&] {
     if (first.pods.empty()) return place_by_rules(brokers, neighbours, lists, *volume, inputs, deployment);
     if (first.role != Role::zeebe && !are_of_one_cluster(brokers, inputs)) return Result<void>(several_clusters(brokers));

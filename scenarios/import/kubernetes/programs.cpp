@@ -168,17 +168,11 @@ std::string release_of_tag(std::string_view tag) {
   return std::string(tag.substr(0, std::min(tag.find_first_not_of("0123456789", dot + 1), dot + 4)));
 }
 
-std::string tag_of_image(const Node& image) {
-  const std::string name = image.text.substr(0, image.text.find('@'));
-  const std::size_t colon = name.find_last_of(":/");
-  return colon != std::string::npos && name[colon] == ':' ? name.substr(colon + 1) : "";
-}
-
 Image image_of(std::string_view text) {
   text = text.substr(0, text.find('@'));  // A digest may follow the tag.
   const std::size_t name = text.rfind('/') + 1, colon = text.find(':', name);
-  return {std::string(text.substr(0, colon)), std::string(text.substr(name, colon - name)),
-          colon == std::string_view::npos ? std::string() : release_of_tag(text.substr(colon + 1))};
+  const std::string tag(colon == std::string_view::npos ? std::string_view() : text.substr(colon + 1));
+  return {std::string(text.substr(0, colon)), std::string(text.substr(name, colon - name)), tag, release_of_tag(tag)};
 }
 
 void Configuration::set(const std::string& name, Node value) {
@@ -230,6 +224,7 @@ std::string configuration_path(const Node& container) {
 }
 
 Role role_of_image(const Image& image) {
+  if (image.name == "pd") return Role::placement_driver;
   const Role role = is_image_of_etcd(image) ? Role::etcd : role_named(known_images, image.name);
   return role == Role::other && mentions(image.repository, "camunda") ? role_named(images_of_camunda, image.name) : role;
 }

@@ -27,10 +27,10 @@ using MadeNodes = std::deque<Node>;
 struct Image {
   std::string repository;  // "docker.io/bitnami/etcd"
   std::string name;        // "etcd"
+  std::string tag;         // "v3.5.21-r0", or empty.
   std::string release;     // "3.5" for the tag v3.5.21-r0; empty if the tag is no version.
 };
 Image image_of(std::string_view text);
-std::string tag_of_image(const Node& image);  // "v3.5.21", or empty.
 std::string release_of_tag(std::string_view tag);
 
 enum class Role : std::uint8_t {
@@ -47,6 +47,7 @@ enum class Role : std::uint8_t {
   vault,
   nomad,
   tikv,
+  placement_driver,  // Of TiKV. It only shows which stores form a cluster.
   // Components of Camunda.
   gateway,
   operate,

@@ -80,7 +80,10 @@ DataVolume volume_of_operator(const SeenProgram& program, const Lists& lists) {
 }  // namespace
 
 Result<DataVolume> data_volume_of(const SeenProgram& broker, const Lists& lists) {
-  const std::string name = name_of_data_volume(broker);
+  return named_volume_of(broker, name_of_data_volume(broker), lists);
+}
+
+Result<DataVolume> named_volume_of(const SeenProgram& broker, const std::string& name, const Lists& lists) {
   const Node* volume = name.empty() ? nullptr : named(items_below(*broker.spec, {"volumes"}), {"name"}, name);
   const bool has_template = broker.set != nullptr && named(items_below(*broker.set, {"spec", "volumeClaimTemplates"}), {"metadata", "name"}, name) != nullptr;
   const auto lost = [](const Node& at, const std::string& why) {

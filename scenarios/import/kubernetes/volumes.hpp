@@ -18,6 +18,7 @@ struct DataVolume {
 
 // Looks at the volume that is mounted for the data, at its PersistentVolumeClaim, and at the claim templates of the StatefulSet.
 Result<DataVolume> data_volume_of(const SeenProgram& broker, const Lists& lists);
+Result<DataVolume> named_volume_of(const SeenProgram& broker, const std::string& name, const Lists& lists);  // The same for a known volume.
 
 // The words that say most about the disks of a storage class: the parameters or the driver of a StorageClass among the resources, or else its name.
 // Without a name, the default class counts.

@@ -83,8 +83,8 @@ void add_variables(const Lists& lists, const Node& container, const std::string&
 void add_mounted(const Node& mount, const Node& reference, const Lists& lists, SeenProgram& program) {
   const std::string path = text_below(mount, {"mountPath"}), only = text_below(mount, {"subPath"});
   const Node* map = config_map(lists, text_below(reference, {"name"}), program.in);
-  const bool may_configure = path.find("conf") != std::string::npos || path.ends_with("ml") || path.ends_with(".properties") ||
-                             (!path.empty() && configuration_path(*program.container).starts_with(path));
+  const bool may_configure = path.find("conf") != std::string::npos || path.ends_with("ml") || path.starts_with("/etc/rabbitmq") ||
+                             path.ends_with(".properties") || (!path.empty() && configuration_path(*program.container).starts_with(path));
   if (map == nullptr && may_configure) name_as_missing(reference, program.configuration);
   const Node* data = map == nullptr ? nullptr : map->find("data");
   if (data == nullptr) return;

@@ -1,8 +1,10 @@
 #include "scenarios/import/products/data_folder.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -19,17 +21,18 @@ namespace {
 
 // The next container after `docker compose down` does not get an anonymous volume (Docker docs, "docker compose down").
 enum class Keeps : std::uint8_t { always, with_container, in_memory };
-struct ServiceMount {
+struct WritableMount {
   std::string target;  // It ends in '/'.
   Keeps keeps;
   Place place;
+  std::string volume{};  // Its name in a pod.
 };
 
 std::string as_folder(const std::string& path) { return path.ends_with('/') ? path : path + '/'; }
 
 // The mounts that the service can write to.
-std::vector<ServiceMount> mounts_of_service(const Node& service) {
-  std::vector<ServiceMount> mounts;
+std::vector<WritableMount> mounts_of_service(const Node& service) {
+  std::vector<WritableMount> mounts;
   const auto add_tmpfs = [&](const Node& one) { mounts.push_back({as_folder(one.text.substr(0, one.text.find(':'))), Keeps::in_memory, one.place}); };
   if (const Node* one = service.find("tmpfs"); one != nullptr && one->kind == Node::Kind::scalar) add_tmpfs(*one);
   for (const Node& one : items_below(service, {"tmpfs"})) add_tmpfs(one);
@@ -51,31 +54,93 @@ std::vector<ServiceMount> mounts_of_service(const Node& service) {
   return mounts;
 }
 
-// Later ones win. Sources: as for the settings in products.cpp.
-constexpr std::pair<Role, std::string_view> folder_settings[] = {
-    {Role::etcd, "data_dir"},           {Role::consul, "data_dir"},        {Role::nomad, "data_dir"},
-    {Role::tikv, "data_dir"},           {Role::nats, "store_dir"},         {Role::nats, "sd"},
-    {Role::kafka, "log_dirs"},          {Role::kafka, "metadata_log_dir"}, {Role::cockroachdb, "store"},
-    {Role::redpanda, "data_directory"}, {Role::vault, "vault_raft_path"},  {Role::rabbitmq, "rabbitmq_mnesia_base"}};
-
-// The folders that may hold the data. Empty if they are not known: the images of most products differ in them.
-std::vector<std::string> data_folders_of(const SeenProgram& service, const ImportInputs& inputs) {
-  std::string folder;
-  for (const auto& [role, name] : folder_settings)
-    if (const auto value = role == service.role ? find_value(service, name) : std::nullopt) folder = value->text.substr(0, value->text.find(','));
-  if (service.role == Role::zeebe) {
-    const BrokerProperties properties = properties_of(service, inputs);
-    for (const char* name : {"zeebe.broker.data.directory", "camunda.data.primary-storage.directory"})
-      if (const std::string value = property_named(properties, name).value; !value.empty()) folder = value;
-    const bool is_official = service.image().repository.find("camunda/") != std::string::npos;
-    if (folder.empty() && is_official && service.configuration.missing.empty()) return {"/usr/local/zeebe/data/", "/usr/local/camunda/data/"};
+// The same for the container of a pod.
+std::vector<WritableMount> mounts_of_pod(const SeenProgram& program) {
+  std::map<std::string, const Node*> volumes;
+  for (const Node& volume : items_below(*program.spec, {"volumes"})) volumes[text_below(volume, {"name"})] = &volume;
+  std::vector<WritableMount> mounts;
+  for (const Node& mount : items_below(*program.container, {"volumeMounts"})) {
+    const std::string name = text_below(mount, {"name"});
+    const auto is = [volume = volumes[name]](const char* kind) { return volume != nullptr && volume->find(kind) != nullptr; };
+    if (text_below(mount, {"readOnly"}) == "true" || is("configMap") || is("secret") || is("projected") || is("downwardAPI")) continue;
+    mounts.push_back({as_folder(text_below(mount, {"mountPath"})), is("emptyDir") ? Keeps::with_container : Keeps::always, mount.place, name});
   }
-  if (!folder.starts_with('/') || folder.find('$') != std::string::npos) return {};
-  return {as_folder(folder)};
+  return mounts;
+}
+
+// Later ones win. Sources: as for the settings in products.cpp.
+constexpr std::pair<Role, std::string_view> folder_settings[] = {{Role::etcd, "data_dir"},
+                                                                 {Role::consul, "data_dir"},
+                                                                 {Role::nomad, "data_dir"},
+                                                                 {Role::tikv, "data_dir"},
+                                                                 {Role::nats, "store"},
+                                                                 {Role::nats, "storedir"},
+                                                                 {Role::nats, "store_dir"},
+                                                                 {Role::nats, "sd"},
+                                                                 {Role::kafka, "log_dirs"},
+                                                                 {Role::kafka, "metadata_log_dir"},
+                                                                 {Role::cockroachdb, "store"},
+                                                                 {Role::redpanda, "data_directory"},
+                                                                 {Role::vault, "vault_raft_path"},
+                                                                 {Role::rabbitmq, "rabbitmq_mnesia_base"},
+                                                                 {Role::rabbitmq, "rabbitmq_mnesia_dir"}};
+
+// The setting that names the folder. Its text is empty if a start script may replace it.
+std::optional<ProductValue> setting_of_folder(const SeenProgram& program, const ImportInputs& inputs) {
+  std::optional<ProductValue> found;
+  if (program.role == Role::vault)
+    for (const std::string& block : whole_values(program, "raft"))
+      for (const std::string& path : whole_values_in(block, "path")) found = {"path", path, program.replicas.place};
+  for (const auto& [role, name] : folder_settings) {
+    const auto value = role == program.role ? find_value(program, name) : std::nullopt;
+    if (!value) continue;
+    found = {value->name, value->text, place_in_file(*value, inputs.files)};
+    for (const auto& file : program.configuration.files)
+      if (file.path.ends_with(".sh"))
+        for (const std::string& other : whole_values_in(file.text->text, name))
+          if (other != value->text) found->text.clear();
+  }
+  if (program.role != Role::zeebe) return found;
+  const BrokerProperties properties = properties_of(program, inputs);
+  for (const char* name : {"zeebe.broker.data.directory", "camunda.data.primary-storage.directory"})
+    if (const Said<std::string> folder = property_named(properties, name); !folder.value.empty()) found = {name, folder.value, folder.place};
+  return found;
+}
+
+// Without a setting. Empty for most products, because their images differ. NATS: nats-server, server/jetstream.go.
+std::vector<std::string> usual_folders(const SeenProgram& program) {
+  const Configuration& configuration = program.configuration;
+  const std::string repository = program.image().repository, command = command_text(*program.container);
+  if (!configuration.missing.empty()) return {};
+  if (program.role == Role::zeebe && repository.find("camunda/") != std::string::npos) return {"/usr/local/zeebe/data/", "/usr/local/camunda/data/"};
+  const auto may_name_folder = [](const std::string& text) {
+    return std::ranges::any_of(std::array{"store_dir", "include", ".sh", "$"}, [&](const char* part) { return text.find(part) != std::string::npos; });
+  };
+  const bool is_all_read = (!configuration.files.empty() || (!has_word(program, "-c") && !has_word(program, "--config"))) && !may_name_folder(command) &&
+                           std::ranges::none_of(configuration.files, [&](const Configuration::File& file) { return may_name_folder(file.text->text); });
+  if (program.role == Role::nats && (repository == "nats" || repository.ends_with("library/nats")) && is_all_read) return {"/tmp/nats/jetstream/"};
+  return {};
+}
+
+struct DataFolders {
+  std::vector<std::string> paths;  // One of them holds the data. Empty if they are not known.
+  std::optional<Place> setting{};
+};
+
+DataFolders data_folders_of(const SeenProgram& program, const ImportInputs& inputs) {
+  const std::optional<ProductValue> setting = setting_of_folder(program, inputs);
+  if (!setting) return {usual_folders(program)};
+  std::string folder = setting->text;
+  if (const std::size_t field = folder.find("path="); field != std::string::npos) folder.erase(0, field + 5);  // CockroachDB's --store.
+  folder = folder.substr(0, folder.find(','));
+  // Of a path such as /data/$(POD_NAME), the beginning is known.
+  if (const std::size_t variable = folder.find('$'); variable != std::string::npos) folder.resize(folder.rfind('/', variable) + 1);
+  if (!folder.starts_with('/') || folder == "/") return {};
+  return {{as_folder(folder)}, setting->place};
 }
 
 // Whether a mount may be meant for data, by its path alone.
-bool may_be_for_data(const ServiceMount& mount) {
+bool may_be_for_data(const WritableMount& mount) {
   const std::string path = lowered(mount.target);
   const auto has = [&](const char* part) { return path.find(part) != std::string::npos; };
   if (path.ends_with("data/")) return true;
@@ -86,24 +151,66 @@ bool may_be_for_data(const ServiceMount& mount) {
   return std::none_of(others.begin(), others.end(), has);
 }
 
-// The mount that holds the data. Without one, the data is in the container.
-ServiceMount mount_of_data(const SeenProgram& service, const ImportInputs& inputs) {
-  const std::vector<std::string> folders = data_folders_of(service, inputs);
-  ServiceMount found{{}, service.spec->find("volumes_from") != nullptr ? Keeps::always : Keeps::with_container, service.replicas.place};
-  for (const ServiceMount& mount : mounts_of_service(*service.spec)) {
-    const auto holds = [&](const std::string& folder) {
-      const bool is_inside =
-          mount.keeps == Keeps::always && mount.target.starts_with(folder) && may_be_for_data({mount.target.substr(folder.size()), mount.keeps, {}});
-      return is_inside || folder.starts_with(mount.target) || mount.target.starts_with('$');
-    };
-    if (folders.empty() ? !may_be_for_data(mount) : std::none_of(folders.begin(), folders.end(), holds)) continue;
-    // An inner mount hides an outer one. Among guesses, a name that says "data" wins, and then a mount that keeps it.
-    const auto rank = [&](const ServiceMount& one) {
-      return std::pair(folders.empty() ? std::size_t{one.target.ends_with("data/")} : one.target.size(), one.keeps == Keeps::always);
-    };
-    if (found.target.empty() || rank(mount) > rank(found)) found = mount;
+// The mount that holds one of these folders; null if the data is in the container.
+const WritableMount* mount_of_folders(const std::vector<WritableMount>& mounts, const std::vector<std::string>& folders) {
+  const WritableMount* found = nullptr;
+  for (const std::string& folder : folders) {
+    const WritableMount *around = nullptr, *inside = nullptr;
+    for (const WritableMount& mount : mounts) {
+      const bool is_kept = mount.keeps == Keeps::always;
+      if (folder.starts_with(mount.target) || mount.target.starts_with('$')) {
+        // An inner mount hides an outer one.
+        if (around == nullptr || std::pair(mount.target.size(), is_kept) > std::pair(around->target.size(), around->keeps == Keeps::always))
+          around = &mount;
+      } else if (is_kept && mount.target.starts_with(folder) && may_be_for_data({mount.target.substr(folder.size()), mount.keeps, {}})) {
+        inside = &mount;
+      }
+    }
+    if (around != nullptr && around->keeps == Keeps::always) return around;
+    if (inside != nullptr) return inside;
+    if (found == nullptr) found = around;
   }
   return found;
+}
+
+// Among guesses, a name that says "data" wins, and then a mount that keeps it.
+const WritableMount* guessed_mount(const std::vector<WritableMount>& mounts) {
+  const auto rank = [](const WritableMount& one) { return std::pair(one.target.ends_with("data/"), one.keeps == Keeps::always); };
+  const WritableMount* found = nullptr;
+  for (const WritableMount& mount : mounts)
+    if (may_be_for_data(mount) && (found == nullptr || rank(mount) > rank(*found))) found = &mount;
+  return found;
+}
+
+// The mount that holds the data. Without one, the data is in the container.
+WritableMount mount_of_data(const SeenProgram& service, const ImportInputs& inputs) {
+  const std::vector<std::string> folders = data_folders_of(service, inputs).paths;
+  const std::vector<WritableMount> mounts = mounts_of_service(*service.spec);
+  if (const WritableMount* found = folders.empty() ? guessed_mount(mounts) : mount_of_folders(mounts, folders)) return *found;
+  return {{}, service.spec->find("volumes_from") != nullptr ? Keeps::always : Keeps::with_container, service.replicas.place};
+}
+
+Result<DataVolume> volume_of_workload(const SeenProgram& workload, const Lists& lists, const ImportInputs& inputs, Errors& warnings) {
+  Result<DataVolume> volume = data_volume_of(workload, lists);
+  const DataFolders folders = data_folders_of(workload, inputs);
+  // Operators add their own mounts, and people shorten the lists of kubectl and their examples.
+  const bool may_lack_mounts = !folders.setting || !workload.pods.empty() || is_resource_of_operator(workload);
+  if (!volume || folders.paths.empty() || (may_lack_mounts && items_below(*workload.container, {"volumeMounts"}).empty())) return volume;
+  const std::vector<WritableMount> mounts = mounts_of_pod(workload);
+  const WritableMount* mount = mount_of_folders(mounts, folders.paths);
+  const Place place = folders.setting.value_or(workload.container->place);
+  Result<DataVolume> holder =
+      DataVolume{.bytes = {}, .storage_class = {}, .is_lost = {true, origin_of(scalar_node({}, place), "the data's folder is on no volume"), place, true}};
+  if (mount != nullptr) holder = named_volume_of(workload, mount->volume, lists);
+  if (!holder || !holder->is_lost.value) return holder;
+  // The paths of the mounts may have pointed to an emptyDir next to the claim.
+  if (volume->is_lost.value && !volume->is_on_host) volume = named_volume_of(workload, {}, lists).value_or(*volume);
+  if (volume->bytes.value || (volume->is_on_host && !holder->is_on_host))
+    warnings.push_back({place, "the data's folder of " + shown_name(workload.name) + " is outside of the volume that its pods have for data"});
+  // The unused claim keeps its size and its price.
+  holder->bytes = volume->bytes;
+  holder->storage_class = volume->storage_class;
+  return holder;
 }
 
 }  // namespace
@@ -111,7 +218,7 @@ ServiceMount mount_of_data(const SeenProgram& service, const ImportInputs& input
 DataVolume volume_of_services(const Brokers& services, const ImportInputs& inputs, Errors& warnings) {
   DataVolume volume;
   for (const SeenProgram* service : std::span(services).first(std::min(services.size(), most_compared_members))) {
-    const ServiceMount mount = mount_of_data(*service, inputs);
+    const WritableMount mount = mount_of_data(*service, inputs);
     if (mount.keeps == Keeps::always) continue;
     const std::string name = "service " + shown_name(service->name);
     volume.is_in_memory = mount.keeps == Keeps::in_memory;
@@ -119,6 +226,19 @@ DataVolume volume_of_services(const Brokers& services, const ImportInputs& input
     warnings.push_back({mount.place, "the " + name + " has no persistent volume: it loses its data when its container is removed" +
                                          (services.size() > 1 ? "; the scenario assumes this for all brokers" : "")});
     break;
+  }
+  return volume;
+}
+
+Result<DataVolume> volume_of_pods(const Brokers& workloads, const Lists& lists, const ImportInputs& inputs, Errors& warnings) {
+  Result<DataVolume> volume = volume_of_workload(*workloads.front(), lists, inputs, warnings);
+  const auto is_gone = [](const DataVolume& one) { return one.is_lost.value && !one.is_on_host; };
+  for (std::size_t w = 1; volume && !is_gone(*volume) && w < std::min(workloads.size(), most_compared_members); ++w) {
+    const Result<DataVolume> other = volume_of_workload(*workloads[w], lists, inputs, warnings);
+    if (!other || !other->is_lost.value || (other->is_on_host && volume->is_on_host)) continue;
+    warnings.push_back(
+        {other->is_lost.place, shown_name(workloads[w]->name) + " has its data on no persistent volume; the scenario assumes this for all brokers"});
+    volume = DataVolume{volume->bytes, volume->storage_class, other->is_lost, other->is_in_memory, other->is_on_host};
   }
   return volume;
 }

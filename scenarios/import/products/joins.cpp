@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -15,6 +16,7 @@
 
 #include "scenarios/import/products/lookup.hpp"
 #include "scenarios/import/products/members.hpp"
+#include "scenarios/import/products/rabbitmq_peers.hpp"
 #include "scenarios/import/settings/broker_files.hpp"
 #include "scenarios/text/quantity.hpp"
 
@@ -31,7 +33,9 @@ struct JoinRule {
 };
 // Sources: etcd.io/docs, "Clustering Guide"; Consul docs, "Join" and "Consensus" (each datacenter elects its own leader); Nomad docs, "server_join"
 // and "Architecture" (each region does); Vault docs, "Integrated storage"; docs.nats.io, "Clustering"; docs.redpanda.com, "Broker Configuration
-// Properties"; kafka.apache.org, "KRaft"; CockroachDB docs, "cockroach start"; Camunda docs, "Setting up a Zeebe cluster".
+// Properties"; kafka.apache.org, "KRaft"; CockroachDB docs, "cockroach start"; Camunda docs, "Setting up a Zeebe cluster"; docs.pingcap.com,
+// "TiKV Configuration Flags"; the README of Bitnami's image of RabbitMQ. JOIN_CLUSTER_HOST and CLUSTER_WITH are read by widely copied start scripts of
+// RabbitMQ; rabbitmq_peers.cpp finds its other settings.
 constexpr JoinRule join_rules[] = {{Role::etcd, {"initial_cluster", "discovery", "discovery_srv", "discovery_endpoints"}},
                                    {Role::consul, {"retry_join", "join", "start_join", "retry_join_address"}, {"datacenter"}, "dc1", {"bootstrap_expect"}},
                                    {Role::nomad, {"retry_join", "join", "start_join"}, {"region"}, "global", {"bootstrap_expect"}},
@@ -40,26 +44,31 @@ constexpr JoinRule join_rules[] = {{Role::etcd, {"initial_cluster", "discovery",
                                    {Role::redpanda, {"seed_servers", "seeds"}},
                                    {Role::kafka, {"controller_quorum_voters", "controller_quorum_bootstrap_servers"}},
                                    {Role::cockroachdb, {"join"}, {"cluster_name"}},
+                                   {Role::tikv, {"pd", "pd_endpoints", "endpoints"}},
+                                   {Role::rabbitmq,
+                                    {"cluster_formation", "rabbitmq_cluster_node_name", "join_cluster_host", "cluster_with"},
+                                    {"cluster_formation_consul_svc", "cluster_formation_etcd_cluster_name"}},
                                    {Role::zeebe,
                                     {"camunda.cluster.initial-contact-points", "zeebe.broker.cluster.initialContactPoints"},
                                     {"camunda.cluster.name", "zeebe.broker.cluster.clusterName"},
                                     {},
                                     {"camunda.cluster.size", "zeebe.broker.cluster.clusterSize"}}};
 
+static_assert(std::size(join_rules) == static_cast<std::size_t>(Role::tikv), "Each product that has a profile needs a rule.");
+
 constexpr std::size_t most_peers = 200;
 
-// Null also for the pods of an operator, which joins them itself.
-const JoinRule* join_rule_of(const Brokers& brokers) {
-  const auto is_operated = [](const SeenProgram* one) {
-    return !one->label("strimzi.io/cluster").empty() || (one->set != nullptr && one->set->find("metadata") == nullptr);
-  };
-  if (brokers.size() > most_compared_members || std::any_of(brokers.begin(), brokers.end(), is_operated)) return nullptr;
-  const auto* rule = std::find_if(std::begin(join_rules), std::end(join_rules), [&](const JoinRule& one) { return one.role == brokers.front()->role; });
-  return rule == std::end(join_rules) ? nullptr : rule;
+const JoinRule& join_rule_of(const Brokers& brokers) {
+  return *std::find_if(std::begin(join_rules), std::end(join_rules) - 1, [&](const JoinRule& one) { return one.role == brokers.front()->role; });
 }
 
-// The hosts in a list of addresses or in a block, without keys, paths, credentials and ports. On the network of the host, a loopback address with
-// its port is one too.
+// Strimzi joins the pools that have the label of one Kafka.
+bool are_of_strimzi(const Brokers& brokers) {
+  return std::any_of(brokers.begin(), brokers.end(), [](const SeenProgram* one) { return !one->label("strimzi.io/cluster").empty(); });
+}
+
+// The hosts in a list of addresses or in a block, without keys, paths, credentials and ports. On the network of the host or of another service, a
+// loopback address with its port is one too.
 void add_hosts(std::string_view text, const SeenProgram& program, std::set<std::string>& hosts) {
   constexpr std::string_view separators = " \t\r\n,;[]{}\"'=\\";
   for (std::size_t at = text.find_first_not_of(separators); at != std::string_view::npos && hosts.size() < most_peers;) {
@@ -75,8 +84,8 @@ void add_hosts(std::string_view text, const SeenProgram& program, std::set<std::
     if (is_key || is_computed || host.find_first_not_of("0123456789-") == std::string::npos) continue;
     if (host != "localhost" && host != "0.0.0.0" && !host.starts_with("127."))
       hosts.insert(host);
-    else if (text_below(*program.spec, {"network_mode"}) == "host")
-      hosts.emplace(word);
+    else if (const std::string network = text_below(*program.spec, {"network_mode"}); network == "host" || network.find(':') != std::string::npos)
+      hosts.insert(fmt::format("{}/{}", network, word));
   }
 }
 
@@ -101,6 +110,9 @@ struct JoinedGroup {
   int size = 0;              // The number of members that it waits for.
   bool is_unknown = false;   // It may have further settings.
   bool is_by_guess = false;  // No setting joins all of its members.
+  bool is_computed = false;  // It has a list of peers that is only known at run time.
+  std::string_view setting_of_name{};
+  std::optional<std::string> cookie{};  // See RabbitPeers.
 
   // "kv-0.kv.team.svc" names the StatefulSet kv.
   bool is_named_by(const std::string& host) const {
@@ -118,8 +130,29 @@ struct JoinedGroup {
 bool may_have_more_settings(const SeenProgram& program) {
   const auto& sources = items_below(*program.container, {"envFrom"});
   const bool names_file = !configuration_path(*program.container).empty() || command_text(*program.container).find(".sh ") != std::string::npos;
-  return !program.configuration.missing.empty() || (names_file && program.configuration.files.empty()) ||
+  return !program.configuration.missing.empty() || program.spec->find("build") != nullptr || (names_file && program.configuration.files.empty()) ||
          std::any_of(sources.begin(), sources.end(), [](const Node& source) { return source.find("secretRef") != nullptr; });
+}
+
+void add_peers(const std::vector<std::string>& lists, JoinedGroup& group) {
+  for (const std::string& list : lists) {
+    add_hosts(list, *group.members.front(), group.peers);
+    if (list.find('$') != std::string::npos) group.is_unknown = group.is_computed = true;
+  }
+}
+
+// Stores of TiKV may each name another member of one cluster of placement drivers (docs.pingcap.com, "PD Configuration Flags").
+void add_peers_of_drivers(const std::vector<SeenProgram>& programs, std::vector<JoinedGroup>& stores) {
+  std::size_t drivers = 0;
+  for (const SeenProgram& program : programs) {
+    if (program.role != Role::placement_driver || ++drivers > most_compared_members) continue;
+    JoinedGroup driver{.members = {&program}, .own_names = host_names_of(program)};
+    for (const char* setting : {"initial_cluster", "join"}) add_peers(whole_values(program, setting), driver);
+    for (JoinedGroup& store : stores)
+      if (is_same_namespace(store.members.front()->in, program.in) &&
+          std::any_of(store.peers.begin(), store.peers.end(), [&](const std::string& host) { return driver.is_named_by(host); }))
+        store.peers.insert(driver.peers.begin(), driver.peers.end());
+  }
 }
 
 JoinedGroup joined_group_of(const SeenProgram& program, const JoinRule& rule, const ImportInputs& inputs) {
@@ -134,13 +167,19 @@ JoinedGroup joined_group_of(const SeenProgram& program, const JoinRule& rule, co
     return value;
   };
   for (const std::string_view setting : rule.peers) {
-    if (setting.empty()) continue;
-    for (const std::string& list : is_zeebe ? std::vector{property_named(properties, setting).value} : whole_values(program, setting)) {
-      add_hosts(list, program, group.peers);
-      group.is_unknown = group.is_unknown || list.find('$') != std::string::npos;
-    }
+    const bool is_overridden = setting == "endpoints" && has_word(program, "--pd");  // The flag of TiKV replaces the list in its file.
+    if (!setting.empty() && !is_overridden)
+      add_peers(is_zeebe ? std::vector{property_named(properties, setting).value} : whole_values(program, setting), group);
+  }
+  if (program.role == Role::rabbitmq) {
+    RabbitPeers peers = peers_of_rabbitmq(program);
+    add_peers(peers.addresses, group);
+    group.cookie = std::move(peers.cookie);
+    group.is_unknown = group.is_unknown || peers.runs_unread_script;
   }
   group.name = value_of(rule.names);
+  const auto* setting_of_name = std::find_if(rule.names.begin(), rule.names.end(), [&](std::string_view one) { return !value_of({one}).empty(); });
+  group.setting_of_name = setting_of_name == rule.names.end() ? rule.names.front() : *setting_of_name;
   if (program.role == Role::nats)
     for (const std::string& block : whole_values(program, "cluster"))
       for (const std::string& name : whole_values_in(block, "name")) group.name = name;
@@ -165,7 +204,9 @@ bool may_join_unseen(const JoinedGroup& one, const JoinedGroup& other) {
   const Role product = one.members.front()->role;
   const bool is_complete = (product == Role::etcd || product == Role::kafka) && std::cmp_less_equal(one.peers.size(), processes_of(one.members));
   const bool may_be_seed = other.peers.empty() && one.names_strangers() && !is_complete;
-  return one.is_unknown || may_be_seed || (is_short(one) && (is_short(other) || (other.size == 0 && other.peers.empty())));
+  // Nodes of RabbitMQ that share a cookie may be joined by hand, or by another service.
+  const bool share_cookie = one.cookie && other.cookie && (one.cookie == other.cookie || one.cookie->empty()) && one.peers.empty() && other.peers.empty();
+  return one.is_unknown || may_be_seed || share_cookie || (is_short(one) && (is_short(other) || (other.size == 0 && other.peers.empty())));
 }
 
 template <class Test>
@@ -174,23 +215,26 @@ void merge_groups(std::vector<JoinedGroup>& groups, const Test& belong_together,
     for (std::size_t b = a + 1; b < groups.size(); ++b) {
       JoinedGroup &one = groups[a], &other = groups[b];
       const bool names_differ = !one.name.empty() && !other.name.empty() && one.name != other.name;
-      if (names_differ || (!belong_together(one, other) && !belong_together(other, one))) continue;
+      if (names_differ || is_resource_of_operator(*one.members.front()) || is_resource_of_operator(*other.members.front())) continue;
+      if (!belong_together(one, other) && !belong_together(other, one)) continue;
       one.members.insert(one.members.end(), other.members.begin(), other.members.end());
       one.own_names.merge(other.own_names);
       one.peers.merge(other.peers);
       if (one.name.empty()) one.name = other.name;
       one.size = std::max(one.size, other.size);
       one.is_unknown = one.is_unknown || other.is_unknown;
+      one.is_computed = one.is_computed || other.is_computed;
       one.is_by_guess = one.is_by_guess || other.is_by_guess || certainty == Joining::unknown;
       groups.erase(groups.begin() + static_cast<std::ptrdiff_t>(b));
       b = a;  // The larger group may reach one that was passed.
     }
 }
 
-std::vector<JoinedGroup> joined_groups(const Brokers& brokers, const JoinRule& rule, const ImportInputs& inputs) {
+std::vector<JoinedGroup> joined_groups(const Brokers& brokers, const std::vector<SeenProgram>& programs, const ImportInputs& inputs) {
   std::vector<JoinedGroup> groups;
   groups.reserve(brokers.size());
-  for (const SeenProgram* program : brokers) groups.push_back(joined_group_of(*program, rule, inputs));
+  for (const SeenProgram* program : brokers) groups.push_back(joined_group_of(*program, join_rule_of(brokers), inputs));
+  if (brokers.front()->role == Role::tikv) add_peers_of_drivers(programs, groups);
   merge_groups(groups, names_member_or_seed, Joining::joined);
   merge_groups(groups, may_join_unseen, Joining::unknown);
   return groups;
@@ -202,19 +246,40 @@ std::string names_of_members(const Brokers& members) {
   return members.size() > 3 ? fmt::format("{} and {} more", names, members.size() - 3) : names;
 }
 
+void warn_of_unseen_joins(const JoinedGroup& cluster, const JoinRule& rule, Errors& warnings) {
+  const int members = processes_of(cluster.members);
+  const bool names_no_peer = members > 1 && cluster.peers.empty() && !cluster.is_computed && !is_resource_of_operator(*cluster.members.front());
+  if (!cluster.is_by_guess && !names_no_peer) return;
+  const std::string finding = cluster.is_unknown
+                                  ? "a part of the configuration is computed or not read, so it is not known whether it has a setting such as"
+                                  : "the files show no setting such as";
+  warnings.push_back(
+      {cluster.members.front()->replicas.place, fmt::format("{}: {} {} that joins the members; the scenario assumes that all {} form one cluster",
+                                                            names_of_members(cluster.members), finding, rule.peers.front(), members)});
+}
+
 }  // namespace
 
 Joining joining_of(const Brokers& brokers, const ImportInputs& inputs) {
-  const JoinRule* rule = join_rule_of(brokers);
-  if (rule == nullptr) return Joining::unknown;
-  const std::vector<JoinedGroup> groups = joined_groups(brokers, *rule, inputs);
+  if (brokers.size() > most_compared_members || are_of_strimzi(brokers)) return Joining::unknown;
+  const std::vector<JoinedGroup> groups = joined_groups(brokers, {}, inputs);
   return groups.size() > 1 ? Joining::separate : groups.front().is_by_guess ? Joining::unknown : Joining::joined;
 }
 
-void keep_one_cluster(Brokers& brokers, const ImportInputs& inputs, Deployment& deployment) {
-  const JoinRule* rule = join_rule_of(brokers);
-  if (rule == nullptr || processes_of(brokers) == 1) return;
-  const std::vector<JoinedGroup> groups = joined_groups(brokers, *rule, inputs);
+bool warn_of_too_many_members(const Brokers& brokers, Errors& warnings) {
+  if (brokers.size() <= most_compared_members) return false;
+  warnings.push_back(
+      {brokers.front()->replicas.place,
+       fmt::format("the files have more than {0} services or workloads of brokers, so it is not checked that their settings join them, and "
+                   "only the volumes of the first {0} are; the scenario assumes that all {1} form one cluster",
+                   most_compared_members, processes_of(brokers))});
+  return true;
+}
+
+void keep_one_cluster(Brokers& brokers, const std::vector<SeenProgram>& programs, const ImportInputs& inputs, Deployment& deployment) {
+  if (processes_of(brokers) == 1 || are_of_strimzi(brokers) || warn_of_too_many_members(brokers, deployment.warnings)) return;
+  const JoinRule& rule = join_rule_of(brokers);
+  const std::vector<JoinedGroup> groups = joined_groups(brokers, programs, inputs);
   const JoinedGroup& kept = *std::max_element(
       groups.begin(), groups.end(), [](const JoinedGroup& a, const JoinedGroup& b) { return processes_of(a.members) < processes_of(b.members); });
   std::erase_if(brokers, [&](const SeenProgram* one) { return std::count(kept.members.begin(), kept.members.end(), one) == 0; });
@@ -222,22 +287,20 @@ void keep_one_cluster(Brokers& brokers, const ImportInputs& inputs, Deployment& 
   for (const JoinedGroup& other : groups) {
     if (&other == &kept) continue;
     const bool names_differ = !other.name.empty() && !kept.name.empty() && other.name != kept.name;
-    const std::string why =
-        names_differ ? fmt::format("they differ in {}", rule->names.front()) : fmt::format("no setting such as {} joins them", rule->peers.front());
+    const bool is_operated = is_resource_of_operator(*other.members.front()) || is_resource_of_operator(*kept.members.front());
+    const std::string why = is_operated    ? "an operator makes one cluster of each resource"
+                            : names_differ ? fmt::format("they differ in {}", other.setting_of_name)
+                                           : fmt::format("no setting such as {} joins them", rule.peers.front());
     UnreadSetting unread{"the cluster of " + names_of_members(other.members),
                          {},
                          other.members.front()->replicas.place,
                          fmt::format("the files have {} clusters, and the scenario describes that of {}: {}", groups.size(), own, why)};
     for (const SeenProgram* member : other.members) unread.value += std::to_string(member->replicas.value) + member->spec->written();
+    if (const SeenProgram& first = *other.members.front(); is_resource_of_operator(first))
+      unread.value += first.container->written() + first.set->written();
     deployment.unread.push_back(std::move(unread));
   }
-  const int members = processes_of(brokers);
-  const bool names_no_peer = members > 1 && kept.peers.empty() && !kept.is_unknown && brokers.front()->pods.empty();
-  if (kept.is_by_guess || names_no_peer)
-    deployment.warnings.push_back(
-        {brokers.front()->replicas.place,
-         fmt::format("{}: the files show no setting such as {} that joins the members; the scenario assumes that all {} form one cluster", own,
-                     rule->peers.front(), members)});
+  warn_of_unseen_joins(kept, rule, deployment.warnings);
 }
 
 }  // namespace nines::scenarios

@@ -2,16 +2,20 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "scenarios/import/brokers.hpp"
 
 namespace nines::scenarios {
 
-// `unknown`: a part of the configuration is missing or computed, or the product has no rule.
+// `unknown`: a part of the configuration is missing or computed, or there are too many programs.
 enum class Joining : std::uint8_t { joined, unknown, separate };
 Joining joining_of(const Brokers& brokers, const ImportInputs& inputs);
 
+// Returns true, with a warning, if there are too many programs to compare their settings.
+bool warn_of_too_many_members(const Brokers& brokers, Errors& warnings);
+
 // Keeps the largest cluster, and names the others as not read. It warns if the files do not show that the remaining members join each other.
-void keep_one_cluster(Brokers& brokers, const ImportInputs& inputs, Deployment& deployment);
+void keep_one_cluster(Brokers& brokers, const std::vector<SeenProgram>& programs, const ImportInputs& inputs, Deployment& deployment);
 
 }  // namespace nines::scenarios

@@ -82,6 +82,8 @@ bool has_claim_for_data(const SeenProgram& server) {
 
 }  // namespace
 
+bool is_resource_of_operator(const SeenProgram& program) { return program.set != nullptr && program.set->find("metadata") == nullptr; }
+
 bool is_raft_assumed(const SeenProgram& server) {
   return server.role == Role::vault && !storage_of_vault(server) && !has_word(server, "-dev") && has_claim_for_data(server);
 }
@@ -121,6 +123,8 @@ bool votes(const SeenProgram& program) {
       return !has_word(program, "grpc-proxy") && !has_word(program, "gateway") && !has_word(program, "sleep infinity") &&
              (is_stateful_set || !has_word(program, "etcdctl") || has_word(program, "etcd "));
     case Role::redpanda: return !has_word(program, "topic ") && !has_word(program, "rpk cluster") && may_start({"start", "entrypoint"});
+    case Role::rabbitmq:
+      return (!has_word(program, "rabbitmqctl") && !has_word(program, "rabbitmqadmin")) || may_start({"rabbitmq-server", "entrypoint", ".sh"});
     default: return true;
   }
 }

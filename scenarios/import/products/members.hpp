@@ -13,6 +13,9 @@ inline constexpr std::size_t most_compared_members = 50;  // It bounds the time 
 // False for the brokers of Kafka that are no controllers, for the clients of Consul, and for helpers that only use the product's image.
 bool votes(const SeenProgram& program);
 
+// The operator joins the pods of such a resource, and mounts their volumes.
+bool is_resource_of_operator(const SeenProgram& program);
+
 // Whether this is a Vault whose storage is not in the files, and whose pods have a volume claim.
 bool is_raft_assumed(const SeenProgram& server);
 

@@ -217,10 +217,8 @@ void read_seal(const SeenProgram& server, std::span<const SourceFile> files, Dep
 }
 
 // "3" for rabbitmq:3-management. Empty unless the tag names only a major release.
-std::string major_release_of(const Node& image, const Image& parts) {
-  if (!image.text.starts_with(parts.repository + ':')) return {};
-  const std::string tag = image.text.substr(parts.repository.size() + 1);
-  std::string major = tag.substr(0, tag.find_first_of("-@"));
+std::string major_release_of(const Image& image) {
+  std::string major = image.tag.substr(0, image.tag.find('-'));
   return major.size() <= 2 && std::all_of(major.begin(), major.end(), is_digit) ? major : std::string();
 }
 
@@ -236,7 +234,7 @@ void choose_profile(const SeenProgram& member, const KnownProduct& product, Depl
   deployment.profile = {std::string(product.profile), assumed("the files name no release of ") + title};
   if (image == nullptr) return;
   if (release.empty()) {
-    const std::string major = has_own_numbers ? std::string() : major_release_of(*image, parts);
+    const std::string major = has_own_numbers ? std::string() : major_release_of(parts);
     if (major.empty() || product.releases.empty()) return;
     deployment.profile.how = assumed("the files name only the major release of ") + title;
     if (!product.releases.starts_with(major + '.'))
@@ -244,7 +242,7 @@ void choose_profile(const SeenProgram& member, const KnownProduct& product, Depl
     return;
   }
   deployment.profile = {std::string(product.profile), origin_of(*image, shown_name(image->text)), image->place, true};
-  deployment.version = {tag_of_image(*image), {}, image->place};
+  deployment.version = {parts.tag, {}, image->place};
   const std::size_t dot = std::min(release.find('.'), release.size());
   const ReleaseNumber number{read_whole(release.substr(0, dot)).value_or(0), read_whole(release.substr(std::min(dot + 1, release.size()))).value_or(0)};
   std::string_view described = product.releases;

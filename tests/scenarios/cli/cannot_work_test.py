@@ -21,7 +21,7 @@ def values(brokers=None, master=None, **more):
 
 
 def workload(name, replicas, container, claim=None, volumes=()):
-    container = {"name": name, "volumeMounts": [{"name": "data", "mountPath": "/usr/local/data"}], **container}
+    container = {"name": name, "volumeMounts": [{"name": "data", "mountPath": "/usr/local/camunda/data"}], **container}
     pod = {"metadata": {"labels": {"app": name}}, "spec": {"containers": [container], "volumes": list(volumes)}}
     claims = [{"metadata": {"name": "data"}, "spec": {"storageClassName": claim[0], "resources": {"requests": {"storage": claim[1]}}}}] if claim else []
     return {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name},

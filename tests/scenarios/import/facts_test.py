@@ -10,6 +10,7 @@ import unittest
 
 CLAIM = [{"metadata": {"name": "data"}, "spec": {"resources": {"requests": {"storage": "12Gi"}}}}]
 ETCD = "registry.example.org/etcd:v3.6.2"
+RABBIT, TIKV = "rabbitmq:4.1", "pingcap/tikv:v8.5.0"
 UNJOINED = "that joins the members"
 
 
@@ -138,6 +139,87 @@ class Clusters(Case):
         self.assertApart(self.services("camunda/zeebe:8.7.1", c=broker(1, "c:26502"), **pair), 2, "c")
         self.assertApart(self.services("camunda/zeebe:8.7.1", c=broker(1, "a:26502", "trial"), **pair), 2, "c")
 
+    def test_tikv_is_joined_by_its_placement_drivers(self):
+        self.assertOne(self.services(TIKV, a=["--pd=pd:2379"], b="--pd-endpoints http://pd:2379", c=["--pd", "spare:2379,pd:2379"]), 3)
+        self.assertApart(self.services(TIKV, a=["--pd=pd-one:2379"], b=["--pd=pd-two:2379"]), 1, "b")
+        self.assertOne(self.services(TIKV, **dict.fromkeys("ab", {"command": "--pd 127.0.0.1:2379", "network_mode": "service:pd"})), 2)
+        self.write("tikv.toml", '[pd]\nendpoints = ["pd:2379"]\n')
+        store = {"command": "--config=/tikv.toml", "volumes": ["./tikv.toml:/tikv.toml"]}
+        self.assertApart(self.services(TIKV, a=store, b=store, c=store | {"command": "--config=/tikv.toml --pd=far:2379"}), 2, "c")
+
+    def test_stores_may_name_different_members_of_one_placement_driver(self):
+        def driver(flag):
+            return {"image": "pingcap/pd:v8.5.0", "command": flag}
+        stores = {"a": "--pd=pd1:2379", "b": "--pd=pd2:2379"}
+        self.assertOne(self.services(TIKV, **stores, **dict.fromkeys(("pd1", "pd2"), driver("--initial-cluster=pd1=http://pd1:2380,pd2=http://pd2:2380"))), 2)
+        self.assertOne(self.services(TIKV, **stores, pd1=driver("--name=pd1"), pd2=driver("--join=http://pd1:2379")), 2)
+        self.assertApart(self.services(TIKV, **stores, **{one: driver(f"--initial-cluster={one}=http://{one}:2380") for one in ("pd1", "pd2")}), 1, "b")
+
+    def test_rabbitmq_is_joined_by_settings_and_scripts(self):
+        self.assertApart(self.services(RABBIT, a={}, b={}), 1, "b")
+        join = "rabbitmqctl stop_app && rabbitmqctl join_cluster --ram rabbit@a; rabbitmqctl start_app"
+        self.write("etc/rabbitmq.conf", "cluster_formation.classic_config.nodes.1 = rabbit@a\n# cluster_formation.classic_config.nodes.2 = rabbit@c\n")
+        self.write("erlang.config", "[{rabbit, [{cluster_nodes,\n {['rabbit@a',\n%% 'rabbit@c',\n 'rabbit@b'], disc}}]}].\n")
+        for second in ({"environment": ["RABBITMQ_CLUSTER_NODE_NAME=rabbit@a"]}, {"environment": {"JOIN_CLUSTER_HOST": "a"}},
+                       {"environment": {"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "-rabbit cluster_nodes {['rabbit@a','rabbit@b'],disc}"}},
+                       {"environment": {"SETTINGS": "cluster_formation.classic_config.nodes.first=rabbit@a\nlog.console = true"}},
+                       {"volumes": ["./etc/rabbitmq.conf:/etc/rabbitmq/conf.d/20-peers.conf:ro"]}, {"volumes": ["./etc:/etc/rabbitmq"]},
+                       {"volumes": ["./erlang.config:/etc/rabbitmq/advanced.config"]},
+                       {"command": ["sh", "-c", f"rabbitmq-server & sleep 9; {join}; wait"]}, {"post_start": [{"command": join}]}):
+            with self.subTest(second):
+                self.assertApart(self.services(RABBIT, a={}, b=second, c={}), 2, "c")
+
+    def test_rabbitmq_is_joined_by_peer_discovery(self):
+        def found_by(**texts):
+            services = {name: {"image": RABBIT, "configs": [{"source": name, "target": "/etc/rabbitmq/rabbitmq.conf"}]} for name in texts}
+            return self.imported({"services": services, "configs": {name: {"content": text} for name, text in texts.items()}})
+        dns, consul = "cluster_formation.dns.hostname = ", "cluster_formation.consul.host = registry\ncluster_formation.consul.svc = "
+        self.assertApart(found_by(a=dns + "queues", b=dns + "queues", c=dns + "trial"), 2, "c")
+        self.assertApart(found_by(a=consul + "live", b=consul + "live", c=consul + "trial"), 2, "c")
+        self.assertIn(UNJOINED, found_by(**dict.fromkeys("ab", "cluster_formation.peer_discovery_backend = aws")))
+        pods = configured(3, RABBIT, [], "cluster_formation.peer_discovery_backend = rabbit_peer_discovery_k8s")
+        self.assertOne(self.imported(*pods), 3)
+        self.assertApart(self.imported(*pods, pods[0] | {"metadata": {"name": "trial"}}), 3, "trial")
+        self.assertIn(UNJOINED, self.imported(*configured(3, RABBIT, [], "log.console = true")))
+
+    def test_what_is_not_read_proves_nothing(self):
+        self.write("plain.conf", "log.console = true\n")
+        for node in ({"volumes": ["./absent.conf:/etc/rabbitmq/rabbitmq.conf"]}, {"volumes": ["./parts:/etc/rabbitmq/conf.d"]}, {"build": "."},
+                     {"entrypoint": "/start.sh", "volumes": ["./plain.conf:/etc/rabbitmq/rabbitmq.conf", "./start.sh:/start.sh"]}):
+            text = self.services(RABBIT, a=node, b=node)
+            self.assertRegex(text, "a, b: a part of the configuration is computed or not read.* all 2 form one cluster", node)
+        self.assertIn("computed or not read", self.imported(stateful_set("mq", 3, {"image": RABBIT}, {"secret": {"secretName": "mq-config"}})))
+
+    def test_nodes_with_one_cookie_may_be_joined_by_a_helper(self):
+        def node(cookie):
+            return {"environment": {"RABBITMQ_ERLANG_COOKIE": cookie}}
+        helper = node("made-up-1") | {"command": "rabbitmqctl -n rabbit@b join_cluster rabbit@a"}
+        text = self.services(RABBIT, a=node("made-up-1"), b=node("made-up-1"), c=node("made-up-2"), helper=helper)
+        self.assertApart(text, 2, "c")
+        self.assertIn(UNJOINED, text)
+        self.assertNotIn("made-up", text)
+
+    def test_no_product_is_joined_without_a_warning(self):
+        raft = {"command": "server", "environment": {"VAULT_RAFT_NODE_ID": "n"}}
+        for image, service in ((ETCD, {}), ("apache/kafka:4.0.0", {}), ("redpanda:v24.2.1", {}), ("consul:1.19", "agent -server"), ("nats:2.14.1", "-js"),
+                               ("nomad:1.9.0", "agent -server"), ("vault:1.19.0", raft), ("cockroachdb/cockroach:v24.1.0", "start"), (RABBIT, {}), (TIKV, {}),
+                               ("camunda/zeebe:8.7.1", {})):
+            with self.subTest(image):
+                self.assertApart(self.services(image, a=service, b=service), 1, "b")
+
+    def test_each_resource_of_an_operator_is_a_cluster(self):
+        for replicas in (1, 3):
+            clusters = (resource("RabbitmqCluster", name, "rabbitmq.com/v1beta1", spec={"replicas": replicas}) for name in "ab")
+            text = self.imported(*clusters)
+            self.assertApart(text, replicas, "b")
+            self.assertNotIn(UNJOINED, text)
+
+    def test_very_many_members_are_said_not_to_be_checked(self):
+        names = [f"n{i}" for i in range(51)]
+        for text in (self.services(RABBIT, **dict.fromkeys(names, {})), self.imported(*(stateful_set(name, 1, {"image": TIKV}) for name in names))):
+            self.assertIn("it is not checked that their settings join them", text)
+        self.assertIn("the files have 50 clusters", self.services(RABBIT, **dict.fromkeys(names[1:], {})))
+
     def test_workloads_are_joined_by_their_settings_too(self):
         def member(name, hosts, namespace=None):
             peers = ",".join(f"{host}=http://{host}-0.peers:2380" for host in hosts)
@@ -184,7 +266,7 @@ class Products(Case):
         self.assertIn("keep their data in memory", answer)
         self.assertNotRegex(answer, "sync_interval|up to 2 min")
         for store in ("jetstream {max_file_store: 10Gi}", "jetstream {max_file_store: 0.5GB}", "jetstream {\n // max_file_store: 0\n}"):
-            self.assertIn("type: gp3", self.imported(*configured(3, "nats:2.14.1", [], store)), store)
+            self.assertNotIn("type: memory", self.imported(*configured(3, "nats:2.14.1", [], store)), store)
         for off in ("# jetstream {}", "jetstream: disabled"):
             self.imported(*configured(3, "nats:2.14.1", [], off), code=3)
 

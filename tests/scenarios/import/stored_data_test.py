@@ -4,7 +4,7 @@ import re
 import subprocess
 import unittest
 
-from facts_test import CLAIM, ETCD, Case, resource
+from facts_test import CLAIM, ETCD, RABBIT, TIKV, Case, resource, static_pod
 
 LOST = "node-replacement: {effect: replace}"
 RAFT = 'storage "raft" {\n  performance_multiplier = 3\n}\nseal "awskms" {\n  secret_key = "made-up"\n}\n'
@@ -65,6 +65,66 @@ class ComposeVolumes(Changes):
         kept, lost = ([{"services": {"one": self.ZEEBE | own}}] for own in ({"volumes": ["log:/usr/local/zeebe/data"]}, {}))
         self.assertIn("Ephemeral disks no yes FAILED", self.gate(kept, lost, 5))
         self.gate(lost, kept, 0)
+
+
+def pods(image, folder, args=(), variable=None, text="", name="main", replicas=3):
+    """Pods with a claim on /store and an emptyDir on /scratch/data. FOLDER in the arguments and in the text is replaced, and a variable is set to it."""
+    mounts = [{"name": "data", "mountPath": "/store"}, {"name": "scratch", "mountPath": "/scratch/data"}, {"name": "files", "mountPath": "/etc/server"}]
+    container = {"image": image, "args": [word.replace("FOLDER", folder) for word in args], "volumeMounts": mounts,
+                 "env": [{"name": variable, "value": folder}] if variable else []}
+    pod = {"containers": [container], "volumes": [{"name": "scratch", "emptyDir": {}}, {"name": "files", "configMap": {"name": name}}]}
+    return [resource("StatefulSet", name, "apps/v1", spec={"replicas": replicas, "template": {"spec": pod}, "volumeClaimTemplates": CLAIM}),
+            resource("ConfigMap", name, data={"server.conf": text.replace("FOLDER", folder)})]
+
+
+class PodVolumes(Changes):
+    NATS = {"text": 'jetstream {\n store_dir: "FOLDER"\n}'}
+
+    def test_the_folder_of_each_product_must_be_on_the_claim(self):
+        for image, setting in (("nats:2.14.1", self.NATS), (ETCD, {"args": ["--data-dir=FOLDER"]}), (TIKV, {"args": ["--data-dir", "FOLDER"]}),
+                               ("consul:1.19", {"args": ["agent", "-server", "-data-dir=FOLDER"]}),
+                               ("nomad:1.9.0", {"args": ["agent", "-server"], "text": 'data_dir = "FOLDER"'}),
+                               ("vault:1.19.0", {"args": ["server"], "text": 'storage "raft" {\n path = "FOLDER"\n}'}),
+                               ("apache/kafka:4.0.0", {"variable": "KAFKA_LOG_DIRS"}), (RABBIT, {"variable": "RABBITMQ_MNESIA_BASE"}),
+                               ("redpanda:v24.2.1", {"text": "redpanda:\n  data_directory: FOLDER\n"}),
+                               ("cockroachdb/cockroach:v24.1.0", {"args": ["start", "--store=path=FOLDER,size=90%"]}),
+                               ("camunda/zeebe:8.7.1", {"variable": "ZEEBE_BROKER_DATA_DIRECTORY"})):
+            for folder, is_lost in (("/store/log", False), ("/stored", True), ("/scratch/data/log", True)):
+                with self.subTest(image=image, folder=folder):
+                    text = self.imported(*pods(image, folder, **setting))
+                    self.assertEqual(LOST in text, is_lost, text)
+                    self.assertEqual("is outside of the volume" in text, is_lost, text)
+                    self.assertIn("size: 12Gi", text)
+
+    def test_a_path_with_a_variable(self):
+        for folder, is_lost in (("/store/$(POD)", False), ("/tmp/$(POD)", True)):
+            self.assertEqual(LOST in self.imported(*pods(ETCD, folder, ["--data-dir=FOLDER"])), is_lost, folder)
+
+    def test_nats_without_the_setting_writes_to_tmp(self):
+        self.assertIn(LOST, self.imported(*pods("nats:2.14.1", "", ["-js"])))
+
+    def test_the_second_workload_counts_too(self):
+        args = ["--data-dir=FOLDER", "--initial-cluster=a=http://a-0.kv:2380,b=http://b-0.kv:2380"]
+        text = self.imported(*pods(ETCD, "/store", args, name="a", replicas=1), *pods(ETCD, "/tmp", args, name="b", replicas=1))
+        self.assertIn(LOST, text)
+        self.assertIn("b has its data on no persistent volume", text)
+
+    def test_a_static_pod(self):
+        for folder, is_lost in (("/var/lib/etcd", False), ("/var/lib/restored", True)):
+            pod = static_pod("n1", [1])
+            pod["spec"]["containers"][0]["command"].append("--data-dir=" + folder)
+            text = self.imported(pod)
+            self.assertEqual((LOST in text, "is outside of the volume" in text), (is_lost, is_lost), text)
+
+    def test_moving_the_folder_off_the_claim_is_not_safe(self):
+        kept, lost = (pods("nats:2.14.1", folder, **self.NATS) for folder in ("/store", "/tmp/bus"))
+        self.assertIn("Ephemeral disks no yes FAILED", self.gate(kept, lost, 5))
+        self.gate(lost, kept, 0)
+
+    def test_a_first_claim_is_no_smaller_volume(self):
+        lost, kept = (pods("nats:2.14.1", folder, **self.NATS) for folder in ("/scratch/data", "/store"))
+        del lost[0]["spec"]["volumeClaimTemplates"]
+        self.assertNotIn("Smaller volume", self.gate(lost, kept, 0))
 
 
 def servers(writer, image="hashicorp/vault:1.19.0", args=("server", "-config=/made"), claims=(), volume="made"):
@@ -148,7 +208,7 @@ class Operators(Changes):
     def test_wrong_resources(self):
         self.assertRegex(self.imported(etcd_cluster("operator.etcd.io", replicas=3), code=3), r"all.yaml:\d+:\d+: error: .* needs spec.size")
         self.assertIn("whole number", self.imported(etcd_cluster("operator.etcd.io", size="many"), code=3))
-        self.assertIn("not one cluster", self.imported(*(etcd_cluster("operator.etcd.io", name, size=1) for name in "ab"), code=3))
+        self.assertIn("one cluster of each resource", self.imported(*(etcd_cluster("operator.etcd.io", name, size=1) for name in "ab")))
 
     def test_the_policy_sees_downgrades(self):
         def etcd(version):
