@@ -97,7 +97,7 @@ class PodVolumes(Changes):
                     self.assertIn("size: 12Gi", text)
 
     def test_a_path_with_a_variable(self):
-        for folder, is_lost in (("/store/$(POD)", False), ("/tmp/$(POD)", True)):
+        for folder, is_lost in (("/store/$(POD)", False), ("/run/$(POD)", True)):
             self.assertEqual(LOST in self.imported(*pods(ETCD, folder, ["--data-dir=FOLDER"])), is_lost, folder)
 
     def test_nats_without_the_setting_writes_to_tmp(self):
@@ -117,7 +117,7 @@ class PodVolumes(Changes):
             self.assertEqual((LOST in text, "is outside of the volume" in text), (is_lost, is_lost), text)
 
     def test_moving_the_folder_off_the_claim_is_not_safe(self):
-        kept, lost = (pods("nats:2.14.1", folder, **self.NATS) for folder in ("/store", "/tmp/bus"))
+        kept, lost = (pods("nats:2.14.1", folder, **self.NATS) for folder in ("/store", "/run/bus"))
         self.assertIn("Ephemeral disks no yes FAILED", self.gate(kept, lost, 5))
         self.gate(lost, kept, 0)
 
