@@ -14,7 +14,7 @@ set(pages_code ${CMAKE_CURRENT_BINARY_DIR}/pages.cpp)
 add_custom_command(
   OUTPUT ${pages_code}
   COMMAND ${CMAKE_COMMAND} -D PAGES=${pages} -D OUT=${pages_code} -P ${pages}/embed.cmake
-  DEPENDS ${page_parts} ${pages}/embed.cmake
+  DEPENDS ${page_parts} ${pages}/embed.cmake ${pages}/join.cmake
   COMMENT "Embedding the pages"
   VERBATIM)
 nines_generated(analysis_report ${pages_code})

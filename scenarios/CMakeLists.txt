@@ -40,6 +40,19 @@ nines_library(scenarios/advise scenarios_sweep)
 nines_library(scenarios/report scenarios_advise scenarios_incident)
 nines_library(scenarios/api scenarios_advise scenarios_import)
 
+# The program contains the page of `nines serve`, which uses the scripts of the report.
+set(report_pages ${PROJECT_SOURCE_DIR}/analysis/report/page)
+file(GLOB served_parts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/serve/page/* ${report_pages}/*/*.html ${report_pages}/*/*.css ${report_pages}/*/*.js)
+set(served_code ${CMAKE_CURRENT_BINARY_DIR}/served_page.cpp)
+add_custom_command(
+  OUTPUT ${served_code}
+  COMMAND ${CMAKE_COMMAND} -D ROOT=${PROJECT_SOURCE_DIR} -D OUT=${served_code} -P ${CMAKE_CURRENT_SOURCE_DIR}/serve/embed.cmake
+  DEPENDS ${served_parts} ${CMAKE_CURRENT_SOURCE_DIR}/serve/embed.cmake ${report_pages}/join.cmake
+  COMMENT "Embedding the page of nines serve"
+  VERBATIM)
+nines_library(scenarios/serve scenarios_report scenarios_import Boost::headers)
+nines_generated(scenarios_serve ${served_code})
+
 # The command line is a library, so that tests can call it. Only main() is in a file of its own.
 file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.cpp)
 list(FILTER cli_sources EXCLUDE REGEX "/cli/main\\.cpp$")
@@ -55,11 +68,11 @@ add_custom_command(
 add_library(scenarios_cli STATIC)
 nines_generated(scenarios_cli ${digest_code})
 nines_sources(scenarios_cli ${cli_sources})
-target_link_libraries(scenarios_cli PUBLIC scenarios_report scenarios_advise scenarios_incident scenarios_import scenarios_fuzz Boost::program_options spdlog::spdlog PRIVATE nines_options)
+target_link_libraries(scenarios_cli PUBLIC scenarios_serve scenarios_report scenarios_advise scenarios_incident scenarios_import scenarios_fuzz Boost::program_options spdlog::spdlog PRIVATE nines_options)
 target_compile_definitions(scenarios_cli PRIVATE NINES_VERSION="${PROJECT_VERSION}")
 nines_quick(-O1 scenarios_text scenarios_catalog scenarios_schema scenarios_run)
 nines_quick(-Og scenarios_explain scenarios_incident scenarios_import scenarios_compare scenarios_sweep scenarios_advise scenarios_report)
-nines_quick(${least_optimized} scenarios_api scenarios_cli nines_pack_catalogs)
+nines_quick(${least_optimized} scenarios_api scenarios_serve scenarios_cli nines_pack_catalogs)
 
 add_executable(nines ${CMAKE_CURRENT_SOURCE_DIR}/cli/main.cpp)
 target_link_libraries(nines PRIVATE scenarios_cli nines_options)

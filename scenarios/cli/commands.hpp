@@ -19,6 +19,7 @@ Exit sweep(const Arguments& arguments);
 Exit advise(const Arguments& arguments);
 Exit merge(const Arguments& arguments);
 Exit report(const Arguments& arguments);
+Exit serve_page(const Arguments& arguments);
 Exit submit(const Arguments& arguments);
 Exit import_deployment(const Arguments& arguments);
 Exit fuzz(const Arguments& arguments);

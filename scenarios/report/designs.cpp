@@ -19,23 +19,6 @@
 namespace nines::scenarios {
 namespace {
 
-// Marks the designs of a comparison that are not on the frontier, and counts them. Costs in different currencies are not compared.
-void mark_beaten(Designs& designs) {
-  std::vector<analysis::Aims> aims;
-  std::set<std::string> currencies;
-  for (const DesignRow& design : designs.all) {
-    aims.push_back(aims_of(design.metrics));
-    if (const analysis::Metric* cost = find(design.metrics, analysis::named::cost_month)) currencies.insert(cost->unit);
-  }
-  if (currencies.size() > 1)
-    for (analysis::Aims& one : aims) one.cost = analysis::Aims::unknown;
-  const std::vector<bool> frontier = analysis::pareto_frontier(aims);
-  for (std::size_t i = 0; i < aims.size(); ++i) {
-    designs.all[i].is_beaten = !frontier[i];
-    count(aims[i], frontier[i], designs.all[i].expectations, designs.counts);
-  }
-}
-
 analysis::ShortAnswer compared_answer(const nlohmann::json& result) {
   analysis::ShortAnswer answer;
   if (const auto parts = result.find("answer_parts"); parts != result.end())
@@ -65,6 +48,22 @@ analysis::Metrics evaluated_metrics(const nlohmann::json& stored) {
 }
 
 }  // namespace
+
+void mark_beaten(Designs& designs) {
+  std::vector<analysis::Aims> aims;
+  std::set<std::string> currencies;
+  for (const DesignRow& design : designs.all) {
+    aims.push_back(aims_of(design.metrics));
+    if (const analysis::Metric* cost = find(design.metrics, analysis::named::cost_month)) currencies.insert(cost->unit);
+  }
+  if (currencies.size() > 1)
+    for (analysis::Aims& one : aims) one.cost = analysis::Aims::unknown;
+  const std::vector<bool> frontier = analysis::pareto_frontier(aims);
+  for (std::size_t i = 0; i < aims.size(); ++i) {
+    designs.all[i].is_beaten = !frontier[i];
+    count(aims[i], frontier[i], designs.all[i].expectations, designs.counts);
+  }
+}
 
 void keep_most_relevant(std::vector<std::optional<analysis::SweepRow>>& points) {
   std::vector<analysis::Aims> aims;

@@ -21,8 +21,8 @@ std::regex pattern(const char* text) { return std::regex(text, std::regex::ECMAS
 
 const std::vector<std::string> below_scenarios = {"sim", "models", "analysis"};
 const std::vector<std::string> all_layers = {"sim", "models", "analysis", "scenarios"};
-const std::vector<std::string> commands = {"scenarios/advise", "scenarios/explain", "scenarios/compare",
-                                           "scenarios/report", "scenarios/cli",     "scenarios/api"};
+const std::vector<std::string> commands = {"scenarios/advise", "scenarios/explain", "scenarios/compare", "scenarios/report",
+                                           "scenarios/cli",    "scenarios/api",     "scenarios/serve"};
 const std::vector<std::string> users_of_profiles = {"sim",
                                                     "models",
                                                     "analysis",
@@ -37,6 +37,7 @@ const std::vector<std::string> users_of_profiles = {"sim",
                                                     "scenarios/report",
                                                     "scenarios/run",
                                                     "scenarios/schema",
+                                                    "scenarios/serve",
                                                     "scenarios/sweep"};
 
 // Names of this project's workplaces are put together here, so that this file does not name them either.
@@ -62,7 +63,7 @@ const std::vector<Ban>& bans() {
        "no std::function, virtual or shared_ptr on the path of events"},
       {commands, Look::code, pattern(R"(\b(model_of|QuorumSolver|world::simulate|workload::capacity|latency_at)\b)"),
        "a command computes a figure: read it from the Evaluation"},
-      {{"scenarios/advise", "scenarios/explain", "scenarios/compare", "scenarios/report"},
+      {{"scenarios/advise", "scenarios/explain", "scenarios/compare", "scenarios/report", "scenarios/serve"},
        Look::code,
        pattern(R"(\bquorum::majority\b|\beffect\s*[=!]=|([=!]=|\bcase)\s*(failure::)?Effect::|\busing\s+enum\s+(failure::)?Effect\b)"),
        "a command decides what a fault does: ask world::Consequences or failure::traits()"},

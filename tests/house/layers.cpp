@@ -32,6 +32,7 @@ const std::vector<std::vector<std::string>> layers = {
     {"scenarios/sweep"},
     {"scenarios/advise"},
     {"scenarios/report"},
+    {"scenarios/serve"},
     {"scenarios/cli", "scenarios/api"},
 };
 
@@ -74,6 +75,7 @@ const std::vector<Library> libraries = {
     {"pugixml.hpp", {"scenarios"}},
     {"boost/algorithm/string/", {"scenarios"}},
     {"boost/asio", {"scenarios"}},
+    {"boost/beast/", {"scenarios/serve"}},
     {"boost/crc.hpp", {"scenarios"}},  // Checksums of journals.
     {"boost/uuid/", {"scenarios"}},    // SHA-1 of whole files.
     {"boost/program_options", {"scenarios"}},
@@ -84,7 +86,7 @@ const std::vector<Library> libraries = {
 
 // Headers of the operating system. Only scenarios/ and analysis/export/, which writes files, may include them.
 bool is_system_header(const std::string& header) {
-  return header.ends_with(".h") && (header.find('/') == std::string::npos || header.starts_with("sys/"));
+  return header.ends_with(".h") && (header.find('/') == std::string::npos || header.starts_with("sys/") || header.starts_with("arpa/"));
 }
 bool is_standard_header(const std::string& header) { return header.find_first_of("/.") == std::string::npos; }
 

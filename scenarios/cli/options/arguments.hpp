@@ -46,7 +46,8 @@ enum class Command : std::uint8_t {
   import,
   advise,
   replay,
-  report
+  report,
+  serve
 };
 
 enum class Format : std::uint8_t { table, json, jsonl, csv, markdown, mermaid, dot, hdf5, junit, github, html };
@@ -159,8 +160,10 @@ struct Arguments {
   bool against_reference = false;
   bool gate = false;
   GateRules gates;
-  std::string base;  // The revision of git from which nines compare takes the first side.
-  int jobs = 0;      // 0: one thread for each processor.
+  std::string base;    // The revision of git from which nines compare takes the first side.
+  std::string listen;  // The address of nines serve.
+  std::optional<std::uint16_t> port;
+  int jobs = 0;  // 0: one thread for each processor.
   bool quiet = false;
   bool verbose = false;
   bool full = false;

@@ -43,6 +43,8 @@ constexpr CommandText command_rows[] = {
     {Command::report, "report", "report FILE|NAME... [options]",
      "write a page for a browser that shows an answer to people who do not use nines; FILE is a scenario or a result",
      "nines report camunda-three-zones -o answer.html", report},
+    {Command::serve, "serve", "serve [FILE|NAME] [options]", "change a design in a browser and watch the answer; prints the address of the page",
+     "nines serve; nines serve mine.yaml --port 8080", serve_page},
     {Command::merge, "merge", "merge FILE... [options]", "combine the shards of a sweep; FILE is the name of the result, or a journal's folder",
      "nines sweep big.yaml --shard 1/2 -o big.h5; nines sweep big.yaml --shard 2/2 -o big.h5; nines merge big.h5", merge, true},
     {Command::submit, "submit", "submit FILE|NAME -o RESULT [options]", "print a Slurm script or a Kubernetes manifest that runs a sweep in parts",

@@ -87,6 +87,7 @@ std::string first_steps() {
          "  nines explain mine.yaml                                    what causes the downtime, and what helps?\n"
          "  nines incident mine.yaml                                   what happens when a zone fails?\n"
          "  nines compare mine.yaml other.yaml                         which of the two is better?\n"
+         "  nines serve                                                change a design in a browser\n"
          "  nines help                                                 all commands; 'nines help terms': all terms\n"
          "\n"
          "Without a file, on a scenario of 'nines list':\n"

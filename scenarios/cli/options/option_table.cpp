@@ -4,6 +4,8 @@
 #include <deque>
 #include <limits>
 
+#include <arpa/inet.h>
+
 #include "scenarios/cli/options/business_options.hpp"
 #include "scenarios/text/quantity.hpp"
 
@@ -27,6 +29,7 @@ constexpr unsigned of_simulating = of_run | of_compare;
 constexpr unsigned of_sweep = bit(Command::sweep);
 constexpr unsigned of_submit = bit(Command::submit);
 constexpr unsigned of_import = bit(Command::import);
+constexpr unsigned of_serve = bit(Command::serve);
 constexpr unsigned of_space = of_sweep | of_submit;
 constexpr unsigned of_sweeps = of_sweep | bit(Command::merge);
 constexpr unsigned of_showing = of_advise | of_answering | of_incident | of_compare | of_cost | of_sweeps;
@@ -37,6 +40,12 @@ constexpr double above_0 = std::numeric_limits<double>::min(), below_1 = 1 - std
 constexpr Duration century = 100 * year;
 
 bool is_revision(std::string_view text) { return !text.empty() && !text.starts_with('-'); }
+
+bool is_listen_address(std::string_view text) {
+  const std::string address(text);
+  in6_addr ignored{};
+  return text == "localhost" || ::inet_pton(AF_INET, address.c_str(), &ignored) == 1 || ::inet_pton(AF_INET6, address.c_str(), &ignored) == 1;
+}
 
 }  // namespace
 
@@ -163,6 +172,11 @@ std::vector<Option> options_into(Arguments& a) {
        text(a.helm), Option::in_output},
       {"title", "TEXT", "the title of the decision paper in -o FILE.html", of_advise | of_compare, text(a.paper_title), Option::recorded | Option::in_output},
       {"author", "NAME", "its author", of_advise | of_compare, text(a.paper_author), Option::recorded | Option::in_output},
+      {"listen", "ADDRESS", "the IP address to listen on, such as 0.0.0.0 in a container (default: 127.0.0.1, only this machine)", of_serve,
+       text(a.listen, is_listen_address, "an IP address such as 127.0.0.1 or 0.0.0.0")},
+      {"port", "N", "the port; 0: any free one (default: 9990, or a free one if that is taken)", of_serve, whole<std::uint16_t>(a.port, 0, 65'535)},
+      {"max-time", "TIME", "stop the work of one request after this time (default: 5min)", of_serve,
+       duration(a.max_time, 1ms, 24h, "a duration from 1ms to 24h, such as 10min")},
       {"seconds", "N", "how long to search, unless --seeds is given (default: 60)", of_fuzz,
        parsed(a.max_time, read_plain_seconds, "a number of seconds")},
       {"seeds", "N", "how many seeds to run, one run each", of_fuzz, whole<std::uint64_t>(a.seeds, 1, 1'000'000'000'000)},
@@ -231,7 +245,8 @@ std::vector<Option> options_into(Arguments& a) {
        setting(a.settings, "simulation.fidelity", "sleep full"), Option::in_method},
       {"jobs,j", "N", "how many threads to use (default: all processors); the answer stays the same",
        of_answering | of_needs | of_compare | of_sweeps | of_submit | of_fuzz, whole(a.jobs, 1, 1024), Option::in_general},
-      {"jobs,j", "N", "how many threads to use (default: all processors); the answer stays the same", bit(Command::report), whole(a.jobs, 1, 1024), Option::in_general},
+      {"jobs,j", "N", "how many threads to use (default: all processors); the answer stays the same", bit(Command::report) | of_serve,
+       whole(a.jobs, 1, 1024), Option::in_general},
       {"profile", "NAME", "test one profile of the catalogue (default: all, and random mixtures of their rules)", of_fuzz,
        text(a.profile, "@profiles")},
       {"max-time", "TIME", "stop after this time, such as 60s; until then, simulate more while an expectation is undecided",

@@ -35,7 +35,7 @@ const ring = (x, y, paint, radius = 9.5) =>
   svg('circle', {cx: x.toFixed(1), cy: y.toFixed(1), r: radius, fill: 'none', stroke: paint('ink'), 'stroke-width': 2});
 const is_ringed = row => row === chosen_row || row.best;
 const is_recommended = () => ['passed', 'none'].includes(chosen_row.verdict) && (chosen_row.works || designs.kind === 'advice');
-const chosen_word = () => (is_recommended() ? 'Recommended' : 'Closest');
+const chosen_word = () => designs.chosen_word ?? (is_recommended() ? 'Recommended' : 'Closest');
 
 const title_with_unit = (variable, scale) => [scale.unit, scale.is_log && 'log scale', scale.is_cut && 'not from 0'].filter(Boolean).join(', ');
 

@@ -1,11 +1,12 @@
 'use strict';
 // Saves the chart of designs as SVG and its rows as CSV. The files are made in the browser: nothing is sent anywhere.
 
-function save(extension, type, text) {
+function save_file(name, type, text) {
   const url = URL.createObjectURL(new Blob([text], {type}));
-  el('a', {href: url, download: designs.name.replace(/[^\w.-]+/g, '-') + extension}).click();
+  el('a', {href: url, download: name}).click();
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }
+const save = (extension, type, text) => save_file(designs.name.replace(/[^\w.-]+/g, '-') + extension, type, text);
 
 // The light colours of the style sheet, whichever theme is shown. A saved chart goes onto slides and paper.
 function light_paint() {

@@ -1,7 +1,7 @@
 'use strict';
 // What a chart of designs can plot and a table can list: the axes of the sweep and its metrics. Both are variables, which have a title and a number
 // for each row. scenarios/report/designs_json.cpp writes their data.
-const designs = data.designs ?? null;
+let designs, all_axes, all_metrics, own_axes, conditions, cost_variable, downtime_variable, chosen_row; // See use_designs().
 
 const metric_titles = {
   'uptime.all': 'Availability',
@@ -95,14 +95,21 @@ function axis_variable(axis, column) {
   };
 }
 
-const all_axes = designs?.dimensions.map(axis_variable) ?? [],
-  all_metrics = designs?.metrics.map(metric_variable) ?? [];
-const own_axes = all_axes.filter(axis => !axis.part), // Without the paths that an axis sets together.
-  conditions = own_axes.filter(axis => axis.condition && axis.labels.length > 1);
 const metric_called = name => all_metrics.find(one => one.name === name);
-const cost_variable = metric_called('cost.month'),
+
+// A report has one set of designs. The page of `nines serve` gets a new one after each change.
+function use_designs(all) {
+  designs = all;
+  all_axes = designs?.dimensions.map(axis_variable) ?? [];
+  all_metrics = designs?.metrics.map(metric_variable) ?? [];
+  own_axes = all_axes.filter(axis => !axis.part); // Without the paths that an axis sets together.
+  conditions = own_axes.filter(axis => axis.condition && axis.labels.length > 1);
+  cost_variable = metric_called('cost.month');
   downtime_variable = metric_called('downtime.minutes_per_year');
-const chosen_row = designs?.rows[designs.chosen] ?? null;
+  chosen_row = designs?.rows[designs.chosen] ?? null;
+}
+use_designs(data.designs ?? null);
+
 const varies = variable => new Set(designs.rows.map(variable.cell).filter(cell => cell !== '–')).size > 1;
 
 // "brokers 3, replicas 3". A value that its author has labelled in words needs no title.

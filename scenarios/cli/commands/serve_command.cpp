@@ -1,0 +1,94 @@
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "analysis/report/words.hpp"
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/load.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/options/option_table.hpp"
+#include "scenarios/cli/signals.hpp"
+#include "scenarios/serve/http.hpp"
+#include "scenarios/serve/requests.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+constexpr const char* first_example = "camunda-three-zones";
+
+// The options of `nines advise` that the page asks for. None of them may name a file.
+struct AskedOption {
+  const char *option, *label, *example, *first_value = "";
+};
+constexpr AskedOption asked_options[] = {{"profile", "Product", ""},
+                                         {"region", "Region or city", "frankfurt", "frankfurt"},
+                                         {"load", "Load", "100/s", "20,000/day"},
+                                         {"peak", "Peak load", "5/s"},
+                                         {"tasks", "Tasks per instance", "10"},
+                                         {"retention", "History is kept for", "30days"},
+                                         {"uptime", "Availability", "99.9%", "99.95%"},
+                                         {"budget", "Budget a month", "2500EUR"},
+                                         {"rpo", "Data loss (RPO)", "1h"},
+                                         {"rto", "Time to recover (RTO)", "4h"}};
+
+void add_advice_form(serve::Site& site) {
+  for (const AskedOption& asked : asked_options) {
+    const Option& option = *option_named(asked.option, bit(Command::advise));
+    const bool is_product = option.value.words == "@profiles";
+    site.advice_fields.push_back({.name = asked.option,
+                                  .label = asked.label,
+                                  .help = analysis::capitalized(option.help),
+                                  .kind = is_product ? serve::FormField::Kind::choice : serve::FormField::Kind::text,
+                                  .example = asked.example});
+    site.advice_values.push_back(is_product ? serve::FieldValue{asked.option, Needs{}.profile, serve::product_choices(embedded_catalogs())}
+                                            : serve::FieldValue{asked.option, asked.first_value});
+  }
+}
+
+// Reads the form as the options of `nines advise`.
+Result<serve::AdviceOrder> read_advice_form(const std::vector<serve::FieldValue>& values) {
+  Arguments arguments;
+  arguments.command = Command::advise;
+  const std::vector<Option> table = options_into(arguments);
+  Errors errors;
+  for (const serve::FieldValue& field : values) {
+    const OptionValue& value = option_named(field.name, bit(Command::advise), table)->value;
+    if (!field.value.empty() && !value.read(field.value)) errors.push_back({{field.name, 0, 0}, "expected " + value.expected});
+  }
+  if (arguments.needs.region.empty()) errors.push_back({{"region", 0, 0}, "name a region or a city, such as eu-central-1 or frankfurt"});
+  if (!errors.empty()) return fail(std::move(errors));
+  return serve::AdviceOrder{arguments.needs, arguments.canonical()};
+}
+
+}  // namespace
+
+Exit serve_page(const Arguments& typed) {
+  Arguments arguments = typed;
+  if (arguments.operands.empty()) arguments.operands = {first_example};
+  const auto loaded = load(arguments);
+  if (!loaded) return loaded.error();
+  serve::Site site{*loaded->source, program_version(), program_sources(), arguments.threads(), {}, {}, read_advice_form};
+  add_advice_form(site);
+
+  Exit exit = Exit::fine;
+  serve::ServerOptions options;
+  if (!arguments.listen.empty()) options.address = arguments.listen == "localhost" ? "127.0.0.1" : arguments.listen;
+  options.port = arguments.port;
+  options.work_time = arguments.max_time.value_or(options.work_time);
+  options.threads = site.jobs;
+  options.work = [&](const std::string& name, const std::string& body, serve::Reply& reply) { answer_request(site, name, body, reply); };
+  options.on_listening = [&](const std::string& url, bool is_on_loopback) {
+    if (!is_on_loopback) log_warning("other machines can reach this server, and the connection is not encrypted. Only the token protects it");
+    if (!arguments.quiet) log_plain("Open this address in a browser. Ctrl-C stops the server.\n");
+    exit = print(url + '\n');
+  };
+  options.should_stop = [&] { return exit != Exit::fine || stop_asked(); };
+  listen_to_signals();
+  if (const auto served = run_server(options); !served) {
+    log_errors(served.error());
+    return Exit::input_or_output;
+  }
+  return exit;
+}
+
+}  // namespace nines::scenarios

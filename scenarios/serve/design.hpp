@@ -1,0 +1,31 @@
+// Turns the text that a page sends into a source. It opens no file: a text may name only the files of the scenario on the command line, and gets the
+// copies that were read at the start.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/run/source/source.hpp"
+#include "sim/base/result.hpp"
+
+namespace nines::scenarios::serve {
+
+inline constexpr const char* design_file = "design.yaml";  // The name in messages and commands, and of the saved file.
+
+struct OpenDesign {
+  Source source;
+  std::vector<std::string> notes{};  // What was assumed or left out to get it.
+
+  const std::string& text() const { return source.inputs().scenario.text; }
+};
+
+// The text is a scenario, or a file that `nines import` reads. The text of the result has no `from:`, so it works without those files.
+Result<OpenDesign> open_design(const std::string& text, const Source& start);
+
+// The files that must lie next to the saved scenario.
+std::vector<std::string> files_named_by(const Source& source);
+
+// Equal for texts that differ only in layout and comments.
+std::string identity_of(const Source& source);
+
+}  // namespace nines::scenarios::serve

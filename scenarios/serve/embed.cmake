@@ -1,0 +1,28 @@
+# Joins page/ into one text, and writes it and its content security policy as a .cpp file.
+# cmake -D ROOT=<the source tree> -D OUT=<file.cpp> -P embed.cmake
+include(${ROOT}/analysis/report/page/join.cmake)
+
+# The film and the report are shown in frames, which inherit the policy. The page itself comes last, so that `html` is its text.
+set(scripts "")
+set(styles "")
+foreach(folder analysis/report/page/film analysis/report/page/report scenarios/serve/page)
+  join_page(${ROOT}/${folder})
+  string(APPEND scripts " '${script_hash}'")
+  string(APPEND styles " '${style_hash}'")
+endforeach()
+file(WRITE ${OUT} "// Written by scenarios/serve/embed.cmake.
+#include \"scenarios/serve/response.hpp\"
+
+// The page is longer than the 65,536 characters that every compiler must accept.
+#pragma GCC diagnostic ignored \"-Woverlength-strings\"
+
+namespace nines::scenarios::serve {
+
+std::string_view page_html() { return R\"page--(${html})page--\"; }
+
+std::string_view page_policy() {
+  return \"default-src 'none'; script-src${scripts}; style-src${styles}; connect-src 'self'; frame-src blob:; img-src data:; base-uri 'none'; form-action 'none'\";
+}
+
+}  // namespace nines::scenarios::serve
+")

@@ -1,0 +1,210 @@
+#include "scenarios/serve/fields.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <iterator>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "analysis/report/words.hpp"
+#include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/import/helm/helm.hpp"
+#include "scenarios/schema/rewrite.hpp"
+#include "scenarios/schema/shorthand/shorthand.hpp"
+#include "scenarios/schema/shorthand/tree.hpp"
+
+namespace nines::scenarios::serve {
+namespace {
+
+struct FieldRow {
+  const char *name, *label;
+  FormField::Kind kind;
+  const char *definition, *key;  // Its place in the schema.
+  int most = 0;                  // For a count whose key is a list.
+  const char* example = "";
+};
+constexpr FieldRow field_rows[] = {
+    {"product", "Product", FormField::Kind::choice, "cluster", "profile"},
+    {"region", "Region", FormField::Kind::choice, "region", "name"},
+    {"regions", "Regions", FormField::Kind::count, "topology", "regions", 15},
+    {"zones", "Zones in each", FormField::Kind::count, "nodePool", "zones", most_zones_of_a_region},
+    {"brokers", "Brokers", FormField::Kind::count, "cluster", "brokers"},
+    {"replicas", "Replicas", FormField::Kind::count, "cluster", "replication"},
+    {"partitions", "Partitions", FormField::Kind::count, "cluster", "partitions"},
+    {"machine", "Machine", FormField::Kind::choice, "nodePool", "type"},
+    {"load", "Load", FormField::Kind::text, "loadByRate", "processInstances", 0, "200/s"},
+    {"tasks", "Tasks per instance", FormField::Kind::text, "loadByRate", "tasksPerInstance", 0, "1"},
+    {"backups", "Backups", FormField::Kind::choice, "backup", "every"},
+};
+constexpr const char* no_backups = "none";
+
+Node tree_of(const Source& source) { return parse_yaml(source.inputs().scenario.text, design_file).value_or(Node{}); }
+
+std::string usual_name(const ProfileEntry& entry) { return entry.aliases.empty() ? entry.profile.name : entry.aliases.front(); }
+
+// The present value is always among the choices.
+FieldValue chosen_value(const char* name, const std::string& value, std::vector<Choice> choices, std::string said) {
+  if (std::none_of(choices.begin(), choices.end(), [&](const Choice& one) { return one.value == value; }))
+    choices.insert(choices.begin(), {value, value.empty() ? "Not given" : value});
+  return {name, value, std::move(choices), std::move(said)};
+}
+
+std::vector<Choice> region_choices(const cost::PriceBook& cloud) {
+  std::vector<Choice> all;
+  all.reserve(cloud.regions.size());
+  for (const cost::Region& region : cloud.regions) all.push_back({region.name, region.name + (region.city.empty() ? "" : " (" + region.city + ')')});
+  std::sort(all.begin(), all.end(), [](const Choice& a, const Choice& b) { return a.value < b.value; });
+  return all;
+}
+
+// The scenario's own types, and those with a price in its region.
+std::vector<Choice> machine_choices(const Source& source, const std::string& region) {
+  std::vector<Choice> all;
+  const auto add = [&](const MachineType& type) {
+    all.push_back({type.name, fmt::format("{} ({} vCPU, {})", type.name, type.cores, analysis::size_said(static_cast<double>(type.memory_bytes)))});
+  };
+  for (const OwnMachine& own : source.scenario().topology.machines) add(own.type);
+  const cost::PriceBook* prices = source.scenario().prices.get();
+  for (const MachineType& type : source.catalogs().machines)
+    if (prices == nullptr || cost::find_machine(*prices, type.name, region, cost::Purchase::on_demand, cost::Reach::nearest) != nullptr ||
+        cost::find_hardware(*prices, type.name, region) != nullptr)
+      add(type);
+  return all;
+}
+
+FieldValue backup_value(Node& root) {
+  const std::string every = tree::text_at(tree::entry(tree::entry(&root, "operations"), "backup"), "every");
+  std::vector<Choice> choices{{no_backups, "None"}, {"24h", "Every 24 h"}, {"6h", "Every 6 h"}, {"1h", "Every hour"}, {"15min", "Every 15 min"}};
+  return chosen_value("backups", every.empty() ? no_backups : every, std::move(choices), every.empty() ? "no backups" : "backups every " + every);
+}
+
+std::string rate_in(Node* load) { return tree::text_at(load, "processInstances") + tree::text_at(load, "appends") + tree::text_at(load, "rate"); }
+
+// Another release of the same product keeps all keys. Another product keeps the size of the cluster, and the rate in its own unit.
+void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std::vector<std::string>& notes) {
+  Node& cluster = *tree::clusters_of(root).front().node;
+  const auto put = [](Node& map, const char* key, std::string text) { tree::put(map, key, tree::scalar(std::move(text), {})); };
+  put(cluster, "profile", usual_name(entry));
+  const Product &was = product_or_default(old.product), &is = product_or_default(entry.product);
+  if (was.words.name == is.words.name) return;
+
+  constexpr std::string_view common[] = {"profile", "nodePool", "brokers", "partitions", "replication", "spread", "load"};
+  const auto is_special = [&](const Node::Entry& one) { return std::find(std::begin(common), std::end(common), one.key) == std::end(common); };
+  std::vector<std::string> removed;
+  for (const Node::Entry& one : cluster.entries)
+    if (is_special(one)) removed.push_back(old.path + '.' + one.key);
+  std::erase_if(cluster.entries, is_special);
+  if (is.is_one_group) {
+    tree::erase(&cluster, "partitions");
+    put(cluster, "replication", std::to_string(old.brokers));
+  } else if (was.is_one_group) {
+    put(cluster, "partitions", std::to_string(old.brokers));
+  }
+  if (Node* load = tree::entry(&cluster, "load"); load != nullptr && was.load != is.load) {
+    const std::string rate = rate_in(load);
+    load->entries.clear();
+    put(*load, is.counts_instances() ? "processInstances" : "appends", rate);
+  }
+  for (const char* key : {"management", "incidents"}) {  // This moves the cluster's node, so it comes last.
+    if (root.find(key) != nullptr) removed.emplace_back(key);
+    tree::erase(&root, key);
+  }
+  if (!removed.empty()) notes.push_back("These keys were written for the earlier product and are removed: " + analysis::listed(removed) + '.');
+}
+
+void remove_backups(Node& root) {
+  Node* operations = tree::entry(&root, "operations");
+  tree::erase(operations, "backup");
+  if (operations != nullptr && operations->entries.empty()) tree::erase(&root, "operations");
+}
+
+std::string text_of(const Node& root) {
+  std::string text;
+  for (const Node::Entry& entry : root.entries) text += entry.key + ": " + entry.value.written() + '\n';
+  return text;
+}
+
+}  // namespace
+
+std::vector<FormField> design_fields() {
+  const auto schema = nlohmann::ordered_json::parse(json_schema());
+  std::vector<FormField> all;
+  for (const FieldRow& row : field_rows) {
+    const auto& key = schema.at("$defs").at(row.definition).at("properties").at(row.key);
+    const int most = row.kind == FormField::Kind::count && row.most == 0 ? key.at("maximum").get<int>() : row.most;
+    all.push_back({row.name, row.label, key.at("description").get<std::string>(), row.kind, most, row.example});
+  }
+  return all;
+}
+
+std::vector<Choice> product_choices(const Catalogs& catalogs) {
+  std::vector<Choice> all;
+  all.reserve(catalogs.profiles.size());
+  for (const ProfileEntry& entry : catalogs.profiles) all.push_back({usual_name(entry), usual_name(entry)});
+  std::sort(all.begin(), all.end(), [](const Choice& a, const Choice& b) { return ::strverscmp(a.value.c_str(), b.value.c_str()) < 0; });
+  return all;
+}
+
+std::vector<FieldValue> field_values(const Source& source, const analysis::Subject& subject) {
+  const Scenario& scenario = source.scenario();
+  Node root = tree_of(source);
+  if (scenario.clusters.size() != 1) return {backup_value(root)};
+  const Cluster& cluster = scenario.clusters.front();
+  const analysis::Subject::Cluster& placed = subject.clusters.at(0);
+  const Product& product = product_or_default(cluster.product);
+  const std::string& region = placed.regions.at(0);
+
+  std::vector<FieldValue> all;
+  const auto add_count = [&](const char* name, std::size_t count, const std::string& noun) {
+    all.push_back({name, std::to_string(count), {}, analysis::number_of(count, noun.c_str(), (noun + 's').c_str())});
+  };
+  const ProfileEntry* entry = source.catalogs().profile(cluster.profile_name);
+  const std::string profile = entry != nullptr ? usual_name(*entry) : cluster.profile_name;
+  all.push_back(chosen_value("product", profile, product_choices(source.catalogs()), profile));
+  if (const cost::PriceBook* cloud = tree::cloud_of(root, source.catalogs()); cloud != nullptr && scenario.topology.regions.size() == 1)
+    all.push_back(chosen_value("region", region, region_choices(*cloud), region));
+  add_count("regions", placed.regions.size(), "region");
+  add_count("zones", (placed.zones + placed.regions.size() - 1) / placed.regions.size(), "zone");
+  if (placed.regions.size() > 1) all.back().said = analysis::number_of(placed.zones, "zone", "zones");
+  add_count("brokers", placed.brokers, product.words.broker);
+  add_count("replicas", static_cast<std::size_t>(cluster.replication), "replica");
+  if (!product.is_one_group || cluster.partitions > 1) add_count("partitions", placed.partitions, product.words.partition);
+  for (const NodePool& pool : scenario.topology.pools)
+    if (pool.name == cluster.pools.front()) all.push_back(chosen_value("machine", pool.type, machine_choices(source, region), pool.type));
+  Node* load = tree::entry(tree::clusters_of(root).front().node, "load");
+  all.push_back({"load", rate_in(load), {}, load == nullptr ? "no load" : rate_in(load)});
+  if (cluster.load.kind == Load::Kind::process_instances) {
+    const std::string tasks = tree::text_at(load, "tasksPerInstance");
+    all.push_back({"tasks", tasks, {}, tasks.empty() || tasks == "1" ? "1 task" : tasks + " tasks"});
+  }
+  all.push_back(backup_value(root));
+  return all;
+}
+
+Result<OpenDesign> with_change(const OpenDesign& design, const std::string& field, const std::string& value, const Source& start) {
+  const Source& source = design.source;
+  if (std::none_of(std::begin(field_rows), std::end(field_rows), [&](const FieldRow& row) { return field == row.name; }))
+    return fail(Place{}, "the design has no such field");
+  Node root = tree_of(source);
+  std::vector<Setting> settings;
+  std::vector<std::string> notes;
+  if (field == "product") {
+    const ProfileEntry* entry = source.catalogs().profile(value);
+    if (entry == nullptr || source.scenario().clusters.size() != 1)
+      return fail(Place{}, "this needs a known product and a scenario with one cluster");
+    set_product(root, source.scenario().clusters.front(), *entry, notes);
+  } else if (field == "backups" && value == no_backups) {
+    remove_backups(root);
+  } else {
+    settings.push_back({is_short_name(field) ? field : "operations.backup.every", tree::scalar(value, {}).written()});
+  }
+  const auto text = rewritten(text_of(root), design_file, settings, "", nullptr, &source.catalogs());
+  auto changed = text ? open_design(*text, start) : fail(text.error());
+  if (changed) changed->notes = std::move(notes);
+  return changed;
+}
+
+}  // namespace nines::scenarios::serve

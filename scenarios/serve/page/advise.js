@@ -1,0 +1,52 @@
+'use strict';
+// The view "Advise": the requirements, and the decision paper that they lead to.
+
+function advise_view() {
+  const remember = () => keep({requirements: form.values()}),
+    form = form_of('advice', setup.advice_fields, 'shown', remember),
+    errors = error_box(),
+    result = el('div', {class: 'advice'});
+  form.show(setup.advice_values.map(one => ({...one, value: kept.requirements?.[one.name] ?? one.value})));
+
+  async function change_further() {
+    if (await open_design({text: kept.advice.scenario}, 'advice')) show_view('design', 'with focus');
+  }
+  function show_paper() {
+    const {page, command} = kept.advice;
+    refill(
+      result,
+      el(
+        'div',
+        {class: 'heading'},
+        el('div', null, el('h2', {tabindex: -1}, 'The advice')),
+        action('Change this design further', change_further, {class: 'action main'}),
+        action('Save the paper', () => save_file('decision.html', 'text/html', page)),
+      ),
+      command_box('Command for this advice', command),
+      framed_page('Decision paper', page),
+    );
+  }
+  async function search(event) {
+    event.preventDefault();
+    remember();
+    show_errors(errors, form.mark());
+    const {answer, errors: all} = await ask('advice', {values: kept.requirements}, 'Pricing designs');
+    show_errors(errors, form.mark(all));
+    if (!answer) return;
+    keep({advice: answer});
+    show_paper();
+    result.querySelector('h2').focus({preventScroll: true});
+    result.scrollIntoView();
+  }
+  when('answered', ({origin, errors: all}) => origin === 'advice' && show_errors(errors, all));
+  const node = el(
+    'div',
+    null,
+    el('h1', null, 'What do you need?'),
+    el('p', {class: 'hint'}, 'nines finds the cheapest installation that meets your requirements. Only the region is required.'),
+    el('form', {class: 'requirements', onsubmit: search, oninput: remember}, form.node, errors, el('button', {class: 'action main'}, 'Get advice')),
+    result,
+  );
+  // The paper measures its sheets, so it must be visible when it loads.
+  return {node, enter: () => kept.advice && !result.firstChild && show_paper()};
+}

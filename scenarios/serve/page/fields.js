@@ -1,0 +1,65 @@
+'use strict';
+// A form whose fields the server describes.
+
+function stepper(field, input, commit) {
+  const step = by => () => {
+    const next = Math.min(field.most, Math.max(1, (parseInt(input.value) || 1) + by));
+    if (String(next) === input.value) return;
+    input.value = next;
+    commit();
+  };
+  // The arrow keys do the same in the field itself.
+  const button = (sign, word, by) => el('button', {type: 'button', tabindex: -1, 'aria-label': `${word} ${field.label.toLowerCase()}`, onclick: step(by)}, sign);
+  return el('div', {class: 'stepper'}, button('−', 'Fewer', -1), input, button('+', 'More', 1));
+}
+
+// `help` is 'shown' or 'hint'. `commit` gets the name and the new value.
+function form_field(prefix, field, help, commit) {
+  const id = `${prefix}-${field.name}`,
+    common = {id, title: help === 'hint' && field.help, 'aria-describedby': `${id}-about`},
+    label = el('label', {for: id}),
+    errors = error_box();
+  const input = {
+    choice: () => el('select', common),
+    count: () => el('input', {...common, type: 'number', min: 1, max: field.most, inputmode: 'numeric'}),
+    text: () => el('input', {...common, type: 'text', placeholder: field.example && `such as ${field.example}`, autocomplete: 'off', spellcheck: 'false'}),
+  }[field.kind]();
+  let is_edited = false; // The user is typing, so an answer that arrives must not replace the text.
+  function changed() {
+    is_edited = false;
+    commit(field.name, input.value.trim());
+  }
+  input.addEventListener('input', () => (is_edited = true));
+  input.addEventListener('change', changed);
+  const node = el(
+    'div',
+    {class: `field ${field.kind}`},
+    label,
+    field.kind === 'count' ? stepper(field, input, changed) : input,
+    el('div', {id: `${id}-about`}, errors, help === 'shown' && verbatim('small', null, field.help)),
+  );
+  function show(given) {
+    node.hidden = !given;
+    refill(label, field.label);
+    if (!given || (is_edited && document.activeElement === input)) return;
+    const choices = JSON.stringify(given.choices);
+    if (field.kind === 'choice' && input.dataset.choices !== choices) refill(input, given.choices.map(({value, text}) => verbatim('option', {value}, text)));
+    input.dataset.choices = choices;
+    input.value = given.value;
+  }
+  return {name: field.name, node, input, errors, show};
+}
+
+// `show` takes the values of the fields that apply. `mark` shows each error at the field that is its source, and returns the others.
+function form_of(prefix, fields, help, commit) {
+  const all = fields.map(field => form_field(prefix, field, help, commit));
+  return {
+    node: el('div', {class: 'fields'}, all.map(one => one.node)),
+    values: () => Object.fromEntries(all.map(one => [one.name, one.input.value.trim()])),
+    show: values => all.forEach(one => one.show(values.find(value => value.name === one.name))),
+    mark(errors = []) {
+      for (const one of all) show_errors(one.errors, errors.filter(error => error.source === one.name));
+      return errors.filter(error => !all.some(one => one.name === error.source));
+    },
+  };
+}

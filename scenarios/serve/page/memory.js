@@ -1,0 +1,32 @@
+'use strict';
+// What survives a reload. It is kept for this tab, and for one build of nines with one first design.
+const kept = {
+  view: 'design',
+  wanted: null, // The request for a design that is not answered yet: {text or library, changes, origin}.
+  shown: null, // The server's answer for the design that the page shows.
+  tried: [], // {id, text, point}
+  pinned: null, // An id of `tried`.
+  drafts: {}, // Texts that are typed and not applied, by the name of their editor.
+  fault: null, // {on, seconds}
+  requirements: null, // The form of the advice, by option.
+  advice: null,
+};
+let memory_key = '';
+
+function recall(key) {
+  memory_key = key;
+  try {
+    for (const name of Object.keys(kept)) kept[name] = JSON.parse(sessionStorage.getItem(`${key}.${name}`)) ?? kept[name];
+  } catch {
+    // The browser forbids storage. keep() says so.
+  }
+}
+
+function keep(changes) {
+  Object.assign(kept, changes);
+  try {
+    for (const name of Object.keys(changes)) sessionStorage.setItem(`${memory_key}.${name}`, JSON.stringify(kept[name]));
+  } catch {
+    document.getElementById('forgetful').hidden = false;
+  }
+}

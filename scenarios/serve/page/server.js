@@ -1,0 +1,53 @@
+'use strict';
+// Requests to the server, one at a time, and their progress.
+const token = new URLSearchParams(location.search).get('token');
+let running = null; // The AbortController of the request that is under way.
+
+// Calls `take` with each line of the response. The line that a killed worker has left unfinished is skipped.
+async function read_lines(response, take) {
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  for (let rest = '', part = await reader.read(); !part.done; part = await reader.read()) {
+    const all = (rest + part.value).split('\n');
+    rest = all.pop();
+    for (const line of all.filter(one => one.endsWith('}'))) take(JSON.parse(line));
+  }
+}
+
+// Shows what the server does, after a moment. Returns the functions to update and to remove that.
+function progress_display(words, cancel) {
+  const box = document.getElementById('work'),
+    [text, clock, bar] = [el('span', null, words), el('span', {class: 'clock', 'aria-hidden': 'true'}), el('progress', {'aria-label': 'Progress'})],
+    start = performance.now();
+  const timer = setInterval(() => {
+    if (!text.isConnected) box.replaceChildren(bar, text, clock, action('Cancel', cancel));
+    clock.textContent = `${Math.floor((performance.now() - start) / 1000)}\u00a0s`;
+  }, 500);
+  return {
+    update({progress, share}) {
+      text.textContent = progress;
+      if (share >= 0) bar.value = share;
+      else bar.removeAttribute('value');
+    },
+    remove() {
+      clearInterval(timer);
+      if (text.isConnected) box.replaceChildren();
+    },
+  };
+}
+
+// Cancels the previous request. Gives {answer}, {errors}, or {cancelled}, which is 'by the user' or 'by another request'.
+async function ask(name, body, words) {
+  running?.abort('by another request');
+  const own = (running = new AbortController()),
+    display = progress_display(words, () => own.abort('by the user'));
+  let result = {errors: [{what: 'The server ended the response early.'}]};
+  try {
+    const options = {method: 'POST', headers: {Authorization: `Bearer ${token}`}, body: JSON.stringify(body), signal: own.signal};
+    await read_lines(await fetch(`/api/${name}`, options), line => (line.progress ? display.update(line) : (result = line)));
+  } catch {
+    result = {errors: [{what: 'The server does not answer. Start nines serve again, and open its new address in this tab.'}]};
+  }
+  display.remove();
+  if (running === own) running = null;
+  return own.signal.aborted ? {cancelled: own.signal.reason} : result;
+}

@@ -1,0 +1,68 @@
+'use strict';
+// The designs that were tried: the report's chart, and a table from which one can be opened or pinned.
+const tried_name = id => comparison.designs.dimensions[0].labels[kept.tried.findIndex(one => one.id === id)];
+const tried_of = row => kept.tried[designs.rows.indexOf(row)];
+const open_tried = row => open_design({text: tried_of(row).text}, 'tried');
+
+function tried_table(scene) {
+  const metrics = [...scene.view.panels, ...all_metrics.filter(one => one.name === 'cost.month')],
+    heading = ({title, unit}) => el('th', {scope: 'col', class: 'right'}, title, el('small', null, unit));
+  function line(row) {
+    const {id} = tried_of(row),
+      name = name_of(row),
+      pin = {class: 'link', 'data-key': `pin ${id}`, 'aria-pressed': String(id === kept.pinned), 'aria-label': `Pin ${name}`};
+    return el(
+      'tr',
+      {class: row === chosen_row && 'chosen'},
+      el('td', null, scene.group_of.get(row)?.letter ?? ''),
+      el('td', {class: 'name'}, verbatim('button', {type: 'button', class: 'link', 'data-key': `open ${id}`, onclick: () => open_tried(row)}, name)),
+      metrics.map(one => el('td', {class: 'right'}, one.cell(row))),
+      el('td', {class: row.verdict === 'failed' || !row.works ? 'short bad' : 'short'}, row.works ? verdict_words[row.verdict] : 'Ruled out'),
+      el('td', null, action(id === kept.pinned ? 'Pinned' : 'Pin', () => change_tried({pinned: id}), pin)),
+    );
+  }
+  const plain = title => el('th', {scope: 'col'}, title),
+    head = el('tr', null, el('td'), plain('Design'), metrics.map(heading), plain('Verdict'), el('td'));
+  return el('table', null, el('thead', null, head), el('tbody', null, designs.rows.map(line)));
+}
+
+function tried_part() {
+  const card = el('div', {class: 'card', hidden: true}),
+    chart = el('div', {class: 'figure', role: 'group', 'aria-label': 'Chart of the designs. Arrow keys go from design to design, and Enter opens one.'}),
+    rows = el('div', {class: 'scroll', tabindex: 0, role: 'region', 'aria-label': 'Table of the designs'}),
+    hint = el('p', {class: 'hint'}, 'Each change adds a point. Choose one to go back to that design.');
+  let scene = null;
+  function draw(width = chart.clientWidth) {
+    if (!scene || !comparison || width === 0) return;
+    const point_at = pointing(scene, card),
+      on_point = (row, is_main) => ({...point_at(row, is_main), onclick: () => open_tried(row), onkeyup: event => event.key === 'Enter' && open_tried(row)});
+    refill(chart, scene.view.panels.length > 0 && figure(scene, {width, room: 400, paint: name => `var(--${name})`, on_point}));
+  }
+  when('compared', () => {
+    const focused = document.activeElement,
+      key = focused.dataset?.key,
+      was_in_chart = chart.contains(focused);
+    use_designs({...comparison.designs, chosen_word: 'Shown'});
+    const view = first_view();
+    if (cost_variable && all_metrics.filter(one => one.name === 'cost.month').length === 1) view.across = cost_variable;
+    scene = scene_of({...view, whole_range: true});
+    refill(rows, tried_table(scene));
+    draw();
+    (was_in_chart ? chart.querySelector('[tabindex="0"]') : key && rows.querySelector(`[data-key="${key}"]`))?.focus();
+  });
+  on_width(chart, draw);
+  const forget = () => change_tried({tried: kept.tried.filter(one => [kept.shown.id, kept.pinned].includes(one.id))});
+  return el(
+    'div',
+    {class: 'tried'},
+    el(
+      'div',
+      {class: 'heading'},
+      el('div', null, el('h2', null, 'Designs that you tried'), hint),
+      action('Save chart', () => scene && save('.svg', 'image/svg+xml', chart_as_svg(scene))),
+      action('Forget the others', forget, {title: 'Keeps the shown design and the pinned one'}),
+    ),
+    el('div', {class: 'holder'}, chart, card),
+    rows,
+  );
+}

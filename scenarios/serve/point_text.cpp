@@ -1,0 +1,62 @@
+#include "scenarios/serve/point_text.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include <nlohmann/json.hpp>
+
+namespace nines::scenarios::serve {
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+Json optional_json(const std::optional<double>& value) { return value ? Json(*value) : Json(); }
+std::optional<double> optional_at(const Json& list, std::size_t i) {
+  return list.at(i).is_null() ? std::nullopt : std::optional(list.at(i).get<double>());
+}
+std::string text_at(const Json& list, std::size_t i) { return list.at(i).get<std::string>(); }
+
+// A number beyond `last` counts as `last`.
+template <class Enum>
+Enum enum_at(const Json& list, std::size_t i, Enum last) {
+  return static_cast<Enum>(std::clamp(list.at(i).get<int>(), 0, static_cast<int>(last)));
+}
+
+}  // namespace
+
+std::string point_text(const Point& point) {
+  Json parts = Json::array(), metrics = Json::array(), alarms = Json::array(), limits = Json::array();
+  for (const Choice& part : point.parts) parts.push_back({part.value, part.text});
+  for (const analysis::Metric& one : point.row.metrics)
+    metrics.push_back({one.name, one.unit, optional_json(one.value), optional_json(one.low), optional_json(one.high), optional_json(one.band_low),
+                       optional_json(one.band_high), one.exact, std::string(key_of(one.origin))});
+  for (const analysis::Alarm& alarm : point.row.alarms) alarms.push_back({std::string(key_of(alarm.kind)), alarm.text});
+  for (const DesignLimit& one : point.row.limits) limits.push_back({static_cast<int>(one.kind), one.metric, one.is_minimum, one.value, one.currency});
+  const Json all = Json::array({point.scenario, static_cast<int>(point.row.expectations), parts, metrics, alarms, limits});
+  return all.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+Point read_point(const std::string& text) {
+  const Json all = Json::parse(text);
+  Point point{.scenario = text_at(all, 0), .parts = {}, .row = {}};
+  point.row.expectations = enum_at(all, 1, analysis::SweepVerdict::undecided);
+  for (const Json& part : all.at(2)) point.parts.push_back({text_at(part, 0), text_at(part, 1)});
+  for (const Json& one : all.at(3))
+    point.row.metrics.push_back({.name = text_at(one, 0),
+                                 .value = optional_at(one, 2),
+                                 .low = optional_at(one, 3),
+                                 .high = optional_at(one, 4),
+                                 .unit = text_at(one, 1),
+                                 .method = {},
+                                 .exact = one.at(7).get<bool>(),
+                                 .band_low = optional_at(one, 5),
+                                 .band_high = optional_at(one, 6),
+                                 .origin = analysis::origin_of(text_at(one, 8)).value_or(analysis::Origin::unknown)});
+  for (const Json& one : all.at(4))
+    point.row.alarms.push_back({analysis::alarm_kind_of(text_at(one, 0)).value_or(analysis::Alarm::Kind::warning), {}, text_at(one, 1)});
+  for (const Json& one : all.at(5))
+    point.row.limits.push_back({enum_at(one, 0, DesignLimit::Kind::peak), text_at(one, 1), one.at(2).get<bool>(), one.at(3).get<double>(), text_at(one, 4)});
+  return point;
+}
+
+}  // namespace nines::scenarios::serve

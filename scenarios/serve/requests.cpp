@@ -1,0 +1,216 @@
+#include "scenarios/serve/requests.hpp"
+
+#include <array>
+#include <chrono>
+#include <exception>
+#include <new>
+#include <utility>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "analysis/report/brief_answer.hpp"
+#include "analysis/report/words.hpp"
+#include "scenarios/advise/helm/helm_values.hpp"
+#include "scenarios/report/answer_parts.hpp"
+#include "scenarios/report/designs_json.hpp"
+#include "scenarios/report/page_data.hpp"
+#include "scenarios/run/source/catalog_files.hpp"
+#include "scenarios/run/source/resources.hpp"
+#include "scenarios/serve/faults.hpp"
+#include "scenarios/serve/limits.hpp"
+#include "scenarios/serve/point_text.hpp"
+#include "scenarios/text/node.hpp"
+
+namespace nines::scenarios::serve {
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+std::string json_line(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
+
+template <class Value>
+Json list_of(const std::vector<Value>& values, Json (*json_of_one)(const Value&)) {
+  Json all = Json::array();
+  for (const Value& value : values) all.push_back(json_of_one(value));
+  return all;
+}
+
+Json sentence_json(const std::string& text) { return text; }
+Json choice_json(const Choice& choice) { return {{"value", choice.value}, {"text", choice.text}}; }
+Json value_json(const FieldValue& one) { return {{"name", one.name}, {"value", one.value}, {"choices", list_of(one.choices, choice_json)}}; }
+Json tile_json(const Tile& tile) { return {{"label", tile.label}, {"figure", tile.figure}, {"note", tile.note}}; }
+Json breakable_json(const Breakable& one) { return {{"group", one.group}, {"label", one.label}, {"on", one.on}}; }
+Json error_json(const Error& error) { return {{"what", error.what}, {"source", error.place.file}, {"line", error.place.line}}; }
+
+Json field_json(const FormField& field) {
+  constexpr std::array kinds{"text", "count", "choice"};
+  const std::string kind = kinds.at(static_cast<std::size_t>(field.kind));
+  return {{"name", field.name}, {"label", field.label}, {"help", field.help}, {"kind", kind}, {"most", field.most}, {"example", field.example}};
+}
+
+std::vector<Choice> library_choices() {
+  std::vector<Choice> all;
+  for (const std::string& name : library_names()) {
+    const Node root = parse_yaml(library_file(name).value().text, name).value_or(Node{});
+    const Node* metadata = root.find("metadata");
+    const Node* question = metadata == nullptr ? nullptr : metadata->find("question");
+    all.push_back({name, question == nullptr ? "" : question->text});
+  }
+  return all;
+}
+
+// One request and its answer.
+class Exchange {
+ public:
+  Exchange(const Site& site, const Json& asked, Reply& reply) : site_(site), asked_(asked), reply_(reply) {}
+
+  Result<Json> start() {
+    const Inputs& inputs = site_.start.inputs();
+    return Json{{"text", inputs.scenario.text},
+                {"key", site_.build + scenario_hash(inputs.scenario.text, inputs.catalogs, inputs.basis.get())},
+                {"version", site_.version},
+                {"file", std::string(design_file)},
+                {"most_tried", static_cast<int>(most_tried)},
+                {"library", list_of(library_choices(), choice_json)},
+                {"design_fields", list_of(design_fields(), field_json)},
+                {"advice_fields", list_of(site_.advice_fields, field_json)},
+                {"advice_values", list_of(site_.advice_values, value_json)}};
+  }
+
+  Result<Json> design() {
+    const auto opened = changed_design();
+    if (!opened) return fail(opened.error());
+    const Source& source = opened->source;
+    const Scenario& scenario = source.scenario();
+    const Evaluation evaluation = Evaluator().evaluate(source, maker().request);
+    if (evaluation.method() == Request::Method::exact) step("Solving");
+    Findings found;
+    found.report = evaluation.report();
+    found.scenario = &scenario;
+    found.world = evaluation.world();
+    if (!evaluation.broken().empty()) return fail(Place{}, "this is a bug of nines, please report it: " + evaluation.broken().front().what);
+
+    const analysis::Report& report = found.report;
+    const std::vector<FieldValue> values = field_values(source, report.subject);
+    std::vector<std::string> notes = opened->notes;
+    for (const Error& warning : scenario.warnings) notes.push_back(warning.what);
+    const auto has_chart = check_helm_product(scenario);
+    return Json{{"text", opened->text()},
+                {"id", identity_of(source)},
+                {"title", analysis::title_of(scenario.clusters.size() == 1 ? values.front().said : scenario.metadata.name, report.subject)},
+                {"values", list_of(values, value_json)},
+                {"tiles", list_of(tiles_of(report), tile_json)},
+                {"brief", Json::parse(answer_json(analysis::brief_answer(report, {})))},
+                {"notes", list_of(notes, sentence_json)},
+                {"breakables", list_of(breakables_of(scenario, found.world), breakable_json)},
+                {"point", point_text(point_of(scenario, report, values))},
+                {"command", run_command(evaluation)},
+                {"files", list_of(files_named_by(source), sentence_json)},
+                {"without_helm", has_chart ? "" : has_chart.error().front().what},
+                {"report", page_data({found}, nullptr)}};
+  }
+
+  Result<Json> compare() {
+    std::vector<Point> points;
+    for (const Json& text : asked_.at("points")) points.push_back(read_point(text.get<std::string>()));
+    const auto shown = asked_.at("shown").get<std::size_t>(), pinned = asked_.at("pinned").get<std::size_t>();
+    if (points.size() > most_tried || shown >= points.size() || pinned >= points.size())
+      return fail(Place{}, fmt::format("the chart takes up to {} designs, among them the shown one and the pinned one", most_tried));
+    analysis::ShortAnswer answer;
+    answer.lines = differences(points[pinned], points[shown]);
+    return Json{{"differences", Json::parse(answer_json(answer)).at("lines")}, {"designs", Json::parse(designs_json(tried_designs(points, shown)))}};
+  }
+
+  Result<Json> film() {
+    const auto opened = open_design(text_at("text"), site_.start);
+    if (!opened) return fail(opened.error());
+    step("Simulating every command");
+    const auto broken = breakage_of(opened->source, text_at("fault"), std::chrono::seconds(asked_.at("seconds").get<int>()));
+    if (!broken) return fail(broken.error());
+    return Json{{"page", broken->film}, {"answer", Json::parse(answer_json(broken->answer))}, {"command", broken->command}};
+  }
+
+  Result<Json> advice() {
+    std::vector<FieldValue> values;
+    for (const FormField& field : site_.advice_fields)
+      if (const Json& given = asked_.at("values"); given.contains(field.name))
+        values.push_back({field.name, given.at(field.name).get<std::string>()});
+    const auto order = site_.read_advice(values);
+    const auto paper = order ? advice_paper_of(*order, maker()) : fail(order.error());
+    if (!paper) return fail(paper.error());
+    return Json{{"page", paper->page}, {"scenario", paper->scenario}, {"command", order->command + " -o decision.html"}};
+  }
+
+  Result<Json> helm() {
+    const auto opened = open_design(text_at("text"), site_.start);
+    return file_json(opened ? helm_values(opened->source.scenario(), opened->source.catalogs()) : fail(opened.error()));
+  }
+
+  Result<Json> page() {
+    const auto opened = open_design(text_at("text"), site_.start);
+    return file_json(opened ? report_page_of(opened->source, maker()) : fail(opened.error()));
+  }
+
+ private:
+  static Result<Json> file_json(const Result<std::string>& text) { return text ? Result<Json>(Json{{"text", *text}}) : fail(text.error()); }
+
+  std::string text_at(const char* key) const { return asked_.at(key).get<std::string>(); }
+
+  Result<OpenDesign> changed_design() const {
+    const auto known = asked_.contains("library") ? library_file(text_at("library")) : SourceFile{{}, text_at("text")};
+    if (!known) return fail(Place{}, "no scenario of that name is built in");
+    auto opened = open_design(known->text, site_.start);
+    if (!asked_.contains("changes")) return opened;
+    for (const Json& change : asked_.at("changes"))
+      if (opened) opened = with_change(*opened, change.at("field").get<std::string>(), change.at("value").get<std::string>(), site_.start);
+    return opened;
+  }
+
+  // `share` is the part of this step that is done; negative if that is not known.
+  void step(const std::string& words, double share = -1) { reply_.send(json_line({{"progress", words}, {"share", share}})); }
+
+  Maker maker() {
+    Maker made{site_.version, site_.build, {.jobs = site_.jobs}, [this](const std::string& words) { step(words); }};
+    made.request.progress = [this](const Progress& progress) {
+      const auto now = std::chrono::steady_clock::now();
+      if (progress.of == 0 || now - last_progress_ < 250ms) return;
+      last_progress_ = now;
+      step("Simulating", static_cast<double>(progress.merged) / static_cast<double>(progress.of));
+    };
+    return made;
+  }
+
+  const Site& site_;
+  const Json& asked_;
+  Reply& reply_;
+  std::chrono::steady_clock::time_point last_progress_ = std::chrono::steady_clock::now();
+};
+
+constexpr std::pair<const char*, Result<Json> (Exchange::*)()> request_rows[] = {
+    {"start", &Exchange::start},   {"design", &Exchange::design}, {"compare", &Exchange::compare}, {"film", &Exchange::film},
+    {"advice", &Exchange::advice}, {"helm", &Exchange::helm},     {"page", &Exchange::page}};
+
+}  // namespace
+
+void answer_request(const Site& site, const std::string& name, const std::string& body, Reply& reply) {
+  const auto refuse = [&](Status status, const Errors& errors) { reply.send(json_line({{"errors", list_of(errors, error_json)}}), status); };
+  try {
+    for (const auto& [known, answer] : request_rows) {
+      if (name != known) continue;
+      const Json asked = Json::parse(body);
+      Exchange exchange(site, asked, reply);
+      Result<Json> answered = (exchange.*answer)();
+      return answered ? reply.send(json_line({{"answer", std::move(*answered)}})) : refuse(Status::invalid, answered.error());
+    }
+    refuse(Status::not_found, {{{}, "there is no such request"}});
+  } catch (const Json::exception&) {
+    refuse(Status::bad_request, {{{}, "the request is not the JSON that the page sends"}});
+  } catch (const std::bad_alloc&) {
+    refuse(Status::unavailable, {{{}, "this needs more than " + analysis::size_said(most_worker_bytes) + " of memory: use the command line"}});
+  } catch (const std::exception& error) {
+    refuse(Status::internal_error, {{{}, std::string("this is a bug of nines, please report it: ") + error.what()}});
+  }
+}
+
+}  // namespace nines::scenarios::serve

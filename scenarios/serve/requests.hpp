@@ -1,0 +1,29 @@
+// Answers the requests of the page. README.md lists them.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "scenarios/run/source/source.hpp"
+#include "scenarios/serve/fields.hpp"
+#include "scenarios/serve/papers.hpp"
+#include "scenarios/serve/worker.hpp"
+
+namespace nines::scenarios::serve {
+
+// What the command line gives to every request.
+struct Site {
+  Source start;  // The first design, with all files that it names.
+  std::string version, build;
+  int jobs = 1;
+
+  // The form of the advice: its fields, their first values, and the reader of the filled ones. An error's file is the name of its field, if any.
+  std::vector<FormField> advice_fields;
+  std::vector<FieldValue> advice_values;
+  std::function<Result<AdviceOrder>(const std::vector<FieldValue>&)> read_advice;
+};
+
+void answer_request(const Site& site, const std::string& name, const std::string& body, Reply& reply);
+
+}  // namespace nines::scenarios::serve

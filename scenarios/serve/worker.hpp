@@ -1,0 +1,41 @@
+// A process that does the work of one request. It has a limit on memory, cannot open files or sockets, and ends with the server.
+#pragma once
+
+#include <functional>
+#include <mutex>
+#include <string>
+
+#include "scenarios/serve/response.hpp"
+
+namespace nines::scenarios::serve {
+
+// The worker's side: it writes the response into a pipe.
+class Reply {
+ public:
+  explicit Reply(int pipe) : pipe_(pipe) {}
+  // Sends one line of JSON. Only the first line decides the status. Can be called on any thread.
+  void send(const std::string& line, Status status = Status::ok);
+
+ private:
+  int pipe_;
+  bool has_head_ = false;
+  std::mutex mutex_;
+};
+
+// The server's side. The calling process must have only one thread.
+class Worker {
+ public:
+  Worker(const std::function<void(Reply&)>& work, int threads);
+  Worker(const Worker&) = delete;
+  Worker& operator=(const Worker&) = delete;
+  ~Worker() { end(); }
+
+  int output() const { return output_; }  // The end of the pipe to read, which the caller must close. Negative if the process did not start.
+  void kill() const;
+  bool end();  // Kills the process if it still runs. Returns whether it had finished its work.
+
+ private:
+  int process_ = -1, output_ = -1;
+};
+
+}  // namespace nines::scenarios::serve
