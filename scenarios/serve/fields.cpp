@@ -115,10 +115,19 @@ void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std:
   if (!removed.empty()) notes.push_back("These keys were written for the earlier product and are removed: " + analysis::listed(removed) + '.');
 }
 
-void remove_backups(Node& root) {
-  Node* operations = tree::entry(&root, "operations");
-  tree::erase(operations, "backup");
-  if (operations != nullptr && operations->entries.empty()) tree::erase(&root, "operations");
+// Removes what a change of the shape has left without use: regions that nothing names, and an empty section.
+void remove_leftovers(Node& root) {
+  if (const Node* operations = root.find("operations"); operations != nullptr && operations->entries.empty()) tree::erase(&root, "operations");
+  Node* topology = tree::entry(&root, "topology");
+  Node *regions = tree::entry(topology, "regions"), *pools = tree::entry(topology, "nodePools");
+  if (regions == nullptr || pools == nullptr) return;
+  for (const Node::Entry& pool : pools->entries)
+    for (const std::string& zones : tree::texts_of(pool.value.find("zones")))
+      if (zones.find('*') < zones.find('/')) return;  // This pattern may match any region.
+  std::vector<Node> all = std::exchange(regions->items, {});
+  const std::string rest = root.flow();
+  for (Node& region : all)
+    if (rest.find(tree::text_at(&region, "name")) != std::string::npos) regions->items.push_back(std::move(region));
 }
 
 std::string text_of(const Node& root) {
@@ -191,17 +200,25 @@ Result<OpenDesign> with_change(const OpenDesign& design, const std::string& fiel
   Node root = tree_of(source);
   std::vector<Setting> settings;
   std::vector<std::string> notes;
+  const std::vector<tree::ClusterNode> clusters = tree::clusters_of(root);
+  if (field != "backups" && clusters.size() != 1) return fail(Place{}, "this field needs a scenario with one cluster");
   if (field == "product") {
     const ProfileEntry* entry = source.catalogs().profile(value);
-    if (entry == nullptr || source.scenario().clusters.size() != 1)
-      return fail(Place{}, "this needs a known product and a scenario with one cluster");
+    if (entry == nullptr) return fail(Place{}, "there is no such product");
     set_product(root, source.scenario().clusters.front(), *entry, notes);
   } else if (field == "backups" && value == no_backups) {
-    remove_backups(root);
+    tree::erase(tree::entry(&root, "operations"), "backup");
+  } else if (field == "tasks" && value.empty()) {
+    tree::erase(tree::entry(clusters.front().node, "load"), "tasksPerInstance");
   } else {
     settings.push_back({is_short_name(field) ? field : "operations.backup.every", tree::scalar(value, {}).written()});
   }
-  const auto text = rewritten(text_of(root), design_file, settings, "", nullptr, &source.catalogs());
+  Context context;
+  apply_changes(root, parsed_settings(settings, context), &source.catalogs(), context);
+  if (context.error_count() > 0) return fail(context.finish());
+  for (const Error& warning : context.warnings) notes.push_back(warning.what);
+  if (field == "regions" || field == "backups") remove_leftovers(root);
+  const auto text = rewritten(text_of(root), design_file, {}, "");
   auto changed = text ? open_design(*text, start) : fail(text.error());
   if (changed) changed->notes = std::move(notes);
   return changed;

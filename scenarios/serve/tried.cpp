@@ -61,15 +61,16 @@ Tile cost_tile(const analysis::Subject& subject) {
   return subject.price.empty() ? Tile{"Cost", "unknown", "the scenario has no prices"} : Tile{"Cost", subject.price, "a month" + subject.price_lacks};
 }
 
-// `amount` writes a positive difference with its unit.
-AnswerLine difference_in(const char* name, const Point& pinned, const Point& shown, std::string (*amount)(double, const Metric&)) {
+// `amount` writes a positive difference with its unit. `noun` follows "more" or "less".
+AnswerLine difference_in(const char* name, const Point& pinned, const Point& shown, std::string (*amount)(double, const Metric&),
+                         const char* noun = "") {
   const Metric *was = find(pinned.row.metrics, name), *is = find(shown.row.metrics, name);
   if (was == nullptr || is == nullptr || !was->value || !is->value || was->unit != is->unit) return {"", "cannot be compared"};
   const double by = *is->value - *was->value;
   if (std::abs(by) <= 1e-6 * std::abs(*was->value)) return {"", "the same"};
   const Side base{.name = {}, .operand = {}, .metrics = {*was}}, head{.name = {}, .operand = {}, .metrics = {*is}};
   const analysis::Difference limits = change_of(base, head, *was, *is).by;
-  const std::string words = amount(std::abs(by), *is) + (by > 0 ? " more" : " less");
+  const std::string words = amount(std::abs(by), *is) + (by > 0 ? " more" : " less") + noun;
   if (limits.low && limits.high && *limits.low < 0 && *limits.high > 0) return {"", words + ", within the noise"};
   return {"", words, by * worse_is(*is) > 0 ? AnswerLine::Mark::bad : AnswerLine::Mark::good};
 }
@@ -119,12 +120,12 @@ Point point_of(const Scenario& scenario, const analysis::Report& report, const s
 }
 
 std::vector<AnswerLine> differences(const Point& pinned, const Point& shown) {
-  return {
-      difference_in(named::downtime, pinned, shown, [](double minutes, const Metric&) { return analysis::time_said(60 * minutes) + " of downtime"; }),
-      difference_in(named::quorum_per_year, pinned, shown, [](double often, const Metric&) { return analysis::said(often) + " a year"; }),
-      difference_in(named::throughput_healthy, pinned, shown, [](double per_s, const Metric&) { return analysis::rate_said(per_s); }),
-      difference_in(named::cost_month, pinned, shown,
-                    [](double money, const Metric& cost) { return analysis::money_said(money, cost.unit.substr(0, cost.unit.find('/'))); })};
+  return {difference_in(
+              named::downtime, pinned, shown, [](double minutes, const Metric&) { return analysis::time_said(60 * minutes); }, " downtime"),
+          difference_in(named::quorum_per_year, pinned, shown, [](double often, const Metric&) { return analysis::said(often) + " a year"; }),
+          difference_in(named::throughput_healthy, pinned, shown, [](double per_s, const Metric&) { return analysis::rate_said(per_s); }),
+          difference_in(named::cost_month, pinned, shown,
+                        [](double money, const Metric& cost) { return analysis::money_said(money, cost.unit.substr(0, cost.unit.find('/'))); })};
 }
 
 Designs tried_designs(const std::vector<Point>& points, std::size_t shown) {

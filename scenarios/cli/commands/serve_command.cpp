@@ -2,6 +2,8 @@
 #include <utility>
 #include <vector>
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include "analysis/report/words.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/load.hpp"
@@ -37,7 +39,7 @@ void add_advice_form(serve::Site& site) {
     const bool is_product = option.value.words == "@profiles";
     site.advice_fields.push_back({.name = asked.option,
                                   .label = asked.label,
-                                  .help = analysis::capitalized(option.help),
+                                  .help = analysis::capitalized(boost::algorithm::replace_all_copy(std::string(option.help), "--load", "the load")),
                                   .kind = is_product ? serve::FormField::Kind::choice : serve::FormField::Kind::text,
                                   .example = asked.example});
     site.advice_values.push_back(is_product ? serve::FieldValue{asked.option, Needs{}.profile, serve::product_choices(embedded_catalogs())}

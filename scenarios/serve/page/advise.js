@@ -6,6 +6,7 @@ function advise_view() {
     form = form_of('advice', setup.advice_fields, 'shown', remember),
     errors = error_box(),
     result = el('div', {class: 'advice'});
+  let searches = 0;
   form.show(setup.advice_values.map(one => ({...one, value: kept.requirements?.[one.name] ?? one.value})));
 
   async function change_further() {
@@ -28,10 +29,12 @@ function advise_view() {
   }
   async function search(event) {
     event.preventDefault();
+    const own = ++searches;
     remember();
     show_errors(errors, form.mark());
-    const {answer, errors: all} = await ask('advice', {values: kept.requirements}, 'Pricing designs');
-    show_errors(errors, form.mark(all));
+    const {answer, errors: all, cancelled} = await ask('advice', {values: kept.requirements}, 'Pricing designs');
+    if (own !== searches) return;
+    show_errors(errors, cancelled ? [{what: 'The search was cancelled before it had an answer.'}] : form.mark(all));
     if (!answer) return;
     keep({advice: answer});
     show_paper();

@@ -13,14 +13,15 @@ function break_place(on) {
 
 // The film sizes its stage by the window, which in a frame follows the film.
 function start_film(film) {
-  film.getElementById('stage').style.height = Math.max(340, Math.min(560, innerHeight - 510)) + 'px';
+  film.getElementById('stage').style.height = Math.max(340, Math.min(560, innerHeight - 540)) + 'px';
+  film.querySelector('.title').hidden = true;
   film.querySelector('main').style.padding = '0 4px 8px';
   const play = film.getElementById('play');
   if (play.textContent === 'Play' && !matchMedia('(prefers-reduced-motion: reduce)').matches) play.click();
 }
 
 function break_view() {
-  const [title, places, errors, stage] = [el('h1', {class: 'subject'}), el('div'), error_box(), el('div', {class: 'stage'})];
+  const [title, places, errors, stage] = [el('h1'), el('div'), error_box(), el('div', {class: 'stage'})];
   let filmed = ''; // The design and the fault of the film that is shown.
   const chosen = () => kept.shown?.breakables.find(one => one.on === kept.fault?.on);
   function choose(change) {
@@ -34,9 +35,9 @@ function break_view() {
   function show_film({page, answer, command}) {
     refill(
       stage,
+      el('p', {class: 'verdict'}, answer.sentences.join(' ')),
       framed_page('Film of the failure', page, start_film),
       el('h2', null, 'What users notice'),
-      el('p', {class: 'hint'}, answer.sentences.join(' ')),
       alarms(answer.alarms),
       lines(answer.lines),
       el('div', {class: 'buttons'}, action('Save the film', () => save_file('film.html', 'text/html', page))),
@@ -45,7 +46,8 @@ function break_view() {
   }
   async function play_fault() {
     mark_choice();
-    if (!(await settle()) || kept.view !== 'break') return;
+    await settle();
+    if (kept.wanted || kept.view !== 'break') return;
     const wanted = chosen() ? JSON.stringify([kept.shown.id, kept.fault]) : 'nothing';
     if (wanted === filmed) return;
     filmed = '';
@@ -58,6 +60,7 @@ function break_view() {
     if (!result.answer) return refill(stage);
     filmed = wanted;
     show_film(result.answer);
+    if (stage.getBoundingClientRect().top > innerHeight / 2) stage.scrollIntoView(); // On a narrow screen, it lies below the choices.
   }
   const chips = (legend, buttons) => el('fieldset', null, el('legend', null, legend), el('div', {class: 'chips'}, buttons));
   when('shown', () => {

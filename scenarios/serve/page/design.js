@@ -21,7 +21,7 @@ function design_sidebar() {
   const library = el(
       'select',
       {id: 'library', onchange: () => library.value && open_design({library: library.value}, 'library')},
-      el('option', {value: ''}, 'Choose an example'),
+      el('option', {value: ''}, 'Library…'),
       setup.library.map(({value, text}) => verbatim('option', {value, title: text}, value)),
     ),
     dialog = paste_dialog(),
@@ -50,14 +50,19 @@ function design_sidebar() {
   );
 }
 
+function with_small_unit(figure) {
+  const [, amount, unit] = figure.match(/^([\d.,]+) (.{1,20})$/) ?? [];
+  return amount ? [amount + ' ', el('span', null, unit)] : tight(figure);
+}
+
 function design_summary() {
-  const [title, verdict, tiles, against, remarks] = [el('h1'), el('p', {class: 'verdict'}), el('dl', {class: 'tiles'}), el('span'), el('div', {class: 'remarks'})],
+  const [title, verdict, tiles, against, remarks] = [el('h1'), el('p', {class: 'verdict'}), el('dl', {class: 'tiles', 'aria-live': 'polite'}), el('span'), el('div', {class: 'remarks'})],
     pin = action('Pin this design', () => kept.shown && change_tried({pinned: kept.shown.id}));
   when('shown', () => {
     const {shown} = kept,
       {kind, text} = found.run.design_verdict,
       tile = ({label, figure, note}) =>
-        el('div', null, el('dt', null, label), el('dd', {class: 'value'}, tight(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
+        el('div', null, el('dt', null, label), el('dd', {class: 'value'}, with_small_unit(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
     title.textContent = shown.title;
     verdict.className = `verdict ${kind}`;
     verdict.textContent = `${{met: '✓', undecided: '?'}[kind] ?? '✗'} ${expected(text)}`;
@@ -71,7 +76,7 @@ function design_summary() {
   });
   when('compared', () => {
     const is_pinned = kept.pinned === kept.shown.id;
-    against.textContent = is_pinned ? 'This design is pinned. Change it to see the differences.' : `Differences to the pinned design: ${tried_name(kept.pinned)}`;
+    against.textContent = is_pinned ? 'This design is pinned. Change it to see the differences.' : `Compared with the pinned design (${tried_name(kept.pinned)})`;
     pin.setAttribute('aria-disabled', String(is_pinned));
     tiles.querySelectorAll('.change').forEach((node, i) => {
       const {words, mark} = comparison.differences[i];

@@ -37,7 +37,7 @@ async function fetch_design(wanted) {
   document.body.classList.remove('solving');
   if (cancelled === 'by another request') return false; // settle() asks again.
   keep({wanted: null});
-  if (answer) accept_design(answer);
+  if (answer) accept_design({...answer, request: wanted.origin === 'fields' ? wanted : null});
   announce('answered', {...wanted, errors, cancelled});
   return Boolean(answer);
 }
@@ -62,7 +62,7 @@ async function settle() {
     if (under_way === own) under_way = null;
     if (!is_shown) return false;
   }
-  if (kept.shown && !comparison && !running) await fetch_comparison();
+  if (kept.shown && !comparison) await fetch_comparison();
   return Boolean(kept.shown);
 }
 
@@ -72,9 +72,11 @@ function open_design(what, origin) {
   return settle();
 }
 
-// Changes that are not answered yet are sent again with this one.
+// Changes that are not answered yet are sent again with this one. A second change of the same field replaces the first, so that going back also
+// restores the values that moved with it.
 function change_design(field, value) {
-  const {changes, ...from} = kept.wanted ?? {text: kept.shown.text, changes: []},
+  const {text, request} = kept.shown,
+    {changes, ...from} = kept.wanted ?? (request?.changes.at(-1).field === field ? request : {text, changes: []}),
     earlier = changes.at(-1)?.field === field ? changes.slice(0, -1) : changes;
   keep({wanted: {...from, changes: [...earlier, {field, value}], origin: 'fields'}});
   return settle();

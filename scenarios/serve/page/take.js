@@ -2,7 +2,7 @@
 // The view "Take it away": the files of the design, its command, and its text.
 
 function take_view() {
-  const [title, command, files, errors] = [el('h1', {class: 'subject'}), el('div'), el('p', {class: 'hint'}), error_box()];
+  const [title, command, files, errors] = [el('h1'), el('div'), el('p', {class: 'hint'}), error_box()];
   // `request` makes the file from the scenario. Without one, the file is the scenario itself.
   const saver = (name, type, request) => async () => {
     if (!(await settle())) return;
@@ -52,7 +52,7 @@ function take_view() {
     files,
     command,
     el('h2', null, 'The text of the scenario'),
-    el('p', {class: 'hint'}, "It can say more than the fields do. 'nines schema --format markdown' lists all keys."),
+    el('p', {class: 'hint'}, "It can say more than the fields do. A changed field writes it anew, without its comments."),
     editor.node,
     el('div', {class: 'buttons'}, action('Apply', apply, {class: 'action main', title: 'Ctrl+Enter'}), action('Discard edits', editor.discard), state),
   );

@@ -1,0 +1,35 @@
+// Starts `nines serve` on the loopback interface, and opens its page.
+import {spawn} from 'node:child_process';
+import {once} from 'node:events';
+import {createInterface} from 'node:readline';
+import {check} from './browser.mjs';
+
+// The server ends with this process.
+export async function start_server(...options) {
+  const server = spawn(process.env.NINES, ['serve', '--port', '0', '--quiet', ...options], {stdio: ['ignore', 'pipe', 'inherit']});
+  process.on('exit', () => server.kill());
+  const [url] = await once(createInterface({input: server.stdout}), 'line');
+  return url;
+}
+
+// Errors on the console are failures, except that about a refused design. So are requests to any other server.
+export async function open_served(browser, url, {width = 1360, height = 900, theme = 'light', motion = 'reduce'} = {}) {
+  const context = await browser.newContext({viewport: {width, height}, colorScheme: theme, reducedMotion: motion}),
+    page = Object.assign(await context.newPage(), {title_of_test: `nines serve at ${width} pixels, ${theme}`}),
+    {origin} = new URL(url);
+  page.on('console', message => check(!['error', 'warning'].includes(message.type()) || /status of 422/.test(message.text()), message.text()));
+  page.on('pageerror', error => check(false, error.stack));
+  page.on('request', request => check(new URL(request.url()).origin === origin, `the page requests ${request.url()}`));
+  page.setDefaultTimeout(240_000); // Other tests run next to this one.
+  await page.goto(url);
+  await settled(page);
+  return page;
+}
+
+// Waits until the page has all its answers.
+export async function settled(page) {
+  while (!(await page.evaluate(() => Boolean(setup && !running && !kept.wanted)))) await page.waitForTimeout(30);
+  await page.evaluate(() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))));
+}
+
+export const view_tab = (page, name) => page.getByRole('tab', {name, exact: true});

@@ -1,0 +1,179 @@
+"""The answers of `nines serve` are those of the commands that it names."""
+import json
+import pathlib
+import re
+import shlex
+import subprocess
+import tempfile
+import unittest
+
+from served import NINES, Server
+
+VALUES = """orchestration:
+  image: {tag: 8.9.6}
+  clusterSize: "4"
+  partitionCount: "2"
+  replicationFactor: "3"
+  security: {initialization: {users: [{username: demo, password: hunter2-secret}]}}
+"""
+OWN_FILES = """apiVersion: nines/v1
+kind: Scenario
+metadata: {name: own}
+catalogs: {faults: faults.yaml}
+topology:
+  regions: [{name: here, zones: [a, b, c]}]
+  nodePools: {members: {zones: here/*, nodes: 3}}
+cluster: {profile: etcd-3.6, brokers: 3, replication: 3}
+"""
+
+
+def changes(**values):
+    return [{"field": field, "value": str(value)} for field, value in values.items()]
+
+
+def values_of(design):
+    return {one["name"]: one["value"] for one in design["values"]}
+
+
+def metrics_of(design):
+    return json.loads(design["report"])["answers"][0]["run"]["metrics"]
+
+
+class Served(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.folder = pathlib.Path(folder.name)
+        cls.server = Server()
+        cls.addClassCleanup(cls.server.stop)
+        cls.start = cls.server.ask("start")
+        cls.first = cls.server.ask("design", text=cls.start["text"])
+
+    def changed(self, design=None, **values):
+        return self.server.ask("design", text=(design or self.first)["text"], changes=changes(**values))
+
+    def nines(self, command, design=None):
+        if design:
+            (self.folder / "design.yaml").write_text(design["text"])
+        done = subprocess.run([NINES, *shlex.split(command)[1:]], cwd=self.folder, capture_output=True, text=True)
+        self.assertIn(done.returncode, (0, 4), done.stderr)
+        return done.stdout
+
+    def has_figures_of_its_command(self, design):
+        self.assertEqual(metrics_of(design), json.loads(self.nines(design["command"] + " --format json", design))["metrics"])
+
+    def test_every_field_changes_the_design_and_the_saved_text_gives_its_figures(self):
+        wanted = {"product": "camunda-8.8", "region": "eu-central-1", "regions": "1", "zones": "2", "brokers": "5", "replicas": "5", "partitions": "2",
+                  "machine": "m6i.large", "load": "20,000/day", "tasks": "10", "backups": "1h"}
+        self.assertEqual(list(wanted), [field["name"] for field in self.start["design_fields"]])
+        design = self.changed(**wanted)
+        self.assertEqual(values_of(design), wanted)
+        self.assertEqual(design["title"], "camunda-8.8: 5 brokers in 2 zones of eu-central-1, 2 partitions, 5 replicas")
+        self.assertEqual(design["command"], "nines run design.yaml --method exact")
+        self.has_figures_of_its_command(design)
+        printed = " ".join(self.nines(design["command"]).split())
+        for tile in design["tiles"]:
+            self.assertIn(f"{tile['label']} {tile['figure']}", printed)
+
+    def test_going_back_gives_the_same_design(self):
+        design = self.server.ask("design", text=self.first["text"], changes=changes(backups="1h", tasks=3, brokers=6) + changes(backups="none", tasks="", brokers=3))
+        self.assertEqual(design["id"], self.first["id"])
+
+    def test_regions_come_and_go(self):
+        two = self.changed(regions=2)
+        self.assertIn("us-east-1 and us-east-2", two["title"])
+        self.assertEqual([one["on"] for one in two["breakables"] if one["group"] == "Link"], ["us-east-1,us-east-2"])
+        self.assertNotIn("region", values_of(two))
+        one = self.changed(two, regions=1)
+        self.assertEqual(values_of(one)["region"], "us-east-1")
+        self.assertNotIn("us-east-2", one["text"])
+
+    def test_another_product_keeps_the_size_and_says_what_it_drops(self):
+        design = self.server.ask("design", library="camunda-one-program", changes=changes(product="etcd-3.6"))
+        self.assertEqual(design["title"], "etcd-3.6: 3 members in 3 zones of us-east-1")
+        self.assertIn("cluster.components", design["notes"][0])
+        self.assertEqual(design["brief"]["alarms"], [])
+        self.assertNotEqual(design["without_helm"], "")
+
+    def test_the_fields_have_the_words_of_the_schema_and_of_the_options(self):
+        brokers = json.loads(self.nines("nines schema"))["$defs"]["cluster"]["properties"]["brokers"]
+        field = next(one for one in self.start["design_fields"] if one["name"] == "brokers")
+        self.assertEqual((field["help"], field["most"]), (brokers["description"], brokers["maximum"]))
+        options = " ".join(self.nines("nines advise --help").split())
+        self.assertEqual(len(self.start["advice_fields"]), 10)
+        for field in self.start["advice_fields"]:
+            self.assertRegex(options, f"(?i)--{field['name']} [A-Z]+ {re.escape(field['help'][:25])}")
+
+    def test_mistakes_are_reported_with_their_line_or_field(self):
+        errors = self.server.refusal("design", text=self.start["text"].replace("replication:", "replicaton:").replace("100/s", "fast"))
+        self.assertEqual({error["line"] for error in errors} & {18, 19}, {18, 19})
+        self.assertIn("from 1 to 15", self.server.refusal("design", text=self.first["text"], changes=changes(replicas=20))[0]["what"])
+        errors = self.server.refusal("advice", values={"region": "", "load": "much", "uptime": "100%", "bpmn": "process.bpmn"})
+        self.assertEqual([error["source"] for error in errors], ["load", "uptime", "region"])
+        self.assertIn("atlantis", self.server.refusal("advice", values={"region": "atlantis"})[0]["what"])
+
+    def test_differences_names_and_the_frontier(self):
+        five, costly = self.changed(brokers=5), self.changed(region="sa-east-1")
+        answer = self.server.ask("compare", points=[one["point"] for one in (self.first, five, costly)], shown=1, pinned=0)
+        more = {name: metrics_of(five)[name]["value"] - metrics_of(self.first)[name]["value"] for name in ("throughput.healthy", "cost.month")}
+        throughput, cost = answer["differences"][2:]
+        self.assertAlmostEqual(float(throughput["words"].removesuffix("/s more")), more["throughput.healthy"], delta=0.5)
+        self.assertEqual((cost["words"], cost["mark"], throughput["mark"]), (f"{more['cost.month']:.0f} USD more", "bad", "good"))
+        self.assertEqual(answer["designs"]["dimensions"][0]["labels"], ["camunda-three-zones: 3 brokers", "5 brokers", "sa-east-1"])
+        self.assertEqual([row["frontier"] for row in answer["designs"]["rows"]], [True, True, False])
+
+    def test_pasted_helm_values_are_imported_without_their_secrets(self):
+        design = self.server.ask("design", text=VALUES)
+        self.assertEqual([values_of(design)[name] for name in ("product", "brokers", "partitions")], ["camunda-8.9", "4", "2"])
+        self.assertNotIn("hunter2", json.dumps(design))
+        self.has_figures_of_its_command(design)
+
+    def test_helm_values_and_the_page_are_those_of_the_commands(self):
+        self.nines("nines run design.yaml --method exact --helm nines-values.yaml", self.first)
+        self.assertIn(self.server.ask("helm", text=self.first["text"])["text"], (self.folder / "nines-values.yaml").read_text())
+        etcd = self.server.ask("design", library="etcd-three-zones")
+        self.nines("nines report design.yaml -o report.html", etcd)
+        ours, theirs = (json.loads(re.search('id="data">(.*?)</script>', page)[1])["answers"][0]
+                        for page in (self.server.ask("page", text=etcd["text"])["text"], (self.folder / "report.html").read_text()))
+        for key in ("run", "causes", "bill", "incident", "clusters"):
+            self.assertEqual(ours[key], theirs[key], key)
+
+    def test_each_kind_of_fault_gives_the_film_of_its_command(self):
+        design = self.server.ask("design", text=re.sub(r"  load: .*\n", "", self.first["text"]))
+        last_of_each = {one["group"]: one["on"] for one in design["breakables"]}
+        self.assertEqual(last_of_each, {"Zone": "us-east-1/c", "Region": "us-east-1", "Node": "brokers-2", "Broker": "cluster/2", "Link": "us-east-1/b,us-east-1/c"})
+        for fault in last_of_each.values():
+            film = self.server.ask("film", text=design["text"], fault=fault, seconds=10)
+            self.nines(film["command"], design)
+            self.assertTrue(film["page"] == (self.folder / "film.html").read_text(), film["command"])
+        self.assertIn("no such place", self.server.refusal("film", text=design["text"], fault="us-east-1/d", seconds=10)[0]["what"])
+
+    def test_the_files_that_the_command_line_names_are_read_once(self):
+        self.nines("nines init public-cloud -o faults.yaml")
+        (self.folder / "log.csv").write_text("start,end,element\n0,100,members-0\n50,9000,members-1\n")
+        own = OWN_FILES + "faults: {trace: {file: log.csv}}\nsimulation: {replications: 2}\n"
+        (self.folder / "own.yaml").write_text(own)
+        with Server(str(self.folder / "own.yaml")) as server:
+            design = server.ask("design", text=server.ask("start")["text"], changes=changes(backups="1h"))
+            self.assertEqual((design["files"], design["command"]), (["faults.yaml", "log.csv"], "nines run design.yaml --method simulate"))
+            self.has_figures_of_its_command(design)
+            for name in ("faults.yaml", "log.csv"):
+                (self.folder / name).rename(self.folder / ("other-" + name))
+                self.assertIn("cannot open files", server.refusal("design", text=own.replace(name, "other-" + name))[0]["what"])
+            self.assertEqual(metrics_of(server.ask("design", text=design["text"])), metrics_of(design))
+
+    def test_the_command_line_may_name_helm_values(self):
+        (self.folder / "values.yaml").write_text(VALUES)
+        (self.folder / "gate.yaml").write_text("apiVersion: nines/v1\nkind: Scenario\nfrom: values.yaml\nregion: eu-central-1\nload: 20/s\n")
+        for file in ("values.yaml", "gate.yaml"):
+            with Server(file, folder=self.folder) as server:
+                text = server.ask("start")["text"]
+                design = server.ask("design", text=text)
+                self.assertNotIn("from:", design["text"])
+                self.assertEqual(metrics_of(design), json.loads(self.nines(f"nines run {file} --method exact --format json"))["metrics"])
+                self.assertIn("cannot open files", server.refusal("design", text=text.replace("values.yaml", "gate.yaml"))[0]["what"])
+
+
+if __name__ == "__main__":
+    unittest.main()
