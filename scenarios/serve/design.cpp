@@ -14,8 +14,15 @@
 namespace nines::scenarios::serve {
 namespace {
 
-Error file_refused(const Place& place) {
-  return {place, "the page cannot open files. Start 'nines serve FILE' with a scenario that names this file"};
+constexpr const char* file_refused = "the page cannot open files. Start 'nines serve FILE' with a scenario that names this file";
+
+// The reader takes the place of the disk. Catalogues that the start has are found by their paths before it is asked.
+Source::Loaded source_of(const SourceFile& file, const Source& start, SharedBasis basis) {
+  const auto reader = [start](const std::string& path, std::size_t) -> Result<std::string> {
+    if (const auto& trace = start.scenario().trace; trace && trace->file == path) return start.inputs().trace.value().text;
+    return fail(Place{}, file_refused);
+  };
+  return Source::of({.scenario = file, .catalogs = start.inputs().catalogs, .basis = std::move(basis), .reader = reader});
 }
 
 // The keys that decide what `from:` imports, in one line.
@@ -43,9 +50,8 @@ Result<OpenDesign> design_with_basis(const SourceFile& file, const Node& from, c
   const Inputs& first = start.inputs();
   if (!first.basis || import_keys_of(file) != import_keys_of(first.scenario))
     return fail(from.place, "the page cannot open files. Paste the Helm values themselves, or start 'nines serve FILE' with this scenario");
-  // This reports mistakes at the lines that the user wrote.
-  const auto scenario = read_scenario(file, first.basis.get(), start.catalogs(), {});
-  const auto whole = scenario ? rewritten(file.text, file.name, {}, "", first.basis.get(), &start.catalogs()) : fail(scenario.error());
+  if (const auto source = source_of(file, start, first.basis); !source) return fail(source.error().errors);  // At the lines that the user wrote.
+  const auto whole = rewritten(file.text, file.name, {}, "", first.basis.get(), &start.catalogs());
   auto design = whole ? open_design(*whole, start) : fail(whole.error());
   if (!design) return design;
   for (const Error& warning : first.basis->warnings) design->notes.push_back(warning.what);
@@ -62,28 +68,18 @@ Result<OpenDesign> open_design(const std::string& text, const Source& start) {
   if (!root) return fail(root.error());
   if (const Node* from = root->find("from")) return design_with_basis(file, *from, start);
 
+  auto source = source_of(file, start, nullptr);
+  if (!source) {
+    const Node* faults = root->find("faults");
+    const Node* trace = faults == nullptr ? nullptr : faults->find("trace");
+    for (Error& error : source.error().errors)  // The reader does not know where a trace is named.
+      if (error.place.file.empty() && trace != nullptr) error.place = trace->place;
+    return fail(source.error().errors);
+  }
   const std::vector<std::string> allowed = files_named_by(start);
-  Errors errors;
-  const auto check = [&](const std::string& path, const Place& place) {
-    if (std::find(allowed.begin(), allowed.end(), path) == allowed.end()) errors.push_back(file_refused(place));
-  };
-  for (const CatalogPath& named : catalog_paths(file, {})) check(named.path, named.place);
-  if (!errors.empty()) return fail(std::move(errors));
-  Inputs inputs{.scenario = file, .trace = start.inputs().trace, .catalogs = start.inputs().catalogs};
-  inputs.reader = [](const std::string&, std::size_t) -> Result<std::string> { return fail(Errors{file_refused({})}); };
-  auto catalogs = read_catalog_files(catalog_paths(file, {}), inputs);
-  if (!catalogs) return fail(catalogs.error().errors);
-  inputs.catalogs = std::move(*catalogs);
-
-  auto scenario = read_scenario(file, nullptr, *catalogs_with(embedded_catalogs(), inputs.catalogs), {});
-  if (!scenario) return fail(scenario.error());
-  if (const auto& trace = scenario->trace; trace && (!start.scenario().trace || start.scenario().trace->file != trace->file))
-    errors.push_back(file_refused(trace->place));
-  for (const Incident& incident : scenario->incidents)
-    if (!incident.arrivals.empty()) check(incident.arrivals, incident.arrivals_place);
-  if (!errors.empty()) return fail(std::move(errors));
-  auto source = Source::of(std::move(*scenario), std::move(inputs), {}, embedded_catalogs());
-  if (!source) return fail(source.error().errors);
+  for (const Incident& incident : source->scenario().incidents)
+    if (!incident.arrivals.empty() && std::find(allowed.begin(), allowed.end(), incident.arrivals) == allowed.end())
+      return fail(incident.arrivals_place, file_refused);
   return OpenDesign{std::move(*source)};
 }
 

@@ -6,20 +6,18 @@
 #include <new>
 #include <utility>
 
-#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "analysis/report/brief_answer.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/helm/helm_values.hpp"
 #include "scenarios/report/answer_parts.hpp"
-#include "scenarios/report/designs_json.hpp"
-#include "scenarios/report/page_data.hpp"
+#include "scenarios/report/tried.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/serve/faults.hpp"
 #include "scenarios/serve/limits.hpp"
-#include "scenarios/serve/point_text.hpp"
+#include "scenarios/serve/tiles.hpp"
 #include "scenarios/text/node.hpp"
 
 namespace nines::scenarios::serve {
@@ -85,14 +83,13 @@ class Exchange {
     const Scenario& scenario = source.scenario();
     const Evaluation evaluation = Evaluator().evaluate(source, maker().request);
     if (evaluation.method() == Request::Method::exact) step("Solving");
-    Findings found;
-    found.report = evaluation.report();
-    found.scenario = &scenario;
-    found.world = evaluation.world();
+    const analysis::Report& report = evaluation.report();
     if (!evaluation.broken().empty()) return fail(Place{}, "this is a bug of nines, please report it: " + evaluation.broken().front().what);
 
-    const analysis::Report& report = found.report;
     const std::vector<FieldValue> values = field_values(source, report.subject);
+    std::vector<NamePart> parts;
+    parts.reserve(values.size());
+    for (const FieldValue& value : values) parts.push_back({value.name, value.said});
     std::vector<std::string> notes = opened->notes;
     for (const Error& warning : scenario.warnings) notes.push_back(warning.what);
     const auto has_chart = check_helm_product(scenario);
@@ -103,23 +100,21 @@ class Exchange {
                 {"tiles", list_of(tiles_of(report), tile_json)},
                 {"brief", Json::parse(answer_json(analysis::brief_answer(report, {})))},
                 {"notes", list_of(notes, sentence_json)},
-                {"breakables", list_of(breakables_of(scenario, found.world), breakable_json)},
-                {"point", point_text(point_of(scenario, report, values))},
-                {"command", run_command(evaluation)},
+                {"breakables", list_of(breakables_of(scenario, evaluation.world()), breakable_json)},
+                {"point", tried_point(scenario, report, parts)},
+                {"command", run_command_of(evaluation, design_file)},
                 {"files", list_of(files_named_by(source), sentence_json)},
                 {"without_helm", has_chart ? "" : has_chart.error().front().what},
-                {"report", page_data({found}, nullptr)}};
+                {"report", quick_page_data(evaluation)}};
   }
 
   Result<Json> compare() {
-    std::vector<Point> points;
-    for (const Json& text : asked_.at("points")) points.push_back(read_point(text.get<std::string>()));
-    const auto shown = asked_.at("shown").get<std::size_t>(), pinned = asked_.at("pinned").get<std::size_t>();
-    if (points.size() > most_tried || shown >= points.size() || pinned >= points.size())
-      return fail(Place{}, fmt::format("the chart takes up to {} designs, among them the shown one and the pinned one", most_tried));
-    analysis::ShortAnswer answer;
-    answer.lines = differences(points[pinned], points[shown]);
-    return Json{{"differences", Json::parse(answer_json(answer)).at("lines")}, {"designs", Json::parse(designs_json(tried_designs(points, shown)))}};
+    std::vector<std::string> points;
+    for (const Json& text : asked_.at("points")) points.push_back(text.get<std::string>());
+    if (points.size() > most_tried) return fail(Place{}, "the chart takes up to " + std::to_string(most_tried) + " designs");
+    const auto compared = compare_tried(points, asked_.at("shown").get<std::size_t>(), asked_.at("pinned").get<std::size_t>());
+    if (!compared) return fail(Place{}, "these are not the points of designs");
+    return Json{{"differences", Json::parse(answer_json(compared->differences))}, {"designs", Json::parse(compared->designs)}};
   }
 
   Result<Json> film() {
@@ -137,7 +132,7 @@ class Exchange {
       if (const Json& given = asked_.at("values"); given.contains(field.name))
         values.push_back({field.name, given.at(field.name).get<std::string>()});
     const auto order = site_.read_advice(values);
-    const auto paper = order ? advice_paper_of(*order, maker()) : fail(order.error());
+    const auto paper = order ? advice_page_of(*order, maker()) : fail(order.error());
     if (!paper) return fail(paper.error());
     return Json{{"page", paper->page}, {"scenario", paper->scenario}, {"command", order->command + " -o decision.html"}};
   }
@@ -170,8 +165,8 @@ class Exchange {
   // `share` is the part of this step that is done; negative if that is not known.
   void step(const std::string& words, double share = -1) { reply_.send(json_line({{"progress", words}, {"share", share}})); }
 
-  Maker maker() {
-    Maker made{site_.version, site_.build, {.jobs = site_.jobs}, [this](const std::string& words) { step(words); }};
+  PageMaker maker() {
+    PageMaker made{site_.version, site_.build, design_file, {.jobs = site_.jobs}, [this](const std::string& words) { step(words); }};
     made.request.progress = [this](const Progress& progress) {
       const auto now = std::chrono::steady_clock::now();
       if (progress.of == 0 || now - last_progress_ < 250ms) return;

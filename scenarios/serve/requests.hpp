@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/report/whole_pages.hpp"
 #include "scenarios/run/source/source.hpp"
 #include "scenarios/serve/fields.hpp"
-#include "scenarios/serve/papers.hpp"
 #include "scenarios/serve/worker.hpp"
 
 namespace nines::scenarios::serve {

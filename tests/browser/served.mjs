@@ -2,7 +2,7 @@
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {createInterface} from 'node:readline';
-import {check} from './browser.mjs';
+import {check, texts} from './browser.mjs';
 
 // The server ends with this process.
 export async function start_server(...options) {
@@ -33,3 +33,12 @@ export async function settled(page) {
 }
 
 export const view_tab = (page, name) => page.getByRole('tab', {name, exact: true});
+export const tiles = page => texts(page, '.tiles .value');
+
+// Calls `act`, and stores the file that the page then saves. Returns its path.
+export async function saved_file(page, folder, act) {
+  const [download] = await Promise.all([page.waitForEvent('download'), act()]),
+    path = `${folder}/${download.suggestedFilename()}`;
+  await download.saveAs(path);
+  return path;
+}

@@ -2,8 +2,6 @@
 #include <utility>
 #include <vector>
 
-#include <boost/algorithm/string/replace.hpp>
-
 #include "analysis/report/words.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/load.hpp"
@@ -33,13 +31,19 @@ constexpr AskedOption asked_options[] = {{"profile", "Product", ""},
                                          {"rpo", "Data loss (RPO)", "1h"},
                                          {"rto", "Time to recover (RTO)", "4h"}};
 
+// The page has no options: "than --load" becomes "than the load".
+std::string help_on_page(std::string help) {
+  if (const std::size_t at = help.find("--"); at != std::string::npos) help.replace(at, 2, "the ");
+  return analysis::capitalized(std::move(help));
+}
+
 void add_advice_form(serve::Site& site) {
   for (const AskedOption& asked : asked_options) {
     const Option& option = *option_named(asked.option, bit(Command::advise));
     const bool is_product = option.value.words == "@profiles";
     site.advice_fields.push_back({.name = asked.option,
                                   .label = asked.label,
-                                  .help = analysis::capitalized(boost::algorithm::replace_all_copy(std::string(option.help), "--load", "the load")),
+                                  .help = help_on_page(option.help),
                                   .kind = is_product ? serve::FormField::Kind::choice : serve::FormField::Kind::text,
                                   .example = asked.example});
     site.advice_values.push_back(is_product ? serve::FieldValue{asked.option, Needs{}.profile, serve::product_choices(embedded_catalogs())}
@@ -48,7 +52,7 @@ void add_advice_form(serve::Site& site) {
 }
 
 // Reads the form as the options of `nines advise`.
-Result<serve::AdviceOrder> read_advice_form(const std::vector<serve::FieldValue>& values) {
+Result<AdviceOrder> read_advice_form(const std::vector<serve::FieldValue>& values) {
   Arguments arguments;
   arguments.command = Command::advise;
   const std::vector<Option> table = options_into(arguments);
@@ -59,7 +63,7 @@ Result<serve::AdviceOrder> read_advice_form(const std::vector<serve::FieldValue>
   }
   if (arguments.needs.region.empty()) errors.push_back({{"region", 0, 0}, "name a region or a city, such as eu-central-1 or frankfurt"});
   if (!errors.empty()) return fail(std::move(errors));
-  return serve::AdviceOrder{arguments.needs, arguments.canonical()};
+  return AdviceOrder{arguments.needs, arguments.canonical()};
 }
 
 }  // namespace

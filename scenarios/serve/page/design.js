@@ -79,7 +79,7 @@ function design_summary() {
     against.textContent = is_pinned ? 'This design is pinned. Change it to see the differences.' : `Compared with the pinned design (${tried_name(kept.pinned)})`;
     pin.setAttribute('aria-disabled', String(is_pinned));
     tiles.querySelectorAll('.change').forEach((node, i) => {
-      const {words, mark} = comparison.differences[i];
+      const {words, mark} = comparison.differences.lines[i];
       node.className = `change ${mark}`;
       node.textContent = is_pinned ? '' : tight(words);
     });

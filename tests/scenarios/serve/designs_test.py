@@ -117,7 +117,7 @@ class Served(unittest.TestCase):
         five, costly = self.changed(brokers=5), self.changed(region="sa-east-1")
         answer = self.server.ask("compare", points=[one["point"] for one in (self.first, five, costly)], shown=1, pinned=0)
         more = {name: metrics_of(five)[name]["value"] - metrics_of(self.first)[name]["value"] for name in ("throughput.healthy", "cost.month")}
-        throughput, cost = answer["differences"][2:]
+        throughput, cost = answer["differences"]["lines"][2:]
         self.assertAlmostEqual(float(throughput["words"].removesuffix("/s more")), more["throughput.healthy"], delta=0.5)
         self.assertEqual((cost["words"], cost["mark"], throughput["mark"]), (f"{more['cost.month']:.0f} USD more", "bad", "good"))
         self.assertEqual(answer["designs"]["dimensions"][0]["labels"], ["camunda-three-zones: 3 brokers", "5 brokers", "sa-east-1"])
@@ -150,7 +150,7 @@ class Served(unittest.TestCase):
         self.assertIn("no such place", self.server.refusal("film", text=design["text"], fault="us-east-1/d", seconds=10)[0]["what"])
 
     def test_the_files_that_the_command_line_names_are_read_once(self):
-        self.nines("nines init public-cloud -o faults.yaml")
+        self.nines("nines init faults/public-cloud -o faults.yaml")
         (self.folder / "log.csv").write_text("start,end,element\n0,100,members-0\n50,9000,members-1\n")
         own = OWN_FILES + "faults: {trace: {file: log.csv}}\nsimulation: {replications: 2}\n"
         (self.folder / "own.yaml").write_text(own)

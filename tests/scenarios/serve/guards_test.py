@@ -95,9 +95,10 @@ class Access(Guarded):
 
     def test_malformed_requests_are_refused(self):
         for name, body in (("start", b"{"), ("design", b"[]"), ("design", b'{"text": 3}'), ("design", b'{"text": "\xff"}'), ("film", b"{}"),
-                           ("compare", b'{"points": ["[1]"], "shown": 0, "pinned": 0}'), ("design", b"[" * 500_000)):
+                           ("design", b"[" * 500_000)):
             self.is_refused(400, "JSON", path="/api/" + name, body=body)
-        self.assertTrue(self.server.refusal("compare", points=[], shown=0, pinned=0))
+        for points in ([], ["[1]"], [""] * 201):
+            self.assertTrue(self.server.refusal("compare", points=points, shown=0, pinned=0))
         connection = self.server.connect()
         connection.sendall(b"hello\r\n\r\n")
         self.assertIn("400 Bad Request", rest_of(connection))
@@ -108,7 +109,7 @@ class Files(Guarded):
     def test_a_path_in_a_scenario_is_refused_at_its_line(self):
         (self.folder / "values.yaml").write_text("orchestration: {clusterSize: '3'}\n")
         (self.folder / "log.csv").write_text("start,end,element\n0,10,members-0\n")
-        subprocess.run([NINES, "init", "public-cloud", "-o", "faults.yaml", "--quiet"], cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
+        subprocess.run([NINES, "init", "faults/public-cloud", "-o", "faults.yaml", "--quiet"], cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
         for folder in ("", f"{self.folder}/", "missing/"):
             for line in ("from: %svalues.yaml", "catalogs: {faults: %sfaults.yaml}", "catalogs: {files: [%sfaults.yaml]}",
                          "faults: {trace: {file: %slog.csv}}", "incidents: {one: {script: [{at: 1s, fault: stop, on: leader}], load: {trace: %slog.csv}}}"):
@@ -178,7 +179,7 @@ class Sizes(Guarded):
         before = self.server.descriptors()
         idle = [self.server.connect() for _ in range(200)]
         self.answers()
-        self.assertLessEqual(self.server.descriptors(), before + 64)
+        self.assertLessEqual(self.server.descriptors(), before + 64 + 2)  # A worker has a pipe.
         for one in idle:
             one.close()
 

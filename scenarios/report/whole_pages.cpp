@@ -1,4 +1,4 @@
-#include "scenarios/serve/papers.hpp"
+#include "scenarios/report/whole_pages.hpp"
 
 #include <memory>
 #include <utility>
@@ -13,13 +13,12 @@
 #include "scenarios/report/page_data.hpp"
 #include "scenarios/report/paper.hpp"
 #include "scenarios/report/sweep_designs.hpp"
-#include "scenarios/serve/design.hpp"
 #include "scenarios/sweep/result.hpp"
 
-namespace nines::scenarios::serve {
+namespace nines::scenarios {
 namespace {
 
-Result<Findings> all_findings(const Source& source, const Maker& maker) {
+Result<Findings> all_findings(const Source& source, const PageMaker& maker) {
   maker.on_step("Finding the causes of downtime");
   const Evaluation evaluation = Evaluator().evaluate(source, maker.request);
   Outcome outcome;
@@ -27,7 +26,7 @@ Result<Findings> all_findings(const Source& source, const Maker& maker) {
   if (!outcome.broken.empty()) return fail(Place{}, "this is a bug of nines, please report it: " + outcome.broken.front().what);
   found.report.provenance.version = maker.version;
   found.report.provenance.build = maker.build;
-  found.commands = {run_command(evaluation), fmt::format("nines explain {}", design_file)};
+  found.commands = {run_command_of(evaluation, maker.file), fmt::format("nines explain {}", maker.file)};
   return found;
 }
 
@@ -42,15 +41,25 @@ Designs advised_designs(Adviser& adviser, const Advice& advice, const analysis::
 
 }  // namespace
 
-std::string run_command(const Evaluation& evaluation) { return fmt::format("nines run {} --method {}", design_file, word(evaluation.method())); }
+std::string run_command_of(const Evaluation& evaluation, const std::string& file) {
+  return fmt::format("nines run {} --method {}", file, word(evaluation.method()));
+}
 
-Result<std::string> report_page_of(const Source& source, const Maker& maker) {
+std::string quick_page_data(const Evaluation& evaluation) {
+  Findings found;
+  found.report = evaluation.report();
+  found.scenario = &evaluation.scenario();
+  found.world = evaluation.world();
+  return page_data({found}, nullptr);
+}
+
+Result<std::string> report_page_of(const Source& source, const PageMaker& maker) {
   const auto found = all_findings(source, maker);
   if (!found) return fail(found.error());
   return analysis::page("report", page_data({*found}, nullptr));
 }
 
-Result<AdvicePaper> advice_paper_of(const AdviceOrder& order, const Maker& maker) {
+Result<AdvicePage> advice_page_of(const AdviceOrder& order, const PageMaker& maker) {
   const auto adviser = Adviser::of(order.needs, embedded_catalogs(), maker.request.jobs);
   if (!adviser) return fail(adviser.error());
   maker.on_step("Searching " + analysis::grouped((*adviser)->space().points()) + " designs");
@@ -64,11 +73,11 @@ Result<AdvicePaper> advice_paper_of(const AdviceOrder& order, const Maker& maker
   from.scenario = "advice";
   from.question = "Which cluster meets the requirements?";
   const Designs designs = advised_designs(**adviser, advice, from);
-  const auto source = Source::of({.scenario = {design_file, advice.scenario}});
+  const auto source = Source::of({.scenario = {maker.file, advice.scenario}});
   auto found = source ? all_findings(*source, maker) : fail(source.error().errors);
   if (!found) return fail(found.error());
-  found->commands.insert(found->commands.begin(), order.command + " --write " + design_file);
-  return AdvicePaper{analysis::page("report", page_data({*found}, &designs)), advice.scenario};
+  found->commands.insert(found->commands.begin(), order.command + " --write " + maker.file);
+  return AdvicePage{analysis::page("report", page_data({*found}, &designs)), advice.scenario};
 }
 
-}  // namespace nines::scenarios::serve
+}  // namespace nines::scenarios

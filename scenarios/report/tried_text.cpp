@@ -1,11 +1,11 @@
-#include "scenarios/serve/point_text.hpp"
+#include "scenarios/report/tried_text.hpp"
 
 #include <algorithm>
 #include <optional>
 
 #include <nlohmann/json.hpp>
 
-namespace nines::scenarios::serve {
+namespace nines::scenarios {
 namespace {
 
 using Json = nlohmann::ordered_json;
@@ -22,23 +22,8 @@ Enum enum_at(const Json& list, std::size_t i, Enum last) {
   return static_cast<Enum>(std::clamp(list.at(i).get<int>(), 0, static_cast<int>(last)));
 }
 
-}  // namespace
-
-std::string point_text(const Point& point) {
-  Json parts = Json::array(), metrics = Json::array(), alarms = Json::array(), limits = Json::array();
-  for (const Choice& part : point.parts) parts.push_back({part.value, part.text});
-  for (const analysis::Metric& one : point.row.metrics)
-    metrics.push_back({one.name, one.unit, optional_json(one.value), optional_json(one.low), optional_json(one.high), optional_json(one.band_low),
-                       optional_json(one.band_high), one.exact, std::string(key_of(one.origin))});
-  for (const analysis::Alarm& alarm : point.row.alarms) alarms.push_back({std::string(key_of(alarm.kind)), alarm.text});
-  for (const DesignLimit& one : point.row.limits) limits.push_back({static_cast<int>(one.kind), one.metric, one.is_minimum, one.value, one.currency});
-  const Json all = Json::array({point.scenario, static_cast<int>(point.row.expectations), parts, metrics, alarms, limits});
-  return all.dump(-1, ' ', false, Json::error_handler_t::replace);
-}
-
-Point read_point(const std::string& text) {
-  const Json all = Json::parse(text);
-  Point point{.scenario = text_at(all, 0), .parts = {}, .row = {}};
+TriedDesign tried_from(const Json& all) {
+  TriedDesign point{.scenario = text_at(all, 0), .parts = {}, .row = {}};
   point.row.expectations = enum_at(all, 1, analysis::SweepVerdict::undecided);
   for (const Json& part : all.at(2)) point.parts.push_back({text_at(part, 0), text_at(part, 1)});
   for (const Json& one : all.at(3))
@@ -59,4 +44,26 @@ Point read_point(const std::string& text) {
   return point;
 }
 
-}  // namespace nines::scenarios::serve
+}  // namespace
+
+std::string tried_text(const TriedDesign& point) {
+  Json parts = Json::array(), metrics = Json::array(), alarms = Json::array(), limits = Json::array();
+  for (const NamePart& part : point.parts) parts.push_back({part.field, part.words});
+  for (const analysis::Metric& one : point.row.metrics)
+    metrics.push_back({one.name, one.unit, optional_json(one.value), optional_json(one.low), optional_json(one.high), optional_json(one.band_low),
+                       optional_json(one.band_high), one.exact, std::string(key_of(one.origin))});
+  for (const analysis::Alarm& alarm : point.row.alarms) alarms.push_back({std::string(key_of(alarm.kind)), alarm.text});
+  for (const DesignLimit& one : point.row.limits) limits.push_back({static_cast<int>(one.kind), one.metric, one.is_minimum, one.value, one.currency});
+  const Json all = Json::array({point.scenario, static_cast<int>(point.row.expectations), parts, metrics, alarms, limits});
+  return all.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+std::optional<TriedDesign> read_tried(const std::string& text) {
+  try {
+    return tried_from(Json::parse(text));
+  } catch (const Json::exception&) {
+    return std::nullopt;
+  }
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,22 @@
+// One of the designs of tried.hpp, and its text.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/report/designs.hpp"
+#include "scenarios/report/tried.hpp"
+
+namespace nines::scenarios {
+
+struct TriedDesign {
+  std::string scenario;  // Its name.
+  std::vector<NamePart> parts;
+  DesignRow row;  // Without `values`.
+};
+
+std::string tried_text(const TriedDesign& point);
+std::optional<TriedDesign> read_tried(const std::string& text);  // Absent if the text has another shape.
+
+}  // namespace nines::scenarios

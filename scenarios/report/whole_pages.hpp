@@ -1,0 +1,40 @@
+// The pages of a design and of an advice in one call each, without files. `nines serve` uses them.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "scenarios/advise/needs.hpp"
+#include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/source/source.hpp"
+#include "sim/base/result.hpp"
+
+namespace nines::scenarios {
+
+struct PageMaker {
+  std::string version, build;  // Of the program.
+  std::string file;            // The name of the scenario in the commands of a page.
+  Request request;
+  std::function<void(const std::string& step)> on_step;
+};
+
+std::string run_command_of(const Evaluation& evaluation, const std::string& file);  // It gives the figures of the evaluation.
+
+// The data of a report's page without what takes longer than the answer: causes, bill and incident.
+std::string quick_page_data(const Evaluation& evaluation);
+
+Result<std::string> report_page_of(const Source& source, const PageMaker& maker);
+
+struct AdviceOrder {
+  Needs needs;
+  std::string command;  // The same as a line for a shell.
+};
+
+struct AdvicePage {
+  std::string page;
+  std::string scenario;  // Of the recommended design, or of the nearest miss.
+};
+
+Result<AdvicePage> advice_page_of(const AdviceOrder& order, const PageMaker& maker);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,101 @@
+// Texts, mistakes and cancelled requests on the page of `nines serve`: node serve_edits.mjs FOLDER.
+import {readFileSync} from 'node:fs';
+import {check, check_accessibility, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
+import {open_served, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
+
+const browser = await launch(),
+  page = await open_served(browser, await start_server(), {motion: 'no-preference'}),
+  button = name => page.getByRole('button', {name, exact: true}),
+  field = name => page.locator('#design').getByLabel(name, {exact: true}),
+  done = async action => action.then(() => settled(page));
+const set = (name, value) => field(name).fill(value).then(() => field(name).press('Enter'));
+
+// A new request cancels the previous one, and so does the button.
+const first = await tiles(page);
+await set('Partitions', '3000');
+await button('Cancel').waitFor();
+await Promise.all([page.waitForEvent('requestfailed'), set('Partitions', '2')]);
+await settled(page);
+await shows(page, '#design h1', /2 partitions/);
+await set('Partitions', '3000');
+await done(button('Cancel').click());
+is(page, await field('Partitions').inputValue(), '2', 'the field after Cancel');
+
+// A mistake is shown at its field, and the design stays.
+await done(set('Load', 'plenty'));
+await shows(page, '#design-load-about', /Expected a rate .* not 'plenty'/);
+is(page, await field('Load').inputValue(), '100/s', 'the load after a mistake');
+
+// Going back restores the values that moved with a field, and adds no point.
+await done(set('Regions', '2'));
+is(page, await field('Brokers').inputValue(), '4', 'brokers in two regions');
+await done(set('Regions', '1'));
+is(page, [await field('Brokers').inputValue(), await page.locator('.tried tbody tr').count()], ['3', 3], 'brokers and designs');
+
+// The pin moves, and a point of the chart opens its design.
+await done(button('Pin this design').click());
+await done(page.locator('.tried .panel').first().locator('[data-row="0"]').click());
+is(page, await tiles(page), first, 'the first design');
+await shows(page, '.pinning', /2 partitions/);
+await done(button('Forget the others').click());
+is(page, await page.locator('.tried tbody tr').count(), 2, 'designs that are kept');
+
+// Other products have their own nouns, and several clusters have no fields.
+await done(field('Start from').selectOption('etcd-three-zones'));
+is(page, await field('Members').inputValue(), '3', 'members of etcd');
+await done(field('Start from').selectOption('camunda-management-three'));
+await shows(page, '#design .sidebar .hint:visible', /several clusters/);
+await check_layout(page);
+
+// Pasted values are imported, and the browser keeps none of their secrets.
+await button('Paste…').click();
+await page.locator('dialog textarea').fill('orchestration:\n  clusterSize: "4"\n  env: [{name: PASSWORD, value: hunter2}]\n');
+await check_accessibility(page);
+await done(button('Open').click());
+await shows(page, '#design h1', /4 brokers/);
+check(!(await page.evaluate(() => JSON.stringify(sessionStorage))).includes('hunter2'), 'the browser keeps a secret');
+
+// Errors of the text are at their lines, an edit survives a reload, and markup stays text.
+const markup = `<img src=x onerror=alert(1)></script><b id=planted>&amp;`,
+  editor = page.locator('#take textarea');
+const scenario = more => `apiVersion: nines/v1
+kind: Scenario
+metadata: {name: marked, question: "${markup}"}
+topology:
+  regions: [{name: here, zones: [a, b, c]}]
+  nodePools: {members: {zones: here/*, nodes: 3}}
+cluster: {profile: etcd-3.6, brokers: 3, replication: 3}
+${more}`;
+await view_tab(page, 'Take it away').click();
+await editor.fill(scenario(`"${markup}": 1`));
+await page.reload();
+await settled(page);
+await done(button('Apply').click());
+is(page, await page.locator('#take .gutter div').evaluateAll(all => all.flatMap((line, i) => (line.className === 'wrong' ? [i + 1] : []))), [8], 'marked lines');
+await shows(page, '#take .errors p', /Unknown key '<img src=x/);
+await button('Line 8').click();
+is(page, await editor.evaluate(area => area.value.slice(area.selectionStart, area.selectionEnd)), `"${markup}": 1`, 'the selected line');
+await editor.fill(scenario(''));
+await done(editor.press('Control+Enter'));
+is(page, await texts(page, '#take .errors p'), [], 'errors after the correction');
+is(page, await texts(page, '.whole-answer .hint'), [`marked: ${markup}`], 'the question');
+is(page, readFileSync(await saved_file(page, process.argv[2], () => button('Save the scenario').click()), 'utf8'), scenario(''), 'the saved text');
+await view_tab(page, 'Design').click();
+await done(set('Load', markup));
+await shows(page, '#design-load-about', /<img src=x/);
+await view_tab(page, 'Advise').click();
+await page.getByLabel('Region or city').fill(markup);
+await done(button('Get advice').click());
+await shows(page, '#advise .errors', /<img src=x/);
+
+// The film plays by itself, and pauses when it is out of sight.
+await view_tab(page, 'Break it').click();
+await button('Link a – b').click();
+const play = page.frameLocator('#break iframe').locator('#play');
+await play.filter({hasText: 'Pause'}).waitFor();
+await view_tab(page, 'Design').click();
+is(page, await play.textContent(), 'Play', 'the hidden film');
+for (const frame of page.frames()) is(page, await frame.locator('img, #planted').count(), 0, 'elements from the markup');
+
+await browser.close();
+finish();
