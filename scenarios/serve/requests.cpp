@@ -92,13 +92,15 @@ class Exchange {
     for (const FieldValue& value : values) parts.push_back({value.name, value.said});
     std::vector<std::string> notes = opened->notes;
     for (const Error& warning : scenario.warnings) notes.push_back(warning.what);
+    // The terminal's last line takes room from the others. With it, the page has the same lines.
+    const analysis::ShortAnswer brief = analysis::brief_answer(report, {std::string("Why: nines explain ") + design_file, "All figures: --full"});
     const auto has_chart = check_helm_product(scenario);
     return Json{{"text", opened->text()},
                 {"id", identity_of(source)},
                 {"title", analysis::title_of(scenario.clusters.size() == 1 ? values.front().said : scenario.metadata.name, report.subject)},
                 {"values", list_of(values, value_json)},
                 {"tiles", list_of(tiles_of(report), tile_json)},
-                {"brief", Json::parse(answer_json(analysis::brief_answer(report, {})))},
+                {"brief", Json::parse(answer_json(brief))},
                 {"notes", list_of(notes, sentence_json)},
                 {"breakables", list_of(breakables_of(scenario, evaluation.world()), breakable_json)},
                 {"point", tried_point(scenario, report, parts)},
@@ -120,7 +122,6 @@ class Exchange {
   Result<Json> film() {
     const auto opened = open_design(text_at("text"), site_.start);
     if (!opened) return fail(opened.error());
-    step("Simulating every command");
     const auto broken = breakage_of(opened->source, text_at("fault"), std::chrono::seconds(asked_.at("seconds").get<int>()));
     if (!broken) return fail(broken.error());
     return Json{{"page", broken->film}, {"answer", Json::parse(answer_json(broken->answer))}, {"command", broken->command}};

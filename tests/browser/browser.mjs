@@ -93,16 +93,18 @@ export async function check_accessibility(page) {
     check(false, `${page.title_of_test}: ${id}: ${help}: ${nodes[0].html.slice(0, 200)} (${nodes.length} times)`);
 }
 
-// Every control can be reached with the Tab key.
-export async function check_keyboard(page) {
-  const controls = await page.evaluate(() => {
+// Every control can be reached with the Tab key, except those that match the selector `by_arrows`.
+export async function check_keyboard(page, by_arrows = ':not(*)') {
+  const controls = await page.evaluate(others => {
     document.activeElement.blur();
-    const all = [...document.querySelectorAll('a[href], button, select, input, summary, [tabindex="0"]')].filter(one => one.checkVisibility());
+    const all = [...document.querySelectorAll('a[href], button, select, input, textarea, summary, [tabindex="0"]')].filter(
+      one => one.checkVisibility() && !one.matches(others),
+    );
     window.reached = new Set();
     document.addEventListener('focusin', event => window.reached.add(event.target));
     window.controls = all;
     return all.length;
-  });
+  }, by_arrows);
   for (let i = 0; i < controls + 2; ++i) await page.keyboard.press('Tab');
   const missed = await page.evaluate(() => window.controls.filter(one => !window.reached.has(one)).map(one => one.outerHTML.slice(0, 120)));
   check(controls > 0 && missed.length === 0, `${page.title_of_test}: Tab does not reach ${missed.length} of ${controls} controls: ${missed[0]}`);

@@ -1,5 +1,6 @@
 // Takes the pictures of the manual: node pictures.mjs FOLDER. pictures.sh writes the pages into that folder, and takes the pictures from it.
 import {finish, launch, open} from './browser.mjs';
+import {open_served, settled, start_server} from './served.mjs';
 
 const folder = process.argv[2],
   browser = await launch();
@@ -23,6 +24,16 @@ const decision = await open(browser, `${folder}/decision.html`, {width: 794});
 await decision.emulateMedia({media: 'print'});
 await decision.locator('#paper .sheet').first().evaluate(sheet => (sheet.style.padding = '12mm'));
 await decision.locator('#paper .sheet').first().screenshot({path: `${folder}/paper.png`});
+
+// The page of nines serve after a few changes.
+const served = await open_served(browser, await start_server(), {width: 1280});
+for (const [name, value] of [['Brokers', '5'], ['Replicas', '5'], ['Partitions', '5']]) {
+  await served.getByRole('spinbutton', {name}).fill(value);
+  await served.getByRole('spinbutton', {name}).blur();
+  await settled(served);
+}
+const bottom = await served.locator('.tried .figure').evaluate(figure => figure.getBoundingClientRect().bottom + scrollY);
+await served.screenshot({path: `${folder}/serve.png`, fullPage: true, clip: {x: 0, y: 0, width: 1280, height: bottom + 8}});
 
 await browser.close();
 finish();

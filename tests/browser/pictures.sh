@@ -1,7 +1,8 @@
 #!/bin/sh
-# Renews sweep.png, report.png and paper.png in scenarios/guide, and the sample data of the report. $NINES is the path of the program.
+# Renews sweep.png, report.png, paper.png and serve.png in scenarios/guide, and the sample data of the report. $NINES is the path of the program.
 set -e
 NINES=$(realpath "${NINES:?the path of the program}")
+export NINES
 NINES_SOURCE_DIR=$(realpath "$(dirname "$0")/../..")
 NINES_BINARY_DIR=$(dirname "$NINES")
 . "$NINES_SOURCE_DIR/tests/browser/prepare.sh"
@@ -17,7 +18,7 @@ node "$NINES_SOURCE_DIR/tests/browser/pictures.mjs" "$folder"
 /usr/bin/python3 - "$NINES_SOURCE_DIR/scenarios/guide" <<'PY'
 import sys
 from PIL import Image
-for name in ("sweep.png", "report.png", "paper.png"):
+for name in ("sweep.png", "report.png", "paper.png", "serve.png"):
     Image.open(name).convert("RGB").quantize(256, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE).save(f"{sys.argv[1]}/{name}", optimize=True)
 PY
 sed -n "s/.*id=\"data\">\(.*\)<.script>$/document.getElementById('data').textContent = JSON.stringify(\1);/p" sweep.html \

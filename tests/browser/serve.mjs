@@ -109,7 +109,7 @@ async function check_all_views(page) {
       await check_layout(page);
       if ((width === 400) === (theme === 'dark')) await check_accessibility(page);
     }
-    if (name === 'Design' || name === 'Take it away') await check_keyboard(page);
+    if (name === 'Design' || name === 'Take it away') await check_keyboard(page, '[role=tab][aria-selected=false], .stepper button');
   }
 }
 

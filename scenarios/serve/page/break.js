@@ -54,7 +54,7 @@ function break_view() {
     show_errors(errors);
     refill(stage, el('p', {class: 'empty'}, chosen() ? 'Simulating the failure…' : 'Choose what fails. The film shows it second by second, under the load of the design.'));
     if (!chosen()) return;
-    const result = await ask('film', {text: kept.shown.text, fault: kept.fault.on, seconds: kept.fault.seconds}, 'Simulating');
+    const result = await ask('film', {text: kept.shown.text, fault: kept.fault.on, seconds: kept.fault.seconds}, 'Simulating every command');
     if (result.cancelled === 'by another request') return;
     show_errors(errors, result.errors);
     if (!result.answer) return refill(stage);

@@ -69,7 +69,7 @@ function design_summary() {
     refill(tiles, shown.tiles.map(tile));
     refill(
       remarks,
-      alarms(shown.brief.alarms),
+      alarms(shown.brief.alarms.filter(alarm => alarm !== text)),
       shown.notes.length > 0 &&
         el('details', null, el('summary', null, counted(shown.notes.length, 'note', 'notes') + ' on the scenario'), shown.notes.map(note => verbatim('p', null, sentence(note)))),
     );
@@ -114,7 +114,7 @@ function design_view() {
   when('shown', () => {
     summary.hidden = results.hidden = false;
     refill(picture, design_picture());
-    refill(whole_answer, el('h2', null, 'The whole answer'), found.question && verbatim('p', {class: 'hint'}, `${found.name}: ${found.question}`), lines(kept.shown.brief.lines));
+    refill(whole_answer, el('h2', null, 'The answer in words'), found.question && verbatim('p', {class: 'hint'}, `${found.name}: ${found.question}`), lines(kept.shown.brief.lines));
   });
   return {node: el('div', {class: 'with-sidebar design'}, summary, design_sidebar(), results), enter: settle};
 }

@@ -10,7 +10,8 @@ function tried_table(scene) {
   function line(row) {
     const {id} = tried_of(row),
       name = name_of(row),
-      pin = {class: 'link', 'data-key': `pin ${id}`, 'aria-pressed': String(id === kept.pinned), 'aria-label': `Pin ${name}`};
+      pin_word = id === kept.pinned ? 'Pinned' : 'Pin',
+      pin = {class: id === kept.pinned ? 'link pinned' : 'link', 'data-key': `pin ${id}`, 'aria-label': `${pin_word} ${name}`};
     return el(
       'tr',
       {class: row === chosen_row && 'chosen'},
@@ -18,7 +19,7 @@ function tried_table(scene) {
       el('td', {class: 'name'}, verbatim('button', {type: 'button', class: 'link', 'data-key': `open ${id}`, onclick: () => open_tried(row)}, name)),
       metrics.map(one => el('td', {class: 'right'}, one.cell(row))),
       el('td', {class: row.verdict === 'failed' || !row.works ? 'short bad' : 'short'}, row.works ? verdict_words[row.verdict] : 'Ruled out'),
-      el('td', null, action(id === kept.pinned ? 'Pinned' : 'Pin', () => change_tried({pinned: id}), pin)),
+      el('td', null, action(pin_word, () => change_tried({pinned: id}), pin)),
     );
   }
   const plain = title => el('th', {scope: 'col'}, title),

@@ -9,7 +9,7 @@ import subprocess
 import time
 import urllib.parse
 
-NINES = os.environ["NINES"]
+NINES = os.environ.get("NINES", "nines")
 
 
 class Server:
