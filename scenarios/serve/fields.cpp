@@ -20,10 +20,10 @@ namespace nines::scenarios::serve {
 namespace {
 
 struct FieldRow {
-  const char *name, *label;
-  FormField::Kind kind;
-  const char *definition, *key;  // Its place in the schema.
-  int most = 0;                  // For a count whose key is a list.
+  const char *name = "", *label = "";
+  FormField::Kind kind = FormField::Kind::text;
+  const char *definition = "", *key = "";  // Its place in the schema.
+  int most = 0;                            // For a count whose key is a list.
   const char* example = "";
 };
 constexpr FieldRow field_rows[] = {

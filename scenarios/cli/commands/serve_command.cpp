@@ -18,7 +18,7 @@ constexpr const char* first_example = "camunda-three-zones";
 
 // The options of `nines advise` that the page asks for. None of them may name a file.
 struct AskedOption {
-  const char *option, *label, *example, *first_value = "";
+  const char *option = "", *label = "", *example = "", *first_value = "";
 };
 constexpr AskedOption asked_options[] = {{"profile", "Product", ""},
                                          {"region", "Region or city", "frankfurt", "frankfurt"},

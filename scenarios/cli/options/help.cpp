@@ -115,7 +115,7 @@ std::string help_text(std::size_t columns) {
   out += paragraph(
       "Exit codes: 0 fine, 1 internal error, 2 usage, 3 scenario invalid, 4 expectation failed, 5 second scenario is worse, 6 interrupted, "
       "7 expectation undecided, 8 input or output cannot be read or written.");
-  return out + "\nexample: nines run camunda-three-zones\n";
+  return out + "example: nines run camunda-three-zones\n";
 }
 
 std::string help_text(Command command, std::size_t columns) {

@@ -13,7 +13,6 @@ function paste_dialog() {
     el('div', {class: 'buttons'}, action('Open', apply, {class: 'action main'}), action('Close', () => dialog.close())),
   );
   editor.base('');
-  when('answered', ({origin, errors, cancelled}) => origin === 'paste' && (errors || cancelled ? editor.mark(errors) : editor.discard()));
   return dialog;
 }
 
@@ -30,7 +29,7 @@ function design_sidebar() {
     errors = error_box();
   form.show([]);
   when('shown', () => {
-    if (!kept.wanted) form.show(kept.shown.values);
+    form.show(kept.shown.values);
     several.hidden = found.clusters.length === 1;
   });
   when('answered', ({origin, changes, errors: all = []}) => {

@@ -1,7 +1,7 @@
 'use strict';
 // A box for YAML, with line numbers and with errors at their lines. What is typed there survives a reload.
 
-// `apply` is called for Ctrl+Enter. `base` of the result sets the text that the box has while nothing is typed.
+// `name` is the origin of its requests. `apply` is called for Ctrl+Enter. `base` of the result sets the text that the box has while nothing is typed.
 function text_editor(name, label, apply, on_draft) {
   const area = el('textarea', {'aria-label': label, spellcheck: 'false', wrap: 'off', autocapitalize: 'off', autocomplete: 'off'}),
     gutter = el('div', {class: 'gutter', 'aria-hidden': 'true'}),
@@ -38,13 +38,13 @@ function text_editor(name, label, apply, on_draft) {
     keep({drafts: {...kept.drafts, [name]: area.value === base ? undefined : area.value}});
     draw();
   });
+  // What was typed while the server worked stays.
+  when('answered', ({origin, text, errors, cancelled}) => origin === name && (errors || cancelled || text !== area.value ? mark(errors) : discard()));
   area.addEventListener('scroll', () => (gutter.scrollTop = area.scrollTop));
   area.addEventListener('keydown', event => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && apply());
   return {
     node: el('div', null, el('div', {class: 'editor'}, gutter, area), list),
     text: () => area.value,
-    focus: () => area.focus(),
-    mark,
     discard,
     base(text) {
       base = text;

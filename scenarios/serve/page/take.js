@@ -24,7 +24,7 @@ function take_view() {
 
   const apply = () => open_design({text: editor.text()}, 'editor'),
     state = el('span', {class: 'hint'}),
-    editor = text_editor('scenario', 'The text of the scenario', apply, has_draft => {
+    editor = text_editor('editor', 'The text of the scenario', apply, has_draft => {
       state.textContent = has_draft ? 'Your edits are not applied yet, and the files above lack them.' : '';
     }),
     figures = el('p', {class: 'figures', 'aria-live': 'polite'});
@@ -40,7 +40,6 @@ function take_view() {
     show_errors(errors);
     editor.base(shown.text);
   });
-  when('answered', ({origin, errors: all, cancelled}) => origin === 'editor' && (all || cancelled ? editor.mark(all) : editor.discard()));
   const node = el(
     'div',
     {class: 'take'},

@@ -2,7 +2,7 @@
 # Help fits the width of the terminal, `nines init` writes a valid scenario, and `nines schema` and `nines list` print valid JSON.
 . "$(dirname "$0")/common.sh"
 
-for command in "" run incident explain compare sweep advise report replay merge submit import cost fuzz fit validate list init schema completion manual version help; do
+for command in "" run incident explain compare sweep advise report serve replay merge submit import cost fuzz fit validate list init schema completion manual version help; do
   expect 0 "help $command" env -u COLUMNS "$NINES" help $command
   [ "$(wc -L <out)" -le 80 ] || fail "help $command is wider than 80 columns"
   says out "xample:"

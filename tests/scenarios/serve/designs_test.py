@@ -39,6 +39,10 @@ def metrics_of(design):
     return json.loads(design["report"])["answers"][0]["run"]["metrics"]
 
 
+def data_of(page):
+    return json.loads(re.search('id="data">(.*?)</script>', page)[1])
+
+
 class Served(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -134,10 +138,19 @@ class Served(unittest.TestCase):
         self.assertIn(self.server.ask("helm", text=self.first["text"])["text"], (self.folder / "nines-values.yaml").read_text())
         etcd = self.server.ask("design", library="etcd-three-zones")
         self.nines("nines report design.yaml -o report.html", etcd)
-        ours, theirs = (json.loads(re.search('id="data">(.*?)</script>', page)[1])["answers"][0]
-                        for page in (self.server.ask("page", text=etcd["text"])["text"], (self.folder / "report.html").read_text()))
+        ours, theirs = (data_of(page)["answers"][0] for page in (self.server.ask("page", text=etcd["text"])["text"], (self.folder / "report.html").read_text()))
         for key in ("run", "causes", "bill", "incident", "clusters"):
             self.assertEqual(ours[key], theirs[key], key)
+
+    def test_the_advice_is_that_of_its_command(self):
+        _, lines = self.server.lines("advice", values={"profile": "etcd-3.6", "region": "frankfurt", "load": "200/s", "uptime": "99.9%", "budget": ""})
+        self.assertRegex(lines[0]["progress"], r"Searching [\d,]+ designs")
+        advice = lines[-1]["answer"]
+        self.nines(advice["command"] + " --write advice.yaml")
+        ours, theirs = data_of(advice["page"]), data_of((self.folder / "decision.html").read_text())
+        self.assertEqual(ours["paper"], theirs["paper"])
+        self.assertEqual(ours["designs"]["rows"], theirs["designs"]["rows"])
+        self.assertIn(advice["scenario"], (self.folder / "advice.yaml").read_text())
 
     def test_each_kind_of_fault_gives_the_film_of_its_command(self):
         design = self.server.ask("design", text=re.sub(r"  load: .*\n", "", self.first["text"]))
@@ -152,7 +165,7 @@ class Served(unittest.TestCase):
     def test_the_files_that_the_command_line_names_are_read_once(self):
         self.nines("nines init faults/public-cloud -o faults.yaml")
         (self.folder / "log.csv").write_text("start,end,element\n0,100,members-0\n50,9000,members-1\n")
-        own = OWN_FILES + "faults: {trace: {file: log.csv}}\nsimulation: {replications: 2}\n"
+        own = OWN_FILES + "faults: {trace: {file: log.csv, window: 1year}}\nsimulation: {replications: 2}\n"
         (self.folder / "own.yaml").write_text(own)
         with Server(str(self.folder / "own.yaml")) as server:
             design = server.ask("design", text=server.ask("start")["text"], changes=changes(backups="1h"))

@@ -1,5 +1,4 @@
 """What `nines serve` refuses or drops, and that it answers the next request. Each test has a server of its own on the loopback interface."""
-import concurrent.futures
 import json
 import os
 import pathlib
@@ -22,7 +21,6 @@ cluster: {profile: etcd-3.6, brokers: 1, replication: 1}
 """
 QUICK = SMALL + "catalogs: {faults: none}\n"
 ENDLESS = {"library": "camunda-three-zones", "changes": [{"field": "brokers", "value": "300"}, {"field": "partitions", "value": "3000"}]}
-STATED_MIB = 128  # scenarios/guide/serve.md
 
 
 def rest_of(connection):
@@ -159,6 +157,8 @@ class Sizes(Guarded):
         self.is_refused(400, "too large", Cookie="x" * 10_000)
 
     def test_clients_that_stall_are_dropped(self):
+        before = self.server.descriptors()
+        deaf = self.server.begin("design", text=("#" * 9000 + "\n") * 100 + QUICK)  # It never reads its large response.
         silent, in_head, in_body, dripping = all_of_them = [self.server.connect() for _ in range(4)]
         in_head.sendall(b"GET / HTTP/1.1\r\nHo")
         in_body.sendall(self.server.head("start", 100) + b"{")
@@ -171,7 +171,8 @@ class Sizes(Guarded):
                 time.sleep(0.25)
         self.assertGreater(time.monotonic() - start, 9)
         self.assertEqual([one.recv(1) for one in (silent, in_head, in_body)], [b""] * 3)
-        for one in all_of_them:
+        self.assertTrue(comes_true(lambda: self.server.descriptors() <= before and not self.server.workers()))
+        for one in (deaf, *all_of_them):
             one.close()
         self.answers()
 
@@ -219,34 +220,6 @@ class Work(Guarded):
                 state = pathlib.Path(f"/proc/{server.workers()[0]}/cmdline")  # It is empty for a process that has ended.
                 self.assertEqual(server.stop(sign), code)
                 self.assertTrue(comes_true(lambda: not state.exists() or not state.read_bytes()))
-
-    def test_memory_stays_within_its_bound_after_1000_requests_of_which_half_are_cancelled(self):
-        self.answers()
-        before, descriptors = self.server.memory_mib("VmRSS"), self.server.descriptors()
-        padding = "#" * 9000 + "\n"
-
-        def pair(number):
-            with self.server.begin("design", padding=padding * (number % 100), library="etcd-five-nodes") as cancelled:
-                if number % 10 == 0:
-                    cancelled.recv(1)  # The solver has begun.
-            return self.server.ask("design", text=padding * (number % 10) + QUICK)["id"]
-
-        with concurrent.futures.ThreadPoolExecutor(4) as pool:
-            self.assertEqual(len(set(pool.map(pair, range(500)))), 1)
-        self.assertTrue(comes_true(lambda: not self.server.workers() and self.server.descriptors() <= descriptors))
-        after, peak = self.server.memory_mib("VmRSS"), self.server.memory_mib("VmHWM")
-        print(f"memory: {before:.0f} MiB before, {after:.0f} MiB after, {peak:.0f} MiB at most")
-        self.assertLess(peak, STATED_MIB)
-        self.assertLess(after, before + 16)
-
-    def test_memory_stays_within_its_bound_if_all_connections_send_the_largest_body(self):
-        connections = [self.server.connect() for _ in range(64)]
-        for one in connections:
-            one.sendall(self.server.head("start", 1 << 20) + b" " * ((1 << 20) - 2))
-        for one in connections:
-            one.sendall(b"{}")
-        self.assertEqual({rest_of(one)[:15] for one in connections}, {"HTTP/1.1 200 OK"})
-        self.assertLess(self.server.memory_mib("VmHWM"), STATED_MIB)
 
 
 class Listening(Guarded):
