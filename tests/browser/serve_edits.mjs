@@ -12,12 +12,12 @@ const set = (name, value) => field(name).fill(value).then(() => field(name).pres
 
 // A new request cancels the previous one, and so does the button.
 const first = await tiles(page);
-await set('Partitions', '3000');
+await set('Partitions', '20000');
 await button('Cancel').waitFor();
 await Promise.all([page.waitForEvent('requestfailed'), set('Partitions', '2')]);
 await settled(page);
 await shows(page, '#design h1', /2 partitions/);
-await set('Partitions', '3000');
+await set('Partitions', '20000');
 await done(button('Cancel').click());
 is(page, await field('Partitions').inputValue(), '2', 'the field after Cancel');
 

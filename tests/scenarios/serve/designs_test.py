@@ -81,7 +81,8 @@ class Served(unittest.TestCase):
             self.assertIn(f"{tile['label']} {tile['figure']}", printed)
 
     def test_going_back_gives_the_same_design(self):
-        design = self.server.ask("design", text=self.first["text"], changes=changes(backups="1h", tasks=3, brokers=6) + changes(backups="none", tasks="", brokers=3))
+        there, back = changes(backups="1h", tasks=3, brokers=6), changes(backups="none", tasks="", brokers=3)
+        design = self.server.ask("design", text=self.first["text"], changes=there + back)
         self.assertEqual(design["id"], self.first["id"])
 
     def test_regions_come_and_go(self):
@@ -155,7 +156,8 @@ class Served(unittest.TestCase):
     def test_each_kind_of_fault_gives_the_film_of_its_command(self):
         design = self.server.ask("design", text=re.sub(r"  load: .*\n", "", self.first["text"]))
         last_of_each = {one["group"]: one["on"] for one in design["breakables"]}
-        self.assertEqual(last_of_each, {"Zone": "us-east-1/c", "Region": "us-east-1", "Node": "brokers-2", "Broker": "cluster/2", "Link": "us-east-1/b,us-east-1/c"})
+        self.assertEqual(last_of_each, {"Zone": "us-east-1/c", "Region": "us-east-1", "Node": "brokers-2", "Broker": "cluster/2",
+                                        "Link": "us-east-1/b,us-east-1/c"})
         for fault in last_of_each.values():
             film = self.server.ask("film", text=design["text"], fault=fault, seconds=10)
             self.nines(film["command"], design)
@@ -164,7 +166,8 @@ class Served(unittest.TestCase):
 
     def test_the_files_that_the_command_line_names_are_read_once(self):
         self.nines("nines init faults/public-cloud -o faults.yaml")
-        (self.folder / "log.csv").write_text("start,end,element\n0,100,members-0\n50,9000,members-1\n")
+        log = self.folder / "log.csv"
+        log.write_text("start,end,element\n2025-01-01 10:00,2025-01-01 12:00,members-0\n2025-01-01 11:00,2025-01-01 13:00,members-1\n")
         own = OWN_FILES + "faults: {trace: {file: log.csv, window: 1year}}\nsimulation: {replications: 2}\n"
         (self.folder / "own.yaml").write_text(own)
         with Server(str(self.folder / "own.yaml")) as server:

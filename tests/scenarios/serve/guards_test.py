@@ -20,7 +20,8 @@ topology:
 cluster: {profile: etcd-3.6, brokers: 1, replication: 1}
 """
 QUICK = SMALL + "catalogs: {faults: none}\n"
-ENDLESS = {"library": "camunda-three-zones", "changes": [{"field": "brokers", "value": "300"}, {"field": "partitions", "value": "3000"}]}
+# Only a simulation can follow a script.
+ENDLESS = {"text": SMALL + "script: [{at: 1h, fault: stop, on: here/a, for: 1h}]\nsimulation: {years: 100, replications: 10000000}\n"}
 
 
 def rest_of(connection):
@@ -62,7 +63,8 @@ class Access(Guarded):
             self.assertNotEqual(other.token, self.server.token)
             self.assertRegex(other.url, r"^http://127\.0\.0\.1:\d+/\?token=[0-9a-f]{48}$")
             sockets = [line.split() for line in pathlib.Path("/proc/net/tcp").read_text().splitlines()]
-            self.assertEqual([one[1] for one in sockets if one[3] == "0A" and one[1].endswith(f":{other.address[1]:04X}")], [f"0100007F:{other.address[1]:04X}"])
+            port = f":{other.address[1]:04X}"
+            self.assertEqual([one[1] for one in sockets if one[3] == "0A" and one[1].endswith(port)], ["0100007F" + port])
 
     def test_a_foreign_host_is_refused(self):
         port = self.server.address[1]
@@ -149,7 +151,8 @@ class Sizes(Guarded):
         announced.sendall(self.server.head("start", 1 << 40))
         self.assertIn("413", rest_of(announced))
         chunked = self.server.connect()
-        chunked.sendall(self.server.head("start", 0).replace(b"Content-Length: 0", b"Transfer-Encoding: chunked") + (b"10000\r\n" + b" " * 65536 + b"\r\n") * 20)
+        chunked.sendall(self.server.head("start", 0).replace(b"Content-Length: 0", b"Transfer-Encoding: chunked"))
+        chunked.sendall((b"10000\r\n" + b" " * 65536 + b"\r\n") * 20)
         self.assertIn("413", rest_of(chunked))
         self.answers()
 
@@ -199,6 +202,13 @@ class Work(Guarded):
         self.assertTrue(comes_true(lambda: not self.server.workers()))
         self.answers()
 
+    def test_long_work_shows_its_progress(self):
+        with self.server.begin("design", **ENDLESS) as connection, connection.makefile("rb") as file:
+            lines = (json.loads(line) for line in file if line.startswith(b"{"))
+            first, second = next(lines), next(lines)
+        self.assertEqual(first["progress"], "Simulating")
+        self.assertTrue(0 <= first["share"] < second["share"] < 1, (first, second))
+
     def test_the_end_of_a_worker_is_reported(self):
         connection = self.server.begin("design", **ENDLESS)
         self.assertTrue(comes_true(self.server.workers))
@@ -215,6 +225,7 @@ class Work(Guarded):
     def test_workers_end_with_the_server(self):
         for sign, code in ((signal.SIGINT, 0), (signal.SIGTERM, 0), (signal.SIGKILL, -signal.SIGKILL)):
             server = Server()
+            self.addCleanup(server.stop)
             with server.begin("design", **ENDLESS):
                 self.assertTrue(comes_true(server.workers))
                 state = pathlib.Path(f"/proc/{server.workers()[0]}/cmdline")  # It is empty for a process that has ended.
