@@ -3,8 +3,8 @@
     python3 bench/serve.py [--rounds N] [--browser]
 
 Without --browser, the time is that of the two requests that a change causes. With it, the time runs in Chromium from the change of the field until
-the new figures and their differences are drawn. The two sides take turns, and the table has their medians. The exit code is 1 if a ratio exceeds 1.5.
-NINES is the program; build/release/nines by default.
+the new figures and their differences are drawn. The two sides take turns, and the table has the medians of times and ratios. The exit
+code is 1 if a ratio exceeds 1.5. NINES is the program; build/release/nines by default.
 """
 import argparse
 import json
@@ -74,14 +74,14 @@ def worst_ratio(change: Change, rounds: int, file: Path) -> float:
             file.write_text(text)
             times.append((seconds, run_seconds(file)))
         page, run = (statistics.median(side) for side in zip(*times))
-        ratios.append(page / run)
-        print(f"{brokers:7}  {partitions:10}  {page:8.3f}  {run:7.3f}  {page / run:5.2f}", flush=True)
+        ratios.append(statistics.median(one / other for one, other in times))
+        print(f"{brokers:7}  {partitions:10}  {page:8.3f}  {run:7.3f}  {ratios[-1]:5.2f}", flush=True)
     return max(ratios)
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--rounds", type=int, default=9)
     parser.add_argument("--browser", action="store_true", help="needs what the tests in tests/browser need")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder, subprocess.Popen([NINES, "serve", "--port", "0", "--quiet"], stdout=subprocess.PIPE, text=True) as server:

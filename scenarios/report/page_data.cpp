@@ -21,6 +21,7 @@
 #include "scenarios/incident/incident_answer.hpp"
 #include "scenarios/report/answer_parts.hpp"
 #include "scenarios/report/designs_json.hpp"
+#include "scenarios/report/page_detail.hpp"
 #include "scenarios/report/paper_json.hpp"
 #include "scenarios/run/bill/bill_metrics.hpp"
 #include "scenarios/run/conclusion.hpp"
@@ -111,7 +112,7 @@ Json capacities_json(const Findings& found, std::size_t cluster) {
   return all;
 }
 
-Json places_json(const Findings& found, std::size_t cluster, const workload::Deployment& deployment) {
+Json places_json(const Findings& found, std::size_t cluster, const workload::Deployment& deployment, PageDetail detail) {
   const topology::Topology& topology = found.world.topology;
   const std::size_t first = first_broker(*found.scenario, cluster);
   const auto& partitions = found.world.clusters[cluster].partitions;
@@ -132,7 +133,8 @@ Json places_json(const Findings& found, std::size_t cluster, const workload::Dep
     for (const world::Replica& replica : ordered) members.push_back(replica.broker.index() - first);
     groups.push_back(std::move(members));
   }
-  for (const auto& [place, per_s] : LoadStudy(*found.scenario, found.world, cluster).without_each_place()) carries[place] = number(per_s);
+  if (detail == PageDetail::full)
+    for (const auto& [place, per_s] : LoadStudy(*found.scenario, found.world, cluster).without_each_place()) carries[place] = number(per_s);
   return {{"brokers", std::move(brokers)},
           {"partitions", std::move(groups)},
           {"quorums", quorums_json(found, cluster)},
@@ -155,7 +157,7 @@ std::optional<double> expected_level(const Scenario& scenario, const std::string
   return level;
 }
 
-Json clusters_json(const Findings& found) {
+Json clusters_json(const Findings& found, PageDetail detail) {
   Json all = Json::array();
   const Scenario& scenario = *found.scenario;
   const auto& designs = found.causes.designs;
@@ -164,7 +166,7 @@ Json clusters_json(const Findings& found) {
     const std::string prefix = scenario.clusters.size() > 1 ? cluster.name + '.' : std::string();
     const workload::Deployment deployment = deployment_of(scenario, found.world, c);
     const auto level = expected_level(scenario, prefix);
-    const Json latency = tables_json({latency_against_load(scenario, found.world, c)});
+    const Json latency = detail == PageDetail::full ? tables_json({latency_against_load(scenario, found.world, c)}).at("latency") : Json();
     all.push_back({{"name", cluster.name},
                    {"prefix", prefix},
                    {"demand", demand_of(cluster)},
@@ -173,8 +175,8 @@ Json clusters_json(const Findings& found) {
                    {"promise", level ? Json(*level) : Json(nullptr)},
                    {"capacities", capacities_json(found, c)},
                    {"explained_minutes", value_json(designs.empty() ? nullptr : find(designs.front().metrics, prefix + analysis::named::downtime))},
-                   {"places", places_json(found, c, deployment)},
-                   {"latency", latency.at("latency")}});
+                   {"places", places_json(found, c, deployment, detail)},
+                   {"latency", latency}});
   }
   return all;
 }
@@ -244,7 +246,7 @@ Json availability_json(const analysis::Metrics& metrics) {
   return all;
 }
 
-Json found_json(const Findings& found) {
+Json found_json(const Findings& found, PageDetail detail) {
   Json out;
   const analysis::Provenance& from = found.report.provenance;
   out["name"] = from.scenario;
@@ -259,22 +261,25 @@ Json found_json(const Findings& found) {
   out["commands"] = found.commands;
   out["words"] = words_json(found);
   if (found.scenario == nullptr) return out;
-  out["clusters"] = clusters_json(found);
+  out["clusters"] = clusters_json(found, detail);
   out["picture"] = Json::parse(picture_json(picture_of(*found.scenario, found.world, found.report.metrics)));
   out["causes"] = tables_json(found.causes.sheets);
   out["bill"] = found.bill.empty() ? Json(nullptr) : tables_json(found.bill);
   out["not_billed"] = found.not_billed;
   out["incident"] = found.incident ? incident_json(*found.incident, *found.scenario) : Json(nullptr);
   out["assumptions"] = Json::array();
+  if (detail == PageDetail::quick) return out;
   for (const Explanation& one : found.scenario->explanations) out["assumptions"].push_back({one.path, one.value, one.source});
   return out;
 }
 
 }  // namespace
 
-std::string page_data(const std::vector<Findings>& answers, const Designs* designs) {
+std::string page_data(const std::vector<Findings>& answers, const Designs* designs) { return page_data(answers, designs, PageDetail::full); }
+
+std::string page_data(const std::vector<Findings>& answers, const Designs* designs, PageDetail detail) {
   Json all = Json::array();
-  for (const Findings& found : answers) all.push_back(found_json(found));
+  for (const Findings& found : answers) all.push_back(found_json(found, detail));
   Json page{{"format", "nines-report/1"}, {"answers", std::move(all)}};
   std::vector<analysis::ProductWords> products;
   products.reserve(answers.size());

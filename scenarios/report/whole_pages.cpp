@@ -11,6 +11,7 @@
 #include "scenarios/advise/advice_answer.hpp"
 #include "scenarios/report/evaluated.hpp"
 #include "scenarios/report/page_data.hpp"
+#include "scenarios/report/page_detail.hpp"
 #include "scenarios/report/paper.hpp"
 #include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/sweep/result.hpp"
@@ -50,7 +51,7 @@ std::string quick_page_data(const Evaluation& evaluation) {
   found.report = evaluation.report();
   found.scenario = &evaluation.scenario();
   found.world = evaluation.world();
-  return page_data({found}, nullptr);
+  return page_data({found}, nullptr, PageDetail::quick);
 }
 
 Result<std::string> report_page_of(const Source& source, const PageMaker& maker) {

@@ -6,21 +6,21 @@ import {open_served, settled} from './served.mjs';
 const browser = await launch(),
   page = await open_served(browser, process.argv[2]);
 
-// From the change of two fields until the frame with the new figures and their differences is painted.
-function timed_change([brokers, partitions]) {
+// From the change of a field until the frame with the new figures and their differences is painted.
+function timed_change([name, value]) {
   const start = performance.now();
-  for (const [name, value] of Object.entries({partitions, brokers})) {
-    const input = Object.assign(document.getElementById(`design-${name}`), {value});
-    input.dispatchEvent(new Event('change'));
-  }
+  Object.assign(document.getElementById(`design-${name}`), {value}).dispatchEvent(new Event('change'));
   return new Promise(done => {
     const painted = () => done([(performance.now() - start) / 1000, kept.shown.text]);
-    session.addEventListener('compared', () => requestAnimationFrame(() => setTimeout(painted)), {once: true});
+    session.addEventListener('compared', () => after_paint(painted), {once: true});
   });
 }
 
 for await (const line of createInterface({input: process.stdin})) {
-  const result = await page.evaluate(timed_change, line.split(' '));
+  const [brokers, partitions] = line.split(' ');
+  if ((await page.locator('#design-partitions').inputValue()) !== partitions) await page.evaluate(timed_change, ['partitions', partitions]);
+  await settled(page);
+  const result = await page.evaluate(timed_change, ['brokers', brokers]);
   await settled(page);
   console.log(JSON.stringify(result));
 }

@@ -29,7 +29,7 @@ export async function open_served(browser, url, {width = 1360, height = 900, the
 // Waits until the page has all its answers.
 export async function settled(page) {
   while (!(await page.evaluate(() => Boolean(setup && !running && !kept.wanted)))) await page.waitForTimeout(30);
-  await page.evaluate(() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))));
+  await page.evaluate(() => new Promise(done => after_paint(() => after_paint(done))));
 }
 
 export const view_tab = (page, name) => page.getByRole('tab', {name, exact: true});

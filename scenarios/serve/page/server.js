@@ -13,7 +13,7 @@ async function read_lines(response, take) {
   }
 }
 
-// Shows what the server does, after a moment. Returns the functions to update and to remove that.
+// Shows what the server does, after a second. Returns the functions to update and to remove that.
 function progress_display(words, cancel) {
   const box = document.getElementById('work'),
     [text, clock, bar] = [el('span', null, words), el('span', {class: 'clock', 'aria-hidden': 'true'}), el('progress', {'aria-label': 'Progress'})],
@@ -21,7 +21,7 @@ function progress_display(words, cancel) {
   const timer = setInterval(() => {
     if (!text.isConnected) box.replaceChildren(bar, text, clock, action('Cancel', cancel));
     clock.textContent = `${Math.floor((performance.now() - start) / 1000)}\u00a0s`;
-  }, 500);
+  }, 1000);
   return {
     update({progress, share}) {
       text.textContent = progress;

@@ -8,6 +8,7 @@ const session = new EventTarget(),
   when = (type, listen) => session.addEventListener(type, event => listen(event.detail));
 let setup = null, // The server's answer to `start`.
   comparison = null, // Its answer to `compare`. Null if that is out of date.
+  comparing = null, // The request for it that follows a new design.
   under_way = null; // {wanted, done}
 
 // Gives the report's scripts their data.
@@ -26,6 +27,7 @@ function accept_design(shown) {
   if (tried.length > setup.most_tried) tried.splice(tried.findIndex(one => one.id !== kept.pinned), 1);
   keep({shown, tried, pinned: kept.pinned ?? id});
   comparison = null;
+  comparing = fetch_comparison(); // The server works on it while the page draws.
   show_design();
 }
 
@@ -61,6 +63,8 @@ async function settle() {
       is_shown = await own.done;
     if (under_way === own) under_way = null;
     if (!is_shown) return false;
+    await comparing;
+    return true;
   }
   if (kept.shown && !comparison) await fetch_comparison();
   return Boolean(kept.shown);

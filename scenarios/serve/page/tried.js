@@ -39,7 +39,8 @@ function tried_part() {
       on_point = (row, is_main) => ({...point_at(row, is_main), onclick: () => open_tried(row), onkeyup: event => event.key === 'Enter' && open_tried(row)});
     refill(chart, scene.view.panels.length > 0 && figure(scene, {width, room: 400, paint: name => `var(--${name})`, on_point}));
   }
-  when('compared', () => {
+  function update() {
+    if (!comparison) return;
     const focused = document.activeElement,
       key = focused.dataset?.key,
       was_in_chart = chart.contains(focused);
@@ -50,7 +51,8 @@ function tried_part() {
     refill(rows, tried_table(scene));
     draw();
     (was_in_chart ? chart.querySelector('[tabindex="0"]') : key && rows.querySelector(`[data-key="${key}"]`))?.focus();
-  });
+  }
+  when('compared', () => after_paint(update));
   on_width(chart, draw);
   const forget = () => change_tried({tried: kept.tried.filter(one => [kept.shown.id, kept.pinned].includes(one.id))});
   return el(

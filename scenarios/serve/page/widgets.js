@@ -13,6 +13,9 @@ const verbatim = (tag, attributes, text) => Object.assign(el(tag, attributes), {
 const action = (text, onclick, attributes) => el('button', {type: 'button', class: 'action', onclick, ...attributes}, text);
 const sentence = text => capital(text) + (/[.?!]$/.test(text) ? '' : '.');
 
+// Lets the browser paint the figures before slower parts are drawn.
+const after_paint = draw => requestAnimationFrame(() => setTimeout(draw));
+
 const error_box = () => el('div', {class: 'errors', role: 'alert'});
 const show_errors = (box, errors = []) => refill(box, errors.slice(0, 20).map(error => verbatim('p', null, sentence(error.what))));
 
