@@ -26,14 +26,14 @@ await decision.locator('#paper .sheet').first().evaluate(sheet => (sheet.style.p
 await decision.locator('#paper .sheet').first().screenshot({path: `${folder}/paper.png`});
 
 // The page of nines serve after a few changes.
-const served = await open_served(browser, await start_server(), {width: 1280});
+const served = await open_served(browser, await start_server());
 for (const [name, value] of [['Brokers', '5'], ['Replicas', '5'], ['Partitions', '5']]) {
   await served.getByRole('spinbutton', {name}).fill(value);
   await served.getByRole('spinbutton', {name}).blur();
   await settled(served);
 }
 const bottom = await served.locator('.tried .figure').evaluate(figure => figure.getBoundingClientRect().bottom + scrollY);
-await served.screenshot({path: `${folder}/serve.png`, fullPage: true, clip: {x: 0, y: 0, width: 1280, height: bottom + 8}});
+await served.screenshot({path: `${folder}/serve.png`, fullPage: true, clip: {x: 0, y: 0, width: 1360, height: bottom + 8}});
 
 await browser.close();
 finish();

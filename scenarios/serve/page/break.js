@@ -13,7 +13,7 @@ function break_place(on) {
 
 // The film sizes its stage by the window, which in a frame follows the film.
 function start_film(film) {
-  film.getElementById('stage').style.height = Math.max(340, Math.min(560, innerHeight - 540)) + 'px';
+  film.getElementById('stage').style.height = Math.max(400, Math.min(560, innerHeight - 540)) + 'px';
   film.querySelector('.title').hidden = true;
   film.querySelector('main').style.padding = '0 4px 8px';
   const play = film.getElementById('play');
