@@ -27,14 +27,14 @@ function design_sidebar() {
     form = form_of('design', setup.design_fields, 'hint', change_design),
     several = el('p', {class: 'hint', hidden: true}, 'This scenario has several clusters. Change them in its text, under "Take it away".'),
     errors = error_box();
-  form.show([]);
+  form.show(kept.shown?.values ?? []);
   when('shown', () => {
-    form.show(kept.shown.values);
+    if (!kept.wanted) form.show(kept.shown.values);
     several.hidden = found.clusters.length === 1;
   });
   when('answered', ({origin, changes, errors: all = []}) => {
     if (origin !== 'library') library.value = '';
-    form.show(kept.shown?.values ?? []);
+    if (!kept.wanted) form.show(kept.shown?.values ?? []);
     const at_field = origin === 'fields' ? all.map(error => ({...error, source: changes.at(-1).field})) : all;
     show_errors(errors, form.mark(['paste', 'editor', 'advice'].includes(origin) ? [] : at_field));
   });

@@ -8,7 +8,6 @@ const session = new EventTarget(),
   when = (type, listen) => session.addEventListener(type, event => listen(event.detail));
 let setup = null, // The server's answer to `start`.
   comparison = null, // Its answer to `compare`. Null if that is out of date.
-  comparing = null, // The request for it that follows a new design.
   under_way = null; // {wanted, done}
 
 // Gives the report's scripts their data.
@@ -21,14 +20,13 @@ function show_design() {
   announce('shown');
 }
 
-function accept_design(shown) {
+async function accept_design(shown) {
   const {id, text, point} = shown,
     tried = kept.tried.some(one => one.id === id) ? kept.tried.map(one => (one.id === id ? {id, text, point} : one)) : [...kept.tried, {id, text, point}];
   if (tried.length > setup.most_tried) tried.splice(tried.findIndex(one => one.id !== kept.pinned), 1);
   keep({shown, tried, pinned: kept.pinned ?? id});
   comparison = null;
-  comparing = fetch_comparison(); // The server works on it while the page draws.
-  show_design();
+  await fetch_comparison(show_design);
 }
 
 // Returns whether the page now shows that design.
@@ -39,15 +37,17 @@ async function fetch_design(wanted) {
   document.body.classList.remove('solving');
   if (cancelled === 'by another request') return false; // settle() asks again.
   keep({wanted: null});
-  if (answer) accept_design({...answer, request: wanted.origin === 'fields' ? wanted : null});
+  if (answer) await accept_design({...answer, request: wanted.origin === 'fields' ? wanted : null});
   announce('answered', {...wanted, errors, cancelled});
   return Boolean(answer);
 }
 
-async function fetch_comparison() {
+// It takes milliseconds. `draw` is called when it has ended, so that new figures and their differences are painted together.
+async function fetch_comparison(draw) {
   const at = id => kept.tried.findIndex(one => one.id === id),
     points = kept.tried.map(one => one.point);
   const {answer, errors} = await ask('compare', {points, shown: at(kept.shown.id), pinned: at(kept.pinned)}, 'Comparing');
+  draw?.();
   if (errors) announce('answered', {origin: 'comparison', errors});
   if (!answer) return;
   comparison = answer;
@@ -62,9 +62,7 @@ async function settle() {
     const own = under_way,
       is_shown = await own.done;
     if (under_way === own) under_way = null;
-    if (!is_shown) return false;
-    await comparing;
-    return true;
+    return is_shown;
   }
   if (kept.shown && !comparison) await fetch_comparison();
   return Boolean(kept.shown);
