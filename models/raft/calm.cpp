@@ -8,13 +8,13 @@
 
 namespace nines::raft {
 
-bool Core::leads_calmly(Instant now, std::uint16_t live, bool loaded) const {
+bool Core::leads_calmly(Instant now, std::uint16_t live, bool loaded, std::uint16_t receivers) const {
   if (!committed_in_term() || transferee_ != nobody || quiescent_ || reads_waiting_ > 0) return false;
   if (configuration_.joint() || log_.changes().back().index > applied_) return false;
   const Index last = log_.last_index();
   if (!loaded && (commit_ != last || (durable_index_ != last && !disk_hangs_))) return false;
   for (Member member = 0; member < identity_.members; ++member) {
-    if (member == identity_.self || !quorum::contains(configuration_.members(), member)) continue;
+    if (member == identity_.self || !quorum::contains(configuration_.members(), member) || (receivers >> member & 1) != 0) continue;
     const Progress& p = progress_[member];
     if ((live >> member & 1) != 0) {
       if (p.probing || p.pending_snapshot != 0 || p.next != last + 1) return false;
@@ -108,10 +108,32 @@ bool Core::waits_calmly(const Core& leader, Instant now, Instant next_contact, b
   return leader.window_full(identity_.self) ? p.paused || !profile_->announce_commit : !loaded && p.next > leader.log_.last_index();
 }
 
+bool Core::receives_calmly(const Core& leader, Instant next_contact) const {
+  if (role_ != Role::follower || quiescent_ || leader_ != leader.identity_.self || term_ != leader.term_) return false;
+  if (durable_index_ != log_.last_index() || deadline_ <= next_contact) return false;  // Its term reaches the disk only with the snapshot.
+  const Progress& p = leader.progress_[identity_.self];
+  if (p.pending_snapshot == 0 || !p.probing || p.in_flight != 0 || leader.deadline_ - p.last_ack > profile_->election_timeout) return false;
+  // When the leader sends the chunk again, it must not begin with a newer snapshot.
+  if (profile_->snapshots.on_demand ? p.chunk != 0 || !leader.log_.holds(p.pending_snapshot) : leader.snapshot_.index != p.pending_snapshot)
+    return false;
+  if (!profile_->heartbeat_checks_log) return commit_ >= std::min(p.match, log_.last_index());
+  const Index named = std::max(p.next - 1, leader.log_.base());
+  return named >= log_.base() && !log_.matches(named, leader.log_.term_at(named));
+}
+
+// A chunk is sent again with the first heartbeat after the leader's patience has ended. Its connection drops that copy while the first is on its way.
+void Core::skip_resent_chunks(Progress& p, Instant to) const {
+  const Duration beat = profile_->heartbeat, every = (chunk_patience() / beat + 1) * beat;
+  const Instant first = std::max(deadline_, last_beat_by(p.sent_at + chunk_patience()) + beat);
+  if (first <= to) p.sent_at = first + (to - first) / every * every;
+}
+
 void Core::keep_hearing(std::uint16_t members, const Jump& jump) {
   for (Member member = 0; member < identity_.members; ++member) {
     Instant& heard = progress_[member].last_ack;
-    if ((members >> member & 1) != 0) heard = jump.edge == Edge::earliest ? std::max(heard, jump.contact) : jump.to;
+    if ((members >> member & 1) == 0) continue;
+    heard = jump.edge == Edge::earliest ? std::max(heard, jump.contact) : jump.to;
+    if (progress_[member].pending_snapshot != 0) skip_resent_chunks(progress_[member], jump.to);
   }
 }
 

@@ -92,7 +92,7 @@ void Core::lose_after(Index index) {
 
 void Core::readmit(Instant now, Member member) {
   if (role_ != Role::leader) return;
-  Progress& p = progress_[member] = Progress{};
+  Progress& p = progress_[member] = Progress{.appends = progress_[member].appends};
   p.next = std::max<Index>(log_.last_index(), 1);
   p.probing = true;
   p.last_ack = now;

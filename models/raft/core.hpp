@@ -35,6 +35,7 @@ struct Progress {
   Instant last_ack = long_ago;    // The last answer of any kind.
   Instant sent_at = long_ago;     // The last append or chunk, while one is in flight.
   Instant lease_from = long_ago;  // Before the newest heartbeat that it answered was sent.
+  std::uint64_t appends = 0;      // push: the number of the last append that counted as in flight. Only differences matter.
 };
 
 // What distinguishes one replica from its peers; constant for its life.
@@ -117,7 +118,8 @@ class Core {
 
   // Would this leader's state, but for contacts and its log's tail, be the same after any time, if nothing around it changed?
   // `live` are the members that run and are reached both ways; the leader is one of them. They need not be a quorum if it never steps down.
-  bool leads_calmly(Instant now, std::uint16_t live, bool loaded) const;
+  // `receivers` wait for a chunk of a snapshot that is on its way.
+  bool leads_calmly(Instant now, std::uint16_t live, bool loaded, std::uint16_t receivers = 0) const;
   // Under load: when this leader will have taken every member for gone that is not live. Until then it sends them what nobody answers. long_ago: it has.
   Instant gone_by(std::uint16_t live) const;
   // May this leader fall silent, as long as nobody comes back of those who are not live? Not where it took the last proposal and is kept busy by
@@ -131,6 +133,8 @@ class Core {
   bool listens_calmly(const Core& leader, Instant now, Instant next_contact) const;
   // The same for a follower whose disk hangs: it answers heartbeats, and is sent no further entries, or the same probe again and again.
   bool waits_calmly(const Core& leader, Instant now, Instant next_contact, bool loaded) const;
+  // The same for a follower to which a chunk of a snapshot is on its way: it answers heartbeats, and they tell neither side anything new.
+  bool receives_calmly(const Core& leader, Instant next_contact) const;
   enum class Edge : std::uint8_t { earliest, latest };  // Which of the states that are possible at an instant of a calm stretch.
   struct Jump {
     Instant to;
@@ -155,6 +159,9 @@ class Core {
   // Somebody who runs, cannot reach the leader, and polls in vain: how long until it is in the same state again, but for its instants and the
   // number of its attempts. 0: it does not repeat itself. For an old leader that nobody hears, its heartbeats are the polls.
   Duration polls_every() const;
+  // The same where each wait is drawn anew. Then skip_polls() takes the place of jump_as_outsider(): it counts the polls that are due by `limit`.
+  bool polls_at_random() const;
+  void skip_polls(Instant limit);
   Instant waits_since() const { return last_contact_; }
   void jump_as_outsider(Duration later, std::uint64_t polls);
   // A group that starts its life in the middle of a calm stretch.
@@ -262,6 +269,9 @@ class Core {
   bool needs_snapshot(const Progress& p) const;
   void send_snapshot(Instant now, Member to, Output& out);
   void send_chunk(Instant now, Member to, Output& out);
+  Duration chunk_patience() const {
+    return profile_->snapshots.timeout > 0ns ? profile_->snapshots.timeout : silent_after();
+  }  // Then it is sent again.
   void on_snapshot(Instant now, const Message& m, Output& out);
   void on_snapshot_ack(Instant now, const Message& m, Output& out);
 
@@ -280,6 +290,7 @@ class Core {
   // calm.cpp
   bool commits_no_more(std::uint16_t live) const;
   bool beats_in_vain() const;
+  void skip_resent_chunks(Progress& progress, Instant to) const;
 
   // quiescence.cpp
   void fall_quiet(Instant now, Output& out);

@@ -142,6 +142,18 @@ void Core::start_pre_vote(Instant now, Output& out) {
   ask_for_votes(true, false, out);
 }
 
+bool Core::polls_at_random() const {
+  return role_ == Role::pre_candidate && profile_->timeout_law == TimeoutLaw::uniform && profile_->pre_vote_timeout == 0ns && leader_ == nobody && electable();
+}
+
+// What start_pre_vote() leaves behind once the next poll has overwritten the votes.
+void Core::skip_polls(Instant limit) {
+  while (deadline_ <= limit) {
+    last_contact_ = deadline_;
+    deadline_ += draw_timeout({term_, ++attempt_, by_campaign});
+  }
+}
+
 void Core::start_election(Instant now, bool transfer, Output& out) {
   ++attempt_;
   ++votes_tried_;

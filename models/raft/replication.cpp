@@ -50,6 +50,7 @@ void Core::on_append(Instant now, const Message& m, Output& out) {
   follow(now, m, out);
   Message answer = reply(m, Kind::append_ack);
   answer.entries = static_cast<std::uint32_t>(m.last() - m.index);
+  if (!pulls()) answer.round = m.round;
   if (m.index < commit_) {  // Older than what is decided: all of it is here.
     answer.index = commit_;
     if (m.last() <= commit_) return pulls() ? answered(m, commit_, out) : answer_once_durable(answer, out);
@@ -195,8 +196,7 @@ void Core::heartbeat_due(Instant now, Output& out) {
     if (profile_->heartbeat_only_when_idle && p.in_flight > 0 && now - p.sent_at < profile_->election_timeout) continue;
     heartbeat(to, out);
     if (profile_->announce_commit) p.told_commit = std::min(p.match, commit_);
-    const Duration patience = profile_->snapshots.timeout > 0ns ? profile_->snapshots.timeout : silent_after();
-    if (p.pending_snapshot != 0 && now - p.sent_at > patience) send_chunk(now, to, out);
+    if (p.pending_snapshot != 0 && now - p.sent_at > chunk_patience()) send_chunk(now, to, out);
   }
   // A slot is consumed when its time has come, also when the process stood still then.
   const std::int64_t late = (now - first_beat_) / profile_->heartbeat;
@@ -240,6 +240,7 @@ bool Core::send_append(Instant now, Member to, Empty empty, Output& out) {
   if (m.entries > 0) {
     p.next = m.last() + 1;
     ++p.in_flight;
+    if (!pulls()) m.round = ++p.appends;
     p.sent_at = now;
   }
   p.paused = window_full(to);
@@ -345,7 +346,8 @@ void Core::on_append_ack(Instant now, const Message& m, Output& out) {
       p.next = m.index + 1;
     }
   } else if (p.in_flight > 0 && m.entries > 0) {
-    --p.in_flight;
+    // Counting down would stay wrong after a lost or doubled append, for as long as the pipeline never runs empty.
+    p.in_flight = m.round == 0 || m.round > p.appends ? p.in_flight - 1 : static_cast<std::uint32_t>(p.appends - m.round);
     p.paused = p.paused && window_full(m.from);
   }
   known_to_match(now, m.from, m.index, out);

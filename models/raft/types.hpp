@@ -73,6 +73,7 @@ struct Brief {
   std::uint64_t slot = 0;
   std::int64_t bytes = 0;   // append: of each entry of the first run. snapshot: of this chunk.
   std::uint64_t round = 0;  // heartbeat and its answer: the read round it confirms. fetch and the append that answers it: which fetch.
+                            // Other appends and their answers: Progress::appends.
 };
 static_assert(sizeof(Brief) == 64, "one line of the cache");
 

@@ -60,7 +60,7 @@ void add_member_changes(const Group& group, const GroupPlan& plan, Record& recor
 }  // namespace
 
 void World::forget_books() {
-  for (Group& group : groups_) group.forget_books();
+  groups_.forget_books();
   broker_changes_.clear();
   link_changes_.clear();
   slowdowns_.clear();
@@ -74,7 +74,8 @@ Record World::outages_by(Instant horizon) {
   record.lockouts = entrances_.lockouts(horizon);
   for (std::uint32_t g = 0; g < groups_.size(); ++g) {
     if (!waiting_.empty()) catch_up(g);
-    Group& group = groups_[g];
+    if (groups_.rests(g) && record.lockouts.empty()) continue;
+    Group& group = groups_.edit(g);
     group.follow(*plan_, horizon, scratch());
     group.close_books(horizon);
     const std::size_t first = record.outages.size();

@@ -358,7 +358,7 @@ void Group::send(const Context& c, const raft::Message& message) {
   if (!around_.quality.empty()) delay += around_.quality[channel].extra_delay;
   if (message.kind == raft::Kind::snapshot) return send_snapshot(c, message, channel, delay);
   // One after the other: what is still being put on the link holds up the next.
-  const Duration takes = message.kind == raft::Kind::append ? link.transmission(message.entries * message.bytes) : 0ns;
+  const Duration takes = message.kind == raft::Kind::append && message.bytes > 0 ? link.transmission(message.entries * message.bytes) : 0ns;
   const Instant arrival = std::max(now() + delay + takes, channels_[channel].last_arrival + std::max(least_apart, takes));
   channels_[channel].last_arrival = arrival;
   push(arrival, sim::Class::arrival, message.to, message.from, Event::arrival, mail_.send(message, seats_[message.to].epoch));

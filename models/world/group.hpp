@@ -42,6 +42,9 @@ class Group {
   void hand_over(const Plan& plan, Instant t, raft::Member member, std::uint16_t cause, raft::Output& scratch, raft::Member to = raft::nobody);
   // Leadership goes back to the member of first choice, as the profile has it.
   void rebalance(const Plan& plan, Instant t, raft::Output& scratch);
+  bool is_balanced(const Plan& plan) const;  // It rests under that member, so rebalance() would do nothing.
+  // It is calm and serves all clients, so follow() and close_books() would note nothing.
+  bool rests() const { return calm_by_ != raft::nobody && untold_.empty() && ledger_.writable() && around_.clients.empty(); }
   // A client's request reaches `member` at `t`: the index of its entry, or 0 where it is not taken (this member does not lead, or hands over).
   raft::Index propose(const Plan& plan, Instant t, raft::Member member, std::int64_t bytes, raft::Output& scratch);
   // An operator removes all voters but `kept` by force, at `t`, faults first: whoever of these runs, or will, counts with them alone. Those removed
@@ -158,6 +161,9 @@ class Group {
   Duration tick_phase(const Context& c, raft::Member member) const;
   raft::Member proposer() const;
 
+  // rebalancing.cpp
+  bool is_first_choice(const GroupPlan& group, raft::Member member) const;
+
   // group_gossip.cpp
   bool parted(raft::Member member, raft::Member other) const;
   bool lost_its_leader(raft::Member member) const;
@@ -181,11 +187,16 @@ class Group {
   raft::Member present_leader() const;
   raft::Member calm_leader(const Context& c, MemberSet& apart) const;
   MemberSet stuck_behind(raft::Member leader) const;
+  struct Receivers {  // To whom a chunk of a leader's snapshot is on its way, and when the first arrives.
+    MemberSet members;
+    Instant until = never;
+  };
+  Receivers receivers_of(const Context& c, raft::Member leader) const;
   bool sleeps_with_hung_disks(const Context& c, raft::Member leader, MemberSet live) const;
   MemberSet unheard_by(raft::Member leader) const;
   void jump_before(const Context& c, Instant t);
   void jump_before(const Context& c, raft::Member leader, MemberSet apart, Instant t);
-  void jump(const Context& c, raft::Member leader, MemberSet apart, Instant to);
+  void jump(const Context& c, raft::Member leader, MemberSet apart, MemberSet receivers, Instant to);
 
   // group_apart.cpp
   static bool is_poll(const raft::Brief& m) { return m.pre && (m.kind == raft::Kind::vote || m.kind == raft::Kind::vote_reply); }
@@ -201,7 +212,7 @@ class Group {
   void skip_rounds(const Context& c, MemberSet apart, raft::Member leader, Instant to);
   void jump_in_vain(const Context& c, Instant t);
   void catch_up(const Context& c, raft::Member leader);
-  void clear_queue_but_for(MemberSet kept);
+  void clear_queue_but_for(MemberSet kept, MemberSet receivers);
 
   // group_absorb.cpp
   bool find_calm(const Context& c, Instant t);
@@ -215,7 +226,7 @@ class Group {
 
   // group_disk.cpp
   Duration slowed(raft::Member member) const { return around_.slow_disks.empty() ? 0ns : around_.slow_disks[member]; }
-  bool disks_settled() const;
+  bool disks_settled(MemberSet receivers) const;
   bool flushes_late(const Context& c) const { return c.profile.flush.delay > 0ns; }
   MemberSet without_data(const Context& c, const Around& around) const;
   void disks_changed(const Context& c, const Around& before, MemberSet running);

@@ -28,8 +28,9 @@ bool Group::find_calm(const Context& c, Instant t) {
   while (run_to_pause(c, t)) {
     MemberSet apart;
     const raft::Member leader = lossy_ || writer_ == raft::nobody || around_.hung != 0 ? raft::nobody : calm_leader(c, apart);
+    const bool all_follow = leader != raft::nobody && apart == 0 && unheard_by(leader) == 0 && receivers_of(c, leader).members == 0;
     // Not while it still sends, under load, to somebody who is not there.
-    if (leader != raft::nobody && apart == 0 && unheard_by(leader) == 0 && (c.group.arrival_interval <= 0ns || cores_[leader].gone_by(around_.alive) == long_ago)) {
+    if (all_follow && (c.group.arrival_interval <= 0ns || cores_[leader].gone_by(around_.alive) == long_ago)) {
       calm_by_ = leader;
       return true;
     }

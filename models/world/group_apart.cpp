@@ -85,15 +85,16 @@ bool Group::refuses(const Context& c, raft::Member voter, raft::Member member, r
   return by_trust && leader != raft::nobody && cores_[voter].leader() == leader;
 }
 
-// After this time a member that is apart is in the same state again, except for its instants and its number of attempts. 0: its state does not repeat
-// itself.
+// After this time at the latest, a member that is apart is in the same state again, except for its instants and its number of attempts. 0: its state
+// does not repeat itself.
 Duration Group::round_of(const Context& c, raft::Member member, raft::Member leader) const {
   MemberSet refusing = votes_so_far(c, member, leader).refused;
   for (raft::Member other = 0; other < c.group.members; ++other)
     if (other != member && has(around_.running(), other) && around_.both_ways(member, other) && refuses(c, other, member, leader))
       refusing.insert(other);
-  // A poll ends early once enough members have refused. That depends on the delay of their answers, so such polls do not repeat in a fixed rhythm.
-  return quorum::vote_result(0, refusing, cores_[member].configuration()) == quorum::Vote::lost ? 0ns : cores_[member].polls_every();
+  // A poll may end early once enough members have refused. That depends on the delay of their answers, which have to be simulated.
+  if (c.profile.candidate_yields && quorum::vote_result(0, refusing, cores_[member].configuration()) == quorum::Vote::lost) return 0ns;
+  return cores_[member].polls_at_random() ? c.profile.election_timeout_max : cores_[member].polls_every();
 }
 
 // Moves members that are apart forward by whole rounds. Each arrives at a different instant, early enough to poll once more before `to` and to get
@@ -106,8 +107,10 @@ void Group::skip_rounds(const Context& c, MemberSet apart, raft::Member leader, 
   const Duration left = to - longest - 2 * quiet_.lag - now();
   for (raft::Member m = 0; m < c.group.members; ++m) {
     if (rounds[m] == 0ns || left < rounds[m]) continue;
-    const std::int64_t count = left / rounds[m];
-    cores_[m].jump_as_outsider(count * rounds[m], static_cast<std::uint64_t>(count));
+    if (const std::int64_t count = left / rounds[m]; cores_[m].polls_at_random())
+      cores_[m].skip_polls(now() + left);
+    else
+      cores_[m].jump_as_outsider(count * rounds[m], static_cast<std::uint64_t>(count));
     seats_[m].alarm.forget();
     arm(m, cores_[m].deadline());
   }
@@ -144,13 +147,14 @@ void Group::catch_up(const Context& c, raft::Member leader) {
   beat_ = false;
 }
 
-// Removes all events from the queue that concern no member of `kept`.
-void Group::clear_queue_but_for(MemberSet kept) {
+// Removes all events from the queue that concern no member of `kept`, except for the chunks that are on their way to `receivers`.
+void Group::clear_queue_but_for(MemberSet kept, MemberSet receivers) {
   loop_.remove_if([&](Pending event) {
     const std::uint32_t index = event.index();
     switch (event.kind()) {
       case Event::arrival:
         if (has(kept, mail_.brief(index).from) || has(kept, mail_.brief(index).to)) return false;
+        if (mail_.brief(index).kind == raft::Kind::snapshot && has(receivers, mail_.brief(index).to)) return false;
         mail_.discard(index);
         return true;
       case Event::durable:

@@ -45,6 +45,19 @@ MemberSet Group::stuck_behind(raft::Member leader) const {
   return stuck;
 }
 
+Group::Receivers Group::receivers_of(const Context& c, raft::Member leader) const {
+  Receivers receivers;
+  if (disks_.snapshot_arrival.empty() || lossy_ || around_.hung != 0 || writer_ != leader) return receivers;
+  if (c.profile.replication == raft::Replication::pull || c.profile.quiesce_after > 0ns) return receivers;
+  for (raft::Member m = 0; m < cores_.size(); ++m) {
+    const Instant arrival = disks_.snapshot_arrival[leader * cores_.size() + m];
+    if (arrival <= now() || !has(around_.running(), m) || !around_.both_ways(leader, m)) continue;
+    receivers.members.insert(m);
+    receivers.until = std::min(receivers.until, arrival);
+  }
+  return receivers;
+}
+
 // Only if the members whose disks work are a quorum, and the leader does not wait for its own.
 bool Group::sleeps_with_hung_disks(const Context& c, raft::Member leader, MemberSet live) const {
   const raft::Profile& profile = c.profile;
@@ -60,11 +73,13 @@ raft::Member Group::present_leader() const { return writer_ != raft::nobody ? wr
 // A leader that never steps down may also be calm without a quorum: it appends what is proposed, and commits nothing.
 raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
   const raft::Member leader = present_leader();
-  if (leader == raft::nobody || !disks_settled() || !settled_in(c)) return raft::nobody;
+  if (leader == raft::nobody) return raft::nobody;
+  const MemberSet receivers = receivers_of(c, leader).members;
+  if (!disks_settled(receivers) || !settled_in(c)) return raft::nobody;
   if (writer_ == raft::nobody ? c.profile.check_quorum.window > 0ns || forced_.on || lossy_ : !ledger_.writable()) return raft::nobody;
   const raft::Core& lead = cores_[leader];
   const bool loaded = c.group.arrival_interval > 0ns;
-  const MemberSet unheard = unheard_by(leader), stuck = stuck_behind(leader);
+  const MemberSet unheard = unheard_by(leader), stuck = stuck_behind(leader) | receivers;
   if (unheard != 0 && lossy_) return raft::nobody;
   for (raft::Member m = 0; m < c.group.members; ++m) {
     if (!has(around_.alive, m) || m == leader) continue;
@@ -81,14 +96,17 @@ raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
     }
     // The first contact after now comes with the heartbeat that has just been sent, or with the next if this one waits for an append.
     const Instant next_contact = now() + quiet_.most_delay + (loaded && c.profile.heartbeat_only_when_idle ? c.profile.heartbeat + quiet_.lag : 0ns);
-    if (!(has(stuck, m) ? cores_[m].waits_calmly(lead, now(), next_contact, loaded) : cores_[m].follows_calmly(lead, next_contact)))
-      return raft::nobody;
+    const bool is_calm = has(receivers, m) ? cores_[m].receives_calmly(lead, next_contact)
+                         : has(stuck, m)   ? cores_[m].waits_calmly(lead, now(), next_contact, loaded)
+                                           : cores_[m].follows_calmly(lead, next_contact);
+    if (!is_calm) return raft::nobody;
   }
   if (!links_settled(c, leader, apart)) return raft::nobody;
   const auto live = around_.alive - (apart | unheard | stuck);
   if (around_.hung != 0 && !sleeps_with_hung_disks(c, leader, live)) return raft::nobody;
   if (writer_ == raft::nobody && quorum::has_quorum(live, lead.configuration())) return raft::nobody;
-  if (!lead.leads_calmly(now(), live, loaded) || lead.may_fall_silent(loaded ? next_arrival_ - c.group.arrival_interval : never, live))
+  if (receivers != 0 && !quorum::has_quorum(live, lead.configuration())) return raft::nobody;
+  if (!lead.leads_calmly(now(), live, loaded, receivers) || lead.may_fall_silent(loaded ? next_arrival_ - c.group.arrival_interval : never, live))
     return raft::nobody;
   // Whatever is sent to somebody who stands still waits there. Once taken for gone it is sent heartbeats only, which wait as one; the last may be late.
   if (lossy_ && around_.paused != 0) return raft::nobody;
@@ -108,7 +126,7 @@ raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
     const std::uint32_t index = event.index();
     if (event.kind() == Event::durable) {
       const Mail::Write& write = mail_.write(index);
-      if (!loaded || has(apart | unheard | around_.hung, write.writer)) return raft::nobody;
+      if (!loaded || has(apart | unheard | receivers | around_.hung, write.writer)) return raft::nobody;
       for (std::uint32_t w = write.waiting; w != Mail::none; w = mail_.after(w)) {
         if (mail_.brief(w).entries > 0) ++on_the_way[write.writer];
         if (mail_.brief(w).kind == raft::Kind::append_ack && answer_is_overlooked(mail_.brief(w).slot)) return raft::nobody;
@@ -119,6 +137,8 @@ raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
       continue;
     }
     const raft::Brief& m = mail_.brief(index);
+    if (m.kind == raft::Kind::snapshot && m.from == leader && has(receivers, m.to) && event.at() == disks_.snapshot_arrival[leader * cores_.size() + m.to])
+      continue;
     // What was delayed by a degradation that is over still holds up its connection.
     if (event.at() > now() + quiet_.most_delay) return raft::nobody;
     if (has(apart, m.from) || has(apart, m.to)) {
@@ -158,19 +178,20 @@ void Group::jump_before(const Context& c, Instant t) {
 }
 
 void Group::jump_before(const Context& c, raft::Member leader, MemberSet apart, Instant t) {
-  const Instant to = lossy_ ? rest_before(c, leader, t) : t - quiet_.window;
+  const Receivers receivers = receivers_of(c, leader);
+  const Instant to = lossy_ ? rest_before(c, leader, t) : std::min(t, receivers.until) - quiet_.window;
   if (to - now() <= c.profile.heartbeat) return;
   // Under load a member that is not there must have been taken for gone by then: what it is sent before that is no function of time.
   if (c.group.arrival_interval > 0ns && cores_[leader].last_beat_by(to) <= cores_[leader].gone_by(around_.alive - (apart | unheard_by(leader))))
     return;
-  jump(c, leader, apart, to);
+  jump(c, leader, apart, receivers.members, to);
 }
 
-void Group::jump(const Context& c, raft::Member leader, MemberSet apart, Instant to) {
+void Group::jump(const Context& c, raft::Member leader, MemberSet apart, MemberSet receivers, Instant to) {
   raft::Core::Jump jump;
   jump.to = to;
   const MemberSet unheard = unheard_by(leader);
-  const MemberSet stuck = stuck_behind(leader);
+  const MemberSet stuck = stuck_behind(leader) | receivers;
   jump.live = around_.alive - (apart | unheard | stuck);
   jump.edge = edge_;
   // The last heartbeat arrived no sooner than it was sent; one that waited for an append had contact through that.
@@ -188,11 +209,11 @@ void Group::jump(const Context& c, raft::Member leader, MemberSet apart, Instant
   forgetful_ = false;
   ++wakes_;
   calm_time_ += to - now();
-  if (apart == 0 && around_.hung == 0) {
+  if (apart == 0 && around_.hung == 0 && receivers == 0) {
     loop_.clear();
     mail_.clear();
   } else {
-    clear_queue_but_for(apart);
+    clear_queue_but_for(apart, receivers);
     skip_rounds(c, apart, leader, to);
   }
   loop_.set_now(to);

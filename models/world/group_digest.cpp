@@ -44,7 +44,8 @@ std::uint64_t Group::digest() const {
       hash.add(word);
     for (std::uint8_t i = 0; i < m.more_runs; ++i) hash.add(static_cast<std::uint64_t>(m.more[i].term) << 32 | m.more[i].count);
     hash.add(m.change.index);
-    hash.add(m.round);
+    const bool is_counted = (m.kind == raft::Kind::append || m.kind == raft::Kind::append_ack) && cores_.front().profile().replication != raft::Replication::pull;
+    if (!is_counted) hash.add(m.round);  // Appends that were jumped over have no number.
   };
   for (const Pending event : pending) {
     if (event.kind() == Event::alarm || event.kind() == Event::gossip) continue;  // The cores' deadlines say it; what is still news has been added.

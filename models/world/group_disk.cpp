@@ -1,5 +1,6 @@
 // Disks that fail: lost with their machine, unreadable at the end, slow, hung, or behind what was acknowledged. What a member has lost it is
-// sent again; what a quorum has lost is lost, and counted. A group with such a fault about stays awake.
+// sent again; what a quorum has lost is lost, and counted. A group with such a fault about stays awake, except while a chunk of a snapshot
+// is on its way.
 //
 // How a member comes back without its data is the profile's rule. Where a refusal may take back what was once acknowledged (Zeebe) it comes
 // back under its old name, votes at once, and may vote a second time. Everywhere else it is a newcomer (etcd, op-guide/runtime-configuration:
@@ -16,7 +17,9 @@ namespace nines::world {
 
 // --- Slow and hung disks ---
 
-bool Group::disks_settled() const { return disks_.waiting == 0 && (disks_.behind & around_.alive) == 0 && now() >= disks_.settled_at; }
+bool Group::disks_settled(MemberSet receivers) const {
+  return disks_.waiting == 0 && (disks_.behind & around_.alive) - receivers == 0 && now() >= disks_.settled_at;
+}
 
 // A write waits until the disk answers again. It replaces the one before if that only brings acknowledgements, because its own cover them.
 void Group::hold_write(Pending event) {

@@ -1,6 +1,7 @@
 #include "models/world/world.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "models/world/procedures/controls.hpp"
 #include "models/world/slowdown.hpp"
@@ -36,12 +37,14 @@ World::World(std::shared_ptr<const Plan> plan, const Streams& streams, const std
   }
   for (BrokerChange& change : broker_changes_) change.at = Instant{};
   if (options.keeps_links) note_links(Instant{});
-  groups_.reserve(plan_->groups.size());
+  std::vector<Group> groups;
+  groups.reserve(plan_->groups.size());
   for (const GroupPlan& group : plan_->groups) {
     std::uint16_t why = no_mode;
     for (const BrokerId broker : group.brokers) why = cause[broker.index()] != no_mode ? cause[broker.index()] : why;
-    groups_.emplace_back(*plan_, group, streams_, around(group), why, scratch());
+    groups.emplace_back(*plan_, group, streams_, around(group), why, scratch());
   }
+  groups_ = Groups(std::move(groups));
   Change why;
   why.mode = no_mode;
   for (const Change& change : active)
@@ -350,7 +353,7 @@ void World::take_effect(const Change& change) {
       if (!plan_->profile(group).transfer_on_stop) continue;
       if (!waiting_.empty()) catch_up(g);
       for (raft::Member m = 0; m < group.members; ++m)
-        if (inside(group.brokers[m], element.scope, element.a)) groups_[g].hand_over(*plan_, change.at, m, change.mode, scratch());
+        if (inside(group.brokers[m], element.scope, element.a)) groups_.edit(g).hand_over(*plan_, change.at, m, change.mode, scratch());
     }
     return;
   }
@@ -370,13 +373,21 @@ void World::take_effect(const Change& change) {
 
 void World::surround(std::uint32_t group, Instant at, Around next, std::uint16_t mode) {
   if (waiting_.empty()) {
-    if (!groups_[group].surrounded_by(next)) groups_[group].change(*plan_, at, next, mode, scratch());
+    if (!groups_[group].surrounded_by(next)) groups_.edit(group).change(*plan_, at, next, mode, scratch());
     return;
   }
   std::vector<Waiting>& waiting = waiting_[group];
   if (!waiting.empty() && waiting.back().next == next) return;
+  groups_.edit(group);  // Its marks no longer hold.
   waiting.push_back({at, mode, std::move(next), false});
   if (waiting.size() == together) catch_up(group);
+}
+
+void World::rebalance(std::uint32_t group, Instant at) {
+  if ((waiting_.empty() || waiting_[group].empty()) && groups_[group].is_balanced(*plan_)) return groups_.mark_balanced(group);
+  if (waiting_.empty()) return groups_.edit(group).rebalance(*plan_, at, scratch());
+  waiting_[group].push_back({at, no_mode, around(plan_->groups[group]), true});
+  if (waiting_[group].size() >= together) catch_up(group);
 }
 
 void World::defer_changes() {
@@ -392,8 +403,8 @@ void World::defer_unless(bool groups_are_read) {
 
 void World::catch_up(std::uint32_t group) {
   for (const Waiting& change : waiting_[group]) {
-    if (change.rebalances) groups_[group].rebalance(*plan_, change.at, scratch());
-    if (!groups_[group].surrounded_by(change.next)) groups_[group].change(*plan_, change.at, change.next, change.mode, scratch());
+    if (change.rebalances) groups_.edit(group).rebalance(*plan_, change.at, scratch());
+    if (!groups_[group].surrounded_by(change.next)) groups_.edit(group).change(*plan_, change.at, change.next, change.mode, scratch());
   }
   waiting_[group].clear();
 }
@@ -402,7 +413,7 @@ void World::advance(Instant t) {
   operate_before(t);
   for (std::uint32_t g = 0; g < groups_.size(); ++g) {
     if (!waiting_.empty()) catch_up(g);
-    groups_[g].advance(*plan_, t, scratch());
+    groups_.edit(g).advance(*plan_, t, scratch());
   }
 }
 
@@ -410,7 +421,7 @@ void World::follow(Instant t) {
   operate_before(t);
   for (std::uint32_t g = 0; g < groups_.size(); ++g) {
     if (!waiting_.empty()) catch_up(g);
-    groups_[g].follow(*plan_, t, scratch());
+    if (!groups_.rests(g)) groups_.edit(g).follow(*plan_, t, scratch());
   }
 }
 

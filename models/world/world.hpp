@@ -8,6 +8,7 @@
 #include "models/failure/timeline.hpp"
 #include "models/topology/reach.hpp"
 #include "models/world/detail/entrances.hpp"
+#include "models/world/detail/groups.hpp"
 #include "models/world/detail/procedures.hpp"
 #include "models/world/group.hpp"
 #include "models/world/procedures/operators.hpp"
@@ -50,14 +51,15 @@ class World {
   // A large world then lets changes wait until their group has some of them, so that the group is fetched from memory once for all. Look at no group before
   // advance(), follow(), outages_by() or finish().
   void defer_changes();
-  // Drops what has been noted so far: the copies of a world that has lived long carry it no further.
+  // Drops what has been noted so far: the copies of a world that has lived long carry it no further. Assigning this world to one of
+  // its later copies then costs only the groups that have changed there.
   void forget_books();
   // Outages, losses of quorums and failovers up to `horizon`, where nothing else of the record is asked for.
   Record outages_by(Instant horizon);
   // Closes the books at the horizon. `faults` is the failure source's count.
   Record finish(Instant horizon, std::uint64_t faults);
 
-  Group& group(PartitionId partition) { return groups_[partition.index()]; }
+  Group& group(PartitionId partition) { return groups_.edit(partition.index()); }
   const Group& group(PartitionId partition) const { return groups_[partition.index()]; }
   std::size_t groups() const { return groups_.size(); }
   raft::Output& scratch() { return scratch_.output(); }
@@ -105,6 +107,7 @@ class World {
   void touch(const std::vector<std::uint32_t>& brokers);
   void take_effect(const failure::Change& change);
   void surround(std::uint32_t group, Instant at, Around next, std::uint16_t mode);
+  void rebalance(std::uint32_t group, Instant at);
   void catch_up(std::uint32_t group);
   void defer_unless(bool groups_are_read);
   void operate_before(Instant t);
@@ -123,7 +126,7 @@ class World {
   std::vector<std::uint32_t> touched_;         // Scratch: groups of one change, each once.
   std::vector<std::uint64_t> stamp_;
   std::uint64_t stamps_ = 0;
-  std::vector<Group> groups_;
+  Groups groups_;
   static constexpr std::size_t together = 16;  // Changes that a group goes through at once.
   struct Waiting {
     Instant at;

@@ -118,7 +118,6 @@ TEST(Sleep, WhatAGroupIsNotToldOfLeavesNoTrace) {
   RecordProperty("absorbed_share", std::to_string(static_cast<double>(sums.absorbed) / static_cast<double>(sums.changes)));
 }
 
-// A group without its data, or whose disk hangs, stays awake; slow disks it sleeps over.
 TEST(Sleep, DisksThatFailLeaveADigestThatEqualsTheOneThatNeverSlept) {
   Sums sums;
   const std::uint64_t count = seeds(350);
@@ -154,6 +153,25 @@ TEST(Sleep, DisksThatHangForLongAreTheSameForTheSleeper) {
     random.options.modes.push_back(testing_worlds::exponential_mode("hangs", failure::Scope::node, failure::Effect::hung_disk, 300s, 40s));
     random.options.horizon = std::min<Duration>(random.options.horizon, 400s);
     random.text += ", disks that hang for long";
+    expect_equal_digests(random, seed, sums);
+  }
+  EXPECT_GT(seconds(sums.calm), 0.3 * seconds(sums.all));
+}
+
+// The snapshots of let_disks_fail() mostly arrive before a group can fall asleep.
+TEST(Sleep, LongTransfersOfSnapshotsAreTheSameForTheSleeper) {
+  Sums sums;
+  const std::uint64_t count = seeds(60);
+  for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) {
+    RandomWorld random = seed % 3 == 0 ? seeded::detecting_world(seed) : random_world(seed);
+    if (seed % 2 == 1) random = far_apart(random);
+    random.options.modes.push_back(testing_worlds::exponential_mode("wipes", failure::Scope::node, failure::Effect::replace, 600s, 5s));
+    for (world::Cluster& cluster : random.options.clusters) {
+      cluster.state_bytes = 2'000'000'000;
+      cluster.profile.snapshots.chunk_bytes = seed % 4 < 2 ? 0 : 600'000'000;
+    }
+    random.options.horizon = std::min<Duration>(random.options.horizon, 400s);
+    random.text += ", snapshots that take long";
     expect_equal_digests(random, seed, sums);
   }
   EXPECT_GT(seconds(sums.calm), 0.3 * seconds(sums.all));
@@ -381,6 +399,32 @@ TEST(Sleep, ACopyTakenMidRunContinuesIdentically) {
     const Record a = original.world.finish(horizon, original.timeline.faults()), b = copy.world.finish(horizon, copy.timeline.faults());
     ASSERT_EQ(a.trace, b.trace) << random.text;
     expect_same_story(a, b, random.text);
+  }
+}
+
+// The solver tries many faults in one copy of a world, and sets it back in between. That skips the groups that rest.
+TEST(Sleep, AWorldThatIsSetBackContinuesLikeANewCopy) {
+  for (std::uint64_t seed = 0; seed < seeds(100); ++seed) {
+    RandomWorld random = far_apart(random_world(seed));
+    if (seed % 2 == 1) random.options.clusters[0].rebalancing.every = 30s;
+    const std::vector<Instant> instants = random_instants(seed, random.options.horizon, 3);
+    const auto follow = [](Stage& stage, Instant t) {
+      while (stage.upcoming.at < t) apply_next(stage);
+      stage.world.follow(t);
+    };
+    Stage original(random.options, seed);
+    follow(original, instants[0]);
+    original.world.forget_books();
+    Stage used = original, fresh = original;
+    follow(used, instants[1]);
+    used.world.outages_by(instants[1]);
+    used = original;
+    follow(used, instants[2]);
+    fresh.run_until(instants[2]);
+    world::World advanced = used.world;
+    advanced.advance(instants[2]);
+    ASSERT_EQ(advanced.digest(), fresh.world.digest()) << random.text;
+    expect_same_story(used.world.outages_by(instants[2]), fresh.world.outages_by(instants[2]), random.text);
   }
 }
 

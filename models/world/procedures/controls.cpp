@@ -61,6 +61,7 @@ void Controls::restore_backup(const GroupPlan& group, Instant at, Duration since
 }
 
 void Controls::rebalance(const GroupPlan& group, Instant at) {
+  if (world_.groups_.is_balanced(group.partition.index())) return;
   const MemberSet members = state_of(group).wanted().members;
   for (raft::Member from = 0; from < group.members; ++from) {
     if (!has(members, from)) continue;
@@ -68,10 +69,7 @@ void Controls::rebalance(const GroupPlan& group, Instant at) {
     for (raft::Member to = 0; to < group.members && world_.cuts_ > 0; ++to)
       if (has(members, to) && !world_.passes(group.brokers[from], group.brokers[to])) return;
   }
-  if (world_.waiting_.empty()) return world_.group(group.partition).rebalance(plan(), at, world_.scratch());
-  std::vector<World::Waiting>& waiting = world_.waiting_[group.partition.index()];
-  waiting.push_back({at, no_mode, world_.around(group), true});
-  if (waiting.size() >= World::together) world_.catch_up(group.partition.value);
+  world_.rebalance(group.partition.value, at);
 }
 
 Instant end_of_outages(const Plan& plan, const Record& record, std::uint16_t cluster, Instant from, Instant to) {

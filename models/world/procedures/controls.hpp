@@ -38,7 +38,7 @@ class Controls {
   void release(std::uint32_t broker, Instant at, std::uint16_t mode) { fence(broker, at, failure::Stage::end, mode); }
 
   // Groups. One that no change has touched may lag behind; advance() brings it to `at`.
-  const Group& state_of(const GroupPlan& group) const { return world_.group(group.partition); }
+  const Group& state_of(const GroupPlan& group) const { return world_.groups_[group.partition.index()]; }
   std::uint64_t quorums_emptied(std::uint16_t cluster) const;  // The sum over its groups.
   std::uint64_t majorities_lost(std::uint16_t cluster) const;  // The same.
   void advance(const GroupPlan& group, Instant at);

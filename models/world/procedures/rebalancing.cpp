@@ -66,22 +66,27 @@ void plan_drift(Plan& plan) {
   }
 }
 
+bool Group::is_first_choice(const GroupPlan& group, raft::Member member) const {
+  return cores_[member].priority() == group.top_priority && has(roster_.wanted.voters, member);
+}
+
+bool Group::is_balanced(const Plan& plan) const { return rests() && is_first_choice(plan.groups[partition_.index()], calm_by_); }
+
 void Group::rebalance(const Plan& plan, Instant t, raft::Output& scratch) {
   const Context c = context(plan, scratch);
-  const auto is_first_choice = [&](raft::Member m) { return cores_[m].priority() == c.group.top_priority && has(roster_.wanted.voters, m); };
   if (c.profile.rebalance == raft::Rebalance::none) return;
   if (forgotten_by(t)) forget(c);
   if (sleeps_ && untold_.empty()) {
     const raft::Member stays = lossy_ ? leader_despite_losses(c, t) : find_calm(c, t) ? calm_by_ : raft::nobody;
-    if (stays != raft::nobody && is_first_choice(stays)) return;
+    if (stays != raft::nobody && is_first_choice(c.group, stays)) return;
   }
   tell(c);
   run_until(c, t);
   const raft::Member leader = writer_;
-  if (leader == raft::nobody || is_first_choice(leader)) return;
+  if (leader == raft::nobody || is_first_choice(c.group, leader)) return;
   if (c.profile.rebalance == raft::Rebalance::step_down) return step(c, leader, raft::StepDown{});
   for (raft::Member m = 0; m < c.group.members; ++m)
-    if (is_first_choice(m)) return step(c, leader, raft::HandOver{m});
+    if (is_first_choice(c.group, m)) return step(c, leader, raft::HandOver{m});
 }
 
 }  // namespace nines::world

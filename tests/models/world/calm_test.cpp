@@ -62,6 +62,46 @@ TEST(Calm, ALongFaultCostsLittleMoreThanAShortOne) {
   }
 }
 
+TEST(Calm, PollsWithRandomWaitsAreNotSimulatedOneByOne) {
+  raft::Profile profile = testing_worlds::raft_paper();
+  profile.pre_vote = raft::PreVote::freshness;
+  profile.check_quorum.window = profile.election_timeout_max;
+  for (const char* on : {"b0", "r/a"})
+    EXPECT_LT(events_with(profile, "cut", {on}, std::chrono::hours{8}), 2 * events_with(profile, "cut", {on}, 60s)) << on;
+}
+
+// 50 MB a second.
+TEST(Calm, AGroupSleepsWhileASnapshotIsOnItsWay) {
+  const auto events = [](const raft::Profile& profile, std::int64_t state_bytes) {
+    Options o = cluster(3, 3, 1, 3, profile);
+    o.clusters[0].load = {1 / seconds(profile.heartbeat), 0};
+    o.clusters[0].state_bytes = state_bytes;
+    o.clusters[0].profile.snapshots = {};
+    o.script = {testing_worlds::scripted(100s, "replace", {"b1"}, 60s)};
+    Stage stage(o, 3);
+    stage.run_until(at(std::chrono::hours{2}));
+    return stage.world.group(PartitionId{0u}).events();
+  };
+  for (const raft::Profile& profile : {testing_worlds::zeebe(), testing_worlds::etcd(raft::PreVote::freshness)})
+    EXPECT_LT(events(profile, 100'000'000'000), 2 * events(profile, 500'000'000)) << profile.name;
+}
+
+// Several appends are always under way, so a wrong count of them would never be set right by an empty pipeline.
+TEST(Calm, AGroupOverFarLinksSleepsAgainAfterAppendsWereLost) {
+  raft::Profile profile = testing_worlds::zeebe();
+  profile.append_window = 64;
+  profile.heartbeat_only_when_idle = false;
+  Options o = cluster(3, 3, 30, 3, profile);
+  o.topology.same_region = testing_worlds::jittered_delay(100ms);
+  o.clusters[0].load = {20, 0};
+  for (int i = 1; i <= 6; ++i)
+    o.script.push_back(testing_worlds::scripted(i * 60s, i % 2 == 0 ? "stop" : "cut", {"b" + std::to_string(i % 3)}, i * 700ms));
+  Stage stage(o, 1);
+  stage.run_until(at(std::chrono::hours{1}));
+  for (std::size_t g = 0; g < stage.world.groups(); ++g)
+    EXPECT_GT(stage.world.group(PartitionId{g}).calm_time(), std::chrono::minutes{55}) << "group " << g;
+}
+
 // Without check-quorum a leader stays in office for as long as the fault lasts: alone, with one follower, or cut off and replaced.
 TEST(Calm, ALeaderThatNeverStepsDownSleepsWithoutAQuorum) {
   raft::Profile profile = testing_worlds::etcd(raft::PreVote::freshness);
