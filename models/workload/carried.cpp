@@ -1,28 +1,31 @@
 #include "models/workload/carried.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <vector>
 
 #include "models/workload/capacity.hpp"
+#include "models/workload/changing_capacity.hpp"
 #include "models/workload/losses.hpp"
 
 namespace nines::workload {
 namespace {
 
-constexpr std::size_t most_brokers = 64, most_partitions = 256;  // Beyond, looking at every broker takes too long.
+constexpr std::size_t most_brokers = 256, most_partitions = 256;  // Beyond, looking at every broker takes too long.
 
 // The least that is carried when one of the brokers that run leads all of its partitions. The search ends with the first load below `too_little`.
 double least_in(const Deployment& deployment, const State& state, double too_little) {
-  double least = capacity(deployment, state).per_s;
+  std::vector<std::vector<std::size_t>> partitions_of(deployment.brokers());
+  for (std::size_t p = 0; p < deployment.partitions.size(); ++p)
+    for (const std::uint16_t broker : deployment.partitions[p].leaders())
+      if (state.leader[p] >= 0) partitions_of[broker].push_back(p);
+  ChangingCapacity changing(std::make_shared<const Deployment>(deployment));
+  double least = changing.per_s(state);
   for (std::uint16_t broker = 0; broker < deployment.brokers() && least >= too_little; ++broker) {
     if (state.up[broker] == 0) continue;
     State moved = state;
-    for (std::size_t p = 0; p < deployment.partitions.size(); ++p) {
-      const std::span<const std::uint16_t> members = deployment.partitions[p].leaders();
-      if (moved.leader[p] >= 0 && std::find(members.begin(), members.end(), broker) != members.end())
-        moved.leader[p] = static_cast<std::int16_t>(broker);
-    }
-    least = std::min(least, capacity(deployment, moved).per_s);
+    for (const std::size_t p : partitions_of[broker]) moved.leader[p] = static_cast<std::int16_t>(broker);
+    least = std::min(least, changing.per_s(moved));
   }
   return least;
 }

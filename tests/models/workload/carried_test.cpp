@@ -27,5 +27,15 @@ TEST(Carried, WhatOneLeaderOfAllPartitionsCarriesAlwaysIs) {
 
 TEST(Carried, BetweenTheTwoItDependsOnWhoLeads) { EXPECT_EQ(carried(three(), 1500), Carried::sometimes); }
 
+// The worst broker leads three partitions, so the cluster carries a third of what 150 balanced brokers do.
+TEST(Carried, IsFoundForManyBrokersToo) {
+  Deployment d = ring(150, 150, 3);
+  d.service.leader_s = 1e-3;
+  double worst = 0;
+  EXPECT_EQ(carried(d, 49'000, &worst), Carried::always);
+  EXPECT_NEAR(worst, 50'000, 1e-3);
+  EXPECT_EQ(carried(d, 51'000), Carried::sometimes);
+}
+
 }  // namespace carried_test
 }  // namespace nines::workload
