@@ -91,6 +91,8 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
                           (one.kind == Improvement::Kind::timer && elections >= 2 * least);
     if (!may_help && base.method() != Request::Method::simulate) continue;
     if (breaks_a_requirement(base, *variant)) continue;
+    // Only many events make a saving significant, so a part of the years shows it.
+    if (!may_help && variants.early_saving(*variant, cluster, judged_by).value_or(least) < least / 2) continue;
     const auto saved = variants.saving(*variant, cluster, judged_by);
     if (!saved || saved->minutes < least_gain * failed_minutes || (!may_help && !saved->is_significant)) continue;
     if (failover_loses_writes(*variant, cluster) && !failover_loses_writes(base, cluster)) one.what += " (a failover can then lose the last writes)";

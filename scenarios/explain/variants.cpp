@@ -28,11 +28,14 @@ std::optional<Evaluation> Variants::with(const std::vector<Setting>& settings, s
 }
 
 Evaluation Variants::of(Scenario changed) const {
-  Request request = request_;
-  if (request.max_time) *request.max_time -= WallTime::clock::now() - start_;
-  changed.expect.clear();
   changed.metadata.name += " with a change";  // For the log.
-  return Evaluator().evaluate(std::move(changed), request);
+  return evaluate(std::move(changed), request_);
+}
+
+Evaluation Variants::evaluate(Scenario scenario, Request request) const {
+  if (request.max_time) *request.max_time -= WallTime::clock::now() - start_;
+  scenario.expect.clear();
+  return Evaluator().evaluate(std::move(scenario), request);
 }
 
 const Evaluation& Variants::first_with_world_of(const Evaluation& variant) {
@@ -54,6 +57,25 @@ std::optional<Variants::Saving> Variants::saving(const Evaluation& variant, std:
   const std::optional<double> up = !then ? std::nullopt : then->value || known.method() == Request::Method::simulate ? then->value : then->low;
   if (!up || !outcome_.is_whole()) return std::nullopt;
   return Saving{.minutes = (*up - *now->value) * minutes_a_year, .is_significant = then->low.value_or(0) > now->high.value_or(1)};
+}
+
+std::optional<double> Variants::early_saving(const Evaluation& variant, std::size_t cluster, std::string_view uptime) {
+  constexpr std::uint64_t parts = 5, fewest = 30;
+  if (base_.method() != Request::Method::simulate || variant.method() != Request::Method::simulate || !outcome_.is_whole()) return std::nullopt;
+  const std::uint64_t replications = base_.report().provenance.replications / parts;
+  if (replications < fewest || request_.relative_error) return std::nullopt;
+  const auto shortened = [&](Scenario scenario) {
+    Request request = request_;
+    if (request.replications) request.replications = replications;
+    scenario.simulation.replications = static_cast<int>(replications);
+    return evaluate(std::move(scenario), request);
+  };
+  if (!early_base_) early_base_ = shortened(base_.scenario());
+  const Evaluation early = shortened(variant.scenario());
+  const auto now = early_base_->metric(cluster, uptime), then = early.metric(cluster, uptime);
+  outcome_.add(early.stop(), early.broken());
+  if (!now || !now->value || !then || !then->value || early_base_->stop() != Stop::budget || !outcome_.is_whole()) return std::nullopt;
+  return (*then->value - *now->value) * minutes_a_year;
 }
 
 std::optional<double> Variants::extra_price(const Evaluation& variant) const {

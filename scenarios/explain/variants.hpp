@@ -33,6 +33,8 @@ class Variants {
   };
   // `uptime` is the name of a metric. Absent if one of the two has no value, or if the work was stopped.
   std::optional<Saving> saving(const Evaluation& variant, std::size_t cluster, std::string_view uptime = "uptime.all");
+  // The saving in the first fifth of the simulated years, which have the same faults for both. Absent where that would spare no time.
+  std::optional<double> early_saving(const Evaluation& variant, std::size_t cluster, std::string_view uptime);
   // In how many draws of the failure rates a variant is down less than the base.
   std::optional<Ranking> ranking(const Evaluation& variant, std::size_t cluster);
   // How much more a variant costs a month.
@@ -42,12 +44,14 @@ class Variants {
 
  private:
   const Evaluation& first_with_world_of(const Evaluation& variant);
+  Evaluation evaluate(Scenario scenario, Request request) const;
 
   Evaluation base_;
   Request request_;
   Reread reread_;
   WallTime start_;
   Outcome outcome_;
+  std::optional<Evaluation> early_base_;
   std::map<std::string, Evaluation> by_world_;  // Several proposals can lead to the same world.
 };
 

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/explain/variants.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/run/source/source.hpp"
 
@@ -25,6 +26,19 @@ bool has(const std::vector<Improvement>& all, const std::string& words) {
 }
 
 TEST(Improve, OneZoneIsBetterAsThree) { EXPECT_TRUE(has(improvements("camunda-single-zone"), "three zones")); }
+
+TEST(Improve, AFifthOfTheSimulatedYearsShowsALargeSaving) {
+  const auto file = library_file("etcd-three-zones");
+  const auto read = [&](const std::vector<Setting>& settings) { return read_scenario(file->text, file->name, embedded_catalogs(), settings).value(); };
+  const auto early_saving = [&](std::uint64_t replications, const std::vector<Setting>& settings) {
+    const Request request{.method = Request::Method::simulate, .replications = replications};
+    Variants variants(Evaluator().evaluate(read({}), request), request);
+    return variants.early_saving(variants.of(read(settings)), 0, "uptime.all");
+  };
+  EXPECT_EQ(early_saving(150, {}), 0.0);
+  EXPECT_LT(early_saving(150, {{"faults.region-outage.rate", "1/year"}}).value_or(0), -100);
+  EXPECT_FALSE(early_saving(40, {})) << "eight years show nothing";
+}
 
 TEST(Improve, TwoCopiesAreBetterAsThree) { EXPECT_TRUE(has(improvements("camunda-replication-two"), "three replicas")); }
 
