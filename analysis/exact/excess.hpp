@@ -20,6 +20,9 @@ struct Excess {
   std::vector<FailoverTimes::Sample> failover_times{};  // Each of them. add() leaves this list unchanged.
   double every_lost_s = 0;                              // No excess, but a measure for it: the time in which no partition has a quorum.
   double delayed_s = 0;                                 // The part of mean_s in which commands only wait for a leader.
+  // What a slice of the cluster misses of some_s and every_s (parts/slices.hpp). Only some lives measure it.
+  double missed_some_s = 0, missed_every_s = 0;
+  bool measures_missed = false;
   bool operator==(const Excess&) const = default;
   void add(const Excess& other, double times) {
     some_s += times * other.some_s;
@@ -29,6 +32,8 @@ struct Excess {
     failover_s += times * other.failover_s;
     every_lost_s += times * other.every_lost_s;
     delayed_s += times * other.delayed_s;
+    missed_some_s += times * other.missed_some_s;
+    missed_every_s += times * other.missed_every_s;
   }
 };
 

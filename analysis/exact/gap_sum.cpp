@@ -59,13 +59,14 @@ double variance_of_mean(double squares, std::uint64_t n) {
 // Those of a window count as few.
 std::size_t GapSampler::simulated_brokers() const { return windows_ ? 1 : plan_->options.brokers.size(); }
 
+bool GapSampler::is_rare(std::size_t mode) const { return is_rarer_than(rare, rates_, mode); }
+
 std::uint64_t GapSampler::pilot_count() const { return simulated_brokers() < 9 ? pilot_lives : pilot_lives / 2; }
 
 std::vector<std::uint32_t> GapSampler::pilot_times() const {
   const auto usual = static_cast<std::uint32_t>(pilot_faults * pilot_lives / pilot_count());
   std::vector<std::uint32_t> times;
-  for (std::size_t m = 0; m < modes(); ++m)
-    times.push_back(is_rarer_than(very_rare, rates_, m) ? now_and_then : is_rarer_than(rare, rates_, m) ? least_faults : usual);
+  for (std::size_t m = 0; m < modes(); ++m) times.push_back(is_rarer_than(very_rare, rates_, m) ? now_and_then : is_rare(m) ? least_faults : usual);
   return times;
 }
 
@@ -96,11 +97,35 @@ void GapSum::add(const std::vector<Excess>& life) {
     largest_.*field = std::max(largest_.*field, total.*field);
     smallest_.*field = lives_ == 1 ? total.*field : std::min(smallest_.*field, total.*field);
   }
+  if (!life.empty() && life.front().measures_missed) add_missed(life);
+}
+
+void GapSum::add_missed(const std::vector<Excess>& life) {
+  ++whole_lives_;
+  const auto add = [&](double value, Missed& missed) { missed.squares += add_to_mean(value, whole_lives_, missed.mean); };
+  missed_by_mode_.resize(per_s_.size());
+  Excess total;
+  for (std::size_t m = 0; m < per_s_.size(); ++m) {
+    total.add(life[m * clusters_ + cluster_], per_s_[m]);
+    add(life[m * clusters_ + cluster_].missed_some_s * per_s_[m], missed_by_mode_[m]);
+  }
+  add(total.missed_some_s, missed_some_);
+  add(total.missed_every_s, missed_every_);
+}
+
+// The two estimates are independent. The error of the second rests on few lives, so it counts by its own quantile of Student's t (Cochran 1964,
+// Biometrics 20, 191).
+GapSum::Mean GapSum::with(Mean mean, const Missed& missed) const {
+  if (whole_lives_ < 2) return mean;
+  const auto half_width = [](std::uint64_t lives) { return student(0, std::sqrt(static_cast<double>(lives)), lives, confidence).high; };
+  const double error = std::sqrt(variance_of_mean(missed.squares, whole_lives_)) * half_width(whole_lives_) / half_width(lives_);
+  const auto moved = [&](double value) { return std::max(0.0, value + missed.mean); };
+  return {moved(mean.value), std::hypot(mean.error, error), moved(mean.largest), moved(mean.smallest)};
 }
 
 std::size_t GapSum::bytes() const {
   return sizeof(*this) + per_s_.size() * (sizeof(Excess) + 2 * sizeof(double) + sizeof(std::uint32_t)) +
-         failover_squares_.size() * sizeof(FailoverSquares) + failover_times_.bytes();
+         failover_squares_.size() * sizeof(FailoverSquares) + failover_times_.bytes() + missed_by_mode_.size() * sizeof(Missed);
 }
 
 void GapSum::forget_failover_times() {
@@ -134,7 +159,8 @@ bool GapSum::is_negligible(std::size_t mode) const {
 bool GapSum::is_very_rare(std::size_t mode) const { return is_rarer_than(very_rare, per_s_, mode); }
 
 GapSum::Mean GapSum::some_of(std::size_t mode) const {
-  return {.value = std::max(0.0, by_mode_[mode].some_s), .error = std::sqrt(variance_of_mean(some_squares_[mode], lives_))};
+  const Mean own{.value = std::max(0.0, by_mode_[mode].some_s), .error = std::sqrt(variance_of_mean(some_squares_[mode], lives_))};
+  return missed_by_mode_.empty() ? own : with(own, missed_by_mode_[mode]);
 }
 
 // The error of a ratio follows from the spread of time - ratio * number (Cochran, Sampling Techniques, 6.4).

@@ -7,7 +7,8 @@
 #include <numeric>
 #include <utility>
 
-#include "analysis/exact/window.hpp"
+#include "analysis/exact/parts/slices.hpp"
+#include "analysis/exact/parts/window.hpp"
 #include "models/failure/rolling_update.hpp"
 #include "models/world/quiet.hpp"
 #include "models/world/recovery_times.hpp"
@@ -25,11 +26,27 @@ constexpr Duration phases = 1min;             // Longer than the period of anyth
 constexpr Duration longest_wait = 100 * 24h;  // For what goes on at the sampled instant.
 constexpr Duration followed_at_least = 1min;  // So long each lossy link is followed: what that costs grows with its length.
 
+// With slices, some lives are followed by an independent one of the whole cluster, which has a number of its own. The first two lives are, so that
+// every estimate has an error.
+constexpr std::uint64_t first_whole = 2 * first_pilot;
+std::optional<std::uint64_t> whole_life_after(std::uint64_t index) {
+  constexpr std::uint64_t apart = 24;
+  if (index >= first_pilot || (index >= 2 && index % apart != 0)) return std::nullopt;
+  return first_whole + (index < 2 ? index : 1 + index / apart);
+}
+
 // Where leadership goes back to its first choice at intervals, what that costs belongs to the fault that moved it.
 Duration settled_in(const world::World& world) {
   Duration longest{0};
   for (const world::Cluster& cluster : world.plan().options.clusters) longest = std::max(longest, cluster.rebalancing.every);
   return settled + longest;
+}
+
+// Then it does not matter how long ago a fault has moved leaders.
+bool is_always_balanced(const world::Options& options) {
+  return std::all_of(options.clusters.begin(), options.clusters.end(), [](const world::Cluster& cluster) {
+    return cluster.profile.rebalance != raft::Rebalance::none && cluster.rebalancing.every > 0ns && cluster.rebalancing.every <= settled;
+  });
 }
 
 // Follows the world until people have finished a restore or a failback. Returns the instant by which the groups have settled.
@@ -110,11 +127,18 @@ GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t se
   for (failure::Mode& mode : before_)
     if (mode.effect == Effect::lossy && mode.duration.sample_mean_s() > seconds(followed_at_least)) mode.duration = Law::fixed(followed_at_least);
   rates_ = fault_rates(plan_->site, plan_->options.modes);
+  harmless_ = harmless_pause(*plan_);
   // Long enough for leaders to forget where they began.
   const double all = std::accumulate(rates_.begin(), rates_.end(), 0.0) / static_cast<double>(std::max<std::size_t>(1, plan_->options.brokers.size()));
   constexpr double enough_faults = 10;  // Of a broker. In 2,000 lives and more, four times as many make no difference.
   longest_life_ = std::min(all > 0 ? from_seconds(enough_faults / all) : 250 * year, 250 * year);
-  if (extent == Extent::automatic) windows_ = windows_of(*plan_, rates_);
+  if (extent == Extent::whole_cluster) return;
+  windows_ = windows_of(*plan_, rates_);
+  // Windows need many more lives than slices, which cost about as much as a dozen lives of the whole cluster.
+  constexpr std::size_t cheaper_from = 35;
+  if (windows_ && cheaper_from * windows_->all.front().plan()->groups.size() < plan_->groups.size()) return;
+  slices_ = Slices::of(*plan_);
+  if (slices_) windows_ = nullptr;
 }
 
 std::vector<std::uint32_t> GapSampler::in_rounds(std::vector<std::uint32_t> times) const {
@@ -195,7 +219,7 @@ struct GapSampler::Trial {
   Duration lasts{0}, phase{0};     // Its phase is against what a quiet group repeats.
   double followed = 0;             // Decides how far a lossy link is followed, and how old the snapshots are at a stop.
   double weight = 1;
-  bool is_wide = false;  // See window.hpp.
+  bool is_wide = false;  // See parts/window.hpp.
 
   world::Record inject(world::World& world, Instant at, const failure::Mode& fault, Instant until) const;
 };
@@ -239,10 +263,11 @@ class GapSampler::Life {
 
   // Faults as `fault` says, which stands for mode `m`.
   std::vector<Trial> draw(std::size_t m, std::uint32_t times, const failure::Mode& fault) const;
+  std::vector<Trial> draw(const std::vector<std::uint32_t>& times) const;  // Of all modes.
   // The trials for the world that is always simulated, and for the whole cluster beside a window.
   std::vector<Trial> for_window(std::vector<Trial> trials) const;
   std::vector<Trial> for_whole(std::vector<Trial> trials) const;
-  const std::shared_ptr<const world::Plan>& plan() const { return window_ != nullptr ? window_->plan() : sampler_.plan_; }
+  const std::shared_ptr<const world::Plan>& plan() const;
 
   // Runs a world of `plan` and adds the cost of each trial to `sums`, which is by mode and cluster. Returns the sampled instant.
   Rest run(const std::shared_ptr<const world::Plan>& plan, std::vector<Trial> trials, std::vector<Excess>& sums);
@@ -253,6 +278,14 @@ class GapSampler::Life {
   // True in lives that are so far apart, from a random first one on. `purpose` chooses that one.
   bool is_one_of(std::uint64_t apart, std::uint64_t purpose) const {
     return index_ % apart == Streams(sampler_.seed_).of(purpose, Purpose::injection).word({}) % apart;
+  }
+  // What slices miss varies most where a pause ends during the elections, because then a few of thousands go wrong. So a life of the whole cluster
+  // draws more pauses, and keeps only one in so many of the other lengths.
+  static constexpr std::uint32_t more_pauses = 3;
+  std::uint64_t pauses_apart(Duration length) const {
+    const auto may_end_in_elections = [&](const world::Cluster& cluster) { return length < 3 * cluster.profile.election_timeout; };
+    const std::vector<world::Cluster>& clusters = sampler_.plan_->options.clusters;
+    return length < sampler_.harmless_ ? 12 : std::any_of(clusters.begin(), clusters.end(), may_end_in_elections) ? 1 : 6;
   }
   // The same as strike(), in `scratch_`.
   void strike_scratch(Instant since, const Trial& trial, const failure::Mode& fault, Excess* sums);
@@ -275,11 +308,18 @@ GapSampler::Life::Life(const GapSampler& sampler, std::uint64_t index)
     whole_weight_ = static_cast<double>(every);
 }
 
+const std::shared_ptr<const world::Plan>& GapSampler::Life::plan() const {
+  if (sampler_.slices_ && index_ < first_whole) return sampler_.slices_->chosen_by(streams_.of(0, Purpose::injection).uniform({1, 0}));
+  return window_ != nullptr ? window_->plan() : sampler_.plan_;
+}
+
 // In each of their numbers the faults are spread evenly, independently of the others (a Latin hypercube): each by itself is as any other, and their
 // sum varies less.
 std::vector<GapSampler::Trial> GapSampler::Life::draw(std::size_t m, std::uint32_t times, const failure::Mode& fault) const {
   const Stream stream = streams_.of(m + 1, Purpose::injection);
   const failure::Site& site = sampler_.plan_->site;
+  const bool picks_pauses = index_ >= first_whole && fault.effect == Effect::pause && lives_apart(times) == 1;
+  if (index_ >= first_whole && lives_apart(times) == 1) times = picks_pauses ? more_pauses * times : std::min(times, sampler_.is_rare(m) ? 1U : 2U);
   const double on_average = faults_on_average(times);
   if (lives_apart(times) > 1) times = is_one_of(lives_apart(times), m + 1) ? 1 : 0;
   std::vector<std::array<double, 4>> numbers(sampler_.elements_[m].empty() ? 0 : times);
@@ -308,8 +348,24 @@ std::vector<GapSampler::Trial> GapSampler::Life::draw(std::size_t m, std::uint32
     const failure::Element whole = fault.escalation ? failure::enclosing(site, element, fault.escalation->to) : element;
     // A lockout costs its own length and nothing else, so its mean length gives the mean cost without noise.
     const Duration length = fault.effect == Effect::cut_clients ? from_seconds(world::mean_repair_s(fault)) : fault.duration.sample(lasts);
+    if (picks_pauses) {
+      const std::uint64_t apart = pauses_apart(length), rank = static_cast<std::uint64_t>(lasts * times);
+      if (rank % apart != stream.word({3, 0}) % apart) continue;
+      weight *= static_cast<double>(apart);
+    }
     trials.push_back({m, element, failure::struck(fault, element, whole, grows), length, share_of(phases, phase), stream.uniform({2, i}), weight, is_wide});
   }
+  return trials;
+}
+
+std::vector<GapSampler::Trial> GapSampler::Life::draw(const std::vector<std::uint32_t>& times) const {
+  std::vector<Trial> trials;
+  for (std::size_t m = 0; m < sampler_.modes(); ++m) {
+    const std::vector<Trial> own = draw(m, times[m], sampler_.plan_->options.modes[m]);
+    trials.insert(trials.end(), own.begin(), own.end());
+  }
+  // Faults of the same element find its groups in the processor's cache.
+  if (index_ >= first_whole) std::stable_sort(trials.begin(), trials.end(), [](const Trial& a, const Trial& b) { return a.grown.a < b.grown.a; });
   return trials;
 }
 
@@ -352,8 +408,13 @@ void GapSampler::Life::strike_scratch(Instant since, const Trial& trial, const f
       sum.failover_times.push_back(sample);
     }
   };
+  const Observed seen{record, since, thinning};
+  if (const Slices* slices = sampler_.slices_.get(); slices != nullptr) {
+    for (std::size_t c = 0; c < sampler_.clusters(); ++c)
+      add(index_ < first_whole ? slices->of_fault(seen, scratch_->plan(), c) : slices->missed_of_fault(seen, c), sums[c]);
+    return;
+  }
   if (window_ != nullptr) {
-    const Observed seen{record, since, thinning};
     if (&scratch_->plan() == sampler_.plan_.get()) return add(window_->missed_of_wide_fault(seen), *sums);
     if (trial.is_wide) return add(window_->of_wide_fault(seen), *sums);
     return add(fault.rollout ? window_->of_update(seen, stopped) : window_->of_narrow_fault(seen, trial.mode), *sums);
@@ -370,7 +431,7 @@ void GapSampler::Life::strike_scratch(Instant since, const Trial& trial, const f
 GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>& plan, std::vector<Trial> trials, std::vector<Excess>& sums) {
   const world::Options& options = plan->options;
   failure::Timeline timeline(sampler_.before_, {}, plan->site, streams_);
-  Scene life{timeline, world::World(plan, streams_, timeline.active()), {}, {}, harmless_pause(*plan)};
+  Scene life{timeline, world::World(plan, streams_, timeline.active()), {}, {}, sampler_.harmless_};
   for (const Change& change : timeline.active())
     if (change.stage == Stage::begin) life.going.push_back(change);
   life.next = life.timeline.next(Instant{});
@@ -386,7 +447,7 @@ GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>&
   const auto sums_of = [&](const Trial& trial) { return &sums[trial.mode * sampler_.clusters()]; };
   const Instant since = life.rest_in(scratch_, sampled);
   Rest rest{scratch_.value(), since};
-  for (const Trial& trial : take_out([&](const Trial& one) { return !comes_regularly(options.modes[one.mode]); }))
+  for (const Trial& trial : take_out([&](const Trial& one) { return !comes_regularly(options.modes[one.mode]) || is_always_balanced(options); }))
     strike(rest, trial, options.modes[trial.mode], sums_of(trial));
   for (; !trials.empty(); life.apply()) {
     const bool last = life.next.at >= sampled + 2 * year;
@@ -398,15 +459,16 @@ GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>&
 
 std::vector<Excess> GapSampler::life(std::uint64_t index, const std::vector<std::uint32_t>& times, std::unique_ptr<const Rest>* kept) const {
   Life life(*this, index);
-  std::vector<Trial> trials;
-  for (std::size_t m = 0; m < modes(); ++m) {
-    const std::vector<Trial> own = life.draw(m, times[m], plan_->options.modes[m]);
-    trials.insert(trials.end(), own.begin(), own.end());
-  }
+  std::vector<Trial> trials = life.draw(times);
   std::vector<Excess> result(modes() * clusters());
   Rest rest = life.run(life.plan(), life.for_window(trials), result);
   if (std::vector<Trial> wide = life.for_whole(std::move(trials)); !wide.empty())
     rest.whole = std::make_shared<const Rest>(life.run(plan_, std::move(wide), result));
+  if (const auto next = whole_life_after(index); next && slices_) {
+    Life whole(*this, *next);
+    rest.whole = std::make_shared<const Rest>(whole.run(plan_, whole.draw(times), result));
+    for (Excess& one : result) one.measures_missed = true;
+  }
   if (kept != nullptr) *kept = std::make_unique<const Rest>(std::move(rest));
   return result;
 }
@@ -416,8 +478,13 @@ std::vector<Excess> GapSampler::again(const Rest& rest, std::uint64_t index, std
   const std::vector<Trial> trials = life.draw(m, times, fault);
   std::vector<Excess> result(clusters());
   for (const Trial& trial : life.for_window(trials)) life.strike(rest, trial, fault, result.data());
-  if (rest.whole)
-    for (const Trial& trial : life.for_whole(trials)) life.strike(*rest.whole, trial, fault, result.data());
+  if (!rest.whole) return result;
+  for (const Trial& trial : life.for_whole(trials)) life.strike(*rest.whole, trial, fault, result.data());
+  if (const auto next = whole_life_after(index); next && slices_) {
+    Life whole(*this, *next);
+    for (const Trial& trial : whole.draw(m, times, fault)) whole.strike(*rest.whole, trial, fault, result.data());
+    for (Excess& one : result) one.measures_missed = true;
+  }
   return result;
 }
 

@@ -20,11 +20,13 @@
 namespace nines::analysis {
 
 class GapSum;
+class Slices;
 class Window;
 struct Windows;
 
 // Single faults in a world that is otherwise whole. Leaders stand where a life under all failure modes has put them: the world is taken at a random
-// instant of the horizon, and what is going on there is waited for. Of a large cluster, each life simulates only a few nodes (window.hpp).
+// instant of the horizon, and what is going on there is waited for. Of a large cluster, most lives simulate only a few nodes or a few
+// of the partitions (parts/).
 class GapSampler {
  public:
   enum class Extent : std::uint8_t { automatic, whole_cluster };
@@ -35,6 +37,7 @@ class GapSampler {
   double per_s(std::size_t mode) const { return rates_[mode]; }  // Faults of a mode, of all its elements together.
   const std::vector<double>& rates() const { return rates_; }    // The same, by mode.
   bool uses_windows() const { return windows_ != nullptr; }
+  bool uses_slices() const { return slices_ != nullptr; }
   // A life of many brokers costs more and says more. Such a cluster gets fewer lives, with more faults in each.
   std::uint64_t pilot_count() const;
   std::vector<std::uint32_t> pilot_times() const;                                  // The faults of each mode in a life of the pilot.
@@ -46,7 +49,7 @@ class GapSampler {
   struct Rest {
     world::World world;
     Instant since;
-    std::shared_ptr<const Rest> whole{};  // If `world` is a window: the whole cluster, in those lives that simulate it too.
+    std::shared_ptr<const Rest> whole{};  // If `world` is a window or a slice: the whole cluster, in those lives that simulate it too.
 
     std::size_t bytes() const { return world.bytes() + (whole ? whole->bytes() : 0); }
   };
@@ -62,6 +65,7 @@ class GapSampler {
   class Life;
 
   std::size_t simulated_brokers() const;
+  bool is_rare(std::size_t mode) const;
 
   std::shared_ptr<const world::Plan> plan_;
   std::uint64_t seed_;
@@ -69,7 +73,10 @@ class GapSampler {
   std::vector<double> rates_;
   std::vector<failure::Mode> before_;  // What puts leaders where they stand: lossy links take long to simulate, and do that soon or never.
   Duration longest_life_{};
-  std::shared_ptr<const Windows> windows_;  // Null: every life simulates the whole cluster.
+  Duration harmless_{};  // A shorter pause starts no election.
+  // At most one of them is not null. Without either, every life simulates the whole cluster.
+  std::shared_ptr<const Windows> windows_;
+  std::shared_ptr<const Slices> slices_;
 };
 
 // Always as long after the last time, and so often that who leads where depends on it.
@@ -98,8 +105,8 @@ class GapSum {
     double error = 0;
     double largest = 0, smallest = 0;  // Of one life.
   };
-  Mean some() const { return mean(&Excess::some_s); }
-  Mean every() const { return mean(&Excess::every_s); }
+  Mean some() const { return with(mean(&Excess::some_s), missed_some_); }
+  Mean every() const { return with(mean(&Excess::every_s), missed_every_); }
   Mean of_mean() const { return mean(&Excess::mean_s); }
   Mean delayed() const { return mean(&Excess::delayed_s); }
   Mean failovers() const { return mean(&Excess::failovers); }
@@ -118,7 +125,12 @@ class GapSum {
   std::size_t bytes() const;
 
  private:
+  struct Missed {  // Over the lives that measure it: the running mean and the sum of squared deviations.
+    double mean = 0, squares = 0;
+  };
   Mean mean(double Excess::*what) const;
+  void add_missed(const std::vector<Excess>& life);
+  Mean with(Mean mean, const Missed& missed) const;
 
   std::vector<double> per_s_;
   std::size_t cluster_, clusters_;
@@ -133,6 +145,9 @@ class GapSum {
   };
   std::vector<FailoverSquares> failover_squares_ = std::vector<FailoverSquares>(per_s_.size());
   FailoverTimes failover_times_;
+  std::uint64_t whole_lives_ = 0;
+  Missed missed_some_, missed_every_;
+  std::vector<Missed> missed_by_mode_;  // Of some(). Empty before the first life that measures it.
 };
 
 inline constexpr std::uint32_t least_faults = 1;  // Of each mode in a life; one more where gaps of the pilot matter.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
+#include <map>
 #include <string>
 #include <utility>
 
@@ -279,9 +280,19 @@ Watch::Watch(const Model& model) : model_(&model), down_(model.atoms.size()), st
   lost_.resize(model.clusters.size());
   for (std::uint32_t c = 0; c < model.clusters.size(); ++c) {
     const ModelCluster& cluster = model.clusters[c];
-    partition_lost_.emplace_back(cluster.partitions.size(), false);
-    for (std::uint32_t p = 0; p < cluster.partitions.size(); ++p)
-      for (const std::uint32_t b : cluster.partitions[p]) of_broker_[b].push_back({c, p});
+    std::map<std::vector<std::uint32_t>, std::uint32_t> known;
+    alike_of_.emplace_back();
+    for (std::uint32_t p = 0; p < cluster.partitions.size(); ++p) {
+      std::vector<std::uint32_t> voters = cluster.partitions[p];
+      std::sort(voters.begin(), voters.end());
+      const auto [at, is_new] = known.try_emplace(std::move(voters), static_cast<std::uint32_t>(alike_.size()));
+      if (is_new) {
+        alike_.push_back({.cluster = c, .first = p});
+        for (const std::uint32_t b : at->first) of_broker_[b].push_back(at->second);
+      }
+      ++alike_[at->second].count;
+      alike_of_.back().push_back(at->second);
+    }
   }
 }
 
@@ -363,12 +374,14 @@ bool Watch::has_quorum(const std::vector<std::uint32_t>& voters) const {
 }
 
 void Watch::review(const std::vector<std::uint32_t>& brokers) {
+  ++reviews_;
   for (const std::uint32_t b : brokers) {
-    for (const PartitionAt& at : of_broker_[b]) {
-      const bool now = !has_quorum(model_->clusters[at.cluster].partitions[at.partition]);
-      if (now == partition_lost_[at.cluster][at.partition]) continue;
-      partition_lost_[at.cluster][at.partition] = now;
-      now ? ++lost_[at.cluster] : --lost_[at.cluster];
+    for (const std::uint32_t index : of_broker_[b]) {
+      Alike& alike = alike_[index];
+      if (std::exchange(alike.reviewed, reviews_) == reviews_) continue;
+      if (alike.is_lost != has_quorum(model_->clusters[alike.cluster].partitions[alike.first])) continue;
+      alike.is_lost = !alike.is_lost;
+      lost_[alike.cluster] = alike.is_lost ? lost_[alike.cluster] + alike.count : lost_[alike.cluster] - alike.count;
     }
   }
 }

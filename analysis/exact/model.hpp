@@ -123,7 +123,7 @@ class Watch {
   void set(std::uint32_t atom, bool down);
   bool down(std::uint32_t atom) const { return down_[atom]; }
 
-  bool lost(std::size_t cluster, std::size_t partition) const { return partition_lost_[cluster][partition]; }
+  bool lost(std::size_t cluster, std::size_t partition) const { return alike_[alike_of_[cluster][partition]].is_lost; }
   std::size_t lost_of(std::size_t cluster) const { return lost_[cluster]; }  // Partitions without a quorum.
   bool any_lost() const;
   bool has_quorum(const std::vector<std::uint32_t>& voters) const;
@@ -139,11 +139,14 @@ class Watch {
   std::vector<std::uint16_t> broker_cuts_, node_cuts_, rack_cuts_;  // Per element.
   std::vector<std::uint16_t> zone_cuts_;                            // zones * zones.
   std::size_t cuts_ = 0;
-  struct PartitionAt {
-    std::uint32_t cluster, partition;
+  struct Alike {  // Partitions with the same voters.
+    std::uint32_t cluster = 0, first = 0, count = 0;
+    bool is_lost = false;
+    std::uint64_t reviewed = 0;  // The number of the last review() that looked at them.
   };
-  std::vector<std::vector<PartitionAt>> of_broker_;
-  std::vector<std::vector<bool>> partition_lost_;
+  std::vector<Alike> alike_;
+  std::vector<std::vector<std::uint32_t>> alike_of_, of_broker_;  // Indices into alike_: by cluster and partition, and those of each broker.
+  std::uint64_t reviews_ = 0;
   std::vector<std::size_t> lost_;
 };
 

@@ -30,6 +30,10 @@ struct Observed {
   Thinning thinning;
 };
 
+// `part` is the cost of a fault for one part of a cluster, which has this `share` of its partitions and counts so many `times`. Returns the sums for
+// the whole cluster. The times in which any or all partitions are down stay those of the part.
+Excess for_all_parts(const Excess& part, double times, double share);
+
 // The functions that return an Excess estimate the mean cost of a fault for the whole cluster.
 class Window {
  public:

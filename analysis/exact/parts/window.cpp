@@ -1,4 +1,4 @@
-#include "analysis/exact/window.hpp"
+#include "analysis/exact/parts/window.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -90,6 +90,15 @@ bool is_narrow(const failure::Mode& mode) {
   return (mode.scope == Scope::broker || mode.scope == Scope::node) && !(mode.rollout && mode.rollout->by == failure::Rollout::By::zone);
 }
 
+Excess for_all_parts(const Excess& part, double times, double share) {
+  Excess excess = scaled(part, times);
+  excess.some_s = part.some_s;
+  excess.every_s = part.every_s;
+  excess.every_lost_s = part.every_lost_s;
+  for (double* mean : {&excess.mean_s, &excess.delayed_s}) *mean *= share;
+  return excess;
+}
+
 Window::Window(const world::Plan& whole, std::span<const std::uint32_t> nodes, double share)
     : share_(share), whole_partitions_(static_cast<std::uint32_t>(whole.groups.size())) {
   const auto is_inner = [&](std::uint32_t broker) { return std::find(nodes.begin(), nodes.end(), whole.site.broker_node[broker]) != nodes.end(); };
@@ -164,13 +173,7 @@ Excess Window::of_narrow_fault(const Observed& seen, std::size_t mode) const {
 
 Excess Window::of_wide_fault(const Observed& seen) const {
   if (own_ == 0) return {};
-  const Excess own = excess_of(seen.record, seen.since, 0, own_, seen.thinning);
-  Excess excess = scaled(own, 1 / share_);
-  excess.some_s = own.some_s;
-  excess.every_s = own.every_s;
-  excess.every_lost_s = own.every_lost_s;
-  for (double* mean : {&excess.mean_s, &excess.delayed_s}) *mean *= static_cast<double>(own_) / whole_partitions_;
-  return excess;
+  return for_all_parts(excess_of(seen.record, seen.since, 0, own_, seen.thinning), 1 / share_, static_cast<double>(own_) / whole_partitions_);
 }
 
 // An outage belongs to the last step that stopped a replica of its partition. Outages of different steps may overlap, so a step costs what it

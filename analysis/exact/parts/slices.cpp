@@ -1,0 +1,106 @@
+#include "analysis/exact/parts/slices.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <numeric>
+#include <utility>
+
+namespace nines::analysis {
+namespace {
+
+// Keeps the entries for whose position `keeps` is true.
+template <class T, class Keeps>
+void keep_positions(std::vector<T>& list, const Keeps& keeps) {
+  std::vector<T> kept;
+  for (std::size_t i = 0; i < list.size(); ++i)
+    if (keeps(i)) kept.push_back(std::move(list[i]));
+  list = std::move(kept);
+}
+
+// The same world with fewer partitions. Its brokers take as long to start as with all of them.
+template <class Keeps>
+world::Plan with_partitions(world::Plan plan, const Keeps& keeps) {
+  std::size_t first = 0;
+  for (world::Cluster& cluster : plan.options.clusters) {
+    const std::size_t count = cluster.partitions.size();
+    for (auto* list : {&cluster.partitions, &cluster.members.learners, &cluster.members.spares})
+      keep_positions(*list, [&](std::size_t p) { return keeps(first + p); });
+    first += count;
+  }
+  keep_positions(plan.groups, keeps);
+  plan.groups_of_broker.assign(plan.groups_of_broker.size(), {});
+  for (std::uint32_t g = 0; g < plan.groups.size(); ++g) {
+    plan.groups[g].partition = PartitionId{g};
+    for (const BrokerId broker : plan.groups[g].brokers) plan.groups_of_broker[broker.index()].push_back(g);
+  }
+  return plan;
+}
+
+}  // namespace
+
+std::shared_ptr<const Slices> Slices::of(const world::Plan& whole) {
+  // With fewer partitions in a slice, the runs of the whole cluster vary too much. Fewer slices save less than those runs cost.
+  constexpr std::size_t for_each_broker = 6, least_partitions = 24, least_slices = 4;
+  if (!whole.options.member_steps.empty()) return nullptr;
+  std::vector<std::uint32_t> counts;
+  for (std::size_t c = 0; c < whole.options.clusters.size(); ++c) {
+    const std::size_t size = std::max(least_partitions, for_each_broker * whole.brokers_of.cluster[c].size());
+    counts.push_back(static_cast<std::uint32_t>(std::bit_floor(std::max<std::size_t>(1, whole.options.clusters[c].partitions.size() / size))));
+  }
+  if (std::none_of(counts.begin(), counts.end(), [](std::uint32_t count) { return count >= least_slices; })) return nullptr;
+  return std::make_shared<const Slices>(whole, std::move(counts));
+}
+
+// Partitions are dealt out in the order of their brokers, so that each slice gets its share of every placement.
+Slices::Slices(const world::Plan& whole, std::vector<std::uint32_t> counts) : counts_(std::move(counts)), first_{0}, slice_of_(whole.groups.size()) {
+  for (std::size_t c = 0; c < counts_.size(); ++c) {
+    std::vector<std::uint32_t> order(whole.options.clusters[c].partitions.size());
+    std::iota(order.begin(), order.end(), first_.back());
+    std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return whole.groups[a].brokers < whole.groups[b].brokers; });
+    for (std::uint32_t place = 0; place < order.size(); ++place) slice_of_[order[place]] = place % counts_[c];
+    first_.push_back(first_.back() + static_cast<std::uint32_t>(order.size()));
+  }
+  const std::uint32_t most = *std::max_element(counts_.begin(), counts_.end());
+  for (std::uint32_t slice = 0; slice < most; ++slice) {
+    const auto keeps = [&](std::size_t p) { return slice_of_[p] == slice % counts_[whole.groups[p].cluster]; };
+    plans_.push_back(std::make_shared<const world::Plan>(with_partitions(whole, keeps)));
+  }
+}
+
+const std::shared_ptr<const world::Plan>& Slices::chosen_by(double u) const {
+  return plans_[std::min(plans_.size() - 1, static_cast<std::size_t>(u * static_cast<double>(plans_.size())))];
+}
+
+Excess Slices::of_fault(const Observed& seen, const world::Plan& slice, std::size_t cluster) const {
+  const auto size_of = [&](std::size_t c) { return static_cast<std::uint32_t>(slice.options.clusters[c].partitions.size()); };
+  std::uint32_t first = 0;
+  for (std::size_t c = 0; c < cluster; ++c) first += size_of(c);
+  return for_all_parts(excess_of(seen.record, seen.since, first, size_of(cluster), seen.thinning), counts_[cluster],
+                       static_cast<double>(size_of(cluster)) / (first_[cluster + 1] - first_[cluster]));
+}
+
+Excess Slices::missed_of_fault(const Observed& seen, std::size_t cluster) const {
+  const std::uint32_t first = first_[cluster], end = first_[cluster + 1], count = counts_[cluster];
+  std::vector<world::Record> parts(count);
+  const auto deal = [&](auto list) {
+    for (auto one : seen.record.*list) {
+      if (one.partition.value < first || one.partition.value >= end) continue;
+      world::Record& part = parts[slice_of_[one.partition.index()]];
+      one.partition = PartitionId{0U};
+      (part.*list).push_back(one);
+    }
+  };
+  deal(&world::Record::outages);
+  deal(&world::Record::quorum_losses);
+  const Excess all = excess_of(seen.record, seen.since, first, end - first, seen.thinning);
+  Excess missed{.missed_some_s = all.some_s, .missed_every_s = all.every_s};
+  for (std::uint32_t slice = 0; slice < count; ++slice) {
+    const std::uint32_t size = (end - first + count - 1 - slice) / count;
+    const Excess own = excess_of(parts[slice], seen.since, 0, size, seen.thinning);
+    missed.missed_some_s -= own.some_s / count;
+    missed.missed_every_s -= own.every_s / count;
+  }
+  return missed;
+}
+
+}  // namespace nines::analysis

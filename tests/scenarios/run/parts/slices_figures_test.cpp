@@ -1,0 +1,116 @@
+// The gaps of clusters with many partitions on each broker, sampled in slices (analysis/exact/parts/slices.hpp), against simulations of the whole
+// cluster. NINES_SLICE_CLUSTERS sets the number of random clusters.
+#include <array>
+#include <cmath>
+#include <cstdio>
+#include <cstdlib>
+#include <memory>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "tests/scenarios/run/parts/large.hpp"
+#include "tests/support/random_world.hpp"
+
+namespace nines::scenarios::large_clusters::slices_figures_test {
+
+Large random_cluster(std::uint64_t seed) {
+  testing_worlds::Dice dice(seed, 44);
+  const auto one_of = [&](const auto& all) { return all.at(static_cast<std::size_t>(dice.between(0, static_cast<int>(all.size()) - 1))); };
+  Large large{.profile = one_of(std::array{"redpanda-24", "rabbitmq-4", "nats-2.14", "camunda-8.9", "tikv"})};
+  large.regions = dice.chance(0.2) ? 3 : 1;
+  large.replication = dice.chance(0.2) ? 5 : 3;
+  large.placement = one_of(std::array{"round-robin", "across-zones", "random"});
+  large.nodes = large.brokers = dice.between(large.replication, 10);
+  large.partitions = dice.between(32, 80) * large.brokers;
+  large.faults += fault("pause", "broker", "pause", dice.between(1, 10), lognormal("3s"));
+  large.faults += fault("node", "node", "stop", dice.between(1, 3), lognormal("10min") + ", escalates: {to: zone, probability: 0.2%}");
+  if (dice.chance(0.5)) large.faults += fault("drain", "node", "planned-stop", 6, "5min, arrival: regular");
+  large.operations = one_of(std::array{"", "rebalance: never", "backup: {every: 1h}", "upgrades: {every: 60days}"});
+  return large;
+}
+
+TEST(Slices, GiveTheGapsOfRawSimulationsInRandomClusters) {
+  const char* wanted = std::getenv("NINES_SLICE_CLUSTERS");
+  const std::size_t count = wanted == nullptr ? 2 : std::strtoull(wanted, nullptr, 10);
+  std::vector<Excess> differences;
+  for (std::uint64_t seed = 0; seed < count; ++seed) {
+    const Large large = random_cluster(seed);
+    const auto plan = large.plan();
+    const GapSampler sampler(plan, seed);
+    ASSERT_TRUE(sampler.uses_slices()) << large.text();
+    differences.push_back({.some_s = expect_what_is_simulated(large, plan, sampler, seed, wanted == nullptr ? 10 : 30)});
+  }
+  const GapSum::Mean bias = mean_of(differences, &Excess::some_s);
+  std::printf("%zu clusters: slices differ from simulations by %.2f %% on average, standard error %.2f %%, spread %.1f %%\n", count, 100 * bias.value,
+              100 * bias.error, 100 * bias.error * std::sqrt(static_cast<double>(count)));
+  EXPECT_LT(std::fabs(bias.value), 0.005 + 0.1 / std::sqrt(static_cast<double>(count)));
+}
+
+// NATS draws each timeout from a wide range, so the last of 64 elections ends much later than the last of a slice's eight.
+TEST(Slices, AreCorrectedByRunsOfTheWholeCluster) {
+  const Large large{.profile = "nats-2.14", .nodes = 3, .brokers = 3, .partitions = 192, .faults = fault("node", "node", "stop", 8, "2min")};
+  const auto plan = large.plan();
+  const GapSampler slices(plan, 1), whole(plan, 1, GapSampler::Extent::whole_cluster);
+  ASSERT_TRUE(slices.uses_slices());
+  ASSERT_FALSE(whole.uses_slices());
+  const GapSum expected = sampled(whole, 40), corrected = sampled(slices, 240);
+  const GapSum uncorrected = analysis::sum_of(analysis::pilot_of(slices), slices.rates(), 1).front();
+  for (const auto figure : {&GapSum::some, &GapSum::of_mean, &GapSum::failovers}) {
+    const GapSum::Mean found = (corrected.*figure)(), wanted = (expected.*figure)();
+    EXPECT_NEAR(found.value, wanted.value, 3 * std::hypot(found.error, wanted.error));
+    EXPECT_LT(found.error, 0.05 * found.value);
+  }
+  EXPECT_DOUBLE_EQ(corrected.some_of(0).value, corrected.some().value);
+  EXPECT_LT(uncorrected.some().value, 0.9 * expected.some().value);
+}
+
+// Sweeps measure the faults of one mode again in the lives that they have kept.
+TEST(Slices, GiveTheSameForAFaultThatIsMeasuredAgain) {
+  const Large large{.profile = "redpanda-24", .nodes = 3, .brokers = 3, .partitions = 100, .faults = fault("pause", "node", "pause", 8, lognormal("3s"))};
+  const auto plan = large.plan();
+  const GapSampler sampler(plan, 1);
+  for (const std::uint64_t index : {1U, 2U}) {
+    std::unique_ptr<const GapSampler::Rest> rest;
+    const Excess first = sampler.life(index, {12}, &rest).front(), again = sampler.again(*rest, index, 0, 12, plan->options.modes[0]).front();
+    EXPECT_EQ(first.measures_missed, index == 1);
+    EXPECT_EQ(first.missed_some_s > 0, index == 1);
+    EXPECT_EQ(again.measures_missed, first.measures_missed);
+    EXPECT_EQ(again.some_s, first.some_s);
+    EXPECT_NEAR(again.missed_some_s, first.missed_some_s, 1e-12);
+  }
+}
+
+TEST(Slices, CountThePartitionsOfEachClusterOfAWorld) {
+  world::Options options =
+      Large{.profile = "redpanda-24", .nodes = 3, .brokers = 3, .partitions = 205, .faults = fault("node", "node", "stop", 8, "2min")}.plan()->options;
+  world::Cluster small = options.clusters.front();
+  small.name = "small";
+  small.partitions.resize(6);
+  const auto first = static_cast<std::uint32_t>(options.brokers.size());
+  for (std::uint32_t b = 0; b < first; ++b)
+    options.brokers.push_back({"small/" + std::to_string(b), options.brokers[b].node, options.brokers[b].flush});
+  for (auto& replicas : small.partitions)
+    for (world::Replica& replica : replicas) replica.broker = BrokerId{replica.broker.value + first};
+  options.clusters.push_back(small);
+  options.services = {};
+  const auto plan = std::make_shared<const world::Plan>(options);
+  const GapSampler slices(plan, 1), whole(plan, 1, GapSampler::Extent::whole_cluster);
+  ASSERT_TRUE(slices.uses_slices());
+  const std::vector<GapSum> found = analysis::sum_of(analysis::live(slices, 50), slices.rates(), 2);
+  const std::vector<GapSum> expected = analysis::sum_of(analysis::live(whole, 10), whole.rates(), 2);
+  for (std::size_t c = 0; c < 2; ++c)
+    for (const auto figure : {&GapSum::some, &GapSum::of_mean, &GapSum::failovers})
+      EXPECT_NEAR((found[c].*figure)().value, (expected[c].*figure)().value, 0.02 * (expected[c].*figure)().value) << "cluster " << c;
+}
+
+TEST(Slices, AreOnlyUsedWithManyPartitionsOnEachBroker) {
+  const auto has_slices = [](int brokers, int partitions) {
+    return GapSampler(Large{.nodes = brokers, .brokers = brokers, .partitions = partitions}.plan(), 1).uses_slices();
+  };
+  EXPECT_TRUE(has_slices(3, 96));
+  EXPECT_FALSE(has_slices(3, 95));
+  EXPECT_FALSE(has_slices(48, 200));
+}
+
+}  // namespace nines::scenarios::large_clusters::slices_figures_test
