@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <numeric>
 #include <utility>
 #include <vector>
@@ -85,10 +86,15 @@ class Paths {
     if (!point.carried) return ways;
     const std::size_t step = step_over(point.partitions.size());
     const std::size_t looked_at = (point.partitions.size() + step - 1) / step;
+    std::map<std::vector<std::size_t>, TimeSpread> commits;  // By quorum and running replicas: all partitions have the same load.
     for (std::size_t p = 0; p < point.partitions.size(); p += step) {
       const PartitionLoad& partition = point.partitions[p];
+      std::vector<std::size_t> kind{static_cast<std::size_t>(d_.partitions[partition.partition].quorum())};
+      for (const ReplicaLoad& replica : partition.replicas) kind.push_back(replica.broker);
+      const auto [known, is_new] = commits.try_emplace(std::move(kind));
+      if (is_new) known->second = commit(point, partition);
       TimeSpread rounds = written(point, partition);
-      add(rounds, commit(point, partition));
+      add(rounds, known->second);
       const double each_s = rounds.mean_s;
       rounds = times(rounds, d_.service.rounds);
       rounds.variance_s2 += same_queues(point, partition, each_s) + same_disks(point, partition, each_s);

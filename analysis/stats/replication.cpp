@@ -313,13 +313,23 @@ std::span<const ClusterEpisodes> Reducer::reduce(const world::Record& record) {
     for (auto& episodes : cluster.clients) episodes.clear();
   }
   const std::span<const world::ClientOutage> all(record.client_outages);
+  std::span<const world::ClientOutage> before;
+  const auto is_alike = [](const world::ClientOutage& a, const world::ClientOutage& b) {
+    return a.partition == b.partition && a.start == b.start && a.end == b.end;
+  };
   for (std::size_t begin = 0; begin < all.size();) {
     std::size_t end = begin;
     while (end < all.size() && all[end].zone == all[begin].zone) ++end;
     const std::size_t zone = all[begin].zone.index();
     SIM_CHECK(zone < layout_.zones.size(), "a record names a zone that its world does not have");
-    sort_out(all.subspan(begin, end - begin), [&](const world::ClientOutage& o) { return of_clients(o, record); });
-    for (std::size_t c = 0; c < clusters_.size(); ++c) join(downs_[c], clusters_[c].clients[zone]);
+    const std::span<const world::ClientOutage> own = all.subspan(begin, end - begin);
+    if (std::equal(own.begin(), own.end(), before.begin(), before.end(), is_alike)) {  // As in most years.
+      for (ClusterEpisodes& cluster : clusters_) cluster.clients[zone] = cluster.clients[before.front().zone.index()];
+    } else {
+      sort_out(own, [&](const world::ClientOutage& o) { return of_clients(o, record); });
+      for (std::size_t c = 0; c < clusters_.size(); ++c) join(downs_[c], clusters_[c].clients[zone]);
+    }
+    before = own;
     begin = end;
   }
   return clusters_;

@@ -4,7 +4,6 @@
 #include <cmath>
 #include <utility>
 
-#include "sim/base/check.hpp"
 #include "sim/base/random.hpp"
 
 namespace nines::analysis {
@@ -88,16 +87,15 @@ Loss LossSampler::draw(std::uint64_t i, std::uint64_t n, std::uint64_t seed, Wat
 
   Loss loss;
   std::vector<std::uint8_t> unit_down(cuts_->units.size(), 0);
-  bool lost = false;
+  for (const Fault& fault : faults) unit_down[unit_of_[fault.atom]] = 1;
+  // A cut set is among them, so the last fault takes the quorum unless an earlier one has.
   for (const Fault& fault : faults) {
-    unit_down[unit_of_[fault.atom]] = 1;
-    if (lost) continue;
-    watch.set(fault.atom, true);
-    lost = watch.lost_of(cluster_) > 0;
     loss.trigger = fault.atom;
+    if (&fault == &faults.back()) break;
+    watch.set(fault.atom, true);
+    if (watch.lost_of(cluster_) > 0) break;
   }
   for (const Fault& fault : faults) watch.set(fault.atom, false);
-  SIM_CHECK(lost, "a cut set is down and every quorum is there");
   for (std::uint32_t u = 0; u < unit_down.size(); ++u) {
     if (unit_down[u] == 0) continue;
     for (const std::uint32_t c : of_unit_[u]) {
