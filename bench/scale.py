@@ -1,7 +1,7 @@
-"""What large clusters, advice and long faults cost: CPU time on one thread, next to a build of the release e527e878.
+"""What large clusters, advice and long faults cost: CPU time on one thread, next to a build of the release 0b4fe533.
 
     python3 bench/scale.py OLD/nines                # all cases, and each scenario of the old library
-    python3 bench/scale.py OLD/nines solve advise   # the cases whose names begin so
+    python3 bench/scale.py OLD/nines size explain   # the cases whose names begin so
 
 The speed of a shared machine can change twofold within seconds. So both programs run at the same time on one core, where they take turns every few
 milliseconds, and the faster one starts again until the slower one is done. Prints each ratio next to its bound, and ends with 1 if one is missed.
@@ -11,6 +11,7 @@ import argparse
 import concurrent.futures
 import dataclasses
 import json
+import math
 import os
 import statistics
 import subprocess
@@ -21,6 +22,24 @@ import threading
 HERE = os.path.dirname(os.path.abspath(__file__))
 NINES = os.path.abspath(os.environ.get("NINES", os.path.join(HERE, "..", "build", "release", "nines")))
 HUNG_DISKS = "faults: {hang: {scope: node, effect: hung-disk, rate: 5/year, duration: 30min, source: assumption}}\n"
+SOLVE = "--method exact --jobs 1 --format json"
+SIZES = (4, 5, 7, 10, 14, 20, 26, 33, 38, 44, 50, 64, 65, 80, 100, 130, 150, 200, 256, 300)
+
+# Disks are lost so often, and for so long, that the solver gives way to the simulation.
+LOST_DISKS = """apiVersion: nines/v1
+kind: Scenario
+metadata: {name: lost-disks}
+catalogs: {prices: aws}
+topology:
+  regions: [{name: eu-west-1, zones: [a, b]}, {name: eu-west-2, zones: [a, b]}]
+  nodePools: {main: {zones: [eu-west-1/*, eu-west-2/*], nodes: 4, type: m6i.xlarge, disk: {type: gp3, size: 128Gi}}}
+cluster: {profile: camunda-8.8, brokers: 4, partitions: 3, replication: 4, load: {processInstances: 30/s}, components: {}, state: 5GiB}
+operations: {failover: {decision: 40min}, coverage: 8x5, lastReplica: {}}
+faults:
+  region-outage: {rate: 1/year}
+  wipe: {scope: node, effect: replace, rate: 6/year, duration: 20h, source: assumption}
+simulation: {replications: 200, seed: 27}
+"""
 
 
 @dataclasses.dataclass(frozen=True)
@@ -29,15 +48,33 @@ class Case:
     command: str
     most: float  # The CPU time, as a multiple of the reference.
     reference: str = ""  # Another command of the same program. Empty: the same command of the old one.
+    widest: float = math.inf  # The 95 % interval of the downtime, in minutes a year.
+    most_mb: float = math.inf
 
 
+@dataclasses.dataclass(frozen=True)
+class Run:
+    seconds: float
+    peak_mb: float
+    printed: str
+
+
+def many_groups(name: str, pool: str, brokers: int, partitions: int) -> str:
+    return f"run {name} {SOLVE} --set cluster.brokers={brokers} --set cluster.partitions={partitions} --set topology.nodePools.{pool}.nodes={brokers}"
+
+
+# The widest intervals are those of sampling the whole cluster in every run.
 CASES = [
-    Case("solve-3", "run 3.yaml --method exact --jobs 1 --format json", 1),
-    Case("solve-300", "run 300.yaml --method exact --jobs 1 --format json", 1 / 10),
-    Case("report-300", "report 300.yaml --jobs 1 -o report.html", 1 / 10),
-    Case("advise-200", "advise --region eu-central-1 --load 200/s --uptime 99.95% --jobs 1", 1 / 3),
-    Case("advise-2000", "advise --region eu-central-1 --load 2000/s --uptime 99.95% --jobs 1", 1 / 3),
-    Case("run", "run camunda-three-zones --jobs 1", 1),
+    Case("redpanda-3000", many_groups("redpanda-three-zones", "brokers", 9, 3000), 1 / 10, widest=1.14, most_mb=200),
+    Case("rabbitmq-1000", many_groups("rabbitmq-three-zones", "nodes", 5, 1000), 1 / 10, widest=4.55, most_mb=200),
+    *(Case(f"size-{size:03}", f"run {size}.yaml {SOLVE}", 8, reference=f"run 3.yaml {SOLVE}") for size in SIZES),
+    Case("explain-lost-disks", "explain lost-disks.yaml --jobs 1", 1 / 5),
+    Case("far-queues", f"run queues-180.yaml {SOLVE}", 2, reference=f"run queues-60.yaml {SOLVE}"),
+    Case("run-exact", "run camunda-three-zones --method exact --jobs 1", 1.1),
+    Case("run-simulate", "run camunda-three-zones --method simulate --jobs 1", 1.1),
+    Case("report-300", "report 300.yaml --jobs 1 -o report.html", 1.15),
+    Case("advise-200", "advise --region eu-central-1 --load 200/s --uptime 99.95% --jobs 1", 1.25),
+    Case("advise-2000", "advise --region eu-central-1 --load 2000/s --uptime 99.95% --jobs 1", 1.25),
     Case("hung-disks", "run hung.yaml --replications 100 --jobs 1", 3, reference="run 3.yaml --replications 100 --jobs 1"),
     Case("incident-2000", "incident 2000.yaml", 12, reference="incident 200.yaml"),
 ]
@@ -55,8 +92,20 @@ cluster: {{profile: camunda-8.9, brokers: {brokers}, partitions: {brokers}, repl
 """
 
 
-def timed(program: str, command: str, folder: str) -> tuple[float, str]:
-    """The CPU time in seconds, and what the command printed."""
+def far_queues(round_trip_ms: int) -> str:
+    pairs = ", ".join(f"{{between: [{pair}], rtt: {{p50: {round_trip_ms}ms}}}}" for pair in ("east, west", "east, north", "west, north"))
+    return f"""apiVersion: nines/v1
+kind: Scenario
+metadata: {{name: queues}}
+topology:
+  regions: [{{name: east, zones: [a]}}, {{name: west, zones: [a]}}, {{name: north, zones: [a]}}]
+  distances: [{pairs}]
+  nodePools: {{nodes: {{zones: [east/*, west/*, north/*], nodes: 3}}}}
+cluster: {{profile: rabbitmq-4, brokers: 3, partitions: 3, replication: 3, load: {{appends: 20/s}}}}
+"""
+
+
+def timed(program: str, command: str, folder: str) -> Run:
     with tempfile.TemporaryFile("w+") as out, tempfile.TemporaryDirectory(dir=folder) as own:  # For the files that it writes.
         words = [os.path.join(folder, word) if word.endswith(".yaml") else word for word in command.split()]
         process = subprocess.Popen([program, *words], cwd=own, stdout=out, stderr=subprocess.DEVNULL)
@@ -64,7 +113,7 @@ def timed(program: str, command: str, folder: str) -> tuple[float, str]:
         if os.waitstatus_to_exitcode(status) not in (0, 4, 7):
             sys.exit(f"{program} {command} ended with {os.waitstatus_to_exitcode(status)}")
         out.seek(0)
-        return usage.ru_utime + usage.ru_stime, out.read()
+        return Run(usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024 / 1e6, out.read())
 
 
 def width(answer: str) -> float:
@@ -73,12 +122,12 @@ def width(answer: str) -> float:
     return float(uptime["high"] - uptime["low"]) * 365.25 * 24 * 60
 
 
-def side_by_side(runs: list[tuple[str, str]], rounds: int, folder: str) -> list[tuple[float, str]]:
-    """For each program and command: the mean CPU time of at least `rounds` runs, and what it printed."""
+def side_by_side(runs: list[tuple[str, str]], rounds: int, folder: str) -> list[Run]:
+    """For each program and command: its first run, with the mean CPU time of at least `rounds` runs."""
     done = [threading.Event() for _ in runs]
 
-    def repeat(side: int) -> tuple[float, str]:
-        results: list[tuple[float, str]] = []
+    def repeat(side: int) -> Run:
+        results: list[Run] = []
         try:
             while not all(event.is_set() for event in done):
                 result = timed(*runs[side], folder)
@@ -88,21 +137,21 @@ def side_by_side(runs: list[tuple[str, str]], rounds: int, folder: str) -> list[
                     done[side].set()
         finally:
             done[side].set()
-        return statistics.mean(seconds for seconds, _ in results), results[0][1]
+        return dataclasses.replace(results[0], seconds=statistics.mean(result.seconds for result in results))
 
     with concurrent.futures.ThreadPoolExecutor(len(runs)) as pool:
         return list(pool.map(repeat, range(len(runs))))
 
 
 def is_met(case: Case, old: str, rounds: int, folder: str) -> bool:
-    sides = side_by_side([(NINES if case.reference else old, case.reference or case.command), (NINES, case.command)], rounds, folder)
-    before, now = (seconds for seconds, _ in sides)
-    met = now <= case.most * before
-    line = f"{case.name}: {now:.2f} s against {before:.2f} s, {now / before:.3f} x its time (at most {case.most:.3f})"
-    if "json" in case.command:
-        widths = [width(answer) for _, answer in sides]
-        met = met and widths[1] <= widths[0]
-        line += f"; interval {widths[1]:.2f} against {widths[0]:.2f} min a year"
+    before, now = side_by_side([(NINES if case.reference else old, case.reference or case.command), (NINES, case.command)], rounds, folder)
+    met = now.seconds <= case.most * before.seconds and now.peak_mb <= case.most_mb
+    line = f"{case.name}: {now.seconds:.2f} s against {before.seconds:.2f} s, {now.seconds / before.seconds:.3f} x its time (at most {case.most:.3f})"
+    if math.isfinite(case.most_mb):
+        line += f"; {now.peak_mb:.0f} MB (at most {case.most_mb:.0f})"
+    if math.isfinite(case.widest):
+        met = met and width(now.printed) <= case.widest
+        line += f"; interval {width(now.printed):.2f} min a year (at most {case.widest:.2f})"
     print(line + ("" if met else "  MISSED"), flush=True)
     return met
 
@@ -125,7 +174,8 @@ def main() -> int:
         parser.error("--rounds must be at least 1, and the cases are library-NAME, " + ", ".join(case.name for case in CASES))
     os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
     with tempfile.TemporaryDirectory() as folder:
-        for name, text in [("hung", scenario(3) + HUNG_DISKS), *((str(size), scenario(size)) for size in (3, 200, 300, 2000))]:
+        files = {"hung": scenario(3) + HUNG_DISKS, "lost-disks": LOST_DISKS, "queues-60": far_queues(60), "queues-180": far_queues(180)}
+        for name, text in (files | {str(size): scenario(size) for size in (3, *SIZES, 2000)}).items():
             with open(os.path.join(folder, f"{name}.yaml"), "w") as file:
                 file.write(text)
         return 0 if all([is_met(case, old, arguments.rounds, folder) for case in cases]) else 1
