@@ -19,9 +19,11 @@ constexpr double most_events = 500;               // exp(-500) is still a number
 std::vector<double> panjer(const std::vector<double>& expected, double all) {
   std::vector<double> law{std::exp(-all)};
   law.reserve(expected.size());
+  std::vector<std::pair<std::size_t, double>> sizes;  // Those up to k that occur, each with its size times its number.
   for (std::size_t k = 1; k < expected.size(); ++k) {
+    if (expected[k] != 0) sizes.emplace_back(k, static_cast<double>(k) * expected[k]);
     double sum = 0;
-    for (std::size_t j = 1; j <= k; ++j) sum += static_cast<double>(j) * expected[j] * law[k - j];
+    for (const auto& [size, weight] : sizes) sum += weight * law[k - size];
     law.push_back(sum / static_cast<double>(k));
   }
   return law;

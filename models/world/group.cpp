@@ -295,8 +295,7 @@ void Group::propose(const Context& c) {
 
 void Group::note_step(raft::Member member, std::size_t kind) {
   ++events_;
-  trace_.add(now());
-  trace_.add(static_cast<std::uint64_t>(member) << 8 | kind);
+  trace_.add(static_cast<std::uint64_t>(count_ns(now())) ^ (static_cast<std::uint64_t>(member) << 4 | kind) << 56);
 }
 
 void Group::step(const Context& c, raft::Member member, const raft::Input& input) {
@@ -467,7 +466,8 @@ void Group::surround(const Context& c, Instant t, const Around& given, std::uint
   for (raft::Member m = 0; m < c.group.members; ++m)
     if (has(next.alive, m) && has(before.paused, m) && !has(next.paused, m)) resume(c, m);
   if (before.hung != 0) unhang(c, MemberSet(before.hung) - next.hung);
-  look(c);
+  // With members behind, only the second look notes that the outage which the first has opened lacks a quorum.
+  if ((before.paused | before.hung) != 0 || disks_.behind != 0) look(c);
   write_to_hung_disks(c, MemberSet(next.hung) - before.hung);
   if (disks_.waiting != 0 || roster_.moves) ask_the_silent(c);
   for (raft::Member m = 0; m < news_.size(); ++m) expect_news(c, m);

@@ -358,12 +358,12 @@ void World::take_effect(const Change& change) {
     return;
   }
   if (failure::is_pair(element.scope)) touch(brokers_of(element.scope, element.b));
-  const bool missed = clients_may_miss();
+  const bool missed = cuts_ > 0 && clients_may_miss();
   mark(change);
   if (plan_->options.keeps_links) note_links(change.at);
   // Then what stops or is cut anywhere may have been somebody's only way to a gateway.
-  const bool bars_ways = !traits(change.effect).pauses && !traits(change.effect).slows;
-  if (bars_ways && (missed || clients_may_miss()) && touched_.size() < groups_.size())
+  const auto bars_ways = [&] { return !traits(change.effect).pauses && !traits(change.effect).slows; };
+  if (touched_.size() < groups_.size() && bars_ways() && (missed || clients_may_miss()))
     for (std::uint32_t g = 0; g < groups_.size(); ++g)
       if (stamp_[g] != stamps_) touched_.push_back(g);
   for (const std::uint32_t g : touched_) {
