@@ -67,8 +67,7 @@ TEST(Calm, PollsWithRandomWaitsAreNotSimulatedOneByOne) {
   profile.pre_vote = raft::PreVote::freshness;
   profile.check_quorum.window = profile.election_timeout_max;
   // Eight hours have 130,000 polls. What is left are the appends with which the members catch up.
-  for (const char* on : {"b0", "r/a"})
-    EXPECT_LT(events_with(profile, "cut", {on}, std::chrono::hours{8}), 40 * events_with(profile, "cut", {on}, 60s)) << on;
+  for (const char* on : {"b0", "r/a"}) EXPECT_LT(events_with(profile, "cut", {on}, std::chrono::hours{8}), 13'000U) << on;
 }
 
 // 50 MB a second.

@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/scenarios/run/parts/large.hpp"
+#include "tests/scenarios/run/large_clusters.hpp"
 #include "tests/support/random_world.hpp"
 
 namespace nines::scenarios::large_clusters::slices_figures_test {
