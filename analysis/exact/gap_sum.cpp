@@ -138,12 +138,25 @@ std::uint64_t GapSum::faults() const {
   return static_cast<std::uint64_t>(static_cast<double>(lives_) * each);
 }
 
-GapSum::Mean GapSum::mean(double Excess::*what) const {
-  double variance = variance_of_mean(total_squares_.*what, lives_);
-  for (std::size_t m = 0; m < by_mode_.size() && lives_ > 0; ++m) {
-    const double one = by_mode_[m].*what / (static_cast<double>(lives_) * faults_on_average(times_[m]));
+double GapSum::variance_of(double Excess::*what, double lives) const {
+  if (lives_ == 0) return 0;
+  double variance = variance_of_mean(total_squares_.*what, lives_) * (static_cast<double>(lives_) / lives);
+  for (std::size_t m = 0; m < by_mode_.size(); ++m) {
+    const double one = by_mode_[m].*what / (lives * faults_on_average(times_[m]));
     variance += one * one;
   }
+  return variance;
+}
+
+double GapSum::error_against(std::uint64_t whole_lives) const {
+  if (whole_lives_ < 2) return 0;
+  const auto lives = static_cast<double>(whole_lives);
+  const double variance = variance_of(&Excess::some_s, lives) + missed_some_.squares / static_cast<double>(whole_lives_ - 1) / lives;
+  return variance > 0 ? some().error / std::sqrt(variance) : 0;
+}
+
+GapSum::Mean GapSum::mean(double Excess::*what) const {
+  const double variance = variance_of(what, static_cast<double>(lives_));
   // The correction of a window may be negative, and by chance larger than all the rest.
   return {std::max(0.0, total_.*what), std::sqrt(variance), largest_.*what, std::max(0.0, smallest_.*what)};
 }

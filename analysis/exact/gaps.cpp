@@ -27,12 +27,13 @@ constexpr Duration longest_wait = 100 * 24h;  // For what goes on at the sampled
 constexpr Duration followed_at_least = 1min;  // So long each lossy link is followed: what that costs grows with its length.
 
 // With slices, some lives are followed by an independent one of the whole cluster, which has a number of its own. The first two lives are, so that
-// every estimate has an error.
+// every estimate has an error. Where the first hundred are not enough, these few are mostly the reason, so they come more often from then on.
 constexpr std::uint64_t first_whole = 2 * first_pilot;
 std::optional<std::uint64_t> whole_life_after(std::uint64_t index) {
-  constexpr std::uint64_t apart = 24;
-  if (index >= first_pilot || (index >= 2 && index % apart != 0)) return std::nullopt;
-  return first_whole + (index < 2 ? index : 1 + index / apart);
+  constexpr std::uint64_t first_lives = 100, apart = 24, apart_later = 4, early = 2 + first_lives / apart;
+  if (index < 2) return first_whole + index;
+  if (index >= first_pilot || index % (index <= first_lives ? apart : apart_later) != 0) return std::nullopt;
+  return first_whole + (index <= first_lives ? 1 + index / apart : early - 1 + (index - first_lives) / apart_later);
 }
 
 // Where leadership goes back to its first choice at intervals, what that costs belongs to the fault that moved it.
@@ -447,7 +448,8 @@ GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>&
   const auto sums_of = [&](const Trial& trial) { return &sums[trial.mode * sampler_.clusters()]; };
   const Instant since = life.rest_in(scratch_, sampled);
   Rest rest{scratch_.value(), since};
-  for (const Trial& trial : take_out([&](const Trial& one) { return !comes_regularly(options.modes[one.mode]) || is_always_balanced(options); }))
+  const bool needs_no_wait = sampler_.slices_ && is_always_balanced(options);
+  for (const Trial& trial : take_out([&](const Trial& one) { return needs_no_wait || !comes_regularly(options.modes[one.mode]); }))
     strike(rest, trial, options.modes[trial.mode], sums_of(trial));
   for (; !trials.empty(); life.apply()) {
     const bool last = life.next.at >= sampled + 2 * year;

@@ -118,6 +118,9 @@ class GapSum {
   bool is_very_rare(std::size_t mode) const;
   Mean some_of(std::size_t mode) const;  // One mode's part of some(); with the spread between lives only.
 
+  // With slices: the error of some(), as a multiple of what so many lives of the whole cluster would have left. Without them 0.
+  double error_against(std::uint64_t whole_lives) const;
+
   // Where no fault left a gap: at most so many of them did (rule of three, each mode by itself). Infinity before the first life.
   double unseen_per_s() const;
 
@@ -129,6 +132,7 @@ class GapSum {
     double mean = 0, squares = 0;
   };
   Mean mean(double Excess::*what) const;
+  double variance_of(double Excess::*what, double lives) const;  // Of the mean of so many lives like these.
   void add_missed(const std::vector<Excess>& life);
   Mean with(Mean mean, const Missed& missed) const;
 

@@ -50,7 +50,14 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
     }
     return worst;
   };
-  for (std::uint64_t wanted = lives.least(); lives.run(wanted) && wanted < GapLives::most && precision() > aim;) {
+  // Slices shall save time, not precision. The comparison rests on six lives at first, so it has a tolerance until more are needed anyway.
+  const auto have_slices_cost_precision = [&] {
+    const double most = gaps.wider > 1 ? 1 / gaps.wider : 1.2;
+    return std::any_of(lives.sums().begin(), lives.sums().end(),
+                       [&](const analysis::GapSum& sum) { return sum.error_against(GapLives::least(question.world)) > most; });
+  };
+  const auto needs_more = [&] { return precision() > aim || have_slices_cost_precision(); };
+  for (std::uint64_t wanted = lives.least(); lives.run(wanted) && wanted < GapLives::most && needs_more();) {
     // The measurement stops as soon as the interval is narrow enough. Such an interval misses the true value slightly more often. Simulations have
     // shown that 10 % more width compensates for that.
     gaps.wider = 1.1;

@@ -61,6 +61,9 @@ TEST(Slices, AreCorrectedByRunsOfTheWholeCluster) {
     EXPECT_NEAR(found.value, wanted.value, 3 * std::hypot(found.error, wanted.error));
     EXPECT_LT(found.error, 0.05 * found.value);
   }
+  EXPECT_GT(sampled(slices, 2).error_against(40), 1);
+  EXPECT_LT(corrected.error_against(10), 1);
+  EXPECT_EQ(expected.error_against(10), 0);
   EXPECT_DOUBLE_EQ(corrected.some_of(0).value, corrected.some().value);
   EXPECT_LT(uncorrected.some().value, 0.9 * expected.some().value);
 }
