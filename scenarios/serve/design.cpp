@@ -63,7 +63,8 @@ Result<OpenDesign> design_with_basis(const SourceFile& file, const Node& from, c
 
 Result<OpenDesign> open_design(const std::string& text, const Source& start) {
   const SourceFile file{design_file, text};
-  if (is_deployment_file(file, start.catalogs())) return imported_design({"values.yaml", text}, start);
+  // Under a usual name, such as values.yaml, the text could be taken for a file to which it refers.
+  if (is_deployment_file(file, start.catalogs())) return imported_design({"pasted-text", text}, start);
   const auto root = parse_yaml(text, design_file);
   if (!root) return fail(root.error());
   if (const Node* from = root->find("from")) return design_with_basis(file, *from, start);

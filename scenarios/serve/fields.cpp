@@ -108,6 +108,13 @@ void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std:
     load->entries.clear();
     put(*load, is.counts_instances() ? "processInstances" : "appends", rate);
   }
+  const auto remove = [&](const std::string& section, const char* key) {
+    Node* map = tree::entry(&root, section);
+    if (map != nullptr && map->find(key) != nullptr) removed.push_back(section + '.' + key);
+    tree::erase(map, key);
+  };
+  remove("costs", "services");
+  if (entry.profile.membership != raft::Membership::joint) remove("operations", "failover");
   for (const char* key : {"management", "incidents"}) {  // This moves the cluster's node, so it comes last.
     if (root.find(key) != nullptr) removed.emplace_back(key);
     tree::erase(&root, key);
@@ -115,9 +122,10 @@ void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std:
   if (!removed.empty()) notes.push_back("These keys were written for the earlier product and are removed: " + analysis::listed(removed) + '.');
 }
 
-// Removes what a change of the shape has left without use: regions that nothing names, and an empty section.
+// Removes what a change of the shape has left without use: regions that nothing names, and empty sections.
 void remove_leftovers(Node& root) {
-  if (const Node* operations = root.find("operations"); operations != nullptr && operations->entries.empty()) tree::erase(&root, "operations");
+  for (const char* key : {"operations", "costs"})
+    if (const Node* section = root.find(key); section != nullptr && section->entries.empty()) tree::erase(&root, key);
   Node* topology = tree::entry(&root, "topology");
   Node *regions = tree::entry(topology, "regions"), *pools = tree::entry(topology, "nodePools");
   if (regions == nullptr || pools == nullptr) return;
@@ -217,7 +225,7 @@ Result<OpenDesign> with_change(const OpenDesign& design, const std::string& fiel
   apply_changes(root, parsed_settings(settings, context), &source.catalogs(), context);
   if (context.error_count() > 0) return fail(context.finish());
   for (const Error& warning : context.warnings) notes.push_back(warning.what);
-  if (field == "regions" || field == "backups") remove_leftovers(root);
+  if (field == "regions" || field == "backups" || field == "product") remove_leftovers(root);
   const auto text = rewritten(text_of(root), design_file, {}, "");
   auto changed = text ? open_design(*text, start) : fail(text.error());
   if (changed) changed->notes = std::move(notes);

@@ -101,6 +101,18 @@ class Served(unittest.TestCase):
         self.assertEqual(design["brief"]["alarms"], [])
         self.assertNotEqual(design["without_helm"], "")
 
+    def test_another_product_has_neither_the_services_nor_the_failover_of_the_earlier_one(self):
+        for library, key in (("camunda-eks", "costs.services"), ("camunda-two-regions-failover", "operations.failover")):
+            design = self.server.ask("design", library=library, changes=changes(product="etcd-3.6"))
+            self.assertIn(key, design["notes"][0])
+            self.assertNotIn(key.split(".")[1] + ":", design["text"])
+
+    def test_a_pasted_application_names_the_values_that_are_not_read(self):
+        source = "{repoURL: https://charts.example.com, chart: camunda-platform, targetRevision: 14.8.4, helm: {valueFiles: [$own/values.yaml]}}"
+        text = "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: flow}\nspec:\n  sources:\n"
+        text += f"    - {source}\n    - {{repoURL: https://git.example.com/flow.git, ref: own}}\n"
+        self.assertRegex(" ".join(self.server.ask("design", text=text)["notes"]), r"values\.yaml .*not read")
+
     def test_the_fields_have_the_words_of_the_schema_and_of_the_options(self):
         brokers = json.loads(self.nines("nines schema"))["$defs"]["cluster"]["properties"]["brokers"]
         field = next(one for one in self.start["design_fields"] if one["name"] == "brokers")
