@@ -218,7 +218,14 @@ Result<OpenDesign> with_change(const OpenDesign& design, const std::string& fiel
     tree::erase(tree::entry(&root, "operations"), "backup");
   } else if (field == "tasks" && value.empty()) {
     tree::erase(tree::entry(clusters.front().node, "load"), "tasksPerInstance");
+  } else if (field == "load" && (value.empty() || value == "none")) {
+    tree::put(*clusters.front().node, "load", tree::scalar("none", {}));
   } else {
+    const std::string spread = field == "zones" && value != "1" ? tree::text_at(clusters.front().node, "spread") : "";
+    if (spread == "node" || spread == "none") {
+      tree::put(*clusters.front().node, "spread", tree::scalar("zone", {}));
+      notes.push_back("The brokers are now spread over the zones: 'spread: zone' has replaced 'spread: " + spread + "'.");
+    }
     settings.push_back({is_short_name(field) ? field : "operations.backup.every", tree::scalar(value, {}).written()});
   }
   Context context;

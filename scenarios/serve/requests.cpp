@@ -92,6 +92,9 @@ class Exchange {
     for (const FieldValue& value : values) parts.push_back({value.name, value.said});
     std::vector<std::string> notes = opened->notes;
     for (const Error& warning : scenario.warnings) notes.push_back(warning.what);
+    for (const FieldValue& value : values)
+      if ((value.name == "zones" || value.name == "regions") && is_not_as_asked(value))
+        notes.push_back("Only the " + value.name + " that hold a replica count. For more of them, add replicas or partitions.");
     // The terminal's last line takes room from the others. With it, the page has the same lines.
     const analysis::ShortAnswer brief = analysis::brief_answer(report, {std::string("Why: nines explain ") + design_file, "All figures: --full"});
     const auto has_chart = check_helm_product(scenario);
@@ -152,6 +155,12 @@ class Exchange {
   static Result<Json> file_json(const Result<std::string>& text) { return text ? Result<Json>(Json{{"text", *text}}) : fail(text.error()); }
 
   std::string text_at(const char* key) const { return asked_.at(key).get<std::string>(); }
+
+  bool is_not_as_asked(const FieldValue& field) const {
+    if (!asked_.contains("changes") || asked_.at("changes").empty()) return false;
+    const Json& last = asked_.at("changes").back();
+    return last.at("field").get<std::string>() == field.name && last.at("value").get<std::string>() != field.value;
+  }
 
   Result<OpenDesign> changed_design() const {
     const auto known = asked_.contains("library") ? library_file(text_at("library")) : SourceFile{{}, text_at("text")};

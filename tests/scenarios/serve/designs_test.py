@@ -113,6 +113,18 @@ class Served(unittest.TestCase):
         text += f"    - {source}\n    - {{repoURL: https://git.example.com/flow.git, ref: own}}\n"
         self.assertRegex(" ".join(self.server.ask("design", text=text)["notes"]), r"values\.yaml .*not read")
 
+    def test_more_zones_spread_the_brokers_or_say_why_they_do_not_count(self):
+        spread = self.server.ask("design", text=VALUES, changes=changes(zones=3))
+        self.assertIn("in 3 zones", spread["title"])
+        self.assertIn("'spread: zone' has replaced", " ".join(spread["notes"]))
+        single = self.server.ask("design", library="camunda-single-node", changes=changes(zones=3))
+        self.assertIn("Only the zones that hold a replica count", " ".join(single["notes"]))
+
+    def test_the_load_can_be_removed_and_given_again(self):
+        without = self.server.ask("design", text=self.first["text"], changes=changes(load=""))
+        self.assertIn("load: none", without["text"])
+        self.assertIn("50/s", self.server.ask("design", text=without["text"], changes=changes(load="50/s"))["text"])
+
     def test_the_fields_have_the_words_of_the_schema_and_of_the_options(self):
         brokers = json.loads(self.nines("nines schema"))["$defs"]["cluster"]["properties"]["brokers"]
         field = next(one for one in self.start["design_fields"] if one["name"] == "brokers")
