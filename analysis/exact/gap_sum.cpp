@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <iterator>
 #include <limits>
 #include <numeric>
 #include <utility>
@@ -25,6 +26,10 @@ constexpr double rare = 0.02, very_rare = 1e-4;  // Of all faults.
 
 constexpr double Excess::*fields[] = {&Excess::some_s,     &Excess::every_s,      &Excess::mean_s,   &Excess::failovers,
                                       &Excess::failover_s, &Excess::every_lost_s, &Excess::delayed_s};
+
+std::size_t position_of_field(double Excess::*field) {
+  return static_cast<std::size_t>(std::find(std::begin(fields), std::end(fields), field) - std::begin(fields));
+}
 
 // Adds the n-th value to a mean. Returns what it adds to the sum of squared deviations.
 double add_to_mean(double value, std::uint64_t n, double& mean) {
@@ -88,7 +93,7 @@ void GapSum::add(const std::vector<Excess>& life) {
     failover_squares_[m].mixed += one.failovers * one.failover_s;
     failover_squares_[m].times += one.failover_s * one.failover_s;
     for (double Excess::*field : fields) {
-      const double squares = add_to_mean(one.*field, lives_, by_mode_[m].*field);
+      const double squares = add_to_mean(one.*field, lives_, by_mode_[m].at(position_of_field(field)));
       if (field == &Excess::some_s) some_squares_[m] += squares;
     }
   }
@@ -99,6 +104,8 @@ void GapSum::add(const std::vector<Excess>& life) {
   }
   if (!life.empty() && life.front().measures_missed) add_missed(life);
 }
+
+double GapSum::mean_of(std::size_t mode, double Excess::*what) const { return by_mode_[mode].at(position_of_field(what)); }
 
 void GapSum::add_missed(const std::vector<Excess>& life) {
   ++whole_lives_;
@@ -124,7 +131,7 @@ GapSum::Mean GapSum::with(Mean mean, const Missed& missed) const {
 }
 
 std::size_t GapSum::bytes() const {
-  return sizeof(*this) + per_s_.size() * (sizeof(Excess) + 2 * sizeof(double) + sizeof(std::uint32_t)) +
+  return sizeof(*this) + per_s_.size() * (sizeof(by_mode_[0]) + 2 * sizeof(double) + sizeof(std::uint32_t)) +
          failover_squares_.size() * sizeof(FailoverSquares) + failover_times_.bytes() + missed_by_mode_.size() * sizeof(Missed);
 }
 
@@ -142,7 +149,7 @@ double GapSum::variance_of(double Excess::*what, double lives) const {
   if (lives_ == 0) return 0;
   double variance = variance_of_mean(total_squares_.*what, lives_) * (static_cast<double>(lives_) / lives);
   for (std::size_t m = 0; m < by_mode_.size(); ++m) {
-    const double one = by_mode_[m].*what / (lives * faults_on_average(times_[m]));
+    const double one = mean_of(m, what) / (lives * faults_on_average(times_[m]));
     variance += one * one;
   }
   return variance;
@@ -164,7 +171,7 @@ GapSum::Mean GapSum::mean(double Excess::*what) const {
 // The gaps of all partitions at once, and of the mean partition, are short. They are only reported together with the time without a quorum.
 bool GapSum::is_negligible(std::size_t mode) const {
   if (!is_rarer_than(rare, per_s_, mode) || total_.some_s <= 0) return false;
-  const auto is_small = [&](double Excess::*field, double beside) { return by_mode_[mode].*field <= least_share * (total_.*field + beside); };
+  const auto is_small = [&](double Excess::*field, double beside) { return mean_of(mode, field) <= least_share * (total_.*field + beside); };
   return is_small(&Excess::some_s, 0) && is_small(&Excess::failovers, 0) && is_small(&Excess::failover_s, 0) &&
          is_small(&Excess::every_s, total_.every_lost_s) && is_small(&Excess::mean_s, total_.every_lost_s);
 }
@@ -172,19 +179,22 @@ bool GapSum::is_negligible(std::size_t mode) const {
 bool GapSum::is_very_rare(std::size_t mode) const { return is_rarer_than(very_rare, per_s_, mode); }
 
 GapSum::Mean GapSum::some_of(std::size_t mode) const {
-  const Mean own{.value = std::max(0.0, by_mode_[mode].some_s), .error = std::sqrt(variance_of_mean(some_squares_[mode], lives_))};
+  const Mean own{.value = std::max(0.0, mean_of(mode, &Excess::some_s)), .error = std::sqrt(variance_of_mean(some_squares_[mode], lives_))};
   return missed_by_mode_.empty() ? own : with(own, missed_by_mode_[mode]);
 }
 
 // The error of a ratio follows from the spread of time - ratio * number (Cochran, Sampling Techniques, 6.4).
 std::optional<GapSum::Mean> GapSum::failover_after(std::span<const std::size_t> modes) const {
   Excess all;
-  for (const std::size_t m : modes) all.add(by_mode_[m], 1);
+  for (const std::size_t m : modes) {
+    all.failovers += mean_of(m, &Excess::failovers);
+    all.failover_s += mean_of(m, &Excess::failover_s);
+  }
   if (all.failovers <= 0) return std::nullopt;
   Mean ratio{.value = std::max(0.0, all.failover_s / all.failovers)};
   for (const std::size_t m : modes) {
     const auto& [numbers, mixed, times] = failover_squares_[m];
-    const double mean = by_mode_[m].failover_s - ratio.value * by_mode_[m].failovers;
+    const double mean = mean_of(m, &Excess::failover_s) - ratio.value * mean_of(m, &Excess::failovers);
     const double squares = times - 2 * ratio.value * mixed + ratio.value * ratio.value * numbers - static_cast<double>(lives_) * mean * mean;
     ratio.error += std::sqrt(variance_of_mean(std::max(0.0, squares), lives_)) / all.failovers;
   }

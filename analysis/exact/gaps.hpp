@@ -2,6 +2,7 @@
 // one fault at a time, by the simulator's own core, and weighed with how often such faults come.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <limits>
@@ -133,6 +134,7 @@ class GapSum {
   };
   Mean mean(double Excess::*what) const;
   double variance_of(double Excess::*what, double lives) const;  // Of the mean of so many lives like these.
+  double mean_of(std::size_t mode, double Excess::*what) const;
   void add_missed(const std::vector<Excess>& life);
   Mean with(Mean mean, const Missed& missed) const;
 
@@ -140,11 +142,11 @@ class GapSum {
   std::size_t cluster_, clusters_;
   std::vector<std::uint32_t> times_;
   std::uint64_t lives_ = 0;
-  Excess total_, total_squares_;  // Running mean and sum of squared deviations (Welford), field by field.
-  Excess largest_, smallest_;     // Of one life.
-  std::vector<Excess> by_mode_;
-  std::vector<double> some_squares_;  // By mode.
-  struct FailoverSquares {            // Sums over lives, of the products of a mode's number of failovers and their time.
+  Excess total_, total_squares_;                // Running mean and sum of squared deviations (Welford), field by field.
+  Excess largest_, smallest_;                   // Of one life.
+  std::vector<std::array<double, 7>> by_mode_;  // Only the means of an Excess, because sweeps keep thousands of sums. See mean_of().
+  std::vector<double> some_squares_;            // By mode.
+  struct FailoverSquares {                      // Sums over lives, of the products of a mode's number of failovers and their time.
     double numbers = 0, mixed = 0, times = 0;
   };
   std::vector<FailoverSquares> failover_squares_ = std::vector<FailoverSquares>(per_s_.size());

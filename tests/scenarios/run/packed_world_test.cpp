@@ -50,7 +50,7 @@ TEST(PackedWorld, GivesBackItsOwnNumbersAndTexts) {
 TEST(PackedWorld, OnlyTheFirstWorldPaysForTheTexts) {
   Memo<PackedWorld::Texts> known(plenty);
   EXPECT_GT(PackedWorld(world_with(1, "one way"), known).bytes(), metrics * sizeof(analysis::Metric));
-  EXPECT_LT(PackedWorld(world_with(2, "one way"), known).bytes(), 3'500u);
+  EXPECT_LT(PackedWorld(world_with(2, "one way"), known).bytes(), 3'000u);
 }
 
 TEST(PackedWorld, DigestsDifferInEveryBitOfTheKeyAndInItsLength) {
