@@ -17,11 +17,12 @@ function paste_dialog() {
 }
 
 function design_sidebar() {
+  const {library: examples} = setup;
   const library = el(
       'select',
       {id: 'library', onchange: () => library.value && open_design({library: library.value}, 'library')},
       el('option', {value: ''}, 'Library…'),
-      setup.library.map(({value, text}) => verbatim('option', {value, title: text}, value)),
+      examples.map(({value, text}) => verbatim('option', {value, title: text}, value)),
     ),
     dialog = paste_dialog(),
     form = form_of('design', setup.design_fields, 'hint', change_design),
