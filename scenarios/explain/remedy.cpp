@@ -15,6 +15,7 @@
 #include "models/world/full_disks.hpp"
 #include "scenarios/explain/proposals.hpp"
 #include "scenarios/run/figures/parts.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/backup.hpp"
 #include "scenarios/schema/product_rules.hpp"
 
