@@ -32,7 +32,6 @@ void add_links(const std::vector<Breakable>& ends, std::vector<Breakable>& links
 
 std::vector<Breakable> breakables_of(const Scenario& scenario, const world::Options& world) {
   const Cluster& cluster = scenario.clusters.front();
-  const bool is_own = has_own_sites(scenario);
   std::vector<Breakable> brokers, nodes, zones, regions, links;
   for (std::size_t b = 0; b < static_cast<std::size_t>(cluster.brokers); ++b) {
     const topology::Node& node = world.topology.nodes[world.brokers[first_broker(scenario, 0) + b].node.index()];
@@ -40,8 +39,8 @@ std::vector<Breakable> breakables_of(const Scenario& scenario, const world::Opti
     const std::string& region = world.topology.regions[zone.region.index()].name;
     add_breakable({"Broker", std::to_string(b), "stop", fmt::format("{}/{}", cluster.name, b)}, brokers);
     add_breakable({"Node", node.name, "stop", node.name}, nodes);
-    add_breakable({is_own ? "Hall" : "Zone", zone.name, "stop", zone.name}, zones);
-    add_breakable({is_own ? "Site" : "Region", region, "stop", region}, regions);
+    add_breakable({"Zone", zone.name, "stop", zone.name}, zones);
+    add_breakable({"Region", region, "stop", region}, regions);
   }
   if (regions.size() == 1)
     for (Breakable& zone : zones) zone.label = zone.label.substr(zone.label.rfind('/') + 1);

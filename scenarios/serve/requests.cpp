@@ -58,6 +58,18 @@ std::vector<Choice> library_choices() {
   return all;
 }
 
+// The page has no options: an error names their fields instead. One that begins with an option is shown at that field.
+Errors in_words_of_form(Errors errors, const std::vector<FormField>& fields) {
+  for (Error& error : errors)
+    for (const FormField& field : fields) {
+      const std::string option = "--" + field.name;
+      const std::size_t at = error.what.find(option);
+      if (at == 0) error.place.file = field.name;
+      if (at != std::string::npos) error.what.replace(at, option.size(), '"' + field.label + '"');
+    }
+  return errors;
+}
+
 // One request and its answer.
 class Exchange {
  public:
@@ -136,8 +148,9 @@ class Exchange {
       if (const Json& given = asked_.at("values"); given.contains(field.name))
         values.push_back({field.name, given.at(field.name).get<std::string>()});
     const auto order = site_.read_advice(values);
-    const auto paper = order ? advice_page_of(*order, maker()) : fail(order.error());
-    if (!paper) return fail(paper.error());
+    if (!order) return fail(order.error());
+    const auto paper = advice_page_of(*order, maker());
+    if (!paper) return fail(in_words_of_form(paper.error(), site_.advice_fields));
     return Json{{"page", paper->page}, {"scenario", paper->scenario}, {"command", order->command + " -o decision.html"}};
   }
 

@@ -331,7 +331,9 @@ Result<Node> parse_yaml(std::string_view text, const std::string& file, const Li
       errors.push_back({Place{file, 0, 0}, std::string("the file is empty; ") + limits.when_empty});
     } else {
       TreeBuilder second(file, limits);
-      if (parser.HandleNextDocument(second)) errors.push_back({second.start(), "a second document; one file holds one"});
+      // A quoted field at the start of a CSV file ends the first document.
+      const char* why = root.kind == Node::Kind::scalar ? "this is not YAML; expected lines such as 'key: value'" : "a second document; one file holds one";
+      if (parser.HandleNextDocument(second)) errors.push_back({second.start(), why});
     }
     if (!is_closed(text, first.last_quoted())) errors = {{first.last_quoted(), "a quotation mark without its partner"}};
     if (!errors.empty()) return fail(std::move(errors));

@@ -29,6 +29,8 @@ is(page, await field('Load').inputValue(), '100/s', 'the load after a mistake');
 // Going back restores the values that moved with a field, and adds no point.
 await done(set('Regions', '2'));
 is(page, await field('Brokers').inputValue(), '4', 'brokers in two regions');
+await shows(page, '#design-brokers-about', /Changed too, from 3/);
+is(page, await texts(page, '#design-regions-about'), [''], 'the note at the changed field');
 await done(set('Regions', '1'));
 is(page, [await field('Brokers').inputValue(), await page.locator('.tried tbody tr').count()], ['3', 3], 'brokers and designs');
 
@@ -86,7 +88,7 @@ await shows(page, '#design-load-about', /<img src=x/);
 await view_tab(page, 'Advise').click();
 await page.getByLabel('Region or city').fill(markup);
 await done(button('Get advice').click());
-await shows(page, '#advise .errors', /<img src=x/);
+await shows(page, '#advice-region-about', /<img src=x/);
 
 // The film plays by itself, and pauses when it is out of sight.
 await view_tab(page, 'Break it').click();

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "analysis/report/words.hpp"
+#include "scenarios/advise/offer.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
@@ -61,7 +62,12 @@ Result<AdviceOrder> read_advice_form(const std::vector<serve::FieldValue>& value
     const OptionValue& value = option_named(field.name, bit(Command::advise), table)->value;
     if (!field.value.empty() && !value.read(field.value)) errors.push_back({{field.name, 0, 0}, "expected " + value.expected});
   }
-  if (arguments.needs.region.empty()) errors.push_back({{"region", 0, 0}, "name a region or a city, such as eu-central-1 or frankfurt"});
+  if (arguments.needs.region.empty())
+    errors.push_back({{"region", 0, 0}, "name a region or a city, such as eu-central-1 or frankfurt"});
+  else if (const auto offer = offer_of(embedded_catalogs(), "", arguments.needs.region); !offer)
+    errors.push_back({{"region", 0, 0}, offer.error().front().what});
+  else if (const auto priced = offer_of(embedded_catalogs(), arguments.needs); !priced)  // Only the budget's currency can be wrong now.
+    errors.push_back({{"budget", 0, 0}, priced.error().front().what});
   if (!errors.empty()) return fail(std::move(errors));
   return AdviceOrder{arguments.needs, arguments.canonical()};
 }

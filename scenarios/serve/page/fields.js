@@ -18,7 +18,8 @@ function form_field(prefix, field, help, commit) {
   const id = `${prefix}-${field.name}`,
     common = {id, title: help === 'hint' && field.help, 'aria-describedby': `${id}-about`},
     label = el('label', {for: id}),
-    errors = error_box();
+    errors = error_box(),
+    moved = el('small', {class: 'moved', role: 'status'});
   const input = {
     choice: () => el('select', common),
     count: () => el('input', {...common, type: 'number', min: 1, max: field.most, inputmode: 'numeric'}),
@@ -36,11 +37,12 @@ function form_field(prefix, field, help, commit) {
     {class: `field ${field.kind}`},
     label,
     field.kind === 'count' ? stepper(field, input, changed) : input,
-    el('div', {id: `${id}-about`}, errors, help === 'shown' && verbatim('small', null, field.help)),
+    el('div', {id: `${id}-about`}, errors, moved, help === 'shown' && verbatim('small', null, field.help)),
   );
   function show(given) {
     node.hidden = !given;
     refill(label, field.label);
+    moved.textContent = given?.was ? `Changed too, from ${given.was}` : '';
     if (!given || (is_edited && document.activeElement === input)) return;
     const choices = JSON.stringify(given.choices);
     if (field.kind === 'choice' && input.dataset.choices !== choices) refill(input, given.choices.map(({value, text}) => verbatim('option', {value}, text)));

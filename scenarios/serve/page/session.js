@@ -29,6 +29,12 @@ async function accept_design(shown) {
   await fetch_comparison(show_design);
 }
 
+// The values of the answer. One that has moved along with the changed fields gets its earlier value as `was`.
+function with_earlier_values(values, changes) {
+  const earlier = name => (changes.length > 0 && changes.every(one => one.field !== name) ? kept.shown.values.find(one => one.name === name) : null);
+  return values.map(one => ({...one, was: earlier(one.name)?.value !== one.value && earlier(one.name)?.value}));
+}
+
 // Returns whether the page now shows that design.
 async function fetch_design(wanted) {
   document.body.classList.add('solving');
@@ -37,7 +43,7 @@ async function fetch_design(wanted) {
   document.body.classList.remove('solving');
   if (cancelled === 'by another request') return false; // settle() asks again.
   keep({wanted: null});
-  if (answer) await accept_design({...answer, request: wanted.origin === 'fields' ? wanted : null});
+  if (answer) await accept_design({...answer, values: with_earlier_values(answer.values, wanted.changes), request: wanted.origin === 'fields' ? wanted : null});
   announce('answered', {...wanted, errors, cancelled});
   return Boolean(answer);
 }

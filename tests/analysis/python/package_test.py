@@ -322,6 +322,15 @@ class Errors(Case):
             os.environ["PATH"] = "nowhere"
             self.assertRaisesRegex(nines.ProgramError, "not found", nines.run, SMALL)
 
+    def test_the_module_runs_the_program_with_its_exit_code(self):
+        def module(*words, **variables):
+            folder = os.path.dirname(os.path.dirname(nines.__file__))
+            return subprocess.run([sys.executable, "-B", "-m", "nines", *words], capture_output=True, text=True,
+                                  env={**os.environ, "PYTHONPATH": folder, **variables})
+        self.assertEqual(module("--version").stdout, program("--version"))
+        self.assertEqual(module("run", "--no-such-option").returncode, 2)
+        self.assertRegex(module(NINES="missing").stderr, "^error: the variable NINES names missing")
+
     def test_a_program_that_dies_is_an_error(self):
         pathlib.Path("dying").write_text("#!/bin/sh\necho out of luck >&2\nkill -9 $$\n")
         os.chmod("dying", 0o755)

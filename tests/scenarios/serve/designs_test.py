@@ -140,7 +140,16 @@ class Served(unittest.TestCase):
         self.assertIn("from 1 to 15", self.server.refusal("design", text=self.first["text"], changes=changes(replicas=20))[0]["what"])
         errors = self.server.refusal("advice", values={"region": "", "load": "much", "uptime": "100%", "bpmn": "process.bpmn"})
         self.assertEqual([error["source"] for error in errors], ["load", "uptime", "region"])
-        self.assertIn("atlantis", self.server.refusal("advice", values={"region": "atlantis"})[0]["what"])
+
+    def test_requirements_that_cannot_be_searched_are_marked_at_their_field(self):
+        for field, wrong, words in (("region", {"region": "atlantis"}, "atlantis"), ("budget", {"budget": "100XYZ"}, "exchange rate"),
+                                    ("peak", {"peak": "1/s"}, '"Peak load" .* lower than "Load"')):
+            (error,) = self.server.refusal("advice", values={"region": "frankfurt", "load": "10/s", **wrong})
+            self.assertEqual(error["source"], field)
+            self.assertRegex(error["what"], words)
+
+    def test_a_pasted_table_is_not_taken_for_several_documents(self):
+        self.assertIn("this is not YAML", self.server.refusal("design", text='"start","end"\n"10:00","11:00"\n')[0]["what"])
 
     def test_differences_names_and_the_frontier(self):
         five, costly = self.changed(brokers=5), self.changed(region="sa-east-1")

@@ -61,7 +61,8 @@ function play(on) {
 let linking;
 function link() {
   clearTimeout(linking);
-  linking = setTimeout(() => history.replaceState(null, '', '#t=' + (state.now / SECOND).toFixed(6).replace(/\.?0+$/, '')), 200);
+  const before = location.hash; // A link that is followed meanwhile must stay: its event may come after the timer.
+  linking = setTimeout(() => location.hash === before && history.replaceState(null, '', '#t=' + (state.now / SECOND).toFixed(6).replace(/\.?0+$/, '')), 200);
 }
 function go(time) {
   state.now = Math.max(0, Math.min(data.length, time));
