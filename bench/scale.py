@@ -68,6 +68,8 @@ CASES = [
     Case("redpanda-3000", many_groups("redpanda-three-zones", "brokers", 9, 3000), 1 / 10, widest=1.14, most_mb=200),
     Case("rabbitmq-1000", many_groups("rabbitmq-three-zones", "nodes", 5, 1000), 1 / 10, widest=4.55, most_mb=200),
     *(Case(f"size-{size:03}", f"run {size}.yaml {SOLVE}", 8, reference=f"run 3.yaml {SOLVE}") for size in SIZES),
+    Case("idle-brokers", f"run camunda-three-zones {SOLVE} --set brokers=300", 8, reference=f"run camunda-three-zones {SOLVE}"),
+    Case("idle-nodes", f"run camunda-three-zones {SOLVE} --set topology.nodePools.brokers.nodes=100", 8, reference=f"run camunda-three-zones {SOLVE}"),
     Case("explain-lost-disks", "explain lost-disks.yaml --jobs 1", 1 / 5),
     Case("far-queues", f"run queues-180.yaml {SOLVE}", 2, reference=f"run queues-60.yaml {SOLVE}"),
     Case("run-exact", "run camunda-three-zones --method exact --jobs 1", 1.1),

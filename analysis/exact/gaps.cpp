@@ -94,6 +94,18 @@ failure::Element first_updated(const failure::Site& site, const failure::Rollout
   return cluster == failure::Site::nowhere ? broker : failure::Element{broker.scope, failure::update_steps(site, rollout, cluster).front().back(), 0};
 }
 
+// A narrow fault costs nothing where no replica is. Returns the other elements, or all if only a few have none.
+std::vector<failure::Element> worth_striking(const world::Plan& plan, const failure::Mode& mode, const std::vector<failure::Element>& all) {
+  if (!is_narrow(mode) || mode.rollout) return all;
+  std::vector<failure::Element> with_replicas;
+  std::copy_if(all.begin(), all.end(), std::back_inserter(with_replicas), [&](const failure::Element& element) {
+    const std::vector<std::uint32_t>& there = plan.brokers_at(element.scope, element.a);
+    return std::any_of(there.begin(), there.end(), [&](std::uint32_t broker) { return !plan.groups_of_broker[broker].empty(); });
+  });
+  constexpr std::size_t few = 8;
+  return all.size() - with_replicas.size() > few ? with_replicas : all;
+}
+
 // Runs one whole update of the broker's cluster from `at` on. Leaders move differently in it than in single stops. `u` chooses its random numbers.
 // `stopped` gets the instant at which each broker's step began.
 world::Record inject_update(world::World& world, Instant at, std::size_t index, failure::Mode mode, std::uint32_t broker, double u, std::vector<Instant>& stopped) {
@@ -133,7 +145,9 @@ GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t se
   const double all = std::accumulate(rates_.begin(), rates_.end(), 0.0) / static_cast<double>(std::max<std::size_t>(1, plan_->options.brokers.size()));
   constexpr double enough_faults = 10;  // Of a broker. In 2,000 lives and more, four times as many make no difference.
   longest_life_ = std::min(all > 0 ? from_seconds(enough_faults / all) : 250 * year, 250 * year);
+  struck_ = elements_;
   if (extent == Extent::whole_cluster) return;
+  for (std::size_t m = 0; m < modes(); ++m) struck_[m] = worth_striking(*plan_, plan_->options.modes[m], elements_[m]);
   windows_ = windows_of(*plan_, rates_);
   // Windows need many more lives than slices, which cost about as much as a dozen lives of the whole cluster.
   constexpr std::size_t cheaper_from = 35;
@@ -145,7 +159,7 @@ GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t se
 std::vector<std::uint32_t> GapSampler::in_rounds(std::vector<std::uint32_t> times) const {
   for (std::size_t m = 0; m < times.size(); ++m) {
     const bool in_window = windows_ && is_narrow(plan_->options.modes[m]);
-    const auto round = static_cast<std::uint32_t>((in_window ? windows_->all.front().elements(m) : elements_[m]).size());
+    const auto round = static_cast<std::uint32_t>((in_window ? windows_->all.front().elements(m) : struck_[m]).size());
     if (round > 0 && lives_apart(times[m]) == 1 && 2 * times[m] > round) times[m] = (times[m] + round / 2) / round * round;
   }
   return times;
@@ -337,10 +351,12 @@ std::vector<GapSampler::Trial> GapSampler::Life::draw(std::size_t m, std::uint32
   for (std::uint64_t i = 0; i < numbers.size(); ++i) {
     const auto& [which, lasts, phase, grows] = numbers[i];
     const bool is_wide = !is_narrow(fault) || (fault.escalation && grows < fault.escalation->probability);
-    const std::vector<failure::Element>& elements = window_ == nullptr || is_wide ? sampler_.elements_[m] : window_->elements(m);
+    const std::vector<failure::Element>& all = sampler_.elements_[m];
+    const std::vector<failure::Element>& elements = is_wide ? all : window_ != nullptr ? window_->elements(m) : sampler_.struck_[m];
     if (elements.empty()) continue;
     failure::Element element = elements[static_cast<std::size_t>(which * static_cast<double>(elements.size()))];
-    double weight = 1 / on_average;
+    // A window applies its own share.
+    double weight = (window_ != nullptr ? 1 : static_cast<double>(elements.size()) / static_cast<double>(all.size())) / on_average;
     if (fault.rollout) {
       element = first_updated(site, *fault.rollout, element);
       // The mode's rate counts each broker's stop.

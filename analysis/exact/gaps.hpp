@@ -71,6 +71,7 @@ class GapSampler {
   std::shared_ptr<const world::Plan> plan_;
   std::uint64_t seed_;
   std::vector<std::vector<failure::Element>> elements_;  // By mode.
+  std::vector<std::vector<failure::Element>> struck_;    // Those that are tried, unless the fault escalates.
   std::vector<double> rates_;
   std::vector<failure::Mode> before_;  // What puts leaders where they stand: lossy links take long to simulate, and do that soon or never.
   Duration longest_life_{};

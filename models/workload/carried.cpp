@@ -11,7 +11,7 @@
 namespace nines::workload {
 namespace {
 
-constexpr std::size_t most_brokers = 256, most_partitions = 256;  // Beyond, looking at every broker takes too long.
+constexpr std::size_t most_partitions = 256;  // With more, trying every broker takes too long.
 
 // The least that is carried when one of the brokers that run leads all of its partitions. The search ends with the first load below `too_little`.
 double least_in(const Deployment& deployment, const State& state, double too_little) {
@@ -22,7 +22,7 @@ double least_in(const Deployment& deployment, const State& state, double too_lit
   ChangingCapacity changing(std::make_shared<const Deployment>(deployment));
   double least = changing.per_s(state);
   for (std::uint16_t broker = 0; broker < deployment.brokers() && least >= too_little; ++broker) {
-    if (state.up[broker] == 0) continue;
+    if (state.up[broker] == 0 || partitions_of[broker].empty()) continue;
     State moved = state;
     for (const std::size_t p : partitions_of[broker]) moved.leader[p] = static_cast<std::int16_t>(broker);
     least = std::min(least, changing.per_s(moved));
@@ -41,7 +41,7 @@ double least_while_all_run(const Deployment& deployment) { return least_in(deplo
 Carried carried(const Deployment& deployment, double demand_per_s, double* worst_per_s) {
   const State whole = healthy(deployment);
   if (capacity(deployment, whole).per_s < demand_per_s) return Carried::never;
-  if (deployment.brokers() > most_brokers || deployment.partitions.size() > most_partitions) return Carried::sometimes;
+  if (deployment.partitions.size() > most_partitions) return Carried::sometimes;
   const double too_little = worst_per_s == nullptr ? demand_per_s : 0;
   double worst = least_in(deployment, whole, too_little);
   const auto lose = [&](const std::vector<std::uint16_t>& place_of, int which) {

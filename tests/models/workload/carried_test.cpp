@@ -37,5 +37,13 @@ TEST(Carried, IsFoundForManyBrokersToo) {
   EXPECT_EQ(carried(d, 51'000), Carried::sometimes);
 }
 
+TEST(Carried, IsFoundIfMostBrokersHaveNoPartition) {
+  Deployment d = ring(1000, 30, 3);
+  d.service.leader_s = 1e-3;
+  double worst = 0;
+  EXPECT_EQ(carried(d, 9'000, &worst), Carried::always);
+  EXPECT_NEAR(worst, 10'000, 1e-3);
+}
+
 }  // namespace carried_test
 }  // namespace nines::workload
