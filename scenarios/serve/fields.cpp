@@ -15,6 +15,7 @@
 #include "scenarios/schema/rewrite.hpp"
 #include "scenarios/schema/shorthand/shorthand.hpp"
 #include "scenarios/schema/shorthand/tree.hpp"
+#include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios::serve {
 namespace {
@@ -218,7 +219,9 @@ Result<OpenDesign> with_change(const OpenDesign& design, const std::string& fiel
     tree::erase(tree::entry(&root, "operations"), "backup");
   } else if (field == "tasks" && value.empty()) {
     tree::erase(tree::entry(clusters.front().node, "load"), "tasksPerInstance");
-  } else if (field == "load" && (value.empty() || value == "none")) {
+  } else if (field == "tasks" && !read_number(value)) {
+    return fail(Place{}, fmt::format("expected a number such as 10, not '{:.60}'", value));
+  } else if (field == "load" && (value.empty() || value == "none" || read_rate(value) == 0.0)) {
     tree::put(*clusters.front().node, "load", tree::scalar("none", {}));
   } else {
     const std::string spread = field == "zones" && value != "1" ? tree::text_at(clusters.front().node, "spread") : "";

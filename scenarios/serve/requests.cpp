@@ -1,5 +1,6 @@
 #include "scenarios/serve/requests.hpp"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <exception>
@@ -58,6 +59,14 @@ std::vector<Choice> library_choices() {
   return all;
 }
 
+// A short answer leaves out lines if it has too many.
+bool has_all(const analysis::ShortAnswer& brief, const std::vector<Tile>& tiles) {
+  return std::all_of(tiles.begin(), tiles.end(), [&](const Tile& tile) {
+    const auto has_it = [&](const analysis::AnswerLine& line) { return line.words.find(tile.figure) != std::string::npos; };
+    return tile.figure == unknown_figure || std::any_of(brief.lines.begin(), brief.lines.end(), has_it);
+  });
+}
+
 // The page has no options: an error names their fields instead. One that begins with an option is shown at that field.
 Errors in_words_of_form(Errors errors, const std::vector<FormField>& fields) {
   for (Error& error : errors)
@@ -110,16 +119,17 @@ class Exchange {
     // The terminal's last line takes room from the others. With it, the page has the same lines.
     const analysis::ShortAnswer brief = analysis::brief_answer(report, {std::string("Why: nines explain ") + design_file, "All figures: --full"});
     const auto has_chart = check_helm_product(scenario);
+    const std::vector<Tile> tiles = tiles_of(report);
     return Json{{"text", opened->text()},
                 {"id", identity_of(source)},
                 {"title", analysis::title_of(scenario.clusters.size() == 1 ? values.front().said : scenario.metadata.name, report.subject)},
                 {"values", list_of(values, value_json)},
-                {"tiles", list_of(tiles_of(report), tile_json)},
+                {"tiles", list_of(tiles, tile_json)},
                 {"brief", Json::parse(answer_json(brief))},
                 {"notes", list_of(notes, sentence_json)},
                 {"breakables", list_of(breakables_of(scenario, evaluation.world()), breakable_json)},
                 {"point", tried_point(scenario, report, parts)},
-                {"command", run_command_of(evaluation, design_file)},
+                {"command", run_command_of(evaluation, design_file) + (has_all(brief, tiles) ? "" : " --full")},
                 {"files", list_of(files_named_by(source), sentence_json)},
                 {"without_helm", has_chart ? "" : has_chart.error().front().what},
                 {"report", quick_page_data(evaluation)}};

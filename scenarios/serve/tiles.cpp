@@ -21,7 +21,7 @@ analysis::ClusterFigures worst_figures(const analysis::Report& report, const cha
 }
 
 Tile empty_tile(const char* label, const analysis::ClusterFigures& figures) {
-  return {label + (figures.prefix.empty() ? "" : " of " + figures.cluster.name), "unknown", ""};
+  return {label + (figures.prefix.empty() ? "" : " of " + figures.cluster.name), unknown_figure, ""};
 }
 
 Tile availability_tile(const analysis::ClusterFigures& figures) {
@@ -50,7 +50,7 @@ Tile throughput_tile(const analysis::ClusterFigures& figures) {
 }
 
 Tile cost_tile(const analysis::Subject& subject) {
-  return subject.price.empty() ? Tile{"Cost", "unknown", "the scenario has no prices"} : Tile{"Cost", subject.price, "a month" + subject.price_lacks};
+  return subject.price.empty() ? Tile{"Cost", unknown_figure, "the scenario has no prices"} : Tile{"Cost", subject.price, "a month" + subject.price_lacks};
 }
 
 }  // namespace

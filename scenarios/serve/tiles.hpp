@@ -8,6 +8,8 @@
 
 namespace nines::scenarios::serve {
 
+inline constexpr const char* unknown_figure = "unknown";
+
 struct Tile {
   std::string label, figure, note;
 };

@@ -20,7 +20,8 @@ function progress_display(words, cancel) {
     start = performance.now();
   const timer = setInterval(() => {
     if (!text.isConnected) box.replaceChildren(bar, text, clock, action('Cancel', cancel));
-    clock.textContent = `${Math.floor((performance.now() - start) / 1000)}\u00a0s`;
+    const seconds = Math.floor((performance.now() - start) / 1000);
+    clock.textContent = `${seconds}\u00a0s${seconds >= 10 ? '; this can take minutes' : ''}`;
   }, 1000);
   return {
     update({progress, share}) {

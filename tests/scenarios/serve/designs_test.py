@@ -67,6 +67,11 @@ class Served(unittest.TestCase):
     def has_figures_of_its_command(self, design):
         self.assertEqual(metrics_of(design), json.loads(self.nines(design["command"] + " --format json", design))["metrics"])
 
+    def prints_its_tiles(self, design):
+        printed = " ".join(self.nines(design["command"], design).split())
+        for tile in design["tiles"]:
+            self.assertIn(f"{tile['label']} {tile['figure']}", printed)
+
     def test_every_field_changes_the_design_and_the_saved_text_gives_its_figures(self):
         wanted = {"product": "camunda-8.8", "region": "eu-central-1", "regions": "1", "zones": "2", "brokers": "5", "replicas": "5", "partitions": "2",
                   "machine": "m6i.large", "load": "20,000/day", "tasks": "10", "backups": "1h"}
@@ -76,9 +81,12 @@ class Served(unittest.TestCase):
         self.assertEqual(design["title"], "camunda-8.8: 5 brokers in 2 zones of eu-central-1, 2 partitions, 5 replicas")
         self.assertEqual(design["command"], "nines run design.yaml --method exact")
         self.has_figures_of_its_command(design)
-        printed = " ".join(self.nines(design["command"]).split())
-        for tile in design["tiles"]:
-            self.assertIn(f"{tile['label']} {tile['figure']}", printed)
+        self.prints_its_tiles(design)
+
+    def test_the_command_prints_a_figure_for_which_the_short_answer_has_no_room(self):
+        design = self.server.ask("design", library="camunda-two-regions-failover", changes=changes(zones=2))
+        self.assertEqual(design["command"], "nines run design.yaml --method exact --full")
+        self.prints_its_tiles(design)
 
     def test_going_back_gives_the_same_design(self):
         there, back = changes(backups="1h", tasks=3, brokers=6), changes(backups="none", tasks="", brokers=3)
@@ -123,6 +131,7 @@ class Served(unittest.TestCase):
     def test_the_load_can_be_removed_and_given_again(self):
         without = self.server.ask("design", text=self.first["text"], changes=changes(load=""))
         self.assertIn("load: none", without["text"])
+        self.assertEqual(self.changed(load="0/s")["id"], without["id"])
         self.assertIn("50/s", self.server.ask("design", text=without["text"], changes=changes(load="50/s"))["text"])
 
     def test_the_fields_have_the_words_of_the_schema_and_of_the_options(self):
@@ -138,6 +147,8 @@ class Served(unittest.TestCase):
         errors = self.server.refusal("design", text=self.start["text"].replace("replication:", "replicaton:").replace("100/s", "fast"))
         self.assertEqual({error["line"] for error in errors} & {18, 19}, {18, 19})
         self.assertIn("from 1 to 15", self.server.refusal("design", text=self.first["text"], changes=changes(replicas=20))[0]["what"])
+        self.assertEqual(self.server.refusal("design", text=self.first["text"], changes=changes(tasks="abc"))[0]["what"],
+                         "expected a number such as 10, not 'abc'")
         errors = self.server.refusal("advice", values={"region": "", "load": "much", "uptime": "100%", "bpmn": "process.bpmn"})
         self.assertEqual([error["source"] for error in errors], ["load", "uptime", "region"])
 
