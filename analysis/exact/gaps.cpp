@@ -10,6 +10,7 @@
 #include "analysis/exact/parts/slices.hpp"
 #include "analysis/exact/parts/window.hpp"
 #include "models/failure/rolling_update.hpp"
+#include "models/world/procedures/rebalancing.hpp"
 #include "models/world/quiet.hpp"
 #include "models/world/recovery_times.hpp"
 #include "sim/base/check.hpp"
@@ -88,6 +89,26 @@ Duration harmless_pause(const world::Plan& plan) {
 
 Duration share_of(Duration span, double u) { return Duration{static_cast<std::int64_t>(u * static_cast<double>(span.count()))}; }
 
+// After half of this time, the leaders no longer depend on where they began. Only faults that move them count. RabbitMQ needs the most, because
+// the leaders of a node move together.
+Duration time_to_mix(const world::Plan& plan, const std::vector<double>& rates) {
+  constexpr double enough_moves = 8, most_faults = 1000;  // Of a broker. The second bounds the work if almost no fault moves a leader.
+  double longest_s = 0;
+  for (std::size_t c = 0; c < plan.options.clusters.size(); ++c) {
+    const double moves_per_s = world::leader_moves_per_s(plan, c);
+    longest_s = std::max(longest_s, moves_per_s > 0 ? enough_moves / moves_per_s : infinity);
+  }
+  if (const double faults_per_s = std::accumulate(rates.begin(), rates.end(), 0.0); faults_per_s > 0)
+    longest_s = std::min(longest_s, most_faults * static_cast<double>(plan.options.brokers.size() + plan.options.topology.nodes.size()) / faults_per_s);
+  return from_seconds(std::clamp(longest_s, 1.0, seconds(250 * year)));
+}
+
+// Stands for the instant at the share `u` of the horizon. Later instants are all alike, so they are folded into the second half of `mixed`.
+Instant sampled_instant(Duration horizon, Duration mixed, double u) {
+  const Duration at = share_of(horizon, u), half = mixed / 2;
+  return Instant{} + (at < half ? at : half + at % half);
+}
+
 // The broker with which a rolling update of this broker's cluster begins.
 failure::Element first_updated(const failure::Site& site, const failure::Rollout& rollout, const failure::Element& broker) {
   const std::uint32_t cluster = site.broker_cluster[broker.a];
@@ -141,10 +162,7 @@ GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t se
     if (mode.effect == Effect::lossy && mode.duration.sample_mean_s() > seconds(followed_at_least)) mode.duration = Law::fixed(followed_at_least);
   rates_ = fault_rates(plan_->site, plan_->options.modes);
   harmless_ = harmless_pause(*plan_);
-  // Long enough for leaders to forget where they began.
-  const double all = std::accumulate(rates_.begin(), rates_.end(), 0.0) / static_cast<double>(std::max<std::size_t>(1, plan_->options.brokers.size()));
-  constexpr double enough_faults = 10;  // Of a broker. In 2,000 lives and more, four times as many make no difference.
-  longest_life_ = std::min(all > 0 ? from_seconds(enough_faults / all) : 250 * year, 250 * year);
+  longest_life_ = time_to_mix(*plan_, rates_);
   struck_ = elements_;
   if (extent == Extent::whole_cluster) return;
   for (std::size_t m = 0; m < modes(); ++m) struck_[m] = worth_striking(*plan_, plan_->options.modes[m], elements_[m]);
@@ -452,7 +470,7 @@ GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>&
   for (const Change& change : timeline.active())
     if (change.stage == Stage::begin) life.going.push_back(change);
   life.next = life.timeline.next(Instant{});
-  const Instant sampled = Instant{} + share_of(std::min(options.horizon, sampler_.longest_life_), streams_.of(0, Purpose::injection).uniform({}));
+  const Instant sampled = sampled_instant(options.horizon, sampler_.longest_life_, streams_.of(0, Purpose::injection).uniform({}));
   life.run(sampled);
 
   const auto take_out = [&](const auto& are_due) {

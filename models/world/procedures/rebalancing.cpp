@@ -1,7 +1,10 @@
 // What rebalancing does to a group, and how often leaders are away from their first choice. Zeebe up to 8.9 has leaders step down, so that partitions
 // wait for an election once more; others hand over (Camunda docs, self-managed/operational-guides, cluster rebalancing).
+#include "models/world/procedures/rebalancing.hpp"
+
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "models/world/group.hpp"
 
@@ -33,11 +36,13 @@ bool moves_leaders(const failure::Mode& mode, const raft::Profile& profile) {
   return false;
 }
 
-}  // namespace
+// Per broker, a second: losses that move leaders, and planned work after which leaders are moved back.
+struct MovingFaults {
+  std::vector<double> lost, worked;
+};
 
-void plan_drift(Plan& plan) {
+MovingFaults moving_faults_of(const Plan& plan) {
   const Options& options = plan.options;
-  // Per broker, a second: losses that move leaders, and planned work. Brokers belong to one cluster.
   std::vector<double> lost(options.brokers.size()), worked(options.brokers.size());
   std::vector<const Cluster*> cluster(options.brokers.size(), nullptr);
   for (std::size_t c = 0; c < options.clusters.size(); ++c)
@@ -52,6 +57,25 @@ void plan_drift(Plan& plan) {
         (undone ? worked : lost)[b] += per_s;
       }
   }
+  return {std::move(lost), std::move(worked)};
+}
+
+}  // namespace
+
+double leader_moves_per_s(const Plan& plan, std::size_t cluster) {
+  const auto [lost, worked] = moving_faults_of(plan);
+  double sum = 0, brokers = 0;
+  for (const std::uint32_t b : plan.brokers_of.cluster[cluster]) {
+    if (plan.groups_of_broker[b].empty()) continue;
+    sum += lost[b] + worked[b];
+    brokers += 1;
+  }
+  return brokers > 0 ? sum / brokers : 0;
+}
+
+void plan_drift(Plan& plan) {
+  const Options& options = plan.options;
+  const auto [lost, worked] = moving_faults_of(plan);
   for (GroupPlan& group : plan.groups) {
     const Rebalancing& rebalancing = options.clusters[group.cluster].rebalancing;
     double losses = 0, rounds = rebalancing.every > 0ns ? 1 / seconds(rebalancing.every) : 0;
