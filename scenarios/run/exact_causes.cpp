@@ -32,6 +32,23 @@ double unseen_share_of(const analysis::Attribution& why, const analysis::Blame& 
   return most > 0 ? 1 / (1 + why.fraction() / most) : 0;
 }
 
+// The causes, with the sampling error of the gaps. A mode's share changes with its own gaps, and against those of all other modes.
+analysis::Attribution attribute_with_gaps(const Question& question, const analysis::Model& model, const analysis::CutSets& cuts, const analysis::GapSum& gaps) {
+  analysis::Attribution why = analysis::attribute(model, gaps.cluster(), question.world, cuts, gaps_by_mode(gaps, question.world), question.provenance.seed);
+  if (why.fraction() <= 0) return why;
+  const auto variance_of = [&](std::size_t mode) { return std::pow(gaps.some_of(mode).error / why.fraction(), 2); };
+  double of_all = 0;
+  for (std::size_t m = 0; m < why.modes.size(); ++m) of_all += variance_of(m);
+  for (std::size_t m = 0; m < why.modes.size(); ++m) {
+    const auto widen = [&, own = variance_of(m)](double share, double& error) {
+      error = std::sqrt(error * error + std::pow(1 - share, 2) * own + share * share * std::max(0.0, of_all - own));
+    };
+    widen(why.modes[m].trigger, why.modes[m].trigger_error);
+    widen(why.modes[m].shared, why.modes[m].shared_error);
+  }
+  return why;
+}
+
 // `unseen_gaps` is the share of time that gaps can take although none was sampled.
 void add_shares(const std::string& at, const analysis::Attribution& why, const std::vector<std::string>& modes, double unseen_gaps, Metrics& out) {
   for (std::size_t m = 0; m < modes.size(); ++m) {
@@ -107,7 +124,7 @@ void add_periods(const std::string& at, const analysis::Attribution& why, const 
 }  // namespace
 
 analysis::Attribution causes_of(const Question& question, const analysis::Model& model, const analysis::CutSets& cuts, std::size_t cluster, const GapLives& lives) {
-  return analysis::attribute(model, cluster, question.world, cuts, gaps_by_mode(lives.first_of(cluster), question.world), question.provenance.seed);
+  return attribute_with_gaps(question, model, cuts, lives.first_of(cluster));
 }
 
 void replace_shares(const Question& question, const GapLives& lives, Metrics& metrics) {
@@ -134,7 +151,7 @@ std::vector<Causes> causes_of(const Question& question, const SolvedWorld& solve
   for (std::size_t c = 0; c < all.size(); ++c) {
     auto& [cuts, why, metrics] = all[c];
     cuts = analysis::cut_sets_of(model, c);
-    why = analysis::attribute(model, c, world, cuts, gaps_by_mode(solved.first_gaps[c], world), question.provenance.seed);
+    why = attribute_with_gaps(question, model, cuts, solved.first_gaps[c]);
     add_shares(metric_prefix(world, c), why, model.modes, solved.first_gaps[c].unseen_per_s() * solved.election_s, metrics);
     analysis::set_cluster(metrics, metric_prefix(world, c));
     put_assumed_shares(world, metrics);
