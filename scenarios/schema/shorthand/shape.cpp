@@ -154,7 +154,7 @@ class Reshaping {
   void follow_with_failover(int regions) {
     Node* operations = tree::entry(&root_, "operations");
     if (regions != 2) return tree::erase(operations, "failover");
-    if (product_.has_region_failover && tree::entry(operations, "failover") == nullptr && tree::entry(operations, "standby") == nullptr)
+    if (product_.has_region_failover && tree::entry(operations, "failover") == nullptr)
       lay_over(root_, "operations.failover", tree::map({}, place_), place_, context_);
   }
 
