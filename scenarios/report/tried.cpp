@@ -24,7 +24,8 @@ using analysis::Metric;
 AnswerLine difference_in(const char* name, const TriedDesign& pinned, const TriedDesign& shown, std::string (*amount)(double, const Metric&),
                          const char* noun = "") {
   const Metric *was = find(pinned.row.metrics, name), *is = find(shown.row.metrics, name);
-  if (was == nullptr || is == nullptr || !was->value || !is->value || was->unit != is->unit) return {"", "cannot be compared"};
+  if (was == nullptr || is == nullptr || !was->value || !is->value) return {"", "cannot be compared"};
+  if (was->unit != is->unit) return {"", "cannot be compared with " + amount(*was->value, *was)};
   const double by = *is->value - *was->value;
   if (std::abs(by) <= 1e-6 * std::abs(*was->value)) return {"", "the same"};
   const Side base{.name = {}, .operand = {}, .metrics = {*was}}, head{.name = {}, .operand = {}, .metrics = {*is}};
@@ -52,13 +53,23 @@ std::string tried_name(const TriedDesign& point, const std::vector<TriedDesign>&
   return &point != &first && point.scenario == first.scenario ? changes : point.scenario + ": " + changes;
 }
 
+AnswerLine throughput_difference(const TriedDesign& pinned, const TriedDesign& shown) {
+  if (pinned.commands != shown.commands) return {"", "cannot be compared with " + pinned.commands};
+  return difference_in(named::throughput_healthy, pinned, shown, [](double per_s, const Metric&) { return analysis::rate_said(per_s); });
+}
+
+AnswerLine cost_difference(const TriedDesign& pinned, const TriedDesign& shown) {
+  const auto amount = [](double money, const Metric& cost) { return analysis::money_said(money, cost.unit.substr(0, cost.unit.find('/'))); };
+  AnswerLine line = difference_in(named::cost_month, pinned, shown, amount);
+  if (pinned.bill_lacks == shown.bill_lacks || line.mark == AnswerLine::Mark::none) return line;
+  return {"", line.words + ", but the bills cover different parts"};
+}
+
 std::vector<AnswerLine> tried_differences(const TriedDesign& pinned, const TriedDesign& shown) {
   return {difference_in(
               named::downtime, pinned, shown, [](double minutes, const Metric&) { return analysis::time_said(60 * minutes); }, " downtime"),
           difference_in(named::quorum_per_year, pinned, shown, [](double often, const Metric&) { return analysis::said(often) + " a year"; }),
-          difference_in(named::throughput_healthy, pinned, shown, [](double per_s, const Metric&) { return analysis::rate_said(per_s); }),
-          difference_in(named::cost_month, pinned, shown,
-                        [](double money, const Metric& cost) { return analysis::money_said(money, cost.unit.substr(0, cost.unit.find('/'))); })};
+          throughput_difference(pinned, shown), cost_difference(pinned, shown)};
 }
 
 Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown) {
@@ -68,6 +79,8 @@ Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown)
     const std::string& name = names.emplace_back(tried_name(point, points));
     const auto number = std::count(names.begin(), names.end(), name);  // Texts may differ in keys that have no field.
     designs.all.emplace_back(point.row).values = {number == 1 ? name : name + " (" + std::to_string(number) + ')'};
+    if (point.commands != points[shown].commands)  // One axis has one unit.
+      std::erase_if(designs.all.back().metrics, [](const Metric& metric) { return metric.name == named::throughput_healthy; });
   }
   mark_beaten(designs);
   return designs;
@@ -76,7 +89,10 @@ Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown)
 }  // namespace
 
 std::string tried_point(const Scenario& scenario, const analysis::Report& report, const std::vector<NamePart>& parts) {
-  TriedDesign point{.scenario = scenario.metadata.name, .parts = parts, .row = {}};
+  TriedDesign point{.scenario = scenario.metadata.name, .parts = parts, .row = {}, .bill_lacks = report.subject.price_lacks};
+  const Metric* slowest = worst_of(report.metrics, named::throughput_healthy);
+  for (const analysis::Subject::Cluster& cluster : report.subject.clusters)
+    if (slowest != nullptr && (slowest->cluster.empty() || slowest->cluster == cluster.name)) point.commands = cluster.commands;
   for (const char* name : {named::uptime_all, named::downtime, named::quorum_per_year, named::throughput_healthy, named::cost_month}) {
     const Metric* worst = worst_of(report.metrics, name);
     if (worst == nullptr) continue;

@@ -23,7 +23,7 @@ Enum enum_at(const Json& list, std::size_t i, Enum last) {
 }
 
 TriedDesign tried_from(const Json& all) {
-  TriedDesign point{.scenario = text_at(all, 0), .parts = {}, .row = {}};
+  TriedDesign point{.scenario = text_at(all, 0), .parts = {}, .row = {}, .commands = text_at(all, 6), .bill_lacks = text_at(all, 7)};
   point.row.expectations = enum_at(all, 1, analysis::SweepVerdict::undecided);
   for (const Json& part : all.at(2)) point.parts.push_back({text_at(part, 0), text_at(part, 1)});
   for (const Json& one : all.at(3))
@@ -54,7 +54,7 @@ std::string tried_text(const TriedDesign& point) {
                        optional_json(one.band_high), one.exact, std::string(key_of(one.origin))});
   for (const analysis::Alarm& alarm : point.row.alarms) alarms.push_back({std::string(key_of(alarm.kind)), alarm.text});
   for (const DesignLimit& one : point.row.limits) limits.push_back({static_cast<int>(one.kind), one.metric, one.is_minimum, one.value, one.currency});
-  const Json all = Json::array({point.scenario, static_cast<int>(point.row.expectations), parts, metrics, alarms, limits});
+  const Json all = Json::array({point.scenario, static_cast<int>(point.row.expectations), parts, metrics, alarms, limits, point.commands, point.bill_lacks});
   return all.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

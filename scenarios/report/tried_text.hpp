@@ -13,7 +13,9 @@ namespace nines::scenarios {
 struct TriedDesign {
   std::string scenario;  // Its name.
   std::vector<NamePart> parts;
-  DesignRow row;  // Without `values`.
+  DesignRow row;             // Without `values`.
+  std::string commands{};    // What its throughput counts: "process instances".
+  std::string bill_lacks{};  // ", without licence"
 };
 
 std::string tried_text(const TriedDesign& point);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstring>
 #include <iterator>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -84,6 +85,23 @@ FieldValue backup_value(Node& root) {
 
 std::string rate_in(Node* load) { return tree::text_at(load, "processInstances") + tree::text_at(load, "appends") + tree::text_at(load, "rate"); }
 
+// The node pools on which something runs.
+std::set<std::string> pools_named_in(const Node& node) {
+  std::set<std::string> pools;
+  for (const std::string& name : tree::texts_of(node.find("nodePool"))) pools.insert(name);
+  for (const Node::Entry& entry : node.entries) pools.merge(pools_named_in(entry.value));
+  for (const Node& item : node.items) pools.merge(pools_named_in(item));
+  return pools;
+}
+
+// A cluster that moves to the region of its backups leaves them its own.
+void swap_recovery_region(Node& root, const std::string& from, const std::string& to, std::vector<std::string>& notes) {
+  Node* recovery = tree::entry(tree::entry(&root, "operations"), "recoveryRegion");
+  if (recovery == nullptr || recovery->text != to || from == to) return;
+  recovery->text = from;
+  notes.push_back("The cluster has moved to its recovery region, so " + from + " is the recovery region now.");
+}
+
 // Another release of the same product keeps all keys. Another product keeps the size of the cluster, and the rate in its own unit.
 void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std::vector<std::string>& notes) {
   Node& cluster = *tree::clusters_of(root).front().node;
@@ -92,6 +110,8 @@ void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std:
   const Product &was = product_or_default(old.product), &is = product_or_default(entry.product);
   if (was.words.name == is.words.name) return;
 
+  std::set<std::string> pools_before = pools_named_in(root);
+  for (const std::string& own : old.pools) pools_before.erase(own);  // The brokers need not name the only pool.
   constexpr std::string_view common[] = {"profile", "nodePool", "brokers", "partitions", "replication", "spread", "load"};
   const auto is_special = [&](const Node::Entry& one) { return std::find(std::begin(common), std::end(common), one.key) == std::end(common); };
   std::vector<std::string> removed;
@@ -104,8 +124,10 @@ void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std:
   } else if (was.is_one_group) {
     put(cluster, "partitions", std::to_string(old.brokers));
   }
-  if (Node* load = tree::entry(&cluster, "load"); load != nullptr && was.load != is.load) {
+  if (Node* load = tree::entry(&cluster, "load"); load != nullptr && !load->entries.empty() && was.load != is.load) {
     const std::string rate = rate_in(load);
+    for (const Node::Entry& one : load->entries)
+      if (one.key != "processInstances" && one.key != "appends" && one.key != "rate") removed.push_back(old.path + ".load." + one.key);
     load->entries.clear();
     put(*load, is.counts_instances() ? "processInstances" : "appends", rate);
   }
@@ -119,6 +141,12 @@ void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std:
   for (const char* key : {"management", "incidents"}) {  // This moves the cluster's node, so it comes last.
     if (root.find(key) != nullptr) removed.emplace_back(key);
     tree::erase(&root, key);
+  }
+  const std::set<std::string> pools_after = pools_named_in(root);
+  for (const std::string& pool : pools_before) {
+    if (pools_after.contains(pool)) continue;
+    removed.push_back("topology.nodePools." + pool);
+    tree::erase(tree::entry(tree::entry(&root, "topology"), "nodePools"), pool);
   }
   if (!removed.empty()) notes.push_back("These keys were written for the earlier product and are removed: " + analysis::listed(removed) + '.');
 }
@@ -193,7 +221,7 @@ std::vector<FieldValue> field_values(const Source& source, const analysis::Subje
   for (const NodePool& pool : scenario.topology.pools)
     if (pool.name == cluster.pools.front()) all.push_back(chosen_value("machine", pool.type, machine_choices(source, region), pool.type));
   Node* load = tree::entry(tree::clusters_of(root).front().node, "load");
-  all.push_back({"load", rate_in(load), {}, load == nullptr ? "no load" : rate_in(load)});
+  all.push_back({"load", rate_in(load), {}, load == nullptr || load->text == "none" ? "no load" : rate_in(load)});
   if (cluster.load.kind == Load::Kind::process_instances) {
     const std::string tasks = tree::text_at(load, "tasksPerInstance");
     all.push_back({"tasks", tasks, {}, tasks.empty() || tasks == "1" ? "1 task" : tasks + " tasks"});
@@ -235,6 +263,7 @@ Result<OpenDesign> with_change(const OpenDesign& design, const std::string& fiel
   apply_changes(root, parsed_settings(settings, context), &source.catalogs(), context);
   if (context.error_count() > 0) return fail(context.finish());
   for (const Error& warning : context.warnings) notes.push_back(warning.what);
+  if (field == "region") swap_recovery_region(root, source.scenario().topology.regions.front().name, value, notes);
   if (field == "regions" || field == "backups" || field == "product") remove_leftovers(root);
   const auto text = rewritten(text_of(root), design_file, {}, "");
   auto changed = text ? open_design(*text, start) : fail(text.error());

@@ -67,18 +67,6 @@ bool has_all(const analysis::ShortAnswer& brief, const std::vector<Tile>& tiles)
   });
 }
 
-// The page has no options: an error names their fields instead. One that begins with an option is shown at that field.
-Errors in_words_of_form(Errors errors, const std::vector<FormField>& fields) {
-  for (Error& error : errors)
-    for (const FormField& field : fields) {
-      const std::string option = "--" + field.name;
-      const std::size_t at = error.what.find(option);
-      if (at == 0) error.place.file = field.name;
-      if (at != std::string::npos) error.what.replace(at, option.size(), '"' + field.label + '"');
-    }
-  return errors;
-}
-
 // One request and its answer.
 class Exchange {
  public:
@@ -112,10 +100,11 @@ class Exchange {
     parts.reserve(values.size());
     for (const FieldValue& value : values) parts.push_back({value.name, value.said});
     std::vector<std::string> notes = opened->notes;
-    for (const Error& warning : scenario.warnings) notes.push_back(warning.what);
     for (const FieldValue& value : values)
       if ((value.name == "zones" || value.name == "regions") && is_not_as_asked(value))
         notes.push_back("Only the " + value.name + " that hold a replica count. For more of them, add replicas or partitions.");
+    const bool are_about_change = !notes.empty() && has_changes();
+    for (const Error& warning : scenario.warnings) notes.push_back(warning.what);
     // The terminal's last line takes room from the others. With it, the page has the same lines.
     const analysis::ShortAnswer brief = analysis::brief_answer(report, {std::string("Why: nines explain ") + design_file, "All figures: --full"});
     const auto has_chart = check_helm_product(scenario);
@@ -127,6 +116,7 @@ class Exchange {
                 {"tiles", list_of(tiles, tile_json)},
                 {"brief", Json::parse(answer_json(brief))},
                 {"notes", list_of(notes, sentence_json)},
+                {"shows_notes", are_about_change},
                 {"breakables", list_of(breakables_of(scenario, evaluation.world()), breakable_json)},
                 {"point", tried_point(scenario, report, parts)},
                 {"command", run_command_of(evaluation, design_file) + (has_all(brief, tiles) ? "" : " --full")},
@@ -158,9 +148,8 @@ class Exchange {
       if (const Json& given = asked_.at("values"); given.contains(field.name))
         values.push_back({field.name, given.at(field.name).get<std::string>()});
     const auto order = site_.read_advice(values);
-    if (!order) return fail(order.error());
-    const auto paper = advice_page_of(*order, maker());
-    if (!paper) return fail(in_words_of_form(paper.error(), site_.advice_fields));
+    const auto paper = order ? advice_page_of(*order, maker()) : fail(order.error());
+    if (!paper) return fail(paper.error());
     return Json{{"page", paper->page}, {"scenario", paper->scenario}, {"command", order->command + " -o decision.html"}};
   }
 
@@ -179,8 +168,10 @@ class Exchange {
 
   std::string text_at(const char* key) const { return asked_.at(key).get<std::string>(); }
 
+  bool has_changes() const { return asked_.contains("changes") && !asked_.at("changes").empty(); }
+
   bool is_not_as_asked(const FieldValue& field) const {
-    if (!asked_.contains("changes") || asked_.at("changes").empty()) return false;
+    if (!has_changes()) return false;
     const Json& last = asked_.at("changes").back();
     return last.at("field").get<std::string>() == field.name && last.at("value").get<std::string>() != field.value;
   }

@@ -26,6 +26,12 @@ await done(set('Load', 'plenty'));
 await shows(page, '#design-load-about', /Expected a rate .* not 'plenty'/);
 is(page, await field('Load').inputValue(), '100/s', 'the load after a mistake');
 
+// The view that saves the design has its verdict too.
+await done(set('Load', '5000/s'));
+await shows(page, '#take .verdict', /^✗.*too small/);
+await done(set('Load', '100/s'));
+await done(button('Forget the others').click());
+
 // Going back restores the values that moved with a field, and adds no point.
 await done(set('Regions', '2'));
 is(page, await field('Brokers').inputValue(), '4', 'brokers in two regions');

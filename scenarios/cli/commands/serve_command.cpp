@@ -20,13 +20,15 @@ constexpr const char* first_example = "camunda-three-zones";
 // The options of `nines advise` that the page asks for. None of them may name a file.
 struct AskedOption {
   const char *option = "", *label = "", *example = "", *first_value = "";
+  const char* more_help = "";
 };
+constexpr const char* sizes_all = ". A value also adds storage and web applications to the advice";
 constexpr AskedOption asked_options[] = {{"profile", "Product", ""},
                                          {"region", "Region or city", "frankfurt", "frankfurt"},
                                          {"load", "Load", "100/s", "20,000/day"},
                                          {"peak", "Peak load", "5/s"},
-                                         {"tasks", "Tasks per instance", "10"},
-                                         {"retention", "History is kept for", "30days"},
+                                         {"tasks", "Tasks per instance", "10", "", sizes_all},
+                                         {"retention", "History is kept for", "30days", "", sizes_all},
                                          {"uptime", "Availability", "99.9%", "99.95%"},
                                          {"budget", "Budget a month", "2500EUR"},
                                          {"rpo", "Data loss (RPO)", "1h"},
@@ -44,7 +46,7 @@ void add_advice_form(serve::Site& site) {
     const bool is_product = option.value.words == "@profiles";
     site.advice_fields.push_back({.name = asked.option,
                                   .label = asked.label,
-                                  .help = help_on_page(option.help),
+                                  .help = help_on_page(option.help) + asked.more_help,
                                   .kind = is_product ? serve::FormField::Kind::choice : serve::FormField::Kind::text,
                                   .example = asked.example});
     site.advice_values.push_back(is_product ? serve::FieldValue{asked.option, Needs{}.profile, serve::product_choices(embedded_catalogs())}
@@ -68,6 +70,8 @@ Result<AdviceOrder> read_advice_form(const std::vector<serve::FieldValue>& value
     errors.push_back({{"region", 0, 0}, offer.error().front().what});
   else if (const auto priced = offer_of(embedded_catalogs(), arguments.needs); !priced)  // Only the budget's currency can be wrong now.
     errors.push_back({{"budget", 0, 0}, priced.error().front().what});
+  if (const Needs& needs = arguments.needs; needs.peak_per_s && *needs.peak_per_s < needs.peak())
+    errors.push_back({{"peak", 0, 0}, "the peak must be at least the load, " + analysis::rate_said(needs.load())});
   if (!errors.empty()) return fail(std::move(errors));
   return AdviceOrder{arguments.needs, arguments.canonical()};
 }

@@ -2,13 +2,21 @@
 // The view "Advise": the requirements, and the decision paper that they lead to.
 
 function advise_view() {
-  const remember = () => keep({requirements: form.values()}),
-    form = form_of('advice', setup.advice_fields, 'shown', remember),
+  const form = form_of('advice', setup.advice_fields, 'shown', remember),
     errors = error_box(),
+    outdated = el('p', {class: 'errors', role: 'status', hidden: true}, 'This advice is for earlier requirements. Choose "Get advice" for those above.'),
     result = el('div', {class: 'advice'});
   let searches = 0;
   form.show(setup.advice_values.map(one => ({...one, value: kept.requirements?.[one.name] ?? one.value})));
+  mark_outdated();
 
+  function mark_outdated() {
+    outdated.hidden = !kept.advice || JSON.stringify(kept.advice.requirements) === JSON.stringify(form.values());
+  }
+  function remember() {
+    keep({requirements: form.values()});
+    mark_outdated();
+  }
   async function change_further() {
     if (await open_design({text: kept.advice.scenario}, 'advice')) show_view('design', 'with focus');
   }
@@ -32,11 +40,13 @@ function advise_view() {
     const own = ++searches;
     remember();
     show_errors(errors, form.mark());
-    const {answer, errors: all, cancelled} = await ask('advice', {values: kept.requirements}, 'Pricing designs');
+    const {requirements} = kept,
+      {answer, errors: all, cancelled} = await ask('advice', {values: requirements}, 'Pricing designs');
     if (own !== searches) return;
     show_errors(errors, cancelled ? [{what: 'The search was cancelled before it had an answer.'}] : form.mark(all));
     if (!answer) return;
-    keep({advice: answer});
+    keep({advice: {...answer, requirements}});
+    mark_outdated();
     show_paper();
     result.querySelector('h2').focus({preventScroll: true});
     result.scrollIntoView();
@@ -48,6 +58,7 @@ function advise_view() {
     el('h1', null, 'What do you need?'),
     el('p', {class: 'hint'}, 'nines finds the cheapest installation that meets your requirements. Only the region is required.'),
     el('form', {class: 'requirements', onsubmit: search, oninput: remember}, form.node, errors, el('button', {class: 'action main'}, 'Get advice')),
+    outdated,
     result,
   );
   // The paper measures its sheets, so it must be visible when it loads.

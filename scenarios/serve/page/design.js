@@ -55,23 +55,32 @@ function with_small_unit(figure) {
   return amount ? [amount + ' ', el('span', null, unit)] : tight(figure);
 }
 
+// The verdict on the shown design, and its other alarms. Each view that shows its figures has them.
+function design_verdict() {
+  const [verdict, others] = [el('p', {class: 'verdict'}), el('div', {class: 'remarks'})];
+  when('shown', () => {
+    const {kind, text} = found.run.design_verdict;
+    verdict.className = `verdict ${kind}`;
+    verdict.textContent = `${{met: '✓', undecided: '?'}[kind] ?? '✗'} ${expected(text)}`;
+    refill(others, alarms(kept.shown.brief.alarms.filter(alarm => alarm !== text)));
+  });
+  return [verdict, others];
+}
+
 function design_summary() {
-  const [title, verdict, tiles, against, remarks] = [el('h1'), el('p', {class: 'verdict'}), el('dl', {class: 'tiles', 'aria-live': 'polite'}), el('span'), el('div', {class: 'remarks'})],
+  const [verdict, other_alarms] = design_verdict(),
+    [title, tiles, against, notes] = [el('h1'), el('dl', {class: 'tiles', 'aria-live': 'polite'}), el('span'), el('div', {class: 'remarks'})],
     pin = action('Pin this design', () => kept.shown && change_tried({pinned: kept.shown.id}));
   when('shown', () => {
     const {shown} = kept,
-      {kind, text} = found.run.design_verdict,
       tile = ({label, figure, note}) =>
         el('div', null, el('dt', null, label), el('dd', {class: 'value'}, with_small_unit(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
     title.textContent = shown.title;
-    verdict.className = `verdict ${kind}`;
-    verdict.textContent = `${{met: '✓', undecided: '?'}[kind] ?? '✗'} ${expected(text)}`;
     refill(tiles, shown.tiles.map(tile));
     refill(
-      remarks,
-      alarms(shown.brief.alarms.filter(alarm => alarm !== text)),
+      notes,
       shown.notes.length > 0 &&
-        el('details', null, el('summary', null, counted(shown.notes.length, 'note', 'notes') + ' on the scenario'), shown.notes.map(note => verbatim('p', null, sentence(note)))),
+        el('details', {open: shown.shows_notes}, el('summary', null, counted(shown.notes.length, 'note', 'notes') + ' on the scenario'), shown.notes.map(note => verbatim('p', null, sentence(note)))),
     );
   });
   when('compared', () => {
@@ -84,7 +93,7 @@ function design_summary() {
       node.textContent = is_pinned ? '' : tight(words);
     });
   });
-  return el('div', {class: 'summary'}, title, verdict, tiles, el('p', {class: 'pinning'}, against, pin), remarks);
+  return el('div', {class: 'summary'}, title, verdict, tiles, el('p', {class: 'pinning'}, against, pin), other_alarms, notes);
 }
 
 // The report's map. It shows one cluster, and too many brokers do not fit on it.

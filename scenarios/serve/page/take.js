@@ -44,6 +44,7 @@ function take_view() {
     'div',
     {class: 'take'},
     title,
+    design_verdict(),
     figures,
     offers,
     errors,

@@ -115,6 +115,31 @@ class Served(unittest.TestCase):
             self.assertIn(key, design["notes"][0])
             self.assertNotIn(key.split(".")[1] + ":", design["text"])
 
+    def test_another_product_names_the_load_and_the_pools_that_it_drops(self):
+        design = self.changed(tasks=10, product="etcd-3.6")
+        self.assertIn("cluster.load.tasksPerInstance", design["notes"][0])
+        self.assertTrue(design["shows_notes"])
+        design = self.server.ask("design", library="camunda-management-three", changes=[])
+        self.assertFalse(design["shows_notes"])
+        design = self.server.ask("design", library="camunda-separate-programs", changes=changes(product="etcd-3.6"))
+        self.assertIn("topology.nodePools.", design["notes"][0])
+        self.assertEqual(design["tiles"][3], self.changed(product="etcd-3.6")["tiles"][3])
+
+    def test_a_design_with_a_standby_gets_a_failover_and_keeps_its_backups_elsewhere(self):
+        planned = {"text": self.first["text"] + "operations: {backup: {every: 1h}, standby: {}, recoveryRegion: us-west-2}\n"}
+        self.assertIn("failover:", self.changed(planned, regions=2)["text"])
+        moved = self.changed(planned, region="us-west-2")
+        self.assertIn("recoveryRegion: us-east-1", moved["text"])
+        self.assertEqual(moved["brief"]["alarms"], [])
+
+    def test_figures_that_count_different_things_are_not_subtracted(self):
+        others = self.changed(load=""), self.server.ask("design", library="camunda-eks")
+        points = [one["point"] for one in (self.first, *others)]
+        without_load, whole = (self.server.ask("compare", points=points, shown=shown, pinned=0) for shown in (1, 2))
+        self.assertEqual(without_load["differences"]["lines"][2]["words"], "cannot be compared with process instances")
+        self.assertEqual(without_load["designs"]["dimensions"][0]["labels"][1], "no load")
+        self.assertRegex(whole["differences"]["lines"][3]["words"], "USD more, but the bills cover different parts")
+
     def test_a_pasted_application_names_the_values_that_are_not_read(self):
         source = "{repoURL: https://charts.example.com, chart: camunda-platform, targetRevision: 14.8.4, helm: {valueFiles: [$own/values.yaml]}}"
         text = "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: flow}\nspec:\n  sources:\n"
@@ -154,7 +179,7 @@ class Served(unittest.TestCase):
 
     def test_requirements_that_cannot_be_searched_are_marked_at_their_field(self):
         for field, wrong, words in (("region", {"region": "atlantis"}, "atlantis"), ("budget", {"budget": "100XYZ"}, "exchange rate"),
-                                    ("peak", {"peak": "1/s"}, '"Peak load" .* lower than "Load"')):
+                                    ("peak", {"peak": "1/s"}, "at least the load, 10/s")):
             (error,) = self.server.refusal("advice", values={"region": "frankfurt", "load": "10/s", **wrong})
             self.assertEqual(error["source"], field)
             self.assertRegex(error["what"], words)
