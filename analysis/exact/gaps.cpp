@@ -45,10 +45,8 @@ Duration settled_in(const world::World& world) {
 }
 
 // Then it does not matter how long ago a fault has moved leaders.
-bool is_always_balanced(const world::Options& options) {
-  return std::all_of(options.clusters.begin(), options.clusters.end(), [](const world::Cluster& cluster) {
-    return cluster.profile.rebalance != raft::Rebalance::none && cluster.rebalancing.every > 0ns && cluster.rebalancing.every <= settled;
-  });
+bool is_always_balanced(const world::Cluster& cluster) {
+  return cluster.profile.rebalance != raft::Rebalance::none && cluster.rebalancing.every > 0ns && cluster.rebalancing.every <= settled;
 }
 
 // Follows the world until people have finished a restore or a failback. Returns the instant by which the groups have settled.
@@ -92,9 +90,10 @@ Duration share_of(Duration span, double u) { return Duration{static_cast<std::in
 // After half of this time, the leaders no longer depend on where they began. Only faults that move them count. RabbitMQ needs the most, because
 // the leaders of a node move together.
 Duration time_to_mix(const world::Plan& plan, const std::vector<double>& rates) {
-  constexpr double enough_moves = 8, most_faults = 1000;  // Of a broker. The second bounds the work if almost no fault moves a leader.
+  constexpr double most_faults = 1000;  // Of a broker or node. It bounds the work if almost no fault moves a leader.
   double longest_s = 0;
   for (std::size_t c = 0; c < plan.options.clusters.size(); ++c) {
+    const double enough_moves = is_always_balanced(plan.options.clusters[c]) ? 3 : 6;  // Of a broker.
     const double moves_per_s = world::leader_moves_per_s(plan, c);
     longest_s = std::max(longest_s, moves_per_s > 0 ? enough_moves / moves_per_s : infinity);
   }
@@ -482,7 +481,7 @@ GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>&
   const auto sums_of = [&](const Trial& trial) { return &sums[trial.mode * sampler_.clusters()]; };
   const Instant since = life.rest_in(scratch_, sampled);
   Rest rest{scratch_.value(), since};
-  const bool needs_no_wait = sampler_.slices_ && is_always_balanced(options);
+  const bool needs_no_wait = sampler_.slices_ && std::all_of(options.clusters.begin(), options.clusters.end(), is_always_balanced);
   for (const Trial& trial : take_out([&](const Trial& one) { return needs_no_wait || !comes_regularly(options.modes[one.mode]); }))
     strike(rest, trial, options.modes[trial.mode], sums_of(trial));
   for (; !trials.empty(); life.apply()) {

@@ -70,8 +70,6 @@ Result<AdviceOrder> read_advice_form(const std::vector<serve::FieldValue>& value
     errors.push_back({{"region", 0, 0}, offer.error().front().what});
   else if (const auto priced = offer_of(embedded_catalogs(), arguments.needs); !priced)  // Only the budget's currency can be wrong now.
     errors.push_back({{"budget", 0, 0}, priced.error().front().what});
-  if (const Needs& needs = arguments.needs; needs.peak_per_s && *needs.peak_per_s < needs.peak())
-    errors.push_back({{"peak", 0, 0}, "the peak must be at least the load, " + analysis::rate_said(needs.load())});
   if (!errors.empty()) return fail(std::move(errors));
   return AdviceOrder{arguments.needs, arguments.canonical()};
 }

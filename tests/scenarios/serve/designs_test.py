@@ -177,9 +177,9 @@ class Served(unittest.TestCase):
         errors = self.server.refusal("advice", values={"region": "", "load": "much", "uptime": "100%", "bpmn": "process.bpmn"})
         self.assertEqual([error["source"] for error in errors], ["load", "uptime", "region"])
 
-    def test_requirements_that_cannot_be_searched_are_marked_at_their_field(self):
+    def test_requirements_that_cannot_be_searched_are_refused_in_the_words_of_the_form(self):
         for field, wrong, words in (("region", {"region": "atlantis"}, "atlantis"), ("budget", {"budget": "100XYZ"}, "exchange rate"),
-                                    ("peak", {"peak": "1/s"}, "at least the load, 10/s")):
+                                    ("", {"peak": "1/s"}, "the peak of 1/s must be at least the load of 10/s")):
             (error,) = self.server.refusal("advice", values={"region": "frankfurt", "load": "10/s", **wrong})
             self.assertEqual(error["source"], field)
             self.assertRegex(error["what"], words)
