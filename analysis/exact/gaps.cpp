@@ -31,7 +31,7 @@ constexpr Duration followed_at_least = 1min;  // So long each lossy link is foll
 // every estimate has an error. Where the first hundred are not enough, these few are mostly the reason, so they come more often from then on.
 constexpr std::uint64_t first_whole = 2 * first_pilot;
 std::optional<std::uint64_t> whole_life_after(std::uint64_t index) {
-  constexpr std::uint64_t first_lives = 100, apart = 24, apart_later = 4, early = 2 + first_lives / apart;
+  constexpr std::uint64_t first_lives = 100, apart = 24, apart_later = later_whole_lives_apart, early = 2 + first_lives / apart;
   if (index < 2) return first_whole + index;
   if (index >= first_pilot || index % (index <= first_lives ? apart : apart_later) != 0) return std::nullopt;
   return first_whole + (index <= first_lives ? 1 + index / apart : early - 1 + (index - first_lives) / apart_later);
@@ -45,8 +45,10 @@ Duration settled_in(const world::World& world) {
 }
 
 // Then it does not matter how long ago a fault has moved leaders.
-bool is_always_balanced(const world::Cluster& cluster) {
-  return cluster.profile.rebalance != raft::Rebalance::none && cluster.rebalancing.every > 0ns && cluster.rebalancing.every <= settled;
+bool is_always_balanced(const world::Options& options) {
+  return std::all_of(options.clusters.begin(), options.clusters.end(), [](const world::Cluster& cluster) {
+    return cluster.profile.rebalance != raft::Rebalance::none && cluster.rebalancing.every > 0ns && cluster.rebalancing.every <= settled;
+  });
 }
 
 // Follows the world until people have finished a restore or a failback. Returns the instant by which the groups have settled.
@@ -90,10 +92,10 @@ Duration share_of(Duration span, double u) { return Duration{static_cast<std::in
 // After half of this time, the leaders no longer depend on where they began. Only faults that move them count. RabbitMQ needs the most, because
 // the leaders of a node move together.
 Duration time_to_mix(const world::Plan& plan, const std::vector<double>& rates) {
+  constexpr double enough_moves = 5;    // Of a broker.
   constexpr double most_faults = 1000;  // Of a broker or node. It bounds the work if almost no fault moves a leader.
   double longest_s = 0;
   for (std::size_t c = 0; c < plan.options.clusters.size(); ++c) {
-    const double enough_moves = is_always_balanced(plan.options.clusters[c]) ? 3 : 6;  // Of a broker.
     const double moves_per_s = world::leader_moves_per_s(plan, c);
     longest_s = std::max(longest_s, moves_per_s > 0 ? enough_moves / moves_per_s : infinity);
   }
@@ -469,7 +471,9 @@ GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>&
   for (const Change& change : timeline.active())
     if (change.stage == Stage::begin) life.going.push_back(change);
   life.next = life.timeline.next(Instant{});
-  const Instant sampled = sampled_instant(options.horizon, sampler_.longest_life_, streams_.of(0, Purpose::injection).uniform({}));
+  // What a slice misses is a small part of the gaps, and the history of the whole cluster is expensive.
+  const Duration mixed = index_ >= first_whole ? sampler_.longest_life_ / 2 : sampler_.longest_life_;
+  const Instant sampled = sampled_instant(options.horizon, mixed, streams_.of(0, Purpose::injection).uniform({}));
   life.run(sampled);
 
   const auto take_out = [&](const auto& are_due) {
@@ -481,7 +485,7 @@ GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>&
   const auto sums_of = [&](const Trial& trial) { return &sums[trial.mode * sampler_.clusters()]; };
   const Instant since = life.rest_in(scratch_, sampled);
   Rest rest{scratch_.value(), since};
-  const bool needs_no_wait = sampler_.slices_ && std::all_of(options.clusters.begin(), options.clusters.end(), is_always_balanced);
+  const bool needs_no_wait = sampler_.slices_ && is_always_balanced(options);
   for (const Trial& trial : take_out([&](const Trial& one) { return needs_no_wait || !comes_regularly(options.modes[one.mode]); }))
     strike(rest, trial, options.modes[trial.mode], sums_of(trial));
   for (; !trials.empty(); life.apply()) {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "analysis/exact/full_disks.hpp"
+#include "analysis/exact/parts/slices.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/conclusion.hpp"
@@ -58,6 +59,10 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
   };
   const auto needs_more = [&] { return precision() > aim || have_slices_cost_precision(); };
   for (std::uint64_t wanted = lives.least(); lives.run(wanted) && wanted < GapLives::most && needs_more();) {
+    if (precision() <= aim) {  // Only the slices need more. A life of the whole cluster is expensive, so they get one at a time.
+      wanted += analysis::later_whole_lives_apart;
+      continue;
+    }
     // The measurement stops as soon as the interval is narrow enough. Such an interval misses the true value slightly more often. Simulations have
     // shown that 10 % more width compensates for that.
     gaps.wider = 1.1;

@@ -18,6 +18,9 @@
 
 namespace nines::analysis {
 
+// After the first hundred lives, one of so many is followed by a life of the whole cluster.
+inline constexpr std::uint64_t later_whole_lives_apart = 4;
+
 class Slices {
  public:
   // Null if no cluster has enough partitions to gain by slices.
