@@ -31,7 +31,7 @@ expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method ex
 says out p99
 has_row '200ms[ -]+unstable'
 has_row '500ms .* [12]\.[0-9] s .*unsupported.*'
-has_row '5s .* ([6-9]\.[0-9]|1[0-9]) s .*best.*'
+has_row '5s .* ([6-9]\.[0-9]|1[0-9]|20) s .*best.*'   # Up to two timeouts of 5 to 10 s, after a split vote.
 tr -s ' \n' ' ' <out >flat
 says flat "at least 10 round trips"
 grep -q '^0,200ms,' timers.csv || fail "the unstable point has no row in the file"
