@@ -27,11 +27,11 @@ faults:
 expect: [uptime.all >= 99.9%]
 sweep: {axes: {cluster.raft.electionTimeout: [200ms, 500ms, 5s]}}
 YAML
-expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact -q -o timers.h5 -o timers.csv
+expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact --seed 2 -q -o timers.h5 -o timers.csv
 says out p99
 has_row '200ms[ -]+unstable'
 has_row '500ms .* [12]\.[0-9] s .*unsupported.*'
-has_row '5s .* ([6-9]\.[0-9]|1[0-9]|20) s .*best.*'   # Up to two timeouts of 5 to 10 s, after a split vote.
+has_row '5s .* ([6-9]\.[0-9]|1[0-9]) s .*best.*'
 tr -s ' \n' ' ' <out >flat
 says flat "at least 10 round trips"
 grep -q '^0,200ms,' timers.csv || fail "the unstable point has no row in the file"
