@@ -27,7 +27,7 @@ faults:
 expect: [uptime.all >= 99.9%]
 sweep: {axes: {cluster.raft.electionTimeout: [200ms, 500ms, 5s]}}
 YAML
-expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact --seed 2 -q -o timers.h5 -o timers.csv
+expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact --seed 3 -q -o timers.h5 -o timers.csv
 says out p99
 has_row '200ms[ -]+unstable'
 has_row '500ms .* [12]\.[0-9] s .*unsupported.*'
