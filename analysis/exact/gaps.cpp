@@ -77,6 +77,25 @@ std::shared_ptr<const world::Plan> without_copies(std::shared_ptr<const world::P
   return lighter;
 }
 
+// A group cannot sleep between the chunks of a snapshot. So a snapshot of many chunks is sent whole, and takes as long as they would with their round
+// trips. Where followers pull, the chunks stay: they are the contact with the leader. The copy keeps the plan's table of starts.
+std::shared_ptr<const world::Plan> without_chunks(std::shared_ptr<const world::Plan> plan) {
+  const auto has_many = [](const world::Cluster& cluster) {
+    constexpr std::int64_t many = 100;  // The last chunk may be short, so the time is off by at most 1 %.
+    const std::int64_t chunk = cluster.profile.snapshots.chunk_bytes;
+    return chunk > 0 && cluster.state_bytes / many >= chunk && cluster.profile.replication != raft::Replication::pull;
+  };
+  if (std::none_of(plan->options.clusters.begin(), plan->options.clusters.end(), has_many)) return plan;
+  auto lighter = std::make_shared<world::Plan>(*plan);
+  for (world::Cluster& cluster : lighter->options.clusters) {
+    if (!has_many(cluster)) continue;
+    const auto chunk = static_cast<double>(std::exchange(cluster.profile.snapshots.chunk_bytes, 0));
+    std::int64_t& window = cluster.start.costs.window_bytes;
+    window = std::llround(window > 0 ? 1 / (1 / chunk + 1 / static_cast<double>(window)) : chunk);
+  }
+  return lighter;
+}
+
 // A pause that is shorter starts no election in a healthy cluster.
 Duration harmless_pause(const world::Plan& plan) {
   Duration shortest = Duration::max();
@@ -168,6 +187,7 @@ GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t se
   if (extent == Extent::whole_cluster) return;
   for (std::size_t m = 0; m < modes(); ++m) struck_[m] = worth_striking(*plan_, plan_->options.modes[m], elements_[m]);
   windows_ = windows_of(*plan_, rates_);
+  plan_ = without_chunks(plan_);  // Only now, because windows work out their own starts.
   // Windows need many more lives than slices, which cost about as much as a dozen lives of the whole cluster.
   constexpr std::size_t cheaper_from = 35;
   if (windows_ && cheaper_from * windows_->all.front().plan()->groups.size() < plan_->groups.size()) return;
