@@ -50,11 +50,10 @@ add_custom_command(
   DEPENDS ${served_parts} ${CMAKE_CURRENT_SOURCE_DIR}/serve/embed.cmake ${report_pages}/join.cmake
   COMMENT "Embedding the page of nines serve"
   VERBATIM)
-nines_library(scenarios/serve scenarios_report scenarios_import Boost::headers)
-nines_generated(scenarios_serve ${served_code})
 
-# The command line is a library, so that tests can call it. Only main() is in a file of its own.
-file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.cpp)
+# The command line is a library, so that tests can call it. Only main() is in a file of its own. The server is compiled in the same batch, because
+# both read the same headers: that halves what it adds to the build.
+file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/serve/*.cpp)
 list(FILTER cli_sources EXCLUDE REGEX "/cli/main\\.cpp$")
 file(GLOB_RECURSE all_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/*.[ch]pp ${PROJECT_SOURCE_DIR}/models/*.[ch]pp ${PROJECT_SOURCE_DIR}/analysis/*.[ch]pp
      ${PROJECT_SOURCE_DIR}/scenarios/*.[ch]pp)
@@ -66,13 +65,13 @@ add_custom_command(
   COMMENT "Digesting the sources"
   VERBATIM)
 add_library(scenarios_cli STATIC)
-nines_generated(scenarios_cli ${digest_code})
-nines_sources(scenarios_cli ${cli_sources})
-target_link_libraries(scenarios_cli PUBLIC scenarios_serve scenarios_report scenarios_advise scenarios_incident scenarios_import scenarios_fuzz Boost::program_options spdlog::spdlog PRIVATE nines_options)
+nines_generated(scenarios_cli ${digest_code} ${served_code})
+nines_sources(scenarios_cli BATCH 96 ${cli_sources})
+target_link_libraries(scenarios_cli PUBLIC scenarios_report scenarios_advise scenarios_incident scenarios_import scenarios_fuzz Boost::program_options spdlog::spdlog PRIVATE nines_options)
 target_compile_definitions(scenarios_cli PRIVATE NINES_VERSION="${PROJECT_VERSION}")
 nines_quick(-O1 scenarios_text scenarios_catalog scenarios_schema scenarios_run)
 nines_quick(-Og scenarios_explain scenarios_incident scenarios_import scenarios_compare scenarios_sweep scenarios_advise scenarios_report)
-nines_quick(${least_optimized} scenarios_api scenarios_serve scenarios_cli nines_pack_catalogs)
+nines_quick(${least_optimized} scenarios_api scenarios_cli nines_pack_catalogs)
 
 add_executable(nines ${CMAKE_CURRENT_SOURCE_DIR}/cli/main.cpp)
 target_link_libraries(nines PRIVATE scenarios_cli nines_options)

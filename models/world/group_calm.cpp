@@ -147,8 +147,7 @@ raft::Member Group::calm_leader(const Context& c, MemberSet& apart) const {
       continue;
     }
     // Over a far link such an answer is always on its way. It tells the leader only that the snapshot is still missing.
-    if (m.kind == raft::Kind::heartbeat_ack && has(receivers, m.from) && m.to == leader && m.term == lead.term() &&
-        m.reject == c.profile.heartbeat_checks_log)
+    if (m.kind == raft::Kind::heartbeat_ack && has(receivers, m.from) && m.to == leader && m.term == lead.term() && m.reject == c.profile.heartbeat_checks_log)
       continue;
     if (has(unheard | stuck, m.from) || (has(unheard | stuck, m.to) && m.kind != raft::Kind::heartbeat)) return raft::nobody;
     const bool routine = m.kind == raft::Kind::heartbeat || m.kind == raft::Kind::heartbeat_ack ||

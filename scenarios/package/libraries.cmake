@@ -1,15 +1,19 @@
 # Each folder is one static library, which may link only to libraries of lower layers.
 
-# nines_sources(target FILE...) adds source files to a target. With NINES_BATCHES, up to 64 of them are compiled as one file, which includes them by
-# paths relative to the source tree. CMake's own unity builds use absolute paths, with which two clones cannot share a compiler cache.
+# nines_sources(target [BATCH N] FILE...) adds source files to a target. With NINES_BATCHES, up to 64 or N of them are compiled as one file, which
+# includes them by paths relative to the source tree. CMake's own unity builds use absolute paths, with which two clones cannot share a compiler cache.
 function(nines_sources target)
-  set(sources ${ARGN})
+  cmake_parse_arguments(given "" BATCH "" ${ARGN})
+  set(sources ${given_UNPARSED_ARGUMENTS})
+  if(NOT given_BATCH)
+    set(given_BATCH 64)
+  endif()
   if(NOT NINES_BATCHES)
     target_sources(${target} PRIVATE ${sources})
     return()
   endif()
   list(LENGTH sources count)
-  math(EXPR batches "(${count} + 63) / 64")
+  math(EXPR batches "(${count} + ${given_BATCH} - 1) / ${given_BATCH}")
   foreach(number RANGE 1 ${batches})
     math(EXPR begin "${count} * (${number} - 1) / ${batches}")
     math(EXPR size "${count} * ${number} / ${batches} - ${begin}")

@@ -13,7 +13,7 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/helm/helm_values.hpp"
 #include "scenarios/report/answer_parts.hpp"
-#include "scenarios/report/tried.hpp"
+#include "scenarios/serve/tried.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/serve/faults.hpp"

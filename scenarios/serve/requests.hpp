@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/report/whole_pages.hpp"
+#include "scenarios/serve/whole_pages.hpp"
 #include "scenarios/run/source/source.hpp"
 #include "scenarios/serve/fields.hpp"
 #include "scenarios/serve/worker.hpp"

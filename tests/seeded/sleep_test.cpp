@@ -332,6 +332,25 @@ TEST(Sleep, DistantMembersWithManyCutsLeaveTheSameDigest) {
   EXPECT_GT(seconds(sums.calm), 0.1 * seconds(sums.all));
 }
 
+// A round trip is longer than the time between heartbeats, so an answer of the snapshot's receiver is always on its way.
+TEST(Sleep, SnapshotsOverFarLinksAreTheSameForTheSleeper) {
+  Sums sums;
+  for (std::uint64_t seed = 0; seed < seeds(12) && !HasFailure(); ++seed) {
+    RandomWorld random = distant_world(seed);
+    world::Cluster& cluster = random.options.clusters[0];
+    if (seed % 2 == 0) cluster.profile = seeded::catalogue_profile("rabbitmq-4");
+    cluster.profile.heartbeat = 50ms;
+    cluster.profile.snapshots.chunk_bytes = seed % 4 < 2 ? 0 : 600'000'000;
+    cluster.state_bytes = 4'000'000'000;
+    random.options.topology.same_region = testing_worlds::jittered_delay(40ms);
+    random.options.modes = {testing_worlds::exponential_mode("wipes", failure::Scope::node, failure::Effect::replace, 600s, 5s),
+                            testing_worlds::exponential_mode("p", failure::Scope::broker, failure::Effect::pause, 600s, 5s)};
+    random.text += ", snapshots over far links";
+    expect_equal_digests(random, seed, sums);
+  }
+  EXPECT_GT(seconds(sums.calm), 0.7 * seconds(sums.all));
+}
+
 // A member paused or was cut off while its leader probed it and had nothing to send. The jump skipped the probe that the next proposal brought.
 TEST(Sleep, AnAbsentMemberIsStillSentItsProbe) {
   Sums sums;

@@ -1,4 +1,4 @@
-#include "scenarios/report/tried_text.hpp"
+#include "scenarios/serve/tried_text.hpp"
 
 #include <algorithm>
 #include <optional>

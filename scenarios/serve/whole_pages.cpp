@@ -1,4 +1,4 @@
-#include "scenarios/report/whole_pages.hpp"
+#include "scenarios/serve/whole_pages.hpp"
 
 #include <memory>
 #include <utility>

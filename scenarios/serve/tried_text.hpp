@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/report/designs.hpp"
-#include "scenarios/report/tried.hpp"
+#include "scenarios/serve/tried.hpp"
 
 namespace nines::scenarios {
 

@@ -1,4 +1,4 @@
-#include "scenarios/report/tried.hpp"
+#include "scenarios/serve/tried.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -10,7 +10,7 @@
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/report/designs_json.hpp"
 #include "scenarios/report/sweep_designs.hpp"
-#include "scenarios/report/tried_text.hpp"
+#include "scenarios/serve/tried_text.hpp"
 #include "scenarios/sweep/aims.hpp"
 
 namespace nines::scenarios {
