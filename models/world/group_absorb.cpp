@@ -27,7 +27,9 @@ bool Group::find_calm(const Context& c, Instant t) {
   if (calm_by_ != raft::nobody) return true;
   while (run_to_pause(c, t)) {
     MemberSet apart;
-    const raft::Member leader = lossy_ || writer_ == raft::nobody || around_.hung != 0 ? raft::nobody : calm_leader(c, apart);
+    const bool is_plain = !lossy_ && writer_ != raft::nobody && around_.hung == 0;
+    const raft::Member leader = is_plain ? calm_leader(c, apart) : raft::nobody;
+    if (is_plain && leader == raft::nobody) continue;  // Nor can it jump.
     const bool all_follow = leader != raft::nobody && apart == 0 && unheard_by(leader) == 0 && receivers_of(c, leader).members == 0;
     // Not while it still sends, under load, to somebody who is not there.
     if (all_follow && (c.group.arrival_interval <= 0ns || cores_[leader].gone_by(around_.alive) == long_ago)) {
