@@ -74,7 +74,7 @@ CASES = [
     Case("far-queues", f"run queues-180.yaml {SOLVE}", 2, reference=f"run queues-60.yaml {SOLVE}"),
     Case("run-exact", "run camunda-three-zones --method exact --jobs 1", 1.1),
     Case("run-simulate", "run camunda-three-zones --method simulate --jobs 1", 1.1),
-    Case("report-300", "report 300.yaml --jobs 1 -o report.html", 2),
+    Case("report-300", "report 300.yaml --jobs 1 -o report.html", 1.15),
     Case("advise-200", "advise --region eu-central-1 --load 200/s --uptime 99.95% --jobs 1", 1.25),
     Case("advise-2000", "advise --region eu-central-1 --load 2000/s --uptime 99.95% --jobs 1", 1.15),
     Case("hung-disks", "run hung.yaml --replications 100 --jobs 1", 3, reference="run 3.yaml --replications 100 --jobs 1"),

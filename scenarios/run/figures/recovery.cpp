@@ -230,10 +230,15 @@ analysis::Metrics recovery_metrics(const world::Options& world, std::size_t clus
   analysis::Metrics out;
   const analysis::Recoveries recoveries(world, cluster);
   add_objectives(world, cluster, recoveries, prefix, out);
-  if (const world::BackupRestore* restore = world::restore_of(world, cluster)) {
+  const world::BackupRestore* restore = world::restore_of(world, cluster);
+  if (restore != nullptr) {
     add_backup_recovery(world, *restore, recoveries, prefix, out);
   } else if (rows == RecoveryRows::all) {
     for (const char* name : {"rpo.backup", "rpo.backup.max"}) out.push_back(all_data_lost(prefix + name));
+  }
+  if (rows == RecoveryRows::all && (restore == nullptr || !restore->has_backups)) {  // It has the same bound, so that a limit on it is missed.
+    out.push_back(all_data_lost(prefix + analysis::named::backup_interval));
+    out.back().method = out.back().detail = "there are no backups";
   }
   // An improvised recovery is listed only with the faults that need it.
   const world::LastReplica* steps = world::last_replica_of(world, cluster);

@@ -246,6 +246,15 @@ TEST(Recovery, DecidesRequirementsOfEveryDesign) {
   EXPECT_EQ(at_most(design("camunda-two-regions-failover", {{"operations.coverage", "8x5"}}), "rto.region-outage", 3h), failed);
 }
 
+TEST(Recovery, ALimitOnTheIntervalOfBackupsIsMissedWithoutBackups) {
+  const auto within_a_day = [](const world::Options& world) {
+    const analysis::Metrics all = recovery_metrics(world, 0, "", RecoveryRows::all);
+    return analysis::judge(named(all, "backup.interval"), analysis::Comparison::at_most, seconds(24h)).verdict;
+  };
+  EXPECT_EQ(within_a_day(design("camunda-three-zones")), analysis::Verdict::failed);
+  EXPECT_EQ(within_a_day(design("camunda-three-zones", {{"operations.backup.every", "6h"}})), analysis::Verdict::passed);
+}
+
 TEST(Recovery, ASlowBackupLosesItsIntervalAndItsDuration) {
   const world::Options world = design("camunda-three-zones", {{"operations.backup", "{every: 6h, takes: 5h}"}});
   EXPECT_EQ(calculated(world, "rpo.backup.max").value, 11 * 3600);
