@@ -156,7 +156,6 @@ foreach(script ${scripts})
     nines_script(${name} sh ${CMAKE_CURRENT_SOURCE_DIR}/${script})
   endif()
 endforeach()
-set_tests_properties(house.lint PROPERTIES TIMEOUT 2700)  # Its time grows with the lines changed since the commit in house/linted.
 
 set_tests_properties(reference.trust PROPERTIES LABELS last)   # It reads the records of the tests in reference/, so it runs last.
 
