@@ -59,6 +59,12 @@ double variance_of_mean(double squares, std::uint64_t n) {
   return n < 2 ? 0 : squares / (lives - 1) / lives;
 }
 
+// How much longer than the others a rare second round of elections makes a failover, in seconds. 0 if the longest ones are not far from the rest.
+double second_round_s(const FailoverTimes& times) {
+  const auto usual = times.percentile(0.99), longest = times.percentile(0.9999);
+  return usual && longest && longest->value > 1.5 * usual->value ? longest->value - usual->value : 0;
+}
+
 }  // namespace
 
 // Those of a window count as few.
@@ -118,6 +124,22 @@ void GapSum::add_missed(const std::vector<Excess>& life) {
   }
   add(total.missed_some_s, missed_some_);
   add(total.missed_every_s, missed_every_);
+
+  // The slices see many more elections than the few lives of the whole cluster, which may all lack a second round by chance. So the spread is at
+  // least as if one of the two faults of a mode in one life had had one.
+  const double later_s = second_round_s(failover_times_);
+  if (later_s <= 0) return;
+  std::vector<double> failovers(per_s_.size());
+  for (std::size_t m = 0; m < failovers.size(); ++m) failovers[m] = mean_of(m, &Excess::failovers);
+  const auto usual = static_cast<std::size_t>(std::max_element(failovers.begin(), failovers.end()) - failovers.begin());
+  double least_squares = 0;
+  for (std::size_t m = 0; m < failovers.size() && failovers[usual] > 0; ++m) {
+    const double with_elections_per_s = std::min(per_s_[m], per_s_[usual] * failovers[m] / failovers[usual]);
+    const double squares = std::pow(with_elections_per_s * later_s / 2, 2);
+    missed_by_mode_[m].squares = std::max(missed_by_mode_[m].squares, squares);
+    least_squares += squares;
+  }
+  missed_some_.squares = std::max(missed_some_.squares, least_squares);
 }
 
 // The two estimates are independent. The error of the second rests on few lives, so it counts by its own quantile of Student's t (Cochran 1964,

@@ -68,6 +68,14 @@ TEST(Slices, AreCorrectedByRunsOfTheWholeCluster) {
   EXPECT_LT(uncorrected.some().value, 0.9 * expected.some().value);
 }
 
+// In about one of five crashes, one of TiKV's partitions needs a second round. With this seed, no run of the whole cluster has one.
+TEST(Slices, AllowForSecondRoundsThatTheWholeClusterDidNotShow) {
+  const GapSum::Mean found = sampled(GapSampler(random_cluster(42).plan(), 42), 120).some();
+  const double simulated = 936 / seconds(year);  // The mean of 60 raw years, with a standard error of 14 s.
+  ASSERT_LT(found.value, 0.9 * simulated) << "choose a seed without second rounds";
+  EXPECT_NEAR(found.value, simulated, 3 * found.error);
+}
+
 // Sweeps measure the faults of one mode again in the lives that they have kept.
 TEST(Slices, GiveTheSameForAFaultThatIsMeasuredAgain) {
   const Large large{.profile = "redpanda-24", .nodes = 3, .brokers = 3, .partitions = 100, .faults = fault("pause", "node", "pause", 8, lognormal("3s"))};
