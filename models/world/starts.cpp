@@ -1,6 +1,7 @@
 #include "models/world/starts.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <utility>
@@ -11,27 +12,42 @@
 namespace nines::world {
 namespace {
 
-// What a broker holds, and the rate of one snapshot from the most distant replica that may lead.
+// Bytes a second that one replica receives.
+struct TransferRates {
+  double log = infinity, snapshot = infinity;
+};
+
+// After each chunk of a snapshot but the last, the leader waits for the answer.
+TransferRates rates_over(const topology::LinkLaw& link, const Cluster& cluster) {
+  const double round_trip_s = 2 * seconds(link.minimum + link.jitter_median);
+  const double rate = cluster.start.costs.transfer_rate(round_trip_s, link.bandwidth_bytes_per_s);
+  const std::int64_t chunk = cluster.profile.snapshots.chunk_bytes, waits = chunk > 0 ? (cluster.state_bytes - 1) / chunk : 0;
+  if (waits <= 0) return {rate, rate};
+  const auto state = static_cast<double>(cluster.state_bytes);
+  return {rate, state / (state / rate + static_cast<double>(waits) * round_trip_s)};
+}
+
+// What a broker holds, and the rates from the most distant replica that may lead.
 struct HeldReplicas {
   int count = 0;
-  double transfer_bytes_per_s = infinity;
+  TransferRates rates;
 };
 
 std::map<std::uint32_t, HeldReplicas> replicas_by_broker(const Options& options, const Cluster& cluster) {
   std::map<std::uint32_t, HeldReplicas> held;
-  std::map<std::pair<NodeId, NodeId>, double> rates;
-  const auto rate_between = [&](NodeId from, NodeId to) {
-    const auto [known, fresh] = rates.try_emplace({from, to}, 0.0);
-    if (!fresh) return known->second;
-    const topology::LinkLaw link = options.topology.link(from, to);
-    return known->second = cluster.start.costs.transfer_rate(2 * seconds(link.minimum + link.jitter_median), link.bandwidth_bytes_per_s);
+  std::map<std::pair<NodeId, NodeId>, TransferRates> rates;
+  const auto rates_between = [&](NodeId from, NodeId to) {
+    const auto [known, fresh] = rates.try_emplace({from, to});
+    if (fresh) known->second = rates_over(options.topology.link(from, to), cluster);
+    return known->second;
   };
   const auto add = [&](std::size_t partition, BrokerId to, HeldReplicas& own) {
     ++own.count;
-    for (const Replica& from : cluster.partitions[partition])
-      if (from.broker != to)
-        own.transfer_bytes_per_s =
-            std::min(own.transfer_bytes_per_s, rate_between(options.brokers[from.broker.index()].node, options.brokers[to.index()].node));
+    for (const Replica& from : cluster.partitions[partition]) {
+      if (from.broker == to) continue;
+      const TransferRates link = rates_between(options.brokers[from.broker.index()].node, options.brokers[to.index()].node);
+      own.rates = {std::min(own.rates.log, link.log), std::min(own.rates.snapshot, link.snapshot)};
+    }
   };
   std::map<std::uint32_t, HeldReplicas> later;
   for (std::size_t p = 0; p < cluster.partitions.size(); ++p) {
@@ -51,15 +67,15 @@ failure::StartSteps steps_for(const Cluster& cluster, const HeldReplicas& held) 
                             .sealed_s = seconds(start.costs.sealed_for(failure::Effect::stop))};
   if (per_s <= 0) return steps;  // Nothing is written, so nothing is missed or replayed.
   // The replicas receive at the same time, and share the disk and the network.
-  const double rate = std::min(held.transfer_bytes_per_s, start.write_bytes_per_s > 0 ? start.write_bytes_per_s / replicas : infinity);
-  steps.log_share = time_for(per_s * start.entry_bytes, rate);
+  const double most_per_s = start.write_bytes_per_s > 0 ? start.write_bytes_per_s / replicas : infinity;
+  steps.log_share = time_for(per_s * start.entry_bytes, std::min(held.rates.log, most_per_s));
   const raft::Snapshots& snapshots = cluster.profile.snapshots;
   if (snapshots.period <= 0ns && snapshots.entries == 0) return steps;
   steps.period_s = snapshots.period > 0ns ? seconds(snapshots.period)
                                           : std::max(static_cast<double>(snapshots.entries) / per_s, seconds(start.costs.least_interval));
   steps.kept_s = static_cast<double>(snapshots.prefer > 0 ? std::min(snapshots.keep, snapshots.prefer) : snapshots.keep) / per_s;
   steps.replay_s = steps.period_s * per_s * seconds(start.costs.replay) * (start.cores > 0 ? std::max(1.0, replicas / start.cores) : 1);
-  steps.snapshot_s = time_for(state, rate) + time_for(state, start.costs.restore_bytes_per_s);
+  steps.snapshot_s = time_for(state, std::min(held.rates.snapshot, most_per_s)) + time_for(state, start.costs.restore_bytes_per_s);
   return steps;
 }
 
@@ -163,7 +179,7 @@ failure::StartSteps slowest_start(const Options& options, std::size_t cluster) {
 
 double slowest_transfer_rate(const Options& options, std::size_t cluster) {
   double rate = options.clusters[cluster].start.costs.transfer_bytes_per_s;
-  for (const auto& [broker, held] : replicas_by_broker(options, options.clusters[cluster])) rate = std::min(rate, held.transfer_bytes_per_s);
+  for (const auto& [broker, held] : replicas_by_broker(options, options.clusters[cluster])) rate = std::min(rate, held.rates.snapshot);
   return rate;
 }
 
