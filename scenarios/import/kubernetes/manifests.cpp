@@ -184,7 +184,7 @@ Result<void> read_budgets(const SeenProgram& broker, const Lists& lists, Deploym
 Result<Deployment> read_manifests(Brokers& brokers, const std::vector<SeenProgram>& programs, const Lists& lists, const ImportInputs& inputs) {
   Deployment deployment;
   if (brokers.front()->role == Role::zeebe)
-    warn_of_too_many_members(brokers, deployment.warnings);
+    check_joins(brokers, inputs, deployment.warnings);
   else
     keep_one_cluster(brokers, programs, inputs, deployment);
   const SeenProgram& first = *brokers.front();

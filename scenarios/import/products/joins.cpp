@@ -258,14 +258,6 @@ void warn_of_unseen_joins(const JoinedGroup& cluster, const JoinRule& rule, Erro
                                                             names_of_members(cluster.members), finding, rule.peers.front(), members)});
 }
 
-}  // namespace
-
-Joining joining_of(const Brokers& brokers, const ImportInputs& inputs) {
-  if (brokers.size() > most_compared_members || are_of_strimzi(brokers)) return Joining::unknown;
-  const std::vector<JoinedGroup> groups = joined_groups(brokers, {}, inputs);
-  return groups.size() > 1 ? Joining::separate : groups.front().is_by_guess ? Joining::unknown : Joining::joined;
-}
-
 bool warn_of_too_many_members(const Brokers& brokers, Errors& warnings) {
   if (brokers.size() <= most_compared_members) return false;
   warnings.push_back(
@@ -274,6 +266,21 @@ bool warn_of_too_many_members(const Brokers& brokers, Errors& warnings) {
                    "only the volumes of the first {0} are; the scenario assumes that all {1} form one cluster",
                    most_compared_members, processes_of(brokers))});
   return true;
+}
+
+}  // namespace
+
+Joining joining_of(const Brokers& brokers, const ImportInputs& inputs) {
+  if (brokers.size() > most_compared_members || are_of_strimzi(brokers)) return Joining::unknown;
+  const std::vector<JoinedGroup> groups = joined_groups(brokers, {}, inputs);
+  return groups.size() > 1 ? Joining::separate : groups.front().is_by_guess ? Joining::unknown : Joining::joined;
+}
+
+void check_joins(const Brokers& brokers, const ImportInputs& inputs, Errors& warnings) {
+  // A configuration that is missing has a warning of its own.
+  if (warn_of_too_many_members(brokers, warnings) || !brokers.front()->configuration.missing.empty()) return;
+  const std::vector<JoinedGroup> groups = joined_groups(brokers, {}, inputs);
+  if (groups.size() == 1) warn_of_unseen_joins(groups.front(), join_rule_of(brokers), warnings);
 }
 
 void keep_one_cluster(Brokers& brokers, const std::vector<SeenProgram>& programs, const ImportInputs& inputs, Deployment& deployment) {

@@ -12,8 +12,8 @@ namespace nines::scenarios {
 enum class Joining : std::uint8_t { joined, unknown, separate };
 Joining joining_of(const Brokers& brokers, const ImportInputs& inputs);
 
-// Returns true, with a warning, if there are too many programs to compare their settings.
-bool warn_of_too_many_members(const Brokers& brokers, Errors& warnings);
+// For brokers that are all kept. It warns if the files do not show that they join each other, or if there are too many to compare their settings.
+void check_joins(const Brokers& brokers, const ImportInputs& inputs, Errors& warnings);
 
 // Keeps the largest cluster, and names the others as not read. It warns if the files do not show that the remaining members join each other.
 void keep_one_cluster(Brokers& brokers, const std::vector<SeenProgram>& programs, const ImportInputs& inputs, Deployment& deployment);

@@ -139,6 +139,16 @@ class Clusters(Case):
         self.assertApart(self.services("camunda/zeebe:8.7.1", c=broker(1, "c:26502"), **pair), 2, "c")
         self.assertApart(self.services("camunda/zeebe:8.7.1", c=broker(1, "a:26502", "trial"), **pair), 2, "c")
 
+    def test_pods_of_zeebe_without_contact_points_get_a_warning(self):
+        def pods(replicas, **more):
+            variables = {"ZEEBE_BROKER_CLUSTER_CLUSTERSIZE": str(replicas)} | more
+            container = {"image": "camunda/zeebe:8.7.1", "env": [{"name": name, "value": value} for name, value in variables.items()]}
+            return self.imported(stateful_set("flow", replicas, container))
+        self.assertIn("initial-contact-points " + UNJOINED, pods(3))
+        self.assertOne(pods(1), 1)
+        for points in ("flow-0.flow:26502,flow-1.flow:26502", "$(K8S_NAME)-0.$(K8S_SERVICE_NAME):26502"):
+            self.assertOne(pods(3, ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS=points), 3)
+
     def test_tikv_is_joined_by_its_placement_drivers(self):
         self.assertOne(self.services(TIKV, a=["--pd=pd:2379"], b="--pd-endpoints http://pd:2379", c=["--pd", "spare:2379,pd:2379"]), 3)
         self.assertApart(self.services(TIKV, a=["--pd=pd-one:2379"], b=["--pd=pd-two:2379"]), 1, "b")
