@@ -19,6 +19,7 @@
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/sweep/adoption.hpp"
+#include "scenarios/text/detail/stated_load.hpp"
 #include "scenarios/text/files.hpp"
 
 namespace nines::scenarios {
@@ -144,6 +145,15 @@ tl::expected<SweepSetup, Exit> finished(SweepSetup setup, const Arguments& argum
   return setup;
 }
 
+// "load=100,200/s" may be meant as two loads.
+void warn_of_single_loads(const std::vector<std::string>& varied) {
+  for (const std::string& axis : varied) {
+    const std::string_view values = std::string_view(axis).substr(axis.find('=') + 1);
+    if (const auto load = read_load(values); load && values.find(',') != std::string_view::npos)
+      log_warning(fmt::format("--vary {} has one value, {}. For several, give each its unit, as in load=100/s,200/s", axis, load->text()));
+  }
+}
+
 }  // namespace
 
 std::string to_repeat(Arguments arguments, const Unit& unit) {
@@ -161,7 +171,10 @@ tl::expected<SweepSetup, Exit> set_up_sweep(const Arguments& arguments) {
   auto loaded = load_sweep(arguments.operands.front(), embedded_catalogs(), arguments.settings, arguments.sweep.varied);
   if (!loaded) return refuse({loaded.error().exit, arguments.as_typed(loaded.error().text)});
   setup.loaded = std::move(*loaded);
-  if (!arguments.quiet) log_warnings(setup.loaded.scenario, setup.loaded.source.basis.get(), setup.loaded.texts);
+  if (!arguments.quiet) {
+    log_warnings(setup.loaded.scenario, setup.loaded.source.basis.get(), setup.loaded.texts);
+    warn_of_single_loads(arguments.sweep.varied);
+  }
   return finished(std::move(setup), arguments);
 }
 

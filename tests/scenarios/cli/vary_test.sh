@@ -19,6 +19,9 @@ expect 0 "the second name" "$NINES" sweep small.yaml --axis cluster.partitions=1
 has_points "cluster.partitions=1;cluster.partitions=3;"
 expect 0 "thousands" "$NINES" sweep camunda-three-zones --vary "load=20,000/day,1,000,000/year,5/s,20k/day,100 tasks/s" --list
 has_points "load=20,000/day;load=1,000,000/year;load=5/s;load=20k/day;load=100 tasks/s;"
+! grep -q "has one value" err || fail "several loads get the warning of one"
+expect 0 "thousands, or two loads" "$NINES" sweep camunda-three-zones --vary load=100,200/s --list
+says err "has one value, 100200/s"
 expect 0 "numbers of three digits" "$NINES" sweep small.yaml --vary partitions=3,100,200 --list
 has_points "partitions=3;partitions=100;partitions=200;"
 expect 0 "lists" "$NINES" sweep small.yaml --vary "topology.nodePools.pool.zones=r/a,[r/a,r/b]" --list
