@@ -79,8 +79,11 @@ Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown)
     const std::string& name = names.emplace_back(tried_name(point, points));
     const auto number = std::count(names.begin(), names.end(), name);  // Texts may differ in keys that have no field.
     designs.all.emplace_back(point.row).values = {number == 1 ? name : name + " (" + std::to_string(number) + ')'};
-    if (point.commands != points[shown].commands)  // One axis has one unit.
-      std::erase_if(designs.all.back().metrics, [](const Metric& metric) { return metric.name == named::throughput_healthy; });
+    std::erase_if(designs.all.back().metrics, [&](const Metric& metric) {  // One axis has one unit.
+      if (metric.name == named::throughput_healthy) return point.commands != points[shown].commands;
+      const Metric* leading = find(points[shown].row.metrics, metric.name);
+      return leading != nullptr && leading->unit != metric.unit;
+    });
   }
   mark_beaten(designs);
   return designs;

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/advise/design.hpp"
 #include "scenarios/advise/detail/business.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/cli/options/words.hpp"
@@ -84,6 +85,14 @@ OptionValue list(Texts& out, bool (*is_valid)(std::string_view), const std::stri
 
 OptionValue share(std::optional<double>& out, double least, double most, const std::string& expected) {
   return number(out, read_fraction, least, most, expected, "");
+}
+
+OptionValue availability(std::optional<double>& out, double least, double most, const std::string& expected) {
+  OptionValue value = share(out, least, most, expected);
+  value.stored = [&out, as_fraction = value.stored] {
+    return out && read_fraction(percent_text(*out)) == out ? Texts{percent_text(*out)} : as_fraction();
+  };
+  return value;
 }
 
 OptionValue rate(std::optional<double>& out, double most, const std::string& expected) {

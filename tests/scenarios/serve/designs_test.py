@@ -140,6 +140,12 @@ class Served(unittest.TestCase):
         self.assertEqual(without_load["designs"]["dimensions"][0]["labels"][1], "no load")
         self.assertRegex(whole["differences"]["lines"][3]["words"], "USD more, but the bills cover different parts")
 
+    def test_the_chart_has_the_currency_of_the_design_that_is_shown(self):
+        in_euros = self.server.ask("design", text=self.first["text"] + "costs: {currency: EUR}\n")
+        for shown, unit in enumerate(("USD/month", "EUR/month")):
+            chart = self.server.ask("compare", points=[self.first["point"], in_euros["point"]], shown=shown, pinned=0)["designs"]
+            self.assertEqual([one["unit"] for one in chart["metrics"] if one["name"].startswith("cost.month")], [unit])
+
     def test_a_pasted_application_names_the_values_that_are_not_read(self):
         source = "{repoURL: https://charts.example.com, chart: camunda-platform, targetRevision: 14.8.4, helm: {valueFiles: [$own/values.yaml]}}"
         text = "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: flow}\nspec:\n  sources:\n"
@@ -216,6 +222,7 @@ class Served(unittest.TestCase):
         _, lines = self.server.lines("advice", values={"profile": "etcd-3.6", "region": "frankfurt", "load": "200/s", "uptime": "99.9%", "budget": ""})
         self.assertRegex(lines[0]["progress"], r"Searching [\d,]+ designs")
         advice = lines[-1]["answer"]
+        self.assertIn(" --uptime 99.9% ", advice["command"])
         self.nines(advice["command"] + " --write advice.yaml")
         ours, theirs = data_of(advice["page"]), data_of((self.folder / "decision.html").read_text())
         self.assertEqual(ours["paper"], theirs["paper"])
