@@ -83,7 +83,7 @@ Record World::outages_by(Instant horizon) {
     for (Outage& outage : std::span(record.outages).subspan(first)) outage.delayed = delayed_in(outage, *plan_, horizon);
     record.quorum_losses.insert(record.quorum_losses.end(), group.quorum_losses().begin(), group.quorum_losses().end());
     for (const Outage& outage : group.outages())
-      if (outage.phase == Phase::election && outage.end < horizon)
+      if (outage.phase == Phase::election && !outage.is_rebalancing && outage.end < horizon)
         record.failovers.push_back({outage.partition, outage.start, outage.end - outage.start, outage.mode});
   }
   return record;

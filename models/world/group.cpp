@@ -432,7 +432,7 @@ void Group::change(const Plan& plan, Instant t, const Around& given, std::uint16
 }
 
 void Group::surround(const Context& c, Instant t, const Around& given, std::uint16_t cause) {
-  cause_ = cause;
+  note_cause(cause);
   const Around before = std::exchange(around_, given);
   const Around& next = around_;
   rest_ = {};
@@ -477,12 +477,12 @@ void Group::hand_over(const Plan& plan, Instant t, raft::Member member, std::uin
   const Context c = context(plan, scratch);
   if (forgotten_by(t)) forget(c);
   if (sleeps_ && untold_.empty() && find_calm(c, t) && member != calm_by_) {
-    cause_ = cause;
+    note_cause(cause);
     return;  // A follower has nothing to hand over.
   }
   tell(c);
   run_until(c, t);
-  cause_ = cause;
+  note_cause(cause);
   if (has(around_.running(), member)) step(c, member, raft::HandOver{to});
 }
 

@@ -138,6 +138,11 @@ class Group {
     return {plan, group, plan.profile(group), scratch};
   }
 
+  void note_cause(std::uint16_t cause) {
+    cause_ = cause;
+    ledger_.note_fault();
+  }
+
   // group.cpp
   void run_until(const Context& c, Instant t);
   bool run_to_pause(const Context& c, Instant t);

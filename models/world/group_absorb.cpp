@@ -126,7 +126,7 @@ void Group::forget(const Context& c) {
   for (Untold& change : untold_) {
     if (c.group.arrival_interval > 0ns && has(around_.paused, calm_by_)) missed_ += proposals_before(change.at) - proposals_before(now());
     loop_.set_now(change.at);
-    cause_ = change.cause;
+    note_cause(change.cause);
     const MemberSet was = around_.alive;
     around_ = std::move(change.next);
     for (raft::Member m = 0; was != around_.alive && m < c.group.members; ++m) {

@@ -284,7 +284,7 @@ void Group::restore_backup(const Plan& plan, Instant t, Duration since_backup, s
   if (forgotten_by(t)) forget(c);
   tell(c);
   run_until(c, t);
-  cause_ = cause;
+  note_cause(cause);
   const Duration interval = c.group.arrival_interval;
   const raft::Index since = interval > 0ns ? static_cast<raft::Index>(since_backup / interval) * c.group.arrival_entries : 0;
   const raft::Index lost = std::min(disks_.committed, std::max<raft::Index>(1, since));  // Without load a leader's own entry.

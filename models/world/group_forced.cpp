@@ -23,7 +23,7 @@ void Group::force(const Plan& plan, Instant t, MemberSet kept, std::uint16_t cau
   const MemberSet were_voters = configuration().voters();
   kept &= were_voters - roster_.outside;
   if (kept == 0) return;
-  cause_ = cause;
+  note_cause(cause);
   for (raft::Member m = 0; m < c.group.members; ++m) note_committed(m);
   disks_.failed = true;  // From now on leaders are asked whether they hold what was committed.
   disks_.removal = Removal{};

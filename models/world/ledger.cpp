@@ -1,6 +1,7 @@
 #include "models/world/ledger.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "models/failure/standstill.hpp"
 
@@ -8,7 +9,7 @@ namespace nines::world {
 
 void Ledger::note_writer(Instant now, std::uint16_t cause, raft::Member writer, raft::Term term) {
   if (writer == raft::nobody) {
-    if (writable_) open_ = Open{now, cause, !has_quorum_, last_writer_, last_term_, never};
+    if (writable_) open_ = Open{now, cause, !has_quorum_, last_writer_, last_term_, never, now <= std::exchange(rebalancing_until_, long_ago)};
     writable_ = false;
     return;
   }
@@ -26,6 +27,7 @@ void Ledger::close_outage(Instant now, bool same_leader) {
   outage.start = open_.start;
   outage.end = now;
   outage.mode = open_.mode;
+  outage.is_rebalancing = open_.is_rebalancing;
   outage.phase = open_.lost_quorum ? Phase::quorum : same_leader ? Phase::pause : Phase::election;
   if (open_.regained != never) outage.recovery = now - open_.regained;
   outages_.push_back(outage);

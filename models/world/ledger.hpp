@@ -49,6 +49,9 @@ class Ledger {
 
   // Who can write now, as leader of `term`; nobody: none can.
   void note_writer(Instant now, std::uint16_t cause, raft::Member writer, raft::Term term);
+  // The next outage is one of rebalancing if it begins by `until`, and before the next fault.
+  void note_rebalancing(Instant until) { rebalancing_until_ = until; }
+  void note_fault() { rebalancing_until_ = long_ago; }
   // standstill: enough voters are there, but too many of them stand still, or wait for disks that hang. It counts as a loss, from its beginning, once it has lasted
   // longer than failure::longest_pause. without_data: enough voters run and reach each other, but too few of them hold what is committed.
   enum class Quorum : std::uint8_t { lost, standstill, without_data, complete };
@@ -90,7 +93,9 @@ class Ledger {
     raft::Member writer = raft::nobody;
     raft::Term term = 0;
     Instant regained = never;  // The quorum came back, and was not lost again.
+    bool is_rebalancing = false;
   } open_;
+  Instant rebalancing_until_ = long_ago;
   Instant quorum_lost_at_ = never;
   std::uint16_t quorum_lost_by_ = no_mode;
   Instant still_since_ = never;  // A standstill that is not yet a loss.

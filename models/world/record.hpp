@@ -32,6 +32,7 @@ struct Outage {
   std::uint16_t mode = no_mode;  // Index into Options::modes of the fault that triggered it; scripted faults follow after the modes.
   Duration recovery{0};          // quorum: from the quorum's last return to the end.
   Duration delayed{0};           // Commands that were sent so long before the end are answered in time.
+  bool is_rebalancing = false;   // A healthy leader gave way to the first choice. `mode` is the last fault before that.
 };
 
 // A maximal interval in which one partition had no quorum of running voters that reach each other.
@@ -42,7 +43,7 @@ struct QuorumLoss {
   std::uint16_t mode = no_mode;
 };
 
-// From the loss of a leader to the next commit, the quorum intact throughout.
+// From the loss of a leader to the next commit, the quorum intact throughout. Rebalancing causes outages, but no failovers.
 struct Failover {
   PartitionId partition;
   Instant start;

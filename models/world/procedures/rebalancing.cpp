@@ -108,6 +108,7 @@ void Group::rebalance(const Plan& plan, Instant t, raft::Output& scratch) {
   run_until(c, t);
   const raft::Member leader = writer_;
   if (leader == raft::nobody || is_first_choice(c.group, leader)) return;
+  ledger_.note_rebalancing(t + std::max(c.profile.election_timeout, c.profile.transfer_timeout));
   if (c.profile.rebalance == raft::Rebalance::step_down) return step(c, leader, raft::StepDown{});
   for (raft::Member m = 0; m < c.group.members; ++m)
     if (is_first_choice(c.group, m)) return step(c, leader, raft::HandOver{m});

@@ -90,6 +90,33 @@ TEST(Rebalancing, WaitsForTheNextTimeWhereAMemberDoesNotRun) {
   for (const Outage& outage : record.outages) EXPECT_LT(outage.start, at(11min));
 }
 
+// Counted as failovers, quick handovers would halve the mean time after a crash.
+TEST(Rebalancing, IsAnOutageButNoFailover) {
+  for (const raft::Rebalance how : {raft::Rebalance::step_down, raft::Rebalance::transfer}) {
+    Options options = three(how, {.every = 30min});
+    options.script = {scripted(10min, "stop", {"n0"}, 1min)};
+    const Record record = simulate(options, 1, 0);
+    ASSERT_EQ(record.outages.size(), 2);
+    EXPECT_FALSE(record.outages.front().is_rebalancing);
+    EXPECT_TRUE(record.outages.back().is_rebalancing);
+    ASSERT_EQ(record.failovers.size(), 1);
+    EXPECT_EQ(record.failovers.front().start, at(10min));
+  }
+}
+
+// The leader of a partition crashes right after a round, whatever that round did.
+TEST(Rebalancing, DoesNotHideTheFailoverOfTheNextFault) {
+  for (std::uint64_t seed = 0; seed < 20; ++seed) {
+    Options options = three(raft::Rebalance::transfer, {.every = 30min});
+    options.clusters.front().profile.services_start = 0ns;
+    const Duration crash = 30min + 100ms * (1 + static_cast<int>(seed));
+    options.script = {scripted(10min, "stop", {"n0"}, 1min), scripted(crash, "stop", {"n0"}, 40min)};
+    const Record record = simulate(options, seed, 0);
+    ASSERT_EQ(record.failovers.size(), 2);
+    EXPECT_EQ(record.failovers.back().start, Instant{} + crash);
+  }
+}
+
 // Three members lost once a day each, planned work on each once a day: half of the time the last that happened was a loss.
 TEST(Rebalancing, ALifeBeginsAsLossesAndRebalancingLeaveIt) {
   Options options = three(raft::Rebalance::step_down, {.after_work = 5min});
