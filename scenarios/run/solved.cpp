@@ -67,8 +67,8 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
     // shown that 10 % more width compensates for that.
     gaps.wider = 1.1;
     // The sampling error falls with the square root of the number of sampled runs, and the influence of the worst run falls in proportion to that
-    // number. The exponent 1.5 lies between the two.
-    const double times = std::max(1.2, std::pow(precision() / aim, 1.5));
+    // number. The exponent 1.5 lies between the two. After the first step the aim is near, so later ones may be smaller.
+    const double times = std::max(wanted == lives.least() ? 1.2 : 1.1, std::pow(precision() / aim, 1.5));
     wanted = std::min(GapLives::most, static_cast<std::uint64_t>(std::ceil(times * static_cast<double>(wanted))));
     if (!question.progress) continue;
     const double down = solved[0].some.fraction + lives.of(0).some().value;
