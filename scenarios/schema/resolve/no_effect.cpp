@@ -200,9 +200,10 @@ void review_raft(const WrittenKey& raft, const Cluster& cluster, const Scenario&
     raft.have_no_effect({"membership", "configurationCounts"},
                         "while nothing changes the members, as operations.failover or operations.lastReplica do");
   if (loses_disks) return;
-  raft.have_no_effect({"snapshotOnDemand", "snapshotChunk", "snapshotTimeout"},
+  raft.have_no_effect({"snapshotOnDemand", "snapshotTimeout"},
                       "because the messages of a snapshot are simulated only after a lost disk or a failover");
-  if (!catches_up) raft.have_no_effect({"snapshotKeep", "snapshotPrefer"}, "because snapshots are sent only after a lost disk or a failover");
+  if (catches_up) return;
+  raft.have_no_effect({"snapshotKeep", "snapshotPrefer", "snapshotChunk"}, "because snapshots are sent only after a lost disk or a failover");
 }
 
 // Whether a request or a heap is compared with the limit "cpu" or "memory".

@@ -90,7 +90,7 @@
 - base: crashing
   figures: run
   with: {cluster.client.timeout: 5s, cluster.raft: {preVote: off, checkQuorumWindow: 0s}}
-  changes: {cluster.raft.gateway: standalone}
+  changes: {cluster.raft.gateway: standalone, cluster.raft.snapshotChunk: 1MiB}
   warns:
     cluster.raft.reads: heartbeat
     cluster.raft.membership: single
@@ -103,7 +103,6 @@
     cluster.raft.transferTimeout: 1s
     cluster.raft.hungDiskStopsHeartbeats: false
     cluster.raft.clientTimeout: 1s
-    cluster.raft.snapshotChunk: 1MiB
 - base: crashing
   figures: run
   with: {cluster.raft: {voteLease: ignore, reads: lease, lease: 1s}}
