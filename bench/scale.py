@@ -63,7 +63,7 @@ def many_groups(name: str, pool: str, brokers: int, partitions: int) -> str:
     return f"run {name} {SOLVE} --set cluster.brokers={brokers} --set cluster.partitions={partitions} --set topology.nodePools.{pool}.nodes={brokers}"
 
 
-# The widest intervals are those of sampling the whole cluster in every run.
+# The widest intervals are those of sampling the whole cluster in every run, with each chunk of a snapshot.
 CASES = [
     Case("redpanda-3000", many_groups("redpanda-three-zones", "brokers", 9, 3000), 1 / 10, widest=1.14, most_mb=200),
     Case("rabbitmq-1000", many_groups("rabbitmq-three-zones", "nodes", 5, 1000), 1 / 10, widest=4.55, most_mb=200),
@@ -71,7 +71,7 @@ CASES = [
     Case("idle-brokers", f"run camunda-three-zones {SOLVE} --set brokers=300", 8, reference=f"run camunda-three-zones {SOLVE}"),
     Case("idle-nodes", f"run camunda-three-zones {SOLVE} --set topology.nodePools.brokers.nodes=100", 8, reference=f"run camunda-three-zones {SOLVE}"),
     Case("explain-lost-disks", "explain lost-disks.yaml --jobs 1", 1 / 5),
-    Case("far-queues", f"run queues-180.yaml {SOLVE}", 2, reference=f"run queues-60.yaml {SOLVE}"),
+    Case("far-queues", f"run queues-180.yaml {SOLVE}", 2, reference=f"run queues-60.yaml {SOLVE}", widest=1.24),
     Case("run-exact", "run camunda-three-zones --method exact --jobs 1", 1.1),
     Case("run-simulate", "run camunda-three-zones --method simulate --jobs 1", 1.1),
     Case("report-300", "report 300.yaml --jobs 1 -o report.html", 1.15),

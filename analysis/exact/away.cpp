@@ -82,6 +82,15 @@ double share_all_stopped(const world::Options& options, std::size_t cluster) {
   return share;
 }
 
+// How many others a broker shares partitions with, as a multiple of its peers in one of them. That is about twice as many, if there are enough brokers.
+double neighbours_of(const world::Cluster& cluster) {
+  std::set<BrokerId> brokers;
+  for (const auto& partition : cluster.partitions)
+    for (const world::Replica& replica : partition) brokers.insert(replica.broker);
+  const auto peers = static_cast<double>(cluster.partitions.front().size() - 1);
+  return std::clamp(static_cast<double>(brokers.size() - 1) / std::max(1.0, peers), 1.0, 2.0);
+}
+
 // Sums over modes, from which follows how often a lost disk and another fault meet in one partition.
 struct Exposure {
   double away = 0, empty = 0;  // Shares of time.
@@ -141,14 +150,11 @@ bool improvising_matters(const world::Options& options, const world::LastReplica
 }
 
 MemberAway::MemberAway(const world::Options& options, std::size_t cluster) {
-  // Factors on the time to send a snapshot, because its chunks wait for their answers.
-  constexpr double reseed_within_region = 1.2, reseed_between_regions = 6;
   const RepairTimes repairs(options);
   const std::vector<Absence> absences = absences_of(options, cluster, repairs);
   const double away = share_of_absences(absences);
   if (away <= 0) return;
-  // With several partitions, a broker shares them with about twice as many others.
-  const double neighbours = options.clusters[cluster].partitions.size() > 1 ? 2 : 1;
+  const double neighbours = neighbours_of(options.clusters[cluster]);
   const double election_s = seconds(repairs.election()) / 2, half_timeout_s = seconds(options.clusters[cluster].profile.election_timeout) / 2;
   const std::vector<double> rates = fault_rates(world::site_of(options), options.modes);
   double cost = 0;
@@ -165,7 +171,7 @@ MemberAway::MemberAway(const world::Options& options, std::size_t cluster) {
     if (mode.scope == failure::Scope::broker || mode.scope == failure::Scope::node) single.add(what, rates[m] * elects, absences[m]);
   }
   // A quorum that needs an empty member commits nothing until that has been sent the data.
-  const double reseed_s = world::reseed_s(options, cluster) * (world::spans_regions(options, cluster) ? reseed_between_regions : reseed_within_region);
+  const double reseed_s = world::slowest_reseed * world::reseed_s(options, cluster);
   near_ = std::min(1.0, neighbours * away);
   const bool needs_third_fault = options.clusters[cluster].partitions.front().size() >= 5;
   const double meetings_per_s = all.meetings_per_s() - (needs_third_fault ? (1 - near_) * single.meetings_per_s() : 0);

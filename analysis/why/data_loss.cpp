@@ -39,8 +39,7 @@ AtOnce emptied_at_once(const world::Options& options, std::size_t cluster) {
   return sum;
 }
 
-// How much more often so many disks may be empty together, because a snapshot's chunks wait for their answers: by a fifth of the time to send it within
-// a region, and five times that time between regions.
+// How much more often so many disks may be empty together, because a snapshot takes longer than calculated.
 double slow_reseed_allowance(const world::Options& options, std::size_t cluster, std::size_t disks) {
   double per_s = 0, empty = 0;
   for (const failure::Mode& mode : options.modes) {
@@ -50,7 +49,7 @@ double slow_reseed_allowance(const world::Options& options, std::size_t cluster,
   }
   const double reseeding = per_s * (world::refill_s(options, cluster) - world::mean_replacement_s(options, cluster));
   if (reseeding <= 0) return 0;
-  const double longer = (world::spans_regions(options, cluster) ? 5 : 0.2) * reseeding / (empty + reseeding);
+  const double longer = (world::slowest_reseed - 1) * reseeding / (empty + reseeding);
   return std::pow(1 + longer, static_cast<double>(disks - 1)) - 1;
 }
 

@@ -46,6 +46,8 @@ double reseed_s(const Options& options, std::size_t cluster);
 double mean_replacement_s(const Options& options, std::size_t cluster);
 // How long a disk stays empty after its repair: its broker is unsealed, if it must be, and then receives the state.
 double refill_s(const Options& options, std::size_t cluster);
+// An upper bound on one transfer of the state, as a multiple of reseed_s(). It leaves room for chunks that are late by chance.
+inline constexpr double slowest_reseed = 1.2;
 
 // A duration in about a thousand equally likely cases. A case fixes the hour of the week at which the fault begins and the quantile of each law, so
 // the results of the functions below can be combined case by case. Their means are within about 1 % of the true ones.

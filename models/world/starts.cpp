@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/failure/standstill.hpp"
+#include "models/topology/delay.hpp"
 
 namespace nines::world {
 namespace {
@@ -17,13 +18,13 @@ struct TransferRates {
   double log = infinity, snapshot = infinity;
 };
 
-// After each chunk of a snapshot but the last, the leader waits for the answer.
+// After each chunk of a snapshot but the last, the leader waits for the answer. These waits add up, so late and lost packets count.
 TransferRates rates_over(const topology::LinkLaw& link, const Cluster& cluster) {
-  const double round_trip_s = 2 * seconds(link.minimum + link.jitter_median);
-  const double rate = cluster.start.costs.transfer_rate(round_trip_s, link.bandwidth_bytes_per_s);
+  const double rate = cluster.start.costs.transfer_rate(2 * seconds(link.minimum + link.jitter_median), link.bandwidth_bytes_per_s);
   const std::int64_t chunk = cluster.profile.snapshots.chunk_bytes, waits = chunk > 0 ? (cluster.state_bytes - 1) / chunk : 0;
   if (waits <= 0) return {rate, rate};
   const auto state = static_cast<double>(cluster.state_bytes);
+  const double round_trip_s = 2 * (topology::mean_delay_s(link) + topology::mean_stall_s(link.loss, resend_timeout, 1));
   return {rate, state / (state / rate + static_cast<double>(waits) * round_trip_s)};
 }
 

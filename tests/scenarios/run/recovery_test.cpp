@@ -145,6 +145,12 @@ TEST(Recovery, AFailoverTakesAsLongAsSimulated) {
   }
 }
 
+TEST(Recovery, AFailbackWaitsForALargeState) {
+  expect_agreement(
+      with_fault("camunda-two-regions-failover", "{scope: region, effect: stop, rate: 3/year, duration: 3h}", {{"cluster.state", "50GiB"}}), 100,
+      {"rto.it.failback"});
+}
+
 TEST(Recovery, AfterAFailoverTheRemainingRegionHoldsTheOnlyCopies) {
   const std::string fault = "{scope: region, effect: replace, rate: 100/year, duration: 6h}";
   expect_agreement(with_fault("camunda-two-regions-failover", fault, {{"operations.backup.every", "1h"}}), 1000, {"data_loss.per_year", "rto.backup"});

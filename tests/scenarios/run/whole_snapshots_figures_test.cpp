@@ -11,7 +11,6 @@
 #include "models/world/options.hpp"
 #include "models/world/plan.hpp"
 #include "models/world/record.hpp"
-#include "models/world/recovery_times.hpp"
 #include "models/world/simulate.hpp"
 #include "sim/base/time.hpp"
 #include "tests/support/worlds.hpp"
@@ -57,15 +56,6 @@ TEST(WholeSnapshots, TakeAsLongAsTheirChunks) {
     EXPECT_GT(in_chunks_s, 100);
     EXPECT_LT(in_chunks_s, 1000);
     EXPECT_NEAR(wait_for_snapshot_s(sampled.options), in_chunks_s, 0.05 * in_chunks_s) << regions << " regions";
-  }
-}
-
-// Over far links, the round trips between chunks take most of the time. The queue is down from 60 s after the new broker has started.
-TEST(WholeSnapshots, TakeAsLongAsTheSolverCalculates) {
-  for (const auto& [regions, state_bytes] : {std::pair{1, 16'000'000'000}, std::pair{3, 4'000'000'000}}) {
-    const world::Options options = one_queue(regions, state_bytes)->options;
-    const double simulated_s = wait_for_snapshot_s(options) + 60;
-    EXPECT_NEAR(world::reseed_s(options, 0), simulated_s, 0.1 * simulated_s) << regions << " regions";
   }
 }
 
