@@ -1,7 +1,10 @@
 #include "analysis/exact/clients/ways.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <cstddef>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -29,6 +32,25 @@ double mean_of(const Law& lasts, Duration later, Duration most, const Function& 
     before = value;
   }
   return sum;
+}
+
+// A replica that reaches a quorum during a cut.
+struct Leader {
+  Server server;
+  std::size_t missed_replicas = 0;
+  double missed_clients = 0;  // Their share.
+};
+
+// The mean share of the clients that the chosen ones miss. Absent if none is chosen.
+template <class Predicate>
+std::optional<double> mean_over(const std::vector<Leader>& leaders, const Predicate& is_chosen) {
+  double sum = 0, count = 0;
+  for (const Leader& one : leaders) {
+    if (!is_chosen(one)) continue;
+    sum += one.missed_clients;
+    ++count;
+  }
+  return count > 0 ? std::optional(sum / count) : std::nullopt;
 }
 
 class Ways {
@@ -59,11 +81,15 @@ class Ways {
       return rules.keep_alive.stayed_s(length) - rules.keep_alive.stayed_s(std::min(length, from_seconds(failover_s)));
     });
     const double lasts_s = world::mean_repair_s(mode);
+    // It takes about two rounds until a leader is elected that stays.
+    const Duration electing = cluster_.profile.election_timeout + std::max(cluster_.profile.election_timeout, cluster_.profile.election_timeout_max);
+    const double first_s = cuts ? mean_of(mode.duration, 0ns, electing, [](Duration length) { return seconds(length); }) : 0;
     const auto cost_s = [&](const Element& struck) {
       const Element element = world::seen_by_clients(options_, index_, struck, mode.effect);
       const Symptom there = world::symptom_of(element.scope, mode.effect);
-      const double unreached = cuts ? unreached_share(element) : 0;
-      return unreached * lasts_s + (there == Symptom::silence || there == Symptom::standstill ? waited_s * waiting_share(element, unreached) : 0);
+      const During unreached = cuts ? unreached_share(element, mode.effect) : During{};
+      const bool waits = there == Symptom::silence || there == Symptom::standstill;
+      return unreached.later * lasts_s + (unreached.first - unreached.later) * first_s + (waits ? waited_s * waiting_share(element, unreached.later) : 0);
     };
     double sum_s = 0;
     for (const Element& element : failure::elements_of(site_, mode)) {
@@ -114,11 +140,16 @@ class Ways {
     return held.entrances >= 1 ? 0 : held.entrances * std::max(0.0, 1 - std::max(held.failing, unreached));
   }
 
-  // The share of all commands that do not reach their leader during a cut, although there is one.
-  double unreached_share(const Element& cut) {
+  // A share of the commands during a cut: until the elections that it causes have ended, and from then on.
+  struct During {
+    double first = 0, later = 0;
+  };
+
+  // The commands that do not reach their leader, although there is one.
+  During unreached_share(const Element& cut, failure::Effect effect) {
     const bool is_link = failure::is_link(cut.scope);
     // For capabilities, a place that is cut off counts as down. Without them, only the partitions whose quorum is inside are still counted as up.
-    if (!is_link && has_capabilities_) return 0;
+    if (!is_link && has_capabilities_) return {};
     std::map<std::uint32_t, double> known;
     const auto without = [&](const Server& leader) {
       if (!is_link) return is_inside(leader, cut) ? 1.0 : 0.0;
@@ -128,29 +159,46 @@ class Ways {
         share->second = static_cast<double>(std::count_if(entrances_.begin(), entrances_.end(), is_apart)) / static_cast<double>(entrances_.size());
       return share->second;
     };
-    double sum = 0;
-    for (const std::vector<world::Replica>& replicas : cluster_.partitions) sum += at_leader(replicas, cut, without);
-    return sum / static_cast<double>(cluster_.partitions.size());
+    During sum;
+    std::vector<Leader> leaders;
+    for (const std::vector<world::Replica>& replicas : cluster_.partitions) {
+      leaders.clear();
+      for (const world::Replica& replica : replicas) {
+        const Server server = server_of(replica);
+        const auto reaches = [&](const world::Replica& other) { return !world::separates(site_, cut, server, server_of(other)); };
+        const std::ptrdiff_t reached = std::count_if(replicas.begin(), replicas.end(), reaches);
+        if (is_majority(reached, replicas.size())) leaders.push_back({server, replicas.size() - static_cast<std::size_t>(reached), without(server)});
+      }
+      sum.first += mean_over(leaders, [](const Leader&) { return true; }).value_or(0);
+      sum.later += after_elections(leaders, cut, effect);
+    }
+    const auto partitions = static_cast<double>(cluster_.partitions.size());
+    return {sum.first / partitions, sum.later / partitions};
   }
 
-  // The mean of a function of the partition's leader during a cut; 0 if it has none. A leader that reaches a quorum stays, unless a replica that
+  // The mean share of the clients that a partition's leader misses; 0 if it has none. A leader that reaches a quorum stays, unless a replica that
   // misses it can force an election. Then leadership ends up at a replica that reaches the most.
-  template <class Function>
-  double at_leader(const std::vector<world::Replica>& replicas, const Element& cut, const Function& function) const {
+  double after_elections(const std::vector<Leader>& leaders, const Element& cut, failure::Effect effect) const {
+    if (leaders.empty()) return 0;
     const bool stays = cluster_.profile.pre_vote != raft::PreVote::off || cluster_.profile.vote_lease != raft::VoteLease::off;
+    if (!stays && effect == failure::Effect::cut_one_way && failure::is_pair(cut.scope))
+      return (after_one_way_cut(leaders, cut) + after_one_way_cut(leaders, {cut.scope, cut.b, cut.a})) / 2;
+    const std::size_t fewest = std::ranges::min(leaders, {}, &Leader::missed_replicas).missed_replicas;
+    return mean_over(leaders, [&](const Leader& one) { return stays || one.missed_replicas == fewest; }).value_or(0);
+  }
+
+  // Only messages from the first place to the second are lost, so only a leader in the first is missed. A replica in the second then campaigns. It
+  // wins unless it has missed writes; otherwise one in a third place does.
+  double after_one_way_cut(const std::vector<Leader>& leaders, const Element& cut) const {
+    const auto is_missed = [&](const Leader& one) { return one.missed_replicas > 0 && is_inside(one.server, cut); };
+    const auto campaigns = [&](const Leader& one) { return is_inside(one.server, {cut.scope, cut.b, cut.a}); };
+    const auto is_third = [&](const Leader& one) { return !is_missed(one) && !campaigns(one); };
+    const std::optional<double> second = mean_over(leaders, campaigns), third = mean_over(leaders, is_third);
+    const double missed_writes = std::min(1.0, cluster_.load.appends_per_second * seconds(cluster_.profile.election_timeout));
+    const std::optional<double> next = second && third ? std::lerp(*second, *third, missed_writes) : second ? second : third;
     double sum = 0;
-    int able = 0;
-    std::ptrdiff_t most = 0;
-    for (const world::Replica& replica : replicas) {
-      const auto reaches = [&](const world::Replica& other) { return !world::separates(site_, cut, server_of(replica), server_of(other)); };
-      const std::ptrdiff_t reached = std::count_if(replicas.begin(), replicas.end(), reaches);
-      if (!is_majority(reached, replicas.size()) || (!stays && reached < most)) continue;
-      if (!stays && reached > most) sum = able = 0;
-      most = reached;
-      sum += function(server_of(replica));
-      ++able;
-    }
-    return able == 0 ? 0 : sum / able;
+    for (const Leader& one : leaders) sum += is_missed(one) ? next.value_or(one.missed_clients) : one.missed_clients;
+    return sum / static_cast<double>(leaders.size());
   }
 
   const world::Options& options_;
