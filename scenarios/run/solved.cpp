@@ -40,7 +40,8 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
   for (std::size_t c = 0; c < clusters; ++c) solved.push_back(structure.solver(c).solve(laws));
 
   GapLives lives(question, start, known);
-  const double aim = question.relative_error.value_or(gaps_relative_error);
+  const double asked = question.relative_error.value_or(gaps_relative_error);
+  double aim = asked;
   Gaps gaps{.of = lives.sums(), .election_s = lives.election_s()};
   const auto precision = [&] {
     double worst = 0;
@@ -67,8 +68,11 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
     // shown that 10 % more width compensates for that.
     gaps.wider = 1.1;
     // The sampling error falls with the square root of the number of sampled runs, and the influence of the worst run falls in proportion to that
-    // number. The exponent 1.5 lies between the two. After the first step the aim is near, so later ones may be smaller.
-    const double times = std::max(wanted == lives.least() ? 1.2 : 1.1, std::pow(precision() / aim, 1.5));
+    // number. The exponent 1.5 lies between the two.
+    const bool is_first = wanted == lives.least();
+    const double times = std::max(is_first ? 1.2 : 1.1, std::pow(precision() / asked, 1.5));
+    // After the first step the aim is near, so later ones may be smaller. They overshoot it less, so they go on a little longer for the same width.
+    if (!is_first) aim = 0.95 * asked;
     wanted = std::min(GapLives::most, static_cast<std::uint64_t>(std::ceil(times * static_cast<double>(wanted))));
     if (!question.progress) continue;
     const double down = solved[0].some.fraction + lives.of(0).some().value;
