@@ -14,6 +14,7 @@ namespace {
 
 constexpr double cases_error = 0.02;  // Of a mean over world::Cases.
 constexpr double messages_s = 1;      // At most, for the round trips and flushes of an election or a commit.
+constexpr double slowest_reseed = 6;  // A generous limit on the time to fill an empty replica, as a multiple of reseed_s().
 
 bool waits_for_others(const failure::Mode& mode) { return !mode.repair.crew.empty() || mode.repair.parts; }
 
@@ -122,7 +123,7 @@ TimeRange Recoveries::restart(const failure::Mode& mode, const world::Consequenc
   if (failure::is_cut(mode.effect)) time.high += seconds(profile_.reconnect_after);
   if (!hit.empties || hit.empties_all() || !profile_.match_may_fall) return time;
   const double reseed_s = world::reseed_s(options_, cluster_);
-  return time + TimeRange{reseed_s, 0, world::slowest_reseed * reseed_s};
+  return time + TimeRange{reseed_s, 0, slowest_reseed * reseed_s};
 }
 
 RecoveryTime Recoveries::by_election(const failure::Mode& mode, const world::Consequence& hit) const {
@@ -175,7 +176,7 @@ void Recoveries::add_failover(const failure::Mode& mode, const world::Consequenc
                                    {std::lerp(restarted.value, elected.value, share), 0, std::lerp(restarted.high, elected.high, share)});
   if (share < 0.05) return;  // Too few cases for a mean.
   const double steps_s = world::mean_of(failbacks), reseed_s = world::reseed_s(options_, cluster_), off = failover->shift.always() ? 0.05 : 0.3;
-  recovery.failback = {steps_s + reseed_s, steps_s * (1 - off), steps_s * (1 + 2 * off) + world::slowest_reseed * reseed_s + elected.high};
+  recovery.failback = {steps_s + reseed_s, steps_s * (1 - off), steps_s * (1 + 2 * off) + slowest_reseed * reseed_s + elected.high};
 }
 
 bool Recoveries::is_disaster(const failure::Mode& mode) const {
