@@ -24,7 +24,10 @@ HERE = Path(__file__).resolve().parent
 SOURCES = HERE.parent.parent
 # The calls write them.
 RESULTS = ["run.h5", "run.json", "regions.h5", "backups.h5", "sweep.h5", "incident.h5", "standby.h5", "tickets.h5", "compared.json", "designs.h5",
-           "advised.yaml", "space.yaml", "best.yaml", "production.h5", "team.h5", "team-sweep.h5", "team-sweep.h5.journal", "imported.yaml", "ours.yaml"]
+           "advised.yaml", "space.yaml", "best.yaml", "production.h5", "team.h5", "team-sweep.h5", "team-sweep.h5.journal", "imported.yaml", "ours.yaml",
+           "clients.h5", "members.h5", "varied.h5", "varied.h5.journal"]
+# The columns of their data frames are recorded.
+FRAMES = ["run.h5", "incident.h5", "played.json", "sweep.h5", "varied.h5", "designs.h5", "compared.json", "cost.json", "explained.json"]
 # Sweeps that leave journals: one that is killed, and two halves of one that is solved.
 KILLED = "sweep sweep.yaml --replications 300 -o killed.h5"
 HALVES = "sweep sweep.yaml --method exact -o halves.h5"
@@ -53,6 +56,11 @@ OPENS = [
     "report team-sweep.h5",
     "sweep team.yaml -o team-sweep.h5 --resume",
     "validate imported.yaml ours.yaml",
+    "run clients.h5 --format json",
+    "run members.h5 --format json",
+    "compare clients.h5 clients.yaml --policy safety",
+    "report varied.h5 --format json",
+    "merge varied.h5",
 ]
 
 
@@ -98,6 +106,7 @@ def record(build: Path, release: Path) -> set[str]:
         folder = Path(scratch, "calls")
         shutil.copytree(release / "scenarios", folder)
         lines = surface.offered(program, release, folder) | installed_lines(build) | surface.python_lines(build.resolve().parents[1])
+        lines |= surface.column_lines(program, build.resolve().parents[1], folder, FRAMES)
         lines |= {f"opens {call}" for call in OPENS}
         leave_journals(program, folder)
         with tarfile.open(release / "results.tar.xz", "w:xz") as archive:

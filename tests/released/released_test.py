@@ -1,6 +1,7 @@
 """What a release offered is still offered, and the files that it wrote open whole. Which lines stand for what: tests/released/README.md."""
 from __future__ import annotations
 
+import importlib.util
 import json
 import math
 import os
@@ -36,6 +37,7 @@ MEANINGS = {
     "metric": "the metric {}",
     "json": "the key '{rest}' in the JSON of 'nines {0}'",
     "jsonl": "the key '{rest}' in the JSON lines of 'nines {0}'",
+    "column": "the column {2} of the data frame '{1}' of {0}",
     "csv": "the column '{rest}' in the CSV of 'nines {0}'",
     "junit": "{rest} in the JUnit report of 'nines {0}'",
     "hdf5": "the {1} {2} in the HDF5 file of 'nines {0}'",
@@ -90,6 +92,8 @@ def lost_attributes(release: Path, stored: Path, today: Path) -> list[str]:
 
 def missing(program: Path, release: Path, folder: Path, lines: set[str]) -> list[str]:
     promised = [line for line in (release / "surface.txt").read_text().splitlines() if not line.startswith((*ELSEWHERE, "opens "))]
+    frames = sorted({line.split()[1] for line in promised if line.startswith("column ")})
+    lines = lines | surface.column_lines(program, HERE.parents[1], folder, frames)
     order = list(MEANINGS)
     gone = sorted((line for line in promised if NOW_READ.get(line, line) not in lines),
                   key=lambda line: order.index(kind) if (kind := line.split()[0]) in order else -1)
@@ -135,6 +139,9 @@ def unopened(program: Path, release: Path, folder: Path) -> list[str]:
 def main() -> int:
     if shutil.which("h5dump") is None:
         print("skipped: h5dump is not installed")
+        return 77
+    if not all(map(importlib.util.find_spec, ("pandas", "netCDF4"))):
+        print("skipped: pandas or netCDF4 is not installed")
         return 77
     program = Path(os.environ["NINES"])
     releases = [path.parent for path in sorted(HERE.glob("*/surface.txt"), key=lambda path: path.stat().st_size)]  # The oldest first.

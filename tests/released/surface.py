@@ -5,9 +5,11 @@ import ast
 import csv
 import fnmatch
 import json
+import os
 import re
 import shlex
 import subprocess
+import sys
 import xml.etree.ElementTree as ElementTree
 from collections.abc import Iterator
 from pathlib import Path
@@ -229,13 +231,26 @@ def python_lines(sources: Path) -> set[str]:
     def names(node: ast.stmt) -> Iterator[str]:
         if isinstance(node, ast.AnnAssign):
             yield ast.unparse(node.target)
+        if isinstance(node, ast.Assign):
+            yield from map(ast.unparse, node.targets)
         if isinstance(node, ast.FunctionDef):
             yield node.name
             yield from (f"{node.name}({one.arg})" for one in ast.walk(node.args) if isinstance(one, ast.arg) and one.arg != "self")
         if isinstance(node, ast.ClassDef):
             yield from (f"{node.name}.{name}" for member in members(node) for name in names(member) if not name.startswith("_"))
 
+    if (sources / "analysis/python/nines/__main__.py").exists():
+        exported.append("-m nines")
     return {f"python {name}" for name in [*exported, *(name for node in nodes if getattr(node, "name", "") in exported for name in names(node))]}
+
+
+def column_lines(program: Path, sources: Path, folder: Path, files: list[str]) -> set[str]:
+    """The columns of data frames, such as "column run.h5 frame value", for result files that the calls have written into the folder."""
+    if not files:
+        return set()
+    environment = {**os.environ, "NINES": str(program), "PYTHONPATH": str(sources / "analysis/python")}
+    command = [sys.executable, "-B", str(Path(__file__).with_name("columns.py")), *files]
+    return set(subprocess.run(command, cwd=folder, env=environment, stdout=subprocess.PIPE, text=True, check=True).stdout.splitlines())
 
 
 def calls_of(release: Path) -> list[str]:
