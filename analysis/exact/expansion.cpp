@@ -34,11 +34,11 @@ Number down_alone(const Part& part, std::size_t node, std::span<const Number> la
 // Visits the states that QuorumSolver::walk() visits. Equal choices are kept once.
 class QuorumSolver::Expansion::Builder {
  public:
-  Builder(const Part& part, std::vector<Series> brokers, std::vector<Choice>& choices)
+  Builder(const Part& part, std::vector<Polynomial> brokers, std::vector<Choice>& choices)
       : part_(part),
         choices_(choices),
         stopped_(brokers.size(), 0),
-        own_{.node = std::vector<Series>(stopped_.size()), .broker = std::move(brokers), .surely = std::vector<bool>(stopped_.size())} {}
+        own_{.node = std::vector<Polynomial>(stopped_.size()), .broker = std::move(brokers), .surely = std::vector<bool>(stopped_.size())} {}
 
   // The diagram from the switch `at` on. Of the earlier ones, `on` are on and `cut` are cuts.
   std::uint32_t from(std::size_t at, std::uint32_t on, const Variant& cuts, std::size_t cut) {
@@ -74,7 +74,7 @@ class QuorumSolver::Expansion::Builder {
   const Part& part_;
   std::vector<Choice>& choices_;
   std::vector<std::uint32_t> stopped_;  // Per broker: the switches that stop it.
-  Frontier::Laws<Series> own_;
+  Frontier::Laws<Polynomial> own_;
   std::map<std::vector<double>, std::uint32_t> leaves_;
   std::map<std::tuple<std::size_t, std::uint32_t, std::uint32_t>, std::uint32_t> forks_;
 };
@@ -89,16 +89,16 @@ QuorumSolver::Expansion::Expansion(const Model& model, const Part& part) {
   std::stable_sort(kinds_.begin(), kinds_.end(), [](const Kind& a, const Kind& b) { return a.powers < b.powers; });
   kinds_.back().powers = std::min(kinds_.back().powers, most_powers);
 
-  std::vector<Series> brokers(part.broker_of.size());
+  std::vector<Polynomial> brokers(part.broker_of.size());
   std::size_t monomials = 1;
   for (const Kind& kind : kinds_) {
     if (monomials * kind.powers > most_monomials) return;
-    Series q{.factors = std::vector<double>(monomials, 0.0)};
+    Polynomial q{.factors = std::vector<double>(monomials, 0.0)};
     q.factors.push_back(1);
     for (const std::size_t node : kind.nodes) brokers[part.nodes[node].front()] = q;
     monomials *= kind.powers;
   }
-  for (Series& q : brokers) q.most_terms = monomials;
+  for (Polynomial& q : brokers) q.most_terms = monomials;
   root_ = Builder(part, std::move(brokers), choices_).from(0, 0, part.variants.front(), 0);
 }
 

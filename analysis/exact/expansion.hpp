@@ -1,7 +1,7 @@
 // A shortcut for clusters whose brokers are of a few kinds, each on a node of its own. Given the state of the shared switches, the probability that a
 // quorum is lost is a polynomial in the probabilities q of these kinds. It is worked out once, so that the hundreds of draws of a band cost little.
 //
-// The degree of a kind is at most the number of its brokers. So one Series holds all monomials, if each q stands for a suitable power of x (Kronecker's
+// The degree of a kind is at most the number of its brokers. So one Polynomial holds all monomials, if each q stands for a suitable power of x (Kronecker's
 // substitution). The largest kind comes last, and only its first powers are kept.
 #pragma once
 
@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "analysis/exact/quorum.hpp"
-#include "analysis/exact/series.hpp"
+#include "analysis/exact/polynomial.hpp"
 
 namespace nines::analysis {
 

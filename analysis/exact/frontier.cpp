@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "analysis/exact/series.hpp"
+#include "analysis/exact/polynomial.hpp"
 #include "models/quorum/member_set.hpp"
 #include "sim/base/check.hpp"
 
@@ -163,6 +163,6 @@ Number Frontier::solve(const Laws<Number>& laws, const Broken& broken, Question 
 
 template Dual Frontier::solve(const Laws<Dual>&, const Broken&, Question) const;
 template Many Frontier::solve(const Laws<Many>&, const Broken&, Question) const;
-template Series Frontier::solve(const Laws<Series>&, const Broken&, Question) const;
+template Polynomial Frontier::solve(const Laws<Polynomial>&, const Broken&, Question) const;
 
 }  // namespace nines::analysis

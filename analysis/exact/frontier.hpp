@@ -30,7 +30,7 @@ class Frontier {
   using Connected = std::function<bool(std::uint32_t, std::uint32_t)>;
   static Broken broken(const std::vector<std::vector<std::uint32_t>>& partitions, const Connected* connected);
 
-  // A Number is a Dual, Many or a Series.
+  // A Number is a Dual, Many or a Polynomial.
   template <class Number>
   struct Laws {
     std::vector<Number> node;    // Per node: down as a whole.

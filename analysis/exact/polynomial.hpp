@@ -10,12 +10,12 @@
 
 namespace nines::analysis {
 
-struct Series {
+struct Polynomial {
   std::vector<double> factors{};                                     // Of 1, x, x^2, ...
   std::size_t most_terms = std::numeric_limits<std::size_t>::max();  // A result keeps as many as the shorter of its operands.
 };
 
-inline Series& operator+=(Series& a, const Series& b) {
+inline Polynomial& operator+=(Polynomial& a, const Polynomial& b) {
   a.most_terms = std::min(a.most_terms, b.most_terms);
   a.factors.resize(std::max(a.factors.size(), b.factors.size()));
   for (std::size_t k = 0; k < b.factors.size(); ++k) a.factors[k] += b.factors[k];
@@ -23,8 +23,8 @@ inline Series& operator+=(Series& a, const Series& b) {
 }
 
 // Fastest if most factors of `b` are 0.
-inline Series operator*(const Series& a, const Series& b) {
-  Series product{.most_terms = std::min(a.most_terms, b.most_terms)};
+inline Polynomial operator*(const Polynomial& a, const Polynomial& b) {
+  Polynomial product{.most_terms = std::min(a.most_terms, b.most_terms)};
   if (a.factors.empty() || b.factors.empty()) return product;
   product.factors.resize(std::min(product.most_terms, a.factors.size() + b.factors.size() - 1));
   for (std::size_t j = 0; j < b.factors.size(); ++j) {
@@ -35,17 +35,17 @@ inline Series operator*(const Series& a, const Series& b) {
   return product;
 }
 
-inline Series not_(Series a) {
+inline Polynomial not_(Polynomial a) {
   for (double& factor : a.factors) factor = -factor;
-  return a += Series{.factors = {1}};
+  return a += Polynomial{.factors = {1}};
 }
 
-inline bool is_nothing(const Series& a) {
+inline bool is_nothing(const Polynomial& a) {
   return std::all_of(a.factors.begin(), a.factors.end(), [](double factor) { return factor == 0; });
 }
 
 template <>
-inline Series surely<Series>() {
+inline Polynomial surely<Polynomial>() {
   return {.factors = {1}};
 }
 
