@@ -74,6 +74,11 @@ class Core {
   // Another machine has taken that member's place, with an empty disk: a leader forgets what it knew of it (etcd confchange.go initProgress).
   void readmit(Instant now, Member member);
   void set_priority(int priority, int target);  // From its next wait for a leader on.
+  // Timeouts are keyed by terms and attempts, which begin anew on an empty disk. Give every member of the group a new stream then, or the
+  // timeouts repeat. A wait that has begun keeps its length.
+  void draw_timeouts_from(const Stream& timeouts) { identity_.timeouts = timeouts; }
+  // Replaces the timeout that it keeps for this term, from the next contact with its leader on.
+  void redraw_timeout();
   // The disk finishes no write from now on, or it does again.
   void hang_disk(bool hangs) { disk_hangs_ = hangs; }
   // A stopped replica's disk becomes a copy of another's, as an operator restores a group from what has survived.
@@ -199,6 +204,7 @@ class Core {
   bool votes_alone() const { return quorum::has_quorum(only(identity_.self), configuration_); }
 
   // election.cpp
+  void choose_timeout(Slot draw);
   void wait_for_leader(Instant now, Slot draw);
   void contact(Instant now, const Slot& draw);
   Duration draw_timeout(Slot draw) const;

@@ -8,7 +8,7 @@ namespace nines::raft {
 
 namespace {
 
-enum Campaigning : std::uint32_t { by_vote = 100, by_campaign = 101, by_vote_round = 105, by_waiting = 107 };
+enum Campaigning : std::uint32_t { by_vote = 100, by_campaign = 101, by_vote_round = 105, by_waiting = 107, by_redraw = 120 };
 
 constexpr std::int64_t floor_div(std::int64_t a, std::int64_t b) { return a / b - ((a % b != 0 && (a < 0) != (b < 0)) ? 1 : 0); }
 
@@ -43,19 +43,24 @@ Duration Core::draw_timeout(Slot draw) const {
   return profile_->election_timeout;
 }
 
+void Core::choose_timeout(Slot draw) {
+  if (profile_->timeout_law != TimeoutLaw::ticks) {
+    timeout_ = draw_timeout(draw);
+    return;
+  }
+  // etcd raft.go resetRandomizedElectionTimeout: E + rand(E) ticks.
+  const std::int64_t least = profile_->election_timeout / profile_->tick;
+  timeout_ticks_ = least + static_cast<std::int64_t>(identity_.timeouts.uniform(draw) * static_cast<double>(least));
+}
+
+void Core::redraw_timeout() { choose_timeout({term_, attempt_, by_redraw}); }
+
 // A whole new wait: every count starts again.
 void Core::wait_for_leader(Instant now, Slot draw) {
   target_priority_ = identity_.target_priority;
   last_contact_ = now;
-  if (profile_->timeout_law == TimeoutLaw::ticks) {
-    // etcd raft.go resetRandomizedElectionTimeout: E + rand(E) ticks.
-    const std::int64_t least = profile_->election_timeout / profile_->tick;
-    timeout_ticks_ = least + static_cast<std::int64_t>(identity_.timeouts.uniform(draw) * static_cast<double>(least));
-    deadline_ = after_ticks(now, timeout_ticks_);
-    return;
-  }
-  timeout_ = draw_timeout(draw);
-  deadline_ = now + timeout_;
+  choose_timeout(draw);
+  deadline_ = profile_->timeout_law == TimeoutLaw::ticks ? after_ticks(now, timeout_ticks_) : now + timeout_;
 }
 
 // The leader spoke, or this replica gave its vote: the present wait starts again.

@@ -16,7 +16,14 @@ constexpr std::uint16_t events_per_poll = 4096;
 }  // namespace
 
 Group::Group(const Plan& plan, const GroupPlan& group, const Streams& streams, Around around, std::uint16_t cause, raft::Output& scratch)
-    : partition_(group.partition), ledger_(group.partition), streams_(streams), key_(group.key), around_(std::move(around)), seats_(group.members), cause_(cause) {
+    : partition_(group.partition),
+      ledger_(group.partition),
+      streams_(streams),
+      key_(group.key),
+      draws_key_(group.key),
+      around_(std::move(around)),
+      seats_(group.members),
+      cause_(cause) {
   const Context c = context(plan, scratch);
   const raft::Profile& profile = c.profile;
   until_poll_ = static_cast<std::uint16_t>(1 + key_ % events_per_poll);  // Staggered, so that many groups together poll as often as one.
@@ -35,7 +42,7 @@ Group::Group(const Plan& plan, const GroupPlan& group, const Streams& streams, A
     identity.members = group.members;
     identity.priority = group.priorities[member];
     identity.target_priority = group.top_priority;
-    identity.timeouts = streams_.of(key_ + member, Purpose::election_timeout);
+    identity.timeouts = stream_of(member, Purpose::election_timeout);
     identity.configuration = roster_.configuration;
     identity.stands_in = has(group.witnesses, member);
     cores_.emplace_back(profile, identity, tick_phase(c, member));
@@ -321,7 +328,7 @@ void Group::carry_out(const Context& c, raft::Member member) {
     const Quantiles& law = c.plan.flushes[c.group.flushes[member]];
     Duration flush = law.least();
     if (!law.is_fixed())
-      flush = law.at(streams_.of(key_ + member, Purpose::disk_flush).uniform({core.term(), out.persist_to, static_cast<std::uint32_t>(core.role())}));
+      flush = law.at(stream_of(member, Purpose::disk_flush).uniform({core.term(), out.persist_to, static_cast<std::uint32_t>(core.role())}));
     flush += slowed(member);
     // Nobody waits for entries whose flush is delayed; a term and a vote are written at once.
     if (flushes_late(c) && core.durable_term() == core.term() && core.durable_vote() == core.voted_for()) flush = 0ns;
@@ -457,6 +464,7 @@ void Group::surround(const Context& c, Instant t, const Around& given, std::uint
       continue;
     }
     if (has(before.corrupt, m)) read_what_is_left(c, m);
+    if (repeats_slots(m)) renew_draws();
     restart(c, m);
     if (forced_.on && has(forced_.untold, m)) tell_forced(c, m);
     if (has(disks_.behind, m)) admit_what_is_lost(c, m);

@@ -2,7 +2,7 @@
 // up to date when something around it changes; calm stretches are jumped over (group_calm.cpp), changes that no rule can feel wait untold
 // (group_absorb.cpp), who hears that its leader is gone is in group_gossip.cpp, how connections survive cuts in group_links.cpp, how leadership goes back to
 // the first choice in rebalancing.cpp, how disks fail in group_disk.cpp, how members are removed by force in group_forced.cpp,
-// how they come and go in group_members.cpp, what clients see in group_view.cpp.
+// how they come and go in group_members.cpp, what clients see in group_view.cpp, why no random draw repeats in group_draws.cpp.
 #pragma once
 
 #include <array>
@@ -71,6 +71,8 @@ class Group {
   MemberSet within_reach() const;
   MemberSet in_service() const;
   MemberSet voters_with_data() const;  // After advance(). They need not run.
+  // Makes the future of this copy independent of other copies: each `branch` has its own timeouts, delays and flush times.
+  void branch_off(std::uint64_t branch);
   // Drops what has been noted, but not what is open.
   void forget_books() { ledger_.forget(); }
   // Closes what is open at the horizon, up to which the group has lived.
@@ -175,6 +177,12 @@ class Group {
   bool awaits_news(raft::Member member) const;
   void expect_news(const Context& c, raft::Member member);
   void hear_gossip(const Context& c, Pending event);
+
+  // group_draws.cpp
+  // The stream of a member or a channel, for draws that are keyed by terms, attempts or log indices.
+  Stream stream_of(std::size_t element, Purpose purpose) const { return streams_.of(draws_key_ + element, purpose); }
+  void renew_draws();
+  bool repeats_slots(raft::Member member) const;
 
   // group_loss.cpp
   double loss_between(const Context& c, std::size_t channel) const;
@@ -302,6 +310,7 @@ class Group {
   Ledger ledger_;
   Streams streams_;
   std::uint64_t key_ = 0;
+  std::uint64_t draws_key_ = 0;  // Equal to key_ until a member first loses data; see renew_draws().
   std::vector<raft::Core> cores_;
   Around around_;
 

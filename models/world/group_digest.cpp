@@ -16,6 +16,7 @@ std::uint64_t Group::digest() const {
   Hash hash;
   hash.add(around_.alive);
   hash.add(around_.paused);
+  hash.add(draws_key_);
   for (std::size_t m = 0; m < cores_.size(); ++m) {
     hash.add(around_.reaches[m]);
     cores_[m].add_to(hash);

@@ -175,6 +175,7 @@ void Group::begin_empty(const Context& c, raft::Member member) {
   disks_.behind.insert(member);
   disks_.emptied.insert(member);
   around_.alive = around_.alive | only(member);
+  renew_draws();
   cores_[member].restart(now(), tick_phase(c, member), c.out, raft::Disk::empty);
   // The others' configuration says who decides, not the one that it began with long ago.
   if (cores_[member].configuration() != roster_.configuration) cores_[member].begin_with_snapshot(0, 0, roster_.configuration);
@@ -294,6 +295,7 @@ void Group::restore_backup(const Plan& plan, Instant t, Duration since_backup, s
   disks_.committed -= lost;
   disks_.committed_term = 0;
   disks_.removal = Removal{};
+  renew_draws();
   for (raft::Member m = 0; m < c.group.members; ++m) {
     if (has(roster_.outside, m)) continue;
     if (has(disks_.waiting, m)) begin_empty(c, m);

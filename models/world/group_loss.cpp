@@ -49,11 +49,11 @@ double Group::loss_between(const Context& c, std::size_t channel) const {
 // Uniform in (0, 1): decides how often this message is lost. Its resolution ends at 2^-17, and with it the longest run of losses.
 double Group::loss_draw(const Context& c, std::size_t channel, raft::Kind kind, raft::Term term, std::uint64_t slot) const {
   slot = place_of(kind, slot, c.group.arrival_entries);
-  return unit_of(sixteen_bits(streams_.of(key_ + channel, Purpose::message_loss).words({term, slot / slots_a_draw, static_cast<std::uint32_t>(kind)}), slot));
+  return unit_of(sixteen_bits(stream_of(channel, Purpose::message_loss).words({term, slot / slots_a_draw, static_cast<std::uint32_t>(kind)}), slot));
 }
 
 std::uint32_t Group::delay_draw(std::size_t channel, raft::Kind kind, raft::Term term, std::uint64_t slot) {
-  const Stream stream = streams_.of(key_ + channel, Purpose::message_delay);
+  const Stream stream = stream_of(channel, Purpose::message_delay);
   const Slot block{term, slot / slots_a_draw, static_cast<std::uint32_t>(kind)};
   if (kind != raft::Kind::heartbeat && kind != raft::Kind::heartbeat_ack) return sixteen_bits(stream.words(block), slot);
   Channel& drawn = channels_[channel];
@@ -162,7 +162,7 @@ std::vector<Group::Traffic> Group::lossy_traffic(const Context& c, raft::Member 
     const double lost_there = loss_between(c, there), lost_back = loss_between(c, back);
     if (lost_there <= 0 && lost_back <= 0) continue;
     const auto way = [&](std::size_t channel, raft::Kind kind, double loss) {
-      return Traffic::Way{streams_.of(key_ + channel, Purpose::message_loss), static_cast<std::uint32_t>(kind), loss};
+      return Traffic::Way{stream_of(channel, Purpose::message_loss), static_cast<std::uint32_t>(kind), loss};
     };
     Traffic& traffic = all.emplace_back();
     traffic.bearable = quiet_.late_contact;
