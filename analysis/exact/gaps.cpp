@@ -170,6 +170,16 @@ world::Record inject_update(world::World& world, Instant at, std::size_t index, 
   return world.outages_by(follow_to_rest(world, at));
 }
 
+// All faults of a life strike copies of one world. With that world's random timeouts they would all have the same election, and a few dozen lives
+// would rarely show a split vote. Many groups have enough different timeouts as they are, and to touch all of them for each fault is slow.
+void draw_elections_anew(world::World& copy, double u) {
+  constexpr std::size_t enough_groups = 16;
+  if (copy.groups() > enough_groups) return;
+  for (const world::GroupPlan& group : copy.plan().groups)
+    if (copy.plan().profile(group).timeout_law != raft::TimeoutLaw::fixed)
+      copy.group(group.partition).branch_off(static_cast<std::uint64_t>(std::ldexp(u, 52)));
+}
+
 }  // namespace
 
 bool comes_regularly(const failure::Mode& mode) { return mode.up_time.kind == Law::Kind::fixed && mode.up_time.mean_s() < seconds(year); }
@@ -271,7 +281,7 @@ struct GapSampler::Trial {
   std::size_t mode = 0;
   failure::Element begins, grown;  // Where it begins, and what it has grown to.
   Duration lasts{0}, phase{0};     // Its phase is against what a quiet group repeats.
-  double followed = 0;             // Decides how far a lossy link is followed, and how old the snapshots are at a stop.
+  double followed = 0;             // Decides how far a lossy link is followed, how old the snapshots are at a stop, and the election.
   double weight = 1;
   bool is_wide = false;  // See parts/window.hpp.
 
@@ -452,6 +462,7 @@ void GapSampler::Life::strike(const Rest& rest, const Trial& trial, const failur
 }
 
 void GapSampler::Life::strike_scratch(Instant since, const Trial& trial, const failure::Mode& fault, Excess* sums) {
+  draw_elections_anew(scratch_.value(), trial.followed);
   const Instant at = since + trial.phase;
   const Thinning thinning = fault.effect == Effect::lossy ? Thinning(at, at + trial.lasts, followed_at_least, trial.followed) : Thinning{};
   std::vector<Instant> stopped;

@@ -17,6 +17,12 @@ inline std::uint64_t seeds(std::uint64_t usual) {
 #endif
 }
 
+// The seed of a statistical test: 1, or NINES_TEST_SEED. Such a test must pass with any.
+inline std::uint64_t test_seed() {
+  const char* text = std::getenv("NINES_TEST_SEED");
+  return text != nullptr ? std::strtoull(text, nullptr, 10) : 1;
+}
+
 // Whether long tests take their whole samples, as with `tests/run.sh --all`.
 inline bool takes_whole_samples() { return std::getenv("NINES_WHOLE_SAMPLES") != nullptr; }
 

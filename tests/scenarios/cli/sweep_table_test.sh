@@ -1,6 +1,8 @@
 #!/bin/sh
 # The table of nines sweep: its columns, conditions, unstable points, and the exit code with --pass.
+# NINES_TEST_SEED chooses the seed of the sweeps over timers. Their p99 is sampled; failover_times_figures_test.cpp checks its interval.
 . "$(dirname "$0")/common.sh"
+seed=${NINES_TEST_SEED:-1}
 
 has_row() { grep -Eq -- "^ +$1\$" out || fail "no row matches: $1"; }
 lacks() { ! grep -qF -- "$1" out || fail "the answer says '$1'"; }
@@ -27,18 +29,26 @@ faults:
 expect: [uptime.all >= 99.9%]
 sweep: {axes: {cluster.raft.electionTimeout: [200ms, 500ms, 5s]}}
 YAML
-expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact --seed 3 -q -o timers.h5 -o timers.csv
+expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact --seed "$seed" -q -o timers.h5 -o timers.csv
 says out p99
 has_row '200ms[ -]+unstable'
-has_row '500ms .* [12]\.[0-9] s .*unsupported.*'
-has_row '5s .* ([6-9]\.[0-9]|1[0-9]) s .*best.*'
+has_row '500ms .* s .*unsupported.*'
+has_row '5s .* s .*best.*'
+# shows_p99 TIMEOUT SECONDS: the row has the p99 of the file, rounded to two digits, and that is longer than the timeout.
+shows_p99() {
+  exact=$(awk -F, -v row="$1" '$2 == row && $3 == "failover.p99" { print $4 }' timers.csv)
+  awk -v row="$1" -v least="$2" -v exact="$exact" '$1 == row && $3 > least && $3 > 0.95 * exact && $3 < 1.05 * exact { found = 1 } END { exit !found }' out ||
+    fail "the row of $1 does not show a p99 of $exact s"
+}
+shows_p99 500ms 0.5
+shows_p99 5s 5
 tr -s ' \n' ' ' <out >flat
 says flat "at least 10 round trips"
 grep -q '^0,200ms,' timers.csv || fail "the unstable point has no row in the file"
 expect 0 "the page of such a sweep" "$NINES" report timers.h5 -o timers.html
 says timers.html "can fire without any fault"
 expect 0 "an unstable point does not take the time of the others" \
-  "$NINES" sweep timers.yaml --years 1 --replications 20 --max-time 6s --jobs 1 --pass any -q
+  "$NINES" sweep timers.yaml --seed "$seed" --years 1 --replications 20 --max-time 6s --jobs 1 --pass any -q
 has_row '200ms[ -]+unstable'
 has_row '5s +99\.9.*'
 expect 7 "no design has figures" "$NINES" sweep timers.yaml --method exact -q --only electionTimeout=200ms --pass any --write none.yaml
