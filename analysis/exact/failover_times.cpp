@@ -5,7 +5,6 @@
 #include <numeric>
 
 #include "analysis/stats/interval.hpp"
-#include "analysis/stats/metric.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -37,7 +36,7 @@ void FailoverTimes::add(std::span<const Sample> samples, double times, std::uint
   }
 }
 
-std::optional<FailoverTimes::Percentile> FailoverTimes::percentile(double share) const {
+std::optional<FailoverTimes::Percentile> FailoverTimes::percentile(double share, double level) const {
   std::vector<double> weights(bins_.size());
   std::transform(bins_.begin(), bins_.end(), weights.begin(), [](const Bin& bin) { return std::accumulate(bin.begin(), bin.end(), 0.0); });
   const double position = position_of(share, weights);
@@ -54,7 +53,7 @@ std::optional<FailoverTimes::Percentile> FailoverTimes::percentile(double share)
   }
   if (total <= 0) return std::nullopt;
   const double squares = std::inner_product(surplus.begin(), surplus.end(), surplus.begin(), 0.0);
-  const Interval shares = student(share, std::sqrt(squares / (batches - 1)) * batches / total, batches, confidence);
+  const Interval shares = student(share, std::sqrt(squares / (batches - 1)) * batches / total, batches, level);
   return Percentile{seconds_at_bin(position), seconds_at_bin(std::floor(position_of(shares.low, weights))),
                     seconds_at_bin(std::ceil(position_of(shares.high, weights)))};
 }

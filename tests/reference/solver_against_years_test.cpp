@@ -1,5 +1,6 @@
 // Compares the solver with raw simulated years, for drawn scenarios. Nothing of the simulated side passes through the solver.
 // NINES_DRAWN=FIRST-LAST chooses other scenarios than 1-10, and NINES_DRAWN_FOLDER gets their files, also those that the solver refuses.
+// NINES_TEST_SEED chooses the random numbers of both sides.
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
@@ -27,8 +28,10 @@
 namespace nines::scenarios {
 namespace solver_against_years_test {
 
-// With four standard errors, about one in 10,000 comparisons is a false alarm, and more where sums are skewed. The seeds are fixed.
-constexpr double errors = 4;
+// All 100 scenarios have up to 500 comparisons. By Bonferroni's inequality, they raise a false alarm in 1 of 100 runs if each has this level, and the
+// usual scenarios in 1 of 1,000. The level is approximate, because sums of years and of samples are only nearly normal.
+constexpr double level = 1 - 0.01 / 500;
+constexpr double errors = 4.27;  // The normal quantile of that level, on both sides.
 constexpr double enough_events = 30;
 
 struct Drawn {
@@ -75,7 +78,7 @@ Years years_of(const world::Options& world) {
   analysis::Reducer reducer(world);
   Years years;
   for (std::uint64_t number = 0, events = 0; number < least_years || (number < most_years && events < most_events); ++number) {
-    const world::Record record = world::simulate(plan, 1, number);
+    const world::Record record = world::simulate(plan, testing_worlds::test_seed(), number);
     events += record.events;
     const analysis::ClusterEpisodes& seen = reducer.reduce(record).front();
     double minutes = 0;
@@ -93,53 +96,84 @@ Years years_of(const world::Options& world) {
   return years;
 }
 
-// Solves `world`, and returns one line for each figure that differs from the simulated years. Tests of omissions pass an incomplete world.
-std::vector<std::string> misses_with(std::uint64_t seed, const Scenario& scenario, const world::Options& world, const Years& years, std::ostream& log) {
-  namespace named = analysis::named;
-  Question question{.scenario = &scenario, .world = world, .provenance = {}};
-  question.provenance.seed = seed;
-  if (years.downtime.years < 100) question.relative_error = 1;  // Where years are so slow to simulate, single faults are too.
-  analysis::Metrics solved = Evaluator().evaluate(question, Request::Method::exact).availability();
-  for (const analysis::Metric& metric : durability_of(world)) solved.push_back(metric);
-  constexpr const char* failed_commands = "failed commands";
-  if (const analysis::Metric* served = analysis::find(solved, named::requests_succeeded); served != nullptr && served->low) {
-    const auto minutes = [](std::optional<double> share) { return (1 - share.value_or(1)) * seconds(year) / 60; };
-    solved.push_back({failed_commands, minutes(served->value), minutes(served->high), minutes(served->low), "min/year", ""});
-  }
-  std::vector<std::string> misses;
-  const auto compare = [&](const char* name, double seen, double least, double most) {
-    const analysis::Metric* metric = analysis::find(solved, name);
-    const analysis::Metric figure = metric != nullptr ? *metric : analysis::without_figure(name, "", "");
-    const std::string line = fmt::format("{}: solved {:.4g} ({:.4g} to {:.4g}), simulated {:.4g} ({:.4g} to {:.4g})", name, figure.value.value_or(0),
-                                         figure.low.value_or(0), figure.high.value_or(0), seen, least, most);
-    log << "  " << line << '\n';
-    if (figure.low.value_or(0) > most || figure.high.value_or(figure.low.value_or(0)) < least) misses.push_back(line);
-  };
-  const auto compare_sum = [&](const char* name, const Yearly& seen, double least_variance) {
-    const double error = std::sqrt(std::max(seen.variance(), least_variance) / seen.years);
-    if (seen.events >= enough_events) compare(name, seen.mean(), seen.mean() - errors * error, seen.mean() + errors * error);
-  };
-  // Years that lack the rare long outages understate their own variance. With frequent full disks, --method exact raises an alarm.
-  const double of_rare_losses = analysis::variance_of_losses(analysis::model_of(world).value(), 0, world.modes) * seconds(year) / 3600;
-  if (!analysis::needs_simulated_disks(world)) {
-    const double least_variance = years.quorum_losses.events < 10 * enough_events ? of_rare_losses : 0;
-    compare_sum(named::downtime, years.downtime, least_variance);
-    compare_sum(failed_commands, years.failed, least_variance);
-  }
-  compare_sum(named::quorum_per_year, years.quorum_losses, years.quorum_losses.mean());
-  compare_sum(named::data_loss, years.data_losses, years.data_losses.mean());
-  if (years.failover_episodes >= enough_events) {
-    const auto at = [&](double share) { return years.failovers_s.at(static_cast<std::size_t>(share * static_cast<double>(years.failovers_s.size()))); };
-    const double off = errors * std::sqrt(0.99 * 0.01 / years.failover_episodes);
-    compare(named::failover_p99, at(0.99), at(0.99 - off), 0.99 + off < 1 ? at(0.99 + off) : seconds(year));
-  }
-  return misses;
+// The solver's figure. Its limits consist of bounds for its approximations and a 95 % interval for its sampled elections.
+struct Solved {
+  std::string name;
+  double value = 0, low = 0, high = 0;
+  double error = 0;  // The standard error of the sampled part.
+};
+
+Solved figure_of(const analysis::Metrics& metrics, const char* name, double error = 0) {
+  const analysis::Metric* metric = analysis::find(metrics, name);
+  if (metric == nullptr) return {.name = name};
+  return {name, metric->value.value_or(0), metric->low.value_or(0), metric->high.value_or(metric->low.value_or(0)), error};
 }
 
-// The solver's 95 % intervals miss now and then by chance. So a miss counts if a second seed has one too.
-std::vector<std::string> misses_of(const Scenario& scenario, const world::Options& world, const Years& years, std::ostream& log) {
-  if (misses_with(0, scenario, world, years, log).empty()) return {};
-  return misses_with(1, scenario, world, years, log);
+// Collects one line for each figure that differs.
+class Comparison {
+ public:
+  // A miss if the simulated range lies outside the solver's limits.
+  void of_range(const Solved& solved, double seen, double least, double most) {
+    const std::string line = fmt::format("{}: solved {:.4g} ({:.4g} to {:.4g}), simulated {:.4g} ({:.4g} to {:.4g})", solved.name, solved.value,
+                                         solved.low, solved.high, seen, least, most);
+    std::cout << "  " << line << '\n';
+    if (solved.low > most || solved.high < least) misses_.push_back(line);
+  }
+
+  // The noise of both sides is independent. The solver's limits already contain 1.96 of its own standard errors.
+  void of_sum(const Solved& solved, const Yearly& seen, double least_variance) {
+    if (seen.events < enough_events) return;
+    // The variance of a sum of random events grows with its mean. Years that are too good by chance understate it.
+    const double variance = std::max(seen.variance(), least_variance) * std::max(1.0, solved.low / seen.mean());
+    const double margin = errors * std::sqrt(variance / seen.years + solved.error * solved.error) - 1.96 * solved.error;
+    of_range(solved, seen.mean(), seen.mean() - margin, seen.mean() + margin);
+  }
+
+  const std::vector<std::string>& misses() const { return misses_; }
+
+ private:
+  std::vector<std::string> misses_;
+};
+
+// Both sides get an interval of the test's level.
+void compare_p99(const SolvedWorld& solved, const Years& years, Comparison& comparison) {
+  if (years.failover_episodes < enough_events) return;
+  Solved p99 = figure_of(solved.report.metrics, analysis::named::failover_p99);
+  if (const auto wide = solved.gaps.front().failover_times().percentile(0.99, level)) {
+    p99.low = std::min(p99.low, wide->low);
+    p99.high = std::max(p99.high, wide->high);
+  }
+  const auto at = [&](double share) { return years.failovers_s.at(static_cast<std::size_t>(share * static_cast<double>(years.failovers_s.size()))); };
+  const double off = errors * std::sqrt(0.99 * 0.01 / years.failover_episodes);
+  comparison.of_range(p99, at(0.99), at(0.99 - off), 0.99 + off < 1 ? at(0.99 + off) : seconds(year));
+}
+
+// Solves `world`, and returns one line for each figure that differs from the simulated years. Tests of omissions pass an incomplete world.
+std::vector<std::string> misses_of(const Scenario& scenario, const world::Options& world, const Years& years) {
+  namespace named = analysis::named;
+  Question question{.scenario = &scenario, .world = world, .provenance = {}};
+  question.provenance.seed = testing_worlds::test_seed();
+  if (years.downtime.years < 100) question.relative_error = 1;  // Where years are so slow to simulate, single faults are too.
+  Outcome outcome;
+  const SolvedWorld solved = solve_world(question, WallTime::clock::now(), outcome, nullptr);
+  const analysis::GapSum& gaps = solved.gaps.at(0);
+  const double minutes_a_year = seconds(year) / 60;
+  Comparison comparison;
+  // With frequent full disks, --method exact raises an alarm.
+  if (!analysis::needs_simulated_disks(world)) {
+    // Years that lack the rare long outages understate their own variance.
+    const double of_rare_losses = analysis::variance_of_losses(analysis::model_of(world).value(), 0, world.modes) * seconds(year) / 3600;
+    const double least_variance = years.quorum_losses.events < 10 * enough_events ? of_rare_losses : 0;
+    comparison.of_sum(figure_of(solved.report.metrics, named::downtime, gaps.some().error * minutes_a_year), years.downtime, least_variance);
+    Solved failed{.name = "failed commands", .error = std::max(gaps.of_mean().error, gaps.every().error) * minutes_a_year};
+    if (const Solved served = figure_of(solved.report.metrics, named::requests_succeeded); served.high > 0)
+      failed = {failed.name, (1 - served.value) * minutes_a_year, (1 - served.high) * minutes_a_year, (1 - served.low) * minutes_a_year, failed.error};
+    comparison.of_sum(failed, years.failed, least_variance);
+  }
+  comparison.of_sum(figure_of(solved.report.metrics, named::quorum_per_year), years.quorum_losses, years.quorum_losses.mean());
+  comparison.of_sum(figure_of(solved.durability, named::data_loss), years.data_losses, years.data_losses.mean());
+  compare_p99(solved, years, comparison);
+  return comparison.misses();
 }
 
 std::vector<std::uint64_t> numbers() {
@@ -161,7 +195,7 @@ TEST_P(SolverAgainstYears, AgreeWithinTheMargin) {
   const world::Options world = to_world(drawn.scenario);
   const Years years = years_of(world);
   std::cout << drawn.scenario.metadata.name << ", " << years.downtime.years << " years\n";
-  EXPECT_THAT(misses_of(drawn.scenario, world, years, std::cout), testing::IsEmpty()) << drawn.text;
+  EXPECT_THAT(misses_of(drawn.scenario, world, years), testing::IsEmpty()) << drawn.text;
 }
 INSTANTIATE_TEST_SUITE_P(Drawn, SolverAgainstYears, testing::ValuesIn(numbers()), testing::PrintToStringParamName());
 
@@ -174,7 +208,7 @@ bool is_noticed(const std::function<bool(world::Options&)>& omit) {
     if (!omit(told) || !analysis::expressible(told)) continue;
     const double without = time_without_quorum(told, 0), with = time_without_quorum(world, 0);
     if (std::abs(with - without) < 0.3 * with) continue;  // This only saves time.
-    if (!misses_of(drawn.scenario, told, years_of(world), std::cout).empty()) return true;
+    if (!misses_of(drawn.scenario, told, years_of(world)).empty()) return true;
   }
   return false;
 }

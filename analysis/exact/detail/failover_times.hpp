@@ -8,6 +8,8 @@
 #include <span>
 #include <vector>
 
+#include "analysis/stats/metric.hpp"
+
 namespace nines::analysis {
 
 class FailoverTimes {
@@ -23,12 +25,12 @@ class FailoverTimes {
   // `run` numbers the sampled runs, which must be independent of each other.
   void add(std::span<const Sample> samples, double times, std::uint64_t run);
 
-  // Seconds, with a 95 % interval by the method of Woodruff (1952, Journal of the American Statistical Association 47, 635): an interval for the
+  // Seconds, with an interval of this level by the method of Woodruff (1952, Journal of the American Statistical Association 47, 635): an interval for the
   // share of longer failovers, from the spread between batches of runs, is mapped through the distribution. Absent without any failover.
   struct Percentile {
     double value = 0, low = 0, high = 0;
   };
-  std::optional<Percentile> percentile(double share) const;
+  std::optional<Percentile> percentile(double share, double level = confidence) const;
   static constexpr std::size_t batches = 8;
 
   std::size_t bytes() const { return bins_.capacity() * sizeof(Bin); }
