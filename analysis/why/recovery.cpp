@@ -4,6 +4,8 @@
 #include <cmath>
 #include <map>
 #include <tuple>
+#include <utility>
+#include <valarray>
 
 #include "analysis/why/data_loss.hpp"
 #include "models/topology/delay.hpp"
@@ -14,7 +16,6 @@ namespace {
 
 constexpr double cases_error = 0.02;  // Of a mean over world::Cases.
 constexpr double messages_s = 1;      // At most, for the round trips and flushes of an election or a commit.
-constexpr double slowest_reseed = 6;  // A generous limit on the time to fill an empty replica, as a multiple of reseed_s().
 
 bool waits_for_others(const failure::Mode& mode) { return !mode.repair.crew.empty() || mode.repair.parts; }
 
@@ -123,7 +124,7 @@ TimeRange Recoveries::restart(const failure::Mode& mode, const world::Consequenc
   if (failure::is_cut(mode.effect)) time.high += seconds(profile_.reconnect_after);
   if (!hit.empties || hit.empties_all() || !profile_.match_may_fall) return time;
   const double reseed_s = world::reseed_s(options_, cluster_);
-  return time + TimeRange{reseed_s, 0, slowest_reseed * reseed_s};
+  return time + TimeRange{reseed_s, 0, world::slowest_reseed * reseed_s};
 }
 
 RecoveryTime Recoveries::by_election(const failure::Mode& mode, const world::Consequence& hit) const {
@@ -169,14 +170,21 @@ void Recoveries::add_failover(const failure::Mode& mode, const world::Consequenc
   const world::RegionFailover* failover = world::failover_of(options_, cluster_);
   if (failover == nullptr) return;
   const world::Cases repair = until_started(mode, hit), forced = world::failover_cases(*failover);
-  const world::Cases failbacks = world::failback_cases(*failover, repair)[repair > forced];
+  const std::valarray<bool> is_forced = repair > forced;
+  const world::Cases failbacks = world::failback_cases(*failover, repair)[is_forced];
   const double share = static_cast<double>(failbacks.size()) / static_cast<double>(repair.size());
   const TimeRange elected = election(hit.partitions.priorities_lost), restarted = restart(mode, hit);
-  recovery.time = summary_of_cases(world::shorter_of(repair, forced),
-                                   {std::lerp(restarted.value, elected.value, share), 0, std::lerp(restarted.high, elected.high, share)});
+  // Each case gets its own last step. The longest cases are often those without a failover, and these may wait for a whole snapshot.
+  const auto summary_with = [&](double restart_s, double election_s) {
+    world::Cases ends = repair + restart_s;
+    ends[is_forced] = world::Cases(forced[is_forced]) + election_s;
+    return summary_of_cases(std::move(ends), {});
+  };
+  const RecoveryTime usual = summary_with(restarted.value, elected.value), low = summary_with(0, 0), high = summary_with(restarted.high, elected.high);
+  recovery.time = {{usual.mean.value, low.mean.low, high.mean.high}, {usual.p95.value, low.p95.low, high.p95.high}};
   if (share < 0.05) return;  // Too few cases for a mean.
   const double steps_s = world::mean_of(failbacks), reseed_s = world::reseed_s(options_, cluster_), off = failover->shift.always() ? 0.05 : 0.3;
-  recovery.failback = {steps_s + reseed_s, steps_s * (1 - off), steps_s * (1 + 2 * off) + slowest_reseed * reseed_s + elected.high};
+  recovery.failback = {steps_s + reseed_s, steps_s * (1 - off), steps_s * (1 + 2 * off) + world::slowest_reseed * reseed_s + elected.high};
 }
 
 bool Recoveries::is_disaster(const failure::Mode& mode) const {
