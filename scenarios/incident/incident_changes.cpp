@@ -184,6 +184,7 @@ class Translation {
         leads_on = false;
       }
       if (outage.end >= Instant{} + record_.horizon) return;
+      if (absence(leader, outage.start, outage.end)) leads_on = false;  // Even if nobody noticed, it must take office again after its start.
       BrokerId by = leader;
       for (; next < leads.size() && leads[next].from <= outage.end; ++next) by = leads[next].leader;
       serve(outage.end, by);

@@ -164,6 +164,25 @@ TEST(OneFault, CostsTheSameInRunExplainAndIncident) {
     }
 }
 
+// Machines that vanish close no connections, so nobody is told that the leader is gone. About a third of the elections are won by the same member.
+TEST(OneFault, AnswersResumeAlsoIfTheVanishedLeaderIsElectedAgain) {
+  for (const char* profile : {"etcd-3.5", "raft-paper", "consul-1", "zeebe-8.9"}) {
+    const Scenario scenario = three_nodes(three_zones, profile, "none");
+    for (const char* effect : {"stop", "replace"}) {
+      Incident incident;
+      incident.length = 90s;
+      incident.load = default_load(scenario.clusters[0]);
+      incident.script = {{.at = 5s, .mode = effect, .on = {"r"}, .duration = 10s}};
+      for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+        const auto played = play(scenario, incident, seed);
+        ASSERT_TRUE(played);
+        ASSERT_LT(down_s(played->record), 60);
+        EXPECT_LT(seconds(longest_gap(played->timeline).length()), down_s(played->record) + 15) << profile << ", " << effect << ", seed " << seed;
+      }
+    }
+  }
+}
+
 TEST(OneFault, OfZeebeCostsTheSameInRunExplainAndIncident) { compare(three_zones, "zeebe-8.9", {"public-cloud"}); }
 
 }  // namespace one_fault_figures_test
