@@ -36,16 +36,32 @@ TEST(Calm, AGroupSleepsAlsoWhereProposalsMeetItsHeartbeats) {
 
 TEST(Calm, AGroupWhoseFollowersFetchSleepsUnderLoad) { expect_all_to_sleep(testing_worlds::kraft()); }
 
+constexpr std::int64_t entry_bytes = 100;
+
+struct Events {
+  std::uint64_t until_the_end = 0;  // Of the fault.
+  std::uint64_t afterwards = 0;
+};
+
 // A loaded group of five over three zones, the first two members in one of them, and one fault that lasts so long.
-std::uint64_t events_with(const raft::Profile& profile, const std::string& effect, const std::vector<std::string>& on, Duration lasts) {
+Events events_around(const raft::Profile& profile, const std::string& effect, const std::vector<std::string>& on, Duration lasts, std::uint64_t seed) {
   Options o = cluster(5, 3, 1, 5, profile);
-  o.clusters[0].load = {1 / seconds(profile.heartbeat), 100};
+  o.clusters[0].load = {1 / seconds(profile.heartbeat), entry_bytes};
   o.modes = {testing_worlds::exponential_mode("gray", failure::Scope::node, failure::Effect::lossy, 200 * year, 1s)};  // For the script.
   o.modes[0].loss = 0.02;
   for (const std::string& name : on) o.script.push_back(testing_worlds::scripted(100s, effect, {name}, lasts));
-  Stage stage(o, 3);
-  stage.run_until(at(lasts + 200s));
-  return stage.world.group(PartitionId{0u}).events();
+  Stage stage(o, seed);
+  const auto events_by = [&](Duration time) {
+    stage.run_until(at(time));
+    return stage.world.group(PartitionId{0U}).events();
+  };
+  const std::uint64_t until_the_end = events_by(lasts + 100s);
+  return {until_the_end, events_by(lasts + 200s) - until_the_end};
+}
+
+std::uint64_t events_with(const raft::Profile& profile, const std::string& effect, const std::vector<std::string>& on, Duration lasts) {
+  const Events events = events_around(profile, effect, on, lasts, 3);
+  return events.until_the_end + events.afterwards;
 }
 
 // Eight hours are 480 times as long as a minute.
@@ -62,12 +78,21 @@ TEST(Calm, ALongFaultCostsLittleMoreThanAShortOne) {
   }
 }
 
+// Eight hours have 130,000 polls of each member that is cut off, and cost no more than a minute. Only catching up grows with the cut: each full
+// append is three events (it arrives, is durable, is acknowledged). A fifth more leaves room for the elections and for the load meanwhile.
 TEST(Calm, PollsWithRandomWaitsAreNotSimulatedOneByOne) {
   raft::Profile profile = testing_worlds::raft_paper();
   profile.pre_vote = raft::PreVote::freshness;
   profile.check_quorum.window = profile.election_timeout_max;
-  // Eight hours have 130,000 polls. What is left are the appends with which the members catch up.
-  for (const char* on : {"b0", "r/a"}) EXPECT_LT(events_with(profile, "cut", {on}, std::chrono::hours{8}), 13'000U) << on;
+  constexpr Duration long_cut = std::chrono::hours{8};
+  const auto appends = static_cast<std::uint64_t>(long_cut / profile.heartbeat / (profile.append_batch_bytes / entry_bytes));
+  for (const auto& [on, members] : {std::pair{"b0", 1U}, std::pair{"r/a", 2U}}) {
+    for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+      const Events events = events_around(profile, "cut", {on}, long_cut, seed);
+      EXPECT_LT(events.until_the_end, 2 * events_around(profile, "cut", {on}, 60s, seed).until_the_end) << on << ", seed " << seed;
+      EXPECT_LT(events.afterwards, 3 * appends * members * 6 / 5) << on << ", seed " << seed;
+    }
+  }
 }
 
 // 50 MB a second.
