@@ -1,10 +1,12 @@
 """Runs the tests of one or more build trees: each suite of a GoogleTest program in one process, and each script or fuzzer by itself.
 
 CTest knows the tests (names, commands, environments, time limits); this program starts fewer processes for them, because a test that lasts a millisecond
-should not read the catalogues anew. It ends with the slowest tests, the tests that failed and a line with the counts.
+should not read the catalogues anew. It starts the longest jobs first (see times.py), and ends with the slowest tests, the tests that failed and a
+line with the counts.
 """
 
 import argparse
+import collections
 import collections.abc
 import dataclasses
 import fnmatch
@@ -18,6 +20,9 @@ import subprocess
 import sys
 import threading
 import time
+
+sys.dont_write_bytecode = True  # The source tree stays as it is.
+import times  # noqa: E402
 
 SKIPPED = 77  # A script that ends with it says that something it needs is missing.
 MARK = re.compile(r"\[ +(RUN|OK|FAILED|SKIPPED) +\] ([^\s,]+)")  # What GoogleTest says of a test.
@@ -35,6 +40,11 @@ class Test:
     limit: float
     place: int = 0  # What must have the machine for itself comes after the rest, and after that what reads the others' reports.
     case: str = ""
+
+    @property
+    def job(self) -> str:
+        """The name of its script or suite."""
+        return self.name.rpartition(".")[0] if self.case else self.name
 
 
 @dataclasses.dataclass
@@ -102,11 +112,12 @@ def part_of(tests: list[Test], part: str) -> list[Test]:
     return [test for test in tests if part in ("all", "extra" if extra.match(test.name) or extra.match(os.path.basename(test.command[0])) else "usual")]
 
 
-def make_jobs(tests: list[Test]) -> list[Job]:
+def make_jobs(tests: list[Test], recorded: dict[str, float]) -> list[Job]:
+    """The longest jobs come first, so that no processor is idle while the last one ends."""
     suites: dict[tuple[str, str], list[Test]] = {}
     for test in tests:
-        suites.setdefault((test.command[0], test.case.rpartition(".")[0]) if test.case else (test.name, ""), []).append(test)
-    return [Job(group) for group in suites.values()]
+        suites.setdefault((test.command[0], test.job), []).append(test)
+    return sorted((Job(group) for group in suites.values()), key=lambda job: -recorded.get(job.tests[0].job, 0))
 
 
 class Run:
@@ -119,6 +130,7 @@ class Run:
         self.folder = results
         self.total = sum(len(job.tests) for job in jobs)
         self.results: list[Result] = []
+        self.cpu_seconds: dict[str, float] = collections.defaultdict(float)  # By job.
         self.lock = threading.Lock()
         self.began = self.spoke = time.monotonic()
         self.processes: set[subprocess.Popen[str]] = set()
@@ -169,20 +181,22 @@ class Run:
             self.processes.add(process)
         return process
 
-    def end(self, process: subprocess.Popen[str]) -> int:
-        """Waits for a process, and ends what it started and left behind."""
-        code = process.wait()
+    def end(self, process: subprocess.Popen[str], job: str) -> int:
+        """Waits for a process, counts its CPU time, and ends what it started and left behind."""
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
         stop(process)
         with self.lock:
             self.processes.discard(process)
-        return code
+            self.cpu_seconds[job] += usage.ru_utime + usage.ru_stime
+        return process.returncode
 
     def run_script(self, test: Test) -> None:
         began = time.monotonic()
         process = self.start(test)
         late = stop_after(test.limit, process)
         output = process.stdout.read()
-        code = self.end(process)
+        code = self.end(process, test.job)
         seconds = time.monotonic() - began
         late.cancel()
         if seconds >= test.limit:
@@ -213,7 +227,7 @@ class Run:
                 elif mark and mark[2] == current:
                     self.add(Result(names.pop(current).name, OUTCOMES[mark[1]], time.monotonic() - began, "".join(lines)))
                     current, lines = "", []
-            code = self.end(process)
+            code = self.end(process, tests[0].job)
             late.cancel()
             if current:
                 seconds = time.monotonic() - began
@@ -259,6 +273,8 @@ def main() -> int:
     arguments.add_argument("--not-built", nargs=2, action="append", default=[], metavar=("NAME", "REASON"), help="a build that counts as skipped")
     arguments.add_argument("--slowest", type=int, default=20, metavar="N", help="how many of the slowest tests to list at the end")
     arguments.add_argument("--results", type=pathlib.Path, default=pathlib.Path("build/tests/results"), help="where GoogleTest's reports go")
+    arguments.add_argument("--times", type=pathlib.Path, default=pathlib.Path(__file__).with_name("times.txt"), help="the recorded CPU times")
+    arguments.add_argument("--write-times", action="store_true", help="record the CPU times of this run in that file")
     options = arguments.parse_args()
 
     results = options.results.resolve()
@@ -266,6 +282,7 @@ def main() -> int:
     results.mkdir(parents=True)
     wanted, unwanted = re.compile(options.tests_regex), options.exclude_regex and re.compile(options.exclude_regex)
     tests = [test for tree in options.trees for test in read_tests(tree, bool(options.below) or options.part == "usual")]
+    jobs_of_all_builds = {test.job for test in tests} if options.part == "extra" and not options.below and not options.not_built else None
     tests = [test for test in tests if wanted.search(test.name) and not (unwanted and unwanted.search(test.name))]
     if options.below:
         cases = files_of_cases({test.command[0] for test in tests if test.case}, results)
@@ -279,7 +296,8 @@ def main() -> int:
         print("No test has such a name.\n0 passed, 0 failed")
         return 1
 
-    run = Run(make_jobs(tests), options.parallel, results, options.must_run)
+    recorded = times.read(options.times)
+    run = Run(make_jobs(tests, recorded), options.parallel, results, options.must_run)
     for name, reason in options.not_built:
         run.add(Result(name, "skipped", 0, reason))
     try:
@@ -294,12 +312,17 @@ def main() -> int:
     print("\nThe slowest tests:")
     for result in sorted(run.results, key=lambda result: -result.seconds)[:options.slowest]:
         print(f"{result.seconds:7.1f} s  {result.name}")
+    if options.write_times:
+        times.write(options.times, run.cpu_seconds, jobs_of_all_builds)
+    elif options.part != "all" and (grown := times.outgrown(recorded, run.cpu_seconds)):  # With --all, samples are larger.
+        print(f"\nThese tests take more than their share in {options.times.name}. Make them cheaper, or record them with --write-times:",
+              *(f"  {line}" for line in grown), sep="\n")
     count = {outcome: [result for result in run.results if result.outcome == outcome] for outcome in ("passed", "failed", "skipped")}
     if count["skipped"]:
         print("\nSkipped:", *(f"  {result.name}: {reason_of(result)}" for result in count["skipped"]), sep="\n")
     if count["failed"]:
         print("\nFailed:", *(f"  {result.name}" for result in count["failed"]), sep="\n")
-    print(f"\nRan for {time.monotonic() - run.began:.0f} s.")
+    print(f"\nRan for {time.monotonic() - run.began:.0f} s, with {sum(run.cpu_seconds.values()):.0f} s of CPU.")
     print(f"{len(count['passed'])} passed, {len(count['failed'])} failed" + (f", {len(count['skipped'])} skipped" if count["skipped"] else ""))
     return 1 if count["failed"] else 0
 

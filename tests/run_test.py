@@ -5,6 +5,9 @@ import sys
 import tempfile
 import unittest
 
+sys.dont_write_bytecode = True  # The source tree stays as it is.
+import times  # noqa: E402
+
 RUN = pathlib.Path(__file__).with_name("run.py")
 
 # As a GoogleTest program would: each test says when it begins and how it ends, and one of them ends the program.
@@ -108,6 +111,28 @@ class Runner(unittest.TestCase):
         self.assertEqual(self.run_all("--below", "models/raft", "-N", status=0), "Suite.Good\n1 tests\n")
         self.assertEqual(self.run_all("--below", "tests/golden/", "-N", status=0), "golden.traces\n1 tests\n")
         self.assertEqual(self.run_all("-R", "Nothing", status=1).splitlines()[-1], "0 passed, 0 failed")
+
+    def test_the_longest_job_starts_first(self) -> None:
+        for name in ("Short.Good", "New.Good", "Long.Good"):
+            self.case(name)
+        (self.tree / "times.txt").write_text("# A comment.\n    2 Short\n   30 Long\n")
+        self.run_all("--times", f"{self.tree}/times.txt", "-j1", status=0)
+        self.assertEqual((self.tree / "started").read_text().split(), ["Long.Good", "Short.Good", "New.Good"])
+
+    def test_cpu_times_are_recorded_and_other_jobs_keep_theirs(self) -> None:
+        self.script("busy", f"sh -c \"{sys.executable} -c 'while __import__(\\\"time\\\").process_time() < 1: pass'; true\"")
+        self.script("idle", "sleep 1.2")
+        file = self.tree / "times.txt"
+        file.write_text("7 other\n9 idle\n")
+        self.run_all("--times", str(file), "--write-times", status=0)
+        self.assertEqual(times.read(file), {"busy": 1, "other": 7})
+
+    def test_a_job_that_outgrows_its_share_is_reported_on_any_machine(self) -> None:
+        recorded = {f"steady{number}": 10.0 for number in range(5)} | {"grown": 20.0, "a little more": 2.0}
+        measured = recorded | {"grown": 40.0, "a little more": 6.0, "new": 8.0, "new and short": 3.0}
+        for slowness in (0.5, 1, 3):
+            self.assertEqual(times.outgrown(recorded, {name: slowness * seconds for name, seconds in measured.items()}),
+                             ["grown: 40 s, recorded with 20 s", "new: 8 s, not recorded"])
 
 
 if __name__ == "__main__":
