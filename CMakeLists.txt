@@ -1,11 +1,12 @@
 cmake_minimum_required(VERSION 3.25)
-project(nines VERSION 0.2.0 LANGUAGES C CXX
+project(nines VERSION 0.3.0 LANGUAGES C CXX
         DESCRIPTION "High-availability and Raft fault-tolerance simulator")
 
 option(NINES_WERROR "Warnings are errors" OFF)
 option(NINES_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(NINES_INSTALL "Install the program and the libraries" ${PROJECT_IS_TOP_LEVEL})
 option(NINES_BATCHES "Compile up to 64 files at a time, and readers with less optimisation: twice as fast" ON)
+option(NINES_PRECOMPILE "Without batches: precompile the headers of libraries. This hides missing includes." OFF)
 option(NINES_OPTIMIZE_ALL "Optimise readers and commands fully, also in batches" OFF)
 option(NINES_BENCH "Build the benchmarks" OFF)
 option(NINES_FUZZ "Build the libFuzzer targets (clang only)" OFF)

@@ -1,5 +1,17 @@
 # Each folder is one static library, which may link only to libraries of lower layers.
 
+# With NINES_PRECOMPILE, a target of many files parses the common headers of the libraries once. A batch reads them only once anyway.
+function(nines_precompile target)
+  if(NOT NINES_PRECOMPILE OR ARGC LESS 8)
+    return()
+  endif()
+  target_precompile_headers(${target} PRIVATE <algorithm> <chrono> <cmath> <filesystem> <functional> <map> <memory> <optional> <set> <span> <sstream>
+                            <string> <variant> <vector> <tl/expected.hpp>)
+  if(target MATCHES "^tests_" AND NOT target STREQUAL tests_support)
+    target_precompile_headers(${target} PRIVATE <gmock/gmock.h>)
+  endif()
+endfunction()
+
 # nines_sources(target [BATCH N] FILE...) adds source files to a target. With NINES_BATCHES, up to 64 or N of them are compiled as one file, which
 # includes them by paths relative to the source tree. CMake's own unity builds use absolute paths, with which two clones cannot share a compiler cache.
 function(nines_sources target)
@@ -10,6 +22,7 @@ function(nines_sources target)
   endif()
   if(NOT NINES_BATCHES)
     target_sources(${target} PRIVATE ${sources})
+    nines_precompile(${target} ${sources})
     return()
   endif()
   list(LENGTH sources count)
@@ -80,7 +93,7 @@ endfunction()
 function(nines_library folder)
   string(REPLACE "/" "_" name ${folder})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.cpp)
-  list(FILTER sources EXCLUDE REGEX "/(main|mpi_crew)\\.cpp$")   # These files belong to programs, not to the library.
+  list(FILTER sources EXCLUDE REGEX "/(main|mpi_crew|exact/chain)\\.cpp$")   # These files belong to other targets.
   if(sources)
     add_library(${name} STATIC)
     nines_sources(${name} ${sources})

@@ -85,6 +85,15 @@ cat >"$scratch/today/analysis.cpp" <<'CPP'
 #include "analysis/stats/text.hpp"
 int main() { return nines::analysis::shortest(0.5) == "0.5" ? 0 : 1; }
 CPP
+cat >"$scratch/today/chain.cpp" <<'CPP'
+#include "analysis/exact/chain.hpp"
+int main() {
+  nines::analysis::Chain chain(2);
+  chain.add(0, 1, 1);
+  chain.add(1, 0, 3);
+  return chain.stationary()[1] == 0.25 ? 0 : 1;
+}
+CPP
 sed 's/.*/#include "&"/' "$scratch/installed" >"$scratch/today/headers.cpp"
 # Two released headers had a type Layout. Each works alone; together, in either order, the name is that of import/layout.hpp.
 cat >"$scratch/today/advise_first.cpp" <<'CPP'
@@ -111,6 +120,8 @@ add_executable(world world.cpp)
 target_link_libraries(world PRIVATE nines::world)
 add_executable(analysis analysis.cpp)
 target_link_libraries(analysis PRIVATE nines::analysis)
+add_executable(chain chain.cpp)
+target_link_libraries(chain PRIVATE nines::analysis_exact)
 add_library(headers OBJECT headers.cpp advise_first.cpp import_first.cpp)
 target_link_libraries(headers PRIVATE nines::run nines::analysis)
 CMAKE
@@ -123,11 +134,16 @@ build "$scratch/today" "the consumer"
 [ "$(grep -cFf "$scratch/figures" "$scratch/log")" = 4 ] || fail "the example prints other figures than nines run"
 "$scratch/today/build/world" >"$scratch/log" 2>&1 || fail "a world of nothing has outages"
 "$scratch/today/build/analysis" >"$scratch/log" 2>&1 || fail "a number is not printed as it is"
+"$scratch/today/build/chain" >"$scratch/log" 2>&1 || fail "a Markov chain of two states has another stationary law"
 for folder in "$scratch"/released-*; do
   [ ! -d "$folder" ] || build "$folder" "the consumer of release ${folder##*/released-}"
 done
 
-# A project that asks for a newer version than the installed one is refused.
-sed 's/find_package(nines 0.1/find_package(nines 0.3/' "$NINES_SOURCE_DIR/tests/consumer/CMakeLists.txt" >"$scratch/today/CMakeLists.txt"
-! cmake -S "$scratch/today" -B "$scratch/other" -G Ninja -DCMAKE_PREFIX_PATH="$scratch/moved" >"$scratch/log" 2>&1 || fail "a version that is not there is found"
-grep -qF 'requested version "0.3"' "$scratch/log" || fail "a wrong version is refused for another reason"
+# A project may ask for any version up to the installed one. The consumers above ask for 0.1.
+finds() {
+  sed "s/find_package(nines 0.1/find_package(nines $1/" "$NINES_SOURCE_DIR/tests/consumer/CMakeLists.txt" >"$scratch/today/CMakeLists.txt"
+  cmake -S "$scratch/today" -B "$scratch/today/build" >"$scratch/log" 2>&1
+}
+for version in 0.2 0.3; do finds $version || fail "version $version is not found"; done
+! finds 0.4 || fail "a version that is not there is found"
+grep -qF 'requested version "0.4"' "$scratch/log" || fail "a wrong version is refused for another reason"
