@@ -1,9 +1,9 @@
-"""Times .ci/run and the demo on fresh clones with empty compiler caches, side by side with an older commit.
+"""Checks the budget of CI: its CPU time with an empty and with a full compiler cache, next to that of the demo with an empty one.
 
-    python3 bench/first_build.py e527e878 FOLDER
+    python3 bench/first_build.py FOLDER
 
-The older commit and HEAD run at the same time, each on one core, so that a busy machine slows both. Install the packages first: two copies of apt-get
-cannot run at once. FOLDER keeps the clones, the caches and the logs. The exit code is 1 if a command fails or a bound is missed.
+Each command runs once, on a fresh clone of HEAD. Install the packages first, and keep the machine idle. FOLDER keeps the clones, the caches and the
+logs. The exit code is 1 if a command fails or a bound is missed.
 """
 import argparse
 import os
@@ -18,11 +18,15 @@ SOURCE = Path(__file__).resolve().parent.parent
 
 @dataclass(frozen=True)
 class Case:
+    name: str
     command: tuple[str, ...]
-    bound: float  # The CPU time of HEAD over that of the older commit.
+    cache: str  # Cases with the same name here share their compiler cache.
+    bound: float  # The CPU time, as a multiple of the first case's.
 
 
-CASES = {"ci": Case(("bash", ".ci/run"), 1.0), "demo": Case(("sh", "scenarios/demo.sh"), 1.25)}
+CASES = [Case("demo", ("sh", "scenarios/demo.sh"), "demo", 1),
+         Case("ci-cold", ("bash", ".ci/run"), "ci", 5),
+         Case("ci-warm", ("bash", ".ci/run"), "ci", 2.5)]
 
 
 @dataclass(frozen=True)
@@ -32,54 +36,33 @@ class Timing:
     exit_code: int
 
 
-def clone(commit: str, into: Path) -> None:
-    commit_id = subprocess.check_output(["git", "-C", SOURCE, "rev-parse", "--verify", commit], text=True).strip()
-    subprocess.run(["git", "clone", "--quiet", "--no-checkout", SOURCE, into], check=True)
-    subprocess.run(["git", "-C", into, "checkout", "--quiet", "--detach", commit_id], check=True)
-
-
-def start(case: Case, tree: Path, core: int) -> subprocess.Popen[bytes]:
-    cache = tree.with_suffix(".ccache")
-    cache.mkdir()
-    with tree.with_suffix(".log").open("wb") as log:
-        return subprocess.Popen(["taskset", "--cpu-list", str(core), *case.command], cwd=tree, env={**os.environ, "CCACHE_DIR": str(cache)},
-                                stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT)
-
-
-def run_side_by_side(case: Case, trees: list[Path], cores: list[int]) -> list[Timing]:
+def timed(case: Case, folder: Path) -> Timing:
+    tree = folder / case.name
+    subprocess.run(["git", "clone", "--quiet", SOURCE, tree], check=True)
+    environment = {**os.environ, "CCACHE_DIR": str(folder / f"{case.cache}.ccache")}
     begun = time.monotonic()
-    processes = [start(case, tree, core) for tree, core in zip(trees, cores)]
-    timings = {}
-    for _ in processes:
-        pid, status, usage = os.wait4(-1, 0)
-        timings[pid] = Timing(usage.ru_utime + usage.ru_stime, time.monotonic() - begun, os.waitstatus_to_exitcode(status))
-    return [timings[process.pid] for process in processes]
+    with (folder / f"{case.name}.log").open("wb") as log:
+        process = subprocess.Popen(case.command, cwd=tree, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT)
+        _, status, usage = os.wait4(process.pid, 0)
+    return Timing(usage.ru_utime + usage.ru_stime, time.monotonic() - begun, os.waitstatus_to_exitcode(status))
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("older", help="the commit to compare HEAD with")
     parser.add_argument("folder", type=Path, help="where the clones go")
-    parser.add_argument("--only", choices=CASES, help="time one of the two commands")
-    options = parser.parse_args()
-    cores = sorted(os.sched_getaffinity(0))
-    if len(cores) < 2:
-        parser.error("two cores are needed")
+    folder = parser.parse_args().folder.resolve()
+    if any(folder.glob("*.ccache")):
+        parser.error(f"{folder} has the caches of an earlier run; choose another folder")
+    folder.mkdir(parents=True, exist_ok=True)
 
+    timings: list[Timing] = []
     all_met = True
-    for name in [options.only] if options.only else CASES:
-        case = CASES[name]
-        trees = [options.folder.resolve() / f"{name}-{side}" for side in ("old", "new")]
-        for commit, tree in zip((options.older, "HEAD"), trees):
-            clone(commit, tree)
-        old, new = timings = run_side_by_side(case, trees, cores)
-        for tree, timing in zip(trees, timings):
-            failure = f", FAILED: see {tree}.log" if timing.exit_code else ""
-            print(f"{tree.name}: {timing.cpu_seconds:.0f} s of CPU, {timing.wall_seconds:.0f} s in all{failure}")
-        ratio = new.cpu_seconds / old.cpu_seconds
-        met = ratio <= case.bound and not any(timing.exit_code for timing in timings)
-        print(f"{name}: {ratio:.2f} x, at most {case.bound:g}:", "met" if met else "MISSED", flush=True)
-        all_met = all_met and met
+    for case in CASES:
+        timings.append(timing := timed(case, folder))
+        ratio = timing.cpu_seconds / timings[0].cpu_seconds
+        verdict = f"FAILED, see {folder / case.name}.log" if timing.exit_code else "met" if ratio <= case.bound else "MISSED"
+        print(f"{case.name}: {timing.cpu_seconds:.0f} s of CPU in {timing.wall_seconds:.0f} s, {ratio:.2f} x (at most {case.bound:g}): {verdict}", flush=True)
+        all_met = all_met and verdict == "met"
     return 0 if all_met else 1
 
 

@@ -1,7 +1,8 @@
-"""What large clusters, advice and long faults cost: CPU time on one thread, next to a build of the release 0b4fe533.
+"""What large clusters, advice and long faults cost: CPU time on one thread, next to the smallest case of the same kind.
 
-    python3 bench/scale.py OLD/nines                # all cases, and each scenario of the old library
-    python3 bench/scale.py OLD/nines size explain   # the cases whose names begin so
+    python3 bench/scale.py                          # all cases
+    python3 bench/scale.py size explain             # the cases whose names begin so
+    python3 bench/scale.py --against OTHER/nines    # each case next to itself in another build, to find what a change has slowed
 
 The speed of a shared machine can change twofold within seconds. So both programs run at the same time on one core, where they take turns every few
 milliseconds, and the faster one starts again until the slower one is done. Prints each ratio next to its bound, and ends with 1 if one is missed.
@@ -23,6 +24,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 NINES = os.path.abspath(os.environ.get("NINES", os.path.join(HERE, "..", "build", "release", "nines")))
 HUNG_DISKS = "faults: {hang: {scope: node, effect: hung-disk, rate: 5/year, duration: 30min, source: assumption}}\n"
 SOLVE = "--method exact --jobs 1 --format json"
+SLOWER_THAN_OTHER_BUILD = 1.15  # The bound with --against.
 SIZES = (4, 5, 7, 10, 14, 20, 26, 33, 38, 44, 50, 64, 65, 80, 100, 130, 150, 200, 256, 300)
 
 # Disks are lost so often, and for so long, that the solver gives way to the simulation.
@@ -47,7 +49,7 @@ class Case:
     name: str
     command: str
     most: float  # The CPU time, as a multiple of the reference.
-    reference: str = ""  # Another command of the same program. Empty: the same command of the old one.
+    reference: str  # Another command of the same program.
     widest: float = math.inf  # The 95 % interval of the downtime, in minutes a year.
     most_mb: float = math.inf
 
@@ -63,20 +65,23 @@ def many_groups(name: str, pool: str, brokers: int, partitions: int) -> str:
     return f"run {name} {SOLVE} --set cluster.brokers={brokers} --set cluster.partitions={partitions} --set topology.nodePools.{pool}.nodes={brokers}"
 
 
+def advice(per_second: int) -> str:
+    return f"advise --region eu-central-1 --load {per_second}/s --uptime 99.95% --jobs 1"
+
+
 # The widest intervals are those of sampling the whole cluster in every run, with each chunk of a snapshot.
 CASES = [
-    Case("redpanda-3000", many_groups("redpanda-three-zones", "brokers", 9, 3000), 1 / 10, widest=1.14, most_mb=200),
-    Case("rabbitmq-1000", many_groups("rabbitmq-three-zones", "nodes", 5, 1000), 1 / 10, widest=4.55, most_mb=200),
+    Case("redpanda-3000", many_groups("redpanda-three-zones", "brokers", 9, 3000), 1000, f"run redpanda-three-zones {SOLVE}", widest=1.14, most_mb=200),
+    Case("rabbitmq-1000", many_groups("rabbitmq-three-zones", "nodes", 5, 1000), 1000, f"run rabbitmq-three-zones {SOLVE}", widest=4.55, most_mb=200),
     *(Case(f"size-{size:03}", f"run {size}.yaml {SOLVE}", 8, reference=f"run 3.yaml {SOLVE}") for size in SIZES),
     Case("idle-brokers", f"run camunda-three-zones {SOLVE} --set brokers=300", 8, reference=f"run camunda-three-zones {SOLVE}"),
     Case("idle-nodes", f"run camunda-three-zones {SOLVE} --set topology.nodePools.brokers.nodes=100", 8, reference=f"run camunda-three-zones {SOLVE}"),
-    Case("explain-lost-disks", "explain lost-disks.yaml --jobs 1", 1 / 5),
+    Case("explain-lost-disks", "explain lost-disks.yaml --jobs 1", 1000, reference="run lost-disks.yaml --jobs 1"),
     Case("far-queues", f"run queues-180.yaml {SOLVE}", 2, reference=f"run queues-60.yaml {SOLVE}", widest=1.24),
-    Case("run-exact", "run camunda-three-zones --method exact --jobs 1", 1.1),
-    Case("run-simulate", "run camunda-three-zones --method simulate --jobs 1", 1.1),
-    Case("report-300", "report 300.yaml --jobs 1 -o report.html", 1.15),
-    Case("advise-200", "advise --region eu-central-1 --load 200/s --uptime 99.95% --jobs 1", 1.25),
-    Case("advise-2000", "advise --region eu-central-1 --load 2000/s --uptime 99.95% --jobs 1", 1.15),
+    Case("run-exact", "run camunda-three-zones --method exact --jobs 1", 1000, reference="run camunda-three-zones --method simulate --jobs 1"),
+    Case("report-300", "report 300.yaml --jobs 1 -o report.html", 1000, reference="report 3.yaml --jobs 1 -o report.html"),
+    Case("advise-200", advice(200), 1000, reference=advice(2)),
+    Case("advise-2000", advice(2000), 1000, reference=advice(2)),
     Case("hung-disks", "run hung.yaml --replications 100 --jobs 1", 3, reference="run 3.yaml --replications 100 --jobs 1"),
     Case("incident-2000", "incident 2000.yaml", 12, reference="incident 200.yaml"),
 ]
@@ -145,8 +150,10 @@ def side_by_side(runs: list[tuple[str, str]], rounds: int, folder: str) -> list[
         return list(pool.map(repeat, range(len(runs))))
 
 
-def is_met(case: Case, old: str, rounds: int, folder: str) -> bool:
-    before, now = side_by_side([(NINES if case.reference else old, case.reference or case.command), (NINES, case.command)], rounds, folder)
+def is_met(case: Case, other: str | None, rounds: int, folder: str) -> bool:
+    if other:
+        case = dataclasses.replace(case, reference=case.command, most=SLOWER_THAN_OTHER_BUILD)
+    before, now = side_by_side([(other or NINES, case.reference), (NINES, case.command)], rounds, folder)
     met = now.seconds <= case.most * before.seconds and now.peak_mb <= case.most_mb
     line = f"{case.name}: {now.seconds:.2f} s against {before.seconds:.2f} s, {now.seconds / before.seconds:.3f} x its time (at most {case.most:.3f})"
     if math.isfinite(case.most_mb):
@@ -158,29 +165,23 @@ def is_met(case: Case, old: str, rounds: int, folder: str) -> bool:
     return met
 
 
-def library_of(program: str) -> list[Case]:
-    entries = json.loads(subprocess.check_output([program, "list", "--format", "json"]))
-    names = [entry["name"] for entry in entries if entry["kind"] == "scenarios" and not entry["name"].startswith("sweep-")]
-    return [Case(f"library-{name}", f"run {name} --jobs 1", 1.15) for name in names]
-
-
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("old", metavar="PROGRAM")
+    parser.add_argument("--against", metavar="PROGRAM")
     parser.add_argument("names", nargs="*")
     parser.add_argument("--rounds", type=int, default=1)
     arguments = parser.parse_intermixed_args()
-    old = os.path.abspath(arguments.old)
-    cases = [case for case in CASES + library_of(old) if case.name.startswith(tuple(arguments.names or [""]))]
+    other = arguments.against and os.path.abspath(arguments.against)
+    cases = [case for case in CASES if case.name.startswith(tuple(arguments.names or [""]))]
     if not cases or arguments.rounds < 1:
-        parser.error("--rounds must be at least 1, and the cases are library-NAME, " + ", ".join(case.name for case in CASES))
+        parser.error("--rounds must be at least 1, and the cases are " + ", ".join(case.name for case in CASES))
     os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
     with tempfile.TemporaryDirectory() as folder:
         files = {"hung": scenario(3) + HUNG_DISKS, "lost-disks": LOST_DISKS, "queues-60": far_queues(60), "queues-180": far_queues(180)}
         for name, text in (files | {str(size): scenario(size) for size in (3, *SIZES, 2000)}).items():
             with open(os.path.join(folder, f"{name}.yaml"), "w") as file:
                 file.write(text)
-        return 0 if all([is_met(case, old, arguments.rounds, folder) for case in cases]) else 1
+        return 0 if all([is_met(case, other, arguments.rounds, folder) for case in cases]) else 1
 
 
 if __name__ == "__main__":

@@ -43,8 +43,9 @@ class Test:
 
     @property
     def job(self) -> str:
-        """The name of its script or suite."""
-        return self.name.rpartition(".")[0] if self.case else self.name
+        """The name of its script, or of its suite with the prefix of its build."""
+        suite = self.case.rpartition(".")[0]
+        return self.name.partition(suite)[0] + suite if suite else self.name
 
 
 @dataclasses.dataclass
@@ -105,11 +106,21 @@ def files_of_cases(programs: set[str], scratch: pathlib.Path) -> dict[tuple[str,
     return found
 
 
+def listed_in(file: str) -> re.Pattern[str]:
+    lines = pathlib.Path(__file__).with_name(file).read_text().splitlines()
+    return re.compile("|".join(fnmatch.translate(line) for line in lines if line and not line.startswith("#")))
+
+
 def part_of(tests: list[Test], part: str) -> list[Test]:
-    """The tests that extra.txt names, the usual ones, or all."""
-    lines = pathlib.Path(__file__).with_name("extra.txt").read_text().splitlines()
-    extra = re.compile("|".join(fnmatch.translate(line) for line in lines if line and not line.startswith("#")))
-    return [test for test in tests if part in ("all", "extra" if extra.match(test.name) or extra.match(os.path.basename(test.command[0])) else "usual")]
+    """The tests that extra.txt names, the usual ones, or all. Only the last has those that long.txt names."""
+    extra, long = listed_in("extra.txt"), listed_in("long.txt")
+
+    def first_part(test: Test) -> str:
+        if long.match(test.name):
+            return "all"
+        return "extra" if extra.match(test.name) or extra.match(os.path.basename(test.command[0])) else "usual"
+
+    return [test for test in tests if part in ("all", first_part(test))]
 
 
 def make_jobs(tests: list[Test], recorded: dict[str, float]) -> list[Job]:
@@ -264,7 +275,7 @@ def main() -> int:
     arguments = argparse.ArgumentParser(prog="tests/run.sh", description="Runs tests that are built.")
     arguments.add_argument("trees", nargs="+", help="build folders")
     arguments.add_argument("--below", action="append", default=[], metavar="FOLDER", help="only tests of this folder, such as models/raft")
-    arguments.add_argument("--part", choices=("usual", "extra", "all"), default="all", help="see tests/extra.txt; a folder or -R chooses among all")
+    arguments.add_argument("--part", choices=("usual", "extra", "all"), default="all", help="see extra.txt and long.txt; a folder or -R chooses among all")
     arguments.add_argument("-R", "--tests-regex", default="", help="only tests whose name matches")
     arguments.add_argument("-E", "--exclude-regex", help="no tests whose name matches")
     arguments.add_argument("-j", "--parallel", type=int, default=len(os.sched_getaffinity(0)), help="how many processes at a time")

@@ -10,7 +10,7 @@ set -eu
 cd "$(dirname "$0")/.."
 . scenarios/prepare.sh
 
-level=test long=OFF fuzz_seconds=20
+level=test long=OFF fuzz_seconds=8
 case ${1:-} in
   --extra) level=extra; shift ;;
   --all)

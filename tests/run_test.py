@@ -103,6 +103,11 @@ class Runner(unittest.TestCase):
         self.assertEqual(self.run_all("--part", "extra", "-N", status=0), "browser.film\n1 tests\n")
         self.assertEqual(self.run_all("--part", "usual", "-R", "film", "-N", status=0), "browser.film\n1 tests\n")
 
+    def test_a_long_test_runs_only_with_all_or_by_name(self) -> None:
+        self.case("PlantedOmission.OfTheWaitOfNewMembersIsNoticed")
+        for options, count in (("--part usual", 0), ("--part extra", 0), ("--part all", 1), ("--part extra -R Omission", 1)):
+            self.assertEqual(self.run_all(*options.split(), "-N", status=0).splitlines()[-1], f"{count} tests")
+
     def test_tests_are_chosen_by_name_and_by_folder(self) -> None:
         self.case("Suite.Good")
         self.case("Suite.Other")

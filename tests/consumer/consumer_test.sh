@@ -50,8 +50,8 @@ find "$NINES_BINARY_DIR/moved" -name '*.hpp' -exec sed -n 's/^#include "\(.*\)"$
 # Builds a copy of a consumer's folder, so that no header can come from the source tree.
 if command -v ccache >/dev/null 2>&1; then export CMAKE_CXX_COMPILER_LAUNCHER=ccache CCACHE_SLOPPINESS=include_file_ctime,include_file_mtime; fi
 build() {
-  # -O1 takes two thirds of the time of -O3 and gives the same answers.
-  { cmake -S "$1" -B "$1/build" -G Ninja -DCMAKE_PREFIX_PATH="$scratch/moved" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O1 \
+  # Without optimisation, it compiles fastest and gives the same answers.
+  { cmake -S "$1" -B "$1/build" -G Ninja -DCMAKE_PREFIX_PATH="$scratch/moved" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O0 \
       -DCMAKE_CXX_FLAGS="-Wall -Wextra" -DCMAKE_EXPORT_COMPILE_COMMANDS=ON &&
     cmake --build "$1/build" -j 2; } >"$scratch/log" 2>&1 || fail "building $2"
   ! grep -q "warning:" "$scratch/log" || fail "headers of the library bring warnings"

@@ -56,7 +56,7 @@ int main() {
 }
 CPP
 if command -v ccache >/dev/null 2>&1; then export CMAKE_CXX_COMPILER_LAUNCHER=ccache CCACHE_SLOPPINESS=include_file_ctime,include_file_mtime; fi
-cmake -S "$scratch/project" -B "$scratch/build" -G Ninja -DCMAKE_BUILD_TYPE=Release >"$scratch/log" 2>&1 || fail "configuring a project that fetches nines"
+cmake -S "$scratch/project" -B "$scratch/build" -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O0 >"$scratch/log" 2>&1 || fail "configuring a project that fetches nines"
 cmake --build "$scratch/build" --target votes -j 1 >"$scratch/log" 2>&1 || fail "building a project that fetches nines"
 ! grep -q "warning:" "$scratch/log" || fail "headers of the library bring warnings"
 

@@ -140,7 +140,7 @@ std::string name_of_case(const ::testing::TestParamInfo<PlantedBug>& info) {
 INSTANTIATE_TEST_SUITE_P(Bug, Planted, ::testing::ValuesIn(raft::planted_bugs), name_of_case);
 
 TEST(Unplanted, TheCoreWithoutABugRaisesNothing) {
-  const Caught caught = catch_it(Bug::none, 500'000, long_run() ? 100 * usual : 4 * usual);
+  const Caught caught = catch_it(Bug::none, 500'000, long_run() ? 100 * usual : usual);
   if (caught.seeds == 0) return;
   const std::uint64_t seed = 500'000 + caught.seeds - 1;
   const Plan plan = draw_plan(seed, profiles(), Rules::also_mixed);

@@ -17,6 +17,7 @@
 #include "analysis/stats/stopping.hpp"
 #include "analysis/stats/summary.hpp"
 #include "tests/analysis/worlds.hpp"
+#include "tests/support/seeds.hpp"
 
 namespace nines::analysis {
 namespace coverage_test {
@@ -190,7 +191,7 @@ double least_covered(int of, bool forgiving) { return forgiving ? 0.93 - 3 * std
 
 TEST(Coverage, IntervalsHoldTheTruthWithTheStoppingRuleOn) {
   const bool table = std::getenv("NINES_COVERAGE_TABLE") != nullptr;
-  const int runs = table ? 4000 : 600;
+  const int runs = table ? 4000 : testing_worlds::sample_size(600);
   if (table)
     std::puts(
         "| lengths | U | events | asked | by rule | covered | two-sided | covered | width | bound covered | reach | textbook |\n"

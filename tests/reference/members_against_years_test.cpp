@@ -14,6 +14,7 @@
 #include "models/world/simulate.hpp"
 #include "scenarios/run/source/source.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "tests/support/seeds.hpp"
 
 namespace nines::scenarios::members_against_years_test {
 
@@ -53,7 +54,8 @@ analysis::Recurring solved(const world::Options& world) {
 class MembersAgainstYears : public testing::TestWithParam<Design> {};
 
 TEST_P(MembersAgainstYears, AgreeWithinTheMargin) {
-  constexpr std::uint64_t most_events = 30'000'000, most_years = 3000;
+  const auto most_events = static_cast<std::uint64_t>(testing_worlds::sample_size(30'000'000));
+  constexpr std::uint64_t most_years = 3000;
   world::Options world = world_of(GetParam());
   const auto plan = std::make_shared<const world::Plan>(world);
   analysis::Reducer reducer(world);

@@ -73,7 +73,8 @@ struct Years {
 
 // As many years as a fixed number of protocol events allows.
 Years years_of(const world::Options& world) {
-  constexpr std::uint64_t most_events = 100'000'000, most_years = 2000, least_years = 20;
+  const auto most_events = static_cast<std::uint64_t>(testing_worlds::sample_size(100'000'000));
+  constexpr std::uint64_t most_years = 2000, least_years = 20;
   const auto plan = std::make_shared<const world::Plan>(world);
   analysis::Reducer reducer(world);
   Years years;

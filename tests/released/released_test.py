@@ -72,14 +72,16 @@ def continues(release: Path, earlier: Path) -> bool:
 def offers(program: Path, releases: list[Path], folder: Path) -> Iterator[tuple[Path, set[str]]]:
     """Each release with the lines that its calls give today. Calls that it shares with the release before it are not repeated."""
     lines: set[str] = set()
+    patterns = {line.removeprefix("metric ") for release in releases for line in (release / "surface.txt").read_text().splitlines()
+                if line.startswith("metric ") and "*" in line}
     for earlier, release in zip([None, *releases], releases):
         if earlier is not None and continues(release, earlier):
             shutil.copytree(release / "scenarios", folder, dirs_exist_ok=True)
-            lines |= surface.call_lines(program, folder, surface.calls_of(release)[len(surface.calls_of(earlier)):])
+            lines |= surface.call_lines(program, folder, surface.calls_of(release)[len(surface.calls_of(earlier)):], patterns)
         else:
             shutil.rmtree(folder, ignore_errors=True)
             shutil.copytree(release / "scenarios", folder)
-            lines = surface.offered(program, release, folder) | surface.python_lines(HERE.parents[1])
+            lines = surface.offered(program, release, folder, patterns) | surface.python_lines(HERE.parents[1])
         yield release, lines
 
 

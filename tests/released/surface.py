@@ -178,14 +178,19 @@ def output_lines(command: str, format_name: str, text: str) -> set[str]:
     return set()
 
 
-def metric_patterns(program: Path, folder: Path, units: dict[str, str]) -> set[str]:
-    """Metrics with a name of the scenario inside, such as "client.*.uptime": those that `expect:` takes with any name in this place."""
+def metric_patterns(program: Path, folder: Path, units: dict[str, str], wanted: set[str] | None) -> set[str]:
+    """Metrics with a name of the scenario inside, such as "client.*.uptime": those that `expect:` takes with any name in this place.
+
+    Only the `wanted` patterns are tried, or all if it is None."""
     values = {"1": "0%", "s": "0s", "1/s": "0/s"}
     candidates: dict[str, str] = {}
     for metric, unit in units.items():
         parts_of_name = metric.split(".")
         for place in range(1, len(parts_of_name)):
             candidates[".".join(parts_of_name[:place] + ["*"] + parts_of_name[place + 1:])] = values.get(unit, "0")
+    candidates = {pattern: value for pattern, value in candidates.items() if wanted is None or pattern in wanted}
+    if not candidates:
+        return set()
     asked_of = folder / "patterns"
     asked_of.mkdir(exist_ok=True)
     scenario = (folder / "small.yaml").read_text()
@@ -198,7 +203,7 @@ def metric_patterns(program: Path, folder: Path, units: dict[str, str]) -> set[s
     return {pattern for pattern in taken if not any(other != pattern and fnmatch.fnmatchcase(pattern, other) for other in taken)}
 
 
-def call_lines(program: Path, folder: Path, calls: list[str]) -> set[str]:
+def call_lines(program: Path, folder: Path, calls: list[str], patterns: set[str] | None = None) -> set[str]:
     """Exit codes of the calls, which are made in the folder, and what their outputs consist of."""
     lines: set[str] = set()
     units: dict[str, str] = {}
@@ -216,7 +221,7 @@ def call_lines(program: Path, folder: Path, calls: list[str]) -> set[str]:
                 units |= {name: metric["unit"] for name, metric in json.loads(done.stdout)["metrics"].items()}
         if "-o" in arguments and (out := folder / arguments[arguments.index("-o") + 1]).suffix == ".h5" and out.exists():
             lines |= {f"hdf5 {command} {name}" for name in hdf5_names(out)}
-    return lines | {f"metric {name}" for name in units.keys() | metric_patterns(program, folder, units)}
+    return lines | {f"metric {name}" for name in units.keys() | metric_patterns(program, folder, units, patterns)}
 
 
 def python_lines(sources: Path) -> set[str]:
@@ -257,7 +262,7 @@ def calls_of(release: Path) -> list[str]:
     return [line for line in (release / "calls.txt").read_text().splitlines() if line and not line.startswith("#")]
 
 
-def offered(program: Path, release: Path, folder: Path) -> set[str]:
+def offered(program: Path, release: Path, folder: Path, patterns: set[str] | None = None) -> set[str]:
     """Everything above. The folder holds a copy of the release's scenarios; the calls leave their files there."""
     schema = json.loads(asked(program, "schema"))
-    return command_lines(program) | built_in_lines(program) | schema_lines(schema) | call_lines(program, folder, calls_of(release))
+    return command_lines(program) | built_in_lines(program) | schema_lines(schema) | call_lines(program, folder, calls_of(release), patterns)

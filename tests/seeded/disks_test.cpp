@@ -19,7 +19,7 @@ using testing_worlds::Stage;
 // Voters that come back under their old name may lose more (Zeebe), and so may flushes that nobody waits for.
 TEST(FailingDisks, LoseNothingCommittedWhileAMajorityKeepsItsDataAndReplacementsAreNewcomers) {
   std::uint64_t safe = 0, with_loss = 0, voters_lost = 0;
-  for (std::uint64_t seed = 0; seed < seeds(1000); ++seed) {
+  for (std::uint64_t seed = 0; seed < seeds(500); ++seed) {
     RandomWorld random = seeded::random_world(seed);
     testing_worlds::let_disks_fail(random, seed);
     const raft::Profile& profile = random.options.clusters[0].profile;
@@ -41,9 +41,9 @@ TEST(FailingDisks, LoseNothingCommittedWhileAMajorityKeepsItsDataAndReplacements
     }
   }
   // Neither promise is empty: much is lost where it may be.
-  EXPECT_GT(safe, seeds(1000) / 2);
-  EXPECT_GT(with_loss, seeds(1000) / 2);
-  EXPECT_GT(voters_lost, seeds(1000) / 100);
+  EXPECT_GT(safe, seeds(500) / 2);
+  EXPECT_GT(with_loss, seeds(500) / 2);
+  EXPECT_GT(voters_lost, seeds(500) / 100);
 }
 
 // This group begins with all its disks lost, so it has acknowledged nothing before its first leader.

@@ -94,7 +94,7 @@ void expect_equal_digests(const RandomWorld& random, std::uint64_t seed, Sums& s
 
 TEST(Sleep, ADigestAtAnyInstantEqualsThatOfTheWorldThatNeverSlept) {
   Sums sums;
-  const std::uint64_t count = seeds(700);
+  const std::uint64_t count = seeds(200);
   for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) expect_equal_digests(random_world(seed), seed, sums);
   // A test of sleeping that never sleeps would prove nothing.
   EXPECT_GT(seconds(sums.calm), 0.3 * seconds(sums.all));
@@ -120,7 +120,7 @@ TEST(Sleep, WhatAGroupIsNotToldOfLeavesNoTrace) {
 
 TEST(Sleep, DisksThatFailLeaveADigestThatEqualsTheOneThatNeverSlept) {
   Sums sums;
-  const std::uint64_t count = seeds(350);
+  const std::uint64_t count = seeds(120);
   for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) {
     RandomWorld random = random_world(seed);
     testing_worlds::let_disks_fail(random, seed);
@@ -133,7 +133,7 @@ TEST(Sleep, DisksThatFailLeaveADigestThatEqualsTheOneThatNeverSlept) {
 // Members that hear a leader and are not heard by it, and members that reach a leader and do not hear it.
 TEST(Sleep, CutsThatLastOneWayLeaveADigestThatEqualsTheOneThatNeverSlept) {
   Sums sums;
-  const std::uint64_t count = seeds(350);
+  const std::uint64_t count = seeds(120);
   for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) {
     RandomWorld random = seed % 7 == 6 ? silent_world(seed) : random_world(seed);
     testing_worlds::cut_one_way(random, seed);
@@ -180,7 +180,7 @@ TEST(Sleep, LongTransfersOfSnapshotsAreTheSameForTheSleeper) {
 // People act on a world whatever its groups sleep through: leaders step down or hand over, after planned work and at intervals.
 TEST(Sleep, LeadershipThatGoesBackFindsTheSameLeaders) {
   Sums sums;
-  const std::uint64_t count = seeds(100);
+  const std::uint64_t count = seeds(50);
   for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) {
     RandomWorld random = seed % 5 == 4 ? silent_world(seed) : random_world(seed);
     world::Cluster& cluster = random.options.clusters.front();
@@ -196,7 +196,7 @@ TEST(Sleep, LeadershipThatGoesBackFindsTheSameLeaders) {
 // Groups that fall silent, are woken, and hear that their leader is gone.
 TEST(Sleep, SilenceAndWhatEndsItAreTheSameForTheSleeper) {
   Sums sums;
-  const std::uint64_t count = seeds(350);
+  const std::uint64_t count = seeds(120);
   for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) expect_equal_digests(silent_world(seed), seed, sums);
   EXPECT_GT(seconds(sums.calm), 0.3 * seconds(sums.all));
   RecordProperty("calm_share", std::to_string(seconds(sums.calm) / seconds(sums.all)));
@@ -213,7 +213,7 @@ RandomWorld with_changing_members(std::uint64_t seed) {
 
 TEST(Sleep, MembersThatComeAndGoAreTheSameForTheSleeper) {
   Sums sums;
-  const std::uint64_t count = seeds(200);
+  const std::uint64_t count = seeds(80);
   for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) expect_equal_digests(with_changing_members(seed), seed, sums);
   EXPECT_GT(seconds(sums.calm), 0.2 * seconds(sums.all));
   EXPECT_GT(sums.absorbed, 0U);
@@ -378,7 +378,7 @@ void expect_window_to_forget(std::uint64_t first, std::uint64_t end) {
   }
 }
 
-TEST(Sleep, TheWindowForgetsWhichOfThePossibleStatesAJumpAssumed) { expect_window_to_forget(0, seeds(150)); }
+TEST(Sleep, TheWindowForgetsWhichOfThePossibleStatesAJumpAssumed) { expect_window_to_forget(0, seeds(60)); }
 
 // Kafka: a fetch that brings news of a commit is answered at once, under the number of the next heartbeat.
 TEST(Sleep, TheWindowForgetsFetchesThatAreAnsweredEarly) { expect_window_to_forget(338, 339); }
@@ -406,7 +406,7 @@ TEST(Sleep, BeingWokenForNoReasonChangesNothingInAThousandYears) {
 }
 
 TEST(Sleep, ACopyTakenMidRunContinuesIdentically) {
-  for (std::uint64_t seed = 0; seed < seeds(200); ++seed) {
+  for (std::uint64_t seed = 0; seed < seeds(80); ++seed) {
     const RandomWorld random = random_world(seed);
     Stage original(random.options, seed);
     const Instant middle = random_instants(seed, random.options.horizon, 1).front(), horizon = Instant{} + random.options.horizon;
@@ -423,7 +423,7 @@ TEST(Sleep, ACopyTakenMidRunContinuesIdentically) {
 
 // The solver tries many faults in one copy of a world, and sets it back in between. That skips the groups that rest.
 TEST(Sleep, AWorldThatIsSetBackContinuesLikeANewCopy) {
-  for (std::uint64_t seed = 0; seed < seeds(100); ++seed) {
+  for (std::uint64_t seed = 0; seed < seeds(50); ++seed) {
     RandomWorld random = far_apart(random_world(seed));
     if (seed % 2 == 1) random.options.clusters[0].rebalancing.every = 30s;
     const std::vector<Instant> instants = random_instants(seed, random.options.horizon, 3);

@@ -29,4 +29,12 @@ inline bool takes_whole_samples() { return std::getenv("NINES_WHOLE_SAMPLES") !=
 // The size of a sample that takes long: `all`, or a quarter of it.
 inline int sample_size(int all) { return takes_whole_samples() ? all : (all + 3) / 4; }
 
+// The distance between the cases that a long loop tries: 1, but `sanitized` under a sanitizer without --all. The plain build still tries each.
+inline std::uint64_t stride([[maybe_unused]] std::uint64_t sanitized) {
+#ifdef NINES_SANITIZED
+  if (!takes_whole_samples()) return sanitized;
+#endif
+  return 1;
+}
+
 }  // namespace nines::testing_worlds

@@ -335,7 +335,7 @@ std::vector<std::pair<std::string, Duration>> derived_waits(const raft::Profile&
 
 void warn_of_rules_without_effect(const RaftDocument& document, Context& context) {
   const auto look = [&](const auto& cited, const char* key) {
-    if (cited.given) context.warning(cited.place, std::string("'") + key + "' has no effect yet");
+    if (cited.given) context.warning(cited.place, std::string("'") + key + "' has no effect, because reads are not simulated");
   };
   look(document.reads, "reads");
   look(document.lease, "lease");

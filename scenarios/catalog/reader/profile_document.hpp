@@ -54,7 +54,7 @@ struct SourcedRaft {
 // `place`. A new election timeout scales the timeouts that products derive from it, except those that the document gives.
 bool apply(const RaftDocument& document, raft::Profile& profile, const Place& place, Context& context);
 
-// Adds a warning for each given key that has no effect yet.
+// Adds a warning for each given key that changes no figure.
 void warn_of_rules_without_effect(const RaftDocument& document, Context& context);
 
 // The timeouts that products derive from the election timeout, by key.

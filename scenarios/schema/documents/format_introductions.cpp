@@ -141,8 +141,8 @@ cluster:
 ```
 )"},
     {"cluster.raft", R"(These values override those of the profile. With a new `electionTimeout`, the timeouts that the product derives from it
-change in proportion. `reads`, `lease` and `gateway` have no effect yet. Members change only in a failover, and snapshots
-matter only there and after a disk is lost or damaged.
+change in proportion. Reads are not simulated, so `reads` and `lease` change no figure. Snapshots are sent only to a member
+that [joins](members.md) or has lost data, and to one that was away meanwhile.
 
 ```yaml
 cluster: {raft: {electionTimeout: 5s}}

@@ -10,6 +10,7 @@
 
 #include "sim/base/check.hpp"
 #include "tests/analysis/export/folder.hpp"
+#include "tests/support/seeds.hpp"
 
 namespace nines::analysis {
 namespace labelled_file_test {
@@ -113,7 +114,7 @@ TEST(LabelledFile, ADiskThatFailsAtAnyAccessIsAnErrorAndLeavesNothing) {
   ASSERT_TRUE(write_all_kinds(folder / "whole.h5", [&](std::uint64_t n) { return accesses = n + 1, 0; }));
   std::filesystem::remove(folder / "whole.h5");
   EXPECT_GT(accesses, 20u);
-  for (std::uint64_t bad = 0; bad < accesses; ++bad) {
+  for (std::uint64_t bad = 0; bad < accesses; bad += testing_worlds::stride(5)) {
     const Result<void> once = write_all_kinds(folder / "out.h5", [&](std::uint64_t n) { return n == bad ? EIO : 0; });
     const Result<void> for_good = write_all_kinds(folder / "out.h5", [&](std::uint64_t n) { return n >= bad ? ENOSPC : 0; });
     ASSERT_FALSE(once) << bad;

@@ -10,6 +10,7 @@
 #include "analysis/stats/summary.hpp"
 #include "tests/analysis/export/folder.hpp"
 #include "tests/analysis/worlds.hpp"
+#include "tests/support/seeds.hpp"
 
 namespace nines::analysis {
 namespace run_reading_test {
@@ -154,7 +155,7 @@ TEST(RunReading, SurvivesChangedBytesInAFileWithoutAChecksum) {
   write(folder / "run.h5", 3);
   const std::string whole = content(folder / "run.h5");
   std::mt19937 dice(2);
-  for (int attempt = 0; attempt < 80; ++attempt) {
+  for (int attempt = 0; attempt < testing_worlds::sample_size(80); ++attempt) {
     std::ofstream(folder / "changed.h5", std::ios::binary) << with_changed_bytes(whole.substr(0, whole.size() - 28), dice);
     const auto run = read_run(folder / "changed.h5");
     EXPECT_TRUE(run || run.error()[0].what.find("changed.h5") != std::string::npos) << run.error()[0].what;

@@ -68,8 +68,10 @@ with tempfile.TemporaryDirectory() as scratch:
         check(text == nbformat.writes(nbformat.from_dict(book)) + "\n", name + ": is laid out as nbformat writes it")
         nbformat.validate(nbformat.from_dict(book))
 
-    # One process runs all of them: it takes seconds to start.
-    ran = convert(notebooks, "notebook", scratch, "--execute", "--ExecutePreprocessor.timeout=%d" % seconds_each)
+    # One process runs all of them, because it takes seconds to start. Without --all, two of them run here and a third as a script below.
+    is_whole = "NINES_WHOLE_SAMPLES" in os.environ
+    chosen = [path for path in notebooks if is_whole or os.path.basename(path) in ("read_a_run.ipynb", "sweep.ipynb")]
+    ran = convert(chosen, "notebook", scratch, "--execute", "--ExecutePreprocessor.timeout=%d" % seconds_each)
     check(ran.returncode == 0, "a notebook does not run:\n" + ran.stderr[-4000:])
     for path in sorted(glob.glob(os.path.join(scratch, "*.ipynb"))):
         name = os.path.basename(path)

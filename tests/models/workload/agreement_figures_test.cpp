@@ -5,11 +5,15 @@
 #include <gtest/gtest.h>
 
 #include "tests/models/workload/loads.hpp"
+#include "tests/support/seeds.hpp"
 
 namespace nines::workload {
 namespace agreement_figures_test {
 
-void expect_agreement(Dice& dice, Resource scarce, const Deployment& d, std::uint64_t seed, int& compared) {
+// For each resource. In two of them, another resource may be scarce too.
+std::uint64_t deployments() { return testing_worlds::takes_whole_samples() ? 12 : 4; }
+
+void expect_agreement(Dice& dice, Resource scarce, const Deployment& d, std::uint64_t seed, std::uint64_t& compared) {
   const Capacity law = capacity(d, healthy(d), Routing::even);
   if (law.binding.resource != scarce || law.next.per_s < 1.5 * law.per_s) return;
   const int clients = dice.between(200, 400) * static_cast<int>(d.partitions.size());
@@ -42,20 +46,20 @@ Deployment ordinary(Dice& dice) {
 }
 
 TEST(Agreement, WhereTheThreadIsScarce) {
-  int compared = 0;
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+  std::uint64_t compared = 0;
+  for (std::uint64_t seed = 1; seed <= deployments(); ++seed) {
     Dice dice(seed);
     Deployment d = ordinary(dice);
     d.service.processing_s = 1e-4 * dice.between(2, 10);
     d.service.idle_cores = 0.5;
     expect_agreement(dice, Resource::partition_thread, d, seed, compared);
   }
-  EXPECT_GE(compared, 10);
+  EXPECT_GE(compared, deployments() - 2);
 }
 
 TEST(Agreement, WhereTheCpuIsScarce) {
-  int compared = 0;
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+  std::uint64_t compared = 0;
+  for (std::uint64_t seed = 1; seed <= deployments(); ++seed) {
     Dice dice(seed);
     Deployment d = ordinary(dice);
     const int cores = dice.between(1, 2);
@@ -66,7 +70,7 @@ TEST(Agreement, WhereTheCpuIsScarce) {
     d.service.exporter_s = dice.happens(0.5) ? 50e-6 : 0;
     expect_agreement(dice, Resource::cpu, d, seed, compared);
   }
-  EXPECT_GE(compared, 10);
+  EXPECT_GE(compared, deployments() - 2);
 }
 
 // Followers do not wait behind the commands on their machine, so they keep up on a slow one too, as the law assumes.
@@ -85,8 +89,8 @@ TEST(Agreement, WhereOneMachineIsSlowerThanTheOthers) {
 }
 
 TEST(Agreement, WhereTheWindowIsScarce) {
-  int compared = 0;
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+  std::uint64_t compared = 0;
+  for (std::uint64_t seed = 1; seed <= deployments(); ++seed) {
     Dice dice(seed);
     Deployment d = ordinary(dice);
     d.replication.window = dice.between(1, 6);
@@ -95,12 +99,12 @@ TEST(Agreement, WhereTheWindowIsScarce) {
     for (auto& link : d.links) link.minimum = link.maximum = delay;
     expect_agreement(dice, Resource::replication_window, d, seed, compared);
   }
-  EXPECT_GE(compared, 10);
+  EXPECT_GE(compared, deployments() - 2);
 }
 
 TEST(Agreement, WhereFsyncsPerSecondAreScarce) {
-  int compared = 0;
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+  std::uint64_t compared = 0;
+  for (std::uint64_t seed = 1; seed <= deployments(); ++seed) {
     Dice dice(seed);
     Deployment d = ordinary(dice);
     d.replication.batch_bytes = 1024 * dice.between(1, 4);
@@ -110,37 +114,37 @@ TEST(Agreement, WhereFsyncsPerSecondAreScarce) {
     for (Machine& machine : d.machines) machine.flushes_per_s = rate;
     expect_agreement(dice, Resource::flush_rate, d, seed, compared);
   }
-  EXPECT_GE(compared, 10);
+  EXPECT_GE(compared, deployments() - 2);
 }
 
 TEST(Agreement, WhereTheDiskIsScarce) {
-  int compared = 0;
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+  std::uint64_t compared = 0;
+  for (std::uint64_t seed = 1; seed <= deployments(); ++seed) {
     Dice dice(seed);
     Deployment d = ordinary(dice);
     const double rate = 1e6 * dice.between(2, 10);
     for (Machine& machine : d.machines) machine.disk_bytes_per_s = rate;
     expect_agreement(dice, Resource::disk_bytes, d, seed, compared);
   }
-  EXPECT_GE(compared, 10);
+  EXPECT_GE(compared, deployments() - 2);
 }
 
 TEST(Agreement, WhereTheNetworkIsScarce) {
-  int compared = 0;
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+  std::uint64_t compared = 0;
+  for (std::uint64_t seed = 1; seed <= deployments(); ++seed) {
     Dice dice(seed);
     Deployment d = ordinary(dice);
     const double rate = 1e6 * dice.between(2, 10);
     for (Machine& machine : d.machines) machine.network_bytes_per_s = rate;
     expect_agreement(dice, Resource::network_bytes, d, seed, compared);
   }
-  EXPECT_GE(compared, 10);
+  EXPECT_GE(compared, deployments() - 2);
 }
 
 // A leader whose batches cost CPU writes the next one when its own fsync of the last is done.
 TEST(Agreement, WhereTheLeadersFsyncIsScarce) {
-  int compared = 0;
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+  std::uint64_t compared = 0;
+  for (std::uint64_t seed = 1; seed <= deployments(); ++seed) {
     Dice dice(seed);
     Deployment d = ordinary(dice);
     d.service.leader_batch_s = 1e-5 * dice.between(2, 20);
@@ -150,18 +154,18 @@ TEST(Agreement, WhereTheLeadersFsyncIsScarce) {
     for (Machine& machine : d.machines) machine.flush = Law::fixed(2ms);
     expect_agreement(dice, Resource::flush, d, seed, compared);
   }
-  EXPECT_GE(compared, 10);
+  EXPECT_GE(compared, deployments() - 2);
 }
 
 TEST(Agreement, WhereWorkersAreScarce) {
-  int compared = 0;
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+  std::uint64_t compared = 0;
+  for (std::uint64_t seed = 1; seed <= deployments(); ++seed) {
     Dice dice(seed);
     Deployment d = ordinary(dice);
     d.workers_per_s = 100 * dice.between(5, 50);
     expect_agreement(dice, Resource::workers, d, seed, compared);
   }
-  EXPECT_GE(compared, 10);
+  EXPECT_GE(compared, deployments() - 2);
 }
 
 }  // namespace agreement_figures_test

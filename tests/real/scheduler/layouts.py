@@ -72,12 +72,12 @@ def is_in_interval(chance: float, safe: int, total: int) -> bool:
     return min(sum(odds[:safe + 1]), sum(odds[safe:])) > 0.005
 
 
-def compare(folder: pathlib.Path, file: pathlib.Path) -> bool:
+def compare(folder: pathlib.Path, file: pathlib.Path, cases: list[Case] = CASES) -> bool:
     """Prints a line for each case. Returns whether all agree."""
     with file.open() as lines:
         rows = list(csv.DictReader(lines))
     agree = True
-    for case in CASES:
+    for case in cases:
         layouts = [row["zones"] for row in rows if row["case"] == case.name()]
         assert len(layouts) == case.installations and all(len(layout) == case.brokers for layout in layouts), case
         safe, chance = sum(survives_every_zone(layout, case.replicas()) for layout in layouts), predicted_chance(folder, case)

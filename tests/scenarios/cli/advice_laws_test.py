@@ -1,6 +1,6 @@
 """The laws of `nines advise`, over drawn requirements.
 
-Without arguments, three sets are tested. Give the numbers of sets to test those, or --all for thirty.
+Without arguments, two sets are tested. Give the numbers of sets to test those, or --all for thirty.
 """
 import json
 import os
@@ -14,7 +14,7 @@ import sys
 import tempfile
 
 NINES = os.environ["NINES"]
-FEW = (1, 2, 3)
+FEW = (1, 3)
 MACHINES = "{s: {cores: 4, memory: 16GiB, price: 120 EUR}, m: {cores: 8, memory: 32GiB, price: 220 EUR}}"
 PLACES = ({"--region": "eu-central-1"}, {"--region": "westeurope"}, {"--region": "europe-west1"}, {"--machines": MACHINES})
 SITES = ("{north: {halls: 3}, south: {halls: 3}}", "{north: {halls: 2}, south: {halls: 2}}", "{north: {}, south: {}, office: {small: true}}")

@@ -4,8 +4,12 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from samples import every, first  # noqa: E402
 
 YEAR_S = 365.25 * 86400
 CLUSTER = """apiVersion: nines/v1
@@ -59,12 +63,13 @@ class Clients(unittest.TestCase):
     def test_run_and_incident_agree_on_the_failed_commands(self):
         length_s = 300
         faults = [(fault, on) for fault in ("stop", "pause", "cut") for on in ("broker-1", "us-east-1/b")] + [("cut", "[us-east-1/a, us-east-1/b]")]
-        for product, cluster in PRODUCTS.items():
+        for place, (product, cluster) in enumerate(PRODUCTS.items()):
             self.write(cluster % 1)
             rate = round(self.figure("throughput.healthy", "run c.yaml --replications 1 --years 0.001") / 2)
             self.write(cluster % rate)
             # With one group, a cut between two zones depends on who leads, and an incident is only one history.
-            for fault, on in faults[:-1] if product == "etcd" else faults:
+            own = faults[:-1] if product == "etcd" else faults
+            for fault, on in every(4, own[place:] + own[:place]):
                 with self.subTest(product=product, fault=fault, on=on):
                     script = f"{{at: 30s, fault: {fault}, on: {on}, for: 2min}}"
                     call = "run c.yaml --replications 20 --years 0.001 --format json"
@@ -79,7 +84,7 @@ class Clients(unittest.TestCase):
         cluster = "profile: kafka-kraft-4, brokers: 3, replication: 3, service: {processing: 10ms}, load: {appends: 42/s}"
         self.write(cluster)
         for fault in ("stop", "pause", "cut"):
-            for places in (("broker-0", "broker-1", "broker-2"), ("us-east-1/a", "us-east-1/b", "us-east-1/c")):
+            for places in first(1, (("broker-0", "broker-1", "broker-2"), ("us-east-1/a", "us-east-1/b", "us-east-1/c"))):
                 scripts = [f"{{at: 30s, fault: {fault}, on: {on}, for: 2min}}" for on in places]
                 call = "run c.yaml --replications 5 --years 0.001 --format json"
                 runs = [json.loads(self.text(call, "catalogs.faults=none", f"script=[{script}]"))["metrics"] for script in scripts]
@@ -138,8 +143,8 @@ class Clients(unittest.TestCase):
         self.text("run camunda-three-zones --method rare", "expect=[requests.succeeded >= 99.99%]", code=4)
 
     def test_no_advice_calls_one_zone_better_than_three(self):
-        for call in ("--region westeurope --load 300/s --tasks 10 --retention 7days", "--region frankfurt --load 20,000/day --tasks 10",
-                     "--profile nats-2.14 --region us-east-1 --load 5000/s", "--profile redpanda-24 --region us-east-1 --load 5000/s"):
+        for call in first(2, ("--region frankfurt --load 20,000/day --tasks 10", "--profile redpanda-24 --region us-east-1 --load 5000/s",
+                              "--profile nats-2.14 --region us-east-1 --load 5000/s", "--region westeurope --load 300/s --tasks 10 --retention 7days")):
             with self.subTest(call):
                 said = self.text("advise --full " + call)
                 self.assertNotRegex(said, r"Better\? Yes: [^.]*one zone")

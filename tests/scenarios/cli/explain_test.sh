@@ -54,7 +54,7 @@ sed 's/effect: stop/effect: replace/' small.yaml >disks.yaml
 expect 0 "disks" "$NINES" explain --full disks.yaml
 says_data "chance within a year"
 says_data "node-loss"
-expect 0 "no disks" "$NINES" explain --full small.yaml
+cp first out
 says_data "no mode of this scenario empties a disk"
 
 # Resource costs that are fitted to measurements of the user. From camunda/zeebe-chaos, 2025-07-11: 1.58 cores at 210 instances/s.

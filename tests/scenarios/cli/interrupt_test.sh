@@ -26,7 +26,7 @@ interrupt_with TERM
 interrupt_with HUP
 
 # nohup ignores SIGHUP, so the run ends by --max-time.
-(trap '' HUP; exec "$NINES" run small.yaml --replications 10000000 --max-time 3s -o nohup.h5 >out 2>err) &
+(trap '' HUP; exec "$NINES" run small.yaml --replications 10000000 --max-time 3s --jobs 1 -o nohup.h5 >out 2>err) &
 run=$!
 until [ -e nohup.h5.tmp ] || ! kill -0 $run 2>/dev/null; do sleep 0.05; done
 kill -HUP $run
@@ -34,12 +34,12 @@ code=0
 wait $run || code=$?
 [ "$code" = 0 ] || fail "SIGHUP under nohup: exit code $code instead of 0"
 
-expect 0 "--max-time" "$NINES" run small.yaml --replications 10000000 --max-time 1s --format json
+expect 0 "--max-time" "$NINES" run small.yaml --replications 10000000 --max-time 1s --jobs 1 --format json
 says out max-time
 says out uptime.all
 
 # With --max-time, a run continues until then while an expectation is undecided.
-expect 7 "undecided until the deadline" "$NINES" run small.yaml --replications 2 --max-time 2s --set "expect=[failover.max <= 1000h]" --format json
+expect 7 "undecided until the deadline" "$NINES" run small.yaml --replications 2 --max-time 1s --jobs 1 --set "expect=[failover.max <= 1000h]" --format json
 says out max-time
 expect 7 "undecided without a deadline" "$NINES" run small.yaml --replications 2 --set "expect=[cost.month <= 1 USD]" --format json
 says out budget
@@ -59,7 +59,7 @@ YAML
 expect 6 "--max-time while points are read" "$NINES" sweep wide.yaml -o wide.h5 --max-time 1s
 says err "time was up before every point was read"
 # Without --foreground, timeout sends the signal twice, and the second one would kill nines.
-expect 6 "Ctrl-C while points are read" timeout --foreground --preserve-status -k 30 -s INT 4 "$NINES" sweep wide.yaml -o wide.h5
+expect 6 "Ctrl-C while points are read" timeout --foreground --preserve-status -k 30 -s INT 4 "$NINES" sweep wide.yaml -o wide.h5 --jobs 1
 says err "interrupted before every point was read"
 [ ! -e wide.h5.journal ] || fail "a journal of nothing"
 

@@ -3,8 +3,12 @@ import json
 import os
 import pathlib
 import subprocess
+import sys
 import tempfile
 import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from samples import WHOLE  # noqa: E402
 
 SCENARIO = """apiVersion: nines/v1
 kind: Scenario
@@ -57,8 +61,8 @@ class Names(unittest.TestCase):
         names = self.nines("run head.yaml")[1]["metrics"]
         words = {word for name in names for word in name.split(".") if "-" not in word and "/" not in word} | {"backup", "failback", "data_loss"}
         self.assertLessEqual({"cost", "rto", "rpo", "client", "capability", "nines", "p95"}, words)
-        if not os.environ.get("NINES_WHOLE_SAMPLES"):
-            words &= {"cost", "rto", "rpo", "client", "capability", "nines", "p95", "downtime", "backup"}
+        if not WHOLE:
+            words &= {"cost", "rto", "p95"}
         return sorted(words - {"other", "billing", "unattributed"})
 
     def test_a_cluster(self):

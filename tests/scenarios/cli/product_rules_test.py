@@ -4,8 +4,12 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from samples import first  # noqa: E402
 
 HEAD = "apiVersion: nines/v1\nkind: Scenario\nmetadata: {name: s}\n"
 THREE = HEAD + """topology:
@@ -111,7 +115,7 @@ class ProductRules(unittest.TestCase):
         self.assertRegex(self.text(call + "us-east-1"), r"of type m\dg\.large\.")
 
     def test_advice_names_a_write_that_the_product_rejects(self):
-        for profile, limit in (("etcd-3.6", "1.5 MiB"), ("nats-2.14", "1 MiB")):
+        for profile, limit in first(1, (("etcd-3.6", "1.5 MiB"), ("nats-2.14", "1 MiB"))):
             answer = self.text(f"advise --profile {profile} --region us-east-1 --load 1/s --payload 2MB", code=4)
             self.assertIn(f"accepts at most {limit} in one write", answer)
 

@@ -22,7 +22,7 @@ says advised.yaml "clients: outside"
 
 # The values that the manual gives for an upgrade bring back the answer of the releases.
 expect 0 "a copy of the example" "$NINES" init camunda-three-zones -o pinned.yaml
-sed -n '/^Catalogues change with new evidence/,/^```$/p' "$NINES_SOURCE_DIR/scenarios/guide/install.md" | sed -n '/^faults:/,$p' | sed '$d' >>pinned.yaml
+sed -n '/^Catalogues change with new evidence/,/^```$/p' "$NINES_SOURCE_DIR/scenarios/guide/upgrade.md" | sed -n '/^faults:/,$p' | sed '$d' >>pinned.yaml
 expect 0 "pinned rates" "$NINES" run pinned.yaml --method exact
 says out "Availability  99.983 %"
 

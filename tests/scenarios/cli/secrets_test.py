@@ -5,9 +5,13 @@ import re
 import shlex
 import shutil
 import subprocess
+import sys
 import tarfile
 import tempfile
 import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from samples import WHOLE, every  # noqa: E402
 
 try:
     from planted_secrets import FORMS, MARK, NUMBER, Team
@@ -16,7 +20,7 @@ except ImportError:
     raise SystemExit(77)
 
 RELEASE = pathlib.Path(__file__).resolve().parents[2] / "released/0b4fe533"
-SEEDS = int(os.environ.get("NINES_SECRET_SEEDS", 6))
+SEEDS = int(os.environ.get("NINES_SECRET_SEEDS", 6 if WHOLE else 2))
 SECRET = re.compile(f"{MARK}|{NUMBER}.1873|made-up".encode(), re.IGNORECASE)
 SCENARIO = """apiVersion: nines/v1
 kind: Scenario
@@ -41,7 +45,7 @@ COMMANDS = [
     "replay out/run.h5",
     "report out/run.json -o out/figures.html",
 ]
-# These take seconds. They get one form, or all with NINES_WHOLE_SAMPLES.
+# Each form is imported, validated and run. Every fifth gets the other commands, and the first also these, which take seconds. With --all, each gets all.
 SLOW_COMMANDS = ["explain new.yaml --format json", "report out/run.h5 -o out/run.html", "compare old.yaml new.yaml --gate -o out/gate.html"]
 
 
@@ -84,18 +88,19 @@ class Secrets(unittest.TestCase):
                 self.setUp()
                 self.write("old", files_of(Team(form, generation=1)))
                 self.nines("import -o out/imported.yaml " + " ".join(self.write("new", files_of(Team(form, generation=2)))))
-                for call in COMMANDS:
+                for call in COMMANDS if form in every(5, FORMS) else COMMANDS[:2]:
                     self.nines(call)
-                for call in SLOW_COMMANDS if form == "values" or "NINES_WHOLE_SAMPLES" in os.environ else []:
+                for call in SLOW_COMMANDS if form == "values" or WHOLE else []:
                     self.nines(call)
                 if form == "values":
-                    self.nines("advise new.yaml --only brokers=3 --only partitions=3 --write out/advice.yaml -o out/advice.h5 -o out/advice.html")
+                    self.nines("advise new.yaml --machine m6i.xlarge --only brokers=3 --only partitions=3 --only copies=3 --write out/advice.yaml "
+                               "-o out/advice.h5 -o out/advice.html")
                 self.check_written()
 
     def test_lines_with_errors(self):
         errors = 0
-        for form, files_of in FORMS.items():
-            for seed in range(SEEDS):
+        for place, (form, files_of) in enumerate(FORMS.items()):
+            for seed in range(SEEDS * place, SEEDS * (place + 1)):
                 with self.subTest(form, seed=seed):
                     team = Team(f"{form} {seed}")
                     files = files_of(team)

@@ -9,7 +9,7 @@
 namespace nines::fuzz::campaign_test {
 
 TEST(Swarm, WhatIsFoundAndCoveredDoesNotDependOnTheThreads) {
-  const auto seeds = static_cast<std::uint64_t>(testing_worlds::sample_size(200));
+  const auto seeds = static_cast<std::uint64_t>(testing_worlds::takes_whole_samples() ? 200 : 20);
   EXPECT_EQ(run(swarm::campaign(seeds, 1)).coverage, run(swarm::campaign(seeds, 4)).coverage);
 }
 

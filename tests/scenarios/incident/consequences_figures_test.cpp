@@ -17,6 +17,7 @@
 #include "scenarios/incident/incident.hpp"
 #include "scenarios/run/source/source.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "tests/support/seeds.hpp"
 
 namespace nines::scenarios {
 namespace consequences_figures_test {
@@ -132,8 +133,14 @@ class OneLongFault : public testing::TestWithParam<std::tuple<std::string, std::
 
 TEST_P(OneLongFault, DoesWhatIsPredicted) {
   const auto& [profile, layout] = GetParam();
-  int valid = 0, losses = 0;
-  for (const std::string& procedure : procedures())
+  // Without --all, each layout gets two or three procedures, and each procedure one or two layouts.
+  std::vector<std::string> chosen;
+  const std::vector<std::string> all = procedures();
+  for (std::size_t p = 0; p < all.size(); ++p)
+    if (testing_worlds::takes_whole_samples() || (p + layout) % 3 == 0) chosen.push_back(all[p]);
+  std::size_t valid = 0;
+  int losses = 0;
+  for (const std::string& procedure : chosen)
     for (const char* effect : {"stop", "planned-stop", "pause", "cut", "cut-out", "cut-one-way", "slow", "lossy", "replace", "corrupt", "slow-disk",
                                "hung-disk", "cut-clients", "export-stop"})
       for (const char* scope : {"broker", "node", "rack", "zone", "region", "zone-pair", "region-pair", "cluster", "pool-in-zone", "backbone"}) {
@@ -143,8 +150,8 @@ TEST_P(OneLongFault, DoesWhatIsPredicted) {
         ++valid;
         losses += check_all_elements(*scenario);
       }
-  EXPECT_GT(valid, 450);
-  EXPECT_GT(losses, 30);
+  EXPECT_GT(valid, 64 * chosen.size());
+  EXPECT_GT(losses, 4 * chosen.size());
 }
 INSTANTIATE_TEST_SUITE_P(Crossed, OneLongFault, testing::Combine(testing::Values("zeebe-8.9", "etcd-3.6"), testing::Range<std::size_t>(0, layouts.size())));
 

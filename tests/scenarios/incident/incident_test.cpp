@@ -217,7 +217,8 @@ TEST(Incident, EveryCommandEndsOnceWhateverHappens) {
       {{.at = 10s, .mode = "hung-disk", .on = {"cluster/1"}, .duration = 20s}},
       {{.at = 10s, .mode = "stop", .on = {"us-east-1"}, .duration = 20s}},
   };
-  for (const auto& faults : scripts) {
+  for (std::size_t number = 0; number < scripts.size(); number += testing_worlds::stride(3)) {
+    const std::vector<failure::ScriptedFault>& faults = scripts[number];
     SCOPED_TRACE(faults[0].mode + " of " + faults[0].on[0]);
     Incident incident = script(faults, scenario, 45s);
     const auto played = play(scenario, incident, 7);

@@ -43,7 +43,9 @@ double simulated_p99(const Scenario& scenario) {
 
 // If 95 % of the intervals cover, more than 11 of 60 miss in 2 of 10,000 runs. More than half of them miss if the faults of a run share one election.
 TEST(SampledFailovers, HaveAnIntervalThatCoversTheP99OfRandomTimeouts) {
-  for (const char* profile : {"etcd-3.5", "consul-1"}) {
+  std::vector<std::string> profiles{"etcd-3.5"};
+  if (testing_worlds::takes_whole_samples()) profiles.emplace_back("consul-1");
+  for (const std::string& profile : profiles) {
     Scenario scenario = far_apart(profile);
     const double truth = simulated_p99(scenario);
     int missed = 0;

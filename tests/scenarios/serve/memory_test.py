@@ -1,15 +1,17 @@
 """The memory of `nines serve` stays within the bound that its manual states."""
 import concurrent.futures
+import os
 import unittest
 
 from guards_test import QUICK, Guarded, rest_of
 from served import comes_true
 
 STATED_MIB = 128
+PAIRS = 500 if "NINES_WHOLE_SAMPLES" in os.environ else 100
 
 
 class Memory(Guarded):
-    def test_it_stays_within_its_bound_after_1000_requests_of_which_half_are_cancelled(self):
+    def test_it_stays_within_its_bound_after_many_requests_of_which_half_are_cancelled(self):
         self.answers()
         before, descriptors = self.server.memory_mib("VmRSS"), self.server.descriptors()
         padding = "#" * 9000 + "\n"
@@ -21,7 +23,7 @@ class Memory(Guarded):
             return self.server.ask("design", text=padding * (number % 10) + QUICK)["id"]
 
         with concurrent.futures.ThreadPoolExecutor(4) as pool:
-            self.assertEqual(len(set(pool.map(pair, range(500)))), 1)
+            self.assertEqual(len(set(pool.map(pair, range(PAIRS)))), 1)
         self.assertTrue(comes_true(lambda: not self.server.workers() and self.server.descriptors() <= descriptors))
         after, peak = self.server.memory_mib("VmRSS"), self.server.memory_mib("VmHWM")
         print(f"memory: {before:.0f} MiB before, {after:.0f} MiB after, {peak:.0f} MiB at most")

@@ -1,5 +1,5 @@
 """A sweep that is killed at random instants, or whose disk is full at random bytes, and resumed: the result has the bytes of one that was left alone,
-and no unit that was finished is done again. NINES_KILLS says how many instants of each kind (default: 6)."""
+and no unit that was finished is done again. NINES_KILLS says how many instants of each kind (2, or 6 with --all)."""
 import os
 import random
 import resource
@@ -12,7 +12,7 @@ import tempfile
 import time
 
 NINES = os.environ["NINES"]
-KILLS = int(os.environ.get("NINES_KILLS", "6"))
+KILLS = int(os.environ.get("NINES_KILLS", "6" if "NINES_WHOLE_SAMPLES" in os.environ else "2"))
 SWEEP = """
 apiVersion: nines/v1
 kind: Sweep
