@@ -11,6 +11,7 @@
 #include "analysis/choose/pareto.hpp"
 #include "analysis/report/detail/tie_break.hpp"
 #include "analysis/report/format.hpp"
+#include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/format.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/capabilities.hpp"
 #include "analysis/stats/known_metrics.hpp"

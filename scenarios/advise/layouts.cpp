@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "scenarios/advise/locations.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {

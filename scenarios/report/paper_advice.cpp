@@ -9,6 +9,7 @@
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
+#include "analysis/report/product_lines.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"

@@ -10,6 +10,7 @@
 
 #include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "analysis/why/recovery.hpp"
 #include "models/world/consequences.hpp"
 #include "scenarios/run/figures/recovery.hpp"
