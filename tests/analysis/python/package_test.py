@@ -406,7 +406,7 @@ class Files(Case):
             self.assertNotIn(str(TEMPORARY), page)
 
     def test_opens_the_results_of_all_releases(self):
-        kinds = {"sweep": nines.Sweep, "designs": nines.Advice, "incident": nines.Incident, "compared": nines.Comparison}
+        kinds = {"sweep": nines.Sweep, "varied": nines.Sweep, "designs": nines.Advice, "incident": nines.Incident, "compared": nines.Comparison}
         opened = 0
         for archive in SOURCE.glob("tests/released/*/results.tar.xz"):
             with tarfile.open(archive) as results:

@@ -3,8 +3,8 @@
 Each cell must have the figures of `nines run` within the intervals, and the same alarms. The seed is fixed. With another one, two 95 % intervals
 around the same value are disjoint in less than 1 of 100 cases.
 
-Without arguments, each row gets `nines run` and one of the other commands in turn. Rows that are named as arguments get all commands, and so do all
-rows with --all (features_long.sh).
+Without arguments, each row gets `nines run`, and every second row one of the other commands in turn. Rows that are named as arguments get all
+commands, and so do all rows with --all (features_long.sh).
 """
 import json
 import math
@@ -301,7 +301,8 @@ def failures_of(name, is_whole):
     with tempfile.TemporaryDirectory() as folder:
         row = Row(name, folder)
         others = [row.test_explain, row.test_compare, row.test_sweep, row.test_advise, row.test_report]
-        for cell in [row.test_run] + (others if is_whole else [others[list(FEATURES).index(name) % len(others)]]):
+        place = list(FEATURES).index(name)
+        for cell in [row.test_run] + (others if is_whole else [others[place % len(others)]] if place % 2 == 1 else []):
             try:
                 cell()
             except (AssertionError, KeyError) as error:

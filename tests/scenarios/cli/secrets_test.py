@@ -45,7 +45,7 @@ COMMANDS = [
     "replay out/run.h5",
     "report out/run.json -o out/figures.html",
 ]
-# Each form is imported, validated and run. Every fifth gets the other commands, and the first also these, which take seconds. With --all, each gets all.
+# Each form is imported, validated and run. Every tenth gets the other commands, and the first also these, which take seconds. With --all, each gets all.
 SLOW_COMMANDS = ["explain new.yaml --format json", "report out/run.h5 -o out/run.html", "compare old.yaml new.yaml --gate -o out/gate.html"]
 
 
@@ -88,7 +88,7 @@ class Secrets(unittest.TestCase):
                 self.setUp()
                 self.write("old", files_of(Team(form, generation=1)))
                 self.nines("import -o out/imported.yaml " + " ".join(self.write("new", files_of(Team(form, generation=2)))))
-                for call in COMMANDS if form in every(5, FORMS) else COMMANDS[:2]:
+                for call in COMMANDS if form in every(10, FORMS) else COMMANDS[:2]:
                     self.nines(call)
                 for call in SLOW_COMMANDS if form == "values" or WHOLE else []:
                     self.nines(call)

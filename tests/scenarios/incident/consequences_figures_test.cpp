@@ -138,8 +138,7 @@ TEST_P(OneLongFault, DoesWhatIsPredicted) {
   const std::vector<std::string> all = procedures();
   for (std::size_t p = 0; p < all.size(); ++p)
     if (testing_worlds::takes_whole_samples() || (p + layout) % 3 == 0) chosen.push_back(all[p]);
-  std::size_t valid = 0;
-  int losses = 0;
+  int valid = 0, losses = 0;
   for (const std::string& procedure : chosen)
     for (const char* effect : {"stop", "planned-stop", "pause", "cut", "cut-out", "cut-one-way", "slow", "lossy", "replace", "corrupt", "slow-disk",
                                "hung-disk", "cut-clients", "export-stop"})
@@ -150,8 +149,9 @@ TEST_P(OneLongFault, DoesWhatIsPredicted) {
         ++valid;
         losses += check_all_elements(*scenario);
       }
-  EXPECT_GT(valid, 64 * chosen.size());
-  EXPECT_GT(losses, 4 * chosen.size());
+  // A product or a layout refuses some procedures altogether, but never all that are chosen.
+  EXPECT_GT(valid, testing_worlds::takes_whole_samples() ? 450 : 90);
+  EXPECT_GT(losses, testing_worlds::takes_whole_samples() ? 30 : 6);
 }
 INSTANTIATE_TEST_SUITE_P(Crossed, OneLongFault, testing::Combine(testing::Values("zeebe-8.9", "etcd-3.6"), testing::Range<std::size_t>(0, layouts.size())));
 
