@@ -71,17 +71,17 @@ def advice(per_second: int) -> str:
 
 # The widest intervals are those of sampling the whole cluster in every run, with each chunk of a snapshot.
 CASES = [
-    Case("redpanda-3000", many_groups("redpanda-three-zones", "brokers", 9, 3000), 1000, f"run redpanda-three-zones {SOLVE}", widest=1.14, most_mb=200),
-    Case("rabbitmq-1000", many_groups("rabbitmq-three-zones", "nodes", 5, 1000), 1000, f"run rabbitmq-three-zones {SOLVE}", widest=4.55, most_mb=200),
+    Case("redpanda-3000", many_groups("redpanda-three-zones", "brokers", 9, 3000), 40, f"run redpanda-three-zones {SOLVE}", widest=1.14, most_mb=200),
+    Case("rabbitmq-1000", many_groups("rabbitmq-three-zones", "nodes", 5, 1000), 15, f"run rabbitmq-three-zones {SOLVE}", widest=4.55, most_mb=200),
     *(Case(f"size-{size:03}", f"run {size}.yaml {SOLVE}", 8, reference=f"run 3.yaml {SOLVE}") for size in SIZES),
     Case("idle-brokers", f"run camunda-three-zones {SOLVE} --set brokers=300", 8, reference=f"run camunda-three-zones {SOLVE}"),
     Case("idle-nodes", f"run camunda-three-zones {SOLVE} --set topology.nodePools.brokers.nodes=100", 8, reference=f"run camunda-three-zones {SOLVE}"),
-    Case("explain-lost-disks", "explain lost-disks.yaml --jobs 1", 1000, reference="run lost-disks.yaml --jobs 1"),
+    Case("explain-lost-disks", "explain lost-disks.yaml --jobs 1", 4, reference="run lost-disks.yaml --jobs 1"),
     Case("far-queues", f"run queues-180.yaml {SOLVE}", 2, reference=f"run queues-60.yaml {SOLVE}", widest=1.24),
-    Case("run-exact", "run camunda-three-zones --method exact --jobs 1", 1000, reference="run camunda-three-zones --method simulate --jobs 1"),
-    Case("report-300", "report 300.yaml --jobs 1 -o report.html", 1000, reference="report 3.yaml --jobs 1 -o report.html"),
-    Case("advise-200", advice(200), 1000, reference=advice(2)),
-    Case("advise-2000", advice(2000), 1000, reference=advice(2)),
+    Case("run-exact", "run camunda-three-zones --method exact --jobs 1", 0.1, reference="run camunda-three-zones --method simulate --jobs 1"),
+    Case("report-300", "report 300.yaml --jobs 1 -o report.html", 15, reference="report 3.yaml --jobs 1 -o report.html"),
+    Case("advise-200", advice(200), 2, reference=advice(2)),
+    Case("advise-2000", advice(2000), 6, reference=advice(2)),
     Case("hung-disks", "run hung.yaml --replications 100 --jobs 1", 3, reference="run 3.yaml --replications 100 --jobs 1"),
     Case("incident-2000", "incident 2000.yaml", 12, reference="incident 200.yaml"),
 ]
