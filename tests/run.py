@@ -252,6 +252,14 @@ class Run:
                 self.add(Result(f"{tests[0].name}, the end of its program", "failed", 0, "".join(lines) + f"the program ended with {code}"))
 
 
+def times_as_in_ci(cpu_seconds: dict[str, float], ran: list[Test], in_ci: list[Test]) -> dict[str, float]:
+    """Only the times of jobs that ran with the same tests and samples as in .ci/run."""
+    if "NINES_WHOLE_SAMPLES" in os.environ:
+        return {}
+    differing = {job for job, _ in {(test.job, test.name) for test in ran} ^ {(test.job, test.name) for test in in_ci}}
+    return {job: seconds for job, seconds in cpu_seconds.items() if job not in differing}
+
+
 def reason_of(skipped: Result) -> str:
     """A test that skips says why in its last line."""
     lines = [line.strip() for line in skipped.output.splitlines() if line.strip() and not MARK.search(line) and not line.endswith(": Skipped")]
@@ -293,7 +301,7 @@ def main() -> int:
     results.mkdir(parents=True)
     wanted, unwanted = re.compile(options.tests_regex), options.exclude_regex and re.compile(options.exclude_regex)
     tests = [test for tree in options.trees for test in read_tests(tree, bool(options.below) or options.part == "usual")]
-    jobs_of_all_builds = {test.job for test in tests} if options.part == "extra" and not options.below and not options.not_built else None
+    in_ci = part_of(tests, "usual") + part_of(tests, "extra")
     tests = [test for test in tests if wanted.search(test.name) and not (unwanted and unwanted.search(test.name))]
     if options.below:
         cases = files_of_cases({test.command[0] for test in tests if test.case}, results)
@@ -323,9 +331,11 @@ def main() -> int:
     print("\nThe slowest tests:")
     for result in sorted(run.results, key=lambda result: -result.seconds)[:options.slowest]:
         print(f"{result.seconds:7.1f} s  {result.name}")
+    measured = times_as_in_ci(run.cpu_seconds, tests, in_ci)
     if options.write_times:
-        times.write(options.times, run.cpu_seconds, jobs_of_all_builds)
-    elif options.part != "all" and (grown := times.outgrown(recorded, run.cpu_seconds)):  # With --all, samples are larger.
+        has_all_builds = options.part == "extra" and not options.below and not options.not_built
+        times.write(options.times, measured, {test.job for test in in_ci} if has_all_builds else None)
+    elif grown := times.outgrown(recorded, measured):
         print(f"\nThese tests take more than their share in {options.times.name}. Make them cheaper, or record them with --write-times:",
               *(f"  {line}" for line in grown), sep="\n")
     count = {outcome: [result for result in run.results if result.outcome == outcome] for outcome in ("passed", "failed", "skipped")}

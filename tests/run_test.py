@@ -1,4 +1,5 @@
 """run.py on a small build tree whose GoogleTest program is a script."""
+import os
 import pathlib
 import subprocess
 import sys
@@ -55,7 +56,8 @@ class Runner(unittest.TestCase):
 
     def run_all(self, *options: str, status: int) -> str:
         (self.tree / "CTestTestfile.cmake").write_text(self.listed)
-        result = subprocess.run([sys.executable, RUN, self.tree, "--results", self.tree / "results", "-j2", *options], capture_output=True, text=True)
+        result = subprocess.run([sys.executable, RUN, self.tree, "--results", self.tree / "results", "-j2", *options], capture_output=True, text=True,
+                                env={name: value for name, value in os.environ.items() if name != "NINES_WHOLE_SAMPLES"})
         self.assertEqual(result.returncode, status, result.stdout + result.stderr)
         return result.stdout
 
@@ -128,9 +130,11 @@ class Runner(unittest.TestCase):
         self.script("busy", f"sh -c \"{sys.executable} -c 'while __import__(\\\"time\\\").process_time() < 1: pass'; true\"")
         self.script("idle", "sleep 1.2")
         file = self.tree / "times.txt"
-        file.write_text("7 other\n9 idle\n")
-        self.run_all("--times", str(file), "--write-times", status=0)
-        self.assertEqual(times.read(file), {"busy": 1, "other": 7})
+        self.case("Partly.Good")
+        self.case("Partly.Other")
+        file.write_text("7 other\n  \n<<<<<<< HEAD\n9 idle\n  # A comment.\n12\n5 Partly\n")
+        self.run_all("--times", str(file), "--write-times", "-E", "Partly.Other", status=0)
+        self.assertEqual(times.read(file), {"busy": 1, "other": 7, "Partly": 5})
 
     def test_a_job_that_outgrows_its_share_is_reported_on_any_machine(self) -> None:
         recorded = {f"steady{number}": 10.0 for number in range(5)} | {"grown": 20.0, "a little more": 2.0}

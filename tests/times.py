@@ -3,7 +3,9 @@
 Machines differ in speed, so a run is first scaled to the record, by the median ratio of the jobs that both have.
 """
 import pathlib
+import re
 import statistics
+import sys
 
 HEADING = "# Seconds of CPU of each script and suite that takes at least one. To write this file anew: bash .ci/run --write-times\n"
 LEAST_SECONDS = 1  # Shorter jobs are not recorded.
@@ -13,8 +15,14 @@ ENOUGH_TO_SCALE = 5
 
 
 def read(file: pathlib.Path) -> dict[str, float]:
-    lines = file.read_text().splitlines() if file.exists() else []
-    return {name: float(seconds) for seconds, name in (line.split(maxsplit=1) for line in lines if line and not line.startswith("#"))}
+    """The times only order and report tests, so a damaged line, such as the mark of a merge conflict, is skipped with a warning."""
+    recorded = {}
+    for number, line in enumerate(file.read_text(errors="replace").splitlines() if file.exists() else [], 1):
+        if found := re.fullmatch(r"(\d+(?:\.\d+)?)\s+(\S+)", line.strip()):
+            recorded[found[2]] = float(found[1])
+        elif line.strip() and not line.strip().startswith("#"):
+            print(f"{file}:{number}: warning: expected seconds and a name, such as '12 scenarios.cli.run'", file=sys.stderr)
+    return recorded
 
 
 def write(file: pathlib.Path, measured: dict[str, float], existing: set[str] | None) -> None:
