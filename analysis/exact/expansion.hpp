@@ -11,8 +11,8 @@
 #include <span>
 #include <vector>
 
-#include "analysis/exact/quorum.hpp"
 #include "analysis/exact/polynomial.hpp"
+#include "analysis/exact/quorum.hpp"
 
 namespace nines::analysis {
 

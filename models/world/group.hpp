@@ -310,7 +310,7 @@ class Group {
   Ledger ledger_;
   Streams streams_;
   std::uint64_t key_ = 0;
-  std::uint64_t draws_key_ = 0;  // Equal to key_ until a member first loses data; see renew_draws().
+  std::uint64_t draws_key_ = 0;  // Begins as key_, and changes with each renew_draws().
   std::vector<raft::Core> cores_;
   Around around_;
 

@@ -7,6 +7,9 @@
 //
 // Heartbeats are numbered within a term. Tick phases and damaged logs are keyed by Seat::epoch, which only grows. A forced majority lowers no
 // counter: the survivors keep their terms, and the removed members return empty.
+//
+// Two repetitions are harmless and remain. A message that is sent again has the slot, and so the delay, of the first. A follower that starts twice in
+// one term draws the same timeout, unless the first one began a campaign, which raises the number in the key.
 #include "models/world/group.hpp"
 #include "sim/base/hash.hpp"
 

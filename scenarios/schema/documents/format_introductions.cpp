@@ -142,7 +142,7 @@ cluster:
 )"},
     {"cluster.raft", R"(These values override those of the profile. With a new `electionTimeout`, the timeouts that the product derives from it
 change in proportion. Reads are not simulated, so `reads` and `lease` change no figure. Snapshots are sent only to a member
-that [joins](members.md) or has lost data, and to one that was away meanwhile.
+that [joins](members.md) or has lost data, and to one that was away while the leader took such a snapshot.
 
 ```yaml
 cluster: {raft: {electionTimeout: 5s}}

@@ -83,8 +83,9 @@ class Clients(unittest.TestCase):
     def test_with_one_leader_run_gives_the_mean_of_the_incidents(self):
         cluster = "profile: kafka-kraft-4, brokers: 3, replication: 3, service: {processing: 10ms}, load: {appends: 42/s}"
         self.write(cluster)
+        brokers, zones = ("broker-0", "broker-1", "broker-2"), ("us-east-1/a", "us-east-1/b", "us-east-1/c")
         for fault in ("stop", "pause", "cut"):
-            for places in first(1, (("broker-0", "broker-1", "broker-2"), ("us-east-1/a", "us-east-1/b", "us-east-1/c"))):
+            for places in first(1, (zones, brokers) if fault == "cut" else (brokers, zones)):
                 scripts = [f"{{at: 30s, fault: {fault}, on: {on}, for: 2min}}" for on in places]
                 call = "run c.yaml --replications 5 --years 0.001 --format json"
                 runs = [json.loads(self.text(call, "catalogs.faults=none", f"script=[{script}]"))["metrics"] for script in scripts]

@@ -22,6 +22,7 @@
 #include "models/world/simulate.hpp"
 #include "scenarios/fuzz/dice.hpp"
 #include "scenarios/run/source/resources.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "sim/base/time.hpp"
 #include "tests/scenarios/run/large_clusters.hpp"
