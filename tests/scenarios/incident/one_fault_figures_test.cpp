@@ -164,7 +164,7 @@ TEST(OneFault, CostsTheSameInRunExplainAndIncident) {
     }
 }
 
-// Machines that vanish close no connections, so nobody is told that the leader is gone. About a third of the elections are won by the same member.
+// A machine that loses power closes no connections, so the loss of the leader is not reported. The same member wins about a third of the elections.
 TEST(OneFault, AnswersResumeAlsoIfTheVanishedLeaderIsElectedAgain) {
   for (const char* profile : {"etcd-3.5", "raft-paper", "consul-1", "zeebe-8.9"}) {
     const Scenario scenario = three_nodes(three_zones, profile, "none");
