@@ -10,7 +10,7 @@
 namespace nines::workload {
 namespace agreement_figures_test {
 
-// For each resource. In two of them, another resource may be scarce too.
+// How many deployments are drawn for each resource. Up to two may be left out, because a second resource is scarce in them.
 std::uint64_t deployments() { return testing_worlds::takes_whole_samples() ? 12 : 4; }
 
 void expect_agreement(Dice& dice, Resource scarce, const Deployment& d, std::uint64_t seed, std::uint64_t& compared) {

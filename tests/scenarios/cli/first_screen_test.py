@@ -9,7 +9,7 @@ import tempfile
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
-from samples import every, first  # noqa: E402
+from samples import WHOLE, every, first  # noqa: E402
 
 
 def without_alarms(text):
@@ -52,7 +52,7 @@ class FirstScreen(unittest.TestCase):
                 self.assertLessEqual({"Availability", "Survives"}, set(labels(text)), text)
                 self.assertEqual(labels(text).count("Assumed"), 1, text)
                 self.assertIn("people on call", " ".join(text.split()))
-        self.assertGreater(checked, 0.8 * len(names))
+        self.assertGreaterEqual(checked, 50 if WHOLE else len(names) - 2)  # A scenario with several clusters is left out.
 
     def test_verdict_and_cost_come_first_and_full_has_the_rest(self):
         brief = self.nines("run camunda-three-zones --method exact")
