@@ -17,6 +17,7 @@ constexpr const char* expectations = "expectations";
 constexpr const char* made_by = "made_by";
 constexpr const char* design_verdict = "design.verdict";
 constexpr const char* design_frontier = "design.frontier";
+constexpr const char* design_shortlist = "design.shortlist";
 constexpr const char* design_best = "design.best";
 constexpr std::array<const char*, 4> suffixes{".low", ".high", ".band_low", ".band_high"};
 constexpr std::array<const char*, 4> meanings{"lower limit at 95 % of ", "upper limit at 95 % of ",
@@ -56,7 +57,7 @@ std::vector<std::string> flags_up_to(Enum last, std::vector<std::string> flags =
 }  // namespace
 
 std::optional<std::string> SweepFile::name_twice(const SweepShape& shape) {
-  std::set<std::string> names{included, replications, expectations, design_verdict, design_frontier, design_best};
+  std::set<std::string> names{included, replications, expectations, design_verdict, design_frontier, design_best, design_shortlist};
   if (!shape.builds.empty()) names.insert(made_by);
   std::vector<std::string> more;
   const auto add = [&](const std::string& name) { more.push_back(name); };
@@ -269,7 +270,10 @@ void SweepFile::add(const SweepStandings& standings) {
   const auto verdict = grid(design_verdict, "the verdict on the design, from its expectations and alarms", "", Type::int8, std::move(verdicts));
   const auto frontier = grid(design_frontier, "whether no other design beats this one", "", Type::int8, {"no", "yes"});
   const auto best = grid(design_best, "whether the answer recommends this design", "", Type::int8, {"no", "yes"});
+  const auto shortlist =
+      grid(design_shortlist, "whether it is not ruled out, and no other design beats its whole scorecard", "", Type::int8, {"no", "yes"});
   for (const SweepStandings::Point& one : standings.points) {
+    file_.put(shortlist, one.point, std::int64_t{one.is_on_shortlist});
     file_.put(verdict, one.point, std::int64_t{one.verdict} + 1);
     file_.put(frontier, one.point, std::int64_t{one.is_on_frontier});
     file_.put(best, one.point, std::int64_t{one.is_best});

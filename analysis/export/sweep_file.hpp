@@ -24,7 +24,7 @@ struct SweepStandings {
   struct Point {
     std::uint64_t point = 0;
     std::uint8_t verdict = 0;  // An index in `verdicts`.
-    bool is_on_frontier = false, is_best = false;
+    bool is_on_frontier = false, is_best = false, is_on_shortlist = false;
   };
   std::vector<std::string> verdicts;  // Their keys: "met", "missed".
   std::vector<Point> points{};        // In increasing order.

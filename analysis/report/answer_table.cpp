@@ -55,6 +55,7 @@ class TablePart {
       : table_(table), cells_(cells), columns_(std::move(columns)) {
     constexpr std::size_t unlimited = 1000;
     set_widths(unlimited, unlimited);
+    if (total() > room && table.is_tight) gap_ = 1;
     if (total() > room) set_widths(1, unlimited);
     for (std::size_t limit = room; total() > room && limit >= narrowest_cell; --limit) set_widths(1, limit);
     if (total() > room) gap_ = 1;

@@ -59,7 +59,8 @@ std::vector<std::string> sentences(const ShortAnswer& answer) {
   std::vector<std::string> all = answer.alarms;
   all.insert(all.end(), answer.sentences.begin(), answer.sentences.end());
   for (const AnswerLine& line : answer.lines) all.push_back(line.figure + (is_check(line) || line.figure.ends_with('?') ? " " : ": ") + line.words);
-  for (std::string& row : sentences(answer.table)) all.push_back(std::move(row));
+  for (const AnswerTable* table : {&answer.losses, &answer.table})
+    for (std::string& row : sentences(*table)) all.push_back(std::move(row));
   return all;
 }
 
@@ -71,11 +72,12 @@ std::string text(const ShortAnswer& answer, std::size_t columns, Color color) {
     out += painted("\033[31m", lines.substr(0, lines.size() - 1), color) + '\n';
   }
   for (const std::string& sentence : answer.sentences) out += wrapped(sentence, "", columns);
-  out += labelled_lines(answer.lines, columns, color) + text(answer.table, columns);
+  const std::string lines = labelled_lines(answer.lines, columns, color);
+  out += lines.substr(answer.is_compact && !lines.empty() ? 1 : 0) + text(answer.losses, columns) + text(answer.table, columns);
   if (answer.next.empty()) return out;
   std::string next;
   for (const std::string& one : answer.next) next += (next.empty() ? "" : "      ") + one;
-  out += '\n';
+  if (!answer.is_compact) out += '\n';
   if (width(next) <= columns) return out + next + '\n';
   for (const std::string& one : answer.next) out += one + '\n';  // Commands stay whole: they are copied.
   return out;
@@ -90,7 +92,7 @@ std::string markdown(const ShortAnswer& answer, const std::string& heading) {
   for (const std::string& sentence : answer.sentences) out += "**" + escaped(sentence) + "**\n\n";
   if (!answer.lines.empty()) out += "| | |\n|---|---|\n";
   for (const AnswerLine& line : answer.lines) out += "| " + escaped(line.figure) + " | " + escaped(line.words) + " |\n";
-  return out + (answer.lines.empty() ? "" : "\n") + markdown(answer.table);
+  return out + (answer.lines.empty() ? "" : "\n") + markdown(answer.losses) + markdown(answer.table);
 }
 
 }  // namespace nines::analysis

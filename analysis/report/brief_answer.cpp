@@ -15,7 +15,7 @@ namespace nines::analysis {
 namespace {
 
 constexpr std::size_t usual_columns = 80;
-constexpr std::size_t longest_verdict = 120;  // Two lines. More requirements are counted instead of listed.
+constexpr std::size_t longest_verdict = 64;  // One line. More requirements are counted instead of listed.
 
 std::size_t height_without_alarms(ShortAnswer answer) {
   answer.alarms.clear();
@@ -45,38 +45,25 @@ void BriefLines::fit_into(ShortAnswer& answer, std::size_t most_lines) const {
   while (true) {
     answer.lines.clear();
     for (const auto& one : kept) answer.lines.push_back(one.first);
+    answer.is_compact = false;
+    answer.is_compact = height_without_alarms(answer) > most_lines;
     const auto spare = std::max_element(kept.rbegin(), kept.rend(), [](const auto& a, const auto& b) { return a.second < b.second; });
     if (spare == kept.rend() || spare->second == Need::always || height_without_alarms(answer) <= most_lines) return;
     kept.erase(std::next(spare).base());
   }
 }
 
-AnswerLine verdict_line(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&)) {
-  using Kind = DesignVerdict::Kind;
-  std::vector<std::string> ticks, met;
-  if (!verdict.obstacles.empty()) ticks.emplace_back(verdict.kind == Kind::unsupported ? "✗ not supported" : "✗ cannot work");
-  for (const Expectation& line : verdict.missed) add_once((line.verdict == Verdict::failed ? "✗ " : "? ") + name_of(line), ticks);
-  const auto is_missed = [&](const std::string& name) {
-    return std::any_of(verdict.missed.begin(), verdict.missed.end(), [&](const Expectation& line) { return name_of(line) == name; });
-  };
-  for (const Expectation& line : requirements)
-    if (line.verdict == Verdict::passed && !is_missed(name_of(line))) add_once("✓ " + name_of(line), met);
-  if (width(with_commas(met)) > longest_verdict && met.size() > 1)
-    met = {verdict.missed.empty() ? "✓ all " + grouped(verdict.requirements) + " requirements" : "✓ the other requirements"};
-  ticks.insert(ticks.end(), met.begin(), met.end());
-  const AnswerLine::Mark mark = verdict.is_met()                  ? AnswerLine::Mark::good
-                                : verdict.kind == Kind::undecided ? AnswerLine::Mark::open
-                                                                  : AnswerLine::Mark::bad;
-  return {.figure = "Verdict", .words = with_commas(ticks), .mark = mark};
-}
-
-AnswerLine brief_throughput_line(const ClusterFigures& figures, const char* zone, const char* region) {
-  AnswerLine line = throughput_line(figures, zone, region, Limits::unsaid);
-  const Metric* healthy = figures.find(named::throughput_healthy);
-  if (line.words.empty() || !is_beyond_measured(*healthy, *figures.metrics).value_or(false)) return line;
-  const double measured = measured_for(*healthy, *figures.metrics).value_or(0);
-  line.words += measured > 0 ? "; untested above " + throughput_said(measured, figures.cluster.commands) : "; untested";
-  return line;
+std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&)) {
+  const std::string text = verdict_text(verdict);
+  if (!verdict.obstacles.empty()) return text + ": see above";
+  if (verdict.is_met() && requirements.empty()) return text;
+  const Verdict shown = verdict.is_met() ? Verdict::passed : verdict.kind == DesignVerdict::Kind::missed ? Verdict::failed : Verdict::undecided;
+  std::vector<std::string> names;
+  for (const Expectation& line : verdict.is_met() ? requirements : verdict.missed)
+    if (line.verdict == shown) add_once(name_of(line), names);
+  const std::string all = text + ": " + with_commas(names);
+  if (width(all) <= longest_verdict || names.size() == 1) return all;
+  return text + ": " + (verdict.is_met() ? "all " + grouped(names.size()) + " requirements" : grouped(names.size()) + " requirements, see above");
 }
 
 std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Subject& subject) {
@@ -88,6 +75,8 @@ std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Sub
   if (subject.clients != Subject::Clients::anywhere)
     all.emplace_back(subject.clients == Subject::Clients::inside ? "local clients" : "remote clients");
   if (cluster.layout == Subject::Cluster::Layout::median) all.emplace_back("the median layout");
+  if (cluster.layout == Subject::Cluster::Layout::pinned) all.push_back(cluster.words.say("pinned {broker}s"));
+  if (cluster.is_keep_alive_assumed) all.emplace_back("keep-alive");
   const auto is_guessed = [](Grounds grounds) { return grounds == Grounds::assumed || grounds == Grounds::unknown; };
   if (cluster.evidence && is_guessed(cluster.evidence->elections)) all.emplace_back("election times");
   const Metric* healthy = figures.find(named::throughput_healthy);

@@ -1,4 +1,4 @@
-// The first screen of an answer in a terminal: the verdict, the cost and a few figures. --full prints the whole ShortAnswer.
+// The first screen of an answer in a terminal: the scorecard and the main assumptions. --full prints the whole ShortAnswer.
 #pragma once
 
 #include <cstddef>
@@ -12,12 +12,12 @@
 
 namespace nines::analysis {
 
-inline constexpr std::size_t most_lines_of_a_run = 16, most_lines_of_an_advice = 25;
+inline constexpr std::size_t most_lines_of_a_run = 22, most_lines_of_an_advice = 36;
 
 // Lines in the order in which they are read.
 class BriefLines {
  public:
-  // If the answer is too long, lines of the highest level are left out first, from the last one upwards.
+  // If the answer is too long without its blank lines, lines of the highest level are left out first, from the last one upwards.
   enum class Need : std::uint8_t { always, important, useful };
 
   void add(AnswerLine line, Need need = Need::always);  // A line with a mark for bad news is always kept. One without words is ignored.
@@ -32,10 +32,8 @@ class BriefLines {
 // Of `nines run`. `next` becomes ShortAnswer::next.
 ShortAnswer brief_answer(const Report& report, std::vector<std::string> next);
 
-// "✓ uptime.all >= 99.95%, ✗ rto <= 1h", with each requirement as `name_of` calls it. Empty without requirements and obstacles.
-AnswerLine verdict_line(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&));
-// Without its limiting resource and its assumptions, which assumptions_of() lists.
-AnswerLine brief_throughput_line(const ClusterFigures& figures, const char* zone = "zone", const char* region = "region");
+// "✓ met: uptime.all >= 99.95%" or "✗ not met: rto <= 1h", with each requirement as `name_of` calls it.
+std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&));
 // What the figures of a cluster take for granted, in a few words each.
 std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Subject& subject);
 AnswerLine assumed_line(const std::vector<std::string>& assumptions);

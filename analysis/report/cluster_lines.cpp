@@ -27,18 +27,6 @@ std::string time_range(double low_s, double high_s, double seen_s) {
 // A short answer leaves out narrow intervals: the failure rates are far less certain.
 bool has_wide_interval(const Metric& metric) { return metric.bound() == Bound::two_sided && relative_error(metric) > 0.1; }
 
-// "0.9 a year" or "once in 40 years".
-std::string frequency_words(double per_year) {
-  if (per_year < 0.25) return once_in(per_year);
-  return significant(per_year, per_year < 1 ? 1 : 2) + " a year";
-}
-
-// "a 2.3 % chance a year" or "a chance of 1 in 1.4 million a year".
-std::string yearly_chance(double per_year) {
-  const double chance = -std::expm1(-per_year);
-  return chance >= 0.01 ? said(100 * chance) + " % chance a year" : one_in(chance) + " chance a year";
-}
-
 struct ThroughputLeft {
   double per_s = 0;
   std::string place;
@@ -46,7 +34,8 @@ struct ThroughputLeft {
 };
 
 // The throughput after the loss of the largest kind of place that the cluster spans, or of a smaller one if that leaves less.
-std::optional<ThroughputLeft> throughput_left(const ClusterFigures& figures, const char* zone, const char* region) {
+std::optional<ThroughputLeft> throughput_left(const ClusterFigures& figures) {
+  const auto [zone, region] = figures.places;
   std::optional<ThroughputLeft> least;
   for (const auto& [name, place] : {std::pair{named::throughput_region_lost, region}, std::pair{named::throughput_zone_lost, zone},
                                     std::pair{named::throughput_node_lost, "node"}})
@@ -55,6 +44,13 @@ std::optional<ThroughputLeft> throughput_left(const ClusterFigures& figures, con
 }
 
 }  // namespace
+
+std::string frequency_said(double per_year) { return per_year < 0.25 ? once_in(per_year) : said(per_year) + " a year"; }
+
+std::string tolerated_said(double failures, const Subject::Cluster& cluster) {
+  const std::string noun = "failed " + (cluster.survives && cluster.survives->shares_machines ? "machine" : cluster.words.broker);
+  return failures < 1 ? "no " + noun : number_of(static_cast<std::size_t>(failures), noun.c_str(), (noun + 's').c_str());
+}
 
 std::string availability_said(const Metric& up) {
   if (up.value) return percent_up(*up.value);
@@ -107,12 +103,10 @@ AnswerLine availability_and_requests_line(const ClusterFigures& figures) {
 }
 
 std::string service_level_words(double level, double missed_share) {
-  const std::string words = level_text(level) + " is ";
-  if (missed_share <= 1e-3) return words + "met in almost every month";
-  if (missed_share >= 0.95) return words + "missed in almost every month";
-  if (missed_share > 0.1) return words + "met in " + fixed(10 * (1 - missed_share), 0) + " of 10 months";
-  const double unit = missed_share < 0.01 ? 10 : 1, months = std::round(1 / missed_share / unit) * unit;  // Two digits.
-  return words + "met in " + said(months - 1) + " of " + said(months) + " months";
+  const std::string months = missed_share <= 1e-3   ? "almost every month"
+                             : missed_share >= 0.95 ? "almost no month"
+                                                    : fixed(100 * (1 - missed_share), missed_share < 0.01 ? 1 : 0) + " % of the months";
+  return level_text(level) + " in " + months;
 }
 
 AnswerLine quorum_loss_line(const ClusterFigures& figures) {
@@ -120,10 +114,10 @@ AnswerLine quorum_loss_line(const ClusterFigures& figures) {
   const Metric* often = figures.find(named::quorum_per_year);
   if (often == nullptr) return line;
   if (!often->value) {
-    if (often->high) line.words = "none seen; at most " + frequency_words(*often->high) + " (95 % bound)";
+    if (often->high) line.words = "none seen; at most " + frequency_said(*often->high) + " (95 % bound)";
     return line;
   }
-  line.words = frequency_words(*often->value);
+  line.words = frequency_said(*often->value);
   if (*often->value <= 0) return line;
   if (has_wide_interval(*often)) line.words += " (95 % interval " + significant(*often->low, 2) + " to " + significant(*often->high, 2) + " a year)";
   // The method for rare events reports no mean.
@@ -142,29 +136,14 @@ AnswerLine layout_line(const ClusterFigures& figures) {
   return line;
 }
 
-AnswerLine failover_line(const ClusterFigures& figures) {
-  AnswerLine line{.figure = "Failover", .words = {}};
-  const auto unplanned = figures.value(named::failover_unplanned), planned = figures.value(named::failover_planned);
-  // Quick handovers would hide how long a crash takes.
-  const bool has_handovers = unplanned && planned && *planned < *unplanned / 2;
-  if (const auto mean = figures.value(named::failover_mean)) line.words = time_said(*mean) + " on average";
-  if (has_handovers) line.words = time_said(*unplanned) + " after a fault, " + time_said(*planned) + " if planned";
-  if (const auto p99 = figures.value(named::failover_p99)) line.words += (line.words.empty() ? "p99 " : ", p99 ") + time_said(*p99);
-  if (const Metric* p99 = figures.find(named::failover_p99); p99 != nullptr && p99->value && has_wide_interval(*p99))
-    line.words += " (95 % interval " + time_range(p99->low.value_or(0), p99->high.value_or(0), p99->value.value_or(0)) + ')';
-  return line;
-}
-
-AnswerLine throughput_line(const ClusterFigures& figures) { return throughput_line(figures, "zone", "region"); }
-
-AnswerLine throughput_line(const ClusterFigures& figures, const char* zone, const char* region, Limits limits) {
+AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
   const bool says_all = limits == Limits::said;
   AnswerLine line{.figure = "Throughput", .words = {}};
   const auto healthy = figures.value(named::throughput_healthy);
   if (!healthy) return line;
   const double demand = figures.cluster.demand_per_s;
   line.words = throughput_said(*healthy, figures.cluster.commands);
-  const auto left = throughput_left(figures, zone, region);
+  const auto left = throughput_left(figures);
   if (left && left->stopped.empty()) {
     const std::string number = rate_number(left->per_s);
     line.words += ", " + (number == rate_number(*healthy) ? "also" : number == "0" ? "none" : number) + " after a " + left->place + " fails";
@@ -174,8 +153,13 @@ AnswerLine throughput_line(const ClusterFigures& figures, const char* zone, cons
   if (const auto& limit = figures.find(named::throughput_healthy)->binding; says_all && limit && limit->resource == workload::Resource::secondary_storage)
     line.words += "; limited by the secondary storage" + (limit->place.empty() ? "" : " of " + limit->place);
   if (demand > 0)
-    line.words += "; " + rate_number(demand) + " needed" + (says_all && figures.cluster.is_task_assumed ? ", assuming one task each" : "");
+    line.words += "; " + rate_number(demand) + " needed" + (figures.cluster.is_load_assumed ? " (assumed)" : "") +
+                  (says_all && figures.cluster.is_task_assumed ? ", assuming one task each" : "");
   if (left && !left->stopped.empty()) line.words += "; after a " + left->place + " fails, " + left->stopped;
+  if (const Metric* carried = figures.find(named::throughput_healthy); !says_all && is_beyond_measured(*carried, *figures.metrics).value_or(false)) {
+    const double measured = measured_for(*carried, *figures.metrics).value_or(0);
+    line.words += measured > 0 ? "; untested above " + rate_said(measured) : "; untested";
+  }
   if ((left ? left->per_s : *healthy) < demand) line.mark = AnswerLine::Mark::bad;
   return line;
 }
@@ -183,7 +167,7 @@ AnswerLine throughput_line(const ClusterFigures& figures, const char* zone, cons
 AnswerLine latency_line(const ClusterFigures& figures) {
   const Metric* latency = figures.find(named::latency_p99);
   if (latency != nullptr && !latency->value) return {.figure = "Latency", .words = "overloaded", .mark = AnswerLine::Mark::bad};
-  return {.figure = "Latency", .words = latency == nullptr ? std::string() : "p99 " + time_said(*latency->value)};
+  return {.figure = "Latency", .words = latency == nullptr ? std::string() : time_said(*latency->value) + " (p99)"};
 }
 
 AnswerLine extrapolation_line(const ClusterFigures& figures) {
@@ -221,20 +205,28 @@ std::string lost_work_said(double seconds) {
   return seconds <= 0 ? "no data lost" : std::isfinite(seconds) ? "up to " + time_said(seconds) + " of data lost" : "all data lost";
 }
 
-std::string objectives_said(const Disaster& disaster) {
-  const std::string lost = !std::isfinite(disaster.loses_s) ? "all data lost" : disaster.loses_s > 0 ? "RPO " + time_said(disaster.loses_s) : "RPO 0";
-  return (disaster.takes_s ? "RTO " + time_said(*disaster.takes_s) : "RTO not known") + ", " + lost;
+AnswerLine zone_takes_line(const ClusterFigures& figures) {
+  const std::optional<SurvivedFailures>& survives = figures.cluster.survives;
+  if (!survives || !survives->zone) return {};
+  std::vector<std::string> all;
+  if (figures.cluster.has_fragile_storage) all.emplace_back("the secondary storage");
+  const std::vector<std::string>& functions = survives->zone_takes;
+  if (!functions.empty()) all.push_back(function_called(functions.front()));
+  if (functions.size() > 1) all.push_back(number_of(functions.size() - 1, "other function", "other functions"));
+  return {capitalized(figures.places.zone) + " stops", listed(all)};
 }
 
-std::string place_said(const Disaster& disaster, const char* zone, const char* region) {
-  return disaster.is_mixed ? std::string(zone) + " or " + region : disaster.is_region ? region : zone;
-}
-
-AnswerLine recovery_line(const ClusterFigures& figures, const char* zone, const char* region) {
+AnswerLine recovery_line(const ClusterFigures& figures) {
+  const char *zone = figures.places.zone, *region = figures.places.region;
   const auto& [destruction, outage, deletion] = figures.cluster.disasters;
   if (!destruction) return {};
-  const auto place = [&](const Disaster& one) { return "a " + place_said(one, zone, region); };
-  std::string words = objectives_said(*destruction) + " if " + place(*destruction) + " is destroyed";
+  const auto place = [&](const Disaster& one) { return "a " + (one.is_mixed ? std::string(zone) + " or " + region : one.is_region ? region : zone); };
+  const double loses_s = destruction->loses_s;
+  std::string words = (destruction->takes_s ? "RTO " + time_said(*destruction->takes_s) : "RTO not known") + ", " +
+                      (!std::isfinite(loses_s) ? "all data lost"
+                       : loses_s > 0           ? "RPO " + time_said(loses_s)
+                                               : "RPO 0") +
+                      " if " + place(*destruction) + " is destroyed";
   std::vector<std::string> others;
   if (outage && outage->takes_s) others.push_back("an outage of " + place(*outage) + " takes " + time_said(*outage->takes_s));
   if (deletion && deletion->takes_s)
@@ -255,28 +247,16 @@ bool requires_recovery(const std::vector<Expectation>& requirements) {
 AnswerLine data_loss_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Data loss", .words = {}};
   const Metric* lost = figures.find(named::data_loss);
-  const double site_losses = figures.cluster.site_losses_per_year;
   if (lost == nullptr) {
-    if (site_losses <= 0 && figures.cluster.brokers > 0 && !figures.cluster.may_lose_data)
-      line.words = "none: no failure in this model empties a disk";
-    return line;
+    if (figures.cluster.brokers > 0) line.words = figures.cluster.may_lose_data ? "not known" : "none in the model: no failure empties a disk";
+  } else if (!lost->value) {
+    if (lost->high) line.words = "at most " + frequency_said(*lost->high) + " (none was seen)";
+  } else {
+    const bool may_be_more = lost->high && !lost->detail.empty();
+    line.words = frequency_said(*lost->value) + (may_be_more        ? "; at worst " + frequency_said(*lost->high)
+                                                 : *lost->value > 0 ? ", from all causes"
+                                                                    : "");
   }
-  if (lost->high && !lost->detail.empty()) {
-    line.words = "at most a " + yearly_chance(*lost->high) + " (" + lost->detail + ')';
-    return line;
-  }
-  const double per_year = lost->value.value_or(0);
-  const double said_elsewhere = site_losses + (figures.cluster.unsynced ? figures.cluster.unsynced->per_year : 0);
-  if (site_losses > 0 && per_year < 2 * said_elsewhere) return line;
-  if (per_year >= 1) line.mark = AnswerLine::Mark::bad;
-  if (per_year > 0)
-    line.words = (per_year >= 1 ? once_in(per_year) : yearly_chance(per_year)) + (site_losses > 0 ? ", from all causes" : "");
-  else if (lost->high > 0)
-    line.words = "none seen; at most a " + yearly_chance(*lost->high);
-  else if (lost->high)
-    line.words = "none";
-  if (const auto restore = figures.value("rto.backup"); restore && !line.words.empty())
-    line.words += "; " + time_said(*restore) + " on average to restore a backup";
   return line;
 }
 

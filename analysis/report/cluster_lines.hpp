@@ -11,11 +11,19 @@
 
 namespace nines::analysis {
 
+// What a design's places are called.
+struct PlaceWords {
+  const char* zone = "zone";
+  const char* region = "region";
+};
+inline constexpr PlaceWords own_places{"hall", "site"};  // In the user's own data centres.
+
 // The metrics of one cluster, among those of a whole answer.
 struct ClusterFigures {
   const Metrics* metrics = nullptr;
   std::string prefix;  // "orders."; empty if the answer has only one cluster.
   Subject::Cluster cluster{};
+  PlaceWords places{};
 
   const Metric* find(std::string_view name) const { return analysis::find(*metrics, prefix + std::string(name)); }
   std::optional<double> value(std::string_view name) const {
@@ -29,32 +37,30 @@ AnswerLine availability_line(const ClusterFigures& figures);               // "9
 AnswerLine requests_line(const ClusterFigures& figures);                   // "99.991 % succeed at the first attempt"
 AnswerLine availability_and_requests_line(const ClusterFigures& figures);  // Both in one line.
 AnswerLine quorum_loss_line(const ClusterFigures& figures);                // "0.9 a year, 46 min on average"
-// "any zone; 1 broker, none during an upgrade", with these words for places. Empty if it is not known.
-std::string survives_said(const ClusterFigures& figures, const char* zone = "zone", const char* region = "region");
-AnswerLine survives_line(const ClusterFigures& figures);
-AnswerLine layout_line(const ClusterFigures& figures);      // Empty unless the layout needs pinning or is the scheduler's.
-AnswerLine failover_line(const ClusterFigures& figures);    // "3.7 s on average, p99 7.6 s"
-AnswerLine throughput_line(const ClusterFigures& figures);  // "268 instances/s, 240 after a zone fails; 100 needed"
-enum class Limits : std::uint8_t { said, unsaid };          // What limits the throughput, and what it assumes.
-// With other words for these places.
-AnswerLine throughput_line(const ClusterFigures& figures, const char* zone, const char* region, Limits limits = Limits::said);
-AnswerLine latency_line(const ClusterFigures& figures);  // "p99 51 ms"
+AnswerLine layout_line(const ClusterFigures& figures);                     // Empty unless the layout needs pinning or is the scheduler's.
+enum class Limits : std::uint8_t { said, unsaid };                         // What limits the throughput, and what it assumes.
+// "268 instances/s, 240 after a zone fails; 100 needed"
+AnswerLine throughput_line(const ClusterFigures& figures, Limits limits = Limits::said);
+AnswerLine latency_line(const ClusterFigures& figures);  // "51 ms (p99)"
+// What stops with a zone although the quorums remain: "the secondary storage and login".
+AnswerLine zone_takes_line(const ClusterFigures& figures);
 AnswerLine extrapolation_line(const ClusterFigures& figures);
 AnswerLine site_loss_line(const ClusterFigures& figures);  // "once in 500 years: all data lost (no backup), 4 days to recover"
-// "RTO 38 min and RPO 5 min if a region is destroyed; not covered: ...", with these words for places.
-AnswerLine recovery_line(const ClusterFigures& figures, const char* zone = "zone", const char* region = "region");
-std::string place_said(const Disaster& disaster, const char* zone = "zone", const char* region = "region");
-std::string objectives_said(const Disaster& disaster);  // "RTO 38 min, RPO 5 min"
-std::string lost_work_said(double seconds);             // "up to 5 min of data lost"; infinite: "all data lost".
+// "RTO 38 min and RPO 5 min if a region is destroyed; not covered: ...".
+AnswerLine recovery_line(const ClusterFigures& figures);
+std::string lost_work_said(double seconds);  // "up to 5 min of data lost"; infinite: "all data lost".
 // Whether the requirements name an RTO or an RPO. Answers then have recovery_line() in place of site_loss_line().
 bool requires_recovery(const std::vector<Expectation>& requirements);
 
-// Losses of acknowledged writes. If the whole site can be lost, the line has words only if other losses are more frequent.
+// Losses of acknowledged writes: "once in 270 years, from all causes".
 AnswerLine data_loss_line(const ClusterFigures& figures);
 AnswerLine causes_line(const ClusterFigures& figures, std::size_t most_causes);  // "major operator errors 23 %, lost regions 21 %"
 
-std::string service_level_words(double level, double missed_share);  // "99.95 % is met in 49 of 50 months"
+std::string service_level_words(double level, double missed_share);  // "99.95 % in 98 % of the months"
 std::string recovery_words(double seconds);                          // "4 days to recover"
+
+std::string frequency_said(double per_year);                                   // "0.88 a year", "once in 40 years"
+std::string tolerated_said(double failures, const Subject::Cluster& cluster);  // "1 failed broker"
 
 // Appends the line if it has words.
 void add_line(AnswerLine line, std::vector<AnswerLine>& lines);

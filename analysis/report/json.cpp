@@ -7,6 +7,7 @@
 #include "analysis/report/sheets.hpp"
 #include "analysis/report/short_answer.hpp"
 #include "analysis/stats/metric_json.hpp"
+#include "analysis/report/scorecard/views.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -29,7 +30,11 @@ Json verdict_json(const DesignVerdict& verdict) {
     if (line.metric.empty()) continue;
     one.update(Json{{"metric", line.metric}, {"limit", line.limit}, {"value", json_number<Json>(line.value)}});
   }
-  return {{"kind", key_of(verdict.kind)}, {"text", verdict_said(verdict)}, {"missed", missed}, {"obstacles", json_of<Json>(verdict.obstacles)}};
+  return {{"kind", key_of(verdict.kind)},
+          {"text", verdict_said(verdict)},
+          {"missed", missed},
+          {"obstacles", json_of<Json>(verdict.obstacles)},
+          {"requirements", verdict.requirements}};
 }
 
 Json table_json(const AnswerTable& table) {
@@ -37,6 +42,22 @@ Json table_json(const AnswerTable& table) {
   for (const AnswerTable::Heading& heading : table.headings)
     headings.push_back({{"title", heading.title}, {"unit", heading.unit}, {"align", heading.align == AnswerTable::Align::right ? "right" : "left"}});
   return {{"headings", headings}, {"rows", table.rows}, {"keys", table.keys}, {"notes", table.notes}};
+}
+
+Json sheet_json(const Sheet& sheet) {
+  Json units = Json::object(), rows = Json::array();
+  for (const Column& column : sheet.columns)
+    if (!column.unit.empty()) units[column.key] = column.unit;
+  for (const auto& row : sheet.rows) {
+    Json object = Json::object();
+    for (std::size_t c = 0; c < row.size(); ++c) {
+      const Cell& cell = row[c];
+      const bool is_number = cell.value && std::isfinite(*cell.value);
+      object[sheet.columns[c].key] = is_number ? Json(*cell.value) : sheet.columns[c].unit.empty() ? Json(cell.text) : Json(nullptr);
+    }
+    rows.push_back(std::move(object));
+  }
+  return {{"title", sheet.title}, {"method", sheet.method}, {"units", units}, {"rows", rows}, {"notes", sheet.notes}};
 }
 
 Json cluster_json(const Subject::Cluster& cluster) {
@@ -83,6 +104,7 @@ std::string json(const Report& report) {
     out["expect"].push_back({{"text", expectation.text}, {"verdict", word(expectation.verdict)}, {"because", expectation.because}});
   }
   out["design_verdict"] = verdict_json(verdict_of(report));
+  out["scorecard"] = sheet_json(scorecard_sheet(scorecard_of({&report.metrics, verdict_of(report), &report.subject})));
   // Names come from the user's file: what is not UTF-8 in them is replaced, not thrown.
   return out.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
@@ -102,26 +124,14 @@ std::string json(const Book& book) {
     Json& parts = all["answer_parts"] = {{"alarms", book.answer.alarms}, {"sentences", book.answer.sentences}, {"lines", Json::array()}};
     for (const AnswerLine& line : book.answer.lines) parts["lines"].push_back({{"figure", line.figure}, {"words", line.words}});
     if (!book.answer.table.rows.empty()) parts["table"] = table_json(book.answer.table);
+    if (!book.answer.losses.rows.empty()) parts["losses"] = table_json(book.answer.losses);
   }
   for (const Book::Design& design : book.designs) {
     all["evaluations"].push_back({{"name", design.name}, {"alarms", json_of<Json>(design.alarms)}, {"metrics", json_of<Json>(design.metrics)}});
     if (design.verdict) all["evaluations"].back()["design_verdict"] = verdict_json(*design.verdict);
+    all["evaluations"].back()["scorecard"] = sheet_json(scorecard_sheet(scorecard_of({&design.metrics, design.verdict.value_or(DesignVerdict{})})));
   }
-  for (const Sheet& sheet : book.sheets) {
-    Json units = Json::object(), rows = Json::array();
-    for (const Column& column : sheet.columns)
-      if (!column.unit.empty()) units[column.key] = column.unit;
-    for (const auto& row : sheet.rows) {
-      Json object = Json::object();
-      for (std::size_t c = 0; c < row.size(); ++c) {
-        const Cell& cell = row[c];
-        const bool is_number = cell.value && std::isfinite(*cell.value);
-        object[sheet.columns[c].key] = is_number ? Json(*cell.value) : sheet.columns[c].unit.empty() ? Json(cell.text) : Json(nullptr);
-      }
-      rows.push_back(std::move(object));
-    }
-    all[sheet.key] = Json{{"title", sheet.title}, {"method", sheet.method}, {"units", units}, {"rows", rows}, {"notes", sheet.notes}};
-  }
+  for (const Sheet& sheet : book.sheets) all[sheet.key] = sheet_json(sheet);
   return all.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
 

@@ -161,6 +161,7 @@ std::vector<Chapter> chapters(const Report& report) {
         continue;
       }
       if (name.starts_with("capability.") && name.find(".share.") != std::string_view::npos) continue;  // The capability names its causes.
+      if (name.starts_with("loss.")) continue;  // The scorecard shows them, and impact.* has their limits and methods.
       // Programs get every reason, people a shorter table. That no time is enough for an answer is one to know.
       if (!metric.value && metric.bound() == Bound::none && !name.starts_with("latency.")) continue;
       const MetricSection section = section_of(name);

@@ -73,6 +73,8 @@ struct Subject {
     bool is_history_unknown = false;  // A restore begins with a secondary storage whose size the scenario does not give.
     bool has_lone_optimize = false;   // It runs in one of several regions, and a failover does not move it.
     std::optional<SurvivedFailures> survives{};
+    bool is_keep_alive_assumed = false;  // No source says when its clients leave a silent server.
+    bool is_load_assumed = false;        // It was imported from files that name none.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

@@ -15,6 +15,7 @@
 #include "analysis/report/product_lines.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
+#include "analysis/report/scorecard/views.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -42,20 +43,12 @@ class Writer {
   }
 
   ShortAnswer write() {
-    if (!begin()) return std::move(answer_);
+    if (!begin(ScoreDetail::whole)) return std::move(answer_);
     add_all_clusters();
-    add_each([&](const ClusterFigures& figures) { return availability(figures); });
-    const std::size_t before_requests = answer_.lines.size();
-    add_each([&](const ClusterFigures& figures) { return requests(figures); });
-    const bool has_requests = answer_.lines.size() > before_requests;
     add_each([&](const ClusterFigures& figures) { return asked_level(figures); });
     add_each([&](const ClusterFigures& figures) { return promised_level(figures); });
-    add_each(survives_line);
-    if (!subject_.nothing_fails) add_each(quorum_loss_line);
-    for (const auto line : {failover_line, throughput_line, latency_line}) add_each(line);
-    if (!subject_.price.empty()) answer_.lines.push_back({"Cost", plain(subject_.price + ' ' + subject_.price_of)});
-    add_disasters();
-    for (const auto line : {data_loss_line, power_loss_line}) add_each(line);
+    if (requires_recovery(report_.expectations)) add_each(recovery_line);
+    for (const auto line : {power_loss_line, zone_takes_line}) add_each(line);
     add_weakest_function();
     const std::size_t before_design = answer_.lines.size();
     for (const auto line : {layout_line, unsealing_line}) add_each(line);
@@ -66,50 +59,26 @@ class Writer {
     }
     add_each(evidence_line);
     add_each(extrapolation_line);
-    if (!has_requests) add_clients(subject_, answer_);
-    for (const Expectation& expected : report_.expectations)
-      if (expected.verdict == Verdict::passed) answer_.lines.push_back({"✓", plain(expected.text), AnswerLine::Mark::good});
-    if (const DesignVerdict verdict = verdict_of(report_); verdict.missed.size() < verdict.requirements && !verdict.obstacles.empty())
-      answer_.lines.push_back({"✗", verdict.kind == DesignVerdict::Kind::unsupported ? "the design is not supported: see above" : "the design cannot work: see above",
-                               AnswerLine::Mark::bad});
+    add_clients(subject_, answer_);
     return std::move(answer_);
   }
 
   ShortAnswer write_brief(std::vector<std::string> next) {
     using enum BriefLines::Need;
     answer_.next = std::move(next);
-    if (!begin()) return std::move(answer_);
+    if (!begin(ScoreDetail::brief)) return std::move(answer_);
     BriefLines brief;
     const auto keep = [&](BriefLines::Need need) {
       for (AnswerLine& line : std::exchange(answer_.lines, {})) brief.add(std::move(line), need);
     };
-    const AnswerLine verdict = verdict_line(verdict_of(report_), report_.expectations, [](const Expectation& line) { return plain(line.text); });
-    const AnswerLine cost{"Cost", subject_.price.empty() ? "" : plain(subject_.price + " a month" + subject_.price_lacks)};
-    // Without requirements, the availability is the verdict.
-    if (!verdict.words.empty()) answer_.lines = {verdict, cost};
     add_all_clusters();
-    add_each([&](const ClusterFigures& figures) { return availability(figures); });
-    if (verdict.words.empty()) answer_.lines.push_back(cost);
     add_each([&](const ClusterFigures& figures) { return asked_level(figures); });
-    add_each(survives_line);
-    keep(always);
-    if (!subject_.nothing_fails) add_each(quorum_loss_line);
-    keep(important);
-    add_each(failover_line);
-    keep(useful);
-    add_each([](const ClusterFigures& figures) { return brief_throughput_line(figures); });
-    add_each([](const ClusterFigures& figures) {
-      const AnswerLine line = latency_line(figures);
-      return line.mark == AnswerLine::Mark::bad ? line : AnswerLine{};
-    });
-    keep(always);
-    add_weakest_function();
-    keep(important);
-    add_disasters();
     add_each(power_loss_line);
     keep(always);
-    for (const auto line : {data_loss_line, unsealing_line}) add_each(line);
+    for (const auto line : {zone_takes_line, unsealing_line}) add_each(line);
     keep(important);
+    add_weakest_function();
+    keep(useful);
     brief.add(assumed_line(assumptions_of(most_assumed(), subject_)));
     // The limit is that of one cluster.
     brief.fit_into(answer_, clusters_.size() * most_lines_of_a_run);
@@ -117,8 +86,8 @@ class Writer {
   }
 
  private:
-  // Adds the title and the alarms. False if there are no figures.
-  bool begin() {
+  // Adds the title, the alarms and the scorecard. False if there are no figures.
+  bool begin(ScoreDetail detail) {
     answer_.title = title_of(report_.provenance.scenario, subject_);
     answer_.alarms = report_.alarms;
     if (report_.metrics.empty()) {
@@ -127,11 +96,28 @@ class Writer {
     }
     add_load_alarms();
     add_failed();
+    std::vector<NamedScorecard> cards;
+    for (const ClusterFigures& figures : clusters_) cards.push_back({figures.cluster.name, scorecard(figures, detail)});
+    answer_.lines = score_lines(cards, detail);
+    answer_.losses = loss_table(cards, detail);
     return true;
   }
 
-  void add_disasters() {
-    add_each([&](const ClusterFigures& figures) { return requires_recovery(report_.expectations) ? recovery_line(figures) : site_loss_line(figures); });
+  Scorecard scorecard(const ClusterFigures& figures, ScoreDetail detail) const {
+    const DesignVerdict verdict = verdict_of(report_);
+    Scorecard card = scorecard_of({&report_.metrics, verdict, &subject_, has_several() ? figures.cluster.name : ""});
+    for (Score& score : card) {
+      const std::string& metric = score.row->metric;
+      if (score.row->is_verdict())
+        score.words = verdict_words(verdict, report_.expectations, [](const Expectation& line) { return plain(line.text); });
+      if (metric == named::uptime_all && score.words == score.row->absent && report_.provenance.replications == 0)
+        score.words += " yet: no replication has finished";
+      if (detail == ScoreDetail::brief || !score.is_known) continue;
+      // A brief answer has these details under "Assumed", or leaves them to `nines cost`.
+      if (metric == named::cost_month && !subject_.price.empty()) score.words = plain(subject_.price + ' ' + subject_.price_of);
+      if (metric == named::throughput_healthy) score.words = throughput_line(figures).words;
+    }
+    return card;
   }
 
   bool has_several() const { return clusters_.size() > 1; }
@@ -175,36 +161,31 @@ class Writer {
     }
   }
 
-  AnswerLine availability(const ClusterFigures& figures) const {
-    AnswerLine line = availability_line(figures);
-    const bool has_uptime = figures.find(named::uptime_all) != nullptr;
-    if (has_uptime && subject_.nothing_fails) return {line.figure, availability_said(Metric{})};
-    if (!has_uptime && figures.find(named::quorum_fraction) == nullptr && report_.provenance.replications == 0)
-      line.words = "not known yet: no replication has finished";
-    return line;
-  }
-
-  // The line also says where the clients are, if that makes a difference.
-  AnswerLine requests(const ClusterFigures& figures) const {
-    if (subject_.nothing_fails && !figures.value(named::requests_succeeded)) return {};
-    AnswerLine line = requests_line(figures);
-    if (!line.words.empty() && subject_.clients != Subject::Clients::anywhere)
-      line.words = availability_said(*figures.find(named::requests_succeeded)) + " succeed, from " + clients_place(subject_) + " (topology.clients)";
-    return line;
-  }
-
+  // An SLO is about requests. Only if they meet it do the months of the availability matter.
   AnswerLine asked_level(const ClusterFigures& figures) const {
+    using enum AnswerLine::Mark;
     const std::optional<double> asked = subject_.asked_level, missed = figures.value(named::missed_month);
-    if (!asked || !missed || asked == figures.value(named::uptime_promise)) return {};
-    return {"SLA", service_level_words(*asked, *missed) + " (the level that you asked about)", *missed > 0.05 ? AnswerLine::Mark::bad : AnswerLine::Mark::none};
+    const Metric* served = figures.find(named::requests_succeeded);
+    if (!asked) return {};
+    const std::string level = level_text(*asked), months = missed ? "availability reaches " + service_level_words(*asked, *missed) : "";
+    if (served == nullptr || !has_figure(*served)) return {"SLO", "? undecided: the requests are not known" + (missed ? "; " + months : ""), open};
+    if (served->high.value_or(1) < *asked)
+      return {
+          "SLO",
+          "✗ not met: requests fail " + said((1 - served->value.value_or(*served->high)) / (1 - *asked)) + " times as often as " + level + " allows", bad};
+    if (served->low.value_or(0) < *asked) return {"SLO", "? undecided: the 95 % interval of the requests includes " + level, open};
+    if (missed > 0.05) return {"SLO", "✗ not met: " + months, bad};
+    return {"SLO", "✓ met by the requests" + (missed ? "; " + months : ""), good};
   }
 
   AnswerLine promised_level(const ClusterFigures& figures) const {
     const std::optional<double> level = figures.value(named::uptime_promise), missed = figures.value(named::uptime_promise_missed);
     if (!level || !missed) return {};
-    if (figures.find(named::uptime_promise)->low >= *level) return {"SLA", service_level_words(*level, *missed)};
-    if (has_few_years()) return {"SLA", "perhaps " + level_text(*level) + ": too few years were simulated to be sure"};
-    return {"SLA", service_level_words(*level, *missed) + " (not certain)"};
+    const bool is_certain = figures.find(named::uptime_promise)->low >= *level;
+    if (!is_certain && has_few_years()) return {"SLA", "perhaps " + level_text(*level) + ": too few years were simulated to be sure"};
+    const bool do_requests_miss = figures.value(named::requests_succeeded).value_or(1) < *level;
+    return {"SLA", "availability reaches " + service_level_words(*level, *missed) + (is_certain ? "" : " (not certain)") +
+                       (do_requests_miss ? ", but the requests do not" : "")};
   }
 
   static std::string uptime_of_capability(std::string_view name) { return "capability." + std::string(name) + ".uptime"; }

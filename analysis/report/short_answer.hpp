@@ -29,7 +29,9 @@ struct ShortAnswer {
   std::vector<std::string> sentences;  // The answer.
   std::vector<AnswerLine> lines;
   std::vector<std::string> next;  // What to type next, for what.
-  AnswerTable table{};            // Printed below the lines.
+  AnswerTable table{};            // Printed below the lines and the losses.
+  AnswerTable losses{};           // What each loss does to one design.
+  bool is_compact = false;        // A terminal gets no blank lines after the title and before `next`.
 };
 
 ShortAnswer short_answer(const Report& report);  // With all of its lines; a terminal shows fewer.

@@ -79,7 +79,7 @@ std::string misses_said(const std::vector<Expectation>& lines, Verdict verdict) 
   for (const Expectation& line : lines) {
     // No load is carried during downtime, so that line would only repeat the other one.
     if (line.verdict != verdict || (line.metric == named::demand_met && std::any_of(lines.begin(), lines.end(), misses_uptime))) continue;
-    const std::string by = shortfall_said(line);
+    const std::string by = line.metric == named::demand_met ? "" : shortfall_said(line);
     all.push_back(requirement_said(line) + (by.empty() ? "" : " by " + by));
   }
   return all.empty() ? "" : (verdict == Verdict::failed ? "It misses " : "It may miss ") + listed(all) + '.';
@@ -158,6 +158,7 @@ std::string requirement_said(const Expectation& line) {
   if (line.metric == named::zones && is_lower && !is_strict) return "the minimum of " + limit_said(line) + " zones";
   const std::size_t own = line.text.find(line.metric);
   const std::string cluster = own > 0 && own < at && line.text[own - 1] == '.' ? " for " + line.text.substr(0, own - 1) : "";
+  if (line.metric == named::demand_met && is_lower) return "the target of carrying the load " + limit_said(line) + " of the time" + cluster;
   return measure_called(line.metric) + bound + limit_said(line) + cluster;
 }
 
@@ -178,7 +179,7 @@ std::string shortfall_said(const Expectation& line) {
     case Quantity::minutes_per_year: return time_said(60 * by) + " a year";
     case Quantity::duration: return time_said(by);
     case Quantity::rate: return rate_said(by);
-    case Quantity::per_year: return said(by) + " a year";
+    case Quantity::per_year: return by < 0.1 ? "" : said(by) + " a year";
     case Quantity::money: return said(by) + " a month";
     case Quantity::nines:
     case Quantity::count: return said(by);
@@ -189,8 +190,13 @@ std::string shortfall_said(const Expectation& line) {
   return said(100 * by) + " percentage points";
 }
 
+std::string verdict_text(const DesignVerdict& verdict) {
+  static constexpr std::array texts{"✓ met", "? undecided", "✗ not met", "✗ not supported", "✗ cannot work"};
+  return verdict.is_met() && verdict.requirements == 0 ? "nothing is expected" : texts.at(static_cast<std::size_t>(verdict.kind));
+}
+
 std::string verdict_said(const DesignVerdict& verdict) {
-  if (verdict.is_met()) return verdict.requirements > 0 ? "It meets every requirement." : "It works as described.";
+  if (verdict.is_met()) return verdict.requirements > 0 ? "It meets every requirement." : "Nothing is expected of it.";
   std::string words;
   const auto add = [&](const std::string& sentence) { words += (words.empty() || sentence.empty() ? "" : " ") + sentence; };
   for (const Alarm& alarm : verdict.obstacles)

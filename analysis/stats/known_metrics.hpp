@@ -31,6 +31,7 @@ inline constexpr const char* missed_year = "budget.exhausted_year";
 inline constexpr const char* quorum_fraction = "quorum_loss.cluster.fraction";
 inline constexpr const char* quorum_per_year = "quorum_loss.cluster.per_year";
 inline constexpr const char* survives_zone = "layout.survives_zone";
+inline constexpr const char* tolerated = "layout.tolerated_failures";
 inline constexpr const char* zones = "layout.zones";
 inline constexpr const char* regions_outside = "layout.regions_outside";
 inline constexpr const char* recommended_size = "machine.recommended";
@@ -79,6 +80,7 @@ enum class MetricPart : std::uint8_t {
   bill,
   capacity,      // Throughput and latency, by the bottleneck law.
   durability,    // Lost data and recovery times.
+  impact,        // What single faults do to clients.
   layout,        // Whether the placement of brokers and replicas survives a zone.
   availability,  // Uptime, quorum losses, failovers and capabilities.
   causes,        // Shares of the downtime, the level that can be promised, and error budgets.

@@ -107,7 +107,6 @@ TimeRange Recoveries::election(int priorities_lost) const {
   return time + TimeRange{start, start, start};
 }
 
-// From the beginning of a fault that costs the quorum until its brokers have started.
 world::Cases Recoveries::until_started(const failure::Mode& mode, const world::Consequence& hit) const {
   const failure::StartTable::Entry* entry = starts_ ? starts_->find(hit.element, mode.effect) : nullptr;
   if (entry == nullptr) return world::repair_cases(mode);
@@ -117,7 +116,7 @@ world::Cases Recoveries::until_started(const failure::Mode& mode, const world::C
   return world::repair_cases(unsealed) + world::start_cases(entry->steps);
 }
 
-// From then until writes are accepted.
+// From the start of the brokers until writes are accepted.
 TimeRange Recoveries::restart(const failure::Mode& mode, const world::Consequence& hit) const {
   TimeRange time{election(0).value, 0, election(hit.partitions.priorities_lost).high};
   if (mode.effect == failure::Effect::pause) time.value = 0;
@@ -200,24 +199,28 @@ std::optional<Recovery> Recoveries::after(const failure::Mode& mode) const {
   std::erase_if(hits, [](const world::Consequence& hit) { return hit.is_grown; });
   if (hits.empty()) return Recovery{.time = RecoveryTime{}};
   const auto harm = [&](const world::Consequence& hit) { return std::make_tuple(hit.by, hit.lost, hit.partitions.priorities_lost); };
-  const world::Consequence& worst = *std::max_element(hits.begin(), hits.end(), [&](const auto& a, const auto& b) { return harm(a) < harm(b); });
-  Recovery recovery{.by = worst.by, .loss = worst.lost};
+  return after(mode, *std::max_element(hits.begin(), hits.end(), [&](const auto& a, const auto& b) { return harm(a) < harm(b); }));
+}
+
+std::optional<Recovery> Recoveries::after(const failure::Mode& mode, const world::Consequence& hit) const {
+  if (hit.by == Recovery::By::nothing) return Recovery{.time = RecoveryTime{}};
+  Recovery recovery{.by = hit.by, .loss = hit.lost};
   if (recovery.by == Recovery::By::last_replica && recovery.loss == Recovery::Loss::nothing)
     return Recovery{.by = recovery.by, .time = forcing()->time};
   if (recovery.by == Recovery::By::last_replica) return forcing();
   if (recovery.loss == Recovery::Loss::last_writes) recovery.lost = last_writes();
   if (recovery.by == Recovery::By::election) {
-    recovery.time = by_election(mode, worst);
+    recovery.time = by_election(mode, hit);
     return recovery;
   }
   if (recovery.by == Recovery::By::restore) {
-    const double lost_s = world::lost_work(*restore_, worst.from).mean_s;
+    const double lost_s = world::lost_work(*restore_, hit.from).mean_s;
     recovery.lost = {lost_s, lost_s, lost_s};
-    recovery.time = by_restore(world::repair_cases(mode), worst.from);
+    recovery.time = by_restore(world::repair_cases(mode), hit.from);
   } else if (recovery.by == Recovery::By::failover) {
-    add_failover(mode, worst, recovery);
+    add_failover(mode, hit, recovery);
   } else {
-    recovery.time = summary_of_cases(until_started(mode, worst), restart(mode, worst));
+    recovery.time = summary_of_cases(until_started(mode, hit), restart(mode, hit));
   }
   if (waits_for_others(mode)) {
     recovery.time.reset();

@@ -40,6 +40,10 @@ class Recoveries {
 
   // Absent for faults that only slow brokers down or hang their disks, and for rolling updates.
   std::optional<Recovery> after(const failure::Mode& mode) const;
+  // The same at a given place. The mode must be one of those for which there is a recovery.
+  std::optional<Recovery> after(const failure::Mode& mode, const world::Consequence& hit) const;
+  // From the beginning of the fault until its brokers have started.
+  world::Cases until_started(const failure::Mode& mode, const world::Consequence& hit) const;
   // Whether one fault of the mode can lose data or cause a failover. Much faster than after().
   bool is_disaster(const failure::Mode& mode) const;
   // From a loss of data until the restored cluster accepts writes, over all causes. Absent without backups, or if it cannot be calculated.
@@ -52,7 +56,6 @@ class Recoveries {
  private:
   TimeRange last_writes() const;
   TimeRange election(int priorities_lost) const;
-  world::Cases until_started(const failure::Mode& mode, const world::Consequence& hit) const;
   TimeRange restart(const failure::Mode& mode, const world::Consequence& hit) const;
   TimeRange interruptions(double loading_s) const;
   RecoveryTime by_election(const failure::Mode& mode, const world::Consequence& hit) const;

@@ -235,21 +235,29 @@ class Ways {
 
 }  // namespace
 
-std::vector<FailedCommands> failed_commands(const Plan& plan, std::span<const Change> changes, const Record& record, std::span<const services::Barrier> barriers) {
-  const services::Services& services = plan.options.services;
-  std::vector<FailedCommands> all;
-  std::uint32_t first = 0;
-  for (std::size_t c = 0; c < services.clients.size(); ++c) {
-    std::vector<Obstacle> obstacles = Ways(plan, record, c, first).obstacles(changes);
-    for (const services::Barrier& barrier : barriers) {
-      const services::Capability& needed = services.capabilities[barrier.capability];
-      if (needed.cluster == c)
-        obstacles.push_back({Kind::barrier, barrier.start, barrier.end, needed.load_share * barrier.first, needed.load_share * barrier.last, barrier.mode});
-    }
-    const std::size_t partitions = plan.options.clusters[c].partitions.size();
-    add_failed_commands(obstacles, services.clients[c].rules, static_cast<std::uint16_t>(c), partitions, Instant{} + record.horizon, all);
-    first += static_cast<std::uint32_t>(partitions);
+std::vector<Obstacle> obstacles_of(const Plan& plan, std::size_t cluster, std::span<const Change> changes, const Record& record,
+                                   std::span<const services::Barrier> barriers) {
+  std::vector<Obstacle> obstacles = Ways(plan, record, cluster, first_partition_of(plan.options, cluster)).obstacles(changes);
+  for (const services::Barrier& barrier : barriers) {
+    const services::Capability& needed = plan.options.services.capabilities[barrier.capability];
+    if (needed.cluster == cluster)
+      obstacles.push_back({Kind::barrier, barrier.start, barrier.end, needed.load_share * barrier.first, needed.load_share * barrier.last, barrier.mode});
   }
+  return obstacles;
+}
+
+std::uint32_t first_partition_of(const Options& options, std::size_t cluster) {
+  std::size_t first = 0;
+  for (std::size_t c = 0; c < cluster; ++c) first += options.clusters[c].partitions.size();
+  return static_cast<std::uint32_t>(first);
+}
+
+std::vector<FailedCommands> failed_commands(const Plan& plan, std::span<const Change> changes, const Record& record, std::span<const services::Barrier> barriers) {
+  const std::vector<services::Clients>& clients = plan.options.services.clients;
+  std::vector<FailedCommands> all;
+  for (std::size_t c = 0; c < clients.size(); ++c)
+    add_failed_commands(obstacles_of(plan, c, changes, record, barriers), clients[c].rules, static_cast<std::uint16_t>(c),
+                        plan.options.clusters[c].partitions.size(), Instant{} + record.horizon, all);
   return all;
 }
 

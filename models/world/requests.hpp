@@ -8,6 +8,7 @@
 #include "models/services/watch.hpp"
 #include "models/world/plan.hpp"
 #include "models/world/record.hpp"
+#include "models/world/obstacles.hpp"
 
 namespace nines::world {
 
@@ -15,5 +16,12 @@ namespace nines::world {
 // leader, or there is no leader. `changes` are the faults of the history in the order of time. Overload is left to `demand_met`.
 std::vector<FailedCommands> failed_commands(const Plan& plan, std::span<const failure::Change> changes, const Record& record,
                                             std::span<const services::Barrier> barriers);
+
+// What failed_commands() adds up for one cluster, which must have clients.
+std::vector<Obstacle> obstacles_of(const Plan& plan, std::size_t cluster, std::span<const failure::Change> changes, const Record& record,
+                                   std::span<const services::Barrier> barriers);
+
+// A record numbers the partitions of all clusters in one sequence.
+std::uint32_t first_partition_of(const Options& options, std::size_t cluster);
 
 }  // namespace nines::world

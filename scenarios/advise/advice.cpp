@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <utility>
+#include <iterator>
 
 #include <fmt/format.h>
 
@@ -24,6 +25,7 @@
 #include "scenarios/run/figures/load_study.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "sim/base/check.hpp"
+#include "analysis/report/scorecard/rows.hpp"
 
 namespace nines::scenarios {
 
@@ -225,6 +227,10 @@ bool Adviser::is_included(std::uint64_t design) const {
 }
 
 Candidate Adviser::candidate(std::uint64_t design, const Evaluation& evaluation, const Availability& available) const {
+  analysis::Metrics solved;
+  std::ranges::copy_if(available.metrics, std::back_inserter(solved), [](const analysis::Metric& metric) {
+    return analysis::is_on_scorecard(metric.name) || metric.name == analysis::named::downtime || metric.name == "quorum_loss.cluster.mean";
+  });
   return {.index = design,
           .design = choices_.design(design),
           .figures = figures_of(evaluation, choices_.cluster),
@@ -234,7 +240,8 @@ Candidate Adviser::candidate(std::uint64_t design, const Evaluation& evaluation,
           .down_error = (available.high - available.low) / 2 * minutes_a_year,
           .evaluation = std::make_shared<const Evaluation>(evaluation),
           .failed_minutes = (1 - available.succeeded) * minutes_a_year,
-          .failed_error = available.succeeded_error * minutes_a_year};
+          .failed_error = available.succeeded_error * minutes_a_year,
+          .solved = std::move(solved)};
 }
 
 Candidate Adviser::option(std::uint64_t design) {

@@ -39,6 +39,7 @@ struct Candidate {
   // The commands that fail in a year, as minutes of the whole load, and half the width of their interval. They decide which design is better.
   double failed_minutes = 0, failed_error = 0;
   analysis::DesignVerdict verdict{};  // Only of the choice and of the alternatives.
+  analysis::Metrics solved{};         // Those of its availability that a scorecard shows, without the name of the cluster.
   bool operator==(const Candidate& other) const { return index == other.index; }
 };
 

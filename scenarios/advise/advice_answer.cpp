@@ -24,6 +24,7 @@
 #include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/figures/ranking_words.hpp"
+#include "scenarios/advise/answer/advice_scorecards.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -55,16 +56,6 @@ std::string uptime_words(const Advice& advice) {
   return analysis::level_text(needs.asked_uptime()) + (needs.uptime ? " availability" : " availability is assumed to be enough");
 }
 
-void add_uptime(const Advice& advice, const analysis::ClusterFigures& figures, std::vector<AnswerLine>& lines) {
-  if (!std::isfinite(advice.choice->down_minutes)) return;
-  analysis::add_line(analysis::availability_and_requests_line(figures), lines);
-  lines.push_back({"Target", uptime_words(advice)});
-  const bool is_own = advice.needs.has_own_sites();
-  analysis::add_line({"Survives", analysis::survives_said(figures, is_own ? "hall" : "zone", is_own ? "site" : "region")}, lines);
-  analysis::add_line(analysis::quorum_loss_line(figures), lines);
-  analysis::add_line(analysis::failover_line(figures), lines);
-}
-
 // "start a process 99.990 %, work on a task 99.982 %, log in 99.975 %"
 void add_users(const Advice& advice, std::vector<AnswerLine>& lines) {
   if (!advice.whole) return;
@@ -76,13 +67,36 @@ void add_users(const Advice& advice, std::vector<AnswerLine>& lines) {
   if (!words.empty()) lines.push_back({"Users can", words + (advice.choice->design.installation == nullptr ? " (whole installation)" : "")});
 }
 
-void add_throughput(const Needs& needs, analysis::ClusterFigures figures, std::vector<AnswerLine>& lines) {
+std::string cost_words(const Advice& advice) {
+  const Candidate& choice = advice.choice.value();
+  const Needs& needs = advice.needs;
+  const bool has_more = advice.whole && advice.whole->figures.cost > choice.figures.cost;
+  return analysis::money_said(choice.figures.cost, advice.currency) + " a month" + (has_more && !needs.start ? " for the brokers" : "") +
+         (needs.budget ? "; the budget is " + analysis::said(cost::value_of(needs.budget->micros)) : "");
+}
+
+// The scorecard, with the requirements next to their figures.
+void add_scorecard(const Advice& advice, analysis::ClusterFigures figures, analysis::ShortAnswer& answer) {
+  namespace named = analysis::named;
+  const Needs& needs = advice.needs;
   figures.cluster.is_task_assumed = figures.cluster.is_task_assumed && needs.start;  // Otherwise a warning says it.
-  const AnswerLine line = needs.has_own_sites() ? analysis::throughput_line(figures, "hall", "site") : analysis::throughput_line(figures);
-  if (line.words.empty()) return;
-  lines.push_back({line.figure, line.words + ", " + analysis::rate_number(needs.peak()) + " at peaks"});
-  if (const analysis::Metric* healthy = figures.find(analysis::named::throughput_healthy); healthy->band_low && *healthy->band_low < healthy->value)
-    lines.push_back({"Margin", analysis::rate_said(*healthy->band_low) + " at the low end of the throughput's range"});
+  analysis::NamedScorecard own = scorecard_of_choice(advice);
+  for (analysis::Score& score : own.card) {
+    const std::string& metric = score.row->metric;
+    if (!score.is_known) continue;
+    if (metric == named::cost_month && std::isfinite(advice.choice.value().figures.cost)) score.words = cost_words(advice);
+    if (metric == named::throughput_healthy)
+      score.words = analysis::throughput_line(figures).words + ", " + analysis::rate_number(needs.peak()) + " at peaks";
+    if (metric == named::latency_p99 && needs.business.latency)
+      score.words += "; " + analysis::time_said(seconds(*needs.business.latency)) + " allowed";
+  }
+  for (AnswerLine& line : analysis::score_lines({&own, 1}, analysis::ScoreDetail::whole)) answer.lines.push_back(std::move(line));
+  answer.losses = analysis::loss_table({&own, 1}, analysis::ScoreDetail::whole);
+  if (const std::string words = choice_gives_up(advice); !words.empty()) answer.lines.push_back({gives_up_figure, "it is " + words});
+  answer.lines.push_back({"Target", uptime_words(advice)});
+  const analysis::Metric* healthy = figures.find(named::throughput_healthy);
+  if (healthy != nullptr && healthy->band_low && *healthy->band_low < healthy->value)
+    answer.lines.push_back({"Margin", analysis::rate_said(*healthy->band_low) + " at the low end of the throughput's range"});
 }
 
 // What keeps the other sites from meeting the requirements, if they would otherwise.
@@ -159,15 +173,12 @@ analysis::AnswerTable table_of(const analysis::Sheet& sheet) {
   return table;
 }
 
-void add_costs(const Advice& advice, std::vector<AnswerLine>& lines) {
+void add_whole_bill(const Advice& advice, std::vector<AnswerLine>& lines) {
   const Candidate& choice = *advice.choice;
   const Needs& needs = advice.needs;
-  if (!std::isfinite(choice.figures.cost)) return;
+  if (!std::isfinite(choice.figures.cost) || !advice.whole) return;
   const auto month = [&](const Candidate& one) { return analysis::money_said(one.figures.cost, advice.currency) + " a month"; };
-  const std::string budget = needs.budget ? "; the budget is " + analysis::said(cost::value_of(needs.budget->micros)) : "";
-  const bool has_more = advice.whole && advice.whole->figures.cost > choice.figures.cost;
-  lines.push_back({"Cost", month(choice) + (has_more && !needs.start ? " for the brokers" : "") + budget});
-  if (!advice.whole) return;
+  const bool has_more = advice.whole->figures.cost > choice.figures.cost;
   const bool has_history = advice.whole->design.installation->storage.has_value();
   const std::string history = has_history ? ", with " + analysis::exact_time_said(seconds(needs.business.kept())) + " of history" : "";
   lines.push_back({"Whole bill", (has_more ? month(*advice.whole) + history + ": " : "") + bill_parts(*advice.whole)});
@@ -178,23 +189,20 @@ void add_lines(const std::vector<Reason>& reasons, std::vector<AnswerLine>& line
   for (const Reason& reason : reasons) lines.push_back({reason.subject, with_options(reason)});
 }
 
-void add_figures(const Advice& advice, std::vector<AnswerLine>& lines) {
+void add_figures(const Advice& advice, analysis::ShortAnswer& answer) {
+  std::vector<AnswerLine>& lines = answer.lines;
   const Needs& needs = advice.needs;
   const analysis::ClusterFigures figures = figures_of_choice(advice);
   add_lines(business_lines(needs), lines);
   if (advice.whole && advice.choice->design.installation != nullptr) add_lines(installation_lines(*advice.whole, needs), lines);
   add_lines(product_lines(*advice.choice, needs), lines);
-  add_uptime(advice, figures, lines);
+  add_scorecard(advice, figures, answer);
   add_users(advice, lines);
-  add_throughput(needs, figures, lines);
-  if (AnswerLine line = analysis::latency_line(figures); !line.words.empty()) {
-    if (needs.business.latency) line.words += "; " + analysis::time_said(seconds(*needs.business.latency)) + " allowed";
-    lines.push_back(std::move(line));
-  }
   analysis::add_line(disaster_line(advice), lines);
+  analysis::add_line(analysis::zone_takes_line(figures), lines);
   analysis::add_line(analysis::power_loss_line(figures), lines);
   analysis::add_line(analysis::unsealing_line(figures), lines);
-  add_costs(advice, lines);
+  add_whole_bill(advice, lines);
   if (auto assumed = analysis::assumed_said(figures.find(analysis::named::downtime_assumed))) lines.push_back(std::move(*assumed));
   if (figures.cluster.layout == analysis::Subject::Cluster::Layout::pinned)
     lines.push_back({"Layout", figures.cluster.words.say("pin each {broker} to a zone: a spread constraint is not enough")});
@@ -261,19 +269,14 @@ analysis::Sheet design_sheet(const Advice& advice) {
 
 analysis::ClusterFigures figures_of_choice(const Advice& advice) {
   const std::string name = cluster_of(advice.needs);
-  analysis::ClusterFigures figures{&advice.report.metrics, name.empty() ? name : name + '.'};
+  analysis::ClusterFigures figures{&advice.report.metrics, name.empty() ? name : name + '.', {}, place_words(advice.needs)};
   for (const analysis::Subject::Cluster& cluster : advice.report.subject.clusters)
     if (name.empty() || cluster.name == name) figures.cluster = cluster;
   return figures;
 }
 
 AnswerLine disaster_line(const Advice& advice) {
-  const analysis::ClusterFigures figures = figures_of_choice(advice);
-  const bool is_own = advice.needs.has_own_sites();
-  AnswerLine line = analysis::site_loss_line(figures);
-  if (is_own) line.figure = "Site lost";
-  if (!analysis::requires_recovery(advice.report.expectations) && !line.words.empty()) return line;
-  return analysis::recovery_line(figures, is_own ? "hall" : "zone", is_own ? "site" : "region");
+  return analysis::requires_recovery(advice.report.expectations) ? analysis::recovery_line(figures_of_choice(advice)) : AnswerLine{};
 }
 
 std::string with_options(const Reason& reason) {
@@ -304,7 +307,7 @@ analysis::Book book_of(const Advice& advice) {
   answer.sentences.push_back(recommendation(advice));
   if (!cluster_of(advice.needs).empty())
     answer.sentences.emplace_back("The other clusters keep their size, and the price includes them. To size another one, add --cluster NAME.");
-  add_figures(advice, answer.lines);
+  add_figures(advice, answer);
   if (advice.needs.start || !advice.needs.clients.empty()) analysis::add_clients(advice.report.subject, answer);
   add_lines(fits ? advice.reasons : advice.ways_out, answer.lines);
   if (!advice.changes.empty()) {

@@ -14,7 +14,7 @@ analysis::Book book_of(const Advice& advice);
 
 // The parts that the whole answer and the brief one share. The first two need a choice.
 analysis::ClusterFigures figures_of_choice(const Advice& advice);
-analysis::AnswerLine disaster_line(const Advice& advice);  // What the loss of its region costs, or its RTO and RPO.
+analysis::AnswerLine disaster_line(const Advice& advice);  // Its RTO and RPO, if they are required.
 std::string with_options(const Reason& reason);            // Its words, and the options that give its design.
 std::string advice_title(const Advice& advice);
 

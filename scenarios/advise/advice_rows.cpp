@@ -9,6 +9,7 @@
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/sweep/rows.hpp"
+#include "analysis/report/scorecard/rows.hpp"
 
 // The designs as rows of a sweep's result, and back.
 
@@ -25,15 +26,17 @@ analysis::Metric exactly(const char* name, double value, std::string unit, std::
   return {.name = name, .value = value, .low = value, .high = value, .unit = std::move(unit), .method = std::move(method), .exact = true, .origin = analysis::Origin::calculated};
 }
 
-// Gives the row of the design that the advice shows its alarms, the figures of other clusters, and those that its lines of `expect:` name.
+// Gives the row of the design that the advice shows its alarms, its scorecard, the figures of other clusters, and those that its lines of `expect:` name.
 void add_confirmed(const analysis::Report& report, const std::vector<Expectation>& lines, Row& row) {
   row.alarms = report.raised;
   std::vector<std::string> names = metrics_named_by(lines);
   names.insert(names.end(), shared.begin(), shared.end());
-  names.insert(names.end(), {named::throughput_healthy, named::demand_met});
-  for (const std::string& name : names)
-    for (const analysis::Metric& metric : report.metrics)
-      if (is_called(metric, name) && analysis::find(row.metrics, metric.name) == nullptr) row.metrics.push_back(metric);
+  names.insert(names.end(), {named::zones, named::demand_met});
+  for (const analysis::Metric& metric : report.metrics) {
+    const bool is_named = std::ranges::any_of(names, [&](const std::string& name) { return is_called(metric, name); });
+    if ((is_named || analysis::is_on_scorecard(analysis::without_cluster(metric))) && analysis::find(row.metrics, metric.name) == nullptr)
+      row.metrics.push_back(metric);
+  }
 }
 
 }  // namespace

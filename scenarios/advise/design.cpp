@@ -61,8 +61,8 @@ std::string words_of(const Design& design, const Needs& needs) {
 
 namespace {
 
-constexpr std::array<std::string_view, 10> properties{"zones",      "regions", "sites",   "standby", "brokers",
-                                                      "partitions", "copies",  "machine", "disk",    "disk-size"};
+constexpr std::array<std::string_view, 11> properties{"replicas",   "zones",  "regions", "sites", "standby",  "brokers",
+                                                      "partitions", "copies", "machine", "disk",  "disk-size"};
 
 std::string value_of(const Design& design, std::string_view property) {
   if (property == "zones") return std::to_string(design.site.zones());
@@ -71,7 +71,7 @@ std::string value_of(const Design& design, std::string_view property) {
   if (property == "disk-size") return std::to_string(design.disk_gib);
   if (property == "brokers") return std::to_string(design.brokers);
   if (property == "partitions") return std::to_string(design.partitions);
-  if (property == "copies") return std::to_string(design.copies);
+  if (property == "replicas" || property == "copies") return std::to_string(design.copies);
   return property == "machine" ? design.machine : design.disk;
 }
 
@@ -98,7 +98,7 @@ Result<void> check_restrictions(const Needs& needs) {
       const std::string name = one.substr(0, one.find('='));
       if (one.find('=') != std::string::npos && std::find(properties.begin(), properties.end(), name) != properties.end()) continue;
       return fail(Place{},
-                  "--only and --without need PROPERTY=VALUE with one of zones, regions, sites, standby, brokers, partitions, copies, machine, "
+                  "--only and --without need PROPERTY=VALUE with one of zones, regions, sites, standby, brokers, partitions, replicas, machine, "
                   "disk and disk-size, not '" +
                       one.substr(0, 80) + "'");
     }

@@ -73,7 +73,7 @@ struct Design {
 
 std::string words_of(const Design& design, const Needs& needs);  // "3 brokers in 3 zones of eu-central-1"
 
-// Whether the design has a property: "zones=3", "regions=2", "brokers=6", "partitions=12", "copies=5", "machine=m7i.xlarge", "disk=gp3",
+// Whether the design has a property: "zones=3", "regions=2", "brokers=6", "partitions=12", "replicas=5" (or "copies=5"), "machine=m7i.xlarge", "disk=gp3",
 // "disk-size=128" in GiB, "sites=2", and "standby=" with no, yes, warm or hot.
 bool matches(const Design& design, std::string_view property);
 // Whether the restrictions in `needs` include the design.

@@ -52,6 +52,11 @@ std::optional<int> only_number(const Needs& needs, const std::string& property, 
   return std::nullopt;
 }
 
+std::optional<int> only_replicas(const Needs& needs) {
+  const std::optional<int> replicas = only_number(needs, "replicas");
+  return replicas ? replicas : only_number(needs, "copies");
+}
+
 class Layouts {
  public:
   Layouts(const Needs& needs, const Measured& measured) : needs_(needs), measured_(measured) {
@@ -85,7 +90,7 @@ class Layouts {
       add_usual(index, site);
     // The cluster's own size is a design too, changed as --only says. Fewer than three copies must be asked for.
     const int brokers = only_number(needs_, "brokers").value_or(start.brokers);
-    const int copies = only_number(needs_, "copies").value_or(std::max(3, start.copies));
+    const int copies = only_replicas(needs_).value_or(std::max(3, start.copies));
     if (copies > brokers) return;
     add_one(index, brokers, only_number(needs_, "partitions").value_or(start.partitions), copies);
     add(index, brokers, copies);
@@ -104,7 +109,7 @@ class Layouts {
       for (const int brokers : {5, 3}) add(index, brokers, brokers);
       return;
     }
-    if (site.is_own ? site.regions.size() == 1 && only_number(needs_, "copies") == 1 : site.zones() == 1) add(index, 1, 1);
+    if (site.is_own ? site.regions.size() == 1 && only_replicas(needs_) == 1 : site.zones() == 1) add(index, 1, 1);
     if (!measured_.has_partitions && !site.fails_over()) {
       for (const int copies : {3, 5}) add(index, copies, copies);
       return;

@@ -197,7 +197,7 @@ std::string Reasons::restrictions_for(const Candidate& other) const {
       return false;
     });
   std::string options;
-  for (const std::string& property : {"machine=" + own.machine, fmt::format("brokers={}", own.brokers), fmt::format("copies={}", own.copies),
+  for (const std::string& property : {"machine=" + own.machine, fmt::format("brokers={}", own.brokers), fmt::format("replicas={}", own.copies),
                                       fmt::format("partitions={}", own.partitions), "disk=" + own.disk})
     if (std::erase_if(rivals, [&](const Design& rival) { return !matches(rival, property); }) > 0) options += " --only " + property;
   return options;
@@ -270,7 +270,7 @@ bool Reasons::add_larger_disks(const Candidate& choice, std::vector<Reason>& rea
   Candidate other = adviser_.candidate(choice.index, evaluation, adviser_.judge_.availability_of(evaluation));
   other.design = design;
   if (order_by_requests(choice, other) <= 0) return false;
-  reasons.push_back({"Better?", fmt::format("Yes: disks of {} GiB {}.", design.disk_gib, difference(choice, other, Number::many)),
+  reasons.push_back({"Better?", fmt::format("In failed requests, yes: disks of {} GiB {}.", design.disk_gib, difference(choice, other, Number::many)),
                      fmt::format("{} --only disk-size={}", options_for(other), design.disk_gib), cost_of(other)});
   std::vector<analysis::Expectation> judged;  // Larger disks can only miss lines that need no run, such as the budget.
   for (const Expectation& line : adviser_.all_lines())
@@ -297,8 +297,8 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
   }
   if (other)
     reasons.push_back({"Better?",
-                       "Yes: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) + '.' +
-                           changes_said(choice, *other, adviser_.needs_),
+                       "In failed requests, yes: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) +
+                           '.' + changes_said(choice, *other, adviser_.needs_),
                        options_for(*other) + restrictions_for(*other), cost_of(*other), row_for(choice, *other, size_said(other->design, adviser_.needs_))});
   else if (const auto unsupported = cheapest(aim, is_near))
     reasons.push_back({"Better?", "Only with " + site_words(unsupported->design.site) + ", see below."});

@@ -12,7 +12,6 @@
 #include "analysis/stats/text.hpp"
 #include "models/workload/capacity.hpp"
 #include "scenarios/compare/changes.hpp"
-#include "scenarios/compare/comparison_table.hpp"
 #include "scenarios/compare/decision.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/run/figures/ranking_words.hpp"
@@ -20,6 +19,9 @@
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/run/uncertain_design.hpp"
 #include "scenarios/compare/worth.hpp"
+#include "analysis/report/scorecard/standing.hpp"
+#include "analysis/report/scorecard/views.hpp"
+#include "scenarios/run/figures/design_scorecard.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -34,9 +36,17 @@ struct Line {
   const JudgedSide* judged = nullptr;
 
   bool is_ruled_out() const { return judged->verdict.kind >= analysis::DesignVerdict::Kind::missed; }
+  std::string cluster() const { return prefix.substr(0, prefix.empty() ? 0 : prefix.size() - 1); }
+  analysis::DesignStanding standing() const { return {side->metrics, judged->verdict.kind, cluster()}; }
   const Metric* find(const std::string& own) const { return analysis::find(side->metrics, prefix + own); }
   const Metric* cost(const char* own) const { return analysis::find(side->metrics, own); }  // Costs belong to the whole scenario, not to one cluster.
 };
+
+// "; but NAME is less safe: if a zone fails, ...". Empty if `chosen` gives up nothing against `other`.
+std::string but_less_safe(const Line& chosen, const Line& other, const std::string& name = "it") {
+  const std::string clauses = given_up_said(chosen.standing(), other.standing());
+  return clauses.empty() ? clauses : "; but " + name + " is less safe: " + clauses;
+}
 
 // The prefixes of metric names, one for each cluster of an answer.
 std::vector<std::string> prefixes(const Metrics& metrics) {
@@ -174,11 +184,12 @@ analysis::Sheet price(const std::vector<Line>& lines) {
   for (const Worth& one : worth(*all, avoided_between(lines))) {
     const Line& line = lines[one.index];
     if (one.beaten)
-      row(line, one, "beaten by " + lines[*one.beaten].name + (one.beyond_doubt ? "" : ", not beyond doubt"));
+      row(line, one,
+          "beaten by " + lines[*one.beaten].name + (one.beyond_doubt ? "" : ", not beyond doubt") + but_less_safe(lines[*one.beaten], line, "that"));
     else if (!one.against)
       row(line, one, "the cheapest");
     else if (!one.beyond_doubt)
-      row(line, one, "not distinguishable from " + lines[*one.against].name);
+      row(line, one, "not distinguishable from " + lines[*one.against].name + but_less_safe(lines[*one.against], line, "that"));
     else
       row(line, one, lines[*one.against].name);
   }
@@ -201,12 +212,6 @@ std::optional<std::size_t> index_of(const Line& line) {
   for (std::size_t c = 0; c < clusters.size(); ++c)
     if (line.prefix.empty() || line.prefix == clusters[c].name + ".") return c;
   return std::nullopt;
-}
-
-std::optional<analysis::Subject::Cluster> cluster_of(const Line& line) {
-  const auto c = index_of(line);
-  if (!c) return std::nullopt;
-  return subject_with_layout(*line.side->scenario, to_world(*line.side->scenario), *c);
 }
 
 std::optional<RankedPair> ranked_pair(const Line& one, const Line& other) {
@@ -240,20 +245,29 @@ std::vector<RankedPair> rankings_of(const std::vector<Line>& lines) {
   return pairs;
 }
 
-// The longest period of data, in seconds, that a permanent loss of the cluster's site would destroy.
-double most_lost_s(const Line& line) {
-  const auto cluster = cluster_of(line);
-  return !cluster || cluster->site_losses_per_year <= 0 ? 0 : cluster->backup_every_s.value_or(infinity);
-}
-
-// Returns the design's column of the table, and adds an alarm if the design is too small for its load.
-DesignColumn column_of(const Line& line, analysis::ShortAnswer& answer) {
+void add_load_alarm(const Line& line, analysis::ShortAnswer& answer) {
   const Metric* met = line.find(named::demand_met);
   if (met != nullptr && met->value == 0)
     answer.alarms.push_back(analysis::plain(line.name) + " is too small for its load.");
   else if (met != nullptr && analysis::is_often_overloaded(line.find(named::uptime_all), met))
     answer.alarms.push_back(analysis::plain(line.name) + " carries its load only " + analysis::percent_up(*met->value) + " of the time.");
-  return {line.name, {&line.side->metrics, line.prefix, cluster_of(line).value_or(analysis::Subject::Cluster{})}};
+}
+
+// The scorecards side by side, and the cost of downtime if a design has one.
+analysis::AnswerTable scorecards_of(const std::vector<Line>& lines) {
+  std::vector<analysis::NamedScorecard> cards;
+  std::vector<std::string> downtime_costs{"Downtime cost"};
+  for (const Line& line : lines) {
+    analysis::DesignVerdict verdict = line.judged->verdict;
+    for (analysis::Alarm& obstacle : verdict.obstacles) obstacle.text = "See above.";
+    verdict.obstacles.resize(std::min<std::size_t>(verdict.obstacles.size(), 1));
+    cards.push_back({line.name, design_scorecard(line.side->metrics, verdict, line.side->scenario, line.cluster())});
+    const Metric* lost = line.cost(named::cost_downtime);
+    downtime_costs.push_back(lost != nullptr && lost->value ? analysis::figure_text(*lost) + " a month" : "-");
+  }
+  analysis::AnswerTable table = analysis::side_by_side(cards);
+  if (std::ranges::count(downtime_costs, "-") < std::ssize(lines)) table.rows.push_back(std::move(downtime_costs));
+  return table;
 }
 
 // What an hour of downtime costs the user (operations.downtimeCost). Absent unless the designs that give it agree, in the currency of the bills.
@@ -279,10 +293,10 @@ std::string worth_sentence(const analysis::Difference& saved, double extra, std:
   return "At your " + analysis::money_said(*hourly, currency) + " for an hour of downtime, " + verdict + ": it breaks even at " + limit + '.';
 }
 
-// Adds which of two designs is down less, and what the difference costs.
-void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answer) {
+// Adds which of two designs is down less, and what the difference costs. Returns the one that the first sentence favours, or null.
+const Line* add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answer) {
   const Metric *was = base.find(named::downtime), *is = head.find(named::downtime);
-  if (was == nullptr || is == nullptr) return;
+  if (was == nullptr || is == nullptr) return nullptr;
   const analysis::Difference more = change_of(*base.side, *head.side, *was, *is).by;
   const bool head_is_better = more.high && *more.high < 0, base_is_better = more.low && *more.low > 0;
   const Metric *paid = base.cost(named::cost_month), *pays = head.cost(named::cost_month);
@@ -297,12 +311,12 @@ void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answ
       sentence +=
           "; " + analysis::plain(*dearer > 0 ? base.name : head.name) + " costs " + analysis::money_said(std::fabs(*dearer), money) + " a month less";
     answer.sentences.push_back(sentence + '.');
-    return;
+    return std::fabs(dearer.value_or(0)) < 0.5 ? nullptr : dearer > 0 ? &base : &head;
   }
   const Line &better = head_is_better ? head : base, &worse = head_is_better ? base : head;
   if (!more.value) {
     answer.sentences.push_back(analysis::plain(better.name) + " is down less.");
-    return;
+    return &better;
   }
   const double minutes = std::fabs(*more.value);
   std::string sentence = analysis::plain(better.name) + " is down " + analysis::time_said(60 * minutes) + " a year less than " + analysis::plain(worse.name);
@@ -310,37 +324,35 @@ void add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answ
   if (!dearer || !answer.alarms.empty()) {  // A design that cannot carry its load gets no price for avoided downtime.
     answer.sentences.push_back(sentence + '.');
     if (differ) answer.sentences.emplace_back("Their bills are in different currencies: --currency brings them together.");
-    return;
+    return &better;
   }
   const double extra = head_is_better ? *dearer : -*dearer;
   if (extra < 0.5) {
     answer.sentences.push_back(sentence + (extra > -0.5 ? ", at the same price." : ", and costs " + analysis::money_said(-extra, money) + " a month less."));
-    return;
+    return &better;
   }
-  answer.sentences.push_back(sentence + ", for " + analysis::money_said(extra, money) +
-                             " a month more: " + rough_money_said(per_minute(extra, minutes), money) + " for each minute saved.");
-  if (!base.is_ruled_out() && !head.is_ruled_out())
-    answer.sentences.push_back(worth_sentence(scaled(more, head_is_better ? -1 : 1), extra, hourly_cost({base, head}, money), money));
+  answer.sentences.push_back(sentence + ", for " + analysis::money_said(12 * extra, money) +
+                             " a year more: " + rough_money_said(per_minute(extra, minutes), money) + " for each minute saved.");
+  if (base.is_ruled_out() || head.is_ruled_out()) return &better;
+  std::string& worth = answer.sentences.emplace_back(worth_sentence(scaled(more, head_is_better ? -1 : 1), extra, hourly_cost({base, head}, money), money));
+  if (!but_less_safe(worse, better).empty()) worth.insert(worth.size() - 1, "; this puts no price on its greater safety");
+  return &better;
 }
 
-// Names the design that survives more, which the downtime hardly shows if such failures are rare.
-void add_survival(const DesignColumn& one, const DesignColumn& other, analysis::ShortAnswer& answer) {
-  const auto &first = one.figures.cluster.survives, &second = other.figures.cluster.survives;
-  if (!first || !second) return;
-  if (first->region != second->region)
-    answer.sentences.push_back("Only " + analysis::plain((first->region ? one : other).name) + " keeps its quorum when a region fails.");
-  if (first->machines == second->machines) return;
-  const bool is_first = first->machines > second->machines;
-  const analysis::SurvivedFailures &more = is_first ? *first : *second, &fewer = is_first ? *second : *first;
-  const DesignColumn& better = is_first ? one : other;
-  const auto count = [](std::size_t machines) { return machines == 0 ? std::string("none") : std::to_string(machines); };
-  const auto in_upgrade = [&](const analysis::SurvivedFailures& survives) {
-    return survives.has_upgrades && survives.machines > 0 ? ", or " + count(survives.upgrading.value_or(0)) + " during an upgrade" : std::string();
-  };
-  const std::string noun = "failed " + (more.shares_machines ? std::string("machine") : better.figures.cluster.words.broker);
-  answer.sentences.push_back(analysis::plain(better.name) + " survives " + analysis::number_of(more.machines, noun.c_str(), (noun + 's').c_str()) +
-                             in_upgrade(more) + "; " + analysis::plain((is_first ? other : one).name) + " survives " + count(fewer.machines) +
-                             in_upgrade(fewer) + '.');
+// Says what each of two designs gives up, which the downtime hardly shows if such failures are rare. `said` is printed before the sentences.
+void add_safety(const std::vector<Line>& lines, const Line* favoured, const std::string& said, analysis::ShortAnswer& answer) {
+  for (std::size_t i = 0; i < 2; ++i) {
+    const Line &line = lines[i], &other = lines[1 - i];
+    const std::string clauses = given_up_said(line.standing(), other.standing());
+    if (clauses.empty()) continue;
+    const std::string words = " is less safe" + (said.find(clauses) == std::string::npos ? ": " + clauses : "");
+    if (answer.sentences.empty() || (favoured != nullptr && favoured != &line)) {
+      answer.sentences.push_back(analysis::plain(line.name) + words + '.');
+    } else {
+      std::string& first = answer.sentences.front();
+      first.insert(first.size() - 1, "; but " + (favoured != nullptr ? "it" : analysis::plain(line.name)) + words);
+    }
+  }
 }
 
 // Names the subjects in which two designs differ, if there are several. The comparison cannot say what each change contributes.
@@ -371,79 +383,64 @@ bool has_verdicts(const Decision& decision) {
                      [](const JudgedSide& one) { return !one.requirements.empty() || !one.verdict.is_met(); });
 }
 
-// Obstacles are in the alarms above the table.
-std::string verdict_words(const JudgedSide& judged) {
-  const analysis::DesignVerdict& verdict = judged.verdict;
-  if (verdict.is_met()) return judged.standing;
-  const char* obstacle = verdict.obstacles.empty()                                    ? ""
-                         : verdict.kind == analysis::DesignVerdict::Kind::unsupported ? " It is not supported."
-                                                                                      : " It cannot work.";
-  return judged.standing + '.' + obstacle + (verdict.missed.empty() ? "" : ' ' + analysis::verdict_said(analysis::verdict_of(verdict.missed, {})));
-}
-
 // Orders the columns by cost, and says what each higher price buys. Designs that are ruled out do not compete, unless all are.
-void add_worth(const std::vector<Line>& all_lines, const std::vector<DesignColumn>& all_columns, analysis::ShortAnswer& answer) {
+void add_worth(const std::vector<Line>& all_lines, analysis::ShortAnswer& answer) {
   const bool has_possible = std::any_of(all_lines.begin(), all_lines.end(), [](const Line& line) { return !line.is_ruled_out(); });
-  std::vector<Line> lines;
-  std::vector<DesignColumn> columns, ruled_out;
-  for (std::size_t i = 0; i < all_lines.size(); ++i) {
-    const bool competes = !has_possible || !all_lines[i].is_ruled_out();
-    if (competes) lines.push_back(all_lines[i]);
-    (competes ? columns : ruled_out).push_back(all_columns[i]);
-  }
+  std::vector<Line> lines, ruled_out;
+  for (const Line& line : all_lines) (!has_possible || !line.is_ruled_out() ? lines : ruled_out).push_back(line);
   std::string why_not;
   const auto all = choices(lines, why_not);
   if (!all) {
+    answer.table = scorecards_of(all_lines);
     answer.sentences.push_back("The cost of each minute saved is not known: " + why_not + '.');
     return;
   }
-  std::vector<std::string> worth_it;
-  std::vector<DesignColumn> by_cost;
+  std::vector<std::string> worth_it, safer, cells{"Worth it?"};
+  std::vector<Line> by_cost;
   for (const Worth& one : worth(*all, avoided_between(lines))) {
-    const Line& line = lines[one.index];
-    std::string& words = by_cost.emplace_back(columns[one.index]).worth;
+    const Line& line = by_cost.emplace_back(lines[one.index]);
+    const std::optional<std::size_t> other = one.beaten ? one.beaten : one.against;
+    const std::string but = other ? but_less_safe(lines[*other], line, "that") : "";
+    std::string& words = cells.emplace_back();
     if (one.beaten)
-      words = "no: " + lines[*one.beaten].name + " is cheaper and as available" +
-              (most_lost_s(lines[*one.beaten]) > most_lost_s(line) ? ", but loses more data" : "");
+      words = (but.empty() ? "no: " : "for safety: ") + lines[*one.beaten].name + " is cheaper and as available" + but;
     else if (!one.against)
       words = ruled_out.empty() ? "the cheapest" : "the cheapest that is not ruled out";
     else if (one.per_minute)
       words = rough_money_said(*one.per_minute, money_of(*line.cost(named::cost_month))) + " for each minute saved, against " + lines[*one.against].name;
     else
-      words = (one.beyond_doubt ? "down less than " : "not measurably better than ") + lines[*one.against].name;
-    if (!one.beaten) worth_it.push_back(analysis::plain(line.name));
+      words = one.beyond_doubt ? "down less than " + lines[*one.against].name : "not measurably more available than " + lines[*one.against].name + but;
+    if (!one.beaten || !but.empty()) (one.beaten ? safer : worth_it).push_back(analysis::plain(line.name));
   }
-  for (const DesignColumn& column : ruled_out) by_cost.emplace_back(column).worth = "no: it is ruled out";
-  answer.table = comparison_table(by_cost);
+  by_cost.insert(by_cost.end(), ruled_out.begin(), ruled_out.end());
+  cells.insert(cells.end(), ruled_out.size(), "no: it is ruled out");
+  answer.table = scorecards_of(by_cost);
+  answer.table.rows.push_back(std::move(cells));
   if (ruled_out.empty() && has_possible)
     answer.sentences.push_back((worth_it.size() == 1 ? "No other is as cheap or as available as " : "No other is both cheaper and more available than ") +
-                               analysis::listed(worth_it) + '.');
+                               analysis::listed(worth_it) +
+                               (safer.empty() ? "" : "; but " + analysis::listed(safer) + (safer.size() == 1 ? " is safer" : " are safer")) + '.');
   if (has_possible) add_lowest_total(lines, *all, answer);
 }
 
-analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vector<RankedPair>& rankings, const Decision& decision) {
+// `said` is printed before the answer's sentences.
+analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vector<RankedPair>& rankings, const std::string& said) {
   analysis::ShortAnswer answer;
-  std::vector<DesignColumn> columns;
-  columns.reserve(lines.size());
-  for (const Line& line : lines) {
-    DesignColumn& column = columns.emplace_back(column_of(line, answer));
-    if (has_verdicts(decision)) column.verdict = verdict_words(*line.judged);
-    column.requires_recovery = analysis::requires_recovery(line.judged->requirements);
-  }
-  answer.table = comparison_table(columns);
-  if (lines.size() == 2) {
-    add_verdict(lines[0], lines[1], answer);
-    const Metric *one = lines[0].find(named::downtime), *other = lines[1].find(named::downtime);
-    for (const RankedPair& pair : rankings) {
-      if (one != nullptr && other != nullptr && are_down_alike(*one, *other)) continue;
-      const std::vector<std::string> sentences = ranking_sentences(pair);
-      answer.sentences.insert(answer.sentences.begin() + (answer.sentences.empty() ? 0 : 1), sentences.begin(), sentences.end());
-    }
-    add_survival(columns[0], columns[1], answer);
-    add_differences(*lines[0].side, *lines[1].side, answer);
+  for (const Line& line : lines) add_load_alarm(line, answer);
+  if (lines.size() != 2) {
+    add_worth(lines, answer);
     return answer;
   }
-  add_worth(lines, columns, answer);
+  answer.table = scorecards_of(lines);
+  const Line* favoured = add_verdict(lines[0], lines[1], answer);
+  const Metric *one = lines[0].find(named::downtime), *other = lines[1].find(named::downtime);
+  for (const RankedPair& pair : rankings) {
+    if (one != nullptr && other != nullptr && are_down_alike(*one, *other)) continue;
+    const std::vector<std::string> sentences = ranking_sentences(pair);
+    answer.sentences.insert(answer.sentences.begin() + (answer.sentences.empty() ? 0 : 1), sentences.begin(), sentences.end());
+  }
+  add_safety(lines, favoured, said, answer);
+  add_differences(*lines[0].side, *lines[1].side, answer);
   return answer;
 }
 
@@ -460,9 +457,10 @@ analysis::Book comparison(const std::vector<Side>& answers) {
       lines.push_back({answers[i].name + (prefix.empty() ? "" : " " + prefix.substr(0, prefix.size() - 1)), prefix, &answers[i], &decision.of(answers[i])});
   }
   const std::vector<RankedPair> rankings = rankings_of(lines);
-  book.answer = answer_of(lines, rankings, decision);
-  if (has_verdicts(decision) && decision.kind != Decision::Kind::unlike)
-    book.answer.sentences.insert(book.answer.sentences.begin(), analysis::plain(decision.headline(decision.sides.front().side->name) + ". " + decision.reason));
+  const bool names_one = has_verdicts(decision) && decision.kind != Decision::Kind::unlike;
+  const std::string choice = names_one ? analysis::plain(decision.headline(decision.sides.front().side->name) + ". " + decision.reason) : "";
+  book.answer = answer_of(lines, rankings, choice);
+  if (names_one) book.answer.sentences.insert(book.answer.sentences.begin(), choice);
   if (lines.size() > 2)
     for (const RankedPair& pair : rankings)
       book.answer.sentences.push_back(analysis::plain(pair.winner) + " is down less than " + analysis::plain(pair.loser) + ranking_suffix(pair.ranking) + '.');

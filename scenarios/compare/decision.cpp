@@ -10,6 +10,7 @@
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
+#include "analysis/report/scorecard/standing.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -25,9 +26,6 @@ JudgedSide judged_side(const Side& side, const Side* model) {
   if (const analysis::Metric* cost = find(side.metrics, analysis::named::cost_month)) judged.cost = cost->value;
   if (const analysis::Metric* lost = find(side.metrics, analysis::named::cost_downtime); lost != nullptr && lost->value && judged.cost)
     judged.total = *judged.cost + *lost->value;
-  judged.standing = judged.verdict.is_met()                                           ? "Possible"
-                    : judged.verdict.kind == analysis::DesignVerdict::Kind::undecided ? "Undecided"
-                                                                                      : "Ruled out";
   return judged;
 }
 
@@ -103,7 +101,7 @@ void decide_by_downtime(const std::string& among, const KnownOfAll& known, Decis
     decision.reason = among + (is_alone ? "is the cheapest" : "costs no more than any other") + ", and no other is measurably more available.";
     return;
   }
-  decision.reason = std::string(known.price ? "It is not the cheapest. " : "") + "No design has requirements that say what is enough.";
+  decision.reason = std::string("No design has requirements that say what is enough.") + (known.price ? " It is not the cheapest." : "");
   decision.kind = !known.price && !is_surely_down_less(all.front(), all[1]) ? Decision::Kind::tie : Decision::Kind::most_available;
 }
 
@@ -131,6 +129,17 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
   } else {
     decide_by_downtime(among, known, decision);
   }
+}
+
+// Appends what the first design gives up against another that is not ruled out.
+void add_given_up(Decision& decision) {
+  const auto standing_of = [](const JudgedSide& one) { return analysis::DesignStanding(one.side->metrics, one.verdict.kind); };
+  std::vector<analysis::DesignStanding> standings;
+  for (const JudgedSide& one : decision.sides)
+    if (standings.empty() || one.verdict.kind < analysis::DesignVerdict::Kind::missed) standings.push_back(standing_of(one));  // These come first.
+  if (const auto rival = analysis::safest_rival(standings.front(), standings))
+    decision.reason.insert(decision.reason.size() - 1,
+                           "; but it is " + less_safe_said(standings.front(), standings[*rival], decision.sides[*rival].side->name));
 }
 
 }  // namespace
@@ -167,6 +176,7 @@ Decision decide(const std::vector<Side>& sides) {
   decision.has_same_requirements = all_agree(all, requirement_texts);
   add_reason(known, decision);
   using enum Decision::Kind;
+  if (decision.kind == recommended || decision.kind == most_available) add_given_up(decision);
   if (decision.kind != tie && decision.kind != unlike)
     all.front().standing = decision.kind == recommended ? "Recommended" : decision.kind == none_possible ? "Closest" : "Most available";
   return decision;

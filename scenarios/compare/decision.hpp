@@ -17,7 +17,7 @@ struct JudgedSide {
   std::vector<analysis::Expectation> requirements{};
   analysis::DesignVerdict verdict{};
   std::optional<double> cost{}, total{};  // Of a month; `total` includes the cost of downtime.
-  std::string standing{};                 // "Recommended", "Possible", "Ruled out"
+  std::string standing{};                 // Only of the first design: "Recommended", "Closest".
 };
 
 struct Decision {

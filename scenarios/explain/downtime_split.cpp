@@ -44,12 +44,12 @@ std::optional<DowntimeSplit> downtime_split(const world::Options& world, std::si
 
 std::string hardware_said(const DowntimeSplit& split) {
   const double stays = split.common + split.elections, least = 0.005 * (stays + split.removable);
-  if (stays < least) return "more of it can remove almost all of the downtime";
+  if (stays < least) return "more machines can remove almost all of the downtime";
   std::vector<std::string> parts;
-  if (split.common >= least) parts.push_back(minutes_said(split.common) + " of faults that hit all brokers");
-  if (split.elections >= least) parts.push_back(minutes_said(split.elections) + " of elections and restarts");
-  return (split.removable < least ? "more of it removes almost nothing" : "more of it removes at most " + minutes_said(split.removable) + " a year") +
-         ", but not " + analysis::listed(parts);
+  if (split.common >= least) parts.push_back("faults that hit all brokers (" + minutes_said(split.common) + ')');
+  if (split.elections >= least) parts.push_back("elections and restarts (" + minutes_said(split.elections) + ')');
+  return "more machines save " + (split.removable < least ? "almost nothing" : "at most " + minutes_said(split.removable) + " a year") +
+         ". They do not help against " + parts.front() + (parts.size() > 1 ? " or " + parts.back() : "");
 }
 
 std::string practice_said(const DowntimeSplit::Practice& practice) {

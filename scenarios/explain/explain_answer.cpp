@@ -24,6 +24,7 @@
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/figures/ranking_words.hpp"
+#include "scenarios/explain/request_causes.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -178,7 +179,10 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     const analysis::ClusterFigures figures{&report.metrics, metric_prefix(evaluation.world(), c), report.subject.clusters[c]};
     std::vector<analysis::AnswerLine> lines{analysis::availability_and_requests_line(figures)};
     if (figures.find(analysis::named::downtime) == nullptr) lines.front().words = "not known yet: the work was stopped too early";
-    analysis::add_line(analysis::causes_line(figures, most_causes), lines);
+    if (const auto causes = request_causes(evaluation.world(), c, figures); !causes.empty())
+      lines.push_back({"Requests fail", "from " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});
+    if (const analysis::AnswerLine causes = analysis::causes_line(figures, most_causes); !causes.words.empty())
+      lines.push_back({"Downtime", "from " + causes.words});
     const std::optional<DowntimeSplit> split = downtime_split(evaluation.world(), c, figures);
     if (split) lines.push_back({"Hardware", analysis::reworded(hardware_said(*split), figures.cluster.words)});
     lines.push_back({"Weak point", weakest_words(evaluation.world(), c, figures)});

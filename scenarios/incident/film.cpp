@@ -17,6 +17,8 @@
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "sim/base/check.hpp"
+#include "scenarios/incident/incident_causes.hpp"
+#include "analysis/report/words.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -310,8 +312,14 @@ class Cutter {
       for (const world::Outage& down : outages_)
         if (down.start <= at + 1s) at = std::max(at, down.end);
       at += 1s;  // After the captions about the fault or the new leaders.
-      if (at < outage.to) say({at, "", "Commands fail although every partition has a leader.", outage.words + '.'});
+      if (at < outage.to) say({at, "", analysis::capitalized(outage.why) + '.', outage.words + '.'});
     }
+    std::string effects;
+    for (const std::string& effect : unmodelled_effects(played_, cluster_))
+      effects += (effects.empty() ? "" : " ") + analysis::capitalized(effect) + '.';
+    if (!effects.empty() && !played_.faults.empty())
+      say({std::min(played_.faults.back().to, Instant{} + played_.incident.length - 2s) + 1s, "",
+           "Real faults of this kind can do more than the model shows.", effects});
   }
 
   void add_events(const FilmRecorder& recorder) {

@@ -16,6 +16,7 @@
 #include "scenarios/incident/incident_picture.hpp"
 #include "scenarios/incident/incident_starts.hpp"
 #include "scenarios/schema/script_terms.hpp"
+#include "scenarios/incident/incident_causes.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -66,7 +67,8 @@ void add_latency(const Played& played, const std::vector<OutageStatement>& outag
 
 std::string outage_words(const std::vector<OutageStatement>& outages) {
   std::string words;
-  for (const OutageStatement& outage : outages) words += (words.empty() ? "" : "; ") + outage.words;
+  for (const OutageStatement& outage : outages)
+    words += (words.empty() ? "" : "; ") + outage.words + (outage.why.empty() ? "" : ", because " + outage.why);
   return words.empty() ? "none of a second or more" : words;
 }
 
@@ -138,7 +140,7 @@ void add_capabilities(const Played& played, analysis::ShortAnswer& answer) {
   }
   const bool all_complete = played.timeline.total.completed + static_cast<std::uint64_t>(played.timeline.in_flight) == played.timeline.total.offered;
   if (!words.empty() || (!played.incident.component_stops.empty() && all_complete))
-    answer.lines.push_back({"Unavailable", words.empty() ? "nothing: users can do everything throughout" : words});
+    answer.lines.push_back({"Unavailable", words.empty() ? "nothing that the model covers" : words});
 }
 
 }  // namespace
@@ -185,6 +187,8 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
   add_latency(played, outages, answer);
   add_exports(played, answer);
   add_capabilities(played, answer);
+  for (std::string& effect : unmodelled_effects(played, scenario.clusters[played.incident.cluster]))
+    answer.lines.push_back({"Not modelled", std::move(effect)});
   return answer;
 }
 

@@ -12,6 +12,7 @@
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/incident/incident_causes.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -96,6 +97,22 @@ std::string stalled_words(const Played& played, const Period& period, const anal
          " nothing" + numbers_words(stalled, completed.size());
 }
 
+// From the first fault to the end of the last period that has a notable part of the failures. Failures that only the rules of requests.succeeded count
+// lie in the outages of partitions.
+std::optional<Period> time_of_impact(const Played& played) {
+  constexpr double notable = 0.1;
+  if (played.faults.empty()) return std::nullopt;
+  const std::vector<FailingPeriod> periods = failing_periods(played.timeline, played.options.load.timeout);
+  double all = 0;
+  for (const FailingPeriod& period : periods) all += static_cast<double>(period.failed);
+  Period impact{played.faults.front().from, played.faults.front().from};
+  for (const FailingPeriod& period : periods)
+    if (static_cast<double>(period.failed) >= notable * all) impact.to = std::max(impact.to, period.to);
+  for (const PartitionOutage& outage : partition_outages(played))
+    if (outage.from <= impact.to + least_pause) impact.to = std::max(impact.to, outage.to);
+  return impact;
+}
+
 analysis::Cell clock_cell(Instant at) { return {clock_text(at), seconds(at - Instant{})}; }
 analysis::Cell length_cell(const Period& period) { return {analysis::human_time(seconds(period.length()), 3), seconds(period.length())}; }
 
@@ -172,7 +189,7 @@ std::vector<OutageStatement> outage_statements(const Played& played, const Clust
   if (worst != periods.end() && (adds_news(*worst) || (are_avoided && worst->length() >= least_pause))) {
     const std::string words = analysis::fixed(100 * worst->share, 0) + " % of the " + command_words(cluster) + " fail" + when_words(*worst, played) +
                               stalled_words(played, *worst, product_of(cluster).words);
-    all.insert(all.begin(), {{worst->from, worst->to}, About::commands, words});
+    all.insert(all.begin(), {{worst->from, worst->to}, About::commands, words, std::string(words_of(cause_in(played, *worst)).meaning)});
   }
   return all;
 }
@@ -210,13 +227,21 @@ analysis::Sheet requests_sheet(const Played& played, const Cluster& cluster, con
       failed += of_one_partition * passing;
     }
   }
-  analysis::Sheet sheet{.key = "requests",
-                        .title = "Requests, as 'nines run' counts them",
-                        .method = method + "; at the first attempt; the job completions that stopped partitions miss are calculated",
-                        .columns = {{"succeeded", "succeed", "1"}},
-                        .rows = {},
-                        .notes = {}};
-  if (const double share = std::max(0.0, 1 - failed / ended); ended > 0) sheet.rows.push_back({{analysis::fixed(100 * share, 2) + " %", share}});
+  analysis::Sheet sheet{
+      .key = "requests",
+      .title = "Requests, as 'nines run' counts them",
+      .method = method + "; at the first attempt; the job completions that stopped partitions miss are calculated",
+      .columns = {{"succeeded", "succeed", "1"}, {"seconds", "until served as before", "s"}, {"share", "fail meanwhile", "1"}, {"cause", "cause", ""}},
+      .rows = {},
+      .notes = {}};
+  if (ended <= 0) return sheet;
+  const auto percent = [](double share, int digits) { return analysis::Cell{analysis::fixed(100 * share, digits) + " %", share}; };
+  const Period impact = time_of_impact(played).value_or(Period{});
+  const double offered = offered_in(intervals, impact);
+  sheet.rows.push_back({percent(std::max(0.0, 1 - failed / ended), 2),
+                        length_cell(impact),
+                        percent(offered > 0 ? std::min(1.0, failed / offered) : 0, 0),
+                        {offered > 0 ? std::string(words_of(cause_in(played, impact)).name) : "-"}});
   return sheet;
 }
 
@@ -224,14 +249,19 @@ analysis::Sheet failure_sheet(const Played& played, const std::string& method) {
   analysis::Sheet sheet{.key = "failures",
                         .title = "When commands failed",
                         .method = method + "; rejections, errors and timeouts; each counts when its command was sent",
-                        .columns = {{"from", "from", "s"}, {"length", "length", "s"}, {"failed", "commands", "1"}, {"share", "of those sent", "1"}},
+                        .columns = {{"from", "from", "s"},
+                                    {"length", "length", "s"},
+                                    {"failed", "commands", "1"},
+                                    {"share", "of those sent", "1"},
+                                    {"cause", "cause", ""}},
                         .rows = {},
                         .notes = {}};
   for (const FailingPeriod& period : failing_periods(played.timeline, played.options.load.timeout))
     sheet.rows.push_back({clock_cell(period.from),
                           length_cell(period),
                           {analysis::grouped(period.failed), static_cast<double>(period.failed)},
-                          {analysis::fixed(100 * period.share, 1) + " %", period.share}});
+                          {analysis::fixed(100 * period.share, 1) + " %", period.share},
+                          {std::string(words_of(cause_in(played, period)).name)}});
   return sheet;
 }
 

@@ -37,6 +37,7 @@ std::vector<FailingPeriod> failing_periods(const workload::Timeline& timeline, D
 struct OutageStatement : Period {
   enum class About : std::uint8_t { cluster, partitions, commands } about = About::cluster;
   std::string words;  // "2 of 6 partitions stop for 3 min, from 1:00 on (numbers 1 and 4)"
+  std::string why{};  // Only of commands: "clients stay with a silent server until their keep-alive ends".
 };
 // The longest time without any answer, the longest outage of partitions, and the period with the most failed commands. The last two are left out
 // unless they last clearly longer than those before them. The longest statement comes first; none is about less than a second.

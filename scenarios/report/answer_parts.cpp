@@ -58,7 +58,8 @@ std::string answer_json(const analysis::ShortAnswer& answer) {
                                    {"alarms", answer.alarms},
                                    {"sentences", answer.sentences},
                                    {"lines", std::move(lines)},
-                                   {"table", answer_table_json(answer.table)}};
+                                   {"table", answer_table_json(answer.table)},
+                                   {"losses", answer_table_json(answer.losses)}};
   return all.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
@@ -74,6 +75,7 @@ analysis::ShortAnswer answer_from(const std::string& json) {
                             .mark = value_named<AnswerLine::Mark>(mark_words, line.value("mark", "")),
                             .topic = value_named<AnswerLine::Topic>(topic_words, line.value("topic", ""))});
   if (parts.contains("table")) answer.table = answer_table_from(parts.at("table"));
+  if (parts.contains("losses")) answer.losses = answer_table_from(parts.at("losses"));
   return answer;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 #include <utility>
+#include <cmath>
 
 #include <nlohmann/json.hpp>
 
@@ -15,6 +16,7 @@
 #include "scenarios/compare/compare.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "sim/base/check.hpp"
+#include "analysis/report/scorecard/standing.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -43,11 +45,22 @@ analysis::Metrics evaluated_metrics(const nlohmann::json& stored) {
                        .method = {},
                        .band_low = part("band_low"),
                        .band_high = part("band_high")});
+    if (metric.contains("detail") && metric["detail"].is_string()) metrics.back().detail = metric["detail"].get<std::string>();
   }
   return metrics;
 }
 
 }  // namespace
+
+analysis::DesignVerdict verdict_of(const DesignRow& design) {
+  using enum analysis::DesignVerdict::Kind;
+  analysis::DesignVerdict verdict = analysis::verdict_of({}, design.alarms);
+  verdict.requirements = design.expectations == analysis::SweepVerdict::none ? 0 : 1;
+  verdict.kind = std::max(verdict.kind, design.expectations == analysis::SweepVerdict::failed      ? missed
+                                        : design.expectations == analysis::SweepVerdict::undecided ? undecided
+                                                                                                   : met);
+  return verdict;
+}
 
 void mark_beaten(Designs& designs) {
   std::vector<analysis::Aims> aims;
@@ -59,9 +72,18 @@ void mark_beaten(Designs& designs) {
   if (currencies.size() > 1)
     for (analysis::Aims& one : aims) one.cost = analysis::Aims::unknown;
   const std::vector<bool> frontier = analysis::pareto_frontier(aims);
+  analysis::Shortlist shortlist;
   for (std::size_t i = 0; i < aims.size(); ++i) {
-    designs.all[i].is_beaten = !frontier[i];
-    count(aims[i], frontier[i], designs.all[i].expectations, designs.counts);
+    DesignRow& design = designs.all[i];
+    design.is_beaten = !frontier[i];
+    count(aims[i], frontier[i], design.expectations, designs.counts);
+    analysis::DesignStanding standing(design.metrics, verdict_of(design).kind);
+    if (currencies.size() > 1) standing.forget_cost();
+    if (!std::isnan(aims[i].downtime)) shortlist.add(i, std::move(standing));
+  }
+  for (const analysis::Shortlist::Entry& entry : shortlist.entries()) {
+    designs.counts.shortlist += entry.designs.size();
+    for (const std::uint64_t i : entry.designs) designs.all[i].is_on_shortlist = true;
   }
 }
 

@@ -39,7 +39,8 @@ struct DesignRow {
   std::vector<analysis::Alarm> alarms{};
   std::vector<std::size_t> coordinates{};  // For each of Designs::dimensions, the index of its value.
   std::vector<DesignLimit> limits{};
-  bool is_best = false;  // In a sweep with conditions: the best design that meets every expectation under the conditions of this row.
+  bool is_best = false;          // In a sweep with conditions: the best design that meets every expectation under the conditions of this row.
+  bool is_on_shortlist = false;  // It is not ruled out, and no other design beats its scorecard.
 };
 
 struct Designs {
@@ -60,6 +61,7 @@ struct Designs {
     std::uint64_t all = 0, with_downtime = 0, frontier = 0, passed = 0;
     // With conditions: the designs that are the best under some, and the sets of conditions under which none meets every expectation.
     std::uint64_t best_designs = 0, unmet_conditions = 0;
+    std::uint64_t shortlist = 0;
   };
   Counts counts{};
   std::optional<std::size_t> detailed{};  // The design that the page shows in detail.
@@ -68,6 +70,7 @@ struct Designs {
   std::string reason{}, aims{};
   bool is_chosen_by_price = true;
   std::vector<analysis::AnswerLine> extremes{};
+  std::string gives_up{};  // See Overview::pick_gives_up().
 };
 
 // A page shows no more.

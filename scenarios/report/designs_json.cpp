@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include <tuple>
 
 #include <nlohmann/json.hpp>
 
@@ -18,6 +19,8 @@
 #include "scenarios/sweep/aims.hpp"
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/rows.hpp"
+#include "analysis/report/scorecard/views.hpp"
+#include "scenarios/report/sweep_designs.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -129,6 +132,8 @@ std::vector<PageMetric> page_metrics(const std::vector<DesignRow>& rows) {
       const analysis::KnownMetric* known = analysis::known_metric(metric);
       if (known == nullptr || known->better == analysis::Better::neither) continue;
       const std::string common(analysis::without_cluster(metric));
+      const auto is_limited = [&](const DesignLimit& limit) { return limit.metric == metric.name || limit.metric == common; };
+      if (known->part == analysis::MetricPart::impact && std::ranges::none_of(row.limits, is_limited)) continue;  // The scorecard has the losses.
       if (common == metric.name || is_shown_by_cluster(metric, row)) all.push_back({metric.name, metric.unit, known});
       if (common == metric.name) continue;
       ++clusters[common];
@@ -168,6 +173,38 @@ Json figure_json(const PageMetric& column, const analysis::Metrics& metrics) {
   return all;
 }
 
+// --- Scorecards ---
+
+// A column for each row of the scorecard. It lists its different texts by size, and `at` has each design's index in that list.
+Json scorecard_json(const std::vector<DesignRow>& designs) {
+  std::vector<analysis::NamedScorecard> cards;
+  cards.reserve(designs.size());
+  for (const DesignRow& design : designs) cards.push_back({{}, analysis::scorecard_of({&design.metrics, verdict_of(design)})});
+  Json columns = Json::array();
+  for (const analysis::JoinedRows& joined : analysis::joined_rows(cards)) {
+    std::vector<const analysis::Score*> scores;
+    scores.reserve(cards.size());
+    for (const analysis::NamedScorecard& one : cards) scores.push_back(&one.card[joined.row]);
+    std::vector<const analysis::Score*> sorted = scores;
+    std::ranges::stable_sort(sorted, {}, [](const analysis::Score* score) {
+      return std::tuple(!score->is_known, score->loss ? score->loss->lost_s : 0, score->value.value_or(0) * (score->loss ? score->loss->share : 1));
+    });
+    std::map<std::string, std::size_t> index;
+    Json texts = Json::array(), at = Json::array();
+    for (const analysis::Score* score : sorted)
+      if (index.emplace(score->text, texts.size()).second) texts.push_back(score->text);
+    for (const analysis::Score* score : scores) at.push_back(index.at(score->text));
+    const analysis::ScoreRow& row = analysis::score_rows()[joined.row];
+    columns.push_back({{"title", joined.title},
+                       {"metric", row.metric},
+                       {"loss", row.loss.has_value()},
+                       {"unrecorded", std::ranges::count_if(scores, [](const analysis::Score* score) { return score->text == analysis::not_recorded; })},
+                       {"texts", std::move(texts)},
+                       {"at", std::move(at)}});
+  }
+  return columns;
+}
+
 // --- Rows ---
 
 Json limits_json(const std::vector<DesignLimit>& limits) {
@@ -186,13 +223,10 @@ Json row_json(const DesignRow& design, const std::vector<PageMetric>& metrics) {
   Json figures = Json::array(), alarms = Json::array();
   for (const PageMetric& metric : metrics) figures.push_back(figure_json(metric, design.metrics));
   for (const analysis::Alarm& alarm : design.alarms) alarms.push_back(alarm.text);
-  return {{"figures", std::move(figures)},
-          {"verdict", analysis::word(design.expectations)},
-          {"frontier", !design.is_beaten},
-          {"best", design.is_best},
-          {"replications", design.replications},
-          {"alarms", std::move(alarms)},
-          {"works", analysis::verdict_of({}, design.alarms).is_met()}};
+  return {{"figures", std::move(figures)}, {"verdict", analysis::word(design.expectations)},
+          {"frontier", !design.is_beaten}, {"shortlist", design.is_on_shortlist},
+          {"best", design.is_best},        {"replications", design.replications},
+          {"alarms", std::move(alarms)},   {"works", analysis::verdict_of({}, design.alarms).is_met()}};
 }
 
 }  // namespace
@@ -226,16 +260,19 @@ std::string designs_json(const Designs& designs) {
                   {{"all", counts.all},
                    {"with_downtime", counts.with_downtime},
                    {"frontier", counts.frontier},
+                   {"shortlist", counts.shortlist},
                    {"passed", counts.passed},
                    {"best_designs", counts.best_designs},
                    {"unmet_conditions", counts.unmet_conditions}}},
                  {"axes", designs.axes},
                  {"dimensions", std::move(axes)},
                  {"metrics", std::move(columns)},
+                 {"scorecard", scorecard_json(designs.all)},
                  {"traded_metrics", designs.traded_metrics},
                  {"limits", std::move(limits)},
                  {"chosen", index(designs.chosen)},
                  {"reason", designs.reason},
+                 {"gives_up", designs.gives_up},
                  {"chosen_by_price", designs.is_chosen_by_price},
                  {"extremes", std::move(extremes)},
                  {"aims", designs.aims},

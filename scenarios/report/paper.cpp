@@ -21,6 +21,7 @@
 #include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/figures/subject.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "analysis/report/scorecard/views.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -29,97 +30,74 @@ struct PaperColumn {
   const PaperOption* option = nullptr;
   std::optional<world::Options> world{};
   analysis::ClusterFigures figures{};
-  PlaceWords places{};
-
-  // Whether a requirement has failed on a metric whose name begins so.
-  bool misses(std::initializer_list<std::string_view> families) const {
-    return std::any_of(option->verdict.missed.begin(), option->verdict.missed.end(), [&](const analysis::Expectation& line) {
-      return line.verdict == analysis::Verdict::failed &&
-             std::any_of(families.begin(), families.end(), [&](auto one) { return line.metric.starts_with(one); });
-    });
-  }
+  analysis::Scorecard card{};
 };
 
-PaperColumn paper_column(const PaperOption& option, const PlaceWords& places) {
-  PaperColumn column{.option = &option, .figures = {&option.metrics, option.prefix}, .places = places};
-  if (option.scenario == nullptr) return column;
-  column.world = to_world(*option.scenario);
-  column.figures.cluster = subject_of(*option.scenario, *column.world, CostAnswer(*option.scenario)).clusters[option.cluster];
+PaperColumn paper_column(const PaperOption& option, const analysis::PlaceWords& places) {
+  PaperColumn column{.option = &option, .figures = {&option.metrics, option.prefix, {}, places}};
+  analysis::Subject subject;
+  if (option.scenario != nullptr) {
+    column.world = to_world(*option.scenario);
+    subject = subject_of(*option.scenario, *column.world, CostAnswer(*option.scenario));
+    column.figures.cluster = subject.clusters[option.cluster];
+  }
+  const std::string cluster = option.prefix.substr(0, option.prefix.empty() ? 0 : option.prefix.size() - 1);
+  column.card = analysis::scorecard_of({&option.metrics, option.verdict, &subject, cluster, places});
   return column;
 }
 
-Paper::Cell verdict_cell(const PaperColumn& column) {
-  const PaperOption& option = *column.option;
-  const bool is_plain = option.verdict.is_met() && option.objection.empty();
-  if (is_plain) return {option.standing, option.verdict.requirements > 0 && option.standing == "Possible" ? "It meets every requirement." : ""};
+Paper::Cell verdict_cell(const PaperOption& option, const analysis::Score& score) {
+  if (option.verdict.is_met() && option.objection.empty()) return {score.text, option.standing};
   const bool is_bad = option.verdict.kind != analysis::DesignVerdict::Kind::undecided;
-  return {option.standing, without_instructions(option.objection.empty() ? analysis::verdict_said(option.verdict) : option.objection), is_bad, is_bad};
+  return {option.verdict.is_met() ? "warned of" : score.text,
+          without_instructions(option.objection.empty() ? analysis::verdict_said(option.verdict) : option.objection), is_bad, is_bad};
 }
 
 Paper::Cell design_cell(const PaperColumn& column) {
   if (!column.world) return {};
   const analysis::Subject::Cluster& cluster = column.figures.cluster;
-  const std::string where = cluster.regions.size() == 1 ? fmt::format("{} {}{} of ", cluster.zones, column.places.zone, cluster.zones > 1 ? "s" : "") : "";
+  const std::string where =
+      cluster.regions.size() == 1 ? fmt::format("{} {}{} of ", cluster.zones, column.figures.places.zone, cluster.zones > 1 ? "s" : "") : "";
   return {cluster.words.brokers(cluster.brokers) + " in " + where + analysis::listed(cluster.regions) + analysis::scope_said({&cluster.words, 1}),
           (column.option->prefix.empty() ? "" : "cluster " + cluster.name + ": ") + analysis::groups_said(cluster)};
 }
 
-Paper::Cell cost_cell(const PaperColumn& column) {
-  const analysis::Metric* cost = find(column.option->metrics, analysis::named::cost_month);
-  if (cost == nullptr || (!cost->value && !cost->low)) return {};
-  const std::string currency = cost->unit.substr(0, cost->unit.find('/')), money = analysis::money_said(cost->value.value_or(cost->low.value_or(0)), currency);
-  return cost->value ? Paper::Cell{money, year_said(*cost->value, currency), column.misses({"cost."})}
-                     : Paper::Cell{"at least " + money, "some prices are missing"};
+Paper::Cell score_cell(const PaperColumn& column, std::size_t row) {
+  const analysis::Score& score = column.card[row];
+  const bool is_bad = score.mark == analysis::AnswerLine::Mark::bad;
+  if (score.row->is_verdict()) return verdict_cell(*column.option, score);
+  if (score.loss)
+    return {analysis::failing_said(*score.loss) + (score.loss->cause.empty() ? "" : " (" + score.loss->cause + ')'),
+            score.words.substr(score.words.rfind("; ") + 2), is_bad, score.loses_too_much};
+  if (score.row->metric == analysis::named::cost_month && score.value)
+    return {score.text, year_said(*score.value, score.unit.substr(0, score.unit.find('/'))), is_bad};
+  return {score.text, without_instructions(score.note()), is_bad};
 }
 
-Paper::Cell availability_cell(const PaperColumn& column) {
-  const analysis::Metric *up = column.figures.find(analysis::named::uptime_all), *down = column.figures.find(analysis::named::downtime);
-  const std::string note = down != nullptr && down->value ? "down " + analysis::time_said(60 * *down->value) + " a year" + analysis::ranges_said(*down) : "";
-  return up == nullptr ? Paper::Cell{note} : Paper::Cell{analysis::availability_said(*up), note, column.misses({"uptime.", "downtime.", "nines"})};
-}
-
-Paper::Cell throughput_cell(const PaperColumn& column) {
-  const auto healthy = column.figures.value(analysis::named::throughput_healthy);
-  if (!healthy) return {};
-  const analysis::Subject::Cluster& cluster = column.figures.cluster;
-  Paper::Cell cell{analysis::throughput_said(*healthy, cluster.commands), {}, *healthy < cluster.demand_per_s || column.misses({"throughput."})};
-  double least = *healthy;
-  for (const auto& [name, place] : {std::pair{analysis::named::throughput_node_lost, "node"},
-                                    {analysis::named::throughput_zone_lost, column.places.zone},
-                                    {analysis::named::throughput_region_lost, column.places.region}})
-    if (const double left = column.figures.value(name).value_or(0); left > 0 && left <= least) {
-      least = left;
-      cell.note = analysis::rate_number(left) + " without a " + place;
-    }
-  if (!cell.note.empty() && cluster.has_fragile_storage) cell.note += "; if the storage fails with it, only until the disks are full";
-  return cell;
-}
-
-Paper::Cell latency_cell(const PaperColumn& column) {
-  const analysis::Metric* latency = column.figures.find(analysis::named::latency_p99);
-  if (latency == nullptr) return {};
-  return latency->value ? Paper::Cell{analysis::time_said(*latency->value), {}, column.misses({"latency."})} : Paper::Cell{"overloaded", {}, true};
-}
-
-// Leaves out rows for which no option has a figure.
-std::vector<Paper::Row> figure_rows(const std::vector<PaperColumn>& columns) {
-  std::vector<Paper::Row> rows;
-  const auto add = [&](const char* label, const std::function<Paper::Cell(const PaperColumn&)>& cell_of) {
-    Paper::Row row{label, {}};
+// The scorecards, with a row that describes the designs, and one for log-ins if a design has them.
+void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::PlaceWords& places, Paper& paper) {
+  const auto row_of = [&](std::string label, const std::function<Paper::Cell(const PaperColumn&)>& cell_of) {
+    Paper::Row row{std::move(label), {}};
     for (const PaperColumn& column : columns) row.cells.push_back(cell_of(column));
-    if (std::any_of(row.cells.begin(), row.cells.end(), [](const Paper::Cell& cell) { return !cell.text.empty(); })) rows.push_back(std::move(row));
+    return row;
   };
-  add("Verdict", verdict_cell);
-  add("Design", design_cell);
-  add(paper_cost_label, cost_cell);
-  add("Availability", availability_cell);
-  add("Successful requests", [](const PaperColumn& column) {
-    const analysis::Metric* served = column.figures.find(analysis::named::requests_succeeded);
-    return served != nullptr && served->value ? Paper::Cell{analysis::availability_said(*served), {}, column.misses({"requests."})} : Paper::Cell{};
-  });
-  add("Throughput", throughput_cell);
-  add("Latency (p99)", latency_cell);
-  return rows;
+  const auto add_if_known = [](Paper::Row row, std::vector<Paper::Row>& rows) {
+    if (std::ranges::any_of(row.cells, [](const Paper::Cell& cell) { return !cell.text.empty(); })) rows.push_back(std::move(row));
+  };
+  std::vector<analysis::NamedScorecard> cards;
+  cards.reserve(columns.size());
+  for (const PaperColumn& column : columns) cards.push_back({column.option->title, column.card});
+  for (const analysis::JoinedRows& joined : analysis::joined_rows(cards)) {
+    const analysis::ScoreRow& row = analysis::score_rows()[joined.row];
+    if (row.place == analysis::ScoreRow::Place::in_previous) continue;
+    (row.loss ? paper.losses : paper.figures).push_back(row_of(row.metric == analysis::named::cost_month ? paper_cost_label : joined.title, [&](const PaperColumn& column) {
+      return score_cell(column, joined.row);
+    }));
+    if (row.is_verdict()) add_if_known(row_of("Design", design_cell), paper.figures);
+  }
+  paper.losses_title = "Which requests fail, and which data are lost";
+  const auto log_ins = [](const PaperColumn& column) { return column.world ? log_in_cell(*column.world, column.option->cluster) : Paper::Cell{}; };
+  add_if_known(row_of(fmt::format("Log-ins when a {} fails", places.zone), log_ins), paper.losses);
 }
 
 // A service is on the bill by its key in the price catalogue.
@@ -175,7 +153,7 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
   std::vector<Paper::Line> lines;
   if (first.world) {
     const Scenario& scenario = *first.option->scenario;
-    if (std::string rates = failure_rates_said(*first.world, first.option->cluster, first.places); !rates.empty())
+    if (std::string rates = failure_rates_said(*first.world, first.option->cluster, first.figures.places); !rates.empty())
       lines.push_back({"Failures", std::move(rates)});
     std::string source =
         scenario.catalogs.faults == "none" ? "those of the scenario" : "the catalogue " + scenario.catalogs.faults + ", unless the scenario sets them";
@@ -228,7 +206,7 @@ std::shared_ptr<const Paper> signed_paper(Paper paper, const std::string& title,
 Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole) {
   const bool are_own =
       std::all_of(options.begin(), options.end(), [](const PaperOption& one) { return one.scenario != nullptr && has_own_sites(*one.scenario); });
-  const PlaceWords places = are_own ? PlaceWords{"hall", "site"} : PlaceWords{};
+  const analysis::PlaceWords places = are_own ? analysis::own_places : analysis::PlaceWords{};
   Paper paper;
   std::vector<PaperColumn> columns;
   std::vector<std::string> others;
@@ -240,12 +218,7 @@ Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole
     paper.options.push_back(option.title);
     columns.push_back(paper_column(option, places));
   }
-  paper.figures = figure_rows(columns);
-  std::vector<ClusterInWorld> clusters;
-  clusters.reserve(columns.size());
-  for (const PaperColumn& column : columns)
-    clusters.push_back({column.world ? &*column.world : nullptr, column.option->cluster, &column.option->verdict});
-  paper.losses = loss_rows(clusters, places);
+  put_scorecards(columns, places, paper);
   for (const PaperColumn& column : columns)
     if (column.figures.cluster.has_lone_optimize && column.option->verdict.is_met())
       paper.notes.push_back(

@@ -53,6 +53,7 @@ struct Paper {
   std::size_t first = 0;          // Of a comparison: the position of the first option among the designs as the user gave them.
   std::vector<Line> ways_out{};   // If no design meets every requirement.
   std::string title{}, author{};  // The user's own.
+  std::string losses_title = "Mean time to recover, and data lost";  // That of papers which earlier releases stored.
 };
 
 // A design whose figures are known. Making a paper of it neither solves nor simulates anything.
@@ -62,7 +63,7 @@ struct PaperOption {
   const Scenario* scenario = nullptr;  // Null if only the metrics are known.
   std::size_t cluster = 0;             // The one that the paper describes.
   std::string prefix{};                // Of that cluster's metrics.
-  std::string standing{};              // "Recommended"
+  std::string standing{};              // Only of the first option: "Recommended".
   analysis::DesignVerdict verdict{};
   std::string objection{};  // If the verdict's own words do not say why it is ruled out.
 };

@@ -19,6 +19,7 @@
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/advise/answer/advice_scorecards.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -30,22 +31,11 @@ PaperOption option_without_figures(const std::string& title, const Candidate& ca
 }
 
 PaperOption alternative_option(const Alternative& alternative, const Needs& needs) {
-  namespace named = analysis::named;
-  const Candidate& candidate = alternative.candidate;
-  PaperOption option = option_without_figures(alternative.title, candidate, needs);
-  option.standing = alternative.objection.empty() ? "Possible" : "Ruled out";
-  option.verdict = candidate.verdict;
+  PaperOption option = option_without_figures(alternative.title, alternative.candidate, needs);
+  option.metrics = scorecard_metrics(alternative, needs);
+  option.verdict = alternative.candidate.verdict;
+  option.verdict.requirements = 1;  // An advice always has some.
   option.objection = alternative.objection;
-  for (const char* name : {named::cost_month, named::throughput_healthy, named::throughput_node_lost, named::throughput_zone_lost,
-                           named::throughput_region_lost, named::latency_p99})
-    if (auto metric = candidate.evaluation->metric(option.cluster, name)) option.metrics.push_back(std::move(*metric));
-  if (!std::isfinite(candidate.down_minutes)) return option;
-  const auto add = [&](const char* name, double value) {
-    option.metrics.push_back({.name = option.prefix + name, .value = value, .low = {}, .high = {}, .unit = {}, .method = {}});
-  };
-  add(named::uptime_all, analysis::uptime_of(candidate.down_minutes * 60 / seconds(year)));
-  add(named::requests_succeeded, analysis::uptime_of(candidate.failed_minutes * 60 / seconds(year)));
-  add(named::downtime, candidate.down_minutes);
   return option;
 }
 
@@ -61,7 +51,7 @@ std::vector<PaperOption> advised_options(const Advice& advice) {
   std::vector<PaperOption> options{option_without_figures(advice.alternatives.front().title, advice.alternatives.front().candidate, advice.needs)};
   options.front().metrics = advice.report.metrics;
   options.front().standing = advice.fits ? "Recommended" : "Closest";
-  options.front().verdict = advice.fits ? analysis::DesignVerdict{} : advice.choice->verdict;
+  options.front().verdict = verdict_of_choice(advice);
   options.front().objection = advice.alternatives.front().objection;
   for (const Alternative& other : others) options.push_back(alternative_option(other, advice.needs));
   return options;
@@ -134,8 +124,8 @@ Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
   title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
   paper.headline = advice.fits ? "Recommended: " + title : "No design meets every requirement";
   paper.sentences = {answer.sentences.front()};
-  if (advice.fits && std::isfinite(advice.choice->figures.cost))
-    paper.sentences.emplace_back("It is the cheapest design that meets every requirement.");
+  if (const std::string gives_up = choice_gives_up(advice); advice.fits && std::isfinite(advice.choice->figures.cost))
+    paper.sentences.push_back("It is the cheapest design that meets every requirement" + (gives_up.empty() ? "" : "; but it is " + gives_up) + '.');
   paper.alarms = paper_alarms(advice);
   paper.requirements = required_lines(needs, cluster.load);
   if (advice.whole) describe_whole(advice, paper);

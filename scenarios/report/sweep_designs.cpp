@@ -141,16 +141,17 @@ std::vector<bool> at_sampled_conditions(const Space& space, const std::vector<st
   return marks;
 }
 
-// Which rows the page holds. `detailed` is always among them, if it is a row.
-std::vector<bool> kept_rows(const Space& space, const RowDigests& digests, std::size_t detailed, std::vector<bool> best, std::vector<bool> frontier) {
+// Which rows the page holds: `detailed` if it is a row, then the members of each group in turn, then the others.
+std::vector<bool> kept_rows(const Space& space, const RowDigests& digests, std::size_t detailed, std::vector<std::vector<bool>> groups) {
   const std::vector<bool> sampled = at_sampled_conditions(space, digests.points);
   std::vector<bool> required(sampled.size());
   for (std::size_t i = 0; i < sampled.size(); ++i) {
     required[i] = i == detailed;
-    best[i] = best[i] && sampled[i];
-    frontier[i] = frontier[i] && sampled[i];
+    for (std::vector<bool>& group : groups) group[i] = group[i] && sampled[i];
   }
-  return sample_for_page(digests.aims, {required, best, frontier, sampled});
+  groups.insert(groups.begin(), required);
+  groups.push_back(sampled);
+  return sample_for_page(digests.aims, groups);
 }
 
 void count_best(const Space& space, const RowDigests& digests, const std::vector<bool>& best, Designs::Counts& counts) {
@@ -217,18 +218,22 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
     Overview::Reason reason = overview.reason();
     designs.reason = std::move(reason.words);
     designs.is_chosen_by_price = reason.is_price;
+    designs.gives_up = overview.pick_gives_up();
   }
 
   std::optional<std::size_t> picked = advice ? digests.index_of(advice->point) : std::nullopt;
   if (!picked && overview.pick()) picked = digests.index_of(overview.pick()->point);
-  std::vector<bool> frontier(size), best(size);
+  std::vector<bool> frontier(size), shortlist(size), best(size);
   for (std::size_t i = 0; i < size; ++i) {
     frontier[i] = overview.is_on_frontier(digests.points[i]);
+    shortlist[i] = overview.is_on_shortlist(digests.points[i]);
     best[i] = has_conditions && digests.verdicts[i] == SweepVerdict::passed && overview.is_best(digests.points[i]);
   }
-  // Without a recommendation, the first design on the frontier is shown in detail.
-  const auto detailed = picked.value_or(static_cast<std::size_t>(std::find(frontier.begin(), frontier.end(), true) - frontier.begin()));
-  const std::vector<bool> kept = kept_rows(space, digests, detailed, best, frontier);
+  designs.counts.shortlist = static_cast<std::uint64_t>(std::count(shortlist.begin(), shortlist.end(), true));
+  // Without a recommendation, the first design that is offered is shown in detail.
+  const std::vector<bool>& offered = designs.counts.shortlist > 0 ? shortlist : frontier;
+  const auto detailed = picked.value_or(static_cast<std::size_t>(std::find(offered.begin(), offered.end(), true) - offered.begin()));
+  const std::vector<bool> kept = kept_rows(space, digests, detailed, {best, shortlist, frontier});
 
   designs.counts.all = only_priced;
   if (has_conditions) count_best(space, digests, best, designs.counts);
@@ -247,7 +252,8 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
                      .is_beaten = !frontier[*i],
                      .alarms = std::move(row.alarms),
                      .coordinates = space.coordinates(point),
-                     .is_best = best[*i]};
+                     .is_best = best[*i],
+                     .is_on_shortlist = shortlist[*i] || (advice && i == picked && row.expectations == SweepVerdict::passed)};
     for (std::size_t d = 0; d < designs.dimensions.size(); ++d) design.values.push_back(designs.dimensions[d].labels[design.coordinates[d]]);
     designs.all.push_back(std::move(design));
   });

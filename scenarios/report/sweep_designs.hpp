@@ -32,7 +32,9 @@ std::vector<DesignLimit> limits_of(const Scenario& scenario);  // Its lines of `
 analysis::SweepVerdict sweep_verdict(const std::vector<analysis::Expectation>& judged);
 void count(const analysis::Aims& aims, bool is_on_frontier, analysis::SweepVerdict verdict, Designs::Counts& counts);
 
-// Marks the designs of a comparison that are not on the frontier, and counts them. Costs in different currencies are not compared.
+analysis::DesignVerdict verdict_of(const DesignRow& design);  // Without the lines that it misses.
+
+// Marks the frontier and the shortlist of a comparison, and counts its designs. Costs in different currencies are not compared.
 void mark_beaten(Designs& designs);
 
 }  // namespace nines::scenarios

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <iterator>
 
 #include <fmt/format.h>
 
@@ -63,6 +64,15 @@ void raise_unrest(const world::Options& world, analysis::Report& report) {
 
 void add_metric(const analysis::Metric& metric, analysis::Metrics& metrics) {
   if (analysis::find(metrics, metric.name) == nullptr) analysis::add_to_cluster(metrics, metric_prefix(metric), {metric});
+}
+
+void add_metrics(analysis::Metrics more, analysis::Metrics& metrics) {
+  for (auto first = more.begin(); first != more.end();) {
+    const std::string cluster = first->cluster;
+    const auto last = std::find_if(first, more.end(), [&](const analysis::Metric& metric) { return metric.cluster != cluster; });
+    analysis::add_to_cluster(metrics, cluster.empty() ? cluster : cluster + '.', {std::make_move_iterator(first), std::make_move_iterator(last)});
+    first = last;
+  }
 }
 
 void put_layout(const Scenario& scenario, const world::Options& world, analysis::Metrics& metrics) {

@@ -14,6 +14,8 @@ namespace nines::scenarios {
 
 // Adds a metric after the others of its cluster, unless there is one of this name.
 void add_metric(const analysis::Metric& metric, analysis::Metrics& metrics);
+// The same for metrics that are all new. Those of one cluster must follow each other.
+void add_metrics(analysis::Metrics more, analysis::Metrics& metrics);
 
 // Adds layout.survives_zone of each cluster, unless the metrics have it.
 void put_layout(const Scenario& scenario, const world::Options& world, analysis::Metrics& metrics);

@@ -26,6 +26,8 @@
 #include "scenarios/run/uncertain_design.hpp"
 #include "scenarios/run/translate/unrest.hpp"
 #include "scenarios/schema/basis.hpp"
+#include "scenarios/run/figures/impact_metrics.hpp"
+#include "analysis/stats/loss_kinds.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -157,24 +159,25 @@ class Evaluation::State {
     return gaps.empty() ? nullptr : UncertainDesign::of(question.world, cluster, availability(), gaps_by_mode(gaps[cluster], question.world));
   }
 
+  // Those of the named figures that need no availability.
+  analysis::Metrics calculated(const std::vector<std::string>& names) {
+    analysis::Metrics metrics;
+    if (needs_part(names, Part::durability)) metrics = once(durability_, [&] { return durability_of(question.world); });
+    for (const analysis::Metric& metric : named_recoveries(question.world, names)) add_metric(metric, metrics);
+    if (needs_part(names, Part::impact)) add_metrics(shared->impacts(question)->metrics(question.world), metrics);
+    if (needs_part(names, Part::layout)) put_layout(*question.scenario, question.world, metrics);
+    if (needs_part(names, Part::capacity)) shared->load(question)->put_into(metrics);
+    if (needs_part(names, Part::bill)) costs().put_into(metrics);
+    set_origins(metrics, analysis::Origin::calculated);
+    return metrics;
+  }
+
  private:
   bool is_solved() { return chosen().method != Request::Method::simulate && chosen().refusal.empty(); }
 
   SolvedDesign& design() {
     if (!design_) design_.emplace(question, chosen().method, effort_, start, *shared, outcome);
     return *design_;
-  }
-
-  // Those of the named figures that need no availability.
-  analysis::Metrics calculated(const std::vector<std::string>& names) {
-    analysis::Metrics metrics;
-    if (needs_part(names, Part::durability)) metrics = once(durability_, [&] { return durability_of(question.world); });
-    for (const analysis::Metric& metric : named_recoveries(question.world, names)) add_metric(metric, metrics);
-    if (needs_part(names, Part::layout)) put_layout(*question.scenario, question.world, metrics);
-    if (needs_part(names, Part::capacity)) shared->load(question)->put_into(metrics);
-    if (needs_part(names, Part::bill)) costs().put_into(metrics);
-    set_origins(metrics, analysis::Origin::calculated);
-    return metrics;
   }
 
   analysis::Report simulated_report() {
@@ -250,6 +253,12 @@ const Diagnosis& Evaluation::diagnosis() const { return state_->diagnosis(); }
 const analysis::Report& Evaluation::report() const { return state_->report(); }
 Stop Evaluation::stop() const { return state_->outcome.stop; }
 const std::vector<Broken>& Evaluation::broken() const { return state_->outcome.broken; }
+
+analysis::Metrics Evaluation::calculated() const {
+  namespace named = analysis::named;
+  return state_->calculated(
+      {named::cost_month, named::throughput_healthy, named::tolerated, named::data_loss, analysis::loss_metric(analysis::LossKind::zone, "share")});
+}
 
 std::optional<double> Evaluation::price() const {
   const Priced* priced = costs().bill();

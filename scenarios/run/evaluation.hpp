@@ -70,6 +70,8 @@ class Evaluation {
 
   // A figure by its name in `expect:`, without the cluster's name. Computes only what this figure needs. Absent if the design has no such figure.
   std::optional<analysis::Metric> metric(std::size_t cluster, std::string_view name) const;
+  // The figures of all clusters that need no availability: cost, capacity, layout, lost data, and what single faults do.
+  analysis::Metrics calculated() const;
   // The figures of all clusters on uptime, quorum losses and failovers. They depend on neither prices nor capacity.
   const analysis::Metrics& availability() const;
   // Computes what the lines need, and returns a verdict for each.

@@ -27,6 +27,7 @@
 #include "scenarios/run/figures/load_answer.hpp"
 #include "scenarios/run/translate/memo.hpp"
 #include "scenarios/run/packed_world.hpp"
+#include "scenarios/run/figures/impact_metrics.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -216,6 +217,7 @@ struct SharedWork::Memory {
   Memo<PackedWorld::Texts> texts;
   Memo<Carried> loads;
   Memo<KeptRecord> records;
+  Memo<FaultImpacts> impacts;
 
   std::shared_ptr<const analysis::Draws> draws_of(const std::vector<failure::Mode>& modes, std::uint64_t seed) {
     std::string names = analysis::hexadecimal(seed);
@@ -275,8 +277,8 @@ struct SharedWork::Memory {
 
 SharedWork::SharedWork(std::vector<failure::Mode> base, std::optional<std::uint64_t> seed, std::size_t memory_bytes)
     : memory_(new Memory{std::move(base), seed, Memo<SharedKind>(memory_bytes / 2), Memo<Pilot>(memory_bytes / 64), Memo<Struck>(memory_bytes / 32),
-                         Memo<analysis::Draws>(memory_bytes / 128), Memo<PackedWorld>(5 * (memory_bytes / 32)),
-                         Memo<PackedWorld::Texts>(memory_bytes / 128), Memo<Carried>(memory_bytes / 16), Memo<KeptRecord>(7 * (memory_bytes / 32))}) {}
+                         Memo<analysis::Draws>(memory_bytes / 128), Memo<PackedWorld>(5 * (memory_bytes / 32)), Memo<PackedWorld::Texts>(memory_bytes / 128),
+                         Memo<Carried>(memory_bytes / 16), Memo<KeptRecord>(6 * (memory_bytes / 32)), Memo<FaultImpacts>(memory_bytes / 32)}) {}
 
 SharedWork::~SharedWork() = default;
 
@@ -298,6 +300,16 @@ std::shared_ptr<const LoadAnswer> SharedWork::load(const Question& question) {
     return std::make_shared<const Carried>(Carried{LoadAnswer(*question.scenario, question.world), 4 * name.size()});
   });
   return {carried, &carried->answer};
+}
+
+std::shared_ptr<const FaultImpacts> SharedWork::impacts(const Question& question) {
+  LoadContent loads;
+  for (std::size_t c = 0; c < question.scenario->clusters.size(); ++c) {
+    const Cluster& cluster = question.scenario->clusters[c];
+    loads.add(deployment_of(*question.scenario, question.world, c), demand_of(cluster), cluster.load.kind);
+  }
+  const std::string name = digest_of(world_content(analysis::with_single_faults(question.world), 0) + loads.take());
+  return memory_->impacts.get(name, [&] { return std::make_shared<const FaultImpacts>(*question.scenario, question.world); });
 }
 
 Done SharedWork::simulate(const Question& question, const Work& work, const Merge& merge) {

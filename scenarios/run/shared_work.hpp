@@ -14,6 +14,8 @@
 
 namespace nines::scenarios {
 
+class FaultImpacts;
+
 class SharedWork {
  public:
   // If a design changes the fault rates of `base`, its gaps are measured with rates derived from `base`: see analysis::canonical(). Without `seed`,
@@ -27,6 +29,7 @@ class SharedWork {
   std::shared_ptr<const analysis::Lives> known_lives(const Question& question) const;
   // The figures on load that need no simulation.
   std::shared_ptr<const LoadAnswer> load(const Question& question);
+  std::shared_ptr<const FaultImpacts> impacts(const Question& question);
   // Simulates the replications of `work`, or takes their records from an earlier design with the same world.
   Done simulate(const Question& question, const Work& work, const Merge& merge);
 

@@ -9,6 +9,8 @@
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/tally.hpp"
+#include "scenarios/run/figures/impact_metrics.hpp"
+#include "analysis/stats/loss_kinds.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -65,6 +67,7 @@ analysis::Metrics SolvedDesign::reported() {
   const std::vector<std::string> expected = metrics_named_by(lines);
   std::vector<std::string> names = expected;
   if (effort_ == Request::Effort::full) names.emplace_back(analysis::named::uptime_promise);
+  names.push_back(analysis::loss_metric(analysis::LossKind::zone, "share"));
   analysis::Metrics metrics = assemble(names, load_for_alarms());
   const auto needs_more_years = [&](const Expectation& line) {
     return part_of(name_of(line)) == Part::demand && worst(judge({line}, metrics)) != analysis::Verdict::failed;
@@ -95,6 +98,11 @@ analysis::Metrics SolvedDesign::assemble(const std::vector<std::string>& names, 
   for (const analysis::Metric& metric : solved_.durability) add_metric(metric, metrics);
   for (const analysis::Metric& metric : named_recoveries(question_.world, names)) add_metric(metric, metrics);
   if (needs_part(names, Part::layout)) put_layout(*question_.scenario, question_.world, metrics);
+  if (needs_part(names, Part::impact)) {
+    const bool names_a_fault = std::any_of(names.begin(), names.end(), [](const std::string& name) { return name.starts_with("impact."); });
+    const auto rows = effort_ == Request::Effort::full || names_a_fault ? FaultImpacts::Rows::all : FaultImpacts::Rows::losses;
+    add_metrics(shared_.impacts(question_)->metrics(question_.world, rows), metrics);
+  }
   set_origins(metrics, analysis::Origin::combined);
   load.put_into(metrics);
   return metrics;
@@ -105,7 +113,8 @@ void SolvedDesign::add_simulated(const std::vector<std::string>& names, std::uin
   for (const std::string& name : names) {
     const auto is_named = [&](const analysis::Metric& metric) { return is_called(metric, name); };
     const Part part = part_of(name);
-    if (part == Part::bill || part == Part::capacity || part == Part::demand || name == analysis::named::cost_downtime) continue;
+    if (part == Part::bill || part == Part::capacity || part == Part::impact || part == Part::demand || name == analysis::named::cost_downtime)
+      continue;
     const auto is_rough = [&](const analysis::Metric& metric) { return is_named(metric) && is_rough_percentile(metric); };
     if (std::any_of(metrics.begin(), metrics.end(), is_named) && std::none_of(metrics.begin(), metrics.end(), is_rough)) continue;
     if (!history_) {

@@ -18,6 +18,7 @@
 #include "sim/base/bytes.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
+#include "scenarios/run/figures/impact_metrics.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -92,6 +93,7 @@ std::string budget_reached(std::uint64_t replications) {
 Known::Known(const Scenario& of, const world::Options& options, Solve what)
     : scenario(of), world(options), solve(what), costs(of), layouts(layout_metrics(of, options)) {
   if (solve == Solve::nothing) return;
+  impacts = FaultImpacts(scenario, world).metrics(world);
   nothing_fails = is_faultless(world, scenario.simulation.seed);
   solutions = Solutions::of(world);
   for (analysis::Metric& metric : durability_of(world))
@@ -171,6 +173,7 @@ analysis::Report Tally::look(const Known& known) const {
   put_usual_recoveries(known.world, report.metrics);
   for (const analysis::Metrics* calculated : {&known.data_losses, &known.recoveries}) reconcile(*calculated, summary_.totals().years, report);
   for (const analysis::Metric& metric : known.layouts) add_metric(metric, report.metrics);
+  if (!report.metrics.empty()) add_metrics(known.impacts, report.metrics);
   load_.put_into(report.metrics);
   known.costs.put_into(report.metrics);
   report.expectations = judge(known.scenario.expect, report.metrics);

@@ -37,6 +37,7 @@ struct Known {
   std::vector<analysis::Metric> recoveries;   // The calculated rto.* and rpo.*.
   std::vector<analysis::Metric> layouts;      // layout.survives_zone of each cluster.
   bool nothing_fails = false;
+  std::vector<analysis::Metric> impacts{};  // impact.* and loss.*.
 };
 
 // The stop reason of a run that completed all replications: "budget: all of 1000 replications".

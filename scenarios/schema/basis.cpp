@@ -169,6 +169,7 @@ Result<Node> scenario_tree(const SourceFile& scenario, const Basis* basis, const
 Result<Scenario> read_root(const Node& root, const std::string& file, const Basis* basis, const Catalogs& catalogs, Context& context) {
   auto scenario = read_root(root, file, catalogs, context);
   if (!scenario || basis == nullptr) return scenario;
+  if (has_assumed_load(root, *basis)) scenario->clusters.front().load.is_assumed = true;
   for (Explanation& one : scenario->explanations) {
     const BasisLine* line = line_without_place(*basis, one.place);
     if (line == nullptr) continue;

@@ -128,6 +128,7 @@ struct Load {
   std::int64_t payload_bytes{};        // The variables of one process instance.
   double busy_hours = 24;              // Of a day. The rates above are those of these hours.
   double working_days = 365.25;        // Of a year.
+  bool is_assumed{};                   // The cluster was imported from files that name no load.
 };
 
 // How brokers compress what they send to each other.

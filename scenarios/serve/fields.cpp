@@ -265,7 +265,8 @@ Result<OpenDesign> with_change(const OpenDesign& design, const std::string& fiel
   for (const Error& warning : context.warnings) notes.push_back(warning.what);
   if (field == "region") swap_recovery_region(root, source.scenario().topology.regions.front().name, value, notes);
   if (field == "regions" || field == "backups" || field == "product") remove_leftovers(root);
-  const auto text = rewritten(text_of(root), design_file, {}, "");
+  const bool stays_assumed = design.has_assumed_load() && field != "load";
+  const auto text = rewritten(text_of(root), design_file, {}, stays_assumed ? fmt::format("# The load is {}.\n", assumed_load_comment) : "");
   auto changed = text ? open_design(*text, start) : fail(text.error());
   if (changed) changed->notes = std::move(notes);
   return changed;

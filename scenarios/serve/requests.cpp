@@ -18,8 +18,8 @@
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/serve/faults.hpp"
 #include "scenarios/serve/limits.hpp"
-#include "scenarios/serve/tiles.hpp"
 #include "scenarios/text/node.hpp"
+#include "analysis/report/scorecard/scorecard.hpp"
 
 namespace nines::scenarios::serve {
 namespace {
@@ -38,7 +38,6 @@ Json list_of(const std::vector<Value>& values, Json (*json_of_one)(const Value&)
 Json sentence_json(const std::string& text) { return text; }
 Json choice_json(const Choice& choice) { return {{"value", choice.value}, {"text", choice.text}}; }
 Json value_json(const FieldValue& one) { return {{"name", one.name}, {"value", one.value}, {"choices", list_of(one.choices, choice_json)}}; }
-Json tile_json(const Tile& tile) { return {{"label", tile.label}, {"figure", tile.figure}, {"note", tile.note}}; }
 Json breakable_json(const Breakable& one) { return {{"group", one.group}, {"label", one.label}, {"on", one.on}}; }
 Json error_json(const Error& error) { return {{"what", error.what}, {"source", error.place.file}, {"line", error.place.line}}; }
 
@@ -59,12 +58,13 @@ std::vector<Choice> library_choices() {
   return all;
 }
 
-// A short answer leaves out lines if it has too many.
-bool has_all(const analysis::ShortAnswer& brief, const std::vector<Tile>& tiles) {
-  return std::all_of(tiles.begin(), tiles.end(), [&](const Tile& tile) {
-    const auto has_it = [&](const analysis::AnswerLine& line) { return line.words.find(tile.figure) != std::string::npos; };
-    return tile.figure == unknown_figure || std::any_of(brief.lines.begin(), brief.lines.end(), has_it);
-  });
+// The first half of the scorecard. Of several clusters, each figure is that of the worst one.
+Json tiles_json(const analysis::Report& report) {
+  Json tiles = Json::array();
+  for (const analysis::Score& score : analysis::scorecard_of({&report.metrics, analysis::verdict_of(report), &report.subject}))
+    if (is_tile(*score.row))
+      tiles.push_back({{"label", score.title + (score.cluster.empty() ? "" : " of " + score.cluster)}, {"figure", score.text}, {"note", score.note()}});
+  return tiles;
 }
 
 // One request and its answer.
@@ -92,7 +92,8 @@ class Exchange {
     const Scenario& scenario = source.scenario();
     const Evaluation evaluation = Evaluator().evaluate(source, maker().request);
     if (evaluation.method() == Request::Method::exact) step("Solving");
-    const analysis::Report& report = evaluation.report();
+    analysis::Report report = evaluation.report();
+    if (opened->has_assumed_load()) report.subject.clusters.front().is_load_assumed = true;
     if (!evaluation.broken().empty()) return fail(Place{}, "this is a bug of nines, please report it: " + evaluation.broken().front().what);
 
     const std::vector<FieldValue> values = field_values(source, report.subject);
@@ -108,18 +109,17 @@ class Exchange {
     // The terminal's last line takes room from the others. With it, the page has the same lines.
     const analysis::ShortAnswer brief = analysis::brief_answer(report, {std::string("Why: nines explain ") + design_file, "All figures: --full"});
     const auto has_chart = check_helm_product(scenario);
-    const std::vector<Tile> tiles = tiles_of(report);
     return Json{{"text", opened->text()},
                 {"id", identity_of(source)},
                 {"title", analysis::title_of(scenario.clusters.size() == 1 ? values.front().said : scenario.metadata.name, report.subject)},
                 {"values", list_of(values, value_json)},
-                {"tiles", list_of(tiles, tile_json)},
+                {"tiles", tiles_json(report)},
                 {"brief", Json::parse(answer_json(brief))},
                 {"notes", list_of(notes, sentence_json)},
                 {"shows_notes", are_about_change},
                 {"breakables", list_of(breakables_of(scenario, evaluation.world()), breakable_json)},
                 {"point", tried_point(scenario, report, parts)},
-                {"command", run_command_of(evaluation, design_file) + (has_all(brief, tiles) ? "" : " --full")},
+                {"command", run_command_of(evaluation, design_file)},
                 {"files", list_of(files_named_by(source), sentence_json)},
                 {"without_helm", has_chart ? "" : has_chart.error().front().what},
                 {"report", quick_page_data(evaluation)}};

@@ -12,6 +12,7 @@
 #include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/serve/tried_text.hpp"
 #include "scenarios/sweep/aims.hpp"
+#include "analysis/report/scorecard/standing.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -20,19 +21,14 @@ namespace named = analysis::named;
 using analysis::AnswerLine;
 using analysis::Metric;
 
-// `amount` writes a positive difference with its unit. `noun` follows "more" or "less".
-AnswerLine difference_in(const char* name, const TriedDesign& pinned, const TriedDesign& shown, std::string (*amount)(double, const Metric&),
-                         const char* noun = "") {
-  const Metric *was = find(pinned.row.metrics, name), *is = find(shown.row.metrics, name);
-  if (was == nullptr || is == nullptr || !was->value || !is->value) return {"", "cannot be compared"};
-  if (was->unit != is->unit) return {"", "cannot be compared with " + amount(*was->value, *was)};
-  const double by = *is->value - *was->value;
-  if (std::abs(by) <= 1e-6 * std::abs(*was->value)) return {"", "the same"};
-  const Side base{.name = {}, .operand = {}, .metrics = {*was}}, head{.name = {}, .operand = {}, .metrics = {*is}};
-  const analysis::Difference limits = change_of(base, head, *was, *is).by;
-  const std::string words = amount(std::abs(by), *is) + (by > 0 ? " more" : " less") + noun;
-  if (limits.low && limits.high && *limits.low < 0 && *limits.high > 0) return {"", words + ", within the noise"};
-  return {"", words, by * worse_is(*is) > 0 ? AnswerLine::Mark::bad : AnswerLine::Mark::good};
+// "310 USD more", "12 min less downtime", "was 1 failed broker". `was` and `is` differ.
+std::string change_said(const analysis::Score& was, const analysis::Score& is) {
+  if (!was.value || !is.value) return "was " + was.text;
+  const double by = *is.value - *was.value;
+  const char *more = by > 0 ? " more" : " less", *less = by > 0 ? " less" : " more";
+  if (is.row->metric == named::cost_month) return analysis::money_said(std::abs(by), is.unit.substr(0, is.unit.find('/'))) + more;
+  if (is.row->metric == named::uptime_all) return analysis::time_said(std::abs(by) * seconds(year)) + less + " downtime";
+  return is.unit == "1/s" ? analysis::rate_said(std::abs(by)) + more : "was " + was.text;
 }
 
 std::string said_in(const TriedDesign& point, const std::string& field) {
@@ -53,23 +49,27 @@ std::string tried_name(const TriedDesign& point, const std::vector<TriedDesign>&
   return &point != &first && point.scenario == first.scenario ? changes : point.scenario + ": " + changes;
 }
 
-AnswerLine throughput_difference(const TriedDesign& pinned, const TriedDesign& shown) {
-  if (pinned.commands != shown.commands) return {"", "cannot be compared with " + pinned.commands};
-  return difference_in(named::throughput_healthy, pinned, shown, [](double per_s, const Metric&) { return analysis::rate_said(per_s); });
-}
-
-AnswerLine cost_difference(const TriedDesign& pinned, const TriedDesign& shown) {
-  const auto amount = [](double money, const Metric& cost) { return analysis::money_said(money, cost.unit.substr(0, cost.unit.find('/'))); };
-  AnswerLine line = difference_in(named::cost_month, pinned, shown, amount);
-  if (pinned.bill_lacks == shown.bill_lacks || line.mark == AnswerLine::Mark::none) return line;
-  return {"", line.words + ", but the bills cover different parts"};
-}
-
-std::vector<AnswerLine> tried_differences(const TriedDesign& pinned, const TriedDesign& shown) {
-  return {difference_in(
-              named::downtime, pinned, shown, [](double minutes, const Metric&) { return analysis::time_said(60 * minutes); }, " downtime"),
-          difference_in(named::quorum_per_year, pinned, shown, [](double often, const Metric&) { return analysis::said(often) + " a year"; }),
-          throughput_difference(pinned, shown), cost_difference(pinned, shown)};
+analysis::ShortAnswer tried_differences(const TriedDesign& pinned, const TriedDesign& shown) {
+  const analysis::Scorecard was = analysis::scorecard_of({&pinned.row.metrics}), is = analysis::scorecard_of({&shown.row.metrics});
+  const analysis::DesignStanding before(pinned.row.metrics, {}), after(shown.row.metrics, {});
+  const auto line_at = [&](std::size_t r) -> AnswerLine {
+    const bool is_cost = is[r].row->metric == named::cost_month;
+    if (was[r].is_known && is[r].is_known && was[r].unit != is[r].unit) return {"", "cannot be compared with " + was[r].text};
+    if (is[r].unit == "1/s" && pinned.commands != shown.commands) return {"", "cannot be compared with " + pinned.commands};
+    if (was[r].text == is[r].text) return {"", "the same"};
+    const std::string words = change_said(was[r], is[r]);
+    if (is_cost && pinned.bill_lacks != shown.bill_lacks) return {"", words + ", but the bills cover different parts"};
+    const analysis::Ahead who = ahead_in(r, after, before);
+    if (who == analysis::Ahead::neither) return {"", was[r].is_known && is[r].is_known ? words + ": about the same" : words};
+    return {"", words, who == analysis::Ahead::first ? AnswerLine::Mark::good : AnswerLine::Mark::bad};
+  };
+  analysis::ShortAnswer answer;
+  for (std::size_t r = 0; r < is.size(); ++r)
+    if (is_tile(*is[r].row)) answer.lines.push_back(line_at(r));
+  if (const std::string words = less_safe_said(after, before, "the pinned design"); !words.empty()) answer.alarms.push_back("It is " + words + '.');
+  if (const std::string words = given_up_said(before, after); !words.empty())
+    answer.sentences.push_back("The pinned design is less safe: " + words + '.');
+  return answer;
 }
 
 Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown) {
@@ -96,12 +96,18 @@ std::string tried_point(const Scenario& scenario, const analysis::Report& report
   const Metric* slowest = worst_of(report.metrics, named::throughput_healthy);
   for (const analysis::Subject::Cluster& cluster : report.subject.clusters)
     if (slowest != nullptr && (slowest->cluster.empty() || slowest->cluster == cluster.name)) point.commands = cluster.commands;
-  for (const char* name : {named::uptime_all, named::downtime, named::quorum_per_year, named::throughput_healthy, named::cost_month}) {
-    const Metric* worst = worst_of(report.metrics, name);
-    if (worst == nullptr) continue;
+  const auto keep = [&](const Metric* worst, const std::string& name) {
+    if (worst == nullptr) return;
     Metric& kept = point.row.metrics.emplace_back(*worst);
     kept.name = name;
     kept.cluster.clear();
+  };
+  keep(worst_of(report.metrics, named::downtime), named::downtime);
+  for (const analysis::ScoreRow& row : analysis::score_rows()) {
+    if (row.loss)
+      point.losses.push_back(outcome_of(row, report.metrics));
+    else if (!row.is_verdict())
+      keep(metric_of(row, report.metrics), row.metric);
   }
   point.row.expectations = sweep_verdict(report.expectations);
   point.row.limits = limits_of(scenario);
@@ -117,9 +123,7 @@ std::optional<TriedComparison> compare_tried(const std::vector<std::string>& poi
   for (const std::string& text : points)
     if (auto read = read_tried(text)) all.push_back(std::move(*read));
   if (all.size() != points.size() || shown >= all.size() || pinned >= all.size()) return std::nullopt;
-  TriedComparison compared{.differences = {}, .designs = designs_json(tried_designs(all, shown))};
-  compared.differences.lines = tried_differences(all[pinned], all[shown]);
-  return compared;
+  return TriedComparison{tried_differences(all[pinned], all[shown]), designs_json(tried_designs(all, shown))};
 }
 
 }  // namespace nines::scenarios

@@ -9,6 +9,7 @@
 #include "analysis/report/report.hpp"
 #include "analysis/report/short_answer.hpp"
 #include "scenarios/schema/scenario.hpp"
+#include "analysis/report/scorecard/rows.hpp"
 
 namespace nines::scenarios {
 
@@ -17,11 +18,15 @@ struct NamePart {
   std::string field, words;
 };
 
-// What the chart needs of one design, as a text of about a kilobyte. The page stores it and sends it back.
+// What the chart needs of one design, as a text of about three kilobytes. The page stores it and sends it back.
 std::string tried_point(const Scenario& scenario, const analysis::Report& report, const std::vector<NamePart>& parts);
 
+// Whether the page shows this row of the scorecard as a tile. The verdict and the losses have their own places.
+inline bool is_tile(const analysis::ScoreRow& row) { return !row.is_verdict() && !row.loss && row.place != analysis::ScoreRow::Place::in_previous; }
+
 struct TriedComparison {
-  // Of the shown design to the pinned one, in downtime, quorum losses, throughput and cost. Its lines have words such as "310 USD more", and marks.
+  // Of the shown design to the pinned one. Each tile has a line with words such as "310 USD more", and a mark. The alarms say in what the shown design
+  // is less safe, and the sentences in what it is safer.
   analysis::ShortAnswer differences;
   std::string designs;  // See designs_json(). Each design is named by the fields in which it differs from the first one.
 };

@@ -22,6 +22,24 @@ Enum enum_at(const Json& list, std::size_t i, Enum last) {
   return static_cast<Enum>(std::clamp(list.at(i).get<int>(), 0, static_cast<int>(last)));
 }
 
+// `losses` has an element for each loss of the scorecard.
+void add_loss_metrics(const Json& losses, analysis::Metrics& metrics) {
+  const auto add = [&](const std::string& name, std::optional<double> value, bool is_lower_bound, const std::string& detail) {
+    metrics.push_back({.name = name, .value = value, .low = value.value_or(0), .high = is_lower_bound ? std::nullopt : value, .unit = "s", .method = {}});
+    metrics.back().detail = detail;
+  };
+  std::size_t next = 0;
+  for (const analysis::ScoreRow& row : analysis::score_rows()) {
+    if (!row.loss) continue;
+    const Json& one = losses.at(next++);
+    add(row.loss->per_year, 0, false, {});
+    if (one.is_null()) continue;
+    add(row.metric, one.at(0).get<double>(), one.at(3).get<bool>(), {});
+    add(row.loss->share, one.at(1).get<double>(), false, {});
+    add(row.loss->data, optional_at(one, 2), false, text_at(one, 4));
+  }
+}
+
 TriedDesign tried_from(const Json& all) {
   TriedDesign point{.scenario = text_at(all, 0), .parts = {}, .row = {}, .commands = text_at(all, 6), .bill_lacks = text_at(all, 7)};
   point.row.expectations = enum_at(all, 1, analysis::SweepVerdict::undecided);
@@ -37,6 +55,7 @@ TriedDesign tried_from(const Json& all) {
                                  .band_low = optional_at(one, 5),
                                  .band_high = optional_at(one, 6),
                                  .origin = analysis::origin_of(text_at(one, 8)).value_or(analysis::Origin::unknown)});
+  add_loss_metrics(all.at(8), point.row.metrics);
   for (const Json& one : all.at(4))
     point.row.alarms.push_back({analysis::alarm_kind_of(text_at(one, 0)).value_or(analysis::Alarm::Kind::warning), {}, text_at(one, 1)});
   for (const Json& one : all.at(5))
@@ -54,7 +73,11 @@ std::string tried_text(const TriedDesign& point) {
                        optional_json(one.band_high), one.exact, std::string(key_of(one.origin))});
   for (const analysis::Alarm& alarm : point.row.alarms) alarms.push_back({std::string(key_of(alarm.kind)), alarm.text});
   for (const DesignLimit& one : point.row.limits) limits.push_back({static_cast<int>(one.kind), one.metric, one.is_minimum, one.value, one.currency});
-  const Json all = Json::array({point.scenario, static_cast<int>(point.row.expectations), parts, metrics, alarms, limits, point.commands, point.bill_lacks});
+  Json losses = Json::array();
+  for (const std::optional<analysis::LossOutcome>& one : point.losses)  // JSON has null for an infinite number.
+    losses.push_back(one ? Json::array({one->seconds, one->share, one->lost_s, one->is_lower_bound, one->reason}) : Json());
+  const Json all =
+      Json::array({point.scenario, static_cast<int>(point.row.expectations), parts, metrics, alarms, limits, point.commands, point.bill_lacks, losses});
   return all.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

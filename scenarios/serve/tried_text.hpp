@@ -7,6 +7,7 @@
 
 #include "scenarios/report/designs.hpp"
 #include "scenarios/serve/tried.hpp"
+#include "analysis/report/scorecard/scorecard.hpp"
 
 namespace nines::scenarios {
 
@@ -16,6 +17,8 @@ struct TriedDesign {
   DesignRow row;             // Without `values`.
   std::string commands{};    // What its throughput counts: "process instances".
   std::string bill_lacks{};  // ", without licence"
+  // For each loss of the scorecard. They take less room than metrics, and read_tried() turns them into those of `row`.
+  std::vector<std::optional<analysis::LossOutcome>> losses{};
 };
 
 std::string tried_text(const TriedDesign& point);

@@ -13,18 +13,6 @@
 
 namespace nines::scenarios {
 
-const analysis::Metric* worst_of(const analysis::Metrics& metrics, std::string_view name) {
-  if (const analysis::Metric* own = find(metrics, name)) return own;
-  const analysis::Metric* worst = nullptr;
-  for (const analysis::Metric& metric : metrics) {
-    if (!metric.name.ends_with(name) || analysis::without_cluster(metric) != name) continue;
-    const analysis::KnownMetric* known = analysis::known_metric(name);
-    const double sign = known != nullptr && known->better == analysis::Better::higher ? -1 : 1;
-    if (worst == nullptr || (metric.value && (!worst->value || sign * *metric.value > sign * *worst->value))) worst = &metric;
-  }
-  return worst;
-}
-
 std::string varied_cluster(const Space& space) {
   constexpr std::string_view section = "clusters.";
   std::set<std::string> names;

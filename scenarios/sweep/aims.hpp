@@ -10,11 +10,9 @@
 #include "analysis/choose/pareto.hpp"
 #include "analysis/stats/metric.hpp"
 #include "scenarios/sweep/space.hpp"
+#include "analysis/report/scorecard/scorecard.hpp"
 
 namespace nines::scenarios {
-
-// The metric of this name. If there are several clusters and the name has no cluster's prefix, that of the worst cluster. Null if there is none.
-const analysis::Metric* worst_of(const analysis::Metrics& metrics, std::string_view name);
 
 // The cluster that the axes below `clusters.` change. Empty if they name none or several. Designs are weighed by the figures of this cluster.
 std::string varied_cluster(const Space& space);

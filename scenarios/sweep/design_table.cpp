@@ -6,6 +6,8 @@
 #include <optional>
 #include <tuple>
 #include <utility>
+#include <set>
+#include <span>
 
 #include <fmt/format.h>
 
@@ -20,6 +22,7 @@
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/sweep/metric_columns.hpp"
 #include "scenarios/text/suggest.hpp"
+#include "analysis/report/scorecard/views.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -64,19 +67,12 @@ std::optional<SortOrder> sort_order(std::string name, const Space& space) {
   return SortOrder{name, {}, sign.value_or(known->better == analysis::Better::higher ? -1 : 1)};
 }
 
-// An alarm says more than the expectations do.
-std::string verdict_cell(const Row& row) {
+// What follows the verdict: the alarm that decides it, or a mark for other alarms.
+std::string alarm_suffix(const Row& row) {
   using Kind = analysis::Alarm::Kind;
-  for (const auto& [kind, word] :
-       {std::pair{Kind::unstable, "unstable"}, std::pair{Kind::unsolved, "not solved"}, std::pair{Kind::cannot_work, "cannot work"},
-        std::pair{Kind::too_small, "too small"}, std::pair{Kind::unsupported, "unsupported"}})
-    if (std::any_of(row.alarms.begin(), row.alarms.end(), [of = kind](const analysis::Alarm& alarm) { return alarm.kind == of; })) return word;
-  const analysis::Verdict verdict = worst(row.expectations);
-  const std::string word = row.expectations.empty()               ? ""
-                           : verdict == analysis::Verdict::passed ? "pass"
-                           : verdict == analysis::Verdict::failed ? "fail"
-                                                                  : "open";
-  return row.alarms.empty() ? word : word + '!';
+  for (const auto& [kind, word] : {std::pair{Kind::unstable, " (unstable)"}, {Kind::unsolved, " (not solved)"}, {Kind::too_small, " (too small)"}})
+    if (std::ranges::find(row.alarms, kind, &analysis::Alarm::kind) != row.alarms.end()) return word;
+  return row.alarms.empty() || !analysis::verdict_of({}, row.alarms).is_met() ? "" : " !";
 }
 
 // A cluster in one node, zone or region has no metric for its throughput without that place. Nothing is left of it then.
@@ -100,17 +96,15 @@ class DesignTable {
     if (!choice.sort.empty()) order_ = sort_order(choice.sort, space);
     std::vector<std::string> names = choice.metrics;
     if (names.empty()) {
-      names = usual_metrics();
-      if (choice.rows == TableChoice::Rows::all || overview.has_conditions()) names.insert(names.begin() + 1, analysis::named::downtime);
-      const std::vector<std::string> more = metrics_of_axes(space);
-      names.insert(names.end() - 1, more.begin(), more.end());
-      hides_equal_columns_ = choice.rows == TableChoice::Rows::relevant && (!more.empty() || overview.has_conditions());
+      names = metrics_of_axes(space);
+      if (choice.rows == TableChoice::Rows::all || overview.has_conditions()) names.insert(names.begin(), analysis::named::downtime);
+      hides_equal_columns_ = choice.rows == TableChoice::Rows::relevant;
     }
     if (order_ && !order_->axis) names.push_back(order_->metric);
     for (const std::string& name : names) {
       if (is_metric_section(name))
         sections_.push_back(name);
-      else
+      else if (!choice.metrics.empty() || analysis::score_row_of(name) == nullptr)
         add_column(full_name(name));
     }
     // A column that names a cluster needs the metrics of all clusters.
@@ -120,7 +114,7 @@ class DesignTable {
 
   void add(Row row) {
     keep_cluster(cluster_, row.metrics);
-    frontier_ += overview_.is_on_frontier(row.point) ? 1U : 0U;
+    shortlisted_ += overview_.is_on_shortlist(row.point) ? 1U : 0U;
     Line line = line_of(row);
     if (!shows_all_ && !order_ && line.rank > Rank::frontier) return;
     const std::size_t most = overview_.has_conditions() && !order_ ? usual_conditions : usual_rows;
@@ -134,27 +128,30 @@ class DesignTable {
   }
 
   AnswerTable table() {
+    if (!shows_all_ && !order_ && shortlisted_ > 0) std::erase_if(lines_, [](const Line& line) { return line.rank == Rank::frontier; });
     std::sort(lines_.begin(), lines_.end(), [](const Line& a, const Line& b) { return a.order < b.order; });
     AnswerTable table{.keys = space_.dimensions().size()};
     table.rows.resize(lines_.size());
     for (std::size_t axis = 0; axis < table.keys; ++axis) put_axis(axis, table);
-    for (std::size_t c = 0; c < columns_.size(); ++c) put_column(c, table);
-    if (!all_verdicts_are("*") && !all_verdicts_are("")) {
-      table.headings.push_back({"Verdict"});
-      for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(lines_[r].verdict);
+    if (std::ranges::any_of(lines_, [](const Line& line) { return !line.choice.empty(); })) {
+      table.headings.push_back({"Choice"});
+      for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(lines_[r].choice);
     }
+    put_scorecard(table);
+    for (std::size_t c = 0; c < columns_.size(); ++c) put_column(c, table);
     put_notes(table);
     return table;
   }
 
  private:
-  enum class Rank : std::uint8_t { best, passed_frontier, frontier, other };
+  enum class Rank : std::uint8_t { best, shortlist, without_figures, frontier, other };  // The frontier is shown if all designs are ruled out.
   struct Line {
     std::uint64_t point = 0;
     Rank rank = Rank::other;
     std::tuple<double, double, std::uint64_t> order{};
     std::vector<std::string> cells{}, units{};  // By column. Later columns may be missing.
-    std::string verdict{};
+    analysis::Scorecard card{};
+    std::string choice{};
     double error = 0;              // widest_side() of the downtime.
     std::vector<double> errors{};  // The same for each column.
   };
@@ -165,10 +162,6 @@ class DesignTable {
 
   static bool is_more_relevant(const Line& a, const Line& b) { return std::tie(a.rank, a.order) < std::tie(b.rank, b.order); }
 
-  bool all_verdicts_are(std::string_view cell) const {
-    return std::all_of(lines_.begin(), lines_.end(), [&](const Line& line) { return line.verdict == cell; });
-  }
-
   void add_column(std::string_view name, bool is_of_section = false) {
     if (std::none_of(columns_.begin(), columns_.end(), [&](const MetricColumn& column) { return column.name == name; }))
       columns_.push_back({std::string(name), is_of_section});
@@ -178,9 +171,8 @@ class DesignTable {
     if (order_) return Rank::other;
     if (overview_.is_best(row.point)) return Rank::best;
     if (overview_.has_conditions()) return Rank::other;
-    if (row.metrics.empty()) return Rank::frontier;
-    if (!overview_.is_on_frontier(row.point)) return Rank::other;
-    return worst(row.expectations) == analysis::Verdict::passed ? Rank::passed_frontier : Rank::frontier;
+    if (row.metrics.empty()) return Rank::without_figures;
+    return overview_.is_on_shortlist(row.point) ? Rank::shortlist : overview_.is_on_frontier(row.point) ? Rank::frontier : Rank::other;
   }
 
   Line line_of(const Row& row) const {
@@ -218,12 +210,14 @@ class DesignTable {
       line.errors.push_back(widest_side(metric));
       has_clusters_ = has_clusters_ || (metric != nullptr && metric->name != column.name);
     }
-    line.verdict = verdict_cell(row);
-    const bool is_best = overview_.is_best(row.point) && analysis::verdict_of({}, row.alarms).is_met();
-    if (is_best && line.verdict.starts_with("pass")) line.verdict.replace(0, 4, "best");
-    if (is_best && row.expectations.empty() && !overview_.has_conditions()) line.verdict.insert(0, "best");
-    const bool shows_only_best = overview_.has_conditions() && !shows_all_ && !order_;
-    if (!shows_only_best && overview_.is_on_frontier(row.point)) line.verdict += line.verdict.empty() ? "*" : " *";
+    line.card = analysis::scorecard_of({&row.metrics, analysis::verdict_of(row.expectations, row.alarms)});
+    for (analysis::Score& score : line.card) {
+      if (score.row->is_verdict()) score.text += alarm_suffix(row);
+      if (!score.row->is_verdict() && row.metrics.empty()) score.text = score.words = "-";
+      has_clusters_ = has_clusters_ || !score.cluster.empty();
+    }
+    const bool is_best = overview_.is_best(row.point) && (!row.expectations.empty() || !overview_.has_conditions());
+    if (overview_.is_on_shortlist(row.point) && (!overview_.has_conditions() || shows_all_ || order_)) line.choice = is_best ? "best" : "shortlist";
     line.error = widest_side(most_down(row.metrics));
   }
 
@@ -232,6 +226,40 @@ class DesignTable {
     const bool has_numbers = std::all_of(labels.begin(), labels.end(), [](const std::string& label) { return label.find_first_of("0123456789") == 0; });
     table.headings.push_back({words_.title(axis), {}, has_numbers ? AnswerTable::Align::right : AnswerTable::Align::left});
     for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(words_.value(axis, space_.coordinates(lines_[r].point)[axis]));
+  }
+
+  // With --metrics, only the verdict.
+  void put_scorecard(AnswerTable& table) {
+    std::vector<analysis::NamedScorecard> cards;
+    cards.reserve(lines_.size());
+    for (const Line& line : lines_) cards.push_back({{}, line.card});
+    for (const analysis::JoinedRows& joined : analysis::joined_rows(cards)) {
+      const analysis::ScoreRow& row = analysis::score_rows()[joined.row];
+      const auto text_of = [&](const Line& line) { return line.card[joined.row].text; };
+      const bool are_equal =
+          lines_.size() > 1 && std::ranges::all_of(lines_, [&](const Line& line) { return text_of(line) == text_of(lines_.front()); });
+      if (!choice_.metrics.empty() && !row.is_verdict()) continue;
+      if (are_equal && choice_.rows == TableChoice::Rows::relevant) {
+        equal_.push_back(joined.title + ": " + text_of(lines_.front()));
+        continue;
+      }
+      table.headings.push_back({joined.title, {}, row.is_verdict() || row.loss ? AnswerTable::Align::left : AnswerTable::Align::right});
+      for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(text_of(lines_[r]));
+    }
+  }
+
+  // "With 2 regions: us-east-1 and us-east-2." The short name `regions` chooses them.
+  void add_chosen_regions(std::vector<std::string>& facts) const {
+    if (std::ranges::find(space_.dimensions(), "regions", &Dimension::name) == space_.dimensions().end()) return;
+    std::set<std::string> all;
+    for (const Line& line : std::span(lines_).first(std::min(lines_.size(), usual_conditions))) {
+      const auto read = space_.without_trace(line.point);
+      if (!read || !*read || (*read)->topology.regions.size() < 2) continue;
+      std::vector<std::string> names;
+      for (const auto& region : (*read)->topology.regions) names.push_back(region.name);
+      all.insert(fmt::format("The {} regions are {}.", names.size(), analysis::listed(names)));
+    }
+    facts.insert(facts.end(), all.begin(), all.end());
   }
 
   void put_column(std::size_t c, AnswerTable& table) {
@@ -255,8 +283,8 @@ class DesignTable {
     double error = 0;
     for (const Line* line : filled) error = std::max(error, line->errors[c]);
     if (error > wide && !columns_[c].name.ends_with(analysis::named::downtime)) uncertain_.push_back(heading.title + ' ' + error_words(error));
-    if (hides_equal_columns_ && c > 0 && filled.size() > 1 && is_complete && has_one_unit && is_alike(&Line::cells)) {
-      equal_.push_back(heading.title + ' ' + filled.front()->cells[c] + (heading.unit.empty() ? "" : ' ' + heading.unit));
+    if (hides_equal_columns_ && filled.size() > 1 && is_complete && has_one_unit && is_alike(&Line::cells)) {
+      equal_.push_back(heading.title + ": " + filled.front()->cells[c] + (heading.unit.empty() ? "" : ' ' + heading.unit));
       return;
     }
     table.headings.push_back(heading);
@@ -271,22 +299,21 @@ class DesignTable {
     const std::string counts = fmt::format("{} of {}", analysis::grouped(lines_.size()), analysis::counted(overview_.points(), "rows"));
     if (order_) return "The first " + counts + '.';
     if (overview_.has_conditions()) return counts + ": the best design under each condition.";
-    const auto is_shown = [&](const Line& line) { return overview_.is_on_frontier(line.point); };
-    const auto hidden = frontier_ - static_cast<std::uint64_t>(std::count_if(lines_.begin(), lines_.end(), is_shown));
-    return hidden == 0 ? counts + '.' : fmt::format("{}; {} more are on the frontier.", counts, analysis::grouped(hidden));
+    const auto is_shown = [&](const Line& line) { return overview_.is_on_shortlist(line.point); };
+    const auto hidden = shortlisted_ - static_cast<std::uint64_t>(std::count_if(lines_.begin(), lines_.end(), is_shown));
+    return hidden == 0 ? counts + '.' : fmt::format("{}; {} more are on the shortlist.", counts, analysis::grouped(hidden));
   }
 
   void put_notes(AnswerTable& table) const {
     const auto has_verdict = [&](std::string_view part) {
-      return std::any_of(lines_.begin(), lines_.end(), [&](const Line& line) { return line.verdict.find(part) != std::string::npos; });
+      return std::ranges::any_of(lines_, [&](const Line& line) { return line.card.front().text.find(part) != std::string::npos; });
     };
     std::vector<std::string>& notes = table.notes;
-    if (!equal_.empty()) notes.push_back(fmt::format("In all rows: {}.", fmt::join(equal_, "; ")));
-    if (has_verdict("*"))
-      notes.push_back(fmt::format("{} in {}.", all_verdicts_are("*") ? "These are the frontier: no design beats one of them" : "* Frontier: no design beats it",
-                                  overview_.aims_said("uptime")));
+    if (!equal_.empty()) notes.push_back(fmt::format("The same in all rows. {}.", fmt::join(equal_, ". ")));
+    if (std::ranges::find(lines_, "shortlist", &Line::choice) != lines_.end())
+      notes.emplace_back("Shortlist: it is not ruled out, and no other design is as good in every figure and better in one.");
     if (has_verdict("!")) notes.emplace_back("! It has an alarm: --section point_alarms lists them.");
-    if (has_verdict("open")) notes.emplace_back("open: the 95 % interval neither meets nor misses an expectation.");
+    if (has_verdict("undecided")) notes.emplace_back("Undecided: the 95 % interval neither meets nor misses an expectation.");
     if (!missing_.empty())
       notes.push_back(fmt::format("No figures for {}. Some need a simulation, or a line under 'expect:'.", analysis::listed(missing_)));
     std::vector<std::string> facts;
@@ -294,6 +321,7 @@ class DesignTable {
     for (std::size_t axis = 0; axis < space_.dimensions().size(); ++axis)
       if (const std::string fact = "Zones are in " + words_.region(axis) + '.'; !words_.region(axis).empty() && std::count(facts.begin(), facts.end(), fact) == 0)
         facts.push_back(fact);
+    add_chosen_regions(facts);
     if (has_clusters_)
       facts.push_back(cluster_.empty() ? "Each figure is that of the worst cluster." : "Figures are those of cluster " + cluster_ + '.');
     const auto widest = std::max_element(lines_.begin(), lines_.end(), [](const Line& a, const Line& b) { return a.error < b.error; });
@@ -314,7 +342,7 @@ class DesignTable {
   std::vector<MetricColumn> columns_;
   std::vector<std::string> sections_, missing_, equal_, uncertain_;
   std::vector<Line> lines_;
-  std::uint64_t frontier_ = 0;
+  std::uint64_t shortlisted_ = 0;
 };
 
 }  // namespace

@@ -1,4 +1,4 @@
-// The table with which a sweep answers: one row for each design, with its axes, its figures and its verdict.
+// The table with which a sweep answers: one row for each design, with its axes and its scorecard.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ namespace nines::scenarios {
 
 struct TableChoice {
   enum class Rows : std::uint8_t { relevant, all };
-  std::vector<std::string> metrics{};  // Names of metrics, or of sections such as "failover". Empty: the usual ones.
+  std::vector<std::string> metrics{};  // Names of metrics, or of sections such as "failover". Empty: the scorecard.
   std::string sort{};                  // A metric (the best first) or an axis, followed by ":asc" or ":desc" if need be. Empty: the cheapest first.
   Rows rows = Rows::relevant;
 };

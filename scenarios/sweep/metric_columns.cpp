@@ -24,10 +24,6 @@ std::string without_unit(const std::string& text, char separator) { return text.
 
 }  // namespace
 
-std::vector<std::string> usual_metrics() {
-  return {named::uptime_all, named::quorum_per_year, named::throughput_healthy, named::throughput_zone_lost, named::cost_month};
-}
-
 std::vector<std::string> metrics_of_axes(const Space& space) {
   const auto has_axis = [&](std::string_view key) {
     const auto sets_it = [&](const Dimension& path) { return ('.' + path.name + '.').find(key) != std::string::npos; };
@@ -47,7 +43,7 @@ std::vector<std::string> metrics_of_axes(const Space& space) {
 }
 
 analysis::AnswerTable::Heading column_heading(std::string_view name, std::string_view unit) {
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 16> titles{{{named::uptime_all, "Uptime"},
+  static constexpr std::array<std::pair<std::string_view, std::string_view>, 16> titles{{{named::uptime_all, "Availability"},
                                                                                          {named::rto, "RTO"},
                                                                                          {named::rpo, "RPO"},
                                                                                          {named::requests_succeeded, "Requests"},

@@ -11,9 +11,7 @@
 
 namespace nines::scenarios {
 
-// Uptime, quorum losses, throughput with and without a zone, and cost.
-std::vector<std::string> usual_metrics();
-// The metrics that the axes of this space trade against the usual ones, such as the time of a failover for an axis of timers.
+// The metrics that the axes of this space trade against each other, such as the time of a failover for an axis of timers.
 std::vector<std::string> metrics_of_axes(const Space& space);
 
 // `unit` is that of the metric; empty if the rows differ in it.

@@ -18,6 +18,7 @@
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/sweep/metric_columns.hpp"
 #include "sim/base/hash.hpp"
+#include "scenarios/sweep/shortlists.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -68,7 +69,11 @@ Overview::Standing Overview::standing_of(const Figures& figures) const {
 bool Overview::ranks_before(const Figures& one, const Figures& other) const { return standing_of(one) < standing_of(other); }
 
 Overview::Overview(const Space& space)
-    : space_(&space), cluster_(varied_cluster(space)), timeouts_(TimeoutAxis::of(space)), traded_(metrics_of_axes(space)) {
+    : space_(&space),
+      cluster_(varied_cluster(space)),
+      shortlists_(std::make_shared<Shortlists>(space)),
+      timeouts_(TimeoutAxis::of(space)),
+      traded_(metrics_of_axes(space)) {
   // The downtime includes their effect. Otherwise every longer election timeout would be on the frontier.
   std::erase(traded_, analysis::named::failover_per_year);
 }
@@ -112,7 +117,11 @@ void Overview::add(const Row& row) {
   figures.failed_requests = static_cast<float>(analysis::failed_requests_of(metrics));
   figures.has_failed = worst(row.expectations) == Verdict::failed;
   points_.push_back(figures);
-  if (points_.size() <= few_designs) metrics_of_first_.push_back(row.metrics);
+  if (most_down(metrics) != nullptr) {
+    analysis::DesignStanding standing(metrics, figures.verdict);
+    if (const Metric* cost = find(metrics, analysis::named::cost_month); cost != nullptr && cost->unit != money_) standing.forget_cost();
+    shortlists_->add(row.point, std::move(standing));
+  }
   ++designs_;
   if (figures.missed == 0) ++good_;
   if (row.metrics.empty()) ++unanswered_;
@@ -188,8 +197,17 @@ void Overview::choose_timeouts() {
     std::vector<std::uint64_t> candidates;
     for (const Figures* figures : working)
       if (figures->alarms == fewest_alarms) candidates.push_back(figures->point);
-    const std::uint64_t preferred = timeouts_->preferred(candidates);
-    for (Figures* figures : working) figures->is_passed_over = figures->point != preferred;
+    const Figures &shortest = figures_at(timeouts_->preferred(candidates)), &usual = figures_at(timeouts_->with_default(candidates).value_or(shortest.point));
+    const auto gains = [](const char* metric, double is, double was) {
+      return is < was && analysis::score_row_of(metric)->matters.is_exceeded(is, was);
+    };
+    const bool does_gain_matter =
+        gains(analysis::named::uptime_all, 60 * shortest.downtime / seconds(year), 60 * usual.downtime / seconds(year)) ||
+        gains(analysis::named::requests_succeeded, static_cast<double>(shortest.failed_requests), static_cast<double>(usual.failed_requests));
+    for (Figures* figures : working) {
+      figures->is_passed_over = figures != (does_gain_matter ? &shortest : &usual);
+      figures->is_default_kept = !figures->is_passed_over && figures != &shortest;
+    }
   }
 }
 
@@ -225,7 +243,10 @@ Overview::Reason Overview::reason() const {
   };
   const bool is_priced = one_currency_ && std::isfinite(picked.cost);
   const std::uint64_t rivals = good_ - good_but_flawed_;
-  if (varies_only_timeout()) return {timeouts_.value().reason(picked.point) + that("works", "meets")};
+  const auto timeout_reason = [&] {
+    return picked.is_default_kept ? "the default: too little is gained by a shorter one" : timeouts_.value().reason(picked.point);
+  };
+  if (varies_only_timeout()) return {timeout_reason() + that("works", "meets")};
   if (rivals == 1) {
     const auto costs_otherwise = [&](const Figures& other) { return analysis::printed_cost(other.cost) != analysis::printed_cost(picked.cost); };
     return {"the only one" + that("works", "meets"), is_priced && std::any_of(points_.begin(), points_.end(), costs_otherwise)};
@@ -240,7 +261,7 @@ Overview::Reason Overview::reason() const {
     return other.is_passed_over && timeouts_.value().line_of(other.point) == timeouts_.value().line_of(picked.point);
   };
   if (best_.size() == 1 && std::any_of(points_.begin(), points_.end(), is_passed_over_for_pick))
-    reason = {reason.words + "; its election timeout is " + timeouts_.value().reason(picked.point) + " that works"};
+    reason = {reason.words + "; its election timeout is " + timeout_reason() + " that works"};
   return reason;
 }
 
@@ -287,10 +308,7 @@ const Overview::Figures* Overview::weigh_designs() {
   return chosen;
 }
 
-void Overview::finish(const EachRow& rows) {
-  mark_frontier();
-  choose_timeouts();
-  find_best_by_conditions();
+void Overview::choose_pick(const EachRow& rows) {
   const Figures* chosen = weigh_designs();
   const bool needs_no_expectations = chosen != nullptr && chosen->verdict == analysis::DesignVerdict::Kind::met && varies_only_timeout();
   if (chosen == nullptr || !chosen->has_figures || (!pick_ && !needs_no_expectations)) return pick_.reset();
@@ -302,6 +320,53 @@ void Overview::finish(const EachRow& rows) {
     pick_->missed.push_back({.text = "all conditions",
                              .verdict = Verdict::failed,
                              .because = "'where' leaves it out under " + analysis::counted(pick_left_out_, "conditions")});
+}
+
+// Only a few numbers of each design are kept, so the rows of these are read again.
+void Overview::weigh_named_designs(const EachRow& rows) {
+  std::map<std::uint64_t, analysis::Metrics> read;
+  const auto read_missing = [&](const std::vector<std::uint64_t>& points) {
+    if (std::ranges::all_of(points, [&](std::uint64_t point) { return read.contains(point); })) return;
+    rows([&](Row&& row) {
+      if (std::ranges::find(points, row.point) == points.end()) return;
+      keep_cluster(cluster_, row.metrics);
+      read[row.point] = std::move(row.metrics);
+    });
+  };
+  std::vector<std::uint64_t> named, ranked;
+  if (pick_) {
+    named = {pick_->point};
+    keep_cluster(cluster_, read[pick_->point] = pick_->metrics);
+    if (const Figures* rival = varies_only_timeout() ? nullptr : rival_at_same_price()) ranked = {pick_->point, rival->point};
+  } else if (const auto found = find_extremes()) {
+    named = {found->cheapest->point, found->least_down->point};
+    const auto order = [&](const Figures* one) { return std::pair(!is_down_less(*found->least_down, *one), one->downtime); };
+    ranked = {found->least_down->point, (*std::ranges::min_element(found->all, {}, order))->point};
+  }
+  read_missing(named);
+  for (const std::uint64_t point : named) {
+    const auto rival = shortlists_->safest_rival(point, {read.at(point), figures_at(point).verdict});
+    if (!rival) continue;
+    less_safe_[point] = rival->words;
+    if (!ranked.empty() && ranked.front() == point && ranked.back() != rival->point) ranked.push_back(rival->point);
+  }
+  read_missing(ranked);
+  for (const std::uint64_t point : ranked) ranked_.emplace_back(point, read.at(point));
+}
+
+void Overview::finish(const EachRow& rows) {
+  mark_frontier();
+  choose_timeouts();
+  find_best_by_conditions();
+  choose_pick(rows);
+  for (const std::uint64_t point : shortlists_->points()) std::ranges::lower_bound(points_, point, {}, &Figures::point)->is_on_shortlist = true;
+  weigh_named_designs(rows);
+  shortlists_.reset();
+}
+
+bool Overview::is_on_shortlist(std::uint64_t point) const {
+  const Figures& figures = figures_at(point);
+  return figures.is_on_shortlist || (is_best(point) && figures.has_figures && figures.verdict == analysis::DesignVerdict::Kind::met);
 }
 
 bool Overview::is_on_frontier(std::uint64_t point) const { return figures_at(point).is_on_frontier; }

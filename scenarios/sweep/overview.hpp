@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 #include <vector>
+#include <memory>
 
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/stats/decision.hpp"
@@ -28,6 +29,8 @@ namespace nines::scenarios {
 
 // Passes the results of all points to its argument, in the order of the points. It gives the same results each time.
 using EachRow = std::function<void(const std::function<void(Row&&)>& to)>;
+
+class Shortlists;
 
 class Overview {
  public:
@@ -74,13 +77,16 @@ class Overview {
   Reason reason() const;
   // Without a pick and without conditions: the cheapest design that works, and the one with the least downtime.
   std::vector<analysis::AnswerLine> extremes() const;
+  // "less safe than zones 3: if a zone fails, ...". Empty if the pick gives up nothing, or if there is none.
+  std::string pick_gives_up() const;
   // What the frontier weighs: "cost, uptime, quorum losses, throughput and RPO". `downtime` is the word for the second.
   std::string aims_said(std::string_view downtime) const;
 
   // For points that were added.
   bool is_on_frontier(std::uint64_t point) const;
-  bool is_best(std::uint64_t point) const;  // The pick; with conditions, the best design under those of this point.
-  bool has_conditions() const;              // Whether the points differ in a condition other than the seed of a repeat.
+  bool is_on_shortlist(std::uint64_t point) const;  // It is not ruled out, and no other design beats its scorecard.
+  bool is_best(std::uint64_t point) const;          // The pick; with conditions, the best design under those of this point.
+  bool has_conditions() const;                      // Whether the points differ in a condition other than the seed of a repeat.
 
   analysis::Book book(const std::string& name) const;
 
@@ -96,6 +102,8 @@ class Overview {
     std::uint8_t alarms = 0;
     bool has_figures = true, has_failed = false, is_on_frontier = false;
     bool is_passed_over = false;  // It works, but so does the same design with a better election timeout.
+    bool is_on_shortlist = false;
+    bool is_default_kept = false;  // It has the default election timeout, and a shorter one works too.
     analysis::DesignVerdict::Kind verdict{};
     float failed_requests = 0;
   };
@@ -111,10 +119,20 @@ class Overview {
   const Figures* rival_at_same_price() const;
   void find_best_by_conditions();
   const Figures* weigh_designs();
+  void choose_pick(const EachRow& rows);
+  // The designs that extremes() names, and those among which it chooses, by price.
+  struct Extremes {
+    std::vector<const Figures*> all;
+    const Figures *cheapest = nullptr, *least_down = nullptr;
+  };
+  std::optional<Extremes> find_extremes() const;
+  static bool is_down_less(const Figures& one, const Figures& other);
+  void weigh_named_designs(const EachRow& rows);
+  std::string but_less_safe(std::uint64_t point) const;  // "; but it is less safe than ...", or nothing.
 
   analysis::ShortAnswer answer(const std::string& name) const;
   void add_pick(analysis::ShortAnswer& answer) const;
-  void add_survival(analysis::ShortAnswer& answer) const;
+  void add_open_rankings(analysis::ShortAnswer& answer) const;
   void add_changes(analysis::ShortAnswer& answer) const;
   void add_alarms(analysis::ShortAnswer& answer) const;
 
@@ -128,10 +146,12 @@ class Overview {
   analysis::Sheet alarms() const;
 
   const Space* space_;
-  std::string cluster_;                          // See varied_cluster().
-  std::deque<Figures> points_;                   // A deque needs no free memory for a copy when it grows, which matters for millions of points.
-  static constexpr std::size_t few_designs = 5;  // With no more, the answer says what each one survives.
-  std::vector<analysis::Metrics> metrics_of_first_;
+  std::string cluster_;                             // See varied_cluster().
+  std::deque<Figures> points_;                      // A deque needs no free memory for a copy when it grows, which matters for millions of points.
+  std::shared_ptr<Shortlists> shortlists_;          // Until finish().
+  std::map<std::uint64_t, std::string> less_safe_;  // For the designs that the answer names.
+  // The design that is chosen for its downtime, then those against which it is chosen.
+  std::vector<std::pair<std::uint64_t, analysis::Metrics>> ranked_;
   std::optional<TimeoutAxis> timeouts_;
   std::vector<std::string> traded_;             // See metrics_of_axes().
   std::deque<std::array<float, 6>> of_traded_;  // Aims::others for each of points_. Empty if there are no such metrics.

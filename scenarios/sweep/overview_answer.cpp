@@ -20,6 +20,7 @@
 #include "scenarios/schema/shorthand/shorthand.hpp"
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
+#include "scenarios/sweep/shortlists.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -66,65 +67,63 @@ void Overview::add_changes(analysis::ShortAnswer& answer) const {
   if (std::all_of(best_.begin(), best_.end(), is_same)) answer.lines.push_back({"Choice", words.design(first) + " under all conditions"});
 }
 
-std::vector<analysis::AnswerLine> Overview::extremes() const {
-  std::vector<const Figures*> all = comparable();
-  std::erase_if(all, [](const Figures* figures) { return figures->verdict != analysis::DesignVerdict::Kind::met || figures->is_passed_over; });
-  if (pick_ || best_.size() != 1 || !one_currency_ || all.size() < 2) return {};
-  const auto price = [](const Figures* figures) { return analysis::printed_cost(figures->cost); };
-  const auto down = [](const Figures* figures) { return analysis::time_said(60 * figures->downtime); };
-  const auto money = [&](double amount) { return analysis::money_said(amount, money_.substr(0, money_.find('/'))) + " a month"; };
-  const auto is_down_less = [&](const Figures* one, const Figures* other) {
-    return down(one) != down(other) && fewer_minutes(*other, *one).low.value_or(0) > 0;
-  };
-  std::sort(all.begin(), all.end(), [&](const Figures* a, const Figures* b) {
-    return std::tuple(price(a), a->downtime, a->point) < std::tuple(price(b), b->downtime, b->point);
-  });
-  const Figures* cheapest = all.front();
-  const Figures* least = *std::min_element(all.begin(), all.end(), [](const Figures* a, const Figures* b) { return a->downtime < b->downtime; });
-  least = *std::find_if(all.begin(), all.end(), [&](const Figures* figures) { return !is_down_less(least, figures); });
-  const AxisWords words(*space_);
-  if (price(cheapest) == price(all.back())) {
-    const auto alike =
-        static_cast<std::uint64_t>(std::count_if(all.begin(), all.end(), [&](const Figures* other) { return !is_down_less(cheapest, other); }));
-    const std::string others = alike > 1 ? fmt::format(" ({} of the {} designs are as good)", alike, all.size()) : "";
-    return {{"Cost", money(cheapest->cost) + " for each design"},
-            {"Least downtime", alike == all.size() ? fmt::format("all have about {} a year", down(cheapest))
-                                                   : fmt::format("{}: {} a year{}", words.design(cheapest->point), down(cheapest), others)}};
-  }
-  return {{price(cheapest) == price(all[1]) ? "Lowest price" : "Cheapest",
-           fmt::format("{}: {}, {} of downtime a year", words.design(cheapest->point), money(cheapest->cost), down(cheapest))},
-          {"Least downtime",
-           least == cheapest ? "the same design; a higher price buys no measurable uptime"
-                             : fmt::format("{}: {} a year, for {} more", words.design(least->point), down(least), money(price(least) - price(cheapest)))}};
+bool Overview::is_down_less(const Figures& one, const Figures& other) {
+  return analysis::score_row_of(analysis::named::uptime_all)->matters.is_exceeded(60 * one.downtime / seconds(year), 60 * other.downtime / seconds(year)) &&
+         fewer_minutes(other, one).low.value_or(0) > 0;
 }
 
-// Adds nothing if all designs survive the same.
-void Overview::add_survival(analysis::ShortAnswer& answer) const {
-  if (points_.size() > few_designs || best_.size() != 1) return;
+std::optional<Overview::Extremes> Overview::find_extremes() const {
+  if (pick_ || best_.size() != 1 || !one_currency_) return std::nullopt;
+  std::vector<const Figures*> all = comparable();
+  std::erase_if(all, [](const Figures* figures) { return figures->verdict != analysis::DesignVerdict::Kind::met || figures->is_passed_over; });
+  if (all.size() < 2) return std::nullopt;
+  std::ranges::sort(all, {}, [](const Figures* one) { return std::tuple(analysis::printed_cost(one->cost), one->downtime, one->point); });
+  const Figures* least = *std::ranges::min_element(all, {}, &Figures::downtime);
+  least = *std::ranges::find_if(all, [&](const Figures* figures) { return !is_down_less(*least, *figures); });
+  const Figures* cheapest = all.front();
+  return Extremes{std::move(all), cheapest, least};
+}
+
+std::vector<analysis::AnswerLine> Overview::extremes() const {
+  const std::optional<Extremes> found = find_extremes();
+  if (!found) return {};
+  const std::vector<const Figures*>& all = found->all;
+  const Figures &cheapest = *found->cheapest, &least = *found->least_down;
+  const auto price = [](const Figures& figures) { return analysis::printed_cost(figures.cost); };
+  const auto down = [](const Figures& figures) { return analysis::time_said(60 * figures.downtime); };
+  const auto money = [&](double amount) { return analysis::money_said(amount, money_.substr(0, money_.find('/'))) + " a month"; };
   const AxisWords words(*space_);
-  std::vector<analysis::AnswerLine> lines;
-  std::set<std::string> different;
-  for (std::size_t i = 0; i < points_.size(); ++i) {
-    auto read = space_->without_trace(points_[i].point);
-    if (!read || !*read || !points_[i].has_figures) continue;
-    (*read)->trace.reset();  // It is not read, and the placement does not depend on it.
-    const std::vector<Cluster>& clusters = (*read)->clusters;
-    const auto varied = std::find_if(clusters.begin(), clusters.end(), [&](const Cluster& one) { return clusters.size() == 1 || one.name == cluster_; });
-    if (varied == clusters.end()) return;
-    const std::string survives =
-        analysis::survives_said({&metrics_of_first_[i], clusters.size() == 1 ? "" : cluster_ + '.',
-                                 subject_with_layout(**read, to_world(**read), static_cast<std::size_t>(varied - clusters.begin()))});
-    if (survives.empty()) continue;
-    different.insert(survives);
-    lines.push_back({"Survives", words.design(points_[i].point) + ": " + survives});
+  if (price(cheapest) == price(*all.back())) {
+    const auto alike = static_cast<std::size_t>(std::ranges::count_if(all, [&](const Figures* other) { return !is_down_less(cheapest, *other); }));
+    const std::string others = alike > 1 ? fmt::format(" ({} of the {} designs are down about as long)", alike, all.size()) : "";
+    return {{"Cost", money(cheapest.cost) + " for each design"},
+            {"Least downtime", alike == all.size()
+                                   ? fmt::format("all have about {} a year", down(cheapest))
+                                   : fmt::format("{}: {} a year{}{}", words.design(cheapest.point), down(cheapest), others, but_less_safe(cheapest.point))}};
   }
-  if (different.size() > 1) answer.lines.insert(answer.lines.end(), lines.begin(), lines.end());
+  return {{price(cheapest) == price(*all[1]) ? "Lowest price" : "Cheapest",
+           fmt::format("{}: {}, {} of downtime a year{}", words.design(cheapest.point), money(cheapest.cost), down(cheapest), but_less_safe(cheapest.point))},
+          {"Least downtime", &least == &cheapest ? std::string("the same design; a higher price buys no uptime that matters") +
+                                                       (less_safe_.contains(least.point) ? ", but safety" : "")
+                                                 : fmt::format("{}: {} a year, for {} more{}", words.design(least.point), down(least),
+                                                               money(price(least) - price(cheapest)), but_less_safe(least.point))}};
+}
+
+std::string Overview::pick_gives_up() const { return pick_ && less_safe_.contains(pick_->point) ? less_safe_.at(pick_->point) : ""; }
+
+std::string Overview::but_less_safe(std::uint64_t point) const { return less_safe_.contains(point) ? "; but it is " + less_safe_.at(point) : ""; }
+
+void Overview::add_open_rankings(analysis::ShortAnswer& answer) const {
+  for (std::size_t i = 1; i < ranked_.size(); ++i)
+    if (is_down_less(figures_at(ranked_.front().first), figures_at(ranked_[i].first)))
+      analysis::add_line(
+          {"Uncertain", open_ranking_said(*space_, ranked_.front().first, ranked_.front().second, ranked_[i].first, ranked_[i].second)}, answer.lines);
 }
 
 void Overview::add_pick(analysis::ShortAnswer& answer) const {
   if (!pick_) {
     for (analysis::AnswerLine& line : extremes()) answer.lines.push_back(std::move(line));
-    add_survival(answer);
+    add_open_rankings(answer);
     answer.lines.push_back({"Best design", std::string(has_conditions() ? "the one with the least downtime; " : "") +
                                                "add 'expect:' to get the cheapest one that is good enough"});
     return;
@@ -146,7 +145,7 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
     answer.alarms.push_back(none + where + '.');
   }
   if (!figures.empty()) words += fmt::format("; {}{}", has_conditions() ? "at worst " : "", fmt::join(figures, ", "));
-  answer.lines.push_back({!is_met ? "Closest" : has_conditions() ? "Safe choice" : "Best design", words});
+  answer.lines.push_back({!is_met ? "Closest" : has_conditions() ? "Safe choice" : "Best design", words + but_less_safe(pick_->point)});
   std::string options;  // A short name is no key of a file.
   for (const Setting& setting : design_settings(*space_, pick_->point)) {
     if (is_short_name(setting.path))
@@ -161,7 +160,7 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
     answer.lines.push_back({has_failed ? "Not met" : "Undecided", analysis::plain(missed.text + at + " (" + missed.because + ')'),
                             has_failed ? analysis::AnswerLine::Mark::bad : analysis::AnswerLine::Mark::open});
   }
-  add_survival(answer);
+  add_open_rankings(answer);
 }
 
 // The alarms of the pick come first of all. Of other points, the first alarm of each kind gets a line, and a warning shares it with the others of its point.

@@ -91,6 +91,7 @@ analysis::Sheet Overview::front(std::vector<const Figures*> all) const {
       .rows = {},
       .shown = 20,
       .notes = {}};
+  sheet.notes.emplace_back("The table weighs only cost and downtime. A design that it leaves out may survive more or lose less: see the shortlist.");
   std::uint64_t close = 0, not_told_apart = 0;
   const auto add_row = [&](const Figures& figures, const Worth& one) {
     if (one.beaten) {

@@ -16,6 +16,7 @@ analysis::SweepStandings::Point unranked_point(const Row& row) {
 analysis::SweepStandings::Point ranked_point(const Row& row, const Overview& overview) {
   analysis::SweepStandings::Point point = unranked_point(row);
   point.is_on_frontier = overview.is_on_frontier(row.point);
+  point.is_on_shortlist = overview.is_on_shortlist(row.point);
   point.is_best = overview.pick() && overview.is_best(row.point) && analysis::verdict_of(row.expectations, row.alarms).is_met();
   return point;
 }

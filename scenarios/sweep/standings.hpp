@@ -1,4 +1,4 @@
-// The verdict on each design of a sweep, and whether it is on the frontier or the best one. Result files store them.
+// The verdict on each design of a sweep, and whether it is on the frontier, on the shortlist or the best one. Result files store them.
 #pragma once
 
 #include "analysis/export/sweep_file.hpp"

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <cmath>
 
 #include <fmt/format.h>
 
@@ -16,8 +17,13 @@ bool sets_timeouts(const Dimension& path) {
   return (path.name == "election-timeout" || path.name.ends_with(".raft.electionTimeout")) && path.numbers.size() > 1;
 }
 
+struct TimeoutLimits {
+  LeastElectionTimeout least{};
+  std::optional<double> default_s{};
+};
+
 // `path` is that of the timeout, and names its cluster if there are several.
-LeastElectionTimeout least_timeout_at(const Space& space, const std::string& path, std::uint64_t point) {
+TimeoutLimits timeout_limits_at(const Space& space, const std::string& path, std::uint64_t point) {
   auto read = space.without_trace(point);
   if (!read || !*read) return {};
   Scenario& scenario = **read;
@@ -25,7 +31,9 @@ LeastElectionTimeout least_timeout_at(const Space& space, const std::string& pat
   std::size_t cluster = 0;
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
     if (path.starts_with("clusters." + scenario.clusters[c].name + '.')) cluster = c;
-  return least_election_timeout(scenario.clusters[cluster], to_world(scenario), cluster);
+  const ProfileEntry* entry = space.catalogs().profile(scenario.clusters[cluster].profile_name);
+  return {least_election_timeout(scenario.clusters[cluster], to_world(scenario), cluster),
+          entry == nullptr ? std::nullopt : std::optional(seconds(entry->profile.election_timeout))};
 }
 
 }  // namespace
@@ -51,7 +59,7 @@ std::uint64_t TimeoutAxis::line_of(std::uint64_t point) const { return point - i
 
 std::uint64_t TimeoutAxis::preferred(const std::vector<std::uint64_t>& points) const {
   if (points.size() == 1) return points.front();
-  const double least_s = least_timeout_at(*space_, timeouts_->name, points.front()).seconds;
+  const double least_s = timeout_limits_at(*space_, timeouts_->name, points.front()).least.seconds;
   const auto order = [&](std::uint64_t point) {
     const bool is_too_short = seconds_at(point) < least_s;
     return std::pair(is_too_short, is_too_short ? -seconds_at(point) : seconds_at(point));
@@ -59,8 +67,16 @@ std::uint64_t TimeoutAxis::preferred(const std::vector<std::uint64_t>& points) c
   return *std::min_element(points.begin(), points.end(), [&](std::uint64_t a, std::uint64_t b) { return order(a) < order(b); });
 }
 
+std::optional<std::uint64_t> TimeoutAxis::with_default(const std::vector<std::uint64_t>& points) const {
+  if (points.size() == 1) return std::nullopt;
+  const TimeoutLimits limits = timeout_limits_at(*space_, timeouts_->name, points.front());
+  if (!limits.default_s || *limits.default_s < limits.least.seconds) return std::nullopt;
+  const auto found = std::ranges::find_if(points, [&](std::uint64_t point) { return std::fabs(seconds_at(point) - *limits.default_s) < 1e-6; });
+  return found == points.end() ? std::nullopt : std::optional(*found);
+}
+
 std::string TimeoutAxis::reason(std::uint64_t preferred) const {
-  const LeastElectionTimeout least = least_timeout_at(*space_, timeouts_->name, preferred);
+  const LeastElectionTimeout least = timeout_limits_at(*space_, timeouts_->name, preferred).least;
   const std::string limit = fmt::format("{} round trips ({})", least.round_trips, analysis::time_said(least.seconds));
   return seconds_at(preferred) < least.seconds ? "shorter than the advisable " + limit + ", but the longest one" : "the shortest one of at least " + limit;
 }

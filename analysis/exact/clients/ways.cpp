@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 #include <vector>
+#include <numeric>
 
 #include "models/quorum/quorum.hpp"
 #include "models/world/recovery_times.hpp"
@@ -214,11 +215,16 @@ class Ways {
 
 }  // namespace
 
-double lost_on_ways(const world::Options& options, std::size_t cluster, std::span<const double> failover_s) {
+std::vector<double> lost_on_ways_by_mode(const world::Options& options, std::size_t cluster, std::span<const double> failover_s) {
   Ways ways(options, cluster);
-  double sum = 0;
-  for (std::size_t m = 0; m < options.modes.size(); ++m) sum += ways.lost_by(options.modes[m], failover_s[m]);
-  return sum;
+  std::vector<double> all(options.modes.size());
+  for (std::size_t m = 0; m < all.size(); ++m) all[m] = ways.lost_by(options.modes[m], failover_s[m]);
+  return all;
+}
+
+double lost_on_ways(const world::Options& options, std::size_t cluster, std::span<const double> failover_s) {
+  const std::vector<double> all = lost_on_ways_by_mode(options, cluster, failover_s);
+  return std::accumulate(all.begin(), all.end(), 0.0);
 }
 
 }  // namespace nines::analysis

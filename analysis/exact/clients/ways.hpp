@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <span>
+#include <vector>
 
 #include "models/world/options.hpp"
 
@@ -14,5 +15,7 @@ inline constexpr double ways_off = 0.25;
 // The share of a cluster's commands that fail so. It leaves out those that fail anyway, because their partition has no leader or a program is down.
 // `failover_s` is the mean time of a failover after a fault of each mode.
 double lost_on_ways(const world::Options& options, std::size_t cluster, std::span<const double> failover_s);
+// The same for each mode.
+std::vector<double> lost_on_ways_by_mode(const world::Options& options, std::size_t cluster, std::span<const double> failover_s);
 
 }  // namespace nines::analysis

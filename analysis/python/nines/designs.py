@@ -22,12 +22,19 @@ class Designs(Result):
         """One row for each design: its axes, `verdict`, `alarms` and its metrics. A metric that no design has is left out.
 
         `design_verdict` is the program's verdict from expectations and alarms together; `verdict` is about the expectations alone.
-        A sweep and an advice also have `frontier` (no other design beats this one) and `best` (the answer recommends it).
+        A sweep and an advice also have `best` (the answer recommends it), `shortlist` (it is not ruled out, and no other design beats its
+        whole scorecard) and `frontier` (no other design beats it in cost, downtime, quorum losses and throughput).
         `intervals` adds METRIC.low and .high (95 %), and .band_low and .band_high (the range of the inputs).
         `attrs["units"]` has the unit of each column. An axis with a unit holds seconds, bytes or a rate per second,
         and AXIS.label holds the value as written.
         """
         return self._read(intervals)
+
+    def scorecard(self) -> pd.DataFrame:
+        """The rows of `to_dataframe()`, with a column of texts for each row of the scorecard, such as `availability` and `zone`."""
+        if self.hdf5 is not None:
+            return pd.DataFrame(self._stored_scorecards())
+        return pd.DataFrame([self._texts_of(design) for design in self.json.get("evaluations", [{}])])
 
     def _read(self, intervals: bool, standings: list[dict[str, Any]] | None = None) -> pd.DataFrame:
         if self.hdf5 is None:
@@ -105,7 +112,7 @@ class _Searched(Designs):
 
     @functools.cached_property
     def _standings(self) -> list[dict[str, Any]] | None:
-        """Files of earlier releases do not store the verdicts and the frontier, so the program computes them."""
+        """Files of earlier releases do not store all of these columns, so the program computes them."""
         if self.hdf5 is None:
             return None
         with stored.opened(self.hdf5) as file:

@@ -12,7 +12,8 @@ from .results import alarms_in
 from .values import LIMITS, Alarm
 
 _NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
-STANDINGS = {"design_verdict": "verdict", "frontier": "frontier", "best": "best"}  # Columns, and the keys that the program has for them.
+# Columns, and the keys that the program has for them.
+STANDINGS = {"design_verdict": "verdict", "frontier": "frontier", "best": "best", "shortlist": "shortlist"}
 
 
 class Columns:
@@ -93,15 +94,15 @@ def _alarm_kinds(file: Any, points: Any) -> Any:
 
 
 def has_standings(file: Any) -> bool:
-    return "design.verdict" in file.variables
+    return "design.shortlist" in file.variables
 
 
 def _add_standings(columns: Columns, file: Any, points: Any, standings: list[dict[str, Any]] | None) -> None:
     for name, key in STANDINGS.items():
-        if has_standings(file):
+        if "design." + key in file.variables:
             variable = file["design." + key]
             values = stored.decoded(variable, points) if key == "verdict" else variable[...].ravel()[points] != 0
-        elif standings:
+        elif standings and key in standings[0]:
             values = np.array([design[key] for design in standings], dtype=object if key == "verdict" else bool)
         else:
             return

@@ -147,6 +147,16 @@ class Result:
     def _page(self) -> bytes:
         return self._stored().written("report", ".html")
 
+    def _stored_scorecards(self) -> list[dict[str, str]]:
+        """The texts of each design in the HDF5 file. The program writes them."""
+        return [design["scorecard"] for design in json.loads(self._stored().printed("--format=json", "--scorecard"))["designs"]]
+
+    @staticmethod
+    def _texts_of(design: dict[str, Any]) -> dict[str, str]:
+        if "scorecard" not in design:
+            raise UsageError("the scorecard is not recorded in JSON of earlier releases: run the command again")
+        return {row["row"]: row["text"] for row in design["scorecard"]["rows"]}
+
     def _lines(self) -> list[str]:
         return self.answer
 
@@ -214,6 +224,10 @@ class Run(Result, Mapping[str, Metric]):
         """One row for each metric; the columns are the fields of `Metric`."""
         frame = pd.DataFrame([asdict(metric) for metric in self.values()], columns=list(Metric.__dataclass_fields__))
         return frame.rename(columns={"name": "metric"}).set_index("metric").astype({key: float for key in ("value", *LIMITS)})
+
+    def scorecard(self) -> pd.Series:
+        """The text of each row of the scorecard: `run.scorecard()["zone"]` says what a lost zone does. `table("scorecard")` has more columns."""
+        return pd.Series(self._texts_of(self.json) if self.json else self._stored_scorecards()[0], name=self.title)
 
     def events(self, group: str = "outages") -> pd.DataFrame:
         """One row for each event of a simulation, with words instead of codes. Times are seconds.

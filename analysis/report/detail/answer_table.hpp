@@ -19,6 +19,7 @@ struct AnswerTable {
   std::vector<std::vector<std::string>> rows{};  // Each has one cell for each heading.
   std::size_t keys = 1;                          // The number of leading columns that name a row.
   std::vector<std::string> notes{};              // Sentences below the table.
+  bool is_tight = false;                         // The gaps narrow before any cell wraps.
 };
 
 // Fits the table into `columns`. Headings wrap first, then cells, then the gaps narrow. A table that is still too wide is printed in parts, and each part repeats the keys.

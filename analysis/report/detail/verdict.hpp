@@ -49,6 +49,7 @@ std::string miss_said(const Expectation& line);  // "Not met: rto <= 1h (...), b
 std::string requirement_said(const Expectation& line);   // "an RTO of at most 1 h"
 std::string requirement_named(const Expectation& line);  // "RTO 1 h" or "budget", for a list.
 std::string shortfall_said(const Expectation& line);     // "49 min"; empty if it is not known.
+std::string verdict_text(const DesignVerdict& verdict);  // "✓ met", "✗ not met". There is no tick if nothing is expected.
 std::string verdict_said(const DesignVerdict& verdict);  // Sentences: "It misses an RTO of at most 1 h by 49 min."
 
 }  // namespace nines::analysis

@@ -16,6 +16,7 @@
 #include "scenarios/advise/advice_answer.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/run/evaluation.hpp"
+#include "scenarios/advise/answer/advice_scorecards.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -24,15 +25,8 @@ using analysis::AnswerLine;
 
 constexpr std::size_t most_options = 4;  // Rows of the table, with that of the choice.
 
-AnswerLine verdict_of_choice(const Advice& advice) {
-  const analysis::DesignVerdict& verdict = advice.choice.value().verdict;
-  if (!advice.fits && verdict.is_met()) return {"Verdict", "✗ see above", AnswerLine::Mark::bad};
-  return analysis::verdict_line(verdict, advice.report.expectations, analysis::requirement_named);
-}
-
-AnswerLine cost_line(const Advice& advice) {
+std::string brief_cost_words(const Advice& advice) {
   const Candidate& choice = advice.choice.value();
-  if (!std::isfinite(choice.figures.cost)) return {};
   const auto money = [&](const Candidate& one) { return analysis::money_said(one.figures.cost, advice.currency); };
   const Scenario& scenario = choice.evaluation->scenario();
   std::vector<std::string> lacks;
@@ -42,7 +36,7 @@ AnswerLine cost_line(const Advice& advice) {
   std::string words = money(choice) + " a month";
   if (advice.whole && advice.whole->figures.cost > choice.figures.cost)
     words += std::string(advice.needs.start ? "" : " for the brokers") + ", " + money(*advice.whole) + " for the whole installation";
-  return {"Cost", words + ", without " + analysis::listed(lacks)};
+  return words + ", without " + analysis::listed(lacks);
 }
 
 // The defaults of requirements come first, because they choose the design.
@@ -57,12 +51,11 @@ AnswerLine assumed_line(const Advice& advice, analysis::ClusterFigures figures) 
   return analysis::assumed_line(all);
 }
 
-std::string verdict_cell(const analysis::DesignVerdict& verdict) {
-  using Kind = analysis::DesignVerdict::Kind;
-  if (verdict.kind == Kind::unsupported) return "✗ not supported";
-  if (verdict.kind == Kind::cannot_work) return "✗ cannot work";
-  if (verdict.missed.empty()) return "✓";
-  return (verdict.kind == Kind::missed ? "✗ " : "? ") + analysis::requirement_named(verdict.missed.front());
+// "✗ not met: RTO 1 h"
+std::string verdict_cell(analysis::DesignVerdict verdict) {
+  verdict.requirements = 1;  // An advice always has some.
+  const bool names_one = verdict.obstacles.empty() && !verdict.missed.empty();
+  return analysis::verdict_text(verdict) + (names_one ? ": " + analysis::requirement_named(verdict.missed.front()) : "");
 }
 
 analysis::AnswerTable options_table(const Advice& advice) {
@@ -101,8 +94,6 @@ analysis::AnswerTable options_table(const Advice& advice) {
 
 analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer& whole) {
   if (!advice.choice) return whole;
-  const Needs& needs = advice.needs;
-  const char *zone = needs.has_own_sites() ? "hall" : "zone", *region = needs.has_own_sites() ? "site" : "region";
   analysis::ShortAnswer answer = whole;
   answer.title = advice_title(advice);
   answer.next.emplace_back("More: --full");
@@ -110,11 +101,13 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   const analysis::ClusterFigures figures = figures_of_choice(advice);
   using enum analysis::BriefLines::Need;
   analysis::BriefLines lines;
-  lines.add(verdict_of_choice(advice));
-  lines.add(cost_line(advice));
-  if (std::isfinite(advice.choice->down_minutes)) lines.add(analysis::availability_line(figures));
-  lines.add({"Survives", analysis::survives_said(figures, zone, region)});
-  lines.add(analysis::brief_throughput_line(figures, zone, region), useful);
+  analysis::NamedScorecard own = scorecard_of_choice(advice);
+  for (analysis::Score& score : own.card)
+    if (score.row->metric == analysis::named::cost_month && std::isfinite(advice.choice->figures.cost)) score.words = brief_cost_words(advice);
+  for (AnswerLine& line : analysis::score_lines({&own, 1}, analysis::ScoreDetail::brief)) lines.add(std::move(line));
+  answer.losses = analysis::loss_table({&own, 1}, analysis::ScoreDetail::brief);
+  for (const AnswerLine& line : whole.lines)
+    if (line.figure == gives_up_figure) lines.add(line);
   lines.add(disaster_line(advice));
   lines.add(analysis::power_loss_line(figures));
   lines.add(analysis::unsealing_line(figures), important);

@@ -118,8 +118,9 @@ struct Product {
   // In a Cluster, the scenario's choices replace these.
   clients::Way client_way = clients::Way::gateway;
   std::optional<clients::KeepAlive> keep_alive{};  // Absent: as long as the timeout of a command.
-  bool resends = false;                            // See clients::Rules.
-  Duration token_lifetime = 300s;                  // Keycloak's DEFAULT_ACCESS_TOKEN_LIFESPAN. 0: commands carry no token.
+  bool is_keep_alive_assumed = true;
+  bool resends = false;            // See clients::Rules.
+  Duration token_lifetime = 300s;  // Keycloak's DEFAULT_ACCESS_TOKEN_LIFESPAN. 0: commands carry no token.
 
   MemberRules members{};
 

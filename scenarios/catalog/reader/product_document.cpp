@@ -283,6 +283,7 @@ Product to_product(const std::optional<ProductDocument>& document, const Profile
   lay(document->resends, product.resends);
   lay(document->client_way, product.client_way);
   lay(document->keep_alive, product.keep_alive);
+  product.is_keep_alive_assumed = !document->keep_alive.given || document->keep_alive.source.starts_with("assumption");
   if (*document->has_fixed_timers) product.fixed_timers = {entry.profile.heartbeat, entry.profile.election_timeout};
   if (document->balances_every.given && entry.profile.rebalance == raft::Rebalance::none)
     context.error(document->balances_every.place, "a leader balancer needs a way to move leaders: set raft.rebalance to transfer or step-down");

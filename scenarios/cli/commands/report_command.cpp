@@ -59,7 +59,7 @@ Designs compared_answers(const std::vector<Reported>& subjects) {
 }  // namespace
 
 Exit report(const Arguments& arguments) {
-  if (!arguments.write.empty() || arguments.format || !arguments.sweep.only.empty()) return report_designs(arguments);
+  if (!arguments.write.empty() || arguments.format || arguments.full || !arguments.sweep.only.empty()) return report_designs(arguments);
   const std::string path = arguments.out.empty() ? default_file : arguments.out;
   if (!may_be_written(path)) {
     log_error(shown(path) + " already exists and is no page of nines report: it is not overwritten. Name another file with -o");

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
@@ -21,6 +22,9 @@
 #include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/schema/rewrite.hpp"
 #include "scenarios/sweep/selection.hpp"
+#include "analysis/report/scorecard/views.hpp"
+#include "scenarios/sweep/aims.hpp"
+#include "scenarios/run/figures/expect.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -28,6 +32,7 @@ namespace {
 // Returns a sentence, or nothing if the options fit together.
 std::string misused_options(const Arguments& typed) {
   if (typed.write.empty() && !typed.sweep.only.empty()) return "--only chooses the design for --write: add --write FILE";
+  if (typed.full && typed.format != Format::json) return "--scorecard needs --format json";
   const std::string option = typed.write.empty() ? "--format" : "--write";
   if (!typed.out.empty() || (typed.format && !typed.write.empty())) return "use only one of --out, --write and --format";
   if (!typed.settings.empty()) return option + " takes a result as it is: leave out --set and its short forms";
@@ -35,12 +40,41 @@ std::string misused_options(const Arguments& typed) {
   return {};
 }
 
+constexpr const char* designs_begin = R"({"schema_version": 1, "tool": "nines", "designs": [)";
+
 Exit print_standings(const analysis::SweepStandings& standings) {
-  std::string text = R"({"schema_version": 1, "tool": "nines", "designs": [)";
+  std::string text = designs_begin;
   for (const analysis::SweepStandings::Point& one : standings.points)
-    text += fmt::format(R"({}{{"point": {}, "verdict": "{}", "frontier": {}, "best": {}}})", &one == standings.points.data() ? "\n  " : ",\n  ",
-                        one.point, standings.verdicts[one.verdict], one.is_on_frontier, one.is_best);
+    text += fmt::format(R"({}{{"point": {}, "verdict": "{}", "frontier": {}, "best": {}, "shortlist": {}}})", &one == standings.points.data() ? "\n  " : ",\n  ",
+                        one.point, standings.verdicts[one.verdict], one.is_on_frontier, one.is_best, one.is_on_shortlist);
   return print(text + "\n]}\n");
+}
+
+// The text of each row of a design's scorecard, on one line.
+std::string scorecard_line(std::uint64_t point, const analysis::Metrics& metrics, const analysis::DesignVerdict& verdict) {
+  nlohmann::ordered_json texts;
+  for (const analysis::Score& score : analysis::scorecard_of({&metrics, verdict})) texts[std::string(score.row->key)] = score.text;
+  return nlohmann::ordered_json{{"point", point}, {"scorecard", std::move(texts)}}.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+}
+
+Exit print_scorecards(const StoredSpace& stored, const analysis::SweepStream& stream) {
+  const std::string cluster = stored.advice ? stored.advice->cluster : varied_cluster(stored.space);
+  std::string text = designs_begin;
+  const char* separator = "\n  ";
+  stored_rows(stored.space, stream)([&](Row&& row) {
+    keep_cluster(cluster, row.metrics);
+    text += std::exchange(separator, ",\n  ") + scorecard_line(row.point, row.metrics, analysis::verdict_of(row.expectations, row.alarms));
+  });
+  return print(text + "\n]}\n");
+}
+
+Exit print_scorecard_of_run(const Arguments& again) {
+  const auto run = analysis::read_run(again.operands.front());
+  if (!run) return page_refused(run.error()).value();
+  const auto loaded = load_stored(again, again.recorded_operand);
+  if (!loaded) return page_refused(loaded.error()).value();
+  const analysis::DesignVerdict verdict = analysis::verdict_of(judge(loaded->source->scenario().expect, run->metrics), run->alarms);
+  return print(designs_begin + scorecard_line(0, run->metrics, verdict) + "]}\n");
 }
 
 struct ChosenDesign {
@@ -98,6 +132,7 @@ Exit report_sweep_designs(Arguments again) {
   if (!stream) return page_refused(stream.error()).value();
   const auto stored = stored_space(again, *stream);
   if (!stored) return stored.error();
+  if (again.full) return print_scorecards(*stored, *stream);
   if (again.format == Format::json) return print_standings(stored_standings(stored->space, *stream, stored->advice));
   if (again.format)
     return print_rows(SweepResult(stored->space, stored_rows(stored->space, *stream)), again.format == Format::csv ? ResultKind::csv : ResultKind::jsonl);
@@ -118,6 +153,7 @@ Exit report_designs(const Arguments& typed) {
   auto again = with_stored_scenario(typed, *stored);
   if (!again) return page_refused(again.error()).value();
   if (stored->kind == analysis::StoredInputs::Kind::sweep) return report_sweep_designs(std::move(*again));
+  if (typed.full && stored->kind == analysis::StoredInputs::Kind::run) return print_scorecard_of_run(*again);
   if (typed.format || !typed.sweep.only.empty())
     return page_refused(file + " has one design: --format and --only need the result of a sweep or an advice", Exit::usage).value();
   return write_design(*again, "The scenario of a result", stored->provenance.scenario);

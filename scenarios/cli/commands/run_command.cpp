@@ -94,7 +94,9 @@ std::vector<std::string> all_sections() {
 // The alarms and the availability, for results and reports in GitHub.
 std::string first_words(const analysis::Report& report) {
   analysis::ShortAnswer answer = analysis::short_answer(report);
-  answer.lines.resize(std::min<std::size_t>(answer.lines.size(), 1));
+  std::erase_if(answer.lines, [](const analysis::AnswerLine& line) { return line.figure != "Availability"; });
+  if (!answer.lines.empty()) answer.lines = {answer.lines.back()};  // Of several clusters, it is that of all of them.
+  answer.losses = {};
   std::string words;
   for (const std::string& sentence : analysis::sentences(answer))
     words += (words.empty() ? "" : " ") + sentence + (sentence.ends_with('.') ? "" : ".");

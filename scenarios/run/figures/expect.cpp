@@ -22,25 +22,32 @@ analysis::Comparison comparison_of(const Expectation& expected) {
   return analysis::Comparison::below;
 }
 
-analysis::Expectation judge_one(const Expectation& expected, const analysis::Metric& metric) {
-  if (is_closed_form(metric)) {
-    analysis::Metric as_it_is = metric;
-    as_it_is.exact = true;
-    as_it_is.low = as_it_is.high = metric.value;
-    const analysis::Judgement judgement = analysis::judge(as_it_is, comparison_of(expected), expected.value);
-    return {.text = expected.text,
-            .verdict = judgement.verdict,
-            .because = "a closed form, compared as it is: " + metric.name + ' ' + analysis::cells(metric).value};
-  }
-  const analysis::Judgement judgement = analysis::judge(metric, comparison_of(expected), expected.value);
+// "is 41 s to 52 s", "is at least 365 days"
+std::string figure_said(const analysis::Metric& metric) {
+  if (!metric.value && metric.low && !metric.high && analysis::without_cluster(metric).starts_with(analysis::named::rpo)) return "is all data";
   const analysis::Cells cells = analysis::cells(metric);
+  // A metric without a value shows its bound in the value cell. An exact value has no range.
+  std::string text = metric.value && !metric.exact ? cells.range : cells.value;
+  for (const auto& [sign, words] : {std::pair<std::string_view, const char*>{"≥", "at least"}, {"≤", "at most"}})
+    if (text.starts_with(sign)) text.replace(0, sign.size(), words);
+  return "is " + text;
+}
+
+analysis::Expectation judge_one(const Expectation& expected, const analysis::Metric& metric) {
+  analysis::Metric judged = metric;
+  if (is_closed_form(metric)) {
+    judged.exact = true;
+    judged.low = judged.high = metric.value;
+  }
+  const analysis::Judgement judgement = analysis::judge(judged, comparison_of(expected), expected.value);
+  if (!judged.exact && !judged.low && !judged.high)
+    return {.text = expected.text, .verdict = judgement.verdict, .because = metric.name + ": " + judgement.because};
   const std::string_view name = analysis::without_cluster(metric);
   const bool has_exception = metric.value && !metric.detail.empty() && (name.starts_with("rto.") || name.starts_with("rpo."));
-  // A metric without a value shows its bound in the value cell. An exact value has no range.
   return {.text = expected.text,
           .verdict = judgement.verdict,
-          .because = judgement.because + ": " + metric.name + ' ' + (metric.value && !metric.exact ? cells.range : cells.value) +
-                     (has_exception ? ", " + metric.detail : "")};
+          .because = metric.name + ' ' + figure_said(judged) + (has_exception ? ", " + metric.detail : "") +
+                     (judgement.verdict == Verdict::undecided ? ", so it may be on either side of the limit" : "")};
 }
 
 // A line without a cluster is about all of them.

@@ -15,6 +15,7 @@
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/run/figures/survived.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -54,6 +55,18 @@ analysis::Metric zones_metric(const world::Options& world, std::size_t cluster) 
   return exact_metric(analysis::named::zones, static_cast<double>(zones.size()), "counted");
 }
 
+analysis::Metric tolerated_metric(const world::Options& world, std::size_t cluster) {
+  const analysis::SurvivedFailures survives = survived_machines(world, cluster);
+  analysis::Metric metric = exact_metric(analysis::named::tolerated, static_cast<double>(survives.machines), "counted");
+  if (!survives.has_upgrades) return metric;
+  if (!survives.upgrading)
+    metric.detail = "an upgrade stops it";
+  else if (survives.machines > 0)
+    metric.detail =
+        (survives.upgrading == 0U ? "no other may fail" : std::to_string(*survives.upgrading) + " may fail") + " while an upgrade restarts one";
+  return metric;
+}
+
 // A place for backups that has no name counts as outside.
 analysis::Metric regions_outside_metric(const Scenario& scenario, const Operations& operations) {
   std::set<std::string> regions;
@@ -87,7 +100,7 @@ analysis::Metrics layout_metrics(const Scenario& scenario, const world::Options&
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
     if (nodes_of(scenario.clusters[c], world.topology).empty()) continue;  // A world that a program has built may have no pools.
     const std::string prefix = metric_prefix(world, c);
-    analysis::Metrics own{metric_of(scenario.clusters[c], world.topology), zones_metric(world, c)};
+    analysis::Metrics own{metric_of(scenario.clusters[c], world.topology), tolerated_metric(world, c), zones_metric(world, c)};
     if (const auto share = share_of_recommended_size(scenario, scenario.clusters[c]))
       own.push_back(exact_metric(analysis::named::recommended_size, *share, "the profile's sizes"));
     if (scenario.operations && !scenario.operations->data_area.empty()) own.push_back(regions_outside_metric(scenario, *scenario.operations));

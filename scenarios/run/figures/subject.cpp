@@ -57,6 +57,7 @@ void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, co
   analysis::keep_names(world.modes, cluster.words);
   for (const world::Cluster& named : world.clusters) analysis::keep_name(named.name, cluster.words);
   cluster.is_one_group = product.is_one_group;
+  cluster.is_keep_alive_assumed = product.is_keep_alive_assumed;
   cluster.learners = static_cast<std::size_t>(written.learners);
   cluster.witnesses = static_cast<std::size_t>(written.witnesses);
   if (written.product != nullptr) cluster.evidence = product.evidence;
@@ -104,6 +105,7 @@ analysis::Subject::Cluster subject_of(const Cluster& written, const world::Optio
       regions.insert(world.topology.region_of(node).index());
     }
   }
+  cluster.is_load_assumed = written.load.is_assumed;
   cluster.nodes = nodes.size();
   cluster.zones = zones.size();
   for (const std::size_t region : regions) cluster.regions.push_back(world.topology.regions[region].name);

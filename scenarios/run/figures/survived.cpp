@@ -56,6 +56,8 @@ bool survives_each(const world::Consequences& consequences, Scope scope, std::si
 void add_machines(const world::Options& world, std::size_t cluster, const world::Consequences& consequences, analysis::SurvivedFailures& survives) {
   const bool is_by_zone = std::any_of(world.modes.begin(), world.modes.end(),
                                       [](const failure::Mode& mode) { return mode.rollout && mode.rollout->by == failure::Rollout::By::zone; });
+  survives.has_upgrades =
+      std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return mode.effect == failure::Effect::planned_stop; });
   std::set<std::vector<std::size_t>> kinds;
   for (const std::vector<world::Replica>& replicas : world.clusters[cluster].partitions) {
     const Places machines = places_of(world, replicas, Scope::node), zones = places_of(world, replicas, Scope::zone);
@@ -93,10 +95,14 @@ analysis::SurvivedFailures survived_failures(const world::Options& world, std::s
   survives.zone = survives_each(consequences, Scope::zone, world.topology.zones.size());
   survives.region = survives_each(consequences, Scope::region, world.topology.regions.size());
   survives.region_by_failover = world::failover_of(world, cluster) != nullptr;
-  survives.has_upgrades =
-      std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return mode.effect == failure::Effect::planned_stop; });
   add_machines(world, cluster, consequences, survives);
   if (survives.zone) survives.zone_takes = capabilities_lost_with_a_zone(world, cluster);
+  return survives;
+}
+
+analysis::SurvivedFailures survived_machines(const world::Options& world, std::size_t cluster) {
+  analysis::SurvivedFailures survives;
+  add_machines(world, cluster, world::Consequences(world, cluster), survives);
   return survives;
 }
 

@@ -10,6 +10,7 @@
 namespace nines::scenarios {
 
 analysis::SurvivedFailures survived_failures(const world::Options& world, std::size_t cluster);
+analysis::SurvivedFailures survived_machines(const world::Options& world, std::size_t cluster);  // Without zones and regions.
 
 // What the worst zone does to one capability while it is down, if every partition can still be written.
 struct ZoneEffect {

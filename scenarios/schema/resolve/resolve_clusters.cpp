@@ -53,6 +53,7 @@ void resolve_client(const ClientDocument& written, Cluster& cluster) {
   Product product = product_of(cluster);
   if (written.way.ok) product.client_way = *written.way;
   if (written.keep_alive.ok) product.keep_alive = *written.keep_alive;
+  if (written.keep_alive.ok) product.is_keep_alive_assumed = false;
   if (written.token_lifetime.ok) product.token_lifetime = *written.token_lifetime;
   cluster.product = std::make_shared<const Product>(std::move(product));
 }
@@ -302,9 +303,8 @@ void check_replication(const ClusterDocument& written, const Cluster& cluster, c
     for (const auto& zone : pool->zones) regions.insert(zone.substr(0, zone.find('/')));
   const bool is_dual_region = cluster.replication == 4 && regions.size() == 2;  // Camunda recommends four replicas for two regions.
   if (cluster.replication % 2 == 0 && !is_dual_region && !product_of(cluster).needs_odd_replicas)
-    context.warning(written.replication.place, std::to_string(cluster.replication) + " replicas stand the loss of " +
-                                                   std::to_string((cluster.replication - 1) / 2) + ", as " + std::to_string(cluster.replication - 1) +
-                                                   " would; an odd number costs less");
+    context.warning(written.replication.place, std::to_string(cluster.replication) + " replicas tolerate no more failures than " +
+                                                   std::to_string(cluster.replication - 1) + "; an odd number costs less");
   if (pool != nullptr && pool->nodes > 0 && cluster.brokers > pool->nodes)
     context.warning(written.brokers.place,
                     std::to_string(cluster.brokers) + " brokers share " + std::to_string(pool->nodes) + " nodes; one node's loss takes several");

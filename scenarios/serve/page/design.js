@@ -59,9 +59,10 @@ function with_small_unit(figure) {
 function design_verdict() {
   const [verdict, others] = [el('p', {class: 'verdict'}), el('div', {class: 'remarks'})];
   when('shown', () => {
-    const {kind, text} = found.run.design_verdict;
-    verdict.className = `verdict ${kind}`;
-    verdict.textContent = `${{met: '✓', undecided: '?'}[kind] ?? '✗'} ${expected(text)}`;
+    const {kind, text, requirements} = found.run.design_verdict,
+      is_judged = kind !== 'met' || requirements > 0;
+    verdict.className = `verdict ${is_judged ? kind : 'undecided'}`;
+    verdict.textContent = (is_judged ? `${{met: '✓', undecided: '?'}[kind] ?? '✗'} ` : '') + expected(text);
     refill(others, alarms(kept.shown.brief.alarms.filter(alarm => alarm !== text)));
   });
   return [verdict, others];
@@ -70,6 +71,7 @@ function design_verdict() {
 function design_summary() {
   const [verdict, other_alarms] = design_verdict(),
     [title, tiles, against, notes] = [el('h1'), el('dl', {class: 'tiles', 'aria-live': 'polite'}), el('span'), el('div', {class: 'remarks'})],
+    [safety, losses] = [el('div', {class: 'safety', 'aria-live': 'polite'}), el('div', {class: 'losses'})],
     pin = action('Pin this design', () => kept.shown && change_tried({pinned: kept.shown.id}));
   when('shown', () => {
     const {shown} = kept,
@@ -77,6 +79,7 @@ function design_summary() {
         el('div', null, el('dt', null, label), el('dd', {class: 'value'}, with_small_unit(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
     title.textContent = shown.title;
     refill(tiles, shown.tiles.map(tile));
+    refill(losses, answer_table(shown.brief.losses, losses_label));
     refill(
       notes,
       shown.notes.length > 0 &&
@@ -86,6 +89,8 @@ function design_summary() {
   when('compared', () => {
     const is_pinned = kept.pinned === kept.shown.id;
     against.textContent = is_pinned ? 'This design is pinned. Change it to see the differences.' : `Compared with the pinned design (${tried_name(kept.pinned)})`;
+    const {alarms: worse, sentences: better} = comparison.differences;
+    refill(safety, worse.map(text => el('p', {class: 'bad'}, tight(text))), better.map(text => el('p', {class: 'good'}, tight(text))));
     pin.setAttribute('aria-disabled', String(is_pinned));
     tiles.querySelectorAll('.change').forEach((node, i) => {
       const {words, mark} = comparison.differences.lines[i];
@@ -93,7 +98,7 @@ function design_summary() {
       node.textContent = is_pinned ? '' : tight(words);
     });
   });
-  return el('div', {class: 'summary'}, title, verdict, tiles, el('p', {class: 'pinning'}, against, pin), other_alarms, notes);
+  return el('div', {class: 'summary'}, title, verdict, safety, tiles, el('p', {class: 'pinning'}, against, pin), losses, other_alarms, notes);
 }
 
 // The report's map. It shows one cluster, and too many brokers do not fit on it.

@@ -6,6 +6,8 @@ const open_tried = row => open_design({text: tried_of(row).text}, 'tried');
 
 function tried_table(scene) {
   const metrics = [...scene.view.panels, ...all_metrics.filter(one => one.name === 'cost.month')],
+    losses = all_scores.filter(one => one.loss && one.texts.length > 1).map(score_column),
+    verdict = score_column(all_scores.find(one => one.metric === '')),
     heading = ({title, unit}) => el('th', {scope: 'col', class: 'right'}, title, el('small', null, unit));
   function line(row) {
     const {id} = tried_of(row),
@@ -18,12 +20,13 @@ function tried_table(scene) {
       el('td', null, scene.group_of.get(row)?.letter ?? ''),
       el('td', {class: 'name'}, verbatim('button', {type: 'button', class: 'link', 'data-key': `open ${id}`, onclick: () => open_tried(row)}, name)),
       metrics.map(one => el('td', {class: 'right'}, one.cell(row))),
-      el('td', {class: row.verdict === 'failed' || !row.works ? 'short bad' : 'short'}, row.works ? verdict_words[row.verdict] : 'Ruled out'),
+      losses.map(one => el('td', null, one.show(row))),
+      el('td', {class: verdict.bad(row) ? 'short bad' : 'short'}, verdict.show(row)),
       el('td', null, action(pin_word, () => change_tried({pinned: id}), pin)),
     );
   }
   const plain = title => el('th', {scope: 'col'}, title),
-    head = el('tr', null, el('td'), plain('Design'), metrics.map(heading), plain('Verdict'), el('td'));
+    head = el('tr', null, el('td'), plain('Design'), metrics.map(heading), losses.map(one => plain(one.title)), plain('Verdict'), el('td'));
   return el('table', null, el('thead', null, head), el('tbody', null, designs.rows.map(line)));
 }
 

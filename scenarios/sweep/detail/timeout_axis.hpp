@@ -21,6 +21,8 @@ class TimeoutAxis {
 
   // `points` work, and are on one line. There must be at least one.
   std::uint64_t preferred(const std::vector<std::uint64_t>& points) const;
+  // The one of them with the default of its profile, if that lasts enough round trips.
+  std::optional<std::uint64_t> with_default(const std::vector<std::uint64_t>& points) const;
   std::string reason(std::uint64_t preferred) const;  // "the shortest one of at least 10 round trips (1.4 s)"
 
  private:

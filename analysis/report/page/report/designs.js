@@ -44,13 +44,13 @@ function filter_menus(view, update) {
       menu(capital(requirement_word) + 's', [any, ...verdicts.map(value => ({value, text: verdict_words[value]}))], '', value =>
         update(() => (view.verdict = value)),
       ),
-    designs.rows.some(row => !row.frontier) && tick_box('Only the frontier', false, is_on => update(() => (view.only_frontier = is_on))),
+    designs.counts.shortlist > 0 && designs.rows.some(row => !row.shortlist) && tick_box('Only the shortlist', false, is_on => update(() => (view.only_shortlist = is_on))),
   ].filter(Boolean);
 }
 
-// The chosen design comes first, then those with a letter, then the frontier, each in the order of the chart.
+// The chosen design comes first, then those with a letter, then the shortlist, each in the order of the chart.
 function in_table_order({rows, view, group_of, series}) {
-  const rank = row => (series.length > 0 ? 0 : row === chosen_row ? 0 : group_of.has(row) ? 1 : row.frontier ? 2 : 3),
+  const rank = row => (series.length > 0 ? 0 : row === chosen_row ? 0 : group_of.has(row) ? 1 : row.shortlist ? 2 : 3),
     place = row => view.across.of(row) ?? Number.MAX_VALUE;
   return [...rows].sort((a, b) => rank(a) - rank(b) || place(a) - place(b));
 }
@@ -59,10 +59,9 @@ function designs_table(scene) {
   const {view, rows} = scene,
     has = test => rows.some(test),
     fixed = view.panels.length > 0 ? held_conditions(view) : [],
-    usual = ['downtime.minutes_per_year', 'quorum_loss.cluster.per_year', 'throughput.healthy'].map(metric_called),
-    metrics = [...new Set([...usual, ...all_metrics.filter(one => one.name === 'cost.month'), view.across, ...view.panels])].filter(
-      one => one && !one.is_axis,
-    );
+    // An advice has the whole scorecard only of its choice, whose paper shows it.
+    scores = all_scores.filter(one => designs.kind !== 'advice' || one.unrecorded < designs.rows.length - 1),
+    metrics = [...new Set([downtime_variable, view.across, ...view.panels])].filter(one => one && !one.is_axis && !scores.some(score => score.metric === one.name));
   const range = (title, from, to) => {
     const limits = row => [from, to].map(part => downtime_variable.figure(row)[part]),
       text = row => (limits(row).every(is_number) && new Set(limits(row).map(rounded)).size > 1 ? limits(row).map(rounded).join(' to ') : '–');
@@ -72,41 +71,38 @@ function designs_table(scene) {
   const columns = [
     scene.named.length > 0 && {title: 'Label', show: row => scene.group_of.get(row)?.letter ?? '', value: row => scene.group_of.get(row)?.letter},
     ...own_axes.filter(axis => (axis.labels.length > 1 || own_axes.length === 1) && !fixed.includes(axis)).map(column),
+    {title: 'Shortlist', show: row => (row.shortlist ? 'Yes' : 'No'), value: row => !row.shortlist},
+    ...scores.map(score_column),
     ...metrics.flatMap(one =>
       one === downtime_variable
         ? [column(one), range('Range', 'rare', 'frequent'), has(row => row.replications > 0) && range('Simulation noise', 'low', 'high')]
         : [column(one)],
     ),
-    has(row => row.verdict !== 'none') && {
-      title: 'Verdict',
-      show: row => verdict_words[row.verdict],
-      value: row => row.verdict,
-      bad: row => row.verdict === 'failed',
-    },
-    {title: 'Frontier', show: row => (row.frontier ? 'Yes' : 'No'), value: row => !row.frontier},
     has(row => row.alarms.length > 0) && {title: 'Alarms', show: row => row.alarms.join(' '), value: row => row.alarms.length},
   ];
   return table(columns.filter(Boolean), in_table_order(scene), {label: 'Table of the designs', sortable: true, chosen: is_ringed, first: 12});
 }
 
-// Says what the frontier is, and why the page holds fewer designs than the result.
+// Says what the shortlist is, and why the page holds fewer designs than the result.
 function designs_notes() {
   const {counts, rows, kind} = designs,
-    kept = rows.filter(row => row.frontier).length,
-    of_frontier = kept === counts.frontier ? 'the whole frontier' : `${whole(kept)} of the ${whole(counts.frontier)} on the frontier`;
+    kept = rows.filter(row => row.shortlist).length,
+    of_shortlist = kept === counts.shortlist ? 'the whole shortlist' : `${whole(kept)} of the ${whole(counts.shortlist)} on the shortlist`;
   const sample =
     conditions.length > 0
-      ? `a few evenly spread values of each condition, with ${of_frontier}`
-      : of_frontier + (kept < rows.length ? ', and a sample of the others across all costs' : '');
+      ? `a few evenly spread values of each condition, with ${of_shortlist}`
+      : of_shortlist + (kept < rows.length ? ', and a sample of the others across all costs' : '');
   const is_advice = kind === 'advice' && counts.with_downtime < counts.all,
     available = is_advice ? counts.with_downtime : counts.all;
   return [
-    `A design is on the frontier if no other one is as good in ${designs.aims || 'cost, downtime, quorum losses and throughput'}, and better in one of them${conditions.length > 0 ? ', under the same conditions' : ''}.`,
+    `A design is on the shortlist if it is not ruled out, and no other one is as good in every figure of the scorecard and better in one${conditions.length > 0 ? ', under the same conditions' : ''}. Small differences count as ties.`,
+    all_scores.some(one => one.loss && one.unrecorded > 0) &&
+      'The result does not record what each loss does to every design. So a design that is not on the shortlist may survive more, or lose less.',
     downtime_variable &&
       rows.some(row => downtime_variable.figure(row).rare !== null) &&
       'The range is the downtime if failures are rarer or more frequent than assumed.',
     is_advice &&
-      `The search priced ${whole(counts.all)} designs. It solved the availability of ${whole(counts.with_downtime)}, because it needed no more to find and explain its answer. Only these can be plotted, and the frontier is theirs.`,
+      `The search priced ${whole(counts.all)} designs. It solved the availability of ${whole(counts.with_downtime)}, because it needed no more to find and explain its answer. Only these can be plotted, and the shortlist is theirs.`,
     kind === 'advice' &&
       rows.some(row => row.verdict === 'undecided') &&
       'Undecided: the search did not show that the design meets every requirement. It may, for example, carry the load only while its leaders are balanced.',

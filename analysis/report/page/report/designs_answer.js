@@ -45,14 +45,14 @@ function designs_headline() {
   if (!chosen_row)
     return [
       kind === 'advice' ? 'No design meets every requirement' : downtime_span(),
-      designs.extremes.join(' ') || (counts.frontier > 0 && `On the frontier: ${whole(counts.frontier)} of ${counted(counts.all, 'design', 'designs')}.`),
+      designs.extremes.join(' ') || (counts.shortlist > 0 && `On the shortlist: ${whole(counts.shortlist)} of ${counted(counts.all, 'design', 'designs')}.`),
     ];
   const name = name_of(chosen_row),
     facts = price_and_downtime(chosen_row);
   if (!is_recommended())
     return [`No design ${chosen_row.works ? '' : 'works and '}meets every ${requirement_word}`, `Closest: ${name}${facts && ` (${facts})`}.`];
   if (kind === 'advice') return [`Recommended: ${facts}`, `Design: ${name}. Of the designs that meet every requirement, ${advice_reason()}.`];
-  const why = capital(designs.reason);
+  const why = capital(designs.reason) + (designs.gives_up && `; but it is ${designs.gives_up}`);
   return designs.chosen_by_price ? [`Recommended: ${facts}`, `Design: ${name}. ${why}.`] : [`Recommended: ${name}`, `${why}. ${facts && capital(facts) + '.'}`];
 }
 
@@ -81,7 +81,7 @@ function designs_header() {
   return [
     question && el('p', {class: 'question'}, shortened(question, 200)),
     el('h1', null, tight(title)),
-    rest && el('p', null, shortened(tight(rest), 220)),
+    rest && el('p', null, shortened(tight(rest), 520)),
     ...notes,
     first_alarm(),
   ];
@@ -100,6 +100,7 @@ function designs_answer_section() {
       answer.sentences.length > 0 && el('p', null, tight(answer.sentences.join(' '))),
       alarms(answer.alarms),
       lines(answer.lines),
+      answer_table(answer.losses, losses_label),
       answer_table(answer.table),
     )
   );

@@ -34,20 +34,20 @@ function legend_entries(scene, paint) {
     has(row => row.verdict === 'failed') && `misses ${designs.kind === 'advice' ? 'a requirement' : 'an expectation'}`,
     has(row => row.verdict !== 'failed' && !row.works) && 'is ruled out by an alarm',
   ].filter(Boolean);
-  const mark = (text, verdict, frontier) => ({text, draw: (x, y) => mark_shape(x, y, {verdict, frontier}, paint, tone)});
+  const mark = (text, verdict, shortlist) => ({text, draw: (x, y) => mark_shape(x, y, {verdict, shortlist}, paint, tone)});
   const stroke = (x, y) => svg('path', {d: `M${x - 8},${y - 4}h7v8h8`, fill: 'none', stroke: paint('works'), 'stroke-width': 1.5, opacity: 0.55});
   return [
     has(is_ringed) && {
       text: has(row => row.best) ? 'Best that meets every expectation' : chosen_word(),
       draw: (x, y) => ring(x, y, paint, 6.5),
     },
-    has(row => row.frontier) && mark('On the frontier', usual, true),
-    has(row => !row.frontier) && mark('Hollow: beaten by another', usual, false),
+    has(row => row.shortlist) && mark('On the shortlist', usual, true),
+    has(row => !row.shortlist) && mark('Hollow: not on the shortlist', usual, false),
     flaws.length > 0 && mark(capital(flaws.join(' or ')), 'failed', true),
     has(row => row.verdict === 'undecided') && mark('Undecided', 'undecided', true),
     scene.series.length === 0 &&
       steps_of(scene.plotted, scene.view.across, scene.view.panels[0]).length > 0 && {
-        text: scene.view.across === cost_variable ? 'Best for the money' : 'Best trade-off',
+        text: scene.view.across === cost_variable ? 'Best figure for the money' : 'Best trade-off',
         draw: stroke,
       },
   ].filter(Boolean);
@@ -60,7 +60,7 @@ function figure_notes(scene) {
       ([axis, value]) => `${axis.word} ${axis.labels[value]}`,
     );
   if (view.verdict) fixed.push(`${requirement_word}s ${verdict_words[view.verdict].toLowerCase()}`);
-  if (view.only_frontier) fixed.push('only the frontier');
+  if (view.only_shortlist) fixed.push('only the shortlist');
   return [
     fixed.length > 0 && `Shown for ${fixed.join(', ')}.`,
     scene.outside > 0 && `Outside the chart: ${counted(scene.outside, 'design', 'designs')} above ${cost_variable.said(scene.end)}.`,

@@ -5,15 +5,15 @@
 const chart_text = (x, y, text, attributes) => svg('text', {x: +x.toFixed(1), y: +y.toFixed(1), ...attributes}, text);
 const halo = paint => ({stroke: paint('paper'), 'stroke-width': 4, 'stroke-linejoin': 'round', 'paint-order': 'stroke'});
 
-// The shape says whether a design works and meets its expectations. It is filled if the design is on the frontier.
-function mark_shape(x, y, {verdict: judged, frontier, works = true}, paint, tone, radius = frontier ? 5.5 : 4) {
+// The shape says whether a design works and meets its expectations. It is filled if the design is on the shortlist.
+function mark_shape(x, y, {verdict: judged, shortlist, works = true}, paint, tone, radius = shortlist ? 5.5 : 4) {
   const verdict = works ? judged : 'failed',
     colour = paint(tone ?? {failed: 'lost', undecided: 'soft'}[verdict] ?? 'works'),
     look = {
-      fill: frontier ? colour : paint('paper'),
-      stroke: frontier ? paint('paper') : colour,
-      'stroke-width': frontier ? 1 : 1.4,
-      opacity: frontier ? null : 0.75,
+      fill: shortlist ? colour : paint('paper'),
+      stroke: shortlist ? paint('paper') : colour,
+      'stroke-width': shortlist ? 1 : 1.4,
+      opacity: shortlist ? null : 0.75,
     };
   const corners = {
     failed: [
@@ -154,7 +154,7 @@ function panel_limits({area, lines, x, y}, placer, paint, is_main) {
   return {strokes, labels};
 }
 
-// The lines of a sweep along one axis, or the steps of the frontier. Each has its corners and its attributes.
+// The lines of a sweep along one axis, or the steps of the shortlist. Each has its corners and its attributes.
 function panel_paths(scene, frame, paint) {
   const {across, up, area, point} = frame;
   if (scene.series.length === 0) {
@@ -245,7 +245,7 @@ function panel(scene, up, box, paint, on_point) {
   const frame = panel_frame(scene, up, box),
     is_main = box.is_main,
     is_crowded = frame.rows.length > 150,
-    weight = row => (is_ringed(row) ? 3 : scene.group_of.has(row) ? 2 : row.frontier ? 1 : 0),
+    weight = row => (is_ringed(row) ? 3 : scene.group_of.has(row) ? 2 : row.shortlist ? 1 : 0),
     rows = [...frame.rows].sort((a, b) => weight(a) - weight(b) || (b.verdict === 'failed') - (a.verdict === 'failed'));
   const marks = rows.map(row => ({...frame.point(row), radius: is_ringed(row) ? 10 : 5.5, weight: weight(row) > 1 ? 12 : is_crowded ? 0.15 : 3})),
     paths = panel_paths(scene, frame, paint),
@@ -259,8 +259,8 @@ function panel(scene, up, box, paint, on_point) {
   const points = rows.map((row, i) => {
     const {x, y} = marks[i],
       tone = scene.series.length > 1 ? (scene.group_of.get(row)?.tone ?? 'other') : null,
-      radius = is_crowded && weight(row) < 2 ? (row.frontier ? 4 : 2.6) : undefined;
-    const opacity = is_crowded && weight(row) < 2 && row.verdict === 'failed' ? (row.frontier ? 0.7 : 0.4) : null;
+      radius = is_crowded && weight(row) < 2 ? (row.shortlist ? 4 : 2.6) : undefined;
+    const opacity = is_crowded && weight(row) < 2 && row.verdict === 'failed' ? (row.shortlist ? 0.7 : 0.4) : null;
     return svg(
       'g',
       {class: 'point' + (is_ringed(row) ? ' chosen' : ''), opacity, ...on_point?.(row, is_main)},

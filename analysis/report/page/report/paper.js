@@ -27,7 +27,7 @@ function options_table() {
   const cell = ({text, note, is_bad, is_note_bad}) =>
       el('td', null, el('span', {class: is_bad && 'bad'}, unbroken(paper_words(text, 120) || '–')), note && el('small', {class: is_note_bad && 'bad'}, paper_words(note, 260))),
     row = ({label, cells}) => el('tr', null, el('th', {scope: 'row'}, label), cells.map(cell));
-  const heading = el('th', {scope: 'rowgroup', colspan: paper.options.length + 1}, el('span', null, 'Mean time to recover, and data lost'));
+  const heading = el('th', {scope: 'rowgroup', colspan: paper.options.length + 1}, el('span', null, paper.losses_title));
   const titles = paper.options.map(title => el('th', {scope: 'col'}, paper_name(title)));
   return el(
     'div',

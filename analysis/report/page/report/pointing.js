@@ -15,8 +15,9 @@ function design_card(scene, row) {
   const facts = [
     ...shown.map(variable => [variable.title, variable.text(row)]),
     range && ['Downtime range', range],
+    ...all_scores.filter(one => one.loss && one.unrecorded === 0 && one.texts.length > 1).slice(0, 3).map(one => [one.title, score_column(one).show(row)]),
     row.verdict !== 'none' && [capital(requirement_word) + 's', verdict_words[row.verdict]],
-    ['Frontier', row.frontier ? 'Yes' : 'No'],
+    ['Shortlist', row.shortlist ? 'Yes' : 'No'],
   ].filter(Boolean);
   return [
     el('b', null, (letter ? letter + ': ' : '') + name_of(row)),

@@ -67,6 +67,7 @@ function rows_as_csv(rows) {
     ['chosen', is_ringed],
     ['replications', row => row.replications],
     ...all_metrics.flatMap(metric_columns),
+    ['shortlist', row => row.shortlist],
     ['currency', row => all_metrics.find(one => one.name === 'cost.month' && one.of(row) !== null)?.currency],
     ['alarms', row => row.alarms.join(' ')],
   ];

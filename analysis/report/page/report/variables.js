@@ -1,7 +1,7 @@
 'use strict';
 // What a chart of designs can plot and a table can list: the axes of the sweep and its metrics. Both are variables, which have a title and a number
 // for each row. scenarios/report/designs_json.cpp writes their data.
-let designs, all_axes, all_metrics, own_axes, conditions, cost_variable, downtime_variable, chosen_row; // See use_designs().
+let designs, all_axes, all_metrics, all_scores, own_axes, conditions, cost_variable, downtime_variable, chosen_row; // See use_designs().
 
 const metric_titles = {
   'uptime.all': 'Availability',
@@ -95,6 +95,15 @@ function axis_variable(axis, column) {
   };
 }
 
+// A row of the scorecard as a column of a table. The program has written its texts, and sorted them.
+const score_column = ({title, metric, loss, texts, at}) => ({
+  title,
+  right: metric !== '' && !loss,
+  show: row => tight(texts[at[row.index]]),
+  value: row => at[row.index],
+  bad: row => metric === '' && texts[at[row.index]].startsWith('✗'),
+});
+
 const metric_called = name => all_metrics.find(one => one.name === name);
 
 // A report has one set of designs. The page of `nines serve` gets a new one after each change.
@@ -102,6 +111,8 @@ function use_designs(all) {
   designs = all;
   all_axes = designs?.dimensions.map(axis_variable) ?? [];
   all_metrics = designs?.metrics.map(metric_variable) ?? [];
+  all_scores = designs?.scorecard ?? [];
+  designs?.rows.forEach((row, index) => (row.index = index));
   own_axes = all_axes.filter(axis => !axis.part); // Without the paths that an axis sets together.
   conditions = own_axes.filter(axis => axis.condition && axis.labels.length > 1);
   cost_variable = metric_called('cost.month');

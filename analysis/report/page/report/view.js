@@ -28,7 +28,7 @@ function first_view() {
     held.set(axis, chosen_row?.at[axis.column] ?? values[Math.floor((values.length - 1) / 2)]);
     rows = rows.filter(row => row.at[axis.column] === held.get(axis));
   }
-  return {across: usual_across(), panels: usual_panels(), held, filters: new Map(), verdict: '', only_frontier: false, whole_range: false};
+  return {across: usual_across(), panels: usual_panels(), held, filters: new Map(), verdict: '', only_shortlist: false, whole_range: false};
 }
 
 const held_conditions = view => conditions.filter(axis => axis !== view.across);
@@ -39,7 +39,7 @@ function rows_in(view) {
     row =>
       wanted.every(([axis, value]) => row.at[axis.column] === value) &&
       (!view.verdict || row.verdict === view.verdict) &&
-      (!view.only_frontier || row.frontier),
+      (!view.only_shortlist || row.shortlist),
   );
 }
 
@@ -59,13 +59,13 @@ function cost_limit(view, rows) {
   return Math.max(...costs) > end ? end : Infinity;
 }
 
-// The frontier designs that no other design beats in these two variables alone, from the best value of `across` on.
+// The designs on the shortlist that no other design beats in these two variables alone, from the best value of `across` on.
 function steps_of(rows, across, up) {
   if (across.is_axis || up.is_axis || across === up) return [];
   const penalty = variable => row => (variable.better === 'lower' ? 1 : -1) * variable.of(row),
     [x, y] = [penalty(across), penalty(up)];
   const steps = [];
-  for (const row of rows.filter(one => one.frontier && across.of(one) !== null && up.of(one) !== null).sort((a, b) => x(a) - x(b) || y(a) - y(b)))
+  for (const row of rows.filter(one => one.shortlist && across.of(one) !== null && up.of(one) !== null).sort((a, b) => x(a) - x(b) || y(a) - y(b)))
     if (steps.length === 0 || (y(row) < y(steps.at(-1)) && up.cell(row) !== up.cell(steps.at(-1)))) steps.push(row);
   return steps;
 }
@@ -74,7 +74,7 @@ function steps_of(rows, across, up) {
 const spread = (list, count) =>
   list.length <= count ? list : Array.from({length: Math.max(0, count)}, (_, i) => list[Math.floor(((i + 0.5) * list.length) / count)]);
 
-// The designs that get a letter: the chosen one, the steps of each panel, then the rest of the frontier. Those that miss an expectation come last.
+// The designs that get a letter: the chosen one, the steps of each panel, then the rest of the shortlist. If all are ruled out, the frontier.
 function lettered_designs(view, rows, most) {
   const plotted = rows.filter(row => view.across.of(row) !== null),
     picked = new Set(plotted.filter(row => row === chosen_row || row.best).slice(0, most));
@@ -84,11 +84,9 @@ function lettered_designs(view, rows, most) {
       Math.min(limit, most - picked.size),
     ).forEach(row => picked.add(row));
   const in_order = list => [...list].sort((a, b) => view.across.of(a) - view.across.of(b));
-  const fitting = plotted.filter(row => row.verdict !== 'failed');
-  add(steps_of(plotted, view.across, view.panels[0]), Math.ceil(most / 3));
-  for (const up of view.panels) add(steps_of(fitting, view.across, up), Math.ceil(most / 3));
-  add(in_order(fitting.filter(row => row.frontier)), most);
-  add(in_order(plotted.filter(row => row.frontier || designs.kind === 'comparison')), most);
+  for (const up of view.panels) add(steps_of(plotted, view.across, up), Math.ceil(most / 3));
+  add(in_order(plotted.filter(row => row.shortlist)), most);
+  add(in_order(plotted.filter(row => (row.frontier && designs.counts.shortlist === 0) || designs.kind === 'comparison')), most);
   return in_order(picked).map(row => ({
     rows: [row],
     name: name_of(
@@ -107,7 +105,7 @@ function series_of(view, rows) {
     if (!series.has(key)) series.set(key, {rows: [], name: name_of(row, others)});
     series.get(key).rows.push(row);
   }
-  const rank = one => (one.rows.some(row => row.best || row === chosen_row) ? 0 : one.rows.some(row => row.frontier) ? 1 : 2);
+  const rank = one => (one.rows.some(row => row.best || row === chosen_row) ? 0 : one.rows.some(row => row.shortlist) ? 1 : 2);
   for (const one of series.values()) one.rows.sort((a, b) => view.across.of(a) - view.across.of(b));
   return [...series.values()].sort((a, b) => rank(a) - rank(b));
 }

@@ -1,0 +1,221 @@
+#include "analysis/report/scorecard/scorecard.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+#include "analysis/report/format.hpp"
+#include "analysis/report/rewording.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/text.hpp"
+
+namespace nines::analysis {
+namespace {
+
+using Mark = AnswerLine::Mark;
+constexpr double without_end = std::numeric_limits<double>::infinity();
+
+// A figure with a lower limit alone stands for all data, and a latency without any figure for an overload.
+bool is_unbounded(const Metric& metric) { return !metric.value && !metric.high && metric.unit == "s"; }
+
+std::string in_cluster(std::string_view cluster, const std::string& name) { return cluster.empty() ? name : std::string(cluster) + '.' + name; }
+
+std::optional<LossOutcome> outcome_in(const ScoreRow::Loss& loss, const Metric& time, const Metrics& metrics) {
+  const std::string_view cluster = MetricName(time).cluster();
+  const Metric *share = find(metrics, in_cluster(cluster, loss.share)), *data = find(metrics, in_cluster(cluster, loss.data));
+  const Metric* often = find(metrics, in_cluster(cluster, loss.per_year));
+  if (!time.value || share == nullptr || data == nullptr) return std::nullopt;
+  return LossOutcome{.seconds = *time.value,
+                     .share = share->value.value_or(1),
+                     .lost_s = data->value.value_or(without_end),
+                     .per_year = often != nullptr ? often->value.value_or(0) : 0,
+                     .is_lower_bound = time.bound() == Bound::at_least,
+                     .cause = time.detail,
+                     .reason = data->detail};
+}
+
+// A cluster in one zone has no metric for its throughput without that zone.
+bool is_lost_with_zone(const ScoreRow& row, const Metrics& metrics, std::string_view cluster) {
+  if (row.metric != named::throughput_zone_lost) return false;
+  return std::ranges::any_of(metrics, [&](const Metric& metric) {
+    return metric.value == 1.0 && metric.name.ends_with(named::zones) && (cluster.empty() || metric.name == in_cluster(cluster, named::zones));
+  });
+}
+
+bool misses(const DesignVerdict& verdict, std::string_view metric, double value) {
+  return std::ranges::any_of(verdict.missed,
+                             [&](const Expectation& line) { return line.verdict == Verdict::failed && line.metric == metric && value > line.limit; });
+}
+
+class Scorer {
+ public:
+  explicit Scorer(const ScoredDesign& design)
+      : design_(design),
+        subject_(design.subject != nullptr ? *design.subject : no_subject_),
+        product_(design.cluster.empty() ? table_words(subject_) : cluster_called(design.cluster).words),
+        is_complete_(worst_of(*design.metrics, loss_metric(LossKind::deletion, "per_year")) != nullptr) {}
+
+  Score score(const ScoreRow& row) const {
+    Score score{.row = &row, .title = capitalized(with_nouns(row.title, product_, design_.places))};
+    if (row.is_verdict())
+      put_verdict(score);
+    else if (row.loss)
+      put_loss(*row.loss, score);
+    else
+      put_figure(score);
+    if (score.text.empty()) score.text = is_complete_ ? row.absent : not_recorded;
+    if (score.words.empty()) score.words = score.text;
+    return score;
+  }
+
+ private:
+  Subject::Cluster cluster_called(std::string_view name) const {
+    const auto found = std::ranges::find_if(subject_.clusters, [&](const Subject::Cluster& one) { return name.empty() || one.name == name; });
+    return found == subject_.clusters.end() ? Subject::Cluster{} : *found;
+  }
+
+  void put_verdict(Score& score) const {
+    const DesignVerdict& verdict = design_.verdict;
+    score.is_known = !verdict.is_met() || verdict.requirements > 0;
+    score.text = verdict_text(verdict);
+    score.words = verdict.is_met() ? score.text : score.text + ". " + verdict_said(verdict);
+    score.mark = !score.is_known                                  ? Mark::none
+                 : verdict.is_met()                               ? Mark::good
+                 : verdict.kind == DesignVerdict::Kind::undecided ? Mark::open
+                                                                  : Mark::bad;
+  }
+
+  void put_figure(Score& score) const {
+    const ScoreRow& row = *score.row;
+    const Metric* metric = metric_of(row, *design_.metrics, design_.cluster);
+    const std::string_view cluster = metric != nullptr && design_.cluster.empty() ? MetricName(*metric).cluster() : design_.cluster;
+    const ClusterFigures figures{design_.metrics, in_cluster(cluster, ""), cluster_called(cluster), design_.places};
+    if (row.words != nullptr) score.words = row.words(figures, subject_);
+    if (metric == nullptr) return;
+    score.text = figure_text(*metric, figures.cluster);
+    score.is_known = !score.text.empty();
+    score.value = metric->value;
+    score.unit = metric->unit;
+    score.cluster = MetricName(*metric).cluster();
+    if (design_.verdict.misses(row.metric) || is_unbounded(*metric)) score.mark = Mark::bad;
+    if (row.metric == named::throughput_healthy && throughput_line(figures).mark == Mark::bad) score.mark = Mark::bad;
+  }
+
+  void put_loss(const ScoreRow::Loss& names, Score& score) const {
+    score.title += ' ' + std::string(names.verb);
+    score.loss = outcome_of(*score.row, *design_.metrics, design_.cluster);
+    if (!score.loss) return;
+    const LossOutcome& loss = *score.loss;
+    const std::string data = loss.reason == "possibly" ? "all data can be lost" : lost_work_said(loss.lost_s);
+    score.text = failing_said(loss) + (loss.lost_s > 0 ? "; " + data : "");
+    score.words = failing_said(loss) + (loss.cause.empty() ? "" : " (" + loss.cause + ')') + "; " + data;
+    score.is_known = true;
+    score.value = loss.seconds;
+    score.unit = "s";
+    const DesignVerdict& verdict = design_.verdict;
+    const bool has_objectives = names.kind == LossKind::zone_destroyed || names.kind == LossKind::region_destroyed;
+    const auto misses_objective = [&](const std::string& name, double value) {
+      return (has_objectives && misses(verdict, name, value)) || (names.kind == LossKind::region_destroyed && verdict.misses(name + ".site-loss"));
+    };
+    if (verdict.misses(score.row->metric) || verdict.misses(names.share) || misses_objective(named::rto, loss.seconds)) score.mark = Mark::bad;
+    score.loses_too_much = verdict.misses(names.data) || misses_objective(named::rpo, loss.lost_s);
+  }
+
+  const ScoredDesign& design_;
+  const Subject no_subject_{};
+  const Subject& subject_;
+  ProductWords product_;
+  bool is_complete_;  // This version has evaluated the design, so a missing figure does not exist.
+};
+
+}  // namespace
+
+std::string failing_said(const LossOutcome& loss, std::string_view verb) {
+  constexpr double all = 0.995, hardly_any = 0.005;
+  const std::string time = (loss.is_lower_bound ? "over " : "") + time_said(loss.seconds);
+  if (loss.share <= 0) return "none" + std::string(verb) + (loss.seconds > 0 ? ", but wait " + time : "");
+  return (loss.share >= all ? "all" : loss.share < hardly_any ? "< 1 %" : fixed(100 * loss.share, 0) + " %") + std::string(verb) + " for " + time;
+}
+
+std::string lost_said(const LossOutcome& loss) {
+  if (std::isfinite(loss.lost_s)) return loss.lost_s > 0 ? "up to " + time_said(loss.lost_s) : "none";
+  return loss.reason.empty() ? "all" : "all, " + loss.reason;
+}
+
+std::string Score::note() const {
+  if (!words.starts_with(text)) return words;
+  return words.substr(std::min(words.size(), words.find_first_not_of(":;,. ", text.size())));
+}
+
+Scorecard scorecard_of(const ScoredDesign& design) {
+  const Scorer scorer(design);
+  Scorecard card;
+  card.reserve(score_rows().size());
+  for (const ScoreRow& row : score_rows()) card.push_back(scorer.score(row));
+  return card;
+}
+
+const Metric* worst_of(const Metrics& metrics, std::string_view name) {
+  if (const Metric* own = find(metrics, name)) return own;
+  const Metric* worst = nullptr;
+  for (const Metric& metric : metrics) {
+    if (!metric.name.ends_with(name) || without_cluster(metric) != name) continue;
+    const KnownMetric* known = known_metric(name);
+    const double sign = known != nullptr && known->better == Better::higher ? -1 : 1;
+    const auto badness = [&](const Metric& one) {
+      return one.value ? sign * *one.value : is_unbounded(one) && (one.low || name.starts_with("latency.")) ? without_end : -without_end;
+    };
+    if (worst == nullptr || badness(metric) > badness(*worst)) worst = &metric;
+  }
+  return worst;
+}
+
+const Metric* metric_of(const ScoreRow& row, const Metrics& metrics, std::string_view cluster) {
+  static const Metric nothing_left{.name = named::throughput_zone_lost, .value = 0, .low = 0, .high = 0, .unit = "1/s", .method = {}, .exact = true};
+  if (is_lost_with_zone(row, metrics, cluster)) return &nothing_left;
+  if (cluster.empty()) return worst_of(metrics, row.metric);
+  const Metric* own = find(metrics, in_cluster(cluster, row.metric));
+  return own != nullptr ? own : find(metrics, row.metric);  // Costs belong to the whole scenario.
+}
+
+std::optional<LossOutcome> outcome_of(const ScoreRow& row, const Metrics& metrics, std::string_view cluster) {
+  std::optional<LossOutcome> worst;
+  for (const Metric& metric : metrics) {
+    if (!metric.name.ends_with(row.metric) || (!cluster.empty() && metric.name != in_cluster(cluster, row.metric))) continue;
+    std::optional<LossOutcome> one = outcome_in(row.loss.value(), metric, metrics);
+    if (!one) continue;
+    if (!worst || one->share * one->seconds > worst->share * worst->seconds) std::swap(worst, one);
+    if (!one || one->lost_s <= worst->lost_s) continue;
+    worst->lost_s = one->lost_s;
+    worst->reason = one->reason;
+  }
+  return worst;
+}
+
+std::string figure_text(const Metric& metric, const Subject::Cluster& cluster) {
+  const KnownMetric* known = known_metric(metric);
+  if (is_unbounded(metric)) return metric.low ? "all data" : without_cluster(metric).starts_with("latency.") ? "overloaded" : "";
+  if (!has_figure(metric) || known == nullptr) return {};
+  const bool is_upper = !metric.value && metric.high && (!metric.low || known->better == Better::lower);
+  const double value = metric.value.value_or(is_upper ? metric.high.value_or(0) : metric.low.value_or(0));
+  const std::string bound = metric.value ? "" : is_upper ? "at most " : "at least ";
+  if (known->name == named::tolerated) return tolerated_said(value, cluster);
+  switch (known->quantity) {
+    case Quantity::uptime: return availability_said(metric);
+    case Quantity::per_year: return bound + frequency_said(value);
+    case Quantity::rate: return bound + throughput_said(value, cluster.commands);
+    case Quantity::money: return bound + money_said(value, metric.unit.substr(0, metric.unit.find('/')));
+    case Quantity::duration: return bound + (value == 0 ? "0 s" : time_said(value));
+    default: return cells(metric).value;
+  }
+}
+
+std::string with_nouns(std::string_view text, const ProductWords& product, const PlaceWords& places) {
+  std::string words = product.say(text);
+  for (const auto& [mark, noun] : {std::pair<std::string_view, const char*>{"{zone}", places.zone}, {"{region}", places.region}})
+    if (const std::size_t at = words.find(mark); at != std::string::npos) words.replace(at, mark.size(), noun);
+  return words;
+}
+
+}  // namespace nines::analysis

@@ -1,0 +1,191 @@
+#include "analysis/report/scorecard/views.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <cmath>
+#include <set>
+#include <utility>
+
+#include "analysis/report/layout.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/failure_cause.hpp"
+
+namespace nines::analysis {
+namespace {
+
+std::string in_sentence(std::string title) {
+  title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
+  return title;
+}
+
+bool is_of_scenario(const ScoreRow& row) { return row.is_verdict() || known_metric(row.metric)->part == MetricPart::bill; }
+
+// The line of a row, with the rows that a brief answer appends to it.
+AnswerLine line_at(const Scorecard& card, std::size_t r, ScoreDetail detail) {
+  AnswerLine line{card[r].title, card[r].words, card[r].mark};
+  if (card[r].row->metric == named::uptime_all && card[r].value) line.topic = AnswerLine::Topic::downtime;
+  for (++r; detail == ScoreDetail::brief && r < card.size() && card[r].row->place == ScoreRow::Place::previous_line; ++r)
+    line.words += "; " + in_sentence(card[r].title) + (card[r].is_known ? " " : ": ") + card[r].text;
+  return line;
+}
+
+// Groups the clusters for which `of` gives the same value. A group's name is empty if there is only one cluster.
+template <class Value, class Of>
+std::vector<std::pair<Value, std::string>> by_value(std::span<const NamedScorecard> clusters, const Of& of) {
+  std::vector<std::pair<Value, std::vector<std::string>>> groups;
+  for (const NamedScorecard& cluster : clusters) {
+    Value value = of(cluster.card);
+    auto same = std::ranges::find(groups, value, &std::pair<Value, std::vector<std::string>>::first);
+    if (same == groups.end()) same = groups.emplace(groups.end(), std::move(value), std::vector<std::string>{});
+    same->second.push_back(plain(cluster.name));
+  }
+  std::vector<std::pair<Value, std::string>> named;
+  named.reserve(groups.size());
+  for (auto& [value, names] : groups)
+    named.emplace_back(std::move(value), clusters.size() == 1 ? "" : groups.size() == 1 ? "each cluster" : listed(names));
+  return named;
+}
+
+// "zone" of the title "Zone fails".
+std::string noun_of(const Score& score) { return in_sentence(score.title.substr(0, score.title.rfind(' '))); }
+
+// Rows of losses that have the same outcome in every design. Only places that fail, and the same places when they are destroyed, are joined.
+std::vector<std::vector<std::size_t>> equal_losses(std::span<const NamedScorecard> designs) {
+  std::vector<std::vector<std::size_t>> groups;
+  const Scorecard& first = designs.front().card;
+  for (std::size_t r = 0; r < first.size(); ++r) {
+    const auto has_it = [&](const NamedScorecard& one) { return one.card[r].is_known || one.card[r].text == not_recorded; };
+    if (!first[r].row->loss || std::ranges::none_of(designs, has_it)) continue;
+    const auto takes_it = [&](const std::vector<std::size_t>& group) {
+      const bool fails = first[r].row->loss->verb == "fails" && first[group.front()].row->loss->verb == "fails";
+      const bool has_place = std::ranges::any_of(group, [&](std::size_t other) { return noun_of(first[other]) == noun_of(first[r]); });
+      return (fails || has_place) &&
+             std::ranges::all_of(designs, [&](const NamedScorecard& one) { return one.card[r].words == one.card[group.front()].words; });
+    };
+    const auto same = std::ranges::find_if(groups, takes_it);
+    (same != groups.end() ? *same : groups.emplace_back()).push_back(r);
+  }
+  return groups;
+}
+
+// "node, disk or zone". The verb "fails" is left out.
+std::string losses_called(const Scorecard& card, const std::vector<std::size_t>& rows) {
+  if (card[rows.front()].row->loss->verb != "fails") return in_sentence(card[rows.front()].title);
+  std::vector<std::string> nouns;
+  for (const std::size_t r : rows)
+    if (card[r].row->loss->verb == "fails") nouns.push_back(noun_of(card[r]));
+  std::string words;
+  for (const std::string& noun : nouns) words += (&noun == &nouns.front() ? "" : &noun == &nouns.back() ? " or " : ", ") + noun;
+  return words;
+}
+
+// "12 days", "5 months", "500 years"
+std::string interval_said(double per_year) {
+  if (per_year <= 0) return "-";
+  if (per_year <= 0.5) return once_in(per_year).substr(per_year > 1e-9 ? std::string_view("once in ").size() : 0);
+  const double months = 12 / per_year;
+  return months >= 2 ? said(std::round(months)) + " months" : time_said(365.25 * 86'400 / per_year);
+}
+
+std::vector<std::vector<std::string>> loss_cells(const Scorecard& card, ScoreDetail detail) {
+  const NamedScorecard alone{{}, card};
+  std::vector<std::vector<std::size_t>> groups = equal_losses({&alone, 1});
+  if (detail == ScoreDetail::whole && std::ranges::any_of(card, [](const Score& score) { return score.loss.has_value(); })) {
+    groups.clear();
+    for (std::size_t r = 0; r < card.size(); ++r)
+      if (card[r].loss) groups.push_back({r});
+  }
+  std::vector<std::vector<std::string>> rows;
+  for (const std::vector<std::size_t>& group : groups) {
+    const std::optional<LossOutcome>& loss = card[group.front()].loss;
+    if (!loss) return {{"any", "-", not_recorded, not_recorded}};
+    double per_year = 0;
+    for (const std::size_t r : group) per_year += card[r].loss.value().per_year;
+    rows.push_back({losses_called(card, group), interval_said(per_year),
+                    failing_said(*loss, "") + (loss->cause.empty() ? "" : " (" + loss->cause + ')'), lost_said(*loss)});
+  }
+  return rows;
+}
+
+std::string causes_note(std::span<const NamedScorecard> clusters) {
+  std::set<std::string> seen;
+  std::string note;
+  for (const NamedScorecard& cluster : clusters)
+    for (const Score& score : cluster.card)
+      if (score.loss && !meaning_of_cause(score.loss->cause).empty() && seen.insert(score.loss->cause).second)
+        note += ' ' + capitalized(score.loss->cause) + ": " + std::string(meaning_of_cause(score.loss->cause)) + '.';
+  return "Each failure hits its worst place and lasts its mean time." + note;
+}
+
+}  // namespace
+
+std::vector<AnswerLine> score_lines(std::span<const NamedScorecard> clusters, ScoreDetail detail) {
+  std::vector<AnswerLine> lines;
+  for (std::size_t r = 0; r < score_rows().size(); ++r) {
+    const ScoreRow& row = score_rows()[r];
+    if (row.loss || row.place == ScoreRow::Place::in_previous || (row.place == ScoreRow::Place::previous_line && detail == ScoreDetail::brief))
+      continue;
+    const auto words_of = [&](const Scorecard& card) { return line_at(card, r, detail).words; };
+    for (const auto& [words, names] : by_value<std::string>(is_of_scenario(row) ? clusters.first(1) : clusters, words_of)) {
+      const auto has_them = [&, &said = words](const NamedScorecard& one) { return words_of(one.card) == said; };
+      AnswerLine& line = lines.emplace_back(line_at(std::ranges::find_if(clusters, has_them)->card, r, detail));
+      if (!names.empty()) line = {line.figure, names + ": " + line.words, line.mark};
+    }
+  }
+  return lines;
+}
+
+AnswerTable loss_table(std::span<const NamedScorecard> clusters, ScoreDetail detail) {
+  using Rows = std::vector<std::vector<std::string>>;
+  AnswerTable table{.headings = {{"Failure"}, {"Once in"}, {"Requests that fail"}, {"Data lost"}}, .is_tight = true};
+  const auto groups = by_value<Rows>(clusters, [&](const Scorecard& card) { return loss_cells(card, detail); });
+  if (groups.size() > 1) {
+    table.headings.insert(table.headings.begin(), {"Cluster"});
+    table.keys = 2;
+  }
+  for (const auto& [rows, names] : groups)
+    for (const std::vector<std::string>& row : rows) {
+      std::vector<std::string>& cells = table.rows.emplace_back(row);
+      if (groups.size() > 1) cells.insert(cells.begin(), names);
+    }
+  if (detail == ScoreDetail::whole && !table.rows.empty()) table.notes.push_back(causes_note(clusters));
+  return table;
+}
+
+std::vector<JoinedRows> joined_rows(std::span<const NamedScorecard> designs) {
+  std::vector<JoinedRows> all;
+  if (designs.empty()) return all;
+  const Scorecard& first = designs.front().card;
+  for (std::size_t r = 0; r < first.size(); ++r)
+    if (!first[r].row->loss) all.push_back({first[r].title, r});
+  for (const std::vector<std::size_t>& group : equal_losses(designs))
+    all.push_back({capitalized(losses_called(first, group)) + (first[group.front()].row->loss->verb == "fails" ? " fails" : ""), group.front()});
+  return all;
+}
+
+AnswerTable side_by_side(std::span<const NamedScorecard> designs) {
+  AnswerTable table{.headings = {{""}}};
+  for (const NamedScorecard& design : designs) table.headings.push_back({design.name});
+  for (const auto& [title, r] : joined_rows(designs)) {
+    if (score_rows()[r].place == ScoreRow::Place::in_previous) continue;
+    std::vector<std::string>& cells = table.rows.emplace_back(std::vector{title});
+    for (const NamedScorecard& design : designs) cells.push_back(design.card[r].words);
+  }
+  return table;
+}
+
+Sheet scorecard_sheet(const Scorecard& card) {
+  Sheet sheet{
+      .key = "scorecard",
+      .title = {},
+      .method = "the metrics have the limits and methods; of several clusters, each row shows the worst",
+      .columns = {{"row", "", ""}, {"title", "", ""}, {"text", "", ""}, {"words", "", ""}, {"metric", "", ""}, {"value", "", "that of the metric"}},
+      .rows = {},
+      .notes = {}};
+  for (const Score& score : card)
+    sheet.rows.push_back({{std::string(score.row->key)}, {score.title}, {score.text}, {score.words}, {score.row->metric}, {"", score.value}});
+  return sheet;
+}
+
+}  // namespace nines::analysis

@@ -1,0 +1,34 @@
+// Why requests fail. The table of losses and incidents use the same causes and words.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+namespace nines::analysis {
+
+enum class FailureCause : std::uint8_t {
+  none,
+  election,
+  keep_alive,
+  cut_link,
+  no_quorum,
+  failover,
+  forced_restart,
+  restore,
+  tokens,
+  program,
+  lockout,
+  stall,
+  full_disks,
+  slowness,
+  overload,
+};
+
+struct CauseWords {
+  std::string_view name;     // For a table: "keep-alive".
+  std::string_view meaning;  // A clause: "clients stay with a silent server until their keep-alive ends".
+};
+CauseWords words_of(FailureCause cause);
+std::string_view meaning_of_cause(std::string_view name);  // Empty if no cause has this name.
+
+}  // namespace nines::analysis

@@ -1,0 +1,45 @@
+// Calculates what one fault does to the clients of a cluster: which share of their requests fails, for how long, and why.
+//
+// The fault has its mean duration, it does not grow, the primaries lead, and everything else works. world::Consequences and Recoveries predict the
+// outages of the partitions. The rules of requests.succeeded then count the failed requests of that history, as they do for a simulated one.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+#include "analysis/stats/failure_cause.hpp"
+#include "analysis/why/recovery.hpp"
+#include "models/workload/capacity.hpp"
+#include "models/world/plan.hpp"
+
+namespace nines::analysis {
+
+struct ClientImpact {
+  failure::Element place;
+  std::size_t places = 1;  // The number of places at which the fault does the same.
+  TimeRange time{};        // Until clients are served as before.
+  TimeRange share{};       // Of the requests of that time. It is 0 if they only wait.
+  FailureCause cause = FailureCause::none;
+  Recovery recovery{};
+  bool may_wait_longer = false;  // It lasts until a repair, which may wait for a crew or for parts.
+
+  double failed_s() const { return share.value * time.value; }
+};
+
+// The load of a cluster, by which the remaining brokers may be overloaded.
+struct ImpactLoad {
+  workload::Deployment deployment;
+  std::size_t first_broker = 0;  // The deployment's broker 0 in the world.
+  double per_s = 0;
+  workload::Routing routing = workload::Routing::even;
+};
+
+// The world without scripts and random faults, and with every fault at its mean duration. Impacts depend on nothing else.
+world::Options with_single_faults(world::Options world);
+
+// For each mode, its impacts on one cluster. The worst comes first, and only that one has limits. A mode has none if it has no place in this world,
+// or if it only slows brokers down, hangs disks or rolls through the cluster. The plan must be that of a world from with_single_faults().
+std::vector<std::vector<ClientImpact>> impacts_of(const world::Plan& plan, std::size_t cluster, const ImpactLoad& load);
+
+}  // namespace nines::analysis

@@ -1,0 +1,16 @@
+#include "scenarios/run/figures/design_scorecard.hpp"
+
+#include "scenarios/run/bill/cost_answer.hpp"
+#include "scenarios/run/figures/subject.hpp"
+#include "scenarios/run/translate/translate.hpp"
+
+namespace nines::scenarios {
+
+analysis::Scorecard design_scorecard(const analysis::Metrics& metrics, const analysis::DesignVerdict& verdict, const Scenario* scenario,
+                                     const std::string& cluster, analysis::PlaceWords places) {
+  if (scenario == nullptr) return analysis::scorecard_of({&metrics, verdict, nullptr, cluster, places});
+  const analysis::Subject subject = subject_of(*scenario, to_world(*scenario), CostAnswer(*scenario));
+  return analysis::scorecard_of({&metrics, verdict, &subject, cluster, places});
+}
+
+}  // namespace nines::scenarios

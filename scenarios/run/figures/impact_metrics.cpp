@@ -1,0 +1,155 @@
+#include "scenarios/run/figures/impact_metrics.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <span>
+#include <utility>
+#include <array>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "analysis/report/words.hpp"
+#include "scenarios/run/figures/parts.hpp"
+#include "scenarios/run/figures/recovery.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+using analysis::ClientImpact;
+using analysis::LossKind;
+
+analysis::Metric calculated_figure(std::string name, const analysis::TimeRange& range, const char* unit, const std::string& how) {
+  const bool is_exact = range.low == range.high;
+  return {.name = std::move(name),
+          .value = range.value,
+          .low = range.low,
+          .high = range.high,
+          .unit = unit,
+          .method = (is_exact ? "exact: " : "calculated, with limits for the recovery: ") + how,
+          .exact = is_exact,
+          .origin = is_exact ? analysis::Origin::calculated : analysis::Origin::approximated};
+}
+
+// `family` is "impact.zone-outage." or "loss.zone.", after the name of a cluster.
+void add_impact(const std::string& family, const FaultImpacts::OfMode& of, analysis::Metrics& out) {
+  const ClientImpact& worst = of.impacts.front();
+  analysis::Metric& time = out.emplace_back(calculated_figure(family + "seconds", worst.time, "s", of.method));
+  time.detail = words_of(worst.cause).name;
+  if (worst.may_wait_longer) {
+    time.high.reset();
+    time.exact = false;
+    time.origin = analysis::Origin::approximated;
+    time.method = "lower bound, without the wait for a crew or for parts: " + of.method;
+  }
+  out.push_back(calculated_figure(family + "share", worst.share, "1", of.method));
+}
+
+analysis::Metric lost_data(std::string name, double most_s, world::DataLost loss, bool has_backups) {
+  if (std::isfinite(most_s)) return calculated_figure(std::move(name), {most_s, most_s, most_s}, "s", "the most that is lost at any place");
+  analysis::Metric all = all_data_lost(name);
+  all.detail = loss != world::DataLost::all ? "possibly" : has_backups ? "backups too" : "no backup";
+  return all;
+}
+
+// One fault of a kind of loss, at one kind of place.
+struct LossCase {
+  const FaultImpacts::OfMode* of = nullptr;
+  const ClientImpact* impact = nullptr;
+  double per_year = 0, lost_s = 0;
+};
+
+void add_loss(const std::string& family, const std::vector<LossCase>& cases, bool has_backups, analysis::Metrics& out) {
+  if (cases.empty()) return out.push_back(calculated_figure(family + "per_year", {}, "1/year", "the model has no such fault"));
+  const LossCase& worst =
+      *std::ranges::max_element(cases, {}, [](const LossCase& one) { return std::pair(one.impact->failed_s(), one.impact->time.value); });
+  const LossCase& loses_most =
+      *std::ranges::max_element(cases, {}, [](const LossCase& one) { return std::pair(one.lost_s, one.impact->recovery.loss); });
+  add_impact(family, *worst.of, out);
+  out.push_back(lost_data(family + "data", loses_most.lost_s, loses_most.impact->recovery.loss, has_backups));
+  double per_year = 0;
+  for (const LossCase& one : cases) {
+    const bool is_as_bad =
+        worst.impact->failed_s() > 0 ? 2 * one.impact->failed_s() >= worst.impact->failed_s() : 2 * one.impact->time.value >= worst.impact->time.value;
+    if (loses_most.lost_s > 0 ? one.lost_s >= loses_most.lost_s : is_as_bad) per_year += one.per_year;
+  }
+  out.push_back(calculated_figure(family + "per_year", {per_year, per_year, per_year}, "1/year", "the rates of the faults that are about as bad"));
+}
+
+std::vector<std::string> names_of_place(const failure::Site& site, const failure::Element& place) {
+  const std::vector<std::string>& names = failure::names_of(site, place.scope);
+  return failure::is_pair(place.scope) ? std::vector{names[place.a], names[place.b]} : std::vector{names[place.a]};
+}
+
+}  // namespace
+
+std::optional<LossKind> loss_kind_of(const failure::Mode& mode) {
+  using failure::Scope;
+  const failure::EffectTraits does = traits(mode.effect);
+  if (!does.crashes() && !does.cuts) return std::nullopt;
+  if (mode.deletes) return LossKind::deletion;
+  if (failure::is_link(mode.scope)) return LossKind::link;
+  const bool destroys = does.damages_disks();
+  switch (mode.scope) {
+    case Scope::broker: return destroys ? LossKind::disk : LossKind::broker;
+    case Scope::node: return destroys ? LossKind::disk : LossKind::node;
+    case Scope::zone: return destroys ? LossKind::zone_destroyed : LossKind::zone;
+    case Scope::region: return destroys ? LossKind::region_destroyed : LossKind::region;
+    case Scope::cluster: return !destroys ? std::nullopt : std::optional(mode.within > 0ns ? LossKind::regions_destroyed : LossKind::deletion);
+    default: return std::nullopt;
+  }
+}
+
+FaultImpacts::FaultImpacts(const Scenario& scenario, const world::Options& world) {
+  const world::Plan plan(analysis::with_single_faults(world));
+  for (std::size_t c = 0; c < world.clusters.size(); ++c) {
+    const Cluster& cluster = scenario.clusters[c];
+    const analysis::ImpactLoad load{deployment_of(scenario, world, c), first_broker(scenario, c), demand_of(cluster), default_load(cluster).routing};
+    std::vector<OfMode>& of_cluster = all_.emplace_back();
+    for (std::vector<ClientImpact>& impacts : analysis::impacts_of(plan, c, load)) {
+      const failure::Mode& mode = plan.options.modes[of_cluster.size()];
+      OfMode& one = of_cluster.emplace_back(OfMode{std::move(impacts), {}, {}});
+      if (one.impacts.empty()) continue;
+      one.place = names_of_place(plan.site, one.impacts.front().place);
+      one.method = fmt::format("{} on {} for {}", mode.name, fmt::join(one.place, ","), analysis::time_said(world::mean_repair_s(mode)));
+    }
+  }
+}
+
+analysis::Metrics FaultImpacts::metrics(const world::Options& world, Rows rows) const {
+  analysis::Metrics out;
+  for (std::size_t c = 0; c < all_.size(); ++c) {
+    const std::string prefix = metric_prefix(world, c);
+    const std::size_t first = out.size();
+    std::array<std::vector<LossCase>, analysis::loss_keys.size()> cases;
+    for (std::size_t m = 0; m < world.modes.size(); ++m) {
+      const failure::Mode& mode = world.modes[m];
+      const OfMode& of = all_[c][m];
+      if (of.impacts.empty()) continue;
+      if (rows == Rows::all) add_impact(prefix + "impact." + mode.name + '.', of, out);
+      const std::optional<LossKind> kind = loss_kind_of(mode);
+      if (!kind) continue;
+      const double grows = mode.escalation && mode.escalation->probability < 1 ? mode.escalation->probability : 0;
+      const double per_year = (1 - grows) * seconds(year) / (mode.up_time.sample_mean_s() + world::mean_repair_s(mode));
+      for (const ClientImpact& impact : of.impacts)
+        cases.at(static_cast<std::size_t>(*kind))
+            .push_back({&of, &impact, per_year * static_cast<double>(impact.places), most_lost_s(world, c, mode, impact.recovery)});
+    }
+    const world::BackupRestore* restore = world::restore_of(world, c);
+    for (std::size_t kind = 0; kind < cases.size(); ++kind)
+      add_loss(prefix + analysis::loss_metric(static_cast<LossKind>(kind), ""), cases.at(kind), restore != nullptr && restore->has_backups, out);
+    analysis::set_cluster(std::span(out).subspan(first), prefix);
+  }
+  return out;
+}
+
+std::size_t FaultImpacts::bytes() const {
+  constexpr std::size_t on_the_heap = 160;  // An estimate for the texts of one mode.
+  std::size_t sum = sizeof(*this);
+  for (const std::vector<OfMode>& of_cluster : all_)
+    for (const OfMode& one : of_cluster) sum += sizeof(one) + on_the_heap + one.impacts.capacity() * sizeof(ClientImpact);
+  return sum;
+}
+
+}  // namespace nines::scenarios
