@@ -57,10 +57,12 @@ class TablePart {
     set_widths(unlimited, unlimited);
     if (total() > room && table.is_tight) gap_ = 1;
     if (total() > room) set_widths(1, unlimited);
+    wraps_cells_ = total() > room;
     for (std::size_t limit = room; total() > room && limit >= narrowest_cell; --limit) set_widths(1, limit);
     if (total() > room) gap_ = 1;
   }
 
+  bool fits(std::size_t room) const { return total() <= room && !(table_.is_long && wraps_cells_); }
   std::size_t total() const { return std::accumulate(widths_.begin(), widths_.end(), gap_ * (widths_.size() - 1) + table_indent); }
 
   std::string text() const {
@@ -119,6 +121,7 @@ class TablePart {
   const std::vector<ColumnCells>& cells_;
   std::vector<std::size_t> columns_, widths_;
   std::size_t gap_ = 2;
+  bool wraps_cells_ = false;
 };
 
 }  // namespace
@@ -134,7 +137,7 @@ std::string text(const AnswerTable& table, std::size_t columns) {
     std::vector<std::size_t> part = keys;
     for (; next < table.headings.size(); ++next) {
       part.push_back(next);
-      if (part.size() == keys.size() + 1 || TablePart(table, cells, part, columns).total() <= columns) continue;
+      if (part.size() == keys.size() + 1 || TablePart(table, cells, part, columns).fits(columns)) continue;
       part.pop_back();
       break;
     }

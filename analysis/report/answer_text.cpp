@@ -72,12 +72,14 @@ std::string text(const ShortAnswer& answer, std::size_t columns, Color color) {
     out += painted("\033[31m", lines.substr(0, lines.size() - 1), color) + '\n';
   }
   for (const std::string& sentence : answer.sentences) out += wrapped(sentence, "", columns);
-  const std::string lines = labelled_lines(answer.lines, columns, color);
-  out += lines.substr(answer.is_compact && !lines.empty() ? 1 : 0) + text(answer.losses, columns) + text(answer.table, columns);
+  using enum ShortAnswer::Spacing;
+  const auto part = [](const std::string& lines, bool has_blank_line) { return lines.substr(has_blank_line || lines.empty() ? 0 : 1); };
+  out += part(labelled_lines(answer.lines, columns, color), answer.spacing == all) + part(text(answer.losses, columns), answer.spacing != none) +
+         text(answer.table, columns);
   if (answer.next.empty()) return out;
   std::string next;
   for (const std::string& one : answer.next) next += (next.empty() ? "" : "      ") + one;
-  if (!answer.is_compact) out += '\n';
+  if (answer.spacing == all) out += '\n';
   if (width(next) <= columns) return out + next + '\n';
   for (const std::string& one : answer.next) out += one + '\n';  // Commands stay whole: they are copied.
   return out;

@@ -29,6 +29,13 @@ std::string with_commas(const std::vector<std::string>& items) {
   return words;
 }
 
+// Names the first `named`, and counts the others.
+AnswerLine assumed_line(std::vector<std::string> assumptions, std::size_t named) {
+  const std::size_t others = assumptions.size() - named;
+  assumptions.resize(named);
+  return {.figure = "Assumed", .words = with_commas(assumptions) + (others > 0 ? ", and " + grouped(others) + " more" : "")};
+}
+
 void add_once(std::string item, std::vector<std::string>& items) {
   if (std::find(items.begin(), items.end(), item) == items.end()) items.push_back(std::move(item));
 }
@@ -40,17 +47,30 @@ void BriefLines::add(AnswerLine line, Need need) {
   if (!line.words.empty()) lines_.emplace_back(std::move(line), need);
 }
 
-void BriefLines::fit_into(ShortAnswer& answer, std::size_t most_lines) const {
+void BriefLines::fit_into(ShortAnswer& answer, std::size_t most_lines, const std::string& short_title) const {
   auto kept = lines_;
-  while (true) {
+  std::size_t named = assumptions_.size();
+  const auto is_too_long = [&] {
     answer.lines.clear();
     for (const auto& one : kept) answer.lines.push_back(one.first);
-    answer.is_compact = false;
-    answer.is_compact = height_without_alarms(answer) > most_lines;
-    const auto spare = std::max_element(kept.rbegin(), kept.rend(), [](const auto& a, const auto& b) { return a.second < b.second; });
-    if (spare == kept.rend() || spare->second == Need::always || height_without_alarms(answer) <= most_lines) return;
-    kept.erase(std::next(spare).base());
-  }
+    add_line(assumed_line(assumptions_, named), answer.lines);
+    return height_without_alarms(answer) > most_lines;
+  };
+  const auto leave_out = [&](Need need) {
+    for (std::size_t i = kept.size(); i-- > 0;)
+      if (kept[i].second == need && is_too_long()) kept.erase(kept.begin() + static_cast<std::ptrdiff_t>(i));
+  };
+  const auto shorten_assumptions = [&](std::size_t lines) {
+    while (named > 1 && is_too_long() && width(assumed_line(assumptions_, named).words) > lines * longest_verdict) --named;
+  };
+  if (is_too_long() && !short_title.empty() && width(answer.title) > usual_columns) answer.title = short_title;
+  if (is_too_long()) answer.spacing = ShortAnswer::Spacing::before_tables;
+  leave_out(Need::useful);
+  shorten_assumptions(2);
+  if (is_too_long()) answer.spacing = ShortAnswer::Spacing::none;
+  shorten_assumptions(1);
+  leave_out(Need::important);
+  if (is_too_long()) answer.next.clear();
 }
 
 std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&)) {
@@ -71,12 +91,12 @@ std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Sub
   std::vector<std::string> all;
   if (const Metric* assumed = figures.find(named::downtime_assumed); assumed_said(assumed))
     all.push_back("failure rates behind " + fixed(100 * assumed->value.value_or(0), 0) + " % of downtime");
+  if (cluster.is_keep_alive_assumed) all.emplace_back("keep-alive");
+  if (cluster.layout == Subject::Cluster::Layout::pinned) all.push_back(cluster.words.say("pinned {broker}s"));
   if (!subject.on_call.empty() && !subject.nothing_fails) all.push_back("people on call " + plain(subject.on_call));
   if (subject.clients != Subject::Clients::anywhere)
     all.emplace_back(subject.clients == Subject::Clients::inside ? "local clients" : "remote clients");
   if (cluster.layout == Subject::Cluster::Layout::median) all.emplace_back("the median layout");
-  if (cluster.layout == Subject::Cluster::Layout::pinned) all.push_back(cluster.words.say("pinned {broker}s"));
-  if (cluster.is_keep_alive_assumed) all.emplace_back("keep-alive");
   const auto is_guessed = [](Grounds grounds) { return grounds == Grounds::assumed || grounds == Grounds::unknown; };
   if (cluster.evidence && is_guessed(cluster.evidence->elections)) all.emplace_back("election times");
   const Metric* healthy = figures.find(named::throughput_healthy);
@@ -87,7 +107,5 @@ std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Sub
   if (cluster.is_task_assumed && cluster.demand_per_s > 0) all.emplace_back("1 task per instance");
   return all;
 }
-
-AnswerLine assumed_line(const std::vector<std::string>& assumptions) { return {.figure = "Assumed", .words = with_commas(assumptions)}; }
 
 }  // namespace nines::analysis

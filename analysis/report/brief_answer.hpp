@@ -17,16 +17,20 @@ inline constexpr std::size_t most_lines_of_a_run = 22, most_lines_of_an_advice =
 // Lines in the order in which they are read.
 class BriefLines {
  public:
-  // If the answer is too long without its blank lines, lines of the highest level are left out first, from the last one upwards.
+  // If the answer is too long, lines of the highest level are left out first, from the last one upwards.
   enum class Need : std::uint8_t { always, important, useful };
 
   void add(AnswerLine line, Need need = Need::always);  // A line with a mark for bad news is always kept. One without words is ignored.
 
-  // Gives `answer` as many of the lines as fit into `most_lines` of the usual width, next to its other parts. Alarms do not count.
-  void fit_into(ShortAnswer& answer, std::size_t most_lines) const;
+  void assume(std::vector<std::string> assumptions) { assumptions_ = std::move(assumptions); }  // For the last line. The first ones matter most.
+
+  // Gives `answer` its lines, and shortens it to `most_lines` of the usual width if it can. Alarms do not count. The title and blank lines give way
+  // first, then the last assumptions and the lines that are not always needed, and at last `next`.
+  void fit_into(ShortAnswer& answer, std::size_t most_lines, const std::string& short_title = {}) const;
 
  private:
   std::vector<std::pair<AnswerLine, Need>> lines_;
+  std::vector<std::string> assumptions_;
 };
 
 // Of `nines run`. `next` becomes ShortAnswer::next.
@@ -36,6 +40,5 @@ ShortAnswer brief_answer(const Report& report, std::vector<std::string> next);
 std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&));
 // What the figures of a cluster take for granted, in a few words each.
 std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Subject& subject);
-AnswerLine assumed_line(const std::vector<std::string>& assumptions);
 
 }  // namespace nines::analysis

@@ -155,19 +155,14 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
   if (demand > 0)
     line.words += "; " + rate_number(demand) + " needed" + (figures.cluster.is_load_assumed ? " (assumed)" : "") +
                   (says_all && figures.cluster.is_task_assumed ? ", assuming one task each" : "");
-  if (left && !left->stopped.empty()) line.words += "; after a " + left->place + " fails, " + left->stopped;
+  if (left && !left->stopped.empty())
+    line.words += "; after a " + left->place + " fails, " + left->stopped.substr(0, says_all ? std::string::npos : left->stopped.find(';'));
   if (const Metric* carried = figures.find(named::throughput_healthy); !says_all && is_beyond_measured(*carried, *figures.metrics).value_or(false)) {
     const double measured = measured_for(*carried, *figures.metrics).value_or(0);
     line.words += measured > 0 ? "; untested above " + rate_said(measured) : "; untested";
   }
   if ((left ? left->per_s : *healthy) < demand) line.mark = AnswerLine::Mark::bad;
   return line;
-}
-
-AnswerLine latency_line(const ClusterFigures& figures) {
-  const Metric* latency = figures.find(named::latency_p99);
-  if (latency != nullptr && !latency->value) return {.figure = "Latency", .words = "overloaded", .mark = AnswerLine::Mark::bad};
-  return {.figure = "Latency", .words = latency == nullptr ? std::string() : time_said(*latency->value) + " (p99)"};
 }
 
 AnswerLine extrapolation_line(const ClusterFigures& figures) {

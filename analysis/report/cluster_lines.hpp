@@ -41,7 +41,6 @@ AnswerLine layout_line(const ClusterFigures& figures);                     // Em
 enum class Limits : std::uint8_t { said, unsaid };                         // What limits the throughput, and what it assumes.
 // "268 instances/s, 240 after a zone fails; 100 needed"
 AnswerLine throughput_line(const ClusterFigures& figures, Limits limits = Limits::said);
-AnswerLine latency_line(const ClusterFigures& figures);  // "51 ms (p99)"
 // What stops with a zone although the quorums remain: "the secondary storage and login".
 AnswerLine zone_takes_line(const ClusterFigures& figures);
 AnswerLine extrapolation_line(const ClusterFigures& figures);

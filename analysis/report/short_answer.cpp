@@ -79,9 +79,9 @@ class Writer {
     keep(important);
     add_weakest_function();
     keep(useful);
-    brief.add(assumed_line(assumptions_of(most_assumed(), subject_)));
+    brief.assume(assumptions_of(most_assumed(), subject_));
     // The limit is that of one cluster.
-    brief.fit_into(answer_, clusters_.size() * most_lines_of_a_run);
+    brief.fit_into(answer_, clusters_.size() * most_lines_of_a_run, short_title());
     return std::move(answer_);
   }
 
@@ -118,6 +118,14 @@ class Writer {
       if (metric == named::throughput_healthy) score.words = throughput_line(figures).words;
     }
     return card;
+  }
+
+  // The title without the name of the only region.
+  std::string short_title() const {
+    if (subject_.clusters.size() != 1 || subject_.clusters.front().regions.size() != 1) return {};
+    const std::string place = " of " + plain(subject_.clusters.front().regions.front());
+    const std::size_t at = answer_.title.rfind(place);
+    return at == std::string::npos ? "" : std::string(answer_.title).erase(at, place.size());
   }
 
   bool has_several() const { return clusters_.size() > 1; }

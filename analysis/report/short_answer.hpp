@@ -31,7 +31,8 @@ struct ShortAnswer {
   std::vector<std::string> next;  // What to type next, for what.
   AnswerTable table{};            // Printed below the lines and the losses.
   AnswerTable losses{};           // What each loss does to one design.
-  bool is_compact = false;        // A terminal gets no blank lines after the title and before `next`.
+  enum class Spacing : std::uint8_t { all, before_tables, none };
+  Spacing spacing = Spacing::all;  // Where a terminal gets blank lines.
 };
 
 ShortAnswer short_answer(const Report& report);  // With all of its lines; a terminal shows fewer.

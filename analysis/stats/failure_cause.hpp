@@ -15,6 +15,7 @@ enum class FailureCause : std::uint8_t {
   failover,
   forced_restart,
   restore,
+  rebuild,
   tokens,
   program,
   lockout,

@@ -161,7 +161,8 @@ analysis::Sheet strategies_sheet(const Advice& advice) {
   return sheet;
 }
 
-analysis::AnswerTable table_of(const analysis::Sheet& sheet) {
+// The sheet has the verdicts as programs read them. The table has them as every answer words them.
+analysis::AnswerTable strategies_table(const Advice& advice, const analysis::Sheet& sheet) {
   using enum analysis::AnswerTable::Align;
   analysis::AnswerTable table;
   for (const analysis::Column& column : sheet.columns)
@@ -169,6 +170,12 @@ analysis::AnswerTable table_of(const analysis::Sheet& sheet) {
   for (const std::vector<analysis::Cell>& row : sheet.rows) {
     std::vector<std::string>& cells = table.rows.emplace_back();
     for (std::size_t c = 0; c < table.headings.size(); ++c) cells.push_back(row[c].text);
+  }
+  const std::vector<const Alternative*> all = strategies_of(advice);
+  for (std::size_t r = 0; r < all.size(); ++r) {
+    analysis::DesignVerdict verdict = all[r]->candidate.verdict;
+    verdict.requirements = 1;
+    if (!verdict.is_met() || all[r]->objection.empty()) table.rows[r].back() = analysis::verdict_text(verdict);
   }
   return table;
 }
@@ -322,7 +329,7 @@ analysis::Book book_of(const Advice& advice) {
   book.sheets.push_back(design_sheet(advice));
   book.sheets.push_back(sheet_of(fits ? "reasons" : "ways_out", fits ? "Reasons" : "Ways out", fits ? advice.reasons : advice.ways_out, advice.currency));
   if (advice.needs.plans_recovery() && !advice.needs.start && !advice.alternatives.empty())
-    answer.table = table_of(book.sheets.emplace_back(strategies_sheet(advice)));
+    answer.table = strategies_table(advice, book.sheets.emplace_back(strategies_sheet(advice)));
   if (!advice.rankings.empty()) book.sheets.push_back(ranking_sheet(advice.rankings));
   if (!advice.whole) return book;
   book.sheets.push_back(installation_sheet(*advice.whole, advice.needs));

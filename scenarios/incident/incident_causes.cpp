@@ -95,7 +95,12 @@ FailureCause way_back_from(const Played& played, const world::Outage& outage) {
     if (step.what == world::Step::What::forced)
       return step.procedure == world::Step::Of::failover ? FailureCause::failover : FailureCause::forced_restart;
   }
-  return FailureCause::no_quorum;
+  const auto loses_data = [&](const world::DataLoss& loss) {
+    return loss.partition == outage.partition && loss.at >= outage.start && loss.at <= outage.end;
+  };
+  const auto empties_disks = [&](const failure::ScriptedFault& fault) { return traits(failure::effect_of(fault, played.world.modes)).damages_disks(); };
+  return std::ranges::any_of(played.record.data_losses, loses_data) && std::ranges::any_of(played.incident.script, empties_disks) ? FailureCause::rebuild
+                                                                                                                                  : FailureCause::no_quorum;
 }
 
 // Of the partitions that cannot be written at an instant. An election is the mildest cause.

@@ -91,21 +91,32 @@ double turning_offset(const Lead& lead, MovedInput input) {
   return turned;
 }
 
+// The one of `inputs` that leaves the winner the smallest lead. Absent if none leaves less than `below`.
+std::optional<Decider> strongest_of(const Lead& lead, const std::vector<MovedInput>& inputs, double below) {
+  const std::vector<double> leads = lead.with(inputs);
+  const auto least = std::min_element(leads.begin(), leads.end());
+  if (least == leads.end() || *least >= below) return std::nullopt;
+  const MovedInput& input = inputs[static_cast<std::size_t>(least - leads.begin())];
+  const bool is_rate = input.of == Decider::Of::rate;
+  Decider decider{.of = input.of, .mode = input.mode->name, .base = is_rate ? seconds(year) / input.mode->up_time.mean_s() : input.mode->duration.sample_mean_s()};
+  if (*least < 0)
+    decider.turns_at = decider.base * (is_rate ? analysis::rate_factor : analysis::duration_factor)(*input.mode, turning_offset(lead, input));
+  return decider;
+}
+
 // A duration is named only if no rate matters.
 std::optional<Decider> decider_of(const Lead& lead, const analysis::Difference& saved) {
-  for (const Decider::Of of : {Decider::Of::rate, Decider::Of::duration}) {
-    const std::vector<MovedInput> inputs = lead.bounds(of);
-    const std::vector<double> leads = lead.with(inputs);
-    const auto least = std::min_element(leads.begin(), leads.end());
-    if (least == leads.end() || *least >= *saved.low) continue;
-    const MovedInput& input = inputs[static_cast<std::size_t>(least - leads.begin())];
-    const bool is_rate = of == Decider::Of::rate;
-    Decider decider{.of = of, .mode = input.mode->name, .base = is_rate ? seconds(year) / input.mode->up_time.mean_s() : input.mode->duration.sample_mean_s()};
-    if (*least < 0)
-      decider.turns_at = decider.base * (is_rate ? analysis::rate_factor : analysis::duration_factor)(*input.mode, turning_offset(lead, input));
-    return decider;
-  }
-  return *saved.low < *saved.value ? std::optional(Decider{.of = Decider::Of::simulation_noise}) : std::nullopt;
+  for (const Decider::Of of : {Decider::Of::rate, Decider::Of::duration})
+    if (auto decider = strongest_of(lead, lead.bounds(of), saved.low.value_or(0))) return decider;
+  return saved.low < saved.value ? std::optional(Decider{.of = Decider::Of::simulation_noise}) : std::nullopt;
+}
+
+std::optional<Decider> assumed_decider_of(const Lead& lead, const std::optional<Decider>& main) {
+  if (!main || main->of != Decider::Of::rate) return std::nullopt;
+  std::vector<MovedInput> inputs = lead.bounds(Decider::Of::rate);
+  std::erase_if(inputs, [](const MovedInput& one) { return one.mode->evidence != failure::Evidence::assumed; });
+  const std::optional<Decider> assumed = inputs.empty() ? std::nullopt : strongest_of(lead, inputs, 0);
+  return assumed && assumed->mode != main->mode ? assumed : std::nullopt;
 }
 
 std::uint64_t wins_among(std::uint64_t draws, const Lead& lead, const analysis::Difference& saved, std::uint64_t seed) {
@@ -186,6 +197,7 @@ std::optional<Ranking> ranking_of(const UncertainDesign& winner, const Uncertain
     ranking.decider = decider_of(lead, saved);
   else if (*saved.low <= 0)
     ranking.decider = Decider{.of = Decider::Of::simulation_noise};
+  ranking.assumed = assumed_decider_of(lead, ranking.decider);
   return ranking;
 }
 

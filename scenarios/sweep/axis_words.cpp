@@ -8,6 +8,7 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/text/quantity.hpp"
+#include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -102,6 +103,13 @@ std::vector<std::string> axis_titles(const std::vector<Dimension>& axes) {
       if (std::count(before.begin(), before.end(), before[i]) > 1) titles[i] = last_keys(axes[i].name, keys);
   }
   return titles;
+}
+
+analysis::ProductWords product_words(const Space& space, std::uint64_t point) {
+  const auto sets_product = [](const Dimension& path) { return path.name.ends_with("profile") || path.name == "product"; };
+  const auto changes_product = [&](const Dimension& axis) { return sets_product(axis) || std::ranges::any_of(axis.also, sets_product); };
+  const auto read = space.without_trace(point);
+  return !read || !*read || std::ranges::any_of(space.dimensions(), changes_product) ? analysis::ProductWords{} : table_words_of(**read);
 }
 
 AxisWords::AxisWords(const Space& space) : space_(&space) {

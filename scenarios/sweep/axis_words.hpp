@@ -8,10 +8,14 @@
 #include <vector>
 
 #include "scenarios/sweep/space.hpp"
+#include "analysis/report/rewording.hpp"
 
 namespace nines::scenarios {
 
 std::vector<std::string> axis_titles(const std::vector<Dimension>& axes);  // As AxisWords::title() gives them.
+
+// The nouns of the product at a point. They are the general ones if an axis changes the product, or if its clusters differ in it.
+analysis::ProductWords product_words(const Space& space, std::uint64_t point);
 
 class AxisWords {
  public:

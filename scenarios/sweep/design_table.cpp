@@ -67,12 +67,12 @@ std::optional<SortOrder> sort_order(std::string name, const Space& space) {
   return SortOrder{name, {}, sign.value_or(known->better == analysis::Better::higher ? -1 : 1)};
 }
 
-// What follows the verdict: the alarm that decides it, or a mark for other alarms.
+// The alarm that decides a verdict, if it says more: " (unstable)".
 std::string alarm_suffix(const Row& row) {
   using Kind = analysis::Alarm::Kind;
   for (const auto& [kind, word] : {std::pair{Kind::unstable, " (unstable)"}, {Kind::unsolved, " (not solved)"}, {Kind::too_small, " (too small)"}})
     if (std::ranges::find(row.alarms, kind, &analysis::Alarm::kind) != row.alarms.end()) return word;
-  return row.alarms.empty() || !analysis::verdict_of({}, row.alarms).is_met() ? "" : " !";
+  return {};
 }
 
 // A cluster in one node, zone or region has no metric for its throughput without that place. Nothing is left of it then.
@@ -130,7 +130,7 @@ class DesignTable {
   AnswerTable table() {
     if (!shows_all_ && !order_ && shortlisted_ > 0) std::erase_if(lines_, [](const Line& line) { return line.rank == Rank::frontier; });
     std::sort(lines_.begin(), lines_.end(), [](const Line& a, const Line& b) { return a.order < b.order; });
-    AnswerTable table{.keys = space_.dimensions().size()};
+    AnswerTable table{.keys = space_.dimensions().size(), .is_long = true};
     table.rows.resize(lines_.size());
     for (std::size_t axis = 0; axis < table.keys; ++axis) put_axis(axis, table);
     if (std::ranges::any_of(lines_, [](const Line& line) { return !line.choice.empty(); })) {
@@ -210,7 +210,8 @@ class DesignTable {
       line.errors.push_back(widest_side(metric));
       has_clusters_ = has_clusters_ || (metric != nullptr && metric->name != column.name);
     }
-    line.card = analysis::scorecard_of({&row.metrics, analysis::verdict_of(row.expectations, row.alarms)});
+    if (subject_.clusters.empty()) subject_.clusters.emplace_back().words = product_words(space_, row.point);
+    line.card = analysis::scorecard_of({&row.metrics, analysis::verdict_of(row.expectations, row.alarms), &subject_});
     for (analysis::Score& score : line.card) {
       if (score.row->is_verdict()) score.text += alarm_suffix(row);
       if (!score.row->is_verdict() && row.metrics.empty()) score.text = score.words = "-";
@@ -218,6 +219,8 @@ class DesignTable {
     }
     const bool is_best = overview_.is_best(row.point) && (!row.expectations.empty() || !overview_.has_conditions());
     if (overview_.is_on_shortlist(row.point) && (!overview_.has_conditions() || shows_all_ || order_)) line.choice = is_best ? "best" : "shortlist";
+    if (!row.alarms.empty() && analysis::verdict_of({}, row.alarms).is_met() && alarm_suffix(row).empty())
+      line.choice += line.choice.empty() ? "!" : " !";
     line.error = widest_side(most_down(row.metrics));
   }
 
@@ -305,15 +308,16 @@ class DesignTable {
   }
 
   void put_notes(AnswerTable& table) const {
-    const auto has_verdict = [&](std::string_view part) {
-      return std::ranges::any_of(lines_, [&](const Line& line) { return line.card.front().text.find(part) != std::string::npos; });
+    const auto has_mark = [&](std::string_view part) {
+      return std::ranges::any_of(lines_, [&](const Line& line) { return (line.choice + line.card.front().text).find(part) != std::string::npos; });
     };
     std::vector<std::string>& notes = table.notes;
+    if (choice_.metrics.empty()) notes.emplace_back("Each failure has the share of the requests that fail, and for how long.");
     if (!equal_.empty()) notes.push_back(fmt::format("The same in all rows. {}.", fmt::join(equal_, ". ")));
-    if (std::ranges::find(lines_, "shortlist", &Line::choice) != lines_.end())
+    if (has_mark("shortlist"))
       notes.emplace_back("Shortlist: it is not ruled out, and no other design is as good in every figure and better in one.");
-    if (has_verdict("!")) notes.emplace_back("! It has an alarm: --section point_alarms lists them.");
-    if (has_verdict("undecided")) notes.emplace_back("Undecided: the 95 % interval neither meets nor misses an expectation.");
+    if (has_mark("!")) notes.emplace_back("! It has an alarm: --section point_alarms lists them.");
+    if (has_mark("undecided")) notes.emplace_back("Undecided: the 95 % interval neither meets nor misses an expectation.");
     if (!missing_.empty())
       notes.push_back(fmt::format("No figures for {}. Some need a simulation, or a line under 'expect:'.", analysis::listed(missing_)));
     std::vector<std::string> facts;
@@ -336,6 +340,7 @@ class DesignTable {
   const Overview& overview_;
   const TableChoice& choice_;
   AxisWords words_;
+  analysis::Subject subject_;  // Only its words.
   std::string cluster_;
   bool shows_all_, hides_equal_columns_ = false, has_clusters_ = false;
   std::optional<SortOrder> order_;

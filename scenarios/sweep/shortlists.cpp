@@ -49,7 +49,8 @@ std::optional<Shortlists::Rival> Shortlists::safest_rival(std::uint64_t point, c
   const std::optional<std::size_t> safest = analysis::safest_rival(standing, rivals);
   if (!safest) return std::nullopt;
   const std::uint64_t rival = entries[*safest].designs.front();
-  return Rival{rival, less_safe_said(standing, rivals[*safest], AxisWords(*space_).design(rival))};
+  const std::string clauses = analysis::reworded(given_up_said(standing, rivals[*safest]), product_words(*space_, rival));
+  return Rival{rival, "less safe than " + AxisWords(*space_).design(rival) + ": " + clauses};
 }
 
 std::string open_ranking_said(const Space& space, std::uint64_t winner, const analysis::Metrics& of_winner, std::uint64_t loser, const analysis::Metrics& of_loser) {

@@ -20,6 +20,7 @@ struct AnswerTable {
   std::size_t keys = 1;                          // The number of leading columns that name a row.
   std::vector<std::string> notes{};              // Sentences below the table.
   bool is_tight = false;                         // The gaps narrow before any cell wraps.
+  bool is_long = false;                          // It is printed in parts before any cell wraps.
 };
 
 // Fits the table into `columns`. Headings wrap first, then cells, then the gaps narrow. A table that is still too wide is printed in parts, and each part repeats the keys.

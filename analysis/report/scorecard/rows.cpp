@@ -40,16 +40,14 @@ std::string tolerated_words(const ClusterFigures& figures, const Subject& /*subj
 
 std::string throughput_words(const ClusterFigures& figures, const Subject& /*subject*/) { return throughput_line(figures, Limits::unsaid).words; }
 
-std::string latency_words(const ClusterFigures& figures, const Subject& /*subject*/) { return latency_line(figures).words; }
-
 std::string data_loss_words(const ClusterFigures& figures, const Subject& /*subject*/) { return data_loss_line(figures).words; }
 
 ScoreRow loss_row(LossKind kind, std::string_view noun, std::string_view verb) {
-  constexpr Margin about_an_election{0.25, 5};
+  constexpr Margin a_few_elections{0.25, 15};
   return {.key = loss_keys.at(static_cast<std::size_t>(kind)),
           .title = noun,
           .metric = loss_metric(kind, "seconds"),
-          .matters = about_an_election,
+          .matters = a_few_elections,
           .absent = "not in the model",
           .is_protection = true,
           .loss = ScoreRow::Loss{kind, verb, loss_metric(kind, "share"), loss_metric(kind, "data"), loss_metric(kind, "per_year")}};
@@ -70,11 +68,11 @@ std::span<const ScoreRow> score_rows() {
       {"cost", "Cost", named::cost_month, {0.01, 0.5}, cost_words, "no prices"},
       {"availability", "Availability", named::uptime_all, {0.05, a_minute_a_year}, availability_words},
       {"requests", "Requests", named::requests_succeeded, {0.05, a_minute_a_year}, requests_words},
+      {"latency", "Latency (p99)", named::latency_p99, {0.2, 0.002}, nullptr, "no load", previous_line},
       {"quorum_loss", "Quorum loss", named::quorum_per_year, {0.2, 0.01}, quorum_words},
       {"tolerates", "Tolerates", named::tolerated, {0, 0.5}, tolerated_words, "not known", previous_line, true},
       {"throughput", "Throughput", named::throughput_healthy, {0.05, 0}, throughput_words},
       {"without_zone", "Without a {zone}", named::throughput_zone_lost, {0.05, 0}, nullptr, "not known", in_previous},
-      {"latency", "Latency", named::latency_p99, {0.2, 0.002}, latency_words, "no load is given"},
       {"data_loss", "Data loss", named::data_loss, {0.25, 1e-5}, data_loss_words, "none in the model", own_line, true},
       loss_row(broker, "{broker}", "fails"),
       loss_row(node, "node", "fails"),

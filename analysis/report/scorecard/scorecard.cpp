@@ -108,7 +108,7 @@ class Scorer {
     if (!score.loss) return;
     const LossOutcome& loss = *score.loss;
     const std::string data = loss.reason == "possibly" ? "all data can be lost" : lost_work_said(loss.lost_s);
-    score.text = failing_said(loss) + (loss.lost_s > 0 ? "; " + data : "");
+    score.text = failing_said(loss, "") + (loss.lost_s > 0 ? "; " + data : "");
     score.words = failing_said(loss) + (loss.cause.empty() ? "" : " (" + loss.cause + ')') + "; " + data;
     score.is_known = true;
     score.value = loss.seconds;
@@ -140,7 +140,7 @@ std::string failing_said(const LossOutcome& loss, std::string_view verb) {
 
 std::string lost_said(const LossOutcome& loss) {
   if (std::isfinite(loss.lost_s)) return loss.lost_s > 0 ? "up to " + time_said(loss.lost_s) : "none";
-  return loss.reason.empty() ? "all" : "all, " + loss.reason;
+  return loss.reason.empty() ? "all" : loss.reason == "possibly" ? "possibly all" : "all, " + loss.reason;
 }
 
 std::string Score::note() const {

@@ -5,6 +5,7 @@
 #include <functional>
 #include <limits>
 #include <utility>
+#include <set>
 
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -93,7 +94,8 @@ Ahead ahead(const DesignStanding& first, const DesignStanding& second) {
 }
 
 std::vector<std::string> given_up(const DesignStanding& chosen, const DesignStanding& other) {
-  std::vector<std::pair<double, std::string>> clauses;  // Each with its weight: lost data come first, then failed requests, then the figures.
+  constexpr double a_minute = 60;
+  std::vector<std::pair<double, std::string>> clauses;  // Each with its weight: lost data come first, then seconds of failed requests.
   for (std::size_t r = 0; r < chosen.rows_.size(); ++r) {
     const ScoreRow& row = score_rows()[r];
     const DesignStanding::Numbers &own = chosen.rows_[r], &better = other.rows_[r];
@@ -103,8 +105,8 @@ std::vector<std::string> given_up(const DesignStanding& chosen, const DesignStan
         return figure_text({.name = row.metric, .value = scale_of(r)(static_cast<double>(numbers.first)), .low = {}, .high = {}, .unit = {}, .method = {}});
       };
       if (ahead_in(r, chosen, other) == Ahead::second)
-        clauses.emplace_back(0, (row.metric == named::tolerated ? "it tolerates " : "its " + metric_called(row.metric) + " is ") + text(own) +
-                                    " instead of " + text(better));
+        clauses.emplace_back(a_minute, (row.metric == named::tolerated ? "it tolerates " : "its " + metric_called(row.metric) + " is ") + text(own) +
+                                           " instead of " + text(better));
       continue;
     }
     const auto outcome = [](const DesignStanding::Numbers& n) {
@@ -124,8 +126,10 @@ std::vector<std::string> given_up(const DesignStanding& chosen, const DesignStan
   // One clause on lost data is followed by the longest outage, so that a short answer has both.
   const auto outage = std::ranges::find_if(clauses, [](const auto& clause) { return !std::isinf(clause.first); });
   if (outage != clauses.end() && outage != clauses.begin()) std::rotate(clauses.begin() + 1, outage, outage + 1);
-  std::vector<std::string> all(clauses.size());
-  std::ranges::transform(clauses, all.begin(), &std::pair<double, std::string>::second);
+  std::vector<std::string> all;
+  std::set<std::string> outcomes;  // A node and its disk often have the same.
+  for (const auto& [weight, clause] : clauses)
+    if (outcomes.insert(clause.substr(clause.find(',') + 1)).second) all.push_back(clause);
   return all;
 }
 

@@ -25,8 +25,10 @@ bool is_of_scenario(const ScoreRow& row) { return row.is_verdict() || known_metr
 AnswerLine line_at(const Scorecard& card, std::size_t r, ScoreDetail detail) {
   AnswerLine line{card[r].title, card[r].words, card[r].mark};
   if (card[r].row->metric == named::uptime_all && card[r].value) line.topic = AnswerLine::Topic::downtime;
-  for (++r; detail == ScoreDetail::brief && r < card.size() && card[r].row->place == ScoreRow::Place::previous_line; ++r)
+  for (++r; detail == ScoreDetail::brief && r < card.size() && card[r].row->place == ScoreRow::Place::previous_line; ++r) {
     line.words += "; " + in_sentence(card[r].title) + (card[r].is_known ? " " : ": ") + card[r].text;
+    if (card[r].mark == AnswerLine::Mark::bad) line.mark = card[r].mark;
+  }
   return line;
 }
 
@@ -140,15 +142,10 @@ AnswerTable loss_table(std::span<const NamedScorecard> clusters, ScoreDetail det
   using Rows = std::vector<std::vector<std::string>>;
   AnswerTable table{.headings = {{"Failure"}, {"Once in"}, {"Requests that fail"}, {"Data lost"}}, .is_tight = true};
   const auto groups = by_value<Rows>(clusters, [&](const Scorecard& card) { return loss_cells(card, detail); });
-  if (groups.size() > 1) {
-    table.headings.insert(table.headings.begin(), {"Cluster"});
-    table.keys = 2;
+  for (const auto& [rows, names] : groups) {
+    if (groups.size() > 1) table.rows.push_back({"Of " + names + ':', "", "", ""});
+    table.rows.insert(table.rows.end(), rows.begin(), rows.end());
   }
-  for (const auto& [rows, names] : groups)
-    for (const std::vector<std::string>& row : rows) {
-      std::vector<std::string>& cells = table.rows.emplace_back(row);
-      if (groups.size() > 1) cells.insert(cells.begin(), names);
-    }
   if (detail == ScoreDetail::whole && !table.rows.empty()) table.notes.push_back(causes_note(clusters));
   return table;
 }

@@ -54,14 +54,15 @@ class CauseTally {
   std::map<FailureCause, Sum> sums_;
 };
 
-FailureCause cause_of_outage(const world::Outage& outage, world::RecoveryBy by, bool has_failed_over) {
+FailureCause cause_of_outage(const world::Outage& outage, const Consequence& hit, bool has_failed_over) {
   using enum FailureCause;
   if (outage.phase == world::Phase::election) return election;
   if (outage.phase == world::Phase::pause) return stall;
   if (outage.phase == world::Phase::access) return lockout;
   if (outage.phase == world::Phase::full_disk) return full_disks;
-  if (by == world::RecoveryBy::restore) return restore;
-  if (by == world::RecoveryBy::last_replica) return forced_restart;
+  if (hit.by == world::RecoveryBy::restore) return restore;
+  if (hit.by == world::RecoveryBy::last_replica) return forced_restart;
+  if (hit.lost == world::DataLost::all) return rebuild;
   return has_failed_over ? failover : no_quorum;
 }
 
@@ -88,7 +89,9 @@ class ClusterImpacts {
     for (auto& [hit, places] : kinds_of_places(mode)) {
       ClientImpact impact = at(mode, hit, recoveries_.after(mode, hit).value(), &TimeRange::value);
       impact.places = places;
-      impact.may_wait_longer = mode.repair != written.repair && impact.time.value >= world::mean_repair_s(mode);
+      const bool stays_out = impact.cause == FailureCause::rebuild && !plan_.options.clusters[cluster_].members.replaces_empty;
+      impact.may_last_longer =
+          stays_out || impact.cause == FailureCause::overload || (mode.repair != written.repair && impact.time.value >= world::mean_repair_s(mode));
       all.emplace_back(impact, std::move(hit));
     }
     std::ranges::stable_sort(all, std::greater(), [](const auto& one) { return std::pair(one.first.failed_s(), one.first.time.value); });
@@ -136,6 +139,12 @@ class ClusterImpacts {
     const auto time_of = [&](const Recovery& one) { return from_seconds(one.time.value().mean.*limit); };
     FaultTimes times{.ends = from_seconds(world::mean_repair_s(mode)), .writable = time_of(recovery)};
     times.started = std::max(times.ends, from_seconds(world::mean_of(recoveries_.until_started(mode, hit))));
+    // Clients cannot tell a member that is not replaced yet from a lost machine. Other programs return with their machines.
+    if (hit.empties && !hit.loses_quorum() && plan_.options.services.processes.empty()) {
+      const Duration replacement = from_seconds(world::mean_replacement_s(plan_.options, cluster_));
+      times.ends += replacement;
+      times.started += replacement;
+    }
     Consequence elects = hit;
     elects.by = world::RecoveryBy::election;
     times.elected = std::min(time_of(recoveries_.after(mode, elects).value()), hit.loses_quorum() ? times.writable : Duration::max());
@@ -187,7 +196,7 @@ class ClusterImpacts {
     const double of_partition = rules().failing(1, hit.partitions.no_quorum == all) / static_cast<double>(all);
     Instant writable{};
     for (const world::Outage& outage : record.outages) {
-      causes.add(cause_of_outage(outage, hit.by, !record.procedures.empty()), {.start = outage.start, .end = outage.end}, of_partition);
+      causes.add(cause_of_outage(outage, hit, !record.procedures.empty()), {.start = outage.start, .end = outage.end}, of_partition);
       if (outage.phase == world::Phase::quorum) writable = std::max(writable, outage.end);
     }
     const bool expire = std::ranges::any_of(obstacles, [](const Obstacle& one) { return one.kind == Obstacle::Kind::barrier && one.last > one.first; });
@@ -204,7 +213,9 @@ class ClusterImpacts {
   // The requests that the remaining brokers reject, from when all partitions have a leader until the lost brokers are back.
   std::optional<Obstacle> overload_by(const failure::Mode& mode, const Consequence& hit, const Recovery& recovery, const FaultTimes& times) {
     const std::optional<RegionId> region = times.writable < times.ends ? hit.given_up() : std::nullopt;
-    if (carried_ <= 0 || (!region && (hit.loses_quorum() || hit.brokers.empty() || failure::is_link(hit.element.scope)))) return std::nullopt;
+    const bool do_others_take_over =
+        !hit.loses_quorum() && hit.partitions.majority_inside == 0 && !hit.brokers.empty() && !failure::is_link(hit.element.scope);
+    if (carried_ <= 0 || (!region && !do_others_take_over)) return std::nullopt;
     std::vector<std::uint16_t> down;
     for (const std::uint32_t broker : region ? consequences_.inside(failure::Scope::region, region->value) : hit.brokers)
       down.push_back(static_cast<std::uint16_t>(broker - load_.first_broker));

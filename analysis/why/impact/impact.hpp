@@ -22,7 +22,8 @@ struct ClientImpact {
   TimeRange share{};       // Of the requests of that time. It is 0 if they only wait.
   FailureCause cause = FailureCause::none;
   Recovery recovery{};
-  bool may_wait_longer = false;  // It lasts until a repair, which may wait for a crew or for parts.
+  // A repair may wait for a crew or for parts, nobody may replace empty members, or an overload may last until leaders move back.
+  bool may_last_longer = false;
 
   double failed_s() const { return share.value * time.value; }
 };

@@ -39,8 +39,12 @@ bool RestoreProcedure::begin(const Controls& world, const failure::Change& chang
   const BackupRestore& restore = world.options().restores[index_];
   if (world.quorums_emptied(cluster_) == team_.majorities_lost || world.is_recovering(cluster_)) return false;
   const std::vector<failure::Mode>& modes = world.options().modes;
-  const RestoreFrom from = change.mode < modes.size() ? restore_from(world.options(), restore, change.element.scope, modes[change.mode])
-                                                      : restore_from(world.options(), restore, change.element.scope);
+  const std::vector<failure::ScriptedFault>& script = world.options().script;
+  const failure::Mode* mode = change.mode < modes.size()                   ? &modes[change.mode]
+                              : change.mode - modes.size() < script.size() ? failure::mode_of(script[change.mode - modes.size()], modes)
+                                                                           : nullptr;
+  const RestoreFrom from = mode != nullptr ? restore_from(world.options(), restore, change.element.scope, *mode)
+                                           : restore_from(world.options(), restore, change.element.scope);
   if (from == RestoreFrom::nothing) {
     team_.majorities_lost = world.quorums_emptied(cluster_);
     return false;

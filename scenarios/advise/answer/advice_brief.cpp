@@ -40,7 +40,7 @@ std::string brief_cost_words(const Advice& advice) {
 }
 
 // The defaults of requirements come first, because they choose the design.
-AnswerLine assumed_line(const Advice& advice, analysis::ClusterFigures figures) {
+std::vector<std::string> all_assumptions(const Advice& advice, analysis::ClusterFigures figures) {
   const Needs& needs = advice.needs;
   std::vector<std::string> all;
   if (!needs.per_s && !needs.peak_per_s && !needs.start) all.push_back(analysis::rate_said(Needs::usual_load) + " of load");
@@ -48,7 +48,7 @@ AnswerLine assumed_line(const Advice& advice, analysis::ClusterFigures figures) 
   figures.cluster.is_task_assumed = figures.cluster.is_task_assumed && needs.start;  // Otherwise a warning says it.
   for (std::string& one : analysis::assumptions_of(figures, advice.report.subject)) all.push_back(std::move(one));
   if (!advice.estimated_trips.empty()) all.emplace_back("round trips");
-  return analysis::assumed_line(all);
+  return all;
 }
 
 // "✗ not met: RTO 1 h"
@@ -111,7 +111,7 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   lines.add(disaster_line(advice));
   lines.add(analysis::power_loss_line(figures));
   lines.add(analysis::unsealing_line(figures), important);
-  lines.add(assumed_line(advice, figures));
+  lines.assume(all_assumptions(advice, figures));
   if (!advice.fits)
     for (const Reason& way : advice.ways_out) lines.add({way.subject, with_options(way)});
   lines.fit_into(answer, analysis::most_lines_of_an_advice);

@@ -37,11 +37,12 @@ void add_impact(const std::string& family, const FaultImpacts::OfMode& of, analy
   const ClientImpact& worst = of.impacts.front();
   analysis::Metric& time = out.emplace_back(calculated_figure(family + "seconds", worst.time, "s", of.method));
   time.detail = words_of(worst.cause).name;
-  if (worst.may_wait_longer) {
+  if (worst.may_last_longer) {
     time.high.reset();
     time.exact = false;
     time.origin = analysis::Origin::approximated;
-    time.method = "lower bound, without the wait for a crew or for parts: " + of.method;
+    time.method = std::string("lower bound, without the wait for ") +
+                  (worst.cause == analysis::FailureCause::overload ? "leaders to move back: " : "people or parts: ") + of.method;
   }
   out.push_back(calculated_figure(family + "share", worst.share, "1", of.method));
 }

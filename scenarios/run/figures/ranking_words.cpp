@@ -48,6 +48,10 @@ std::vector<std::string> ranking_sentences(const RankedPair& pair) {
                                     *decider.turns_at < decider.base ? "below" : "above", input_value(decider, *decider.turns_at), analysis::plain(pair.loser)));
   else
     sentences.push_back(fmt::format("What decides most is {}, taken as {}.", input_said(decider), input_value(decider, decider.base)));
+  if (const std::optional<Ranking::Decider>& assumed = ranking.assumed)
+    sentences.push_back(fmt::format("So does {}, which is assumed to be {}: {} {}, the ranking turns.", input_said(*assumed),
+                                    input_value(*assumed, assumed->base), assumed->turns_at < assumed->base ? "below" : "above",
+                                    input_value(*assumed, assumed->turns_at.value_or(0))));
   return sentences;
 }
 

@@ -8,11 +8,12 @@
 
 #include <gtest/gtest.h>
 
-#include "analysis/report/cluster_lines.hpp"
-#include "scenarios/run/figures/subject.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 #include "tests/support/random_world.hpp"
+#include "scenarios/run/figures/design_scorecard.hpp"
+#include "scenarios/run/figures/layout_answer.hpp"
+#include "analysis/stats/known_metrics.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -26,10 +27,10 @@ bool keeps_majorities(const world::Options& world, std::uint32_t lost) {
   });
 }
 
-std::string survival_words(const std::string& name, const std::vector<Setting>& settings = {}) {
+std::string tolerated_words(const std::string& name, const std::vector<Setting>& settings = {}) {
   const Scenario scenario = library(name, settings);
-  const analysis::Metrics none;
-  return analysis::survives_said({&none, {}, subject_of(scenario.clusters.front(), to_world(scenario), 0)});
+  const analysis::Scorecard card = design_scorecard(layout_metrics(scenario, to_world(scenario)), {}, &scenario);
+  return std::ranges::find(card, analysis::score_row_of(analysis::named::tolerated), &analysis::Score::row)->words;
 }
 
 TEST(Survived, AgreesWithTryingEverySetOfMachinesAndEveryZone) {
@@ -49,19 +50,21 @@ TEST(Survived, AgreesWithTryingEverySetOfMachinesAndEveryZone) {
 }
 
 TEST(Survived, AnUpgradeUsesUpOneFailure) {
-  EXPECT_EQ(survival_words("etcd-three-zones"), "any zone; 1 member, none during an upgrade");
-  EXPECT_EQ(survival_words("etcd-five-nodes"), "any zone; 2 members, 1 during an upgrade");
-  EXPECT_EQ(survival_words("camunda-replication-two"), "not every zone; not the loss of one broker, nor an upgrade");
+  EXPECT_EQ(tolerated_words("etcd-three-zones"), "1 failed member; no other may fail while an upgrade restarts one");
+  EXPECT_EQ(tolerated_words("etcd-five-nodes"), "2 failed members; 1 may fail while an upgrade restarts one");
+  EXPECT_EQ(tolerated_words("camunda-replication-two"), "no failed broker; an upgrade stops it");
 }
 
 TEST(Survived, MembersOnOneMachineFailTogether) {
-  EXPECT_EQ(survival_words("etcd-five-nodes", {{"topology.nodePools.members.nodes", "3"}}), "any zone; 1 machine, none during an upgrade");
+  EXPECT_TRUE(tolerated_words("etcd-five-nodes", {{"topology.nodePools.members.nodes", "3"}}).starts_with("1 failed machine;"));
 }
 
 TEST(Survived, TwoRegionsNeedAFailover) {
-  EXPECT_EQ(survival_words("camunda-two-regions"), "any zone; not every region; 1 broker, none during an upgrade");
-  EXPECT_EQ(survival_words("camunda-two-regions-failover"), "any zone; a region after a manual failover; 1 broker, none during an upgrade");
-  EXPECT_EQ(survival_words("camunda-three-regions"), "any region; 1 broker, none during an upgrade");
+  const auto survived = [](const char* name) { return survived_failures(to_world(library(name)), 0); };
+  EXPECT_FALSE(survived("camunda-two-regions").region || survived("camunda-two-regions").region_by_failover);
+  EXPECT_FALSE(survived("camunda-two-regions-failover").region);
+  EXPECT_TRUE(survived("camunda-two-regions-failover").region_by_failover);
+  EXPECT_TRUE(survived("camunda-three-regions").region);
 }
 
 TEST(Survived, NamesTheFunctionsThatAZoneTakesWithIt) {

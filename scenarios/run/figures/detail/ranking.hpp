@@ -22,6 +22,8 @@ struct Ranking {
   std::uint64_t wins = 0, draws = 0;
   std::optional<Decider> decider{};  // Only if the ranking is open.
 
+  std::optional<Decider> assumed{};  // An assumed rate that can turn it too, if the decider is another one.
+
   // Open below 80 % of the draws, or if the difference is within the simulation noise; certain from 99 % of at least 100 draws.
   Verdict verdict() const;
 };
