@@ -74,14 +74,14 @@ void BriefLines::fit_into(ShortAnswer& answer, std::size_t most_lines, const std
 }
 
 std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&)) {
-  const std::string text = verdict_text(verdict);
+  std::string text = verdict_text(verdict);
   if (!verdict.obstacles.empty()) return text + ": see above";
-  if (verdict.is_met() && requirements.empty()) return text;
+  if (verdict.is_met() && requirements.empty()) return verdict.requirements > 0 ? text : text + ": it has no requirements (expect:)";
   const Verdict shown = verdict.is_met() ? Verdict::passed : verdict.kind == DesignVerdict::Kind::missed ? Verdict::failed : Verdict::undecided;
   std::vector<std::string> names;
   for (const Expectation& line : verdict.is_met() ? requirements : verdict.missed)
     if (line.verdict == shown) add_once(name_of(line), names);
-  const std::string all = text + ": " + with_commas(names);
+  std::string all = text + ": " + with_commas(names);
   if (width(all) <= longest_verdict || names.size() == 1) return all;
   return text + ": " + (verdict.is_met() ? "all " + grouped(names.size()) + " requirements" : grouped(names.size()) + " requirements, see above");
 }

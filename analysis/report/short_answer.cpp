@@ -77,6 +77,7 @@ class Writer {
     keep(always);
     for (const auto line : {zone_takes_line, unsealing_line}) add_each(line);
     keep(important);
+    if (requires_recovery(report_.expectations)) add_each(recovery_line);
     add_weakest_function();
     keep(useful);
     brief.assume(assumptions_of(most_assumed(), subject_));

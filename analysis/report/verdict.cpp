@@ -192,11 +192,11 @@ std::string shortfall_said(const Expectation& line) {
 
 std::string verdict_text(const DesignVerdict& verdict) {
   static constexpr std::array texts{"✓ met", "? undecided", "✗ not met", "✗ not supported", "✗ cannot work"};
-  return verdict.is_met() && verdict.requirements == 0 ? "nothing is expected" : texts.at(static_cast<std::size_t>(verdict.kind));
+  return verdict.is_met() && verdict.requirements == 0 ? "not judged" : texts.at(static_cast<std::size_t>(verdict.kind));
 }
 
 std::string verdict_said(const DesignVerdict& verdict) {
-  if (verdict.is_met()) return verdict.requirements > 0 ? "It meets every requirement." : "Nothing is expected of it.";
+  if (verdict.is_met()) return verdict.requirements > 0 ? "It meets every requirement." : "It is not judged, because it has no requirements.";
   std::string words;
   const auto add = [&](const std::string& sentence) { words += (words.empty() || sentence.empty() ? "" : " ") + sentence; };
   for (const Alarm& alarm : verdict.obstacles)

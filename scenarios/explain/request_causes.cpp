@@ -6,7 +6,7 @@
 #include <numeric>
 
 #include "analysis/exact/clients/ways.hpp"
-#include "analysis/exact/repairs.hpp"
+#include "analysis/stats/replication.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
@@ -70,7 +70,7 @@ analysis::Sheet request_causes_sheet(const std::vector<RequestCause>& causes) {
                             "is divided as the downtime is",
                         .columns = {{"mode", "mode", ""}, {"share", "share", "1"}},
                         .rows = {},
-                        .shown = 5,
+                        .shown = 3,
                         .notes = {}};
   for (const RequestCause& cause : causes) sheet.rows.push_back({{cause.mode}, {analysis::fixed(100 * cause.share, 0) + " %", cause.share}});
   return sheet;

@@ -89,7 +89,6 @@ void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::Pla
   for (const PaperColumn& column : columns) cards.push_back({column.option->title, column.card});
   for (const analysis::JoinedRows& joined : analysis::joined_rows(cards)) {
     const analysis::ScoreRow& row = analysis::score_rows()[joined.row];
-    if (row.place == analysis::ScoreRow::Place::in_previous) continue;
     (row.loss ? paper.losses : paper.figures).push_back(row_of(row.metric == analysis::named::cost_month ? paper_cost_label : joined.title, [&](const PaperColumn& column) {
       return score_cell(column, joined.row);
     }));

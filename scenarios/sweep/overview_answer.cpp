@@ -103,10 +103,10 @@ std::vector<analysis::AnswerLine> Overview::extremes() const {
   }
   return {{price(cheapest) == price(*all[1]) ? "Lowest price" : "Cheapest",
            fmt::format("{}: {}, {} of downtime a year{}", words.design(cheapest.point), money(cheapest.cost), down(cheapest), but_less_safe(cheapest.point))},
-          {"Least downtime", &least == &cheapest ? std::string("the same design; a higher price buys no uptime that matters") +
-                                                       (less_safe_.contains(least.point) ? ", but safety" : "")
-                                                 : fmt::format("{}: {} a year, for {} more{}", words.design(least.point), down(least),
-                                                               money(price(least) - price(cheapest)), but_less_safe(least.point))}};
+          {"Least downtime", &least == &cheapest
+                                 ? std::string("the same design; a higher price buys ") + (less_safe_.contains(least.point) ? "safety, but " : "") + "hardly any uptime"
+                                 : fmt::format("{}: {} a year, for {} more{}", words.design(least.point), down(least),
+                                               money(price(least) - price(cheapest)), but_less_safe(least.point))}};
 }
 
 std::string Overview::pick_gives_up() const { return pick_ && less_safe_.contains(pick_->point) ? less_safe_.at(pick_->point) : ""; }

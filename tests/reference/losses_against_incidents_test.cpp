@@ -13,7 +13,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "analysis/exact/repairs.hpp"
+#include "analysis/stats/replication.hpp"
 #include "analysis/report/scorecard/rows.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/simulate.hpp"

@@ -22,11 +22,11 @@ struct Margin {
 };
 
 struct ScoreRow {
-  // Where a row stands in an answer about one design. Tables of designs have a column for each row.
+  // Where a row stands in a brief answer. Other outputs give each row a line or a column.
   enum class Place : std::uint8_t {
     own_line,
-    previous_line,  // A brief answer appends it to the line above.
-    in_previous,    // The words of the row above include it.
+    previous_line,  // It is appended to the line above.
+    in_previous,    // The words of the row above include it, or a figure that is worse.
   };
 
   std::string_view key;    // For programs: "availability".

@@ -140,7 +140,7 @@ std::string failing_said(const LossOutcome& loss, std::string_view verb) {
 
 std::string lost_said(const LossOutcome& loss) {
   if (std::isfinite(loss.lost_s)) return loss.lost_s > 0 ? "up to " + time_said(loss.lost_s) : "none";
-  return loss.reason.empty() ? "all" : loss.reason == "possibly" ? "possibly all" : "all, " + loss.reason;
+  return loss.reason.empty() ? "all" : loss.reason == "possibly" ? "up to all" : "all, " + loss.reason;
 }
 
 std::string Score::note() const {

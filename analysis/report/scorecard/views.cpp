@@ -52,7 +52,8 @@ std::vector<std::pair<Value, std::string>> by_value(std::span<const NamedScoreca
 // "zone" of the title "Zone fails".
 std::string noun_of(const Score& score) { return in_sentence(score.title.substr(0, score.title.rfind(' '))); }
 
-// Rows of losses that have the same outcome in every design. Only places that fail, and the same places when they are destroyed, are joined.
+// Rows of losses that have the same outcome in every design. Machines and their parts are joined, and a place with its destruction.
+// Larger places are not, because they fail far more rarely.
 std::vector<std::vector<std::size_t>> equal_losses(std::span<const NamedScorecard> designs) {
   std::vector<std::vector<std::size_t>> groups;
   const Scorecard& first = designs.front().card;
@@ -60,10 +61,8 @@ std::vector<std::vector<std::size_t>> equal_losses(std::span<const NamedScorecar
     const auto has_it = [&](const NamedScorecard& one) { return one.card[r].is_known || one.card[r].text == not_recorded; };
     if (!first[r].row->loss || std::ranges::none_of(designs, has_it)) continue;
     const auto takes_it = [&](const std::vector<std::size_t>& group) {
-      const bool fails = first[r].row->loss->verb == "fails" && first[group.front()].row->loss->verb == "fails";
-      const bool has_place = std::ranges::any_of(group, [&](std::size_t other) { return noun_of(first[other]) == noun_of(first[r]); });
-      return (fails || has_place) &&
-             std::ranges::all_of(designs, [&](const NamedScorecard& one) { return one.card[r].words == one.card[group.front()].words; });
+      const bool are_related = first[r].row->loss->kind <= LossKind::disk || noun_of(first[group.front()]) == noun_of(first[r]);
+      return are_related && std::ranges::all_of(designs, [&](const NamedScorecard& one) { return one.card[r].words == one.card[group.front()].words; });
     };
     const auto same = std::ranges::find_if(groups, takes_it);
     (same != groups.end() ? *same : groups.emplace_back()).push_back(r);
@@ -71,15 +70,14 @@ std::vector<std::vector<std::size_t>> equal_losses(std::span<const NamedScorecar
   return groups;
 }
 
-// "node, disk or zone". The verb "fails" is left out.
-std::string losses_called(const Scorecard& card, const std::vector<std::size_t>& rows) {
-  if (card[rows.front()].row->loss->verb != "fails") return in_sentence(card[rows.front()].title);
-  std::vector<std::string> nouns;
-  for (const std::size_t r : rows)
-    if (card[r].row->loss->verb == "fails") nouns.push_back(noun_of(card[r]));
+// "node or disk", "zone, even for good". `fails` is the verb for losses that end.
+std::string losses_called(const Scorecard& card, const std::vector<std::size_t>& rows, const std::string& fails = {}) {
+  const auto ends = [&](std::size_t r) { return card[r].row->loss.value().verb == "fails"; };
+  if (!ends(rows.front())) return in_sentence(card[rows.front()].title);
+  if (!ends(rows.back())) return noun_of(card[rows.front()]) + fails + ", even for good";
   std::string words;
-  for (const std::string& noun : nouns) words += (&noun == &nouns.front() ? "" : &noun == &nouns.back() ? " or " : ", ") + noun;
-  return words;
+  for (const std::size_t r : rows) words += (r == rows.front() ? "" : r == rows.back() ? " or " : ", ") + noun_of(card[r]);
+  return words + fails;
 }
 
 // "12 days", "5 months", "500 years"
@@ -126,8 +124,7 @@ std::vector<AnswerLine> score_lines(std::span<const NamedScorecard> clusters, Sc
   std::vector<AnswerLine> lines;
   for (std::size_t r = 0; r < score_rows().size(); ++r) {
     const ScoreRow& row = score_rows()[r];
-    if (row.loss || row.place == ScoreRow::Place::in_previous || (row.place == ScoreRow::Place::previous_line && detail == ScoreDetail::brief))
-      continue;
+    if (row.loss || (row.place != ScoreRow::Place::own_line && detail == ScoreDetail::brief)) continue;
     const auto words_of = [&](const Scorecard& card) { return line_at(card, r, detail).words; };
     for (const auto& [words, names] : by_value<std::string>(is_of_scenario(row) ? clusters.first(1) : clusters, words_of)) {
       const auto has_them = [&, &said = words](const NamedScorecard& one) { return words_of(one.card) == said; };
@@ -157,7 +154,7 @@ std::vector<JoinedRows> joined_rows(std::span<const NamedScorecard> designs) {
   for (std::size_t r = 0; r < first.size(); ++r)
     if (!first[r].row->loss) all.push_back({first[r].title, r});
   for (const std::vector<std::size_t>& group : equal_losses(designs))
-    all.push_back({capitalized(losses_called(first, group)) + (first[group.front()].row->loss->verb == "fails" ? " fails" : ""), group.front()});
+    all.push_back({capitalized(losses_called(first, group, " fails")), group.front()});
   return all;
 }
 
@@ -165,7 +162,6 @@ AnswerTable side_by_side(std::span<const NamedScorecard> designs) {
   AnswerTable table{.headings = {{""}}};
   for (const NamedScorecard& design : designs) table.headings.push_back({design.name});
   for (const auto& [title, r] : joined_rows(designs)) {
-    if (score_rows()[r].place == ScoreRow::Place::in_previous) continue;
     std::vector<std::string>& cells = table.rows.emplace_back(std::vector{title});
     for (const NamedScorecard& design : designs) cells.push_back(design.card[r].words);
   }

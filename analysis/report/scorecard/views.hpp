@@ -27,7 +27,7 @@ AnswerTable loss_table(std::span<const NamedScorecard> clusters, ScoreDetail det
 
 // Rows that a table of designs shows as one.
 struct JoinedRows {
-  std::string title;    // "Node, disk or zone fails"
+  std::string title;    // "Node or disk fails"
   std::size_t row = 0;  // The first of them, in score_rows().
 };
 // All rows, with those losses joined that have the same outcome in each design. A loss that no design has in its model is left out.

@@ -428,8 +428,9 @@ class Files(Case):
         self.assertEqual(nines.open("e527e878/run.h5")[DOWN].value, nines.open("e527e878/compared.json")[DOWN][0])
         older = nines.open("e527e878/designs.h5")
         self.assertEqual(older["best"].sum(), 1)
+        self.assertEqual(set(older.scorecard().zone) | {nines.open("695673d/run.h5").scorecard().zone}, {"not recorded"})
         self.assertGreater(len(nines.cost(older).to_dataframe()), 1)
-        with mock.patch.dict(os.environ, NINES="missing"), self.assertWarnsRegex(nines.NinesWarning, "frontier, best are missing"):
+        with mock.patch.dict(os.environ, NINES="missing"), self.assertWarnsRegex(nines.NinesWarning, "frontier, best, shortlist are missing"):
             self.assertIn(DOWN, nines.open("e527e878/sweep.h5").to_dataframe())
         pathlib.Path("cut.h5").write_bytes(pathlib.Path("695673d/run.h5").read_bytes()[:-5000])  # The first release wrote no checksum.
         self.assertRaisesRegex(nines.FileError, "damaged", nines.open, "cut.h5")

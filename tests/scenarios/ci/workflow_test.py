@@ -140,8 +140,8 @@ assert {"if": '$CI_PIPELINE_SOURCE == "merge_request_event"'} in included["nines
 said, reports, summary = check("github-sweep.yml", HARMLESS, 0)
 rows = [[cell.strip() for cell in line.split("|")[1:-1]] for line in summary.splitlines() if line.startswith("| ")]
 head = next(i for i, row in enumerate(rows) if row[0] == "replicas")
-assert {"Uptime (%)", "Quorum losses (a year)", "Throughput (per s)", "Cost (USD/mo)"} <= set(rows[head]), rows[head]
-assert [(row[0], row[-1][:4]) for row in rows[head + 1:head + 3]] == [("1", "fail"), ("3", "best")], rows
+assert {"Availability", "Quorum loss", "Throughput", "Cost"} <= set(rows[head]), rows[head]
+assert [row[:3] for row in rows[head + 1:head + 3]] == [["1", "", "✗ not met"], ["3", "best", "✓ met"]], rows
 assert "::error" not in said and "<failure" not in reports["nines-sweep.xml"], said
 said, reports, summary = check("github-sweep.yml", BROKEN_PROMISE, 4)
 assert "::error file=" in said and "| replicas |" in summary, said

@@ -63,15 +63,14 @@ class Consequences(unittest.TestCase):
 
     def test_one_region_with_a_majority_can_lose_the_data(self):
         said = self.text("run camunda-two-regions-failover --method exact --section data", "cluster.replication=3", "operations.failover=off")
-        self.assertIn("Region lost one of 2 regions", said)
-        self.assertNotIn("both regions", said)
+        self.assertRegex(said, r"region destroyed \S+ years all for \S+ days \([a-z ]+\) up to all")
 
     def test_a_users_name_is_not_reworded(self):
         said = self.text("explain rabbitmq-three-zones", "faults.rack-partition={scope: cluster, effect: stop, rate: 1/year, duration: 1h}")
         self.assertIn("rack partitions", said)
         self.assertNotIn("rack queues", said)
         said = self.text("explain rabbitmq-three-zones", "faults.partition={scope: cluster, effect: stop, rate: 1/year, duration: 10h}")
-        self.assertIn("Main causes partitions", said)
+        self.assertIn("Downtime from partitions", said)
 
     def test_people_who_fail_over_do_not_restore(self):
         lost = self.metrics("run camunda-two-regions-failover --method exact", "cluster.replication=3", "operations.backup={every: 1h}",

@@ -38,7 +38,7 @@ class FirstScreen(unittest.TestCase):
         self.assertIn(done.returncode, codes, call + done.stdout + done.stderr)
         return done.stdout
 
-    def test_a_run_of_one_cluster_takes_at_most_16_lines(self):
+    def test_a_run_of_one_cluster_takes_at_most_22_lines(self):
         names = every(4, [row["name"] for row in json.loads(self.nines("list scenarios --format json"))])
         checked = 0
         for name in names:
@@ -47,35 +47,35 @@ class FirstScreen(unittest.TestCase):
                 if re.match(r"\S+ \d+ clusters", text):
                     continue
                 checked += 1
-                self.assertLessEqual(len(without_alarms(text)), 16, text)
+                self.assertLessEqual(len(without_alarms(text)), 22, text)
                 self.assertLessEqual(max(map(len, text.splitlines())), 80, text)
-                self.assertLessEqual({"Availability", "Survives"}, set(labels(text)), text)
+                self.assertLessEqual({"Verdict", "Cost", "Availability", "Requests", "Throughput", "Data loss", "Failure"}, set(labels(text)), text)
                 self.assertEqual(labels(text).count("Assumed"), 1, text)
-                self.assertIn("people on call", " ".join(text.split()))
+                self.assertRegex(" ".join(text.split()), r"people on call|, and \d more")
         self.assertGreaterEqual(checked, 50 if WHOLE else len(names) - 2)  # A scenario with several clusters is left out.
 
     def test_verdict_and_cost_come_first_and_full_has_the_rest(self):
         brief = self.nines("run camunda-three-zones --method exact")
         self.assertEqual(labels(brief)[:3], ["Verdict", "Cost", "Availability"])
-        self.assertIn("✓ uptime.all >= 99.95%", brief)
+        self.assertIn("✓ met: uptime.all >= 99.95%", brief)
         full = self.nines("run camunda-three-zones --method exact --full")
-        self.assertLessEqual({"Requests", "SLA", "Latency", "Main causes", "Evidence", "Survives"}, set(labels(full)))
+        self.assertLessEqual({"Requests", "SLA", "Main causes", "Evidence", "Tolerates", "Failure"}, set(labels(full)))
         self.assertLessEqual(max(map(len, full.splitlines())), 140, "methods are footnotes")
 
     def test_a_design_that_cannot_work_gets_no_tick_first(self):
         text = self.nines("run camunda-three-zones --method exact --load 2000/s", (0, 4))
         self.assertRegex(text, r"Verdict +✗ cannot work")
-        self.assertIn("but not at full load", " ".join(text.split()))
+        self.assertIn("2,000 needed", " ".join(text.split()))
 
-    def test_an_advice_takes_at_most_25_lines(self):
+    def test_an_advice_takes_at_most_36_lines(self):
         for call in first(2, ("--region frankfurt --load 20,000/day --tasks 10 --retention 30days --uptime 99.95% --budget 2500EUR --helm values.yaml",
                               "--profile etcd-3.6 --region frankfurt --load 500/s --rto 1h --rpo 5min --latency 200ms --budget 5000EUR",
                               "--profile nats-2.14 --region us-east-1")):
             with self.subTest(call):
                 text = self.nines("advise " + call)
-                self.assertLessEqual(len(without_alarms(text)), 25, text)
+                self.assertLessEqual(len(without_alarms(text)), 36, text)
                 self.assertEqual(labels(text)[:2], ["Verdict", "Cost"])
-                self.assertRegex(text, r"Verdict +✓ uptime 99")
+                self.assertRegex(text, r"Verdict +✓ met: ")
                 self.assertRegex(text, r"Option +A month +Down a year")
 
     def test_a_crash_takes_longer_than_a_handover_by_both_methods(self):
@@ -93,7 +93,7 @@ class FirstScreen(unittest.TestCase):
             with self.subTest(name):
                 text = self.explained(name)
                 down = minutes(re.search(r"(\S+ \S+) of downtime a year", text)[1])
-                parts = re.search(r"removes at most (\S+ \S+) a year, but not (\S+ \S+) of faults(?: .*? and (\S+ \S+) of elections)?", text)
+                parts = re.search(r"save at most (\S+ \S+) a year.*? hit all brokers \((.*?)\)(?: or elections and restarts \((.*?)\))?", text)
                 removable, common, elections = (minutes(part or "0 s") for part in parts.groups())
                 self.assertAlmostEqual((removable + common + elections) / down, 1, delta=0.05)
                 best = json.loads(self.nines("run camunda-three-regions-2-2-1 --method exact --format json"))["metrics"]["downtime.minutes_per_year"]

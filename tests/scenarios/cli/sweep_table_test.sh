@@ -9,10 +9,10 @@ lacks() { ! grep -qF -- "$1" out || fail "the answer says '$1'"; }
 
 expect 0 "one design is enough" "$NINES" sweep sweep-camunda-sizes --method exact --pass any -q
 [ "$(LC_ALL=C.UTF-8 wc -L <out)" -le 80 ] || fail "the answer is wider than 80 columns"
-has_row 'brokers +replicas +zones +Uptime +losses +Throughput +lost +Cost +Verdict'
-has_row '1 +1 +a +99\.9[0-9]+ +[0-9]+ +[0-9.]+ +0 +[0-9]+ +too small \*'
-has_row '3 +3 +a +99\.9[0-9]+ +0\.[0-9]+ +[0-9]+ +0 +[0-9]+ +best \*'
-has_row '3 +3 +all +99\.98[0-9] +0\.[0-9]+ +[0-9]+ +[1-9][0-9]+ +[0-9]+ +pass \*'
+has_row 'brokers +replicas +zones +Choice +Verdict +Cost .*'
+has_row '3 +3 +a +best +✓ met +[0-9]+ USD .*'
+has_row '3 +3 +all +shortlist +✓ met +[0-9]+ USD .*'
+lacks "too small"   # A design that is ruled out is not offered.
 
 # Three members on two continents. With 200 ms, timers fire without any fault.
 cat >timers.yaml <<'YAML'
@@ -29,15 +29,15 @@ faults:
 expect: [uptime.all >= 99.9%]
 sweep: {axes: {cluster.raft.electionTimeout: [200ms, 500ms, 5s]}}
 YAML
-expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact --seed "$seed" -q -o timers.h5 -o timers.csv
+expect 7 "an unstable point is undecided" env COLUMNS=400 "$NINES" sweep timers.yaml --method exact --seed "$seed" -q -o timers.h5 -o timers.csv
 says out p99
-has_row '200ms[ -]+unstable'
-has_row '500ms .* s .*unsupported.*'
-has_row '5s .* s .*best.*'
+has_row '200ms .*\(unstable\)[ -]*'
+has_row '500ms +✗ not supported .* s .*'
+has_row '5s +best .* s .*'
 # shows_p99 TIMEOUT SECONDS: the row has the p99 of the file, rounded to two digits, and that is longer than the timeout.
 shows_p99() {
   exact=$(awk -F, -v row="$1" '$2 == row && $3 == "failover.p99" { print $4 }' timers.csv)
-  awk -v row="$1" -v least="$2" -v exact="$exact" '$1 == row && $3 > least && $3 > 0.95 * exact && $3 < 1.05 * exact { found = 1 } END { exit !found }' out ||
+  awk -v row="$1" -v least="$2" -v exact="$exact" '$1 == row && $(NF - 2) > least && $(NF - 2) > 0.95 * exact && $(NF - 2) < 1.05 * exact { found = 1 } END { exit !found }' out ||
     fail "the row of $1 does not show a p99 of $exact s"
 }
 shows_p99 500ms 0.5
@@ -49,8 +49,8 @@ expect 0 "the page of such a sweep" "$NINES" report timers.h5 -o timers.html
 says timers.html "can fire without any fault"
 expect 0 "an unstable point does not take the time of the others" \
   "$NINES" sweep timers.yaml --seed "$seed" --years 1 --replications 20 --max-time 6s --jobs 1 --pass any -q
-has_row '200ms[ -]+unstable'
-has_row '5s +99\.9.*'
+has_row '200ms .*\(unstable\)[ -]*'
+has_row '5s .* 99\.9.*'
 expect 7 "no design has figures" "$NINES" sweep timers.yaml --method exact -q --only electionTimeout=200ms --pass any --write none.yaml
 [ ! -e none.yaml ] || fail "a design without figures is written"
 
@@ -66,10 +66,10 @@ says best.yaml "rate: 3/year"
 expect 4 "no design fits" "$NINES" sweep rates.yaml --method exact -q --pass any --only replication=1 --format junit
 says out "some design meets every expectation"
 expect 0 "columns of one's choice" "$NINES" sweep rates.yaml --method exact -q --pass any --metrics failover.mean,rto.backup --sort downtime
-has_row 'node-loss rate +replicas +failover.mean +Downtime +Verdict'
+has_row 'node-loss rate +replicas +Choice +Verdict +failover.mean +Downtime'
 has_row '1/year +3 .*'
 says out "No figures for rto.backup"
-lacks Uptime
+lacks Availability
 expect 0 "a section of metrics" "$NINES" sweep rates.yaml --method exact -q --pass any --section failover
 says out failover.p50
 expect 2 "no such metric" "$NINES" sweep rates.yaml --metrics failover.p98
@@ -98,7 +98,7 @@ expect 0 "several clusters" "$NINES" sweep both.yaml --method exact -q -o both.h
 has_row '1 +99\.9[0-8].*'
 has_row '3 +99\.999.*'
 says out "those of cluster orders"
-says out "Survives"
+says out "no failed broker"
 
 expect 0 "the workers' times" "$NINES" sweep both.yaml --method exact --verbose
 says err "Workers: "

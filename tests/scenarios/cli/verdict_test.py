@@ -101,8 +101,8 @@ class Verdicts(unittest.TestCase):
     def test_the_terminal_and_the_paper_recommend_the_same_design(self):
         text = self.text("compare cold.yaml warm.yaml two.yaml --method exact -o c.html", more=("--title", "Our plan", "--author", "Ada"))
         self.assertIn("Recommended: warm.yaml.", text)
-        self.assertIn("no: it is ruled out", text)
-        self.assertNotIn("4 days", text)  # The loss of both regions is another event.
+        self.assertRegex(text, "Worth it.* no: it is ruled")
+        self.assertIn("the cheapest; but it is less safe than two.yaml: if a region is destroyed, it loses up to 11 min of data instead of none", text)
         page = (self.folder / "c.html").read_text()
         for words in ("Recommended: 3 zones, warm standby", "Camunda 8.9", "Region eu-west-3", "Our plan", "Ada"):
             self.assertIn(words, page)
@@ -121,8 +121,8 @@ class Verdicts(unittest.TestCase):
         self.assertTrue(any(one["kind"] == "cannot_work" and "A backup takes" in one["text"] for one in alarms), alarms)
 
     def test_two_regions_need_their_backup_against_deletions(self):
-        self.assertRegex(self.text("run two.yaml --method exact"), r"RPO 0 if a region is destroyed; not covered: an outage .* up to 24 h of data lost")
-        self.assertIn("with all data lost", self.text("run two.yaml --method exact", "operations={platform: kubernetes, failover: {}}"))
+        self.assertRegex(self.text("run two.yaml --method exact --full"), r"RPO 0 if a region is destroyed; not covered: an outage .* up to 24 h of data lost")
+        self.assertRegex(self.text("run two.yaml --method exact", "operations={platform: kubernetes, failover: {}}"), "data deleted [^|]*? all, no backup")
 
     def test_a_network_volume_survives_its_machine(self):
         def losses(disk):
@@ -143,7 +143,7 @@ class Verdicts(unittest.TestCase):
         rule = ("operations.dataIn=eu", "expect=[layout.regions_outside <= 0]")
         for kind, region in {"met": "eu-west-3", "missed": "us-east-1", "cannot_work": "eu-central-1"}.items():
             self.assertEqual(self.solved("warm.yaml", *rule, "operations.recoveryRegion=" + region)["design_verdict"]["kind"], kind)
-        self.assertRegex(self.text("run warm.yaml --method exact", "operations.recoveryRegion=eu-central-1"), "Verdict ✗ cannot work, ✓ ")
+        self.assertRegex(self.text("run warm.yaml --method exact", "operations.recoveryRegion=eu-central-1"), "Verdict ✗ cannot work: see above Cost")
 
     def test_the_paper_of_an_advice_shows_where_data_stay(self):
         self.nines("advise --region frankfurt --profile etcd-3.6 --load 500/s --data-in eu --rto 4h --write a.yaml -o paper.html", codes=(0,))

@@ -1,0 +1,166 @@
+"""One scorecard in every output, and the choices, SLOs and incidents that rest on it."""
+import json
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(TESTS / "support"), str(TESTS / "scenarios/serve"), str(TESTS.parent / "analysis/python")]
+from samples import first  # noqa: E402
+from served import Server  # noqa: E402
+
+ADVICES = ("--profile etcd-3.6 --region frankfurt --load 500/s --only regions=1",
+           "--region frankfurt --load 20,000/day --tasks 10",
+           "--profile nats-2.14 --region us-east-1",
+           "--profile etcd-3.6 --region frankfurt --load 500/s --rto 1h --rpo 5min",
+           "--region us-east-1 --load 50/s --tasks 1 --rto 30min --rpo 0s")
+THREE_SITES = """apiVersion: nines/v1
+kind: Scenario
+metadata: {name: sites}
+catalogs: {faults: on-prem}
+topology:
+  regions: [{name: dc1, zones: [a]}, {name: dc2, zones: [a]}, {name: dc3, zones: [a]}]
+  distances: [{between: [dc1, dc2], rtt: {p50: 2ms}}, {between: [dc1, dc3], rtt: {p50: 11ms}}, {between: [dc2, dc3], rtt: {p50: 11ms}}]
+  nodePools: {pool: {zones: '*/*', nodes: 3}}
+cluster: {profile: etcd-3.5, brokers: 3, replication: 3, load: {appends: 500/s}}
+"""
+
+
+def plain(text):
+    """Outputs differ in their spaces, and in the noun of a throughput and the verb of a loss."""
+    text = re.sub(r"\s+", " ", text.replace("\\", ""))
+    return re.sub(r"(?<=\d) [a-z]+/s", "/s", text).replace(" fail for", " for").replace("none fail", "none")
+
+
+def page_data(path):
+    return json.loads(re.search(r'<script type="application/json" id="data">(.*?)</script>', path.read_text(), re.S)[1])
+
+
+def cells_of(parts):
+    """The lines and the table of losses of an answer, as pairs of a label and its words."""
+    return [(line["figure"], line["words"]) for line in parts["lines"]] + [(row[0], " ".join(row[1:])) for row in parts["losses"]["rows"]]
+
+
+def markdown_rows(text):
+    return [[cell.strip() for cell in line.split("|")[1:-1]] for line in text.splitlines() if line.startswith("| ")]
+
+
+def terminal_cells(text):
+    return [tuple((re.split(r"\s{2,}", line.strip(), maxsplit=1) + [""])[:2]) for line in text.splitlines()]
+
+
+class Commands(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+        (self.folder / "sites.yaml").write_text(THREE_SITES)
+
+    def nines(self, call, *more, codes=(0,)):
+        done = subprocess.run([os.environ["NINES"], *call.split(), *more], cwd=self.folder, capture_output=True, text=True, check=False,
+                              env={**os.environ, "COLUMNS": "1000"})
+        self.assertIn(done.returncode, codes, call + done.stdout + done.stderr)
+        return done.stdout
+
+
+class EveryOutput(Commands):
+    def assert_has(self, rows, cells, output):
+        """Each row's figure stands next to its title. `cells` are pairs of a label and its words."""
+        for row in rows:
+            title, text = row["title"].lower(), plain(row["text"])
+            is_loss = row["metric"].startswith("loss.")
+            noun, _, verb = title.rpartition(" ")
+            names = rf"\b{noun}\b" + ("(?! destroyed)" if verb == "fails" else f"( {verb}|.*for good)") if is_loss else re.escape(title)
+            found = [plain(words) for label, words in cells if re.search(names, label.lower() if is_loss else f"{label} {words}".lower())]
+            parts = [part.removesuffix(" of data lost").removesuffix(" data lost") for part in text.split("; ")]
+            self.assertTrue(any(all(part in words for part in parts) for words in found), f"{output} lacks {title}: {text}\n{cells}")
+
+    def test_each_row_has_the_same_value(self):
+        for number, needs in enumerate(first(1, ADVICES)):
+            with self.subTest(needs):
+                self.check_design(needs, f"design-{number}.yaml")
+
+    def check_design(self, needs, file):
+        advice = self.nines(f"advise {needs} --write {file} --full -o paper.html")
+        card = json.loads(self.nines(f"run {file} --method exact --format json"))["scorecard"]["rows"]
+        rows = [row for row in card if row["text"] != "not in the model"]
+        self.assertGreaterEqual(len(rows), 16)
+        brief = [row for row in rows if row["row"] != "without_zone"]  # The line on throughput has it, or a worse figure.
+
+        self.assert_has(brief, terminal_cells(self.nines(f"run {file} --method exact")), "the terminal")
+        self.assert_has(rows, [(row[0], " ".join(row[1:])) for row in markdown_rows(self.nines(f"run {file} --method exact --format markdown"))], "Markdown")
+        self.assert_has(rows, terminal_cells(advice), "advise")
+        paper = page_data(self.folder / "paper.html")["paper"]
+        self.assert_has(rows, [(row["label"], "{text} {note}".format(**row["cells"][0])) for row in paper["figures"] + paper["losses"]], "the paper")
+        compared = json.loads(self.nines(f"compare {file} sites.yaml --method exact --format json"))["answer_parts"]["table"]["rows"]
+        self.assert_has(rows, [(re.sub("Broker", card[10]["title"].split()[0], row[0]), row[1]) for row in compared], "compare")
+
+        # An axis with the design's own value.
+        head, values = markdown_rows(self.nines(f"sweep {file} --method exact --vary simulation.seed=1 --format markdown -o s.html -o s.h5"))[-2:]
+        self.assert_has(rows, list(zip(head, values)), "a sweep")
+        columns = page_data(self.folder / "s.html")["designs"]["scorecard"]
+        self.assert_has(rows, [(column["title"], column["texts"][0]) for column in columns], "the page of a sweep")
+
+        with Server(folder=self.folder) as server:
+            shown = server.ask("design", text=(self.folder / file).read_text())
+        tiles = [(tile["label"], tile["figure"]) for tile in shown["tiles"]]
+        self.assert_has(brief, tiles + cells_of({**shown["brief"], "lines": shown["brief"]["lines"][:1]}), "the workbench")
+        self.check_python(file, card)
+
+    def check_python(self, file, card):
+        try:
+            import nines
+        except ImportError as missing:
+            self.skipTest(str(missing))
+        expected = {row["row"]: plain(row["text"]) for row in card}
+        self.assertEqual(nines.run(self.folder / file, method="exact").scorecard().map(plain).to_dict(), expected)
+        self.assertEqual(nines.open(self.folder / "s.h5").scorecard().iloc[0].map(plain).to_dict(), expected)
+
+
+class Choices(Commands):
+    def test_an_slo_is_about_requests_and_explain_gives_their_causes(self):
+        self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.99%"), r"SLO +✗ not met: requests fail \S+ times as often")
+        self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.5%"), "SLO +✓ met")
+        self.assertRegex(self.nines("explain sites.yaml"), r"Requests fail +from network cuts between regions 9\d %")
+
+    def test_the_best_design_says_what_it_gives_up_and_one_that_fails_is_not_offered(self):
+        said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3")
+        self.assertRegex(said, r"Best design .*but it is less safe than replicas 3, zones 3: if a zone is destroyed.*if a zone fails, all requests fail")
+        self.assertRegex(said, r"(?m)^ +1 +1 +✗ not met")
+        self.assertRegex(said, r"(?m)^ +3 +3 +shortlist +✓ met")
+
+    def test_a_sweep_names_an_assumed_rate_that_decides_and_the_regions(self):
+        said = self.nines("sweep etcd-three-zones --vary regions=2,3")
+        self.assertRegex(said, "Uncertain +The ranking is open.*backbone.*assumed")
+        self.assertIn("The 3 regions are us-east-1, us-east-2 and ca-central-1", said)
+
+    def test_the_default_timeout_stays_unless_the_gain_matters(self):
+        call = "sweep sites.yaml --vary election-timeout=250ms,1s"
+        self.assertRegex(self.nines(call), "Best design +election-timeout 1s: the default")
+        self.assertRegex(self.nines(call, "--set", "faults.broker-crash.rate=2000/year"), "Best design +election-timeout 250ms")
+
+    def test_impacts_work_in_expectations_and_in_the_gate(self):
+        call, line = "run camunda-three-zones --method exact", "expect=[impact.zone-outage.seconds <= 2min, impact.zone-outage.share <= 50%]"
+        self.nines(call, "--set", line)
+        self.assertIn("impact.zone-outage.seconds is 4.", self.nines(call + " --zones 1", "--set", line, codes=(4,)))
+        gate = "compare camunda-three-zones camunda-eks --method exact --gate --fail-on"
+        self.assertIn("impact.zone-outage.seconds", self.nines(gate, "impact.zone-outage.seconds > 10%", codes=(5,)))
+
+    def test_an_incident_names_the_cause_and_what_is_not_modelled(self):
+        call = "incident camunda-three-zones --load 10/s --length 4min"
+        played = json.loads(self.nines(call + " --fault zone-outage --for 2min --format json -o film.html"))
+        self.assertEqual([one["cause"] for one in played["failures"]["rows"]], ["keep-alive"])
+        self.assertIn("Clients stay with a silent server until their keep-alive ends.", (self.folder / "film.html").read_text())
+        for fault, words in {"stop, on: gateway": "job workers", "cut, on: [broker-0, broker-2]": "messages and deployments",
+                             "stop, on: secondaryStorage/0": "every index"}.items():
+            said = self.nines("incident camunda-separate-programs --load 5/s", "--set",
+                              f"incidents={{it: {{length: 2min, script: [{{at: 20s, fault: {fault}, for: 40s}}]}}}}")
+            self.assertRegex(said, "Not modelled +" + words)
+
+
+if __name__ == "__main__":
+    unittest.main()
