@@ -51,8 +51,8 @@ function design_sidebar() {
 }
 
 function with_small_unit(figure) {
-  const [, amount, unit] = figure.match(/^([\d.,]+) (.{1,20})$/) ?? [];
-  return amount ? [amount + ' ', el('span', null, unit)] : tight(figure);
+  const [, before, amount, unit] = figure.match(/^([a-z ]{1,12} )?([\d.,]+) (.{1,20})$/) ?? [];
+  return amount ? [before && el('span', null, before), amount + ' ', el('span', null, unit)] : tight(figure);
 }
 
 // The verdict on the shown design, and its other alarms. Each view that shows its figures has them.
@@ -71,7 +71,7 @@ function design_verdict() {
 function design_summary() {
   const [verdict, other_alarms] = design_verdict(),
     [title, tiles, against, notes] = [el('h1'), el('dl', {class: 'tiles', 'aria-live': 'polite'}), el('span'), el('div', {class: 'remarks'})],
-    [safety, losses] = [el('div', {class: 'safety', 'aria-live': 'polite'}), el('div', {class: 'losses'})],
+    safety = el('div', {class: 'safety', 'aria-live': 'polite'}),
     pin = action('Pin this design', () => kept.shown && change_tried({pinned: kept.shown.id}));
   when('shown', () => {
     const {shown} = kept,
@@ -79,7 +79,6 @@ function design_summary() {
         el('div', null, el('dt', null, label), el('dd', {class: 'value'}, with_small_unit(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
     title.textContent = shown.title;
     refill(tiles, shown.tiles.map(tile));
-    refill(losses, answer_table(shown.brief.losses, losses_label));
     refill(
       notes,
       shown.notes.length > 0 &&
@@ -98,7 +97,7 @@ function design_summary() {
       node.textContent = is_pinned ? '' : tight(words);
     });
   });
-  return el('div', {class: 'summary'}, title, verdict, safety, tiles, el('p', {class: 'pinning'}, against, pin), losses, other_alarms, notes);
+  return el('div', {class: 'summary'}, title, verdict, safety, tiles, el('p', {class: 'pinning'}, against, pin), other_alarms, notes);
 }
 
 // The report's map. It shows one cluster, and too many brokers do not fit on it.
@@ -120,13 +119,15 @@ function design_picture() {
 }
 
 function design_view() {
-  const picture = el('div', {class: 'picture'}),
+  const losses = el('div'),
+    picture = el('div', {class: 'picture'}),
     whole_answer = el('div', {class: 'whole-answer'}),
-    results = el('div', {class: 'results'}, picture, tried_part(), whole_answer),
+    results = el('div', {class: 'results'}, losses, picture, tried_part(), whole_answer),
     summary = design_summary();
   summary.hidden = results.hidden = true;
   when('shown', () => {
     summary.hidden = results.hidden = false;
+    refill(losses, losses_table(kept.shown.brief.losses));
     refill(picture, design_picture());
     refill(whole_answer, el('h2', null, 'The answer in words'), found.question && verbatim('p', {class: 'hint'}, `${found.name}: ${found.question}`), lines(kept.shown.brief.lines));
   });

@@ -6,7 +6,6 @@ const open_tried = row => open_design({text: tried_of(row).text}, 'tried');
 
 function tried_table(scene) {
   const metrics = [...scene.view.panels, ...all_metrics.filter(one => one.name === 'cost.month')],
-    losses = all_scores.filter(one => one.loss && one.texts.length > 1).map(score_column),
     verdict = score_column(all_scores.find(one => one.metric === '')),
     heading = ({title, unit}) => el('th', {scope: 'col', class: 'right'}, title, el('small', null, unit));
   function line(row) {
@@ -20,20 +19,27 @@ function tried_table(scene) {
       el('td', null, scene.group_of.get(row)?.letter ?? ''),
       el('td', {class: 'name'}, verbatim('button', {type: 'button', class: 'link', 'data-key': `open ${id}`, onclick: () => open_tried(row)}, name)),
       metrics.map(one => el('td', {class: 'right'}, one.cell(row))),
-      losses.map(one => el('td', null, one.show(row))),
       el('td', {class: verdict.bad(row) ? 'short bad' : 'short'}, verdict.show(row)),
       el('td', null, action(pin_word, () => change_tried({pinned: id}), pin)),
     );
   }
   const plain = title => el('th', {scope: 'col'}, title),
-    head = el('tr', null, el('td'), plain('Design'), metrics.map(heading), losses.map(one => plain(one.title)), plain('Verdict'), el('td'));
+    head = el('tr', null, el('td'), plain('Design'), metrics.map(heading), plain('Verdict'), el('td'));
   return el('table', null, el('thead', null, head), el('tbody', null, designs.rows.map(line)));
+}
+
+// The failures in which the designs differ.
+function tried_losses(scene) {
+  const losses = all_scores.filter(one => one.loss && one.texts.length > 1).map(score_column),
+    names = [{title: 'Label', show: row => scene.group_of.get(row)?.letter ?? ''}, {title: 'Design', show: row => name_of(row)}];
+  return losses.length > 0 && [...losses_heading('h3'), table([...names, ...losses], designs.rows, {label: 'What each failure does to the designs', chosen: row => row === chosen_row})];
 }
 
 function tried_part() {
   const card = el('div', {class: 'card', hidden: true}),
     chart = el('div', {class: 'figure', role: 'group', 'aria-label': 'Chart of the designs. Arrow keys go from design to design, and Enter opens one.'}),
-    rows = el('div', {class: 'scroll', tabindex: 0, role: 'region', 'aria-label': 'Table of the designs'}),
+    rows = el('div', {class: 'scroll scores', tabindex: 0, role: 'region', 'aria-label': 'Table of the designs'}),
+    losses = el('div', {class: 'design-losses'}),
     hint = el('p', {class: 'hint'}, 'Each change adds a point. Choose one to go back to that design.');
   let scene = null;
   function draw(width = chart.clientWidth) {
@@ -52,6 +58,7 @@ function tried_part() {
     if (cost_variable && all_metrics.filter(one => one.name === 'cost.month').length === 1) view.across = cost_variable;
     scene = scene_of({...view, whole_range: true});
     refill(rows, tried_table(scene));
+    refill(losses, tried_losses(scene));
     draw();
     (was_in_chart ? chart.querySelector('[tabindex="0"]') : key && rows.querySelector(`[data-key="${key}"]`))?.focus();
   }
@@ -70,5 +77,6 @@ function tried_part() {
     ),
     el('div', {class: 'holder'}, chart, card),
     rows,
+    losses,
   );
 }

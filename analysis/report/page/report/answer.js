@@ -64,21 +64,21 @@ function shown_lines(list) {
   return list.length > 0 && el('ul', {class: 'lines'}, list.map(line));
 }
 
-const losses_label = 'What each failure does';
-
 // A table inside an answer: its losses, or one row or one column for each design.
-function answer_table({headings, rows, notes}, label = 'Table of the answer') {
+function answer_table({headings, rows, notes}, label = 'Table of the answer', kind = '') {
   const columns = headings.map((heading, i) => ({...heading, right: heading.align === 'right', show: row => tight(row[i])}));
   return (
     rows.length > 0 &&
     el(
       'div',
-      {class: 'answer-table'},
+      {class: `answer-table ${kind}`},
       table(columns, rows, {label}),
       notes.map(note => el('p', null, el('small', null, note))),
     )
   );
 }
+
+const losses_table = losses => answer_table(losses, 'What each failure does', 'losses');
 
 // Minutes of downtime a year, beside those that the service level allows.
 function budget() {
@@ -127,7 +127,7 @@ function availability_title() {
 function answer_body() {
   const {answer} = found,
     drawing = Object.keys(found.availability).length === 1 && budget();
-  return [alarms(answer.alarms), drawing, lines(answer.lines.filter(line => !drawing || line.topic !== 'downtime')), answer_table(answer.losses, losses_label), answer_table(answer.table)];
+  return [alarms(answer.alarms), drawing, lines(answer.lines.filter(line => !drawing || line.topic !== 'downtime')), losses_table(answer.losses), answer_table(answer.table)];
 }
 
 function scenario_header() {

@@ -55,12 +55,21 @@ function in_table_order({rows, view, group_of, series}) {
   return [...rows].sort((a, b) => rank(a) - rank(b) || place(a) - place(b));
 }
 
-function designs_table(scene) {
+function in_even_parts(list, most) {
+  const count = Math.ceil(list.length / most),
+    size = Math.ceil(list.length / count);
+  return Array.from({length: count}, (_, i) => list.slice(i * size, (i + 1) * size));
+}
+
+// The scorecard is too wide for one table. As in the terminal, a figure that all designs share is in a note.
+function designs_tables(scene) {
   const {view, rows} = scene,
     has = test => rows.some(test),
     fixed = view.panels.length > 0 ? held_conditions(view) : [],
     // An advice has the whole scorecard only of its choice, whose paper shows it.
     scores = all_scores.filter(one => designs.kind !== 'advice' || one.unrecorded < designs.rows.length - 1),
+    shared = scores.filter(one => one.texts.length === 1 && designs.rows.length > 1),
+    differing = scores.filter(one => !shared.includes(one)),
     metrics = [...new Set([downtime_variable, view.across, ...view.panels])].filter(one => one && !one.is_axis && !scores.some(score => score.metric === one.name));
   const range = (title, from, to) => {
     const limits = row => [from, to].map(part => downtime_variable.figure(row)[part]),
@@ -68,11 +77,13 @@ function designs_table(scene) {
     return has(row => text(row) !== '–') && {title, unit: downtime_variable.unit, right: true, show: text, value: row => limits(row)[1]};
   };
   const column = one => ({title: one.title, unit: one.unit, right: !one.is_axis || one.has_numbers, show: one.cell, value: one.of});
-  const columns = [
+  const names = [
     scene.named.length > 0 && {title: 'Label', show: row => scene.group_of.get(row)?.letter ?? '', value: row => scene.group_of.get(row)?.letter},
     ...own_axes.filter(axis => (axis.labels.length > 1 || own_axes.length === 1) && !fixed.includes(axis)).map(column),
+  ];
+  const figures = [
     {title: 'Shortlist', show: row => (row.shortlist ? 'Yes' : 'No'), value: row => !row.shortlist},
-    ...scores.map(score_column),
+    ...differing.filter(one => !is_about_losses(one)).map(score_column),
     ...metrics.flatMap(one =>
       one === downtime_variable
         ? [column(one), range('Range', 'rare', 'frequent'), has(row => row.replications > 0) && range('Simulation noise', 'low', 'high')]
@@ -80,7 +91,15 @@ function designs_table(scene) {
     ),
     has(row => row.alarms.length > 0) && {title: 'Alarms', show: row => row.alarms.join(' '), value: row => row.alarms.length},
   ];
-  return table(columns.filter(Boolean), in_table_order(scene), {label: 'Table of the designs', sortable: true, chosen: is_ringed, first: 12});
+  const losses = in_even_parts(differing.filter(is_about_losses).map(score_column), 6),
+    table_of = (columns, label) => table([...names, ...columns].filter(Boolean), in_table_order(scene), {label, sortable: true, chosen: is_ringed, first: 12});
+  return [
+    el('div', {class: 'scores'}, table_of(figures, 'Table of the designs')),
+    losses.length > 0 &&
+      el('div', {class: 'design-losses'}, losses_heading('h2'), losses.map((part, i) => table_of(part, `What each failure does to the designs, part ${i + 1}`))),
+    shared.length > 0 &&
+      el('p', {class: 'notes shared'}, el('b', null, 'The same in all designs. '), tight(shared.map(one => `${one.title}: ${one.texts[0]}.`).join(' '))),
+  ];
 }
 
 // Says what the shortlist is, and why the page holds fewer designs than the result.
@@ -116,7 +135,7 @@ function designs_section() {
   if (view.panels.length === 0)
     return (
       designs.rows.length > 0 &&
-      wide_section('designs', 'Designs', designs_table({view, rows: designs.rows, named: [], series: [], group_of: new Map()}))
+      wide_section('designs', 'Designs', designs_tables({view, rows: designs.rows, named: [], series: [], group_of: new Map()}))
     );
   let scene = scene_of(view);
   const card = el('div', {class: 'card', hidden: true}),
@@ -137,7 +156,7 @@ function designs_section() {
     for (const filter of filters) filter.hidden = filter.axis === view.across;
     zoom.hidden = !scene.can_zoom;
     count.textContent = `${whole(scene.rows.length)} of ${counted(designs.rows.length, conditions.length > 0 ? 'row' : 'design', conditions.length > 0 ? 'rows' : 'designs')}`;
-    rows.replaceChildren(designs_table(scene));
+    rows.replaceChildren(...designs_tables(scene).filter(Boolean));
     draw();
   }
   update(() => {});

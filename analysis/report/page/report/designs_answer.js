@@ -100,7 +100,7 @@ function designs_answer_section() {
       answer.sentences.length > 0 && el('p', null, tight(answer.sentences.join(' '))),
       alarms(answer.alarms),
       lines(answer.lines),
-      answer_table(answer.losses, losses_label),
+      losses_table(answer.losses),
       answer_table(answer.table),
     )
   );

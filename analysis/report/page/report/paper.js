@@ -17,17 +17,38 @@ function paper_facts(lines) {
   );
 }
 
+// Short requirements share a line.
+function paper_requirements() {
+  const pairs = paper.requirements.map(line => el('div', null, ...paper_facts([line]).children));
+  return el('dl', {class: 'facts inline'}, pairs);
+}
+
 function paper_alarms() {
   const shown = paper.alarms.slice(0, 4).map(alarm => paper_words(alarm, 240)),
     more = paper.alarms.length - shown.length;
   return alarms(more > 0 ? [...shown, `The details have ${counted(more, 'more alarm', 'more alarms')}.`] : shown);
 }
 
+const cell_text = ({text, is_bad}) => el('span', {class: is_bad && 'bad'}, unbroken(paper_words(text, 120) || '–'));
+const cell_note = ({note, is_note_bad}) => note && el('small', {class: is_note_bad && 'bad'}, paper_words(note, 260));
+
+const figure_row = ({label, cells}) => el('tr', null, el('th', {scope: 'row'}, label), cells.map(cell => el('td', null, cell_text(cell), cell_note(cell))));
+
+// The heading of the losses says this note once, so that the cells in which data are lost stand out.
+const usual_loss_note = 'no data lost';
+
+// The cause, which ends the text in brackets, is set in smaller type.
+function loss_row({label, cells}) {
+  function loss_cell(cell) {
+    const [, text = cell.text, cause] = cell.text.match(/^(.*) (\([^()]{1,40}\))$/) ?? [];
+    return el('td', null, cell_text({...cell, text}), cause && [' ', el('small', {class: 'cause'}, cause)], cell.note !== usual_loss_note && cell_note(cell));
+  }
+  return el('tr', null, el('th', {scope: 'row'}, label), cells.map(loss_cell));
+}
+
 function options_table() {
-  const cell = ({text, note, is_bad, is_note_bad}) =>
-      el('td', null, el('span', {class: is_bad && 'bad'}, unbroken(paper_words(text, 120) || '–')), note && el('small', {class: is_note_bad && 'bad'}, paper_words(note, 260))),
-    row = ({label, cells}) => el('tr', null, el('th', {scope: 'row'}, label), cells.map(cell));
-  const heading = el('th', {scope: 'rowgroup', colspan: paper.options.length + 1}, el('span', null, paper.losses_title));
+  const usual = paper.losses.some(row => row.cells.some(cell => cell.note === usual_loss_note)) && el('small', null, ' No data are lost unless a cell says so.'),
+    heading = el('th', {scope: 'rowgroup', colspan: paper.options.length + 1}, el('span', null, paper.losses_title), usual);
   const titles = paper.options.map(title => el('th', {scope: 'col'}, paper_name(title)));
   return el(
     'div',
@@ -36,8 +57,8 @@ function options_table() {
       'table',
       {class: 'options', style: `--options:${paper.options.length}`},
       el('thead', null, el('tr', null, el('td'), titles)),
-      el('tbody', null, paper.figures.map(row)),
-      paper.losses.length > 0 && el('tbody', null, el('tr', {class: 'group'}, heading), paper.losses.map(row)),
+      el('tbody', null, paper.figures.map(figure_row)),
+      paper.losses.length > 0 && el('tbody', {class: 'impacts'}, el('tr', {class: 'group'}, heading), paper.losses.map(loss_row)),
     ),
   );
 }
@@ -122,9 +143,9 @@ function paper_section(program) {
     el('p', {class: 'kind'}, el('b', null, 'Decision paper'), paper.author && el('span', null, shortened(paper.author, 100))),
     el('p', {class: 'title'}, paper.title && el('b', null, shortened(paper.title, 160)), el('span', null, paper_words(paper.subject, 200))),
     el('h1', null, shortened(paper.headline, 120)),
-    el('p', {class: 'lead'}, paper_words(paper.sentences.join(' '), 600)),
+    el('p', {class: 'lead'}, paper_words(paper.sentences.join(' '), 800)),
     paper_alarms(),
-    paper.requirements.length > 0 && [el('h2', null, 'Requirements'), paper_facts(paper.requirements)],
+    paper.requirements.length > 0 && [el('h2', null, 'Requirements'), paper_requirements()],
     el('h2', null, paper.options.length > 1 ? 'Options' : 'The design'),
     options_table(),
     paper.ways_out?.length > 0 && [el('h2', null, 'Ways out'), paper_facts(paper.ways_out.slice(0, 4))],
@@ -153,7 +174,7 @@ function paper_section(program) {
 
 // Finds the largest type with which each sheet fits on A4. The class `measured` gives the sheets their printed width, see paper.css.
 function fit_to_a4(node) {
-  const most_px = (255 * 96) / 25.4; // Of 265 mm between the margins. Printers break lines a little differently.
+  const most_px = (264 * 96) / 25.4; // Of 273 mm between the margins. Printers break lines a little differently.
   node.classList.add('measured');
   for (const sheet of node.querySelectorAll('.sheet'))
     for (let points = 9.5; points >= 4; points -= 0.25) {

@@ -104,6 +104,10 @@ const score_column = ({title, metric, loss, texts, at}) => ({
   bad: row => metric === '' && texts[at[row.index]].startsWith('✗'),
 });
 
+const is_about_losses = score => score.loss || ['layout.tolerated_failures', 'throughput.zone_lost', 'data_loss.per_year'].includes(score.metric);
+
+const losses_heading = tag => [el(tag, null, 'What each failure does'), el('p', {class: 'hint'}, 'Each failure has the share of the requests that fail, and for how long.')];
+
 const metric_called = name => all_metrics.find(one => one.name === name);
 
 // A report has one set of designs. The page of `nines serve` gets a new one after each change.
