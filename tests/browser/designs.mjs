@@ -44,12 +44,34 @@ function changed(name, copy, change) {
   return copy;
 }
 
+// The page has the terminal's columns. The cheapest design has one zone, and the recommendation says what that gives up.
+async function check_scorecard(page, printed) {
+  await shows(page, 'header p', /^Design: .*zones us-east-1\/a\..* less safe than .*if a zone fails, all requests fail for [\d.]+ h instead of/);
+  const cells = await page.$$eval('#designs table', tables =>
+    tables.flatMap(table => [...table.querySelectorAll('th button')].map((title, i) => [title.textContent, table.querySelector('tr.chosen').cells[i].textContent])),
+  );
+  const best = new Map(cells.map(([title, text]) => [title, text.replaceAll('\u00a0', ' ')])),
+    [shared] = await texts(page, '#designs .shared'),
+    words = printed.replace(/\s+/g, ' ');
+  check(/^all for [\d.]+ h$/.test(best.get('Zone fails')), `the table says of a lost zone: ${best.get('Zone fails')}`);
+  for (const title of await page.evaluate(() => all_scores.map(score => score.title))) {
+    const text = best.get(title) ?? shared.match(new RegExp(` ${title}: (.*?)\\.( |$)`))?.[1];
+    check(words.includes(text), `the terminal does not print the page's "${title}": ${text}`);
+  }
+  const headings = printed.split('\n').filter(line => /^ +brokers +replicas +zones /.test(line)),
+    titles = headings.flatMap(line => line.trim().split(/  +/).slice(3)).filter(title => title !== 'Choice');
+  // Of a heading in two lines, this is the second one.
+  is(page, titles.filter(title => ![...best.keys()].some(own => own.endsWith(title))), [], "the terminal's columns that the page lacks");
+  check(titles.length >= 10, `the terminal has the columns ${titles}`);
+}
+
 async function sweep() {
   const page = await opened('sizes', {theme: 'dark'});
   await check_first_screen(page);
   is(page, await texts(page, '.panel-title'), ['Downtime', 'Quorum losses', 'Throughput'], 'the panels');
   await shows(page, '.figure text', /^Cost, USD a month$/, /^99\.95 % allows 263 min$/, /^100\/s needed$/, /Recommended/);
   is(page, await points(page), 25, 'the points');
+  await check_scorecard(page, readFileSync(`${folder}/sizes.txt`, 'utf8'));
 
   await page.locator('.point[tabindex="0"]').focus();
   const first = await page.textContent('.card');
@@ -57,28 +79,28 @@ async function sweep() {
   check(/Downtime/.test(first) && (await page.textContent('.card')) !== first, 'an arrow key does not go to the next design');
   await page.keyboard.press('Escape');
 
-  await page.locator('#designs th button', {hasText: 'Cost'}).click();
-  await page.locator('#designs th button', {hasText: 'Cost'}).click();
-  await page.getByRole('button', {name: 'Show all 25 rows'}).click();
-  const column = (await texts(page, '#designs th button')).indexOf('Cost') + 1,
-    costs = (await texts(page, `#designs td:nth-child(${column})`)).map(text => +text.replace(',', ''));
+  await page.locator('.scores th button', {hasText: 'Cost'}).click();
+  await page.locator('.scores th button', {hasText: 'Cost'}).click();
+  await page.locator('.scores').getByRole('button', {name: 'Show all 25 rows'}).click();
+  const column = (await texts(page, '.scores th button')).indexOf('Cost') + 1,
+    costs = (await texts(page, `.scores td:nth-child(${column})`)).map(text => +text.replace(/,| USD$/g, ''));
   check(costs.length === 25 && costs.every((cost, i) => i === 0 || cost <= costs[i - 1]), `the table is not sorted by cost: ${costs}`);
 
-  const frontier = await page.evaluate(() => JSON.parse(document.getElementById('data').textContent).designs.counts.frontier);
-  await page.getByLabel('Only the frontier').check();
-  is(page, [await points(page), (await texts(page, '.figure .name')).length], [frontier, frontier], 'the frontier and its names');
-  await page.getByLabel('Only the frontier').uncheck();
+  const shortlist = await page.evaluate(() => designs.counts.shortlist);
+  await page.getByLabel('Only the shortlist').check();
+  is(page, [await points(page), (await texts(page, '.figure .name')).length], [shortlist, shortlist], 'the shortlist and its names');
+  await page.getByLabel('Only the shortlist').uncheck();
   await choose(page, 'Expectations', 'Not met');
   is(page, await points(page), 9, 'the designs that miss an expectation');
   await choose(page, 'Brokers', '1');
   await shows(page, '.figure text', /^No design to show$/);
   await choose(page, 'Expectations', 'All');
   await choose(page, 'Brokers', '3');
-  is(page, [await points(page), await page.locator('#designs tbody tr').count()], [6, 6], 'the designs with 3 brokers');
+  is(page, [await points(page), await page.locator('.scores tbody tr').count()], [6, 6], 'the designs with 3 brokers');
 
   const [head, ...rows] = (await saved(page, 'Save CSV')).trimEnd().split('\n');
   check(
-    head.startsWith('brokers,cluster.replication,') && head.includes(',downtime.minutes_per_year,downtime.minutes_per_year.low,'),
+    head.startsWith('brokers,cluster.replication,') && head.includes(',downtime.minutes_per_year,downtime.minutes_per_year.low,') && /,frontier,.*,shortlist,/.test(head),
     `the columns of the CSV: ${head}`,
   );
   check(rows.length === 6 && rows.every(row => row.startsWith('3,')), `the CSV does not follow the filter: ${rows}`);
@@ -156,7 +178,7 @@ async function advice() {
     crowded = changed('advice', 'alarms', designs => {
       Object.assign(designs, {question: long});
       designs.answer.alarms = [1, 2, 3, 4, 5].map(number => `Alarm ${number}. ${long}`);
-      Object.assign(designs.rows[0], {figures: designs.rows[0].figures.map(() => null), frontier: false, alarms: ['It is unstable.']});
+      Object.assign(designs.rows[0], {figures: designs.rows[0].figures.map(() => null), frontier: false, shortlist: false, alarms: ['It is unstable.']});
     });
   const alarmed = await opened(crowded);
   await check_first_screen(alarmed);

@@ -36,9 +36,9 @@ async function advice() {
   await shows(page, '#paper .lead', /^Take 3 brokers in 3 zones of us-east-1.*The whole installation has \d+ machines and costs [\d,]+ USD a month, or [\d,]+ USD a year\./);
   await shows(page, '#paper dd', /^100 instances\/s; 125\/s at peaks; one task in each process is assumed$/, /^1,200 USD a month$/, /people on call/);
   await shows(page, '#paper .title', /^Camunda 8\.9 for 100 instances\/s in us-east-1$/);
-  await row_says(page, 'Verdict', /^Recommended/);
+  await row_says(page, 'Verdict', /^✓ metRecommended/);
   await row_says(page, 'Cost a month, only the brokers', /^\d+ USD[\d,]+ USD a year$/);
-  await row_says(page, 'A region is destroyed', /^[\d.]+ (min|h), restoreup to 24 h of data lost$/);
+  await row_says(page, 'Region destroyed', /^all fail for [\d.]+ (min|h) \(restore\)up to 24 h of data lost$/);
   is(page, await page.locator('.options td:nth-child(2) .bad').count(), 0, 'red figures of a design that misses nothing');
   await shows(page, '#paper .area > b', /^Region us-east-2$/);
   await shows(page, '#paper .area li', /^Backups$/, /^Broker$/, /Elasticsearch$/, /Connectors$/);
@@ -53,9 +53,10 @@ async function both() {
   is(page, await printed_pages(page, 'script'), 2 + (await printed_pages(page, '#paper')), 'the pages of the paper and the details');
   await shows(page, '#paper h1', /^Recommended: three-zones$/);
   is(page, await texts(page, '.options thead th'), ['three-zones', 'one-zone'], 'the columns');
-  await row_says(page, 'Verdict', /^Recommended/, /^Ruled outIt misses an availability of at least 99\.985 % by .* a year\.$/);
-  await row_says(page, 'A zone is destroyed', /s, automaticno data lost$/, /all data lost$/);
-  await row_says(page, 'A region is destroyed', /restoreup to 6 h of data lost$/, /all data lost$/);
+  await row_says(page, 'Verdict', /^✓ metRecommended/, /^✗ not metIt misses an availability of at least 99\.985 % by .* a year\.$/);
+  await row_says(page, 'Zone destroyed', /^\d+ % fail for \d+ s \(keep-alive\)$/, /all data lost$/);
+  await shows(page, '.options .group', /No data are lost unless a cell says so\.$/);
+  await row_says(page, 'Region destroyed', /\(restore\)up to 6 h of data lost$/, /all data lost$/);
   is(page, await page.locator('.choose option:checked').textContent(), 'three-zones', 'the design in the details');
 }
 
@@ -76,7 +77,7 @@ async function long_texts() {
     for (const list of [paper.options, ...[...paper.figures, ...paper.losses].map(one => one.cells)]) list.push(...list);
   });
   const page = await open(browser, `${folder}/long.html`, {width: 390});
-  await check_two_pages(page, 5);
+  await check_two_pages(page, 4.5); // The type stops shrinking at 4 points.
   await check_layout(page);
   is(page, await page.locator('#paper img, #paper b:text-is("bold")').count(), 0, 'elements from texts');
   for (const part of ['h1', 'thead th', '.parts li', '.bill td', 'dd']) await shows(page, `#paper ${part}`, /<img src=x><\/script>/);
@@ -88,7 +89,7 @@ async function sites() {
   await check_two_pages(page, 8);
   await shows(page, '#paper h1', /^Recommended: two sites and a small third$/);
   is(page, (await texts(page, '.options thead th')).length, 4, 'the columns');
-  await row_says(page, 'A site is destroyed', /s, automaticno data lost$/, /manual failover/, /of data lost$/);
+  await row_says(page, 'Site destroyed', /% fail for \d+ s \([^)]+\)$/, /\(failover\)/, /of data lost$/);
   await shows(page, '#paper .area > :is(b, span)', /^Site leipzig$/, /^Hall 1$/);
   check(!(await texts(page, '#paper th, #paper .area')).some(text => /\b(zone|region)/i.test(text)), 'own sites are called regions or zones');
 }

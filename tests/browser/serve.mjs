@@ -2,7 +2,7 @@
 import {spawnSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_keyboard, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
-import {open_served, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
+import {loss_rows, open_served, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
 
 const folder = process.argv[2],
   url = await start_server(),
@@ -51,9 +51,11 @@ async function check_saved_scenario(page, user) {
   const printed = spawnSync(process.env.NINES, ['run', 'design.yaml', '--method', 'exact'], {cwd: folder, encoding: 'utf8'}).stdout.replace(/\s+/g, ' '),
     [labels, figures] = [await texts(page, '.tiles dt'), await tiles(page)],
     lines = await page.locator('.whole-answer li').evaluateAll(all => all.map(line => [...line.children].map(part => part.textContent).join(' ')));
-  check(figures.length === 4 && lines.length >= 6, `the page shows ${figures.length} figures and ${lines.length} lines`);
-  for (const shown of [...labels.map((label, i) => `${label} ${figures[i]}`), ...lines])
-    check(printed.includes(shown.replaceAll('\u00a0', ' ')), `nines run does not print "${shown}": ${printed}`);
+  const losses = await loss_rows(page);
+  check(figures.length === 8 && lines.length >= 6 && losses.length >= 5, `the page shows ${figures.length} figures, ${lines.length} lines and ${losses.length} losses`);
+  // A label that continues a line of the terminal is in lower case.
+  for (const shown of [...labels.map((label, i) => `${label} ${figures[i]}`), ...lines, ...losses])
+    check(printed.toLowerCase().includes(shown.replaceAll('\u00a0', ' ').toLowerCase()), `nines run does not print "${shown}": ${printed}`);
 }
 
 async function meeting(page, user) {
@@ -64,11 +66,11 @@ async function meeting(page, user) {
   await settled(page);
   await shows(page, '#design h1', /5 brokers in 3 zones/);
   is(page, await page.locator('.picture .node').count(), 5, 'nodes in the picture');
-  const [was, now] = [before, await tiles(page)].map(all => +all[3].replace(/\D/g, '')),
-    more = (await texts(page, '.tiles .change'))[3];
+  const [was, now] = [before, await tiles(page)].map(all => +all[0].replace(/\D/g, '')),
+    more = (await texts(page, '.tiles .change'))[0];
   check(now > was && Math.abs(parseInt(more) - (now - was)) <= 1 && more.endsWith('USD more'), `from ${was} to ${now} USD is not "${more}"`);
-  await shows(page, '.tried tr.chosen', /5 brokers/);
-  is(page, await page.locator('.tried .panel').first().locator('.point').count(), await page.locator('.tried tbody tr').count(), 'points');
+  await shows(page, '.tried .scores tr.chosen', /5 brokers/);
+  is(page, await page.locator('.tried .panel').first().locator('.point').count(), await page.locator('.tried .scores tbody tr').count(), 'points');
 
   await user.open_view('Break it');
   await user.press(page.locator('#break').getByRole('button', {name: 'Zone b'}));
@@ -91,7 +93,7 @@ async function meeting(page, user) {
   const [cost] = (await texts(paper, '.options tr:has(th:text("Cost a month")) td span'));
   await user.press(button(page, 'Change this design further'));
   await page.locator('#design h1', {hasText: 'eu-central-1'}).waitFor();
-  is(page, (await tiles(page))[3], cost, 'the cost of the advised design');
+  is(page, (await tiles(page))[0], cost, 'the cost of the advised design');
   await user.more_brokers();
   await settled(page);
   await check_saved_scenario(page, user);
@@ -101,13 +103,14 @@ async function check_all_views(page) {
   for (const name of ['Design', 'Break it', 'Advise', 'Take it away']) {
     await view_tab(page, name).click();
     await settled(page);
-    for (const [width, theme] of [[400, 'dark'], [400, 'light'], [1360, 'dark'], [1360, 'light']]) {
+    // A theme changes only colours, so each width needs only one.
+    for (const [width, theme] of [[400, 'dark'], [1360, 'light']]) {
       page.title_of_test = `${name} at ${width} pixels, ${theme}`;
       await page.setViewportSize({width, height: 900});
       await page.emulateMedia({colorScheme: theme});
       await settled(page);
       await check_layout(page);
-      if ((width === 400) === (theme === 'dark')) await check_accessibility(page);
+      await check_accessibility(page);
     }
     if (name === 'Design' || name === 'Take it away') await check_keyboard(page, '[role=tab][aria-selected=false], .stepper button');
   }

@@ -1,7 +1,7 @@
 // Texts, mistakes and cancelled requests on the page of `nines serve`: node serve_edits.mjs FOLDER.
 import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
-import {open_served, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
+import {loss_rows, open_served, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
 
 const browser = await launch(),
   page = await open_served(browser, await start_server(), {motion: 'no-preference'}),
@@ -10,8 +10,25 @@ const browser = await launch(),
   done = async action => action.then(() => settled(page));
 const set = (name, value) => field(name).fill(value).then(() => field(name).press('Enter'));
 
-// A new request cancels the previous one, and so does the button.
+const has_loss = async pattern => {
+  const rows = await loss_rows(page);
+  check(rows.some(row => pattern.test(row)), `no loss is ${pattern}: ${rows.join(' | ')}`);
+};
+
+// The first screen says what a design gains or gives up in safety.
 const first = await tiles(page);
+await done(field('Backups').selectOption('1h'));
+await shows(page, '.safety .good', /all data instead of up to 6\d min/);
+await has_loss(/^region destroyed .* up to 6\d min$/);
+check((await page.locator('#design .losses').evaluate(table => table.getBoundingClientRect().bottom + scrollY)) <= 900, 'the losses are not on the first screen');
+is(page, await texts(page, '.tried .figure text:has-text("Hollow")'), [], 'the key for designs that are beaten');
+await field('Backups').selectOption('none');
+await done(set('Zones in each', '1'));
+await shows(page, '.safety .bad', /less safe than the pinned design: .*if a zone fails, all requests fail for [\d.]+ h/);
+await shows(page, '.tried .design-losses > *', /^What each failure does$/, /Zone fails.*1 zoneall for [\d.]+ h/);
+await done(set('Zones in each', '3'));
+
+// A new request cancels the previous one, and so does the button.
 await set('Partitions', '20000');
 await button('Cancel').waitFor();
 await Promise.all([page.waitForEvent('requestfailed'), set('Partitions', '2')]);
@@ -38,7 +55,7 @@ is(page, await field('Brokers').inputValue(), '4', 'brokers in two regions');
 await shows(page, '#design-brokers-about', /Changed too, from 3/);
 is(page, await texts(page, '#design-regions-about'), [''], 'the note at the changed field');
 await done(set('Regions', '1'));
-is(page, [await field('Brokers').inputValue(), await page.locator('.tried tbody tr').count()], ['3', 3], 'brokers and designs');
+is(page, [await field('Brokers').inputValue(), await page.locator('.tried .scores tbody tr').count()], ['3', 3], 'brokers and designs');
 
 // The pin moves, and a point of the chart opens its design.
 await done(button('Pin this design').click());
@@ -46,7 +63,7 @@ await done(page.locator('.tried .panel').first().locator('[data-row="0"]').click
 is(page, await tiles(page), first, 'the first design');
 await shows(page, '.pinning', /2 partitions/);
 await done(button('Forget the others').click());
-is(page, await page.locator('.tried tbody tr').count(), 2, 'designs that are kept');
+is(page, await page.locator('.tried .scores tbody tr').count(), 2, 'designs that are kept');
 
 // Other products have their own nouns, and several clusters have no fields.
 await done(field('Start from').selectOption('etcd-three-zones'));
@@ -55,12 +72,15 @@ await done(field('Start from').selectOption('camunda-management-three'));
 await shows(page, '#design .sidebar .hint:visible', /several clusters/);
 await check_layout(page);
 
-// Pasted values are imported, and the browser keeps none of their secrets.
+// Pasted values are imported, and the browser keeps none of their secrets. Nothing is expected of them, and they do not spread the brokers.
 await button('Paste…').click();
-await page.locator('dialog textarea').fill('orchestration:\n  clusterSize: "4"\n  env: [{name: PASSWORD, value: hunter2}]\n');
+await page.locator('dialog textarea').fill('orchestration:\n  clusterSize: "3"\n  env: [{name: PASSWORD, value: hunter2}]\n');
 await check_accessibility(page);
 await done(button('Open').click());
-await shows(page, '#design h1', /4 brokers/);
+await shows(page, '#design h1', /3 brokers in 2 zones/);
+await shows(page, '#design .verdict.undecided', /^[^✓✗?]+$/);
+await has_loss(/^zone [\d.]+ years all for [\d.]+ h /);
+await shows(page, '.tiles .note', /10 needed \(assumed\)/);
 check(!(await page.evaluate(() => JSON.stringify(sessionStorage))).includes('hunter2'), 'the browser keeps a secret');
 
 // Errors of the text are at their lines, an edit survives a reload, and markup stays text.

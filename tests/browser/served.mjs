@@ -34,6 +34,8 @@ export async function settled(page) {
 
 export const view_tab = (page, name) => page.getByRole('tab', {name, exact: true});
 export const tiles = page => texts(page, '.tiles .value');
+export const loss_rows = page =>
+  page.locator('#design .losses tbody tr').evaluateAll(rows => rows.map(row => [...row.cells].map(cell => cell.textContent.replaceAll('\u00a0', ' ')).join(' ')));
 
 // Calls `act`, and stores the file that the page then saves. Returns its path.
 export async function saved_file(page, folder, act) {

@@ -39,6 +39,14 @@ def metrics_of(design):
     return json.loads(design["report"])["answers"][0]["run"]["metrics"]
 
 
+def tile_of(design, label):
+    return next(tile for tile in design["tiles"] if tile["label"] == label)
+
+
+def change_of(comparison, design, label):
+    return comparison["differences"]["lines"][design["tiles"].index(tile_of(design, label))]
+
+
 def data_of(page):
     return json.loads(re.search('id="data">(.*?)</script>', page)[1])
 
@@ -69,8 +77,11 @@ class Served(unittest.TestCase):
 
     def prints_its_tiles(self, design):
         printed = " ".join(self.nines(design["command"], design).split())
-        for tile in design["tiles"]:
-            self.assertIn(f"{tile['label']} {tile['figure']}", printed)
+        self.assertEqual(len(design["tiles"]), 8)
+        for tile in design["tiles"]:  # A label that continues a line is in lower case.
+            self.assertIn(f"{tile['label']} {tile['figure']}".lower(), printed.lower())
+        for failure, once_in, requests, data in design["brief"]["losses"]["rows"]:  # The cause, in brackets, may continue on the next line.
+            self.assertRegex(printed, re.escape(f"{failure} {once_in} {requests.partition(' (')[0]}") + rf"( \([\w -]+\)?)? {re.escape(data)}")
 
     def test_every_field_changes_the_design_and_the_saved_text_gives_its_figures(self):
         wanted = {"product": "camunda-8.8", "region": "eu-central-1", "regions": "1", "zones": "2", "brokers": "5", "replicas": "5", "partitions": "2",
@@ -83,9 +94,9 @@ class Served(unittest.TestCase):
         self.has_figures_of_its_command(design)
         self.prints_its_tiles(design)
 
-    def test_the_command_prints_a_figure_for_which_the_short_answer_has_no_room(self):
+    def test_a_crowded_short_answer_has_every_figure(self):
         design = self.server.ask("design", library="camunda-two-regions-failover", changes=changes(zones=2))
-        self.assertEqual(design["command"], "nines run design.yaml --method exact --full")
+        self.assertEqual(design["command"], "nines run design.yaml --method exact")
         self.prints_its_tiles(design)
 
     def test_going_back_gives_the_same_design(self):
@@ -123,7 +134,7 @@ class Served(unittest.TestCase):
         self.assertFalse(design["shows_notes"])
         design = self.server.ask("design", library="camunda-separate-programs", changes=changes(product="etcd-3.6"))
         self.assertIn("topology.nodePools.", design["notes"][0])
-        self.assertEqual(design["tiles"][3], self.changed(product="etcd-3.6")["tiles"][3])
+        self.assertEqual(tile_of(design, "Cost"), tile_of(self.changed(product="etcd-3.6"), "Cost"))
 
     def test_a_design_with_a_standby_gets_a_failover_and_keeps_its_backups_elsewhere(self):
         planned = {"text": self.first["text"] + "operations: {backup: {every: 1h}, standby: {}, recoveryRegion: us-west-2}\n"}
@@ -136,9 +147,9 @@ class Served(unittest.TestCase):
         others = self.changed(load=""), self.server.ask("design", library="camunda-eks")
         points = [one["point"] for one in (self.first, *others)]
         without_load, whole = (self.server.ask("compare", points=points, shown=shown, pinned=0) for shown in (1, 2))
-        self.assertEqual(without_load["differences"]["lines"][2]["words"], "cannot be compared with process instances")
+        self.assertEqual(change_of(without_load, self.first, "Throughput")["words"], "cannot be compared with process instances")
         self.assertEqual(without_load["designs"]["dimensions"][0]["labels"][1], "no load")
-        self.assertRegex(whole["differences"]["lines"][3]["words"], "USD more, but the bills cover different parts")
+        self.assertRegex(change_of(whole, self.first, "Cost")["words"], "USD more, but the bills cover different parts")
 
     def test_the_chart_has_the_currency_of_the_design_that_is_shown(self):
         in_euros = self.server.ask("design", text=self.first["text"] + "costs: {currency: EUR}\n")
@@ -156,6 +167,8 @@ class Served(unittest.TestCase):
         spread = self.server.ask("design", text=VALUES, changes=changes(zones=3))
         self.assertIn("in 3 zones", spread["title"])
         self.assertIn("'spread: zone' has replaced", " ".join(spread["notes"]))
+        self.assertIn("10 needed (assumed)", tile_of(spread, "Throughput")["note"])  # Until the load is given.
+        self.assertNotIn("(assumed)", tile_of(self.changed(spread, load="10/s"), "Throughput")["note"])
         single = self.server.ask("design", library="camunda-single-node", changes=changes(zones=3))
         self.assertIn("Only the zones that hold a replica count", " ".join(single["notes"]))
 
@@ -193,15 +206,24 @@ class Served(unittest.TestCase):
     def test_a_pasted_table_is_not_taken_for_several_documents(self):
         self.assertIn("this is not YAML", self.server.refusal("design", text='"start","end"\n"10:00","11:00"\n')[0]["what"])
 
-    def test_differences_names_and_the_frontier(self):
+    def test_differences_names_and_the_shortlist(self):
         five, costly = self.changed(brokers=5), self.changed(region="sa-east-1")
         answer = self.server.ask("compare", points=[one["point"] for one in (self.first, five, costly)], shown=1, pinned=0)
         more = {name: metrics_of(five)[name]["value"] - metrics_of(self.first)[name]["value"] for name in ("throughput.healthy", "cost.month")}
-        throughput, cost = answer["differences"]["lines"][2:]
+        throughput, cost = (change_of(answer, five, label) for label in ("Throughput", "Cost"))
         self.assertAlmostEqual(float(throughput["words"].removesuffix("/s more")), more["throughput.healthy"], delta=0.5)
         self.assertEqual((cost["words"], cost["mark"], throughput["mark"]), (f"{more['cost.month']:.0f} USD more", "bad", "good"))
         self.assertEqual(answer["designs"]["dimensions"][0]["labels"], ["camunda-three-zones: 3 brokers", "5 brokers", "sa-east-1"])
-        self.assertEqual([row["frontier"] for row in answer["designs"]["rows"]], [True, True, False])
+        for mark in ("frontier", "shortlist"):
+            self.assertEqual([row[mark] for row in answer["designs"]["rows"]], [True, True, False], mark)
+
+    def test_safety_is_not_taken_for_waste(self):
+        points = [one["point"] for one in (self.first, self.changed(backups="1h"), self.changed(zones=1))]
+        backups, one_zone = (self.server.ask("compare", points=points, shown=shown, pinned=0) for shown in (1, 2))
+        self.assertEqual([row["shortlist"] for row in backups["designs"]["rows"]], [True, True, True])
+        self.assertEqual(backups["differences"]["alarms"], [])
+        self.assertRegex(backups["differences"]["sentences"][0], r"all data instead of up to 6\d.min")
+        self.assertRegex(one_zone["differences"]["alarms"][0], "if a zone fails, all requests fail")
 
     def test_pasted_helm_values_are_imported_without_their_secrets(self):
         design = self.server.ask("design", text=VALUES)
