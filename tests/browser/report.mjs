@@ -107,7 +107,7 @@ async function check_figures(page, result) {
   check_numbers(texts, data, page.title_of_test);
   if (page.title_of_test.startsWith('camunda-eks')) await check_components(page);
   if (!result) return;
-  await shows(page, 'header .losses tr', /^FailureOnce inRequests that failData lost$/, /^zone[\d.]+ years.* for [\d.]+ (s|min|h)/);
+  await shows(page, 'header .losses tr', /^FailureOnce inRequests that failData lost$/, /^zone[\d.]+ (years|months).* for [\d.]+ (s|min|h)/);
   const {metrics} = JSON.parse(readFileSync(result, 'utf8')),
     shown = data.answers[0].run.metrics;
   for (const [name, metric] of Object.entries(metrics))

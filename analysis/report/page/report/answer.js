@@ -78,7 +78,7 @@ function answer_table({headings, rows, notes}, label = 'Table of the answer', ki
   );
 }
 
-const losses_table = losses => answer_table(losses, 'What each failure does', 'losses');
+const losses_table = (losses, label = 'What each failure does') => answer_table(losses, label, 'losses');
 
 // Minutes of downtime a year, beside those that the service level allows.
 function budget() {

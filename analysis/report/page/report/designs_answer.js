@@ -100,7 +100,7 @@ function designs_answer_section() {
       answer.sentences.length > 0 && el('p', null, tight(answer.sentences.join(' '))),
       alarms(answer.alarms),
       lines(answer.lines),
-      losses_table(answer.losses),
+      losses_table(answer.losses, 'What each failure does to the recommended design'),
       answer_table(answer.table),
     )
   );
