@@ -248,7 +248,7 @@ AnswerLine data_loss_line(const ClusterFigures& figures) {
     if (lost->high) line.words = "at most " + frequency_said(*lost->high) + " (none was seen)";
   } else {
     const bool may_be_more = lost->high && !lost->detail.empty();
-    line.words = frequency_said(*lost->value) + (may_be_more        ? "; at worst " + frequency_said(*lost->high)
+    line.words = frequency_said(*lost->value) + (may_be_more        ? "; at worst " + frequency_said(*lost->high) + " (" + lost->detail + ')'
                                                  : *lost->value > 0 ? ", from all causes"
                                                                     : "");
   }

@@ -111,8 +111,9 @@ class Writer {
       const std::string& metric = score.row->metric;
       if (score.row->is_verdict())
         score.words = verdict_words(verdict, report_.expectations, [](const Expectation& line) { return plain(line.text); });
-      if (metric == named::uptime_all && score.words == score.row->absent && report_.provenance.replications == 0)
-        score.words += " yet: no replication has finished";
+      if (metric == named::uptime_all && !score.is_known && !subject_.nothing_fails && report_.provenance.replications == 0 &&
+          figures.find(named::quorum_fraction) == nullptr)
+        score.words = "not known yet: no replication has finished";
       if (detail == ScoreDetail::brief || !score.is_known) continue;
       // A brief answer has these details under "Assumed", or leaves them to `nines cost`.
       if (metric == named::cost_month && !subject_.price.empty()) score.words = plain(subject_.price + ' ' + subject_.price_of);

@@ -193,6 +193,11 @@ std::string_view without_cluster(std::string_view name) {
   return dot == std::string_view::npos ? name : name.substr(dot + 1);
 }
 
+bool is_all_data(const Metric& metric) {
+  const std::string_view name = without_cluster(metric);
+  return !metric.value && !metric.high && metric.low && (name.starts_with(named::rpo) || (name.starts_with("loss.") && name.ends_with(".data")));
+}
+
 std::string_view without_cluster(const Metric& metric) { return MetricName(metric).own(); }
 
 const KnownMetric* known_metric(std::string_view name) { return row_of(without_cluster(name)); }

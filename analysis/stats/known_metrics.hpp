@@ -134,6 +134,9 @@ const KnownMetric* known_metric(const Metric& metric);
 std::string_view without_cluster(std::string_view name);
 std::string_view without_cluster(const Metric& metric);
 
+// A figure of lost work that has only a lower limit stands for all data.
+bool is_all_data(const Metric& metric);
+
 // Whether rto.NAME and rpo.NAME describe a procedure. A failure mode of such a name has no recovery figures of its own.
 constexpr bool is_name_of_recovery(std::string_view name) { return name == "backup" || name == "last-replica"; }
 

@@ -345,9 +345,10 @@ void add_safety(const std::vector<Line>& lines, const Line* favoured, const std:
     const Line &line = lines[i], &other = lines[1 - i];
     const std::string clauses = given_up_said(line.standing(), other.standing());
     if (clauses.empty()) continue;
-    const std::string words = " is less safe" + (said.find(clauses) == std::string::npos ? ": " + clauses : "");
+    const bool is_news = said.find(clauses) == std::string::npos;
+    const std::string words = " is less safe" + (is_news ? ": " + clauses : "");
     if (answer.sentences.empty() || (favoured != nullptr && favoured != &line)) {
-      answer.sentences.push_back(analysis::plain(line.name) + words + '.');
+      if (is_news) answer.sentences.push_back(analysis::plain(line.name) + words + '.');
     } else {
       std::string& first = answer.sentences.front();
       first.insert(first.size() - 1, "; but " + (favoured != nullptr ? "it" : analysis::plain(line.name)) + words);

@@ -165,7 +165,8 @@ void only_report(const Change& change, Check& check) {
 void label_family(const std::vector<MetricName>& listed, std::size_t size, Check& check) {
   constexpr std::size_t longest_label = 21;
   analysis::Gate::Row& row = check.gate.row;
-  if (listed.size() == 1 && row.label.size() <= longest_label) return;
+  const auto has_subject = [](const MetricName& name) { return member_called(name).has_value(); };
+  if ((listed.size() == 1 && row.label.size() <= longest_label) || !has_subject(check.name()) || !std::ranges::all_of(listed, has_subject)) return;
   const std::string label = member_called(check.name()).value().label;
   const std::string family = (label == "Capability" ? "Capabilities" : label) + cluster_words(check.name());
   if (listed.empty()) {

@@ -183,9 +183,9 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
       lines.push_back({"Requests fail", "from " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});
     if (const analysis::AnswerLine causes = analysis::causes_line(figures, most_causes); !causes.words.empty())
       lines.push_back({"Downtime", "from " + causes.words});
+    lines.push_back({"Weak point", weakest_words(evaluation.world(), c, figures)});
     const std::optional<DowntimeSplit> split = downtime_split(evaluation.world(), c, figures);
     if (split) lines.push_back({"Hardware", analysis::reworded(hardware_said(*split), figures.cluster.words)});
-    lines.push_back({"Weak point", weakest_words(evaluation.world(), c, figures)});
     if (figures.cluster.layout == analysis::Subject::Cluster::Layout::median) lines.push_back(analysis::layout_line(figures));
     if (auto line = full_disk_line(scenario, evaluation.world(), c)) lines.push_back(std::move(*line));
     if (const auto often = analysis::frequent_losses(figures.cluster, figures.find(analysis::named::data_loss)))

@@ -17,6 +17,8 @@
 #include "scenarios/sweep/aims.hpp"
 #include "sim/base/check.hpp"
 #include "analysis/report/scorecard/standing.hpp"
+#include "analysis/report/rewording.hpp"
+#include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -149,12 +151,15 @@ std::optional<Designs> compared_designs(const std::string& json) {
 Designs compared_designs(const std::vector<Side>& sides, analysis::ShortAnswer answer) {
   Designs designs{.name = "Comparison", .question = {}, .answer = std::move(answer), .axes = {"scenario"}, .all = {}};
   const Decision decision = sides.empty() ? Decision{} : decide(sides);
+  std::vector<analysis::ProductWords> products;
   for (const Side& side : sides) {
     designs.all.push_back({.values = {side.name}, .metrics = side.metrics, .alarms = side.alarms});
     designs.all.back().expectations = sweep_verdict(decision.of(side).requirements);
     if (side.scenario == nullptr) continue;
     designs.all.back().limits = limits_of(*side.scenario);
+    products.push_back(table_words_of(*side.scenario));
   }
+  designs.words = analysis::table_words(products);
   mark_beaten(designs);
   if (!sides.empty()) designs.paper = std::make_shared<const Paper>(comparison_paper(sides, designs.answer));
   return designs;

@@ -14,6 +14,7 @@
 #include "scenarios/compare/side.hpp"
 #include "scenarios/report/findings.hpp"
 #include "scenarios/sweep/space.hpp"
+#include "analysis/report/report.hpp"
 
 namespace nines::scenarios {
 
@@ -71,6 +72,7 @@ struct Designs {
   bool is_chosen_by_price = true;
   std::vector<analysis::AnswerLine> extremes{};
   std::string gives_up{};  // See Overview::pick_gives_up().
+  analysis::ProductWords words{};
 };
 
 // A page shows no more.

@@ -176,10 +176,11 @@ Json figure_json(const PageMetric& column, const analysis::Metrics& metrics) {
 // --- Scorecards ---
 
 // A column for each row of the scorecard. It lists its different texts by size, and `at` has each design's index in that list.
-Json scorecard_json(const std::vector<DesignRow>& designs) {
+Json scorecard_json(const std::vector<DesignRow>& designs, const analysis::ProductWords& words) {
   std::vector<analysis::NamedScorecard> cards;
   cards.reserve(designs.size());
-  for (const DesignRow& design : designs) cards.push_back({{}, analysis::scorecard_of({&design.metrics, verdict_of(design)})});
+  for (const DesignRow& design : designs)
+    cards.push_back({{}, analysis::scorecard_of({.metrics = &design.metrics, .verdict = verdict_of(design), .words = words})});
   Json columns = Json::array();
   for (const analysis::JoinedRows& joined : analysis::joined_rows(cards)) {
     std::vector<const analysis::Score*> scores;
@@ -267,7 +268,7 @@ std::string designs_json(const Designs& designs) {
                  {"axes", designs.axes},
                  {"dimensions", std::move(axes)},
                  {"metrics", std::move(columns)},
-                 {"scorecard", scorecard_json(designs.all)},
+                 {"scorecard", scorecard_json(designs.all, designs.words)},
                  {"traded_metrics", designs.traded_metrics},
                  {"limits", std::move(limits)},
                  {"chosen", index(designs.chosen)},

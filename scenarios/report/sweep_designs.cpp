@@ -212,6 +212,7 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
   // Without conditions, the table of the answer would repeat that of the page.
   if (has_conditions && !advice) designs.answer.table = design_table(space, overview, rows, {});
 
+  if (size > 0) designs.words = product_words(space, digests.points.front());
   designs.aims = overview.aims_said("downtime");
   if (!advice) designs.extremes = overview.extremes();
   if (!advice && overview.pick()) {

@@ -13,6 +13,7 @@
 #include "scenarios/serve/tried_text.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "analysis/report/scorecard/standing.hpp"
+#include "analysis/report/rewording.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -49,8 +50,16 @@ std::string tried_name(const TriedDesign& point, const std::vector<TriedDesign>&
   return &point != &first && point.scenario == first.scenario ? changes : point.scenario + ": " + changes;
 }
 
+analysis::ProductWords words_of_tried(const TriedDesign& design) {
+  analysis::ProductWords words;
+  words.broker = design.broker;
+  return words;
+}
+
 analysis::ShortAnswer tried_differences(const TriedDesign& pinned, const TriedDesign& shown) {
-  const analysis::Scorecard was = analysis::scorecard_of({&pinned.row.metrics}), is = analysis::scorecard_of({&shown.row.metrics});
+  const analysis::ProductWords product = words_of_tried(shown);
+  const auto card_of = [&](const TriedDesign& design) { return analysis::scorecard_of({.metrics = &design.row.metrics, .words = product}); };
+  const analysis::Scorecard was = card_of(pinned), is = card_of(shown);
   const analysis::DesignStanding before(pinned.row.metrics, {}), after(shown.row.metrics, {});
   const auto line_at = [&](std::size_t r) -> AnswerLine {
     const bool is_cost = is[r].row->metric == named::cost_month;
@@ -66,9 +75,10 @@ analysis::ShortAnswer tried_differences(const TriedDesign& pinned, const TriedDe
   analysis::ShortAnswer answer;
   for (std::size_t r = 0; r < is.size(); ++r)
     if (is_tile(*is[r].row)) answer.lines.push_back(line_at(r));
-  if (const std::string words = less_safe_said(after, before, "the pinned design"); !words.empty()) answer.alarms.push_back("It is " + words + '.');
+  if (const std::string words = less_safe_said(after, before, "the pinned design"); !words.empty())
+    answer.alarms.push_back("It is " + reworded(words, product) + '.');
   if (const std::string words = given_up_said(before, after); !words.empty())
-    answer.sentences.push_back("The pinned design is less safe: " + words + '.');
+    answer.sentences.push_back("The pinned design is less safe: " + reworded(words, product) + '.');
   return answer;
 }
 
@@ -85,6 +95,7 @@ Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown)
       return leading != nullptr && leading->unit != metric.unit;
     });
   }
+  designs.words = words_of_tried(points[shown]);
   mark_beaten(designs);
   return designs;
 }
@@ -92,7 +103,8 @@ Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown)
 }  // namespace
 
 std::string tried_point(const Scenario& scenario, const analysis::Report& report, const std::vector<NamePart>& parts) {
-  TriedDesign point{.scenario = scenario.metadata.name, .parts = parts, .row = {}, .bill_lacks = report.subject.price_lacks};
+  TriedDesign point{
+      .scenario = scenario.metadata.name, .parts = parts, .row = {}, .bill_lacks = report.subject.price_lacks, .broker = table_words(report.subject).broker};
   const Metric* slowest = worst_of(report.metrics, named::throughput_healthy);
   for (const analysis::Subject::Cluster& cluster : report.subject.clusters)
     if (slowest != nullptr && (slowest->cluster.empty() || slowest->cluster == cluster.name)) point.commands = cluster.commands;

@@ -17,6 +17,7 @@ struct TriedDesign {
   DesignRow row;             // Without `values`.
   std::string commands{};    // What its throughput counts: "process instances".
   std::string bill_lacks{};  // ", without licence"
+  std::string broker{};      // What its product calls one.
   // For each loss of the scorecard. They take less room than metrics, and read_tried() turns them into those of `row`.
   std::vector<std::optional<analysis::LossOutcome>> losses{};
 };

@@ -210,8 +210,8 @@ class DesignTable {
       line.errors.push_back(widest_side(metric));
       has_clusters_ = has_clusters_ || (metric != nullptr && metric->name != column.name);
     }
-    if (subject_.clusters.empty()) subject_.clusters.emplace_back().words = product_words(space_, row.point);
-    line.card = analysis::scorecard_of({&row.metrics, analysis::verdict_of(row.expectations, row.alarms), &subject_});
+    if (!product_) product_ = product_words(space_, row.point);
+    line.card = analysis::scorecard_of({.metrics = &row.metrics, .verdict = analysis::verdict_of(row.expectations, row.alarms), .words = *product_});
     for (analysis::Score& score : line.card) {
       if (score.row->is_verdict()) score.text += alarm_suffix(row);
       if (!score.row->is_verdict() && row.metrics.empty()) score.text = score.words = "-";
@@ -340,7 +340,7 @@ class DesignTable {
   const Overview& overview_;
   const TableChoice& choice_;
   AxisWords words_;
-  analysis::Subject subject_;  // Only its words.
+  std::optional<analysis::ProductWords> product_;
   std::string cluster_;
   bool shows_all_, hides_equal_columns_ = false, has_clusters_ = false;
   std::optional<SortOrder> order_;

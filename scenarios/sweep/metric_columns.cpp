@@ -81,7 +81,7 @@ std::string column_called(std::string_view name) {
 
 std::string column_cell(const analysis::Metric& metric) {
   if (!metric.value && !metric.low && !metric.high) return analysis::without_cluster(metric).starts_with("latency.") ? "overloaded" : "-";
-  if (!metric.value && !metric.high && analysis::without_cluster(metric).starts_with(named::rpo)) return "all data";
+  if (analysis::is_all_data(metric)) return "all data";
   const bool is_at_most = !metric.value && metric.high && !metric.low;
   const double value = metric.value.value_or(is_at_most ? metric.high.value_or(0) : metric.low.value_or(0));
   const std::string bound = metric.value ? "" : is_at_most ? "≤ " : "≥ ";

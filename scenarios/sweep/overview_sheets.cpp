@@ -76,22 +76,21 @@ analysis::Difference Overview::fewer_minutes(const Figures& from, const Figures&
 
 analysis::Sheet Overview::front(std::vector<const Figures*> all) const {
   const std::string money = money_.substr(0, money_.find('/'));
-  analysis::Sheet sheet{
-      .key = "front",
-      .title = "Worth their price",
-      .method =
-          "designs that no other beats in both cost and downtime; the extra cost is against the next cheaper one that is clearly worth its price",
-      .columns = columns_of(*space_, {{"nines", "nines", "nines"},
-                                      {"downtime", "downtime", "min/year"},
-                                      {"downtime_limits", "95 %", ""},
-                                      {"cost", "a month", money_},
-                                      {"per_minute", "extra cost for each minute saved", money + "/min"},
-                                      {"per_minute_limits", "95 %", ""},
-                                      {"method", "by", ""}}),
-      .rows = {},
-      .shown = 20,
-      .notes = {}};
-  sheet.notes.emplace_back("The table weighs only cost and downtime. A design that it leaves out may survive more or lose less: see the shortlist.");
+  analysis::Sheet sheet{.key = "front",
+                        .title = "Worth their price",
+                        .method =
+                            "designs that no other beats in both cost and downtime, although others may survive more or lose less; the extra cost is "
+                            "against the next cheaper one that is clearly worth its price",
+                        .columns = columns_of(*space_, {{"nines", "nines", "nines"},
+                                                        {"downtime", "downtime", "min/year"},
+                                                        {"downtime_limits", "95 %", ""},
+                                                        {"cost", "a month", money_},
+                                                        {"per_minute", "extra cost for each minute saved", money + "/min"},
+                                                        {"per_minute_limits", "95 %", ""},
+                                                        {"method", "by", ""}}),
+                        .rows = {},
+                        .shown = 20,
+                        .notes = {}};
   std::uint64_t close = 0, not_told_apart = 0;
   const auto add_row = [&](const Figures& figures, const Worth& one) {
     if (one.beaten) {

@@ -53,7 +53,9 @@ class Scorer {
   explicit Scorer(const ScoredDesign& design)
       : design_(design),
         subject_(design.subject != nullptr ? *design.subject : no_subject_),
-        product_(design.cluster.empty() ? table_words(subject_) : cluster_called(design.cluster).words),
+        product_(design.subject == nullptr ? design.words
+                 : design.cluster.empty()  ? table_words(subject_)
+                                           : cluster_called(design.cluster).words),
         is_complete_(worst_of(*design.metrics, loss_metric(LossKind::deletion, "per_year")) != nullptr) {}
 
   Score score(const ScoreRow& row) const {
@@ -72,7 +74,10 @@ class Scorer {
  private:
   Subject::Cluster cluster_called(std::string_view name) const {
     const auto found = std::ranges::find_if(subject_.clusters, [&](const Subject::Cluster& one) { return name.empty() || one.name == name; });
-    return found == subject_.clusters.end() ? Subject::Cluster{} : *found;
+    if (found != subject_.clusters.end()) return *found;
+    Subject::Cluster unknown{};
+    unknown.words = design_.words;
+    return unknown;
   }
 
   void put_verdict(Score& score) const {

@@ -48,6 +48,7 @@ struct ScoredDesign {
   const Subject* subject = nullptr;  // Without it, the lines are shorter.
   std::string cluster{};             // Empty: each row shows the cluster that is worst in it.
   PlaceWords places{};
+  ProductWords words{};  // They apply without a subject.
 };
 Scorecard scorecard_of(const ScoredDesign& design);
 

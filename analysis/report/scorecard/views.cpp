@@ -143,7 +143,7 @@ AnswerTable loss_table(std::span<const NamedScorecard> clusters, ScoreDetail det
     if (groups.size() > 1) table.rows.push_back({"Of " + names + ':', "", "", ""});
     table.rows.insert(table.rows.end(), rows.begin(), rows.end());
   }
-  if (detail == ScoreDetail::whole && !table.rows.empty()) table.notes.push_back(causes_note(clusters));
+  if (detail == ScoreDetail::whole && !table.rows.empty() && table.rows.front().back() != not_recorded) table.notes.push_back(causes_note(clusters));
   return table;
 }
 

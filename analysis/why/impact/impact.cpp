@@ -200,8 +200,8 @@ class ClusterImpacts {
       if (outage.phase == world::Phase::quorum) writable = std::max(writable, outage.end);
     }
     const bool expire = std::ranges::any_of(obstacles, [](const Obstacle& one) { return one.kind == Obstacle::Kind::barrier && one.last > one.first; });
-    for (const Obstacle& one : obstacles) {
-      if (one.end <= writable) continue;  // Without a quorum, it makes no difference what else is down.
+    for (Obstacle one : obstacles) {
+      one.start = std::max(one.start, writable);  // Without a quorum, it makes no difference what else is down.
       if (one.kind == Obstacle::Kind::barrier) causes.add(expire ? tokens : program, one);
       if (one.kind == Obstacle::Kind::waiting) causes.add(keep_alive, one);
       if (one.kind == Obstacle::Kind::unreached)

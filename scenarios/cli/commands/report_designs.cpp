@@ -25,6 +25,8 @@
 #include "analysis/report/scorecard/views.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "scenarios/run/figures/expect.hpp"
+#include "scenarios/schema/product_rules.hpp"
+#include "scenarios/sweep/axis_words.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -51,19 +53,22 @@ Exit print_standings(const analysis::SweepStandings& standings) {
 }
 
 // The text of each row of a design's scorecard, on one line.
-std::string scorecard_line(std::uint64_t point, const analysis::Metrics& metrics, const analysis::DesignVerdict& verdict) {
+std::string scorecard_line(std::uint64_t point, const analysis::ScoredDesign& design) {
   nlohmann::ordered_json texts;
-  for (const analysis::Score& score : analysis::scorecard_of({&metrics, verdict})) texts[std::string(score.row->key)] = score.text;
+  for (const analysis::Score& score : analysis::scorecard_of(design)) texts[std::string(score.row->key)] = score.text;
   return nlohmann::ordered_json{{"point", point}, {"scorecard", std::move(texts)}}.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
 Exit print_scorecards(const StoredSpace& stored, const analysis::SweepStream& stream) {
   const std::string cluster = stored.advice ? stored.advice->cluster : varied_cluster(stored.space);
   std::string text = designs_begin;
+  std::optional<analysis::ProductWords> words;
   const char* separator = "\n  ";
   stored_rows(stored.space, stream)([&](Row&& row) {
     keep_cluster(cluster, row.metrics);
-    text += std::exchange(separator, ",\n  ") + scorecard_line(row.point, row.metrics, analysis::verdict_of(row.expectations, row.alarms));
+    if (!words) words = product_words(stored.space, row.point);
+    text += std::exchange(separator, ",\n  ") +
+            scorecard_line(row.point, {.metrics = &row.metrics, .verdict = analysis::verdict_of(row.expectations, row.alarms), .words = *words});
   });
   return print(text + "\n]}\n");
 }
@@ -74,7 +79,8 @@ Exit print_scorecard_of_run(const Arguments& again) {
   const auto loaded = load_stored(again, again.recorded_operand);
   if (!loaded) return page_refused(loaded.error()).value();
   const analysis::DesignVerdict verdict = analysis::verdict_of(judge(loaded->source->scenario().expect, run->metrics), run->alarms);
-  return print(designs_begin + scorecard_line(0, run->metrics, verdict) + "]}\n");
+  return print(designs_begin +
+               scorecard_line(0, {.metrics = &run->metrics, .verdict = verdict, .words = table_words_of(loaded->source->scenario())}) + "]}\n");
 }
 
 struct ChosenDesign {

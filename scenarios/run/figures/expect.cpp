@@ -24,7 +24,7 @@ analysis::Comparison comparison_of(const Expectation& expected) {
 
 // "is 41 s to 52 s", "is at least 365 days"
 std::string figure_said(const analysis::Metric& metric) {
-  if (!metric.value && metric.low && !metric.high && analysis::without_cluster(metric).starts_with(analysis::named::rpo)) return "is all data";
+  if (analysis::is_all_data(metric)) return "is all data";
   const analysis::Cells cells = analysis::cells(metric);
   // A metric without a value shows its bound in the value cell. An exact value has no range.
   std::string text = metric.value && !metric.exact ? cells.range : cells.value;

@@ -37,8 +37,14 @@ Report three_zones() {
                     exactly("latency.p99", 0.08, "s"),
                     exactly("quorum_loss.cluster.per_year", 0.875, "1/year"),
                     exactly("quorum_loss.cluster.mean", 46 * 60, "s"),
-                    exactly("failover.mean", 3.74, "s"),
-                    exactly("failover.p99", 7.6, "s")};
+                    exactly("cost.month", 652, "USD/month"),
+                    exactly("requests.succeeded", 0.99984, "1"),
+                    exactly("layout.tolerated_failures", 1, "1"),
+                    exactly("loss.zone.seconds", 65, "s"),
+                    exactly("loss.zone.share", 0.34, "1"),
+                    exactly("loss.zone.data", 0, "s"),
+                    exactly("loss.zone.per_year", 0.25, "1/year"),
+                    exactly("loss.deletion.per_year", 0, "1/year")};
   report.metrics[1].band_low = 45;
   report.metrics[1].band_high = 202;
   report.expectations = {{.text = "uptime.all >= 99.95%", .verdict = Verdict::passed, .because = "the whole interval meets it"}};
@@ -50,17 +56,22 @@ TEST(ShortAnswer, PutsTheLabelFirstAndFitsInto80Columns) {
   EXPECT_EQ(shown,
             "three-zones: 3 brokers in 3 zones of us-east-1, 3 partitions, 3 replicas\n"
             "\n"
-            "  Availability  99.986 %: 74 min of downtime a year (range 45 to 202)\n"
-            "  SLA           99.95 % is met in 34 of 35 months\n"
-            "  Quorum loss   0.9 a year, 46 min on average\n"
-            "  Failover      3.7 s on average, p99 7.6 s\n"
-            "  Throughput    292 instances/s, 174 after a zone fails; 100 needed\n"
-            "  Latency       p99 80 ms\n"
-            "  Cost          652 USD a month, without licence\n"
-            "  Data loss     none: no failure in this model empties a disk\n"
-            "  Main causes   region outages 47 %, major operator errors 18 %\n"
+            "  Verdict         ✓ met: uptime.all >= 99.95%\n"
+            "  Cost            652 USD a month, without licence\n"
+            "  Availability    99.986 %: 74 min of downtime a year (range 45 to 202)\n"
+            "  Requests        99.984 % succeed at the first attempt\n"
+            "  Latency (p99)   80 ms\n"
+            "  Quorum loss     0.88 a year, 46 min on average\n"
+            "  Tolerates       1 failed broker\n"
+            "  Throughput      292 instances/s, 174 after a zone fails; 100 needed\n"
+            "  Without a zone  174 instances/s\n"
+            "  Data loss       none in the model: no failure empties a disk\n"
+            "  SLA             availability reaches 99.95 % in 97 % of the months\n"
+            "  Main causes     region outages 47 %, major operator errors 18 %\n"
             "\n"
-            "  ✓ uptime.all >= 99.95%\n");
+            "  Failure  Once in  Requests that fail  Data lost\n"
+            "  zone     4 years  34 % for 65 s       none\n"
+            "  Each failure hits its worst place and lasts its mean time.\n");
 }
 
 TEST(ShortAnswer, TheThroughputNamesWhatItAssumes) {
@@ -73,8 +84,8 @@ TEST(ShortAnswer, TheThroughputNamesWhatItAssumes) {
 
 TEST(ShortAnswer, ProgramsGetEachLineAsLabelAndWords) {
   const ShortAnswer answer = short_answer(three_zones());
-  EXPECT_EQ(answer.lines.front().topic, AnswerLine::Topic::downtime);
-  EXPECT_THAT(sentences(answer), testing::IsSupersetOf({"Latency: p99 80 ms", "✓ uptime.all >= 99.95%"}));
+  EXPECT_EQ(answer.lines.at(2).topic, AnswerLine::Topic::downtime);
+  EXPECT_THAT(sentences(answer), testing::IsSupersetOf({"Latency (p99): 80 ms", "Verdict: ✓ met: uptime.all >= 99.95%"}));
 }
 
 TEST(ShortAnswer, WhatWasNeverSeenIsABound) {
@@ -84,27 +95,27 @@ TEST(ShortAnswer, WhatWasNeverSeenIsABound) {
                     {.name = "quorum_loss.cluster.per_year", .value = {}, .low = {}, .high = 0.03, .unit = "1/year", .method = {}},
                     {.name = "data_loss.per_year", .value = {}, .low = {}, .high = 0.03, .unit = "1/year", .method = {}}};
   const std::vector<std::string> lines = sentences(short_answer(report));
-  EXPECT_THAT(lines[0],
+  EXPECT_THAT(lines.at(2),
               testing::MatchesRegex("Availability: at least 99.990* %: at most 53 min of downtime a year .95 % bound: no outage was seen."));
-  EXPECT_EQ(lines[1], "Quorum loss: none seen; at most once in 33 years (95 % bound)");
-  EXPECT_EQ(lines[3], "Data loss: none seen; at most a 3 % chance a year");
+  EXPECT_EQ(lines.at(5), "Quorum loss: none seen; at most once in 33 years (95 % bound)");
+  EXPECT_EQ(lines.at(9), "Data loss: at most once in 33 years (none was seen)");
 }
 
-TEST(ShortAnswer, ARareLossHasOddsAndAFrequentOneARate) {
+TEST(ShortAnswer, ARareLossHasAnIntervalAndAFrequentOneARate) {
   const auto words = [](double per_year) {
     const Metrics metrics{exactly("data_loss.per_year", per_year, "1/year")};
     return data_loss_line({&metrics, ""}).words;
   };
-  EXPECT_EQ(words(7.4e-7), "1 in 1.4 million chance a year");
-  EXPECT_EQ(words(0.023), "2.3 % chance a year");
-  EXPECT_EQ(words(1.96), "twice a year");
+  EXPECT_EQ(words(7.4e-7), "once in 1.4 million years, from all causes");
+  EXPECT_EQ(words(0.023), "once in 43 years, from all causes");
+  EXPECT_EQ(words(1.96), "2 a year, from all causes");
 }
 
-TEST(ShortAnswer, AServiceLevelIsCountedInWholeMonths) {
-  EXPECT_EQ(service_level_words(0.9995, 0.02), "99.95 % is met in 49 of 50 months");
-  EXPECT_EQ(service_level_words(0.9995, 0.28), "99.95 % is met in 7 of 10 months");
-  EXPECT_EQ(service_level_words(0.9995, 0.99), "99.95 % is missed in almost every month");
-  EXPECT_EQ(service_level_words(0.9995, 0), "99.95 % is met in almost every month");
+TEST(ShortAnswer, AServiceLevelHasItsShareOfTheMonths) {
+  EXPECT_EQ(service_level_words(0.9995, 0.02), "99.95 % in 98 % of the months");
+  EXPECT_EQ(service_level_words(0.9995, 0.28), "99.95 % in 72 % of the months");
+  EXPECT_EQ(service_level_words(0.9995, 0.99), "99.95 % in almost no month");
+  EXPECT_EQ(service_level_words(0.9995, 0), "99.95 % in almost every month");
 }
 
 TEST(ShortAnswer, NoLineIsWiderThanTheTerminal) {
@@ -145,13 +156,13 @@ TEST(ShortAnswer, SaysWhichExpectationFailsAndWhichHangsOnAGuess) {
   EXPECT_THAT(answer.alarms[1], HasSubstr("depends on how often failures really happen: 99.91 to 99.998 %"));
 }
 
-TEST(ShortAnswer, LeavesOutWhatAMethodDoesNotKnow) {
+TEST(ShortAnswer, SaysWhatAMethodDoesNotKnow) {
   Report report = three_zones();
-  report.metrics = {exactly("throughput.healthy", 292, "1/s")};
+  report.metrics = {exactly("throughput.healthy", 292, "1/s"), exactly("loss.deletion.per_year", 0, "1/year")};
   report.expectations.clear();
   const std::string shown = text(short_answer(report), 80, Color::off);
   EXPECT_THAT(shown, HasSubstr("292 instances/s"));
-  EXPECT_THAT(shown, HasSubstr("Availability  not known yet"));
+  EXPECT_THAT(shown, HasSubstr("Availability    not known yet"));
   EXPECT_THAT(shown, Not(HasSubstr("SLA")));
 }
 
@@ -162,11 +173,8 @@ TEST(ShortAnswer, ClustersOfOneAnswerHaveALineEach) {
   report.subject.clusters[1].name = "claims";
   report.metrics = {exactly("orders.uptime.all", 0.998, "1"), exactly("claims.uptime.all", 0.9998, "1"), exactly("orders.latency.p99", 0.08, "s"),
                     exactly("claims.latency.p99", 0.08, "s")};
-  EXPECT_THAT(text(short_answer(report), 80, Color::off), testing::StartsWith("three-zones: 2 clusters\n"
-                                                                              "\n"
-                                                                              "  Availability  orders: 99.80 %\n"
-                                                                              "                claims: 99.980 %\n"
-                                                                              "  Latency       each cluster: p99 80 ms\n"));
+  EXPECT_THAT(sentences(short_answer(report)),
+              testing::IsSupersetOf({"Availability: orders: 99.80 %", "Availability: claims: 99.980 %", "Latency (p99): each cluster: 80 ms"}));
 }
 
 // What users call their scenarios reaches a terminal and a page.

@@ -29,8 +29,8 @@ says out "over the years"
 expect 0 "three members or five" "$NINES" compare etcd-three-zones etcd-five-nodes --method exact -q
 tr -s ' \n' ' ' <out >joined
 says joined "Both are down about"
-says joined "etcd-five-nodes survives 2 failed members, or 1 during an upgrade; etcd-three-zones survives 1, or none during an upgrade."
-says out "Survives"
+says joined "a month less; but it is less safe: it tolerates 1 failed member instead of 2 failed members."
+says out "Zone fails"
 grep -qE "partitions|ranking" out && fail "a difference that does not exist, or a ranking of equal figures"
 expect 0 "a price of downtime" "$NINES" compare camunda-single-zone camunda-three-zones --method exact -q
 tr -s ' \n' ' ' <out | grep -qE "costs you more than [0-9],?[0-9][0,]* USD" || fail "the break-even price has more than two digits"

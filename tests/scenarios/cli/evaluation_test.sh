@@ -27,7 +27,7 @@ minutes main.html
 awk 'NR == 1 { first = $1 } $1 > 0.98 * first && $1 < 1.02 * first { ++same } END { exit same != 5 }' minutes || fail "several downtimes: $(cat minutes)"
 
 expect 0 "rare losses and a service level" "$NINES" run camunda-three-zones --method rare --slo 99.99% --set cluster.state=2GiB
-says out "that you asked"
+says out "availability reaches 99.99 % in"
 says out "of downtime a year (range "
 says out "nines explain camunda-three-zones --set cluster.state=2GiB"
 
@@ -53,7 +53,7 @@ done
 for method in simulate exact rare; do
   expect 4 "the mean and the percentile, by $method" "$NINES" run small.yaml --method $method --section data --set faults.node-loss.scope=region \
     --set 'expect=[rto.node-loss <= 2h, rto.node-loss.p95 <= 2h]'
-  grep -q "rto.node-loss.p95  .* 3 h" out && grep -q "✓  *rto.node-loss <= 2h" out || fail "$method lacks the mean or the percentile"
+  grep -q "rto.node-loss.p95  .* 3 h" out && grep -q "Verdict  *✗ not met: rto.node-loss.p95 <= 2h$" out || fail "$method lacks the mean or the percentile"
 done
 expect 0 "only a script" "$NINES" run camunda-three-zones --set catalogs.faults=none --replications 3 --set 'script=[{at: 1day, fault: stop, on: us-east-1, for: 1h}]'
 says out "of downtime a year"

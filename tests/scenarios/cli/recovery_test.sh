@@ -38,7 +38,8 @@ two "clusters fail over together" --method=exact "clusters={x: $four, y: $four}"
 two "a standby does not delay a failover" --method=exact "cluster=$four" 'operations={failover: {}, coverage: 8x5, standby: {kind: hot}}' 'rto.it <= 10h'
 # The region with the majority is lost once a year, which counts for the disks and for the failover.
 two "a failover loses the last writes" --method=exact "cluster=$four" cluster.replication=3 'data_loss.per_year <= 2.1'
-says out "every failover loses the last writes"
+tr -s ' \n' ' ' <out >flat
+says flat "every failover loses the last writes"
 
 "$NINES" run camunda-single-node --method=exact --set 'operations.backup={every: 30min, place: same-region}' --set 'expect=[rpo.backup.max <= 1h]' --full >out
 grep -q "undecided.*destroys the backups too" out || fail "backups that are lost with the region limit the lost work"

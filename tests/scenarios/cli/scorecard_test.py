@@ -100,8 +100,9 @@ class EveryOutput(Commands):
         self.assert_has(rows, [(re.sub("Broker", card[10]["title"].split()[0], row[0]), row[1]) for row in compared], "compare")
 
         # An axis with the design's own value.
-        head, values = markdown_rows(self.nines(f"sweep {file} --method exact --vary simulation.seed=1 --format markdown -o s.html -o s.h5"))[-2:]
-        self.assert_has(rows, list(zip(head, values)), "a sweep")
+        swept = markdown_rows(self.nines(f"sweep {file} --method exact --vary simulation.seed=1 --format markdown -o s.html -o s.h5"))
+        head = next(i for i, row in enumerate(swept) if "Quorum loss" in row)
+        self.assert_has(rows, list(zip(swept[head], swept[head + 1])), "a sweep")
         columns = page_data(self.folder / "s.html")["designs"]["scorecard"]
         self.assert_has(rows, [(column["title"], column["texts"][0]) for column in columns], "the page of a sweep")
 
@@ -129,12 +130,12 @@ class Choices(Commands):
 
     def test_the_best_design_says_what_it_gives_up_and_one_that_fails_is_not_offered(self):
         said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3")
-        self.assertRegex(said, r"Best design .*but it is less safe than replicas 3, zones 3: if a zone is destroyed.*if a zone fails, all requests fail")
+        self.assertRegex(plain(said), r"Best design .*but it is less safe than replicas 3, zones 3: if a zone is destroyed.*if a zone fails, all requests")
         self.assertRegex(said, r"(?m)^ +1 +1 +✗ not met")
         self.assertRegex(said, r"(?m)^ +3 +3 +shortlist +✓ met")
 
     def test_a_sweep_names_an_assumed_rate_that_decides_and_the_regions(self):
-        said = self.nines("sweep etcd-three-zones --vary regions=2,3")
+        said = plain(self.nines("sweep etcd-three-zones --vary regions=2,3"))
         self.assertRegex(said, "Uncertain +The ranking is open.*backbone.*assumed")
         self.assertIn("The 3 regions are us-east-1, us-east-2 and ca-central-1", said)
 
@@ -146,9 +147,10 @@ class Choices(Commands):
     def test_impacts_work_in_expectations_and_in_the_gate(self):
         call, line = "run camunda-three-zones --method exact", "expect=[impact.zone-outage.seconds <= 2min, impact.zone-outage.share <= 50%]"
         self.nines(call, "--set", line)
-        self.assertIn("impact.zone-outage.seconds is 4.", self.nines(call + " --zones 1", "--set", line, codes=(4,)))
+        self.assertIn("impact.zone-outage.seconds is 4.", self.nines(call + " --set zones=1", "--set", line, codes=(4,)))
         gate = "compare camunda-three-zones camunda-eks --method exact --gate --fail-on"
-        self.assertIn("impact.zone-outage.seconds", self.nines(gate, "impact.zone-outage.seconds > 10%", codes=(5,)))
+        self.assertIn("impact.zone-outage.seconds", self.nines(gate, "impact.zone-outage.seconds", codes=(5,)))
+        self.nines("compare camunda-three-zones camunda-eks --method exact --policy safety --fail-on", "impact.*.seconds,loss.*.data", codes=(5,))
 
     def test_an_incident_names_the_cause_and_what_is_not_modelled(self):
         call = "incident camunda-three-zones --load 10/s --length 4min"

@@ -5,7 +5,7 @@ set -f
 calm="--set catalogs.faults=none --set simulation.replications=1 --set cluster.service.storage=0 --set expect=[throughput.healthy>=100/s]"
 
 expect 0 "run" "$NINES" run camunda-three-zones $calm --method exact
-says out "untested above 274 instances/s"
+says out "untested above 274/s"
 expect 0 "JSON" "$NINES" run camunda-three-zones $calm --method exact --format json
 says out '"beyond_measured": true'
 says out '"throughput.measured"'
@@ -21,7 +21,7 @@ says page.html '"beyond_measured":true'
 
 expect 0 "advise" "$NINES" advise --region westeurope --load 200/s --only brokers=3 --only copies=3 --machine Standard_D8s_v5
 tr -s ' \n' ' ' <out >joined
-says joined "untested above 274 instances/s"
+says joined "untested above 274/s"
 says advice.yaml "type: premium-ssd-v2"
 
 finish

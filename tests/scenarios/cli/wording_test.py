@@ -21,12 +21,12 @@ FORBIDDEN = {
 EXACT = "--method exact"
 PRODUCTION = "--set operations.backup={every:_24h} --set operations.maxUnavailable=1"
 WORTH = f"compare camunda-single-zone camunda-three-zones {EXACT} --set operations.downtimeCost="
-RUN_LABELS = ["Availability", "Requests", "SLA", "Quorum loss", "Failover", "Throughput", "Latency", "Cost", "Region lost", "Main causes"]
+RUN_LABELS = ["Verdict", "Cost", "Availability", "Requests", "Latency (p99)", "Quorum loss", "Tolerates", "Throughput", "Data loss", "Main causes"]
 
 # A command line, in which '_' stands for a blank within an argument; the labels that it prints, in their order; and texts that it prints.
 CASES: list[tuple[str, list[str], list[str]]] = [
-    (f"run camunda-three-zones {EXACT} --full", RUN_LABELS, ["3 replicas", "instances/s", "all data lost (no backup)", "✓ uptime.all >= 99.95%"]),
-    (f"run camunda-eks {PRODUCTION} --replications 10 --full", [*RUN_LABELS[:9], "Functions"], ["up to 24 h of data lost", "least available"]),
+    (f"run camunda-three-zones {EXACT} --full", RUN_LABELS, ["3 replicas", "instances/s", "all, no backup", "✓ met: uptime.all >= 99.95%"]),
+    (f"run camunda-eks {PRODUCTION} --replications 10 --full", [*RUN_LABELS[:9], "Functions"], ["(restore) up to 24 h", "least available"]),
     (f"run camunda-two-regions-failover {EXACT} --full", ["Availability", "Quorum loss", "Regions lost"], ["after a region fails"]),
     ("run etcd-three-zones --method rare --full", ["Availability", "Quorum loss", "Throughput"], ["puts/s, also after a zone fails"]),
     (f"run camunda-three-regions {EXACT} --format markdown", [], ["| Data loss | 1 in "]),
@@ -35,7 +35,7 @@ CASES: list[tuple[str, list[str], list[str]]] = [
     ("incident camunda-three-zones --load 10/s --full", ["Completed", "Errors", "Outage", "Latency"], ["for 3 min 20 s", "time out"]),
     ("cost camunda-eks", ["Platform", "Machines", "Not included"], []),
     ("advise --region us-east-1 --profile etcd-3.5 --machine m6i.large --only regions=1 --only copies=3", ["Cost", "Availability", "Throughput"], []),
-    (WORTH + "50000_USD/h --full", ["Availability", "Downtime", "Quorum loss", "Failover", "Throughput", "Latency", "Data loss", "Cost"],
+    (WORTH + "50000_USD/h --full", [*RUN_LABELS[:9], "Zone fails", "Downtime cost"],
      ["At your 50,000 USD for an hour of downtime, it is worth it"]),
     (WORTH + "500_USD/h", [], ["At your 500 USD for an hour of downtime, it is not worth it"]),
     (f"compare camunda-three-zones camunda-single-zone {EXACT} --gate", [], ["Failed: downtime rises from "]),

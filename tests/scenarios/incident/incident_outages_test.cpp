@@ -74,10 +74,13 @@ TEST(PartialOutage, NewInstancesGoToThePartitionsThatWork) {
 TEST(PartialOutage, AHungDiskOfALeaderIsNoRecovery) {
   const History h(ranges + std::string(", raft: {hungDiskStopsHeartbeats: false}"),
                   "{length: 4min, script: [{at: 20s, fault: hung-disk, on: broker-1, for: 150s}]}");
-  EXPECT_THAT(h.line("Outage"), ContainsRegex("^1[5-9] % of the writes fail for .*: 1 of 6 ranges answers nothing \\(number 2\\)$"));
+  EXPECT_THAT(
+      h.line("Outage"),
+      ContainsRegex("^1[5-9] % of the writes fail for .*: 1 of 6 ranges answers nothing \\(number 2\\), because a leader or its disk stands still$"));
   EXPECT_THAT(h.line("Recovery"), ContainsRegex("^normal only .* the end of the fault$"));
   const Film film = film_of(h.scenario, h.played);
-  EXPECT_TRUE(std::any_of(film.events.begin(), film.events.end(), [](const Film::Event& event) { return event.text.starts_with("Commands fail"); }));
+  EXPECT_TRUE(std::any_of(film.events.begin(), film.events.end(),
+                          [](const Film::Event& event) { return event.text.starts_with("A leader or its disk stands still"); }));
 }
 
 TEST(PartialOutage, AnOutageOfTheWholeClusterIsSaidOnce) {

@@ -62,8 +62,8 @@ TEST(Designs, AComparisonKeepsItsTable) {
   book.version = "1";
   const auto designs = compared_designs(json(book));
   ASSERT_TRUE(designs);
-  EXPECT_EQ(sentences(designs->answer.table),
-            (std::vector<std::string>{"Downtime: a 60 min a year; b 90 min a year", "Throughput: a 300/s; b 300/s"}));
+  EXPECT_EQ(sentences(designs->answer.table), sentences(book.answer.table));
+  EXPECT_EQ(std::ranges::count(sentences(designs->answer.table), "Throughput: a 300/s; b 300/s"), 1);
 }
 
 TEST(Designs, OtherTextsAreNoComparison) {

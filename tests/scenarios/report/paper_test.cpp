@@ -111,7 +111,8 @@ TEST_F(ComparisonPaper, IsStoredWithAnAdviceAndAbsentInEarlierResults) {
   advice.paper = std::make_shared<const Paper>(paper());
   const std::string again = paper_json(*read_advice(stored_text(advice)).paper);
   EXPECT_EQ(again, paper_json(*advice.paper));
-  EXPECT_THAT(again, HasSubstr("up to 6 h of data lost"));
+  EXPECT_THAT(again, HasSubstr("Which requests fail, and which data are lost"));
+  EXPECT_EQ(paper_from("{}").losses_title, "Mean time to recover, and data lost");
 }
 
 }  // namespace

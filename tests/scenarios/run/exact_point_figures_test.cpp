@@ -49,6 +49,7 @@ TEST(ExactPoints, AnswerAScenarioAsTheExactMethodDoes) {
     for (const analysis::Metric& metric : whole.metrics) {
       const auto is_of = [&](const char* family) { return metric.name.starts_with(family); };
       if (is_of("downtime.share.") || is_of("downtime.assumed") || is_of("uptime.promise") || is_of("budget.") || is_of("data_loss.")) continue;
+      if (is_of("impact.")) continue;  // A point has the worst fault of each kind: loss.*.
       EXPECT_NE(analysis::find(point.metrics, metric.name), nullptr) << metric.name;
     }
     EXPECT_EQ(point.warnings, whole.warnings) << name;

@@ -484,7 +484,7 @@ TEST(Scenario, WhatIsProbablyNotMeantIsWarnedOf) {
     return scenario.warnings.empty() ? std::string("none") : scenario.warnings[0].what;
   };
   EXPECT_EQ(warning("", ""), "none");
-  EXPECT_EQ(warning("replication: 3", "replication: 2"), "2 replicas stand the loss of 0, as 1 would; an odd number costs less");
+  EXPECT_EQ(warning("replication: 3", "replication: 2"), "2 replicas tolerate no more failures than 1; an odd number costs less");
   EXPECT_EQ(warning("brokers: 3\n", "brokers: 6\n"), "6 brokers share 3 nodes; one node's loss takes several");
   EXPECT_EQ(warning("nodes: 3", "nodes: 2"), "2 nodes for 3 zones; some zones stay empty");
   EXPECT_EQ(warning("  load: {appends: 10/s, size: 1KiB}\n", ""),

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 #include <vector>
+#include <cmath>
 
 #include "scenarios/schema/standalone.hpp"
 #include "scenarios/sweep/conditions.hpp"
@@ -43,7 +44,12 @@ class Swept {
       row.point = rows_.size() - 1;
       row.metrics = {{.name = "downtime.minutes_per_year", .value = one.minutes, .low = one.minutes, .high = one.minutes, .unit = "min/year", .method = ""},
                      {.name = "cost.month", .value = one.cost, .low = {}, .high = {}, .unit = one.currency, .method = ""}};
-      if (one.rpo_s) row.metrics.push_back({.name = "rpo", .value = one.rpo_s, .low = {}, .high = {}, .unit = "s", .method = ""});
+      const auto add = [&](const char* name, std::optional<double> value, const char* unit) {
+        if (value) row.metrics.push_back({.name = name, .value = value, .low = value, .high = value, .unit = unit, .method = ""});
+      };
+      add("uptime.all", 1 - one.minutes / 525'960, "1");
+      for (const char* name : {"rpo", "loss.deletion.data"}) add(name, one.rpo_s, "s");
+      for (const char* name : {"loss.deletion.seconds", "loss.deletion.share"}) add(name, one.rpo_s ? std::optional(1.0) : std::nullopt, "1");
       if (one.has_expectation) row.expectations = {{.text = "uptime.all >= 99.9%", .verdict = one.verdict, .because = "invented"}};
       row.metrics.push_back({.name = "throughput.healthy", .value = one.throughput, .low = {}, .high = {}, .unit = "1/s", .method = ""});
       row.alarms = one.alarms;
@@ -75,27 +81,29 @@ class Swept {
   std::vector<Row> rows_;
 };
 
-TEST(DesignTable, MarksTheFrontierAndTheBestDesign) {
+TEST(DesignTable, MarksTheShortlistAndTheBestDesign) {
   const Swept swept("cluster.partitions: [1, 2, 3, 4]", {{900, 50}, {200, 900, Verdict::failed}, {500, 90}, {600, 200, Verdict::undecided}});
   EXPECT_EQ(swept.column("partitions"), (Texts{"2", "3", "4", "1"}));
-  EXPECT_EQ(swept.column("Verdict"), (Texts{"fail *", "best *", "open", "pass *"}));
+  EXPECT_EQ(swept.column("Verdict"), (Texts{"✗ not met", "✓ met", "? undecided", "✓ met"}));
+  EXPECT_EQ(swept.column("Choice"), (Texts{"", "best", "", "shortlist"}));
+  EXPECT_TRUE(swept.overview().is_on_frontier(1)) << "the frontier also has designs that are ruled out";
   EXPECT_EQ(swept.column("partitions", {.sort = "downtime"}), (Texts{"1", "3", "4", "2"}));
   EXPECT_EQ(swept.column("partitions", {.sort = "partitions:desc"}), (Texts{"4", "3", "2", "1"}));
 }
 
-TEST(DesignTable, ALongFrontierNeverHidesTheBestDesign) {
+TEST(DesignTable, ALongShortlistNeverHidesTheBestDesign) {
   std::vector<Invented> points;
-  for (int i = 1; i <= 30; ++i) points.push_back({100.0 * i, 9000.0 / i, i < 30 ? Verdict::failed : Verdict::passed});
+  for (int i = 1; i <= 30; ++i) points.push_back({100.0 * i, 9000 * std::pow(0.9, i), i < 30 ? Verdict::undecided : Verdict::passed});
   const Swept swept("cluster.partitions: {from: 1, to: 30, step: 1}", points);
   EXPECT_EQ(swept.column("Verdict").size(), 15U);
-  EXPECT_EQ(swept.column("Verdict").back(), "best *");
+  EXPECT_EQ(swept.column("Choice").back(), "best");
   EXPECT_EQ(swept.column("Verdict", {.rows = TableChoice::Rows::all}).size(), 30U);
 }
 
 TEST(SweepChoice, NeverChoosesAFailureRate) {
   const Swept swept("faults.zone-outage.rate: [0.1/year, 1/year], cluster.replication: [1, 3]", {{200, 100}, {500, 50}, {200, 900, Verdict::failed}, {500, 70}});
   EXPECT_EQ(swept.overview().pick().value().point, 3U) << "three replicas, at the higher rate";
-  EXPECT_EQ(swept.column("Verdict"), (Texts{"best *", "pass *", "fail *", "best *"}));
+  EXPECT_EQ(swept.column("Choice"), (Texts{"best", "shortlist", "", "best"}));
   EXPECT_NE(swept.answer().find("to replicas 3 when zone-outage rate goes from 0.1/year to 1/year"), std::string::npos) << swept.answer();
   EXPECT_EQ(swept.answer().find("faults."), std::string::npos) << swept.answer();
   EXPECT_EQ(swept.overview().verdict_of_any(), Verdict::passed);
@@ -113,13 +121,13 @@ TEST(SweepChoice, OneDesignMustFitUnderAllConditions) {
 TEST(SweepChoice, PassesOverADesignThatIsTooSmallForItsLoad) {
   const Invented small{.cost = 200, .minutes = 50, .alarms = {{analysis::Alarm::Kind::too_small, "", "Too small."}}};
   const Swept swept("cluster.partitions: [1, 2]", {small, {500, 90}});
-  EXPECT_EQ(swept.column("Verdict"), (Texts{"too small *", "best *"}));
+  EXPECT_EQ(swept.column("Verdict"), (Texts{"✗ cannot work (too small)", "✓ met"}));
   EXPECT_NE(swept.answer().find("works and meets every expectation"), std::string::npos) << swept.answer();
 }
 
 TEST(SweepChoice, PrefersThroughputToADowntimeThatNoTableShows) {
   const Swept swept("cluster.partitions: [1, 2]", {{.cost = 500, .minutes = 56.1, .throughput = 300}, {.cost = 500, .minutes = 56.2, .throughput = 450}});
-  EXPECT_EQ(swept.column("Verdict"), (Texts{"pass", "best *"}));
+  EXPECT_EQ(swept.column("Choice"), (Texts{"", "best"}));
 }
 
 bool says(const Swept& swept, const std::string& words) { return swept.answer().find(words) != std::string::npos; }
@@ -161,14 +169,17 @@ TEST(SweepChoice, WithoutExpectationsSaysWhatMoneyBuys) {
   const Swept dearer(axes, {design(500, 90), design(650, 40.2), design(900, 40.1)});
   EXPECT_TRUE(says(dearer, "partitions 1: 500 USD a month, 90 min of downtime a year")) << dearer.answer();
   EXPECT_TRUE(says(dearer, "partitions 2: 40 min a year, for 150 USD a month more")) << dearer.answer();
-  EXPECT_TRUE(says(Swept(axes, {design(500, 42.2), design(800, 42)}), "a higher price buys no measurable uptime"));
+  EXPECT_TRUE(says(Swept(axes, {design(500, 42.2), design(800, 42)}), "a higher price buys hardly any uptime"));
   EXPECT_TRUE(says(Swept(axes, {design(500, 90), design(500, 42)}), "500 USD a month for each design"));
 }
 
 TEST(DesignTable, TheFrontierWeighsTheMetricsOfTheAxes) {
   const Swept swept("operations.backup.every: [24h, 1h, 2h]",
                     {{.cost = 500, .minutes = 50, .rpo_s = 86400}, {.cost = 600, .minutes = 50, .rpo_s = 3600}, {.cost = 700, .minutes = 50, .rpo_s = 7200}});
-  EXPECT_EQ(swept.column("Verdict"), (Texts{"best *", "pass *", "pass"}));
+  EXPECT_EQ(swept.column("Choice"), (Texts{"best", "shortlist", ""}));
+  EXPECT_TRUE(swept.overview().is_on_frontier(1) && !swept.overview().is_on_frontier(2));
+  EXPECT_EQ(swept.overview().pick_gives_up(),
+            "less safe than backup every 1h: if data are deleted, it loses up to 24 h of data instead of up to 60 min");
   EXPECT_EQ(swept.overview().aims_said("uptime"), "cost, uptime, quorum losses, throughput and RPO");
 }
 
