@@ -12,7 +12,7 @@ CauseWords words_of(FailureCause cause) {
     case failover: return {"failover", "there is no quorum until people fail over to the other region"};
     case forced_restart: return {"recovery", "there is no quorum until people force the surviving replicas into service"};
     case restore: return {"restore", "people restore the data"};
-    case rebuild: return {"empty start", "the cluster is set up again, without its data"};
+    case rebuild: return {"new start", "the cluster is set up again, without its data"};
     case tokens: return {"login down", "the identity provider is down, and the tokens of clients expire"};
     case program: return {"no service", "a gateway or another program that requests need is down"};
     case lockout: return {"locked out", "clients cannot get in from outside"};

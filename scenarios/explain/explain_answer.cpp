@@ -180,7 +180,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     std::vector<analysis::AnswerLine> lines{analysis::availability_and_requests_line(figures)};
     if (figures.find(analysis::named::downtime) == nullptr) lines.front().words = "not known yet: the work was stopped too early";
     if (const auto causes = request_causes(evaluation.world(), c, figures); !causes.empty())
-      lines.push_back({"Requests fail", "from " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});
+      lines.push_back({"Requests fail", "roughly from " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});
     if (const analysis::AnswerLine causes = analysis::causes_line(figures, most_causes); !causes.words.empty())
       lines.push_back({"Downtime", "from " + causes.words});
     lines.push_back({"Weak point", weakest_words(evaluation.world(), c, figures)});

@@ -64,13 +64,12 @@ std::string request_causes_said(const std::vector<RequestCause>& causes, std::si
 
 analysis::Sheet request_causes_sheet(const std::vector<RequestCause>& causes) {
   analysis::Sheet sheet{.key = "request_causes",
-                        .title = "Failed requests by failure mode",
+                        .title = {},
                         .method =
                             "approximated, to about 15 percentage points: what clients lose on their way is calculated fault by fault, and the rest "
                             "is divided as the downtime is",
                         .columns = {{"mode", "mode", ""}, {"share", "share", "1"}},
                         .rows = {},
-                        .shown = 3,
                         .notes = {}};
   for (const RequestCause& cause : causes) sheet.rows.push_back({{cause.mode}, {analysis::fixed(100 * cause.share, 0) + " %", cause.share}});
   return sheet;

@@ -20,6 +20,6 @@ struct RequestCause {
 std::vector<RequestCause> request_causes(const world::Options& world, std::size_t cluster, const analysis::ClusterFigures& figures);
 
 std::string request_causes_said(const std::vector<RequestCause>& causes, std::size_t most);  // "cut links 94 %, operator errors 5 %"
-analysis::Sheet request_causes_sheet(const std::vector<RequestCause>& causes);
+analysis::Sheet request_causes_sheet(const std::vector<RequestCause>& causes);               // For programs.
 
 }  // namespace nines::scenarios

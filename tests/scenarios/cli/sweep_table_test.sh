@@ -9,10 +9,10 @@ lacks() { ! grep -qF -- "$1" out || fail "the answer says '$1'"; }
 
 expect 0 "one design is enough" "$NINES" sweep sweep-camunda-sizes --method exact --pass any -q
 [ "$(LC_ALL=C.UTF-8 wc -L <out)" -le 80 ] || fail "the answer is wider than 80 columns"
-has_row 'brokers +replicas +zones +Choice +Verdict +Cost .*'
-has_row '3 +3 +a +best +✓ met +[0-9]+ USD .*'
-has_row '3 +3 +all +shortlist +✓ met +[0-9]+ USD .*'
-lacks "too small"   # A design that is ruled out is not offered.
+has_row 'brokers +replicas +zones +Choice +Cost .*'
+has_row '3 +3 +a +best +[0-9]+ USD .*'
+has_row '3 +3 +all +shortlist +[0-9]+ USD .*'
+! grep -Eq '^ +1 +1 +a ' out || fail "a design that is too small for its load is offered"
 
 # Three members on two continents. With 200 ms, timers fire without any fault.
 cat >timers.yaml <<'YAML'
@@ -29,15 +29,17 @@ faults:
 expect: [uptime.all >= 99.9%]
 sweep: {axes: {cluster.raft.electionTimeout: [200ms, 500ms, 5s]}}
 YAML
-expect 7 "an unstable point is undecided" env COLUMNS=400 "$NINES" sweep timers.yaml --method exact --seed "$seed" -q -o timers.h5 -o timers.csv
+expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact --seed "$seed" -q -o timers.h5 -o timers.csv
 says out p99
 has_row '200ms .*\(unstable\)[ -]*'
-has_row '500ms +✗ not supported .* s .*'
-has_row '5s +best .* s .*'
+has_row '500ms +✗ not supported .*'
+has_row '5s +best .*'
 # shows_p99 TIMEOUT SECONDS: the row has the p99 of the file, rounded to two digits, and that is longer than the timeout.
 shows_p99() {
   exact=$(awk -F, -v row="$1" '$2 == row && $3 == "failover.p99" { print $4 }' timers.csv)
-  awk -v row="$1" -v least="$2" -v exact="$exact" '$1 == row && $(NF - 2) > least && $(NF - 2) > 0.95 * exact && $(NF - 2) < 1.05 * exact { found = 1 } END { exit !found }' out ||
+  awk -v row="$1" -v least="$2" -v exact="$exact" '
+    $1 == row { for (i = 2; i < NF; ++i) if ($(i + 1) == "s" && $i > least && $i > 0.95 * exact && $i < 1.05 * exact) found = 1 }
+    END { exit !found }' out ||
     fail "the row of $1 does not show a p99 of $exact s"
 }
 shows_p99 500ms 0.5
