@@ -71,7 +71,7 @@ bool Overview::ranks_before(const Figures& one, const Figures& other) const { re
 Overview::Overview(const Space& space)
     : space_(&space),
       cluster_(varied_cluster(space)),
-      shortlists_(std::make_shared<Shortlists>(space)),
+
       timeouts_(TimeoutAxis::of(space)),
       traded_(metrics_of_axes(space)) {
   // The downtime includes their effect. Otherwise every longer election timeout would be on the frontier.
@@ -117,11 +117,6 @@ void Overview::add(const Row& row) {
   figures.failed_requests = static_cast<float>(analysis::failed_requests_of(metrics));
   figures.has_failed = worst(row.expectations) == Verdict::failed;
   points_.push_back(figures);
-  if (most_down(metrics) != nullptr) {
-    analysis::DesignStanding standing(metrics, figures.verdict);
-    if (const Metric* cost = find(metrics, analysis::named::cost_month); cost != nullptr && cost->unit != money_) standing.forget_cost();
-    shortlists_->add(row.point, std::move(standing));
-  }
   ++designs_;
   if (figures.missed == 0) ++good_;
   if (row.metrics.empty()) ++unanswered_;
@@ -322,36 +317,27 @@ void Overview::choose_pick(const EachRow& rows) {
                              .because = "'where' leaves it out under " + analysis::counted(pick_left_out_, "conditions")});
 }
 
-// Only a few numbers of each design are kept, so the rows of these are read again.
-void Overview::weigh_named_designs(const EachRow& rows) {
-  std::map<std::uint64_t, analysis::Metrics> read;
-  const auto read_missing = [&](const std::vector<std::uint64_t>& points) {
-    if (std::ranges::all_of(points, [&](std::uint64_t point) { return read.contains(point); })) return;
-    rows([&](Row&& row) {
-      if (std::ranges::find(points, row.point) == points.end()) return;
-      keep_cluster(cluster_, row.metrics);
-      read[row.point] = std::move(row.metrics);
-    });
-  };
+void Overview::weigh_named_designs(const Shortlists& shortlists, const EachRow& rows) {
   std::vector<std::uint64_t> named, ranked;
   if (pick_) {
     named = {pick_->point};
-    keep_cluster(cluster_, read[pick_->point] = pick_->metrics);
     if (const Figures* rival = varies_only_timeout() ? nullptr : rival_at_same_price()) ranked = {pick_->point, rival->point};
   } else if (const auto found = find_extremes()) {
     named = {found->cheapest->point, found->least_down->point};
     const auto order = [&](const Figures* one) { return std::pair(!is_down_less(*found->least_down, *one), one->downtime); };
     ranked = {found->least_down->point, (*std::ranges::min_element(found->all, {}, order))->point};
   }
-  read_missing(named);
-  for (const std::uint64_t point : named) {
-    const auto rival = shortlists_->safest_rival(point, {read.at(point), figures_at(point).verdict});
-    if (!rival) continue;
-    less_safe_[point] = rival->words;
-    if (!ranked.empty() && ranked.front() == point && ranked.back() != rival->point) ranked.push_back(rival->point);
+  for (const auto& [point, rival] : shortlists.safest_rivals(named)) {
+    less_safe_[point] = rival.words;
+    if (!ranked.empty() && ranked.front() == point && ranked.back() != rival.point) ranked.push_back(rival.point);
   }
-  read_missing(ranked);
-  for (const std::uint64_t point : ranked) ranked_.emplace_back(point, read.at(point));
+  for (const std::uint64_t point : ranked)
+    if (ranked_.empty() || is_down_less(figures_at(ranked.front()), figures_at(point))) ranked_.emplace_back(point, analysis::Metrics());
+  if (ranked_.size() < 2) return;
+  rows([&](Row&& row) {
+    const auto found = std::ranges::find(ranked_, row.point, &std::pair<std::uint64_t, analysis::Metrics>::first);
+    if (found != ranked_.end()) keep_cluster(cluster_, found->second = std::move(row.metrics));
+  });
 }
 
 void Overview::finish(const EachRow& rows) {
@@ -359,9 +345,9 @@ void Overview::finish(const EachRow& rows) {
   choose_timeouts();
   find_best_by_conditions();
   choose_pick(rows);
-  for (const std::uint64_t point : shortlists_->points()) std::ranges::lower_bound(points_, point, {}, &Figures::point)->is_on_shortlist = true;
-  weigh_named_designs(rows);
-  shortlists_.reset();
+  const Shortlists shortlists(*space_, rows, one_currency_ ? Shortlists::Costs::comparable : Shortlists::Costs::in_several_currencies);
+  shortlists.each_point([&](std::uint64_t point) { std::ranges::lower_bound(points_, point, {}, &Figures::point)->is_on_shortlist = true; });
+  weigh_named_designs(shortlists, rows);
 }
 
 bool Overview::is_on_shortlist(std::uint64_t point) const {

@@ -11,7 +11,6 @@
 #include <string>
 #include <string_view>
 #include <vector>
-#include <memory>
 
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/stats/decision.hpp"
@@ -127,7 +126,7 @@ class Overview {
   };
   std::optional<Extremes> find_extremes() const;
   static bool is_down_less(const Figures& one, const Figures& other);
-  void weigh_named_designs(const EachRow& rows);
+  void weigh_named_designs(const Shortlists& shortlists, const EachRow& rows);
   std::string but_less_safe(std::uint64_t point) const;  // "; but it is less safe than ...", or nothing.
 
   analysis::ShortAnswer answer(const std::string& name) const;
@@ -148,7 +147,6 @@ class Overview {
   const Space* space_;
   std::string cluster_;                             // See varied_cluster().
   std::deque<Figures> points_;                      // A deque needs no free memory for a copy when it grows, which matters for millions of points.
-  std::shared_ptr<Shortlists> shortlists_;          // Until finish().
   std::map<std::uint64_t, std::string> less_safe_;  // For the designs that the answer names.
   // The design that is chosen for its downtime, then those against which it is chosen.
   std::vector<std::pair<std::uint64_t, analysis::Metrics>> ranked_;

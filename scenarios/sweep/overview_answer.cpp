@@ -115,9 +115,8 @@ std::string Overview::but_less_safe(std::uint64_t point) const { return less_saf
 
 void Overview::add_open_rankings(analysis::ShortAnswer& answer) const {
   for (std::size_t i = 1; i < ranked_.size(); ++i)
-    if (is_down_less(figures_at(ranked_.front().first), figures_at(ranked_[i].first)))
-      analysis::add_line(
-          {"Uncertain", open_ranking_said(*space_, ranked_.front().first, ranked_.front().second, ranked_[i].first, ranked_[i].second)}, answer.lines);
+    analysis::add_line({"Uncertain", open_ranking_said(*space_, ranked_.front().first, ranked_.front().second, ranked_[i].first, ranked_[i].second)},
+                       answer.lines);
 }
 
 void Overview::add_pick(analysis::ShortAnswer& answer) const {

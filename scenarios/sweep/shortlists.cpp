@@ -2,6 +2,10 @@
 
 #include <memory>
 #include <utility>
+#include <algorithm>
+#include <iterator>
+#include <limits>
+#include <optional>
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/run/figures/ranking_words.hpp"
@@ -10,6 +14,7 @@
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/sweep/rows.hpp"
+#include "scenarios/sweep/aims.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -28,29 +33,60 @@ std::shared_ptr<const UncertainDesign> uncertain_at(const Space& space, std::uin
 
 }  // namespace
 
-void Shortlists::add(std::uint64_t point, analysis::DesignStanding standing) {
-  if (!standing.is_ruled_out()) by_conditions_[parts_of(*space_, point).conditions].add(point, std::move(standing));
+Shortlists::Shortlists(const Space& space, const EachRow& rows, Costs costs)
+    : space_(&space), rows_(&rows), costs_(costs), cluster_(varied_cluster(space)) {}
+
+analysis::DesignStanding Shortlists::standing_of(Row& row) const {
+  keep_cluster(cluster_, row.metrics);
+  const bool has_figures = most_down(row.metrics) != nullptr;
+  analysis::DesignStanding standing(row.metrics, has_figures ? analysis::verdict_of(row.expectations, row.alarms).kind : analysis::DesignVerdict::Kind::cannot_work);
+  if (costs_ != Costs::comparable) standing.forget_cost();
+  return standing;
 }
 
-std::vector<std::uint64_t> Shortlists::points() const {
-  std::vector<std::uint64_t> all;
-  for (const auto& [conditions, shortlist] : by_conditions_)
-    for (const analysis::Shortlist::Entry& entry : shortlist.entries()) all.insert(all.end(), entry.designs.begin(), entry.designs.end());
-  return all;
+// A set of conditions is complete with its last design. If too many are open at once, those from `next` on wait for another pass.
+void Shortlists::each_point(const std::function<void(std::uint64_t)>& to) const {
+  constexpr std::size_t most_open = 20'000;
+  constexpr std::uint64_t none = std::numeric_limits<std::uint64_t>::max();
+  const std::uint64_t last_design = parts_of(*space_, space_->points() - 1).design;
+  const auto report = [&](const analysis::Shortlist& complete) {
+    for (const analysis::Shortlist::Entry& entry : complete.entries()) std::ranges::for_each(entry.designs, to);
+  };
+  for (std::uint64_t first = 0, next = none; first != none; first = std::exchange(next, none)) {
+    std::map<std::uint64_t, analysis::Shortlist> open;
+    (*rows_)([&](Row&& row) {
+      const PointParts parts = parts_of(*space_, row.point);
+      if (parts.conditions < first || parts.conditions >= next) return;
+      open[parts.conditions].add(row.point, standing_of(row));
+      if (parts.design == last_design) report(open.extract(parts.conditions).mapped());
+      if (open.size() > most_open) next = open.extract(std::prev(open.end())).key();
+    });
+    for (const auto& [conditions, shortlist] : open) report(shortlist);
+  }
 }
 
-std::optional<Shortlists::Rival> Shortlists::safest_rival(std::uint64_t point, const analysis::DesignStanding& standing) const {
-  const auto found = by_conditions_.find(parts_of(*space_, point).conditions);
-  if (found == by_conditions_.end()) return std::nullopt;
-  const std::vector<analysis::Shortlist::Entry>& entries = found->second.entries();
-  std::vector<analysis::DesignStanding> rivals;
-  rivals.reserve(entries.size());
-  for (const analysis::Shortlist::Entry& entry : entries) rivals.push_back(entry.standing);
-  const std::optional<std::size_t> safest = analysis::safest_rival(standing, rivals);
-  if (!safest) return std::nullopt;
-  const std::uint64_t rival = entries[*safest].designs.front();
-  const std::string clauses = analysis::reworded(given_up_said(standing, rivals[*safest]), product_words(*space_, rival));
-  return Rival{rival, "less safe than " + AxisWords(*space_).design(rival) + ": " + clauses};
+std::map<std::uint64_t, Shortlists::Rival> Shortlists::safest_rivals(const std::vector<std::uint64_t>& points) const {
+  if (points.empty() || parts_of(*space_, space_->points() - 1).design == 0) return {};
+  const std::uint64_t conditions = parts_of(*space_, points.front()).conditions;
+  analysis::Shortlist shortlist;
+  std::map<std::uint64_t, analysis::DesignStanding> chosen;
+  (*rows_)([&](Row&& row) {
+    if (parts_of(*space_, row.point).conditions != conditions) return;
+    if (std::ranges::find(points, row.point) != points.end()) chosen.emplace(row.point, standing_of(row));
+    shortlist.add(row.point, standing_of(row));
+  });
+  std::vector<analysis::DesignStanding> standings;
+  standings.reserve(shortlist.entries().size());
+  for (const analysis::Shortlist::Entry& entry : shortlist.entries()) standings.push_back(entry.standing);
+  std::map<std::uint64_t, Rival> rivals;
+  for (const auto& [point, standing] : chosen) {
+    const std::optional<std::size_t> safest = analysis::safest_rival(standing, standings);
+    if (!safest) continue;
+    const std::uint64_t rival = shortlist.entries()[*safest].designs.front();
+    const std::string clauses = analysis::reworded(given_up_said(standing, standings[*safest]), product_words(*space_, rival));
+    rivals[point] = {rival, "less safe than " + AxisWords(*space_).design(rival) + ": " + clauses};
+  }
+  return rivals;
 }
 
 std::string open_ranking_said(const Space& space, std::uint64_t winner, const analysis::Metrics& of_winner, std::uint64_t loser, const analysis::Metrics& of_loser) {

@@ -3,32 +3,39 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "analysis/report/scorecard/standing.hpp"
-#include "scenarios/sweep/space.hpp"
+#include "scenarios/sweep/overview.hpp"
 
 namespace nines::scenarios {
 
+// Each function reads the rows again, so that a sweep of a million designs need not keep their scorecards.
 class Shortlists {
  public:
-  explicit Shortlists(const Space& space) : space_(&space) {}
+  enum class Costs : std::uint8_t { comparable, in_several_currencies };
+  // `space` and `rows` must outlive the object.
+  Shortlists(const Space& space, const EachRow& rows, Costs costs);
 
-  void add(std::uint64_t point, analysis::DesignStanding standing);
-  std::vector<std::uint64_t> points() const;
+  void each_point(const std::function<void(std::uint64_t)>& to) const;  // In no order, and some perhaps twice.
 
   // A design on the shortlist that survives more, or loses less.
   struct Rival {
     std::uint64_t point = 0;
     std::string words;  // "less safe than zones 3: if a zone fails, ..."
   };
-  std::optional<Rival> safest_rival(std::uint64_t point, const analysis::DesignStanding& standing) const;
+  // For those of the points that give something up. All must have the same conditions.
+  std::map<std::uint64_t, Rival> safest_rivals(const std::vector<std::uint64_t>& points) const;
 
  private:
+  analysis::DesignStanding standing_of(Row& row) const;
+
   const Space* space_;
-  std::map<std::uint64_t, analysis::Shortlist> by_conditions_;
+  const EachRow* rows_;
+  Costs costs_;
+  std::string cluster_;
 };
 
 // A sentence or two if the uncertainty of a failure rate decides which of two points is down less; otherwise nothing.

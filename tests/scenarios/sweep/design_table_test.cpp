@@ -100,6 +100,18 @@ TEST(DesignTable, ALongShortlistNeverHidesTheBestDesign) {
   EXPECT_EQ(swept.column("Verdict", {.rows = TableChoice::Rows::all}).size(), 30U);
 }
 
+// More sets of conditions than one pass over the rows keeps open. Under every third, the dearer design is down less.
+TEST(DesignTable, EachOfManyConditionsHasItsOwnShortlist) {
+  constexpr std::uint64_t conditions = std::uint64_t{150} * 150;
+  std::vector<Invented> points(conditions, {200, 100});
+  for (std::uint64_t i = 0; i < conditions; ++i) points.push_back({500, i % 3 == 0 ? 50.0 : 100.0});
+  const Swept swept(
+      "cluster.replication: [1, 3], simulation.seed: {from: 1, to: 150, values: 150}, "
+      "faults.zone-outage.rate: {from: 0.1/year, to: 1/year, values: 150}",
+      points);
+  for (std::uint64_t i = 0; i < conditions; ++i) ASSERT_EQ(swept.overview().is_on_shortlist(conditions + i), i % 3 == 0) << i;
+}
+
 TEST(SweepChoice, NeverChoosesAFailureRate) {
   const Swept swept("faults.zone-outage.rate: [0.1/year, 1/year], cluster.replication: [1, 3]", {{200, 100}, {500, 50}, {200, 900, Verdict::failed}, {500, 70}});
   EXPECT_EQ(swept.overview().pick().value().point, 3U) << "three replicas, at the higher rate";
