@@ -174,7 +174,7 @@ function explain_loss(states, lost) {
     stopped > 0 && partitions(stopped, 'takes no writes ' + until, 'take no writes ' + until),
     fails_over && is_number(failover.back_s) && `The cluster is back after ${duration(failover.back_s)} on average.`,
     fails_over && `Throughput after that: ${rate(failover.carries)} ${commands()} a second${needed}.`,
-    moved > 0 && partitions(moved, 'gets a new leader', 'get new leaders') + (is_number(wait) ? `. Writes wait about ${duration(wait)}.` : '.'),
+    moved > 0 && partitions(moved, 'gets a new leader', 'get new leaders') + (is_number(wait) ? ` after about ${duration(wait)}. Requests can fail for longer: see the table above.` : '.'),
     short > 0 && partitions(short, 'has fewer replicas and stays available.', 'have fewer replicas and stay available.'),
   ];
   if (lost.size === 1) {
@@ -183,7 +183,7 @@ function explain_loss(states, lost) {
     if (stopped < states.length && is_number(carries) && stopped === 0) facts.push(`Throughput: ${rate(carries)} ${commands()} a second${needed}.`);
     if (often.per_year > 0)
       facts.push(
-        `A ${{node: 'node', zone: zone_word(found.picture), region: region_word(found.picture)}[kind]} fails about ${how_often(often.per_year)}` +
+        `Each ${{node: 'node', zone: zone_word(found.picture), region: region_word(found.picture)}[kind]} fails about ${how_often(often.per_year)}` +
           (is_number(often.mean_s) && !fails_over ? `, on average for ${duration(often.mean_s)}.` : '.'),
       );
   }
