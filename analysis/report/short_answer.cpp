@@ -185,7 +185,7 @@ class Writer {
           "✗ not met: requests fail " + said((1 - served->value.value_or(*served->high)) / (1 - *asked)) + " times as often as " + level + " allows", bad};
     if (served->low.value_or(0) < *asked) return {"SLO", "? undecided: the 95 % interval of the requests includes " + level, open};
     if (missed > 0.05) return {"SLO", "✗ not met: " + months, bad};
-    return {"SLO", "✓ met by the requests" + (missed ? "; " + months : ""), good};
+    return {"SLO", "✓ met" + (missed ? "; " + months : ""), good};
   }
 
   AnswerLine promised_level(const ClusterFigures& figures) const {

@@ -63,7 +63,7 @@ std::string layout_label(const Choices& choices, const Arrangement& layout) {
                             : site.is_own || site.words().size() > longest_place ? site_words(site)
                                                                                  : site.words();
   return fmt::format("\"{}, {}, {}, {}{}\"", place, count(layout.brokers, "broker", "brokers"), count(layout.partitions, "partition", "partitions"),
-                     count(layout.copies, "copy", "copies"), layout.resources.cpu > 0 ? fmt::format(", {:g} shared cores", layout.resources.cpu) : "");
+                     count(layout.copies, "replica", "replicas"), layout.resources.cpu > 0 ? fmt::format(", {:g} shared cores", layout.resources.cpu) : "");
 }
 
 }  // namespace

@@ -64,7 +64,7 @@ Paper::Cell design_cell(const PaperColumn& column) {
 
 Paper::Cell score_cell(const PaperColumn& column, std::size_t row) {
   const analysis::Score& score = column.card[row];
-  const bool is_bad = score.mark == analysis::AnswerLine::Mark::bad;
+  const bool is_bad = score.mark == analysis::AnswerLine::Mark::bad && !column.option->verdict.is_met();
   if (score.row->is_verdict()) return verdict_cell(*column.option, score);
   if (score.loss)
     return {analysis::failing_said(*score.loss) + (score.loss->cause.empty() ? "" : " (" + score.loss->cause + ')'),

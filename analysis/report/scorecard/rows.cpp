@@ -43,11 +43,11 @@ std::string throughput_words(const ClusterFigures& figures, const Subject& /*sub
 std::string data_loss_words(const ClusterFigures& figures, const Subject& /*subject*/) { return data_loss_line(figures).words; }
 
 ScoreRow loss_row(LossKind kind, std::string_view noun, std::string_view verb) {
-  constexpr Margin a_few_elections{0.25, 15};
+  constexpr Margin twice_as_many{0.5, 15};
   return {.key = loss_keys.at(static_cast<std::size_t>(kind)),
           .title = noun,
           .metric = loss_metric(kind, "seconds"),
-          .matters = a_few_elections,
+          .matters = twice_as_many,
           .absent = "not in the model",
           .is_protection = true,
           .loss = ScoreRow::Loss{kind, verb, loss_metric(kind, "share"), loss_metric(kind, "data"), loss_metric(kind, "per_year")}};

@@ -179,8 +179,12 @@ const Metric* worst_of(const Metrics& metrics, std::string_view name) {
 const Metric* metric_of(const ScoreRow& row, const Metrics& metrics, std::string_view cluster) {
   static const Metric nothing_left{.name = named::throughput_zone_lost, .value = 0, .low = 0, .high = 0, .unit = "1/s", .method = {}, .exact = true};
   if (is_lost_with_zone(row, metrics, cluster)) return &nothing_left;
-  if (cluster.empty()) return worst_of(metrics, row.metric);
-  const Metric* own = find(metrics, in_cluster(cluster, row.metric));
+  const auto called = [&](const std::string& name) { return cluster.empty() ? worst_of(metrics, name) : find(metrics, in_cluster(cluster, name)); };
+  const Metric* own = called(row.metric);
+  // The result of a sweep stores no latency of a design that never carries its load.
+  static const Metric overloaded{.name = named::latency_p99, .value = {}, .low = {}, .high = {}, .unit = "s", .method = {}};
+  if (const Metric* met = row.metric == named::latency_p99 ? called(named::demand_met) : nullptr; own == nullptr && met != nullptr && met->value == 0.0)
+    return &overloaded;
   return own != nullptr ? own : find(metrics, row.metric);  // Costs belong to the whole scenario.
 }
 

@@ -115,7 +115,7 @@ std::vector<std::string> given_up(const DesignStanding& chosen, const DesignStan
     const LossOutcome is = outcome(own), could = outcome(better);
     const double more_s = is.seconds * is.share - could.seconds * could.share;
     if (less_by(lost_data_matters, is.lost_s, could.lost_s) == Ahead::second)
-      clauses.emplace_back(HUGE_VAL, condition_of(row) + ", it loses " + (std::isinf(is.lost_s) ? "all data" : lost_said(is) + " of data") +
+      clauses.emplace_back(HUGE_VAL, condition_of(row) + (std::isinf(is.lost_s) ? ", it can lose all data" : ", it loses " + lost_said(is) + " of data") +
                                          " instead of " + lost_said(could));
     else if (less_by(row.matters, is.seconds * is.share, could.seconds * could.share) == Ahead::second)
       clauses.emplace_back(row.loss->verb == "fails" ? more_s : 1, condition_of(row) + ", " +

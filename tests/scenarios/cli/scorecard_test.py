@@ -97,7 +97,8 @@ class EveryOutput(Commands):
         paper = page_data(self.folder / "paper.html")["paper"]
         self.assert_has(rows, [(row["label"], "{text} {note}".format(**row["cells"][0])) for row in paper["figures"] + paper["losses"]], "the paper")
         compared = json.loads(self.nines(f"compare {file} sites.yaml --method exact --format json"))["answer_parts"]["table"]["rows"]
-        self.assert_has(rows, [(re.sub("Broker", card[10]["title"].split()[0], row[0]), row[1]) for row in compared], "compare")
+        noun = next(row["title"] for row in card if row["row"] == "broker").split()[0]  # Two products are compared in general words.
+        self.assert_has(rows, [(row[0].replace("Broker", noun), row[1]) for row in compared], "compare")
 
         # An axis with the design's own value.
         swept = markdown_rows(self.nines(f"sweep {file} --method exact --vary simulation.seed=1 --format markdown -o s.html -o s.h5"))
