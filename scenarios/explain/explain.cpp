@@ -75,7 +75,7 @@ void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& bo
   if (solved)
     book.headline.push_back(division_of(*solved, evaluation.report().subject.clients, analysis::full_disk_shares(evaluation.world(), c).some.value));
   add(solved ? attribution_sheet(solved->why, places.modes, solved->gaps) : counted_causes_sheet(shares_of(metrics, metric_prefix(world, c))));
-  if (const auto causes = request_causes(world, c, {&metrics, metric_prefix(world, c)}); !causes.empty()) add(request_causes_sheet(causes));
+  if (const auto causes = request_causes(evaluation, c); !causes.empty()) add(request_causes_sheet(causes));
   if (solved || !places.atoms.empty()) add_structure(world, places, c, cuts, solved ? Numbers::with : Numbers::without, of, book);
   if (solved && solved->repairs_wait)
     book.notes.push_back(

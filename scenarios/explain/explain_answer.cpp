@@ -179,7 +179,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     const analysis::ClusterFigures figures{&report.metrics, metric_prefix(evaluation.world(), c), report.subject.clusters[c]};
     std::vector<analysis::AnswerLine> lines{analysis::availability_and_requests_line(figures)};
     if (figures.find(analysis::named::downtime) == nullptr) lines.front().words = "not known yet: the work was stopped too early";
-    if (const auto causes = request_causes(evaluation.world(), c, figures); !causes.empty())
+    if (const auto causes = request_causes(evaluation, c); !causes.empty())
       lines.push_back({"Requests fail", "roughly from " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});
     if (const analysis::AnswerLine causes = analysis::causes_line(figures, most_causes); !causes.words.empty())
       lines.push_back({"Downtime", "from " + causes.words});

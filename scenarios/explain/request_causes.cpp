@@ -10,6 +10,9 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
+#include "analysis/report/cluster_lines.hpp"
+#include "scenarios/run/diagnosis.hpp"
+#include "scenarios/run/figures/parts.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -23,12 +26,18 @@ void add_family(const analysis::Metrics& metrics, const std::string& family, dou
 }
 
 // The weights of the modes in the requests that fail for lack of a leader or of a program.
-SharesByMode outage_weights(const world::Options& world, std::size_t cluster, const analysis::ClusterFigures& figures) {
+SharesByMode outage_weights(const Evaluation& evaluation, std::size_t cluster, const analysis::ClusterFigures& figures) {
+  const std::vector<services::Capability>& capabilities = evaluation.world().services.capabilities;
+  const auto& solved = evaluation.diagnosis().capabilities;
   SharesByMode weights;
-  for (const services::Capability& capability : world.services.capabilities) {
-    if (capability.cluster != cluster || capability.load_share <= 0) continue;
-    const std::string name = "capability." + capability.name;
-    add_family(*figures.metrics, figures.prefix + name + ".share.", capability.load_share * (1 - figures.value(name + ".uptime").value_or(1)), weights);
+  for (std::size_t c = 0; c < capabilities.size(); ++c) {
+    if (capabilities[c].cluster != cluster || capabilities[c].load_share <= 0) continue;
+    const std::string name = "capability." + capabilities[c].name;
+    const double weight = capabilities[c].load_share * (1 - figures.value(name + ".uptime").value_or(1));
+    if (const auto answer = c < solved.size() ? solved[c] : std::nullopt)
+      for (const analysis::Cause& cause : answer->causes) weights[cause.mode] += weight * cause.share;
+    else
+      add_family(*figures.metrics, figures.prefix + name + ".share.", weight, weights);
   }
   if (weights.empty()) add_family(*figures.metrics, figures.prefix + analysis::named::downtime_share, 1, weights);
   return weights;
@@ -36,13 +45,15 @@ SharesByMode outage_weights(const world::Options& world, std::size_t cluster, co
 
 }  // namespace
 
-std::vector<RequestCause> request_causes(const world::Options& world, std::size_t cluster, const analysis::ClusterFigures& figures) {
+std::vector<RequestCause> request_causes(const Evaluation& evaluation, std::size_t cluster) {
+  const world::Options& world = evaluation.world();
+  const analysis::ClusterFigures figures{&evaluation.report().metrics, metric_prefix(world, cluster)};
   const double failed = 1 - figures.value(analysis::named::requests_succeeded).value_or(1);
   if (failed <= 0 || world.services.clients.empty()) return {};
   const std::vector<double> on_ways =
       analysis::lost_on_ways_by_mode(world, cluster, std::vector(world.modes.size(), seconds(analysis::RepairTimes(world).election())));
   const double all_on_ways = std::accumulate(on_ways.begin(), on_ways.end(), 0.0), rest = std::max(0.0, failed - all_on_ways);
-  SharesByMode shares = outage_weights(world, cluster, figures);
+  SharesByMode shares = outage_weights(evaluation, cluster, figures);
   double all_weights = 0;
   for (const auto& [mode, weight] : shares) all_weights += weight;
   for (auto& [mode, weight] : shares) weight *= all_weights > 0 ? rest / all_weights : 0;
@@ -67,7 +78,7 @@ analysis::Sheet request_causes_sheet(const std::vector<RequestCause>& causes) {
                         .title = {},
                         .method =
                             "approximated, to about 15 percentage points: what clients lose on their way is calculated fault by fault, and the rest "
-                            "is divided as the downtime is",
+                            "is divided as the outages are",
                         .columns = {{"mode", "mode", ""}, {"share", "share", "1"}},
                         .rows = {},
                         .notes = {}};

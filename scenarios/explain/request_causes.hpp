@@ -5,9 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/sheets.hpp"
-#include "models/world/options.hpp"
+#include "scenarios/run/evaluation.hpp"
 
 namespace nines::scenarios {
 
@@ -17,7 +16,7 @@ struct RequestCause {
 };
 
 // The largest first. Empty if the share of the requests that succeed is not known.
-std::vector<RequestCause> request_causes(const world::Options& world, std::size_t cluster, const analysis::ClusterFigures& figures);
+std::vector<RequestCause> request_causes(const Evaluation& evaluation, std::size_t cluster);
 
 std::string request_causes_said(const std::vector<RequestCause>& causes, std::size_t most);  // "cut links 94 %, operator errors 5 %"
 analysis::Sheet request_causes_sheet(const std::vector<RequestCause>& causes);               // For programs.
