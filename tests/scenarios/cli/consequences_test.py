@@ -108,7 +108,7 @@ incidents: {calm: {length: 20s, script: [{at: 19s, fault: pause, on: broker-0, f
 
     def test_late_flushes_have_a_rate_of_data_loss(self):
         lost = self.metrics("run nats-three-zones --method exact")["data_loss.per_year"]
-        self.assertAlmostEqual(lost["value"], 1 / 50 + 1 / 500, delta=0.002)  # Its lines "Power loss" and "Region lost".
+        self.assertAlmostEqual(lost["value"], 1 / 50 + 1 / 500, delta=0.002)  # Its region loses power, or is destroyed.
 
 
 if __name__ == "__main__":
