@@ -150,7 +150,7 @@ class DesignTable {
     Rank rank = Rank::other;
     std::tuple<double, double, std::uint64_t> order{};
     std::vector<std::string> cells{}, units{};  // By column. Later columns may be missing.
-    analysis::Scorecard card{};
+    std::vector<std::string> scores{};          // The texts of its scorecard.
     std::string choice{};
     double error = 0;              // widest_side() of the downtime.
     std::vector<double> errors{};  // The same for each column.
@@ -211,12 +211,17 @@ class DesignTable {
       has_clusters_ = has_clusters_ || (metric != nullptr && metric->name != column.name);
     }
     if (!product_) product_ = product_words(space_, row.point);
-    line.card = analysis::scorecard_of({.metrics = &row.metrics, .verdict = analysis::verdict_of(row.expectations, row.alarms), .words = *product_});
-    for (analysis::Score& score : line.card) {
+    analysis::Scorecard card =
+        analysis::scorecard_of({.metrics = &row.metrics, .verdict = analysis::verdict_of(row.expectations, row.alarms), .words = *product_});
+    std::vector<std::ptrdiff_t> kind;
+    for (analysis::Score& score : card) {
       if (score.row->is_verdict()) score.text += alarm_suffix(row);
       if (!score.row->is_verdict() && row.metrics.empty()) score.text = score.words = "-";
       has_clusters_ = has_clusters_ || !score.cluster.empty();
+      line.scores.push_back(score.text);
+      if (score.row->loss) kind.push_back(score.is_known ? std::ranges::find(card, score.words, &analysis::Score::words) - card.begin() : -1);
     }
+    if (kinds_.insert(std::move(kind)).second) examples_.push_back({{}, std::move(card)});
     const bool is_best = overview_.is_best(row.point) && (!row.expectations.empty() || !overview_.has_conditions());
     if (overview_.is_on_shortlist(row.point) && (!overview_.has_conditions() || shows_all_ || order_)) line.choice = is_best ? "best" : "shortlist";
     if (!row.alarms.empty() && analysis::verdict_of({}, row.alarms).is_met() && alarm_suffix(row).empty())
@@ -233,12 +238,10 @@ class DesignTable {
 
   // With --metrics, only the verdict.
   void put_scorecard(AnswerTable& table) {
-    std::vector<analysis::NamedScorecard> cards;
-    cards.reserve(lines_.size());
-    for (const Line& line : lines_) cards.push_back({{}, line.card});
-    for (const analysis::JoinedRows& joined : analysis::joined_rows(cards)) {
+    if (lines_.empty()) return;
+    for (const analysis::JoinedRows& joined : analysis::joined_rows(examples_)) {
       const analysis::ScoreRow& row = analysis::score_rows()[joined.row];
-      const auto text_of = [&](const Line& line) { return line.card[joined.row].text; };
+      const auto text_of = [&](const Line& line) { return line.scores[joined.row]; };
       const bool are_equal =
           lines_.size() > 1 && std::ranges::all_of(lines_, [&](const Line& line) { return text_of(line) == text_of(lines_.front()); });
       if (!choice_.metrics.empty() && !row.is_verdict()) continue;
@@ -309,7 +312,7 @@ class DesignTable {
 
   void put_notes(AnswerTable& table) const {
     const auto has_mark = [&](std::string_view part) {
-      return std::ranges::any_of(lines_, [&](const Line& line) { return (line.choice + line.card.front().text).find(part) != std::string::npos; });
+      return std::ranges::any_of(lines_, [&](const Line& line) { return (line.choice + line.scores.front()).find(part) != std::string::npos; });
     };
     std::vector<std::string>& notes = table.notes;
     if (choice_.metrics.empty()) notes.emplace_back("Each failure has the share of the requests that fail, and for how long.");
@@ -347,6 +350,9 @@ class DesignTable {
   std::vector<MetricColumn> columns_;
   std::vector<std::string> sections_, missing_, equal_, uncertain_;
   std::vector<Line> lines_;
+  // Whole scorecards would take kilobytes for each row. To join columns, one is enough for each pattern of equal and missing losses.
+  std::set<std::vector<std::ptrdiff_t>> kinds_;
+  std::vector<analysis::NamedScorecard> examples_;
   std::uint64_t shortlisted_ = 0;
 };
 

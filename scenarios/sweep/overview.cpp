@@ -69,11 +69,7 @@ Overview::Standing Overview::standing_of(const Figures& figures) const {
 bool Overview::ranks_before(const Figures& one, const Figures& other) const { return standing_of(one) < standing_of(other); }
 
 Overview::Overview(const Space& space)
-    : space_(&space),
-      cluster_(varied_cluster(space)),
-
-      timeouts_(TimeoutAxis::of(space)),
-      traded_(metrics_of_axes(space)) {
+    : space_(&space), cluster_(varied_cluster(space)), timeouts_(TimeoutAxis::of(space)), traded_(metrics_of_axes(space)) {
   // The downtime includes their effect. Otherwise every longer election timeout would be on the frontier.
   std::erase(traded_, analysis::named::failover_per_year);
 }
