@@ -45,7 +45,7 @@ std::string markdown(const Report& report) {
     out += '\n';
   }
   for (const Expectation& expectation : report.expectations) {
-    const char* mark = expectation.verdict == Verdict::passed ? "passed" : expectation.verdict == Verdict::failed ? "**failed**" : "undecided";
+    const char* mark = expectation.verdict == Verdict::passed ? "met" : expectation.verdict == Verdict::failed ? "**not met**" : "undecided";
     out += std::string("* ") + mark + ": `" + plain(expectation.text) + "`" + (expectation.because.empty() ? "" : ", " + escaped(expectation.because)) + '\n';
   }
   if (!report.expectations.empty()) out += '\n';

@@ -19,8 +19,8 @@ class Paint {
   std::string bar(std::string_view text) const { return with("\033[33m", text); }
   std::string verdict(Verdict verdict) const {
     switch (verdict) {
-      case Verdict::passed: return with("\033[32m", "passed   ");
-      case Verdict::failed: return with("\033[31m", "failed   ");
+      case Verdict::passed: return with("\033[32m", "met      ");
+      case Verdict::failed: return with("\033[31m", "not met  ");
       case Verdict::undecided: break;
     }
     return with("\033[33m", "undecided");

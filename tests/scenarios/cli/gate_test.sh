@@ -28,7 +28,7 @@ xml report.xml
 says out '::error file=promise.yaml,line=13,col=5,title=nines%3A small::uptime.all >= 99.99999%25 failed: '
 says out '::notice title='
 says summary '## small'
-says summary '**failed**'
+says summary '**not met**'
 head -c 1048000 /dev/zero | tr '\0' 'x' >summary
 expect 4 "a summary that is nearly full" "$NINES" run promise.yaml -q --format github
 [ "$(wc -c <summary)" -lt 1048576 ] || fail "the summary is longer than GitHub takes"
