@@ -136,7 +136,7 @@ TEST(Report, ColoursOnlyWhenTold) {
   const Report report = ordinary();
   EXPECT_EQ(table(report, Color::off).find('\033'), std::string::npos);
   std::string coloured = table(report, Color::on);
-  EXPECT_NE(coloured.find("\033[31mfailed"), std::string::npos);
+  EXPECT_NE(coloured.find("\033[31mnot met"), std::string::npos);
   for (std::size_t at = coloured.find('\033'); at != std::string::npos; at = coloured.find('\033'))
     coloured.erase(at, coloured.find('m', at) - at + 1);
   EXPECT_EQ(coloured, table(report, Color::off));  // Colour changes no column.

@@ -52,9 +52,9 @@ says out "invalid"
 
 # Exit codes 4, 7 and 0: expectations that fail, are undecided, or hold.
 expect 4 "an expectation that fails" "$NINES" run --full small.yaml --set "expect=[failover.per_year <= 0.1]" --replications 300
-says out failed
+says out "not met"
 expect 0 "an expectation that holds" "$NINES" run --full small.yaml --set "expect=[uptime.all >= 90%]" --replications 300
-says out passed
+says out "  met  "
 expect 7 "an expectation that nobody can decide" "$NINES" run --full small.yaml --set "expect=[uptime.all >= 99.9999%, cost.month <= 1 USD]" --replications 1
 says out undecided
 expect 4 "one that fails beside one that is undecided" "$NINES" run --full small.yaml --set "expect=[failover.per_year <= 0.1, cost.month <= 1 USD]" --replications 300
