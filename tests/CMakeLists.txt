@@ -105,6 +105,8 @@ file(GLOB_RECURSE figures CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_figure
 nines_test_program(tests_figures "${figures}" tests_support scenarios_incident nlohmann_json::nlohmann_json scenarios_advise scenarios_api scenarios_import)
 nines_tests(golden scenarios_run tests_support)
 nines_tests(reference scenarios_incident tests_support analysis_chain analysis_rare)
+add_executable(draw_scenario EXCLUDE_FROM_ALL reference/draw_main.cpp reference/drawn_scenario.cpp)   # For same_bytes.py.
+target_link_libraries(draw_scenario PRIVATE nines_options scenarios_fuzz fmt::fmt)
 nines_tests(real tests_support scenarios_run)
 target_sources(tests_real PRIVATE reference/trial.cpp)
 add_subdirectory(real/etcd)
