@@ -1,6 +1,6 @@
 // In most products a broker with an empty disk cannot start under its old name. Somebody removes the old member and adds a new one, which then receives
 // the log that the product retains (etcd docs, Runtime reconfiguration: replace a failed machine). The broker is kept down until then; its groups
-// then add it and send it their state (group_disk.cpp).
+// then add it and send it their state (group_recovery.cpp).
 //
 // This is for clusters that still have the data of a quorum. Otherwise other procedures take over, and bring all brokers back themselves.
 #include "models/world/procedures/procedure_replace_member.hpp"

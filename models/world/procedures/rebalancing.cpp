@@ -1,12 +1,9 @@
-// What rebalancing does to a group, and how often leaders are away from their first choice. Zeebe up to 8.9 has leaders step down, so that partitions
-// wait for an election once more; others hand over (Camunda docs, self-managed/operational-guides, cluster rebalancing).
+// How often leaders are away from their first choice. Group::rebalance() moves them back.
 #include "models/world/procedures/rebalancing.hpp"
 
-#include <algorithm>
+#include <span>
 #include <utility>
 #include <vector>
-
-#include "models/world/group.hpp"
 
 namespace nines::world {
 
@@ -88,30 +85,6 @@ void plan_drift(Plan& plan) {
     group.drift = losses > 0 ? losses / (losses + rounds) : options.trace != nullptr ? 1 : 0;
     if (options.starts_balanced) group.drift = 0;
   }
-}
-
-bool Group::is_first_choice(const GroupPlan& group, raft::Member member) const {
-  return cores_[member].priority() == group.top_priority && has(roster_.wanted.voters, member);
-}
-
-bool Group::is_balanced(const Plan& plan) const { return rests() && is_first_choice(plan.groups[partition_.index()], calm_by_); }
-
-void Group::rebalance(const Plan& plan, Instant t, raft::Output& scratch) {
-  const Context c = context(plan, scratch);
-  if (c.profile.rebalance == raft::Rebalance::none) return;
-  if (forgotten_by(t)) forget(c);
-  if (sleeps_ && untold_.empty()) {
-    const raft::Member stays = lossy_ ? leader_despite_losses(c, t) : find_calm(c, t) ? calm_by_ : raft::nobody;
-    if (stays != raft::nobody && is_first_choice(c.group, stays)) return;
-  }
-  tell(c);
-  run_until(c, t);
-  const raft::Member leader = writer_;
-  if (leader == raft::nobody || is_first_choice(c.group, leader)) return;
-  ledger_.note_rebalancing(t + std::max(c.profile.election_timeout, c.profile.transfer_timeout));
-  if (c.profile.rebalance == raft::Rebalance::step_down) return step(c, leader, raft::StepDown{});
-  for (raft::Member m = 0; m < c.group.members; ++m)
-    if (is_first_choice(c.group, m)) return step(c, leader, raft::HandOver{m});
 }
 
 }  // namespace nines::world

@@ -1,0 +1,147 @@
+#include "models/world/detail/group/isolation.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace nines::world::parts {
+namespace {
+
+// One member that tries to be elected, while `leader` leads the others.
+class Campaigner {
+ public:
+  Campaigner(const Context& c, const View& group, raft::Member member, raft::Member leader)
+      : profile_(c.profile), group_(group), environment_(group.environment), core_(group.cores[member]), self_(member), leader_(leader) {}
+
+  bool is_isolated() const {
+    const bool has_leader = leader_ != raft::nobody;
+    if (group_.membership.is_forced() || group_.connections.is_lossy()) return false;
+    if (has_leader && reaches(leader_, self_)) return false;
+    if (core_.role() == raft::Role::leader) return has_leader && is_unheard_old_leader();
+    // A follower that still believes in its leader may send it fetch requests.
+    if (has_leader && reaches(self_, leader_) && core_.leader() != raft::nobody) return false;
+    if (profile_.pre_vote == raft::PreVote::off) return has_leader && are_votes_ignored();
+    return (core_.role() == raft::Role::follower || core_.role() == raft::Role::pre_candidate) && do_pre_votes_fail();
+  }
+
+  // After this time at the latest, the member is in the same state again, except for its instants and its number of
+  // attempts. 0 if its state does not repeat.
+  Duration round() const {
+    MemberSet refusing = answers().refused;
+    for (raft::Member other = 0; other < group_.cores.size(); ++other)
+      if (other != self_ && has(environment_.running(), other) && environment_.both_ways(self_, other) && refuses(other)) refusing.insert(other);
+    // A round may end early once enough members have refused. That depends on the delays, which must be simulated.
+    const bool is_lost = quorum::vote_result(0, refusing, core_.configuration()) == quorum::Vote::lost;
+    if (profile_.candidate_yields && is_lost) return 0ns;
+    return core_.polls_at_random() ? profile_.election_timeout_max : core_.polls_every();
+  }
+
+ private:
+  struct Answers {
+    MemberSet granted, refused;
+  };
+
+  bool reaches(raft::Member from, raft::Member to) const { return has(environment_.reaches[from], to); }
+
+  // The answers that the member has, or will get from messages that are under way. They count even if the voter is gone.
+  Answers answers() const {
+    Answers all{only(self_) | core_.granted(), core_.refused()};
+    for (const Pending event : group_.queue.loop().pending()) {
+      if (event.kind() != Event::arrival) continue;
+      const raft::Brief& m = group_.queue.mail().brief(event.index());
+      if (m.kind == raft::Kind::vote_reply && m.to == self_) (m.reject ? all.refused : all.granted).insert(m.from);
+      const bool is_request = m.kind == raft::Kind::vote && m.from == self_;
+      if (is_request && has(environment_.running(), m.to) && reaches(m.to, self_)) (refuses(m.to) ? all.refused : all.granted).insert(m.to);
+    }
+    return all;
+  }
+
+  // Whether `voter` refuses every vote: because the member lacks entries, or because `voter` still follows its leader.
+  bool refuses(raft::Member voter) const {
+    if (!group_.cores[voter].log().up_to_date(core_.log().last_index(), core_.log().last_term())) return true;
+    const bool trusts_leaders = profile_.pre_vote == raft::PreVote::freshness || profile_.vote_lease == raft::VoteLease::ignore;
+    return trusts_leaders && leader_ != raft::nobody && group_.cores[voter].leader() == leader_;
+  }
+
+  // Whether the member is a replaced leader that only sends heartbeats which nobody gets.
+  bool is_unheard_old_leader() const {
+    for (raft::Member other = 0; other < group_.cores.size(); ++other)
+      if (other != self_ && has(environment_.alive, other) && (reaches(self_, other) || reaches(other, self_))) return false;
+    return self_ != group_.newest_leader() && core_.polls_every() > 0ns;
+  }
+
+  bool do_pre_votes_fail() const {
+    MemberSet may_grant = answers().granted;
+    for (raft::Member other = 0; other < group_.cores.size(); ++other) {
+      if (other == self_ || !has(environment_.running(), other) || !reaches(other, self_)) continue;
+      if (group_.cores[other].term() != core_.term()) return false;  // Its messages would change a term.
+      if (reaches(self_, other) && !refuses(other)) may_grant.insert(other);
+    }
+    return !quorum::has_quorum(may_grant, core_.configuration());
+  }
+
+  // Without pre-votes, each campaign begins a new term. It has no effect if the leader and all its followers ignore it,
+  // and the other members are too few to elect anybody. These may adopt the new terms, because they are isolated too.
+  bool are_votes_ignored() const {
+    MemberSet may_grant = answers().granted;
+    for (raft::Member other = 0; other < group_.cores.size(); ++other) {
+      if (other == self_ || !has(environment_.alive, other) || !reaches(self_, other)) continue;
+      if (other != leader_ && !reaches(leader_, other)) {
+        may_grant.insert(other);
+        continue;
+      }
+      if (has(environment_.paused, other) || profile_.vote_lease != raft::VoteLease::ignore) return false;
+      if (group_.cores[other].leader() != leader_ || group_.cores[other].term() > core_.term()) return false;
+    }
+    return !quorum::has_quorum(may_grant, core_.configuration());
+  }
+
+  const raft::Profile& profile_;
+  const View& group_;
+  const Environment& environment_;
+  const raft::Core& core_;
+  raft::Member self_, leader_;
+};
+
+}  // namespace
+
+bool is_isolated(const Context& c, const View& group, raft::Member member, raft::Member leader) {
+  return Campaigner(c, group, member, leader).is_isolated();
+}
+
+bool are_all_isolated(const Context& c, const View& group) {
+  const Environment& environment = group.environment;
+  if (group.observer.writer() != raft::nobody || environment.hung != 0 || group.recovery.waiting() != 0) return false;
+  if (!group.connections.is_settled(c, environment, environment.running(), group.now())) return false;
+  for (raft::Member m = 0; m < c.group.members; ++m) {
+    if (!has(environment.running(), m)) continue;
+    const Campaigner member(c, group, m, raft::nobody);
+    if (group.gossip.is_pending(environment, group.cores, m) || !member.is_isolated() || member.round() == 0ns) return false;
+  }
+  // Any other message or write that is still under way may change the state of a member.
+  for (const Pending event : group.queue.loop().pending()) {
+    if (event.kind() == Event::durable || event.kind() == Event::serve) return false;
+    if (event.kind() == Event::arrival && !is_pre_vote(group.queue.mail().brief(event.index()))) return false;
+  }
+  return true;
+}
+
+void skip_rounds(const Context& c, const View& group, const Quiet& bounds, MemberSet isolated, raft::Member leader, Instant to,
+                 std::span<raft::Core> cores, EventQueue& queue) {
+  std::array<Duration, raft::max_members> rounds{};
+  for (raft::Member m = 0; m < c.group.members; ++m)
+    if (has(isolated - group.environment.paused, m)) rounds[m] = Campaigner(c, group, m, leader).round();
+  const Duration longest = *std::max_element(rounds.begin(), rounds.end());
+  const Duration skipped = to - longest - 2 * bounds.lag - queue.now();
+  for (raft::Member m = 0; m < c.group.members; ++m) {
+    if (rounds[m] == 0ns || skipped < rounds[m]) continue;
+    const std::int64_t count = skipped / rounds[m];
+    if (cores[m].polls_at_random())
+      cores[m].skip_polls(queue.now() + skipped);
+    else
+      cores[m].jump_as_outsider(count * rounds[m], static_cast<std::uint64_t>(count));
+    queue.cancel_alarm(m);
+    queue.set_alarm(m, cores[m].deadline());
+  }
+}
+
+}  // namespace nines::world::parts
