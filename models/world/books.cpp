@@ -16,8 +16,11 @@ Instant client_end(Instant start, Instant end, Duration timeout, bool lost_reque
   return start + std::max<std::int64_t>(1, tries) * timeout;
 }
 
-void add_client_outages(const Group& group, PartitionId partition, std::uint32_t zone, Duration timeout, Instant horizon, std::vector<ClientOutage>& out) {
+// `closed`: the times in which the group's leader refused calls.
+void add_client_outages(const Group& group, std::span<const Lockout> closed, PartitionId partition, std::uint32_t zone, Duration timeout,
+                        Instant horizon, std::vector<ClientOutage>& out) {
   std::vector<ClientOutage> own;
+  for (const Lockout& time : closed) own.push_back({ZoneId{zone}, partition, time.start, time.end});
   for (const Outage& outage : group.outages()) {
     // A leader that stood still answers when it moves on; the request was not lost.
     const bool lost = outage.phase != Phase::pause || outage.end - outage.start > timeout;
@@ -74,12 +77,17 @@ Record World::outages_by(Instant horizon) {
   record.lockouts = entrances_.lockouts(horizon);
   for (std::uint32_t g = 0; g < groups_.size(); ++g) {
     if (!waiting_.empty()) catch_up(g);
-    if (groups_.rests(g) && record.lockouts.empty()) continue;
+    if (groups_.rests(g) && record.lockouts.empty() && !entrances_.has_closed_brokers()) continue;
     Group& group = groups_.edit(g);
     group.follow(*plan_, horizon, scratch());
     group.close_books(horizon);
     const std::size_t first = record.outages.size();
-    add_outages(plan_->groups[g], group.outages(), record.lockouts, record.outages);
+    std::vector<Lockout> closed = entrances_.closed_leaders(plan_->groups[g], group.tenures(), horizon);
+    if (!closed.empty()) {
+      closed.insert(closed.end(), record.lockouts.begin(), record.lockouts.end());
+      std::ranges::stable_sort(closed, {}, &Lockout::start);
+    }
+    add_outages(plan_->groups[g], group.outages(), closed.empty() ? record.lockouts : closed, record.outages);
     for (Outage& outage : std::span(record.outages).subspan(first)) outage.delayed = delayed_in(outage, *plan_, horizon);
     record.quorum_losses.insert(record.quorum_losses.end(), group.quorum_losses().begin(), group.quorum_losses().end());
     for (const Outage& outage : group.outages())
@@ -110,8 +118,11 @@ Record World::finish(Instant horizon, std::uint64_t faults) {
     record.majorities_lost += group.majorities_lost();
   }
   for (std::uint32_t zone = 0; zone < plan_->options.topology.zones.size(); ++zone)
-    for (std::size_t g = 0; g < groups_.size(); ++g)
-      add_client_outages(groups_[g], PartitionId{g}, zone, plan_->profile(plan_->groups[g]).client_timeout, horizon, record.client_outages);
+    for (const GroupPlan& plan : plan_->groups) {
+      const Group& group = groups_[plan.partition.index()];
+      const std::vector<Lockout> closed = entrances_.closed_leaders(plan, group.tenures(), horizon);
+      add_client_outages(group, closed, plan.partition, zone, plan_->profile(plan).client_timeout, horizon, record.client_outages);
+    }
   procedures_.report(Controls(*this), record);
   record.fences = fences_;
   record.broker_changes = broker_changes_;

@@ -132,9 +132,10 @@ class ClusterImpacts {
       // Which clients a cut link separates from the leaders depends on both of its ends.
       const bool may_touch_leader = counts.affected() > 0 || !leaders_.empty();
       const std::uint32_t link = failure::is_pair(element.scope) && may_touch_leader ? ~(element.a << 16U | element.b) : 0;
+      const bool closes_broker = mode.effect == failure::Effect::cut_clients && element.scope == failure::Scope::broker;
       Kind kind{hit.by,
                 hit.lost,
-                counts.no_quorum,
+                closes_broker ? partitions_led_by(BrokerId{element.a}) : counts.no_quorum,
                 counts.leader_moves,
                 counts.priorities_lost,
                 std::move(programs),
@@ -147,6 +148,12 @@ class ClusterImpacts {
     std::vector<std::pair<Consequence, std::size_t>> first;
     for (auto kind = kinds.begin(); kind != kinds.end() && first.size() < most_kinds_of_places; ++kind) first.push_back(std::move(kind->second));
     return first;
+  }
+
+  // With the preferred leaders.
+  std::uint32_t partitions_led_by(BrokerId broker) const {
+    const auto is_led = [&](const std::vector<world::Replica>& replicas) { return Successions::leader_before(replicas, {}).broker == broker; };
+    return static_cast<std::uint32_t>(std::ranges::count_if(plan_.options.clusters[cluster_].partitions, is_led));
   }
 
   // People stand down if the region returns before they have removed it. If a majority returns without its data, they need another procedure.
@@ -196,7 +203,7 @@ class ClusterImpacts {
 
   ClientImpact at(const failure::Mode& mode, const Consequence& hit, const Recovery& recovery, const FaultTimes& times, const Succession& succession) {
     ClientImpact impact{.place = hit.element, .succession = succession, .recovery = recovery};
-    if (mode.effect == failure::Effect::cut_clients && !locks_out(hit.element)) return impact;
+    if (mode.effect == failure::Effect::cut_clients && hit.element.scope != failure::Scope::broker && !locks_out(hit.element)) return impact;
     const auto [changes, record] = predicted_history(plan_, cluster_, mode.effect, hit, times, succession);
     const Instant horizon{record.horizon};
     std::vector<services::Barrier> barriers;

@@ -33,7 +33,10 @@ class PartitionHistories {
       record.outages.push_back({.partition = partition, .start = Instant{from}, .end = Instant{to}, .phase = phase, .delayed = delayed(to - from, phase)});
       if (&after != &leader) record.leaderships.push_back({partition, Instant{to}, after.broker});
     };
-    if (effect_ == failure::Effect::cut_clients) return stop(0ns, times_.ends, Phase::access, leader);
+    if (effect_ == failure::Effect::cut_clients) {
+      if (hit_.element.scope != failure::Scope::broker || hit_.element.a == leader.broker.value) stop(0ns, times_.ends, Phase::access, leader);
+      return;
+    }
     if (next == nullptr) return stop(0ns, times_.writable, traits(effect_).pauses ? Phase::pause : Phase::quorum, leader);
     if (next != &leader && times_.elected >= times_.started)
       return stop(0ns, times_.elected, traits(effect_).stops ? Phase::election : Phase::pause, leader);
