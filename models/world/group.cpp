@@ -183,11 +183,11 @@ void Group::carry_out(const Context& c, raft::Member member) {
 }
 
 void Group::observe(const Context& c) {
-  const parts::View group = view();
-  if (load_.is_suspended() && group.newest_leader() != raft::nobody) load_.resume(c, queue_);
-  if (membership_.is_changing()) parts::follow_configuration(group, membership_, observer_);
-  observer_.note_quorum(now(), group.quorum());
-  observer_.note_leader(c, environment_, cores_, group.find_writer(), queue_);
+  const parts::View all = view();
+  if (load_.is_suspended() && all.newest_leader() != raft::nobody) load_.resume(c, queue_);
+  if (membership_.is_changing()) parts::follow_configuration(all, membership_, observer_);
+  observer_.note_quorum(now(), all.quorum());
+  observer_.note_leader(c, environment_, cores_, all.leader_with_quorum(), queue_);
 }
 
 Group::Next Group::next() const {

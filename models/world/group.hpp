@@ -9,9 +9,9 @@
 
 #include "models/raft/core.hpp"
 #include "models/world/around.hpp"
+#include "models/world/detail/group/data_loss_detector.hpp"
 #include "models/world/detail/group/deferred_changes.hpp"
 #include "models/world/detail/group/fast_forward.hpp"
-#include "models/world/detail/group/loss_detector.hpp"
 #include "models/world/detail/group/view.hpp"
 #include "models/world/ledger.hpp"
 #include "models/world/plan.hpp"
@@ -20,7 +20,8 @@
 namespace nines::world {
 
 // Group is the only code that steps a Raft core. It takes an event from the queue, gives it to a core, and passes the
-// core's output to the parts. All rules about links, disks, members, outages and skipping time are in those parts.
+// core's output to the parts. The parts hold the state and make the decisions. Group's private functions put
+// them in order wherever a core must be stepped in between, as when a member starts on an empty disk.
 //
 // Each group has its own clock, which may lag far behind the world's. It moves only when a call needs it at a later
 // instant. A group is a value: a copy continues identically.
@@ -70,7 +71,7 @@ class Group {
   void hand_over(const Plan& plan, Instant t, raft::Member member, std::uint16_t cause, raft::Output& scratch, raft::Member to = raft::nobody);
   // Moves leadership back to the preferred member, in the way that the profile says.
   void rebalance(const Plan& plan, Instant t, raft::Output& scratch);
-  // Whether it rests under that member, so that rebalance() would do nothing.
+  // Whether rests() holds and that member leads, so that rebalance() would do nothing.
   bool is_balanced(const Plan& plan) const;
   // A client's request reaches `member`. Returns the index of its entry, or 0 if the member does not lead or is handing over.
   raft::Index propose(const Plan& plan, Instant t, raft::Member member, std::int64_t bytes, raft::Output& scratch);
@@ -100,12 +101,12 @@ class Group {
   Lineup intended() const { return membership_.intended(); }
   // Whether the members may not be as wanted yet.
   bool changes_members() const { return membership_.is_changing(); }
-  // That of the newest leader.
+  // The voters and learners, as the newest leader counts them.
   quorum::Configuration configuration() const { return membership_.configuration(); }
   // See parts::Health. Both are empty while there is no writer.
   MemberSet within_reach() const;
   MemberSet in_service() const;
-  // They need not run.
+  // The voters that hold more than an empty log, whether they run or not.
   MemberSet voters_with_data() const;
 
   // --- History ---
@@ -118,7 +119,7 @@ class Group {
   const std::vector<AccessLoss>& access_losses() const { return observer_.ledger().access_losses(); }
   const std::vector<RoleChange>& roles() const { return observer_.ledger().roles(); }
   std::vector<RoleChange>& keep_roles(bool keep) { return observer_.ledger().keep_roles(keep); }
-  // See parts::LossDetector.
+  // See parts::DataLossDetector.
   std::uint64_t majorities_lost() const { return losses_.majorities_lost(); }
   std::uint64_t quorums_emptied() const { return losses_.quorums_emptied(); }
   // Drops the history so far, but not the outages that are still open.
@@ -141,6 +142,7 @@ class Group {
   std::uint64_t trace() const { return observer_.trace(); }
   // An estimate of its memory.
   std::size_t bytes() const;
+  // The numbers of steps, of jumps and of deferred changes that were folded in, and the time that was skipped.
   std::uint64_t events() const { return observer_.steps(); }
   std::uint64_t wakes() const { return fast_forward_.jumps(); }
   std::uint64_t absorbed() const { return deferred_.folded_in(); }
@@ -182,7 +184,7 @@ class Group {
 
   // The group is at `t`, and makes `next` its environment.
   void apply(const Context& c, Instant t, const Around& next, std::uint16_t cause);
-  // Some disk has failed or recovered. apply() calls this after the crashes and before the starts.
+  // Some field of Around::same_disks() has changed. apply() calls this after the crashes and before the starts.
   void apply_to_disks(const Context& c, const Around& before);
   void crash(const Context& c, raft::Member member);
   // The member's broker is back. It restarts with what its disk has kept.
@@ -227,7 +229,7 @@ class Group {
   bool run_until_asleep(const Context& c, Instant t);
   // Jumps from `state` to one window before `t`, if that is possible.
   void jump(const Context& c, const parts::SteadyState& state, Instant t);
-  // The two ends of deferred changes: see parts::DeferredChanges. The first does nothing unless it is possible by `t`.
+  // See parts::DeferredChanges. The first does nothing unless the group has forgotten the changes by `t`.
   void fold_in_deferred(const Context& c, Instant t);
   void replay_deferred(const Context& c);
 
@@ -245,7 +247,7 @@ class Group {
   parts::Membership membership_;
   parts::Recovery recovery_;
   parts::Storage storage_;
-  parts::LossDetector losses_;
+  parts::DataLossDetector losses_;
   parts::FastForward fast_forward_;
   parts::DeferredChanges deferred_;
   parts::Observer observer_;

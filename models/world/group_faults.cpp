@@ -32,10 +32,9 @@ void Group::change(const Plan& plan, Instant t, const Around& next, std::uint16_
 void Group::apply(const Context& c, Instant t, const Around& next, std::uint16_t cause) {
   observer_.note_cause(cause);
   const Around before = std::exchange(environment_, next);
-  fast_forward_.forget_scan();
   if (before.reaches != next.reaches) connections_.note_cuts(c, before, next, draws_, cores_, look_back(), queue_);
   if (before.quality != next.quality) connections_.note_quality(c, next);
-  if (before.quality != next.quality || before.slow_disks != next.slow_disks || before.hung != next.hung) fast_forward_.update_bounds(c, next);
+  fast_forward_.note_change(c, before, next);
   if (next.paused != 0) paused_since_.resize(c.group.members);
   for (raft::Member m = 0; m < c.group.members; ++m) {
     if (!has(before.paused, m) && has(next.paused, m)) paused_since_[m] = t;

@@ -133,7 +133,7 @@ void Group::check_leader(const Context& c, raft::Member leader, Office before) {
   // A replaced leader may hear late that it has committed. It rightly lacks what its successor has committed.
   if (!before.had_committed && core.committed_in_term() && view().has_highest_term(leader)) {
     losses_.note_commits(cores_, view().with_valid_log() - only(leader));
-    const parts::LossDetector::Loss loss = losses_.check(c, core.log());
+    const parts::DataLossDetector::Loss loss = losses_.check(c, core.log());
     count_loss(loss.entries);
     for (raft::Member m = 0; loss.last_kept && m < c.group.members; ++m) {
       const bool has_lost_entries = std::max(cores_[m].commit(), cores_[m].log().base()) > *loss.last_kept;

@@ -59,7 +59,7 @@ void Group::jump(const Context& c, const parts::SteadyState& state, Instant t) {
   load_.skip(c, jump, queue_);
 
   raft::Core& leader = cores_[state.leader];
-  leader.keep_hearing(state.stalled, jump);
+  leader.keep_hearing(state.lagging, jump);
   leader.jump_as_leader(jump);
   storage_.skip(c, moved, jump, state.leader, leader.log().last_index());
   if (has(environment_.hung, state.leader) && jump.arrivals > 0)

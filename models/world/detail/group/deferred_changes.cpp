@@ -37,17 +37,17 @@ bool changes_only_processes(const Environment& present, const Environment& next)
 
 }  // namespace
 
-bool DeferredChanges::are_possible(const Context& c, const View& group, Instant t) {
-  if (c.followers_fetch()) return false;             // A fetch that was lost is sent again much later.
-  if (c.delays_flushes()) return false;              // Storage must know when each entry was written.
-  if (group.membership.is_changing()) return false;  // Any change may let a member join or leave.
-  return !group.connections.remembers_cuts(t);       // A member that stops resets its stalled channels.
+bool DeferredChanges::are_possible(const Context& c, const View& view, Instant t) {
+  if (c.followers_fetch()) return false;            // A fetch that was lost is sent again much later.
+  if (c.delays_flushes()) return false;             // Storage must know when each entry was written.
+  if (view.membership.is_changing()) return false;  // Any change may let a member join or leave.
+  return !view.connections.remembers_cuts(t);       // A member that stops resets its stalled channels.
 }
 
-std::optional<Duration> DeferredChanges::absence_before(const Context& c, const View& group, const Quiet& bounds, raft::Member leader, Instant t,
+std::optional<Duration> DeferredChanges::absence_before(const Context& c, const View& view, const Quiet& bounds, raft::Member leader, Instant t,
                                                         const Environment& next) const {
-  const Environment& present = latest(group.environment);
-  const auto can_write = [&](const Environment& one) { return reaches_quorum(one, group.membership.configuration(), leader); };
+  const Environment& present = latest(view.environment);
+  const auto can_write = [&](const Environment& one) { return reaches_quorum(one, view.membership.configuration(), leader); };
   const auto only_if = [](bool is_safe, Duration absence) { return is_safe ? std::optional(absence) : std::nullopt; };
   const MemberSet stopped = MemberSet(present.alive) - next.alive;
   const MemberSet started = MemberSet(next.alive) - present.alive;
@@ -55,7 +55,7 @@ std::optional<Duration> DeferredChanges::absence_before(const Context& c, const 
   // A member that hurries after its start may campaign before it hears the leader.
   if (started != 0 && c.profile.short_wait.after_start) return std::nullopt;
 
-  const bool undoes_last = !empty() && next == (changes_.size() > 1 ? changes_[changes_.size() - 2].next : group.environment);
+  const bool undoes_last = !empty() && next == (changes_.size() > 1 ? changes_[changes_.size() - 2].next : view.environment);
   if (undoes_last) {
     const Duration absence = t - changes_.back().at;
     if (present.paused != 0) {
@@ -72,15 +72,15 @@ std::optional<Duration> DeferredChanges::absence_before(const Context& c, const 
   if (next.paused != 0) return only_if(next.alive == present.alive, 0ns);
   if (started == 0) return only_if(can_write(next), 0ns);
   // A member that was already down when the group fell asleep has missed an unknown part of the log.
-  return only_if(stopped == 0 && !c.is_loaded() && started - group.environment.alive == 0, 0ns);
+  return only_if(stopped == 0 && !c.is_loaded() && started - view.environment.alive == 0, 0ns);
 }
 
-bool DeferredChanges::add(const Context& c, const View& group, const Quiet& bounds, raft::Member leader, Instant t, const Environment& next, std::uint16_t cause) {
-  const std::optional<Duration> absence = absence_before(c, group, bounds, leader, t, next);
+bool DeferredChanges::add(const Context& c, const View& view, const Quiet& bounds, raft::Member leader, Instant t, const Environment& next, std::uint16_t cause) {
+  const std::optional<Duration> absence = absence_before(c, view, bounds, leader, t, next);
   const std::optional<Duration> to_forget = absence ? time_to_forget(c, bounds, *absence) : std::nullopt;
   if (!to_forget) return false;
-  const quorum::Configuration& configuration = group.membership.configuration();
-  const bool stays_writable = reaches_quorum(latest(group.environment), configuration, leader) && reaches_quorum(next, configuration, leader);
+  const quorum::Configuration& configuration = view.membership.configuration();
+  const bool stays_writable = reaches_quorum(latest(view.environment), configuration, leader) && reaches_quorum(next, configuration, leader);
   changes_.push_back({t, cause, !stays_writable, next});
   forgotten_at_ = t + *to_forget;
   return true;

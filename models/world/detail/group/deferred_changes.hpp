@@ -19,17 +19,17 @@ namespace nines::world::parts {
 // * *Folded in.* The changes have cancelled out, and the group has had time to forget them. Only their lasting effects
 //   are written into the sleeping state.
 //
-// These changes can be deferred, if the links and disks stay as they are:
+// These changes can be deferred, if the links and disks stay as they are, and no disk is lost, damaged or without power:
 //
 // * A follower stops, and the leader still reaches a quorum. Nothing is sent to it, and no other timer is affected.
-// * Members are paused, the leader too, for less than Quiet::slack. Messages wait, and no timer fires.
+// * Members are paused, the leader too, for so short a time that no timer fires (Quiet::slack). Messages wait.
 // * A follower is paused for longer, if its product reads messages before timers when it resumes.
-// * Such a change is undone.
+// * The end of one of these faults.
 //
 // The lasting effects are:
 //
-// * A restarted member has a new incarnation, and so a new phase of its ticks and a new timeout. Its term, vote and log
-//   were durable, and it never campaigned.
+// * A restarted member has a new incarnation, a new phase of its ticks, and the timeout of a restart. Its term, vote and log
+//   were durable, and it never campaigned. So no restart that can lose entries may be deferred.
 // * Clients could not write while the leader or a quorum was paused. The observer is told at the same instants.
 // * The proposals that came while the leader was paused are not in the log.
 //
@@ -44,19 +44,20 @@ class DeferredChanges {
     Environment next;
   };
 
-  // Whether any change at `t` could be deferred, if the group is asleep.
-  static bool are_possible(const Context& c, const View& group, Instant t);
+  // Whether any change at `t` could be deferred, if the group is asleep. None can if followers fetch or flushes are
+  // delayed, while the members change, and shortly after a cut.
+  static bool are_possible(const Context& c, const View& view, Instant t);
   // Defers the change to `next` at `t`, if that is safe. Returns whether it did. The group is asleep under `leader`.
-  bool add(const Context& c, const View& group, const Quiet& bounds, raft::Member leader, Instant t, const Environment& next, std::uint16_t cause);
+  bool add(const Context& c, const View& view, const Quiet& bounds, raft::Member leader, Instant t, const Environment& next, std::uint16_t cause);
 
   bool empty() const { return changes_.empty(); }
   std::span<const Change> all() const { return changes_; }
   // The environment after all deferred changes. `applied` is the one that the group has.
   const Environment& latest(const Environment& applied) const { return changes_.empty() ? applied : changes_.back().next; }
   // Whether a change to `next` would change nothing.
-  bool is_latest(const Environment& next, const View& group) const {
-    const bool hides_members = changes_.empty() && group.recovery.waiting() != 0;
-    return hides_members ? next == group.recovery.with_waiting(group.environment) : next == latest(group.environment);
+  bool is_latest(const Environment& next, const View& view) const {
+    const bool hides_members = changes_.empty() && view.recovery.waiting() != 0;
+    return hides_members ? next == view.recovery.with_waiting(view.environment) : next == latest(view.environment);
   }
   // Whether there are changes, they have cancelled out, and the group would have forgotten them by `t`.
   bool can_fold_in(const Environment& applied, Instant t) const { return !changes_.empty() && t >= forgotten_at_ && changes_.back().next == applied; }
@@ -69,7 +70,7 @@ class DeferredChanges {
  private:
   // For how long the member that the change to `next` concerns was away: 0 if the change begins an absence. Absent if
   // the change cannot be deferred.
-  std::optional<Duration> absence_before(const Context& c, const View& group, const Quiet& bounds, raft::Member leader, Instant t, const Environment& next) const;
+  std::optional<Duration> absence_before(const Context& c, const View& view, const Quiet& bounds, raft::Member leader, Instant t, const Environment& next) const;
 
   std::vector<Change> changes_;      // In the order of time, all after the group's clock. Empty unless it is asleep.
   Instant forgotten_at_ = long_ago;  // From then on, the last change has left nothing but its lasting effects.

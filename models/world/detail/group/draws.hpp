@@ -14,7 +14,7 @@ namespace nines::world::parts {
 // Draws names the random streams of one group.
 //
 // Slots are counters of the protocol: terms, log indices, numbers of heartbeats. If such a counter begins anew, its
-// draws would repeat, and one bad election would come again and again. So the group must call renew() whenever:
+// draws would repeat, and one bad election would come again and again. So Group calls renew() whenever:
 //
 //   a member starts on an empty disk                    its terms and campaigns begin anew
 //   a member starts without the end of its log          log indices are sent again
@@ -24,7 +24,7 @@ namespace nines::world::parts {
 // A forced majority lowers no counter: the survivors keep their terms, and the removed members return empty.
 //
 // Two repetitions are harmless and remain. A message that is sent again has the slot, and so the delay, of the first.
-// A follower that starts twice in one term draws the same timeout, unless it began a campaign in between.
+// A follower that restarts draws a new timeout, but the same one for each restart in one term, unless it has campaigned.
 class Draws {
  public:
   Draws(const Streams& streams, std::uint64_t key) : streams_(streams), first_key_(key), key_(key) {}

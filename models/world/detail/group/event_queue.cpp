@@ -66,9 +66,9 @@ void EventQueue::add_message(Instant at, const raft::Message& message) {
   push(at, sim::Class::durable, message.to, after_writes, Event::arrival, number);
 }
 
-void EventQueue::add_blocked_write(raft::Member writer, const raft::Durable& write) {
-  const std::uint32_t number = mail_.write(write, writer, incarnation(writer), std::array<raft::Message, 0>{});
-  hold_for_disk(Pending(now(), sim::make_rank(sim::Class::durable, partition_.value, writer, 0), Event::durable, number));
+void EventQueue::add_blocked_write(raft::Member member, const raft::Durable& write) {
+  const std::uint32_t number = mail_.write(write, member, incarnation(member), std::array<raft::Message, 0>{});
+  hold_for_disk(Pending(now(), sim::make_rank(sim::Class::durable, partition_.value, member, 0), Event::durable, number));
 }
 
 void EventQueue::set_alarm(raft::Member member, Instant deadline) {

@@ -52,12 +52,12 @@ class EventQueue {
   void add_message(Instant at, const raft::Message& message);
   // `messages` are sent when the write is durable.
   template <class Messages>
-  void add_write(Instant at, raft::Member writer, const raft::Durable& write, const Messages& messages) {
-    const std::uint32_t number = mail_.write(write, writer, processes_[writer].incarnation, messages);
-    push(at, sim::Class::durable, writer, 0, Event::durable, number);
+  void add_write(Instant at, raft::Member member, const raft::Durable& write, const Messages& messages) {
+    const std::uint32_t number = mail_.write(write, member, processes_[member].incarnation, messages);
+    push(at, sim::Class::durable, member, 0, Event::durable, number);
   }
-  // Adds a write that has no messages and is held at once, because the writer's disk hangs.
-  void add_blocked_write(raft::Member writer, const raft::Durable& write);
+  // Adds a write that has no messages and is held at once, because the member's disk hangs.
+  void add_blocked_write(raft::Member member, const raft::Durable& write);
   // Makes sure that an alarm comes no later than `deadline`. A deadline in the past means now.
   void set_alarm(raft::Member member, Instant deadline);
   void add_proposal(Instant at);

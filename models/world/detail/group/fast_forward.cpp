@@ -25,14 +25,19 @@ void FastForward::update_bounds(const Context& c, const Environment& environment
   bounds_.window += 4 * *std::max_element(environment.slow_disks.begin(), environment.slow_disks.end());
 }
 
-bool FastForward::may_sleep(const View& group) {
-  return !group.connections.is_lossy() && group.observer.writer() != raft::nobody && group.environment.hung == 0;
+void FastForward::note_change(const Context& c, const Environment& before, const Environment& after) {
+  scan_.forget();
+  if (before.quality != after.quality || before.slow_disks != after.slow_disks || before.hung != after.hung) update_bounds(c, after);
 }
 
-bool FastForward::fall_asleep(const Context& c, const View& group, const SteadyState& state) {
+bool FastForward::may_sleep(const View& view) {
+  return !view.connections.is_lossy() && view.observer.writer() != raft::nobody && view.environment.hung == 0;
+}
+
+bool FastForward::fall_asleep(const Context& c, const View& view, const SteadyState& state) {
   if (!state.exists() || !state.do_all_replicate()) return false;
   // Under load, the leader must have stopped sending entries to members that are down.
-  if (c.is_loaded() && group.cores[state.leader].gone_by(group.environment.alive) != long_ago) return false;
+  if (c.is_loaded() && view.cores[state.leader].gone_by(view.environment.alive) != long_ago) return false;
   asleep_under_ = state.leader;
   return true;
 }
@@ -41,20 +46,20 @@ SteadyState FastForward::wake(const Environment& environment) {
   return {.leader = std::exchange(asleep_under_, raft::nobody), .replicating = environment.alive};
 }
 
-SteadyState FastForward::find_start(const Context& c, const View& group, Instant t) const {
-  if (t - group.now() <= bounds_.window + c.profile.heartbeat) return {};
-  if (group.connections.is_lossy() && scan_.is_exhausted(group, t)) return {};
-  return find_steady_state(c, group, bounds_);
+SteadyState FastForward::find_start(const Context& c, const View& view, Instant t) const {
+  if (t - view.now() <= bounds_.window + c.profile.heartbeat) return {};
+  if (view.connections.is_lossy() && scan_.is_exhausted(view, t)) return {};
+  return find_steady_state(c, view, bounds_);
 }
 
-std::optional<raft::Core::Jump> FastForward::plan_jump(const Context& c, const View& group, const SteadyState& state, Instant t) {
+std::optional<raft::Core::Jump> FastForward::plan_jump(const Context& c, const View& view, const SteadyState& state, Instant t) {
   if (!state.exists()) return std::nullopt;
-  const Instant to = group.connections.is_lossy() ? scan_.last_safe_instant(c, group, bounds_, state.leader, t) : std::min(t, state.until) - bounds_.window;
-  if (to - group.now() <= c.profile.heartbeat) return std::nullopt;
-  const raft::Core& leader = group.cores[state.leader];
+  const Instant to = view.connections.is_lossy() ? scan_.last_safe_instant(c, view, bounds_, state.leader, t) : std::min(t, state.until) - bounds_.window;
+  if (to - view.now() <= c.profile.heartbeat) return std::nullopt;
+  const raft::Core& leader = view.cores[state.leader];
   const Instant last_heartbeat = leader.last_beat_by(to);
   // Under load, what the leader sends to an absent member is no function of time, until it considers the member gone.
-  if (c.is_loaded() && last_heartbeat <= leader.gone_by(state.replicating | state.stalled)) return std::nullopt;
+  if (c.is_loaded() && last_heartbeat <= leader.gone_by(state.replicating | state.lagging)) return std::nullopt;
 
   // The last heartbeat arrived no sooner than it was sent. If it waited for an append, that append was the contact.
   const bool heartbeats_wait = c.is_loaded() && c.profile.heartbeat_only_when_idle;
@@ -65,12 +70,12 @@ std::optional<raft::Core::Jump> FastForward::plan_jump(const Context& c, const V
     jump.unacked = (static_cast<std::uint64_t>(bounds_.lag / interval) + 1) * c.group.arrival_entries;
   requires_jump_ = false;
   ++jumps_;
-  skipped_ += to - group.now();
+  skipped_ += to - view.now();
   return jump;
 }
 
-bool FastForward::plan_skipped_rounds(const Context& c, const View& group, Instant t) {
-  if (!is_on_ || group.now() < rounds_skipped_until_ || !are_all_isolated(c, group)) return false;
+bool FastForward::plan_skipped_rounds(const Context& c, const View& view, Instant t) {
+  if (!is_on_ || view.now() < rounds_skipped_until_ || !are_all_isolated(c, view)) return false;
   rounds_skipped_until_ = t;
   return true;
 }

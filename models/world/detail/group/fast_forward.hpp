@@ -1,4 +1,4 @@
-// Skips the time in which a group only repeats itself. It answers: until when can nothing happen, and what is the state
+// Skips the time in which a group only repeats heartbeats and appends. It answers: until when can nothing happen, and what is the state
 // then? models/world/README.md explains why the result is exact.
 #pragma once
 
@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "models/world/detail/group/loss_scan.hpp"
+#include "models/world/detail/group/packet_loss_scan.hpp"
 #include "models/world/detail/group/steady_state.hpp"
 #include "models/world/quiet.hpp"
 
@@ -28,10 +28,10 @@ class FastForward {
   bool is_on() const { return is_on_; }
   // The window, and how late messages may be, in the present environment.
   const Quiet& bounds() const { return bounds_; }
-  // Call this at the start, and whenever links or disks become faster or slower.
+  // Computes the bounds. It must allow for every fault that slows links or disks.
   void update_bounds(const Context& c, const Environment& environment);
-  // Call this whenever the environment changes.
-  void forget_scan() { scan_.forget(); }
+  // Calls update_bounds() if such a fault has begun or ended.
+  void note_change(const Context& c, const Environment& before, const Environment& after);
 
   // --- When to look for a steady state ---
 
@@ -49,9 +49,9 @@ class FastForward {
   // The leader of the sleeping group, or nobody.
   raft::Member sleeping_leader() const { return asleep_under_; }
   // Whether a group may be left asleep in this environment. With lost packets or hung disks it can only jump.
-  static bool may_sleep(const View& group);
+  static bool may_sleep(const View& view);
   // Leaves the group asleep, if all live members replicate in `state`. Returns whether it does.
-  bool fall_asleep(const Context& c, const View& group, const SteadyState& state);
+  bool fall_asleep(const Context& c, const View& view, const SteadyState& state);
   // Returns the state in which the group fell asleep. The caller must jump from it.
   SteadyState wake(const Environment& environment);
   // The sleeping state has been edited by deferred changes. It is valid again only after a jump.
@@ -61,15 +61,15 @@ class FastForward {
   // --- Jumping ---
 
   // The steady state from which the group could jump towards `t`. It does not exist if a jump would be too short.
-  SteadyState find_start(const Context& c, const View& group, Instant t) const;
+  SteadyState find_start(const Context& c, const View& view, Instant t) const;
   // The jump from `state` towards `t`, without the proposals that Load adds. Absent if it is too short or not exact.
   // The jump is counted, so the caller must make it.
-  std::optional<raft::Core::Jump> plan_jump(const Context& c, const View& group, const SteadyState& state, Instant t);
+  std::optional<raft::Core::Jump> plan_jump(const Context& c, const View& view, const SteadyState& state, Instant t);
   // Whether a group without a leader may now skip its failing pre-votes until `t`. The caller must do so.
-  bool plan_skipped_rounds(const Context& c, const View& group, Instant t);
+  bool plan_skipped_rounds(const Context& c, const View& view, Instant t);
   // With lost packets: whether the group is known to be steady now, and whether its writer stays until `t`.
-  bool is_steady_despite_losses(const View& group) const { return scan_.is_harmless_now(group); }
-  bool keeps_writer_despite_losses(const Context& c, const View& group, Instant t) { return scan_.is_harmless_until(c, group, bounds_, t); }
+  bool is_steady_despite_losses(const View& view) const { return scan_.is_harmless_now(view); }
+  bool keeps_writer_despite_losses(const Context& c, const View& view, Instant t) { return scan_.is_harmless_until(c, view, bounds_, t); }
   // Which of the possible states a jump guesses. Tests use both, to show that the guess does not matter.
   void guess(raft::Core::Edge edge) { edge_ = edge; }
 
@@ -87,7 +87,7 @@ class FastForward {
   bool requires_jump_ = false;  // Only while the group is asleep, and from wake() to the jump.
   raft::Core::Edge edge_ = raft::Core::Edge::latest;
   Quiet bounds_;
-  LossScan scan_;
+  PacketLossScan scan_;
   // Members without a leader have skipped rounds, each to another instant before this one. No second skip is possible
   // until all have arrived here.
   Instant rounds_skipped_until_ = long_ago;

@@ -9,12 +9,12 @@ namespace {
 // One member that tries to be elected, while `leader` leads the others.
 class Campaigner {
  public:
-  Campaigner(const Context& c, const View& group, raft::Member member, raft::Member leader)
-      : profile_(c.profile), group_(group), environment_(group.environment), core_(group.cores[member]), self_(member), leader_(leader) {}
+  Campaigner(const Context& c, const View& view, raft::Member member, raft::Member leader)
+      : profile_(c.profile), view_(view), environment_(view.environment), core_(view.cores[member]), self_(member), leader_(leader) {}
 
   bool is_isolated() const {
     const bool has_leader = leader_ != raft::nobody;
-    if (group_.membership.is_forced() || group_.connections.is_lossy()) return false;
+    if (view_.membership.is_forced() || view_.connections.is_lossy()) return false;
     if (has_leader && reaches(leader_, self_)) return false;
     if (core_.role() == raft::Role::leader) return has_leader && is_unheard_old_leader();
     // A follower that still believes in its leader may send it fetch requests.
@@ -27,7 +27,7 @@ class Campaigner {
   // attempts. 0 if its state does not repeat.
   Duration round() const {
     MemberSet refusing = answers().refused;
-    for (raft::Member other = 0; other < group_.cores.size(); ++other)
+    for (raft::Member other = 0; other < view_.cores.size(); ++other)
       if (other != self_ && has(environment_.running(), other) && environment_.both_ways(self_, other) && refuses(other)) refusing.insert(other);
     // A round may end early once enough members have refused. That depends on the delays, which must be simulated.
     const bool is_lost = quorum::vote_result(0, refusing, core_.configuration()) == quorum::Vote::lost;
@@ -45,9 +45,9 @@ class Campaigner {
   // The answers that the member has, or will get from messages that are under way. They count even if the voter is gone.
   Answers answers() const {
     Answers all{only(self_) | core_.granted(), core_.refused()};
-    for (const Pending event : group_.queue.loop().pending()) {
+    for (const Pending event : view_.queue.loop().pending()) {
       if (event.kind() != Event::arrival) continue;
-      const raft::Brief& m = group_.queue.mail().brief(event.index());
+      const raft::Brief& m = view_.queue.mail().brief(event.index());
       if (m.kind == raft::Kind::vote_reply && m.to == self_) (m.reject ? all.refused : all.granted).insert(m.from);
       const bool is_request = m.kind == raft::Kind::vote && m.from == self_;
       if (is_request && has(environment_.running(), m.to) && reaches(m.to, self_)) (refuses(m.to) ? all.refused : all.granted).insert(m.to);
@@ -57,23 +57,23 @@ class Campaigner {
 
   // Whether `voter` refuses every vote: because the member lacks entries, or because `voter` still follows its leader.
   bool refuses(raft::Member voter) const {
-    if (!group_.cores[voter].log().up_to_date(core_.log().last_index(), core_.log().last_term())) return true;
+    if (!view_.cores[voter].log().up_to_date(core_.log().last_index(), core_.log().last_term())) return true;
     const bool trusts_leaders = profile_.pre_vote == raft::PreVote::freshness || profile_.vote_lease == raft::VoteLease::ignore;
-    return trusts_leaders && leader_ != raft::nobody && group_.cores[voter].leader() == leader_;
+    return trusts_leaders && leader_ != raft::nobody && view_.cores[voter].leader() == leader_;
   }
 
   // Whether the member is a replaced leader that only sends heartbeats which nobody gets.
   bool is_unheard_old_leader() const {
-    for (raft::Member other = 0; other < group_.cores.size(); ++other)
+    for (raft::Member other = 0; other < view_.cores.size(); ++other)
       if (other != self_ && has(environment_.alive, other) && (reaches(self_, other) || reaches(other, self_))) return false;
-    return self_ != group_.newest_leader() && core_.polls_every() > 0ns;
+    return self_ != view_.newest_leader() && core_.polls_every() > 0ns;
   }
 
   bool do_pre_votes_fail() const {
     MemberSet may_grant = answers().granted;
-    for (raft::Member other = 0; other < group_.cores.size(); ++other) {
+    for (raft::Member other = 0; other < view_.cores.size(); ++other) {
       if (other == self_ || !has(environment_.running(), other) || !reaches(other, self_)) continue;
-      if (group_.cores[other].term() != core_.term()) return false;  // Its messages would change a term.
+      if (view_.cores[other].term() != core_.term()) return false;  // Its messages would change a term.
       if (reaches(self_, other) && !refuses(other)) may_grant.insert(other);
     }
     return !quorum::has_quorum(may_grant, core_.configuration());
@@ -83,20 +83,20 @@ class Campaigner {
   // and the other members are too few to elect anybody. These may adopt the new terms, because they are isolated too.
   bool are_votes_ignored() const {
     MemberSet may_grant = answers().granted;
-    for (raft::Member other = 0; other < group_.cores.size(); ++other) {
+    for (raft::Member other = 0; other < view_.cores.size(); ++other) {
       if (other == self_ || !has(environment_.alive, other) || !reaches(self_, other)) continue;
       if (other != leader_ && !reaches(leader_, other)) {
         may_grant.insert(other);
         continue;
       }
       if (has(environment_.paused, other) || profile_.vote_lease != raft::VoteLease::ignore) return false;
-      if (group_.cores[other].leader() != leader_ || group_.cores[other].term() > core_.term()) return false;
+      if (view_.cores[other].leader() != leader_ || view_.cores[other].term() > core_.term()) return false;
     }
     return !quorum::has_quorum(may_grant, core_.configuration());
   }
 
   const raft::Profile& profile_;
-  const View& group_;
+  const View& view_;
   const Environment& environment_;
   const raft::Core& core_;
   raft::Member self_, leader_;
@@ -104,32 +104,32 @@ class Campaigner {
 
 }  // namespace
 
-bool is_isolated(const Context& c, const View& group, raft::Member member, raft::Member leader) {
-  return Campaigner(c, group, member, leader).is_isolated();
+bool is_isolated(const Context& c, const View& view, raft::Member member, raft::Member leader) {
+  return Campaigner(c, view, member, leader).is_isolated();
 }
 
-bool are_all_isolated(const Context& c, const View& group) {
-  const Environment& environment = group.environment;
-  if (group.observer.writer() != raft::nobody || environment.hung != 0 || group.recovery.waiting() != 0) return false;
-  if (!group.connections.is_settled(c, environment, environment.running(), group.now())) return false;
+bool are_all_isolated(const Context& c, const View& view) {
+  const Environment& environment = view.environment;
+  if (view.observer.writer() != raft::nobody || environment.hung != 0 || view.recovery.waiting() != 0) return false;
+  if (!view.connections.is_settled(c, environment, environment.running(), view.now())) return false;
   for (raft::Member m = 0; m < c.group.members; ++m) {
     if (!has(environment.running(), m)) continue;
-    const Campaigner member(c, group, m, raft::nobody);
-    if (group.gossip.is_pending(environment, group.cores, m) || !member.is_isolated() || member.round() == 0ns) return false;
+    const Campaigner member(c, view, m, raft::nobody);
+    if (view.gossip.is_pending(environment, view.cores, m) || !member.is_isolated() || member.round() == 0ns) return false;
   }
   // Any other message or write that is still under way may change the state of a member.
-  for (const Pending event : group.queue.loop().pending()) {
+  for (const Pending event : view.queue.loop().pending()) {
     if (event.kind() == Event::durable || event.kind() == Event::serve) return false;
-    if (event.kind() == Event::arrival && !is_pre_vote(group.queue.mail().brief(event.index()))) return false;
+    if (event.kind() == Event::arrival && !is_pre_vote(view.queue.mail().brief(event.index()))) return false;
   }
   return true;
 }
 
-void skip_rounds(const Context& c, const View& group, const Quiet& bounds, MemberSet isolated, raft::Member leader, Instant to,
+void skip_rounds(const Context& c, const View& view, const Quiet& bounds, MemberSet isolated, raft::Member leader, Instant to,
                  std::span<raft::Core> cores, EventQueue& queue) {
   std::array<Duration, raft::max_members> rounds{};
   for (raft::Member m = 0; m < c.group.members; ++m)
-    if (has(isolated - group.environment.paused, m)) rounds[m] = Campaigner(c, group, m, leader).round();
+    if (has(isolated - view.environment.paused, m)) rounds[m] = Campaigner(c, view, m, leader).round();
   const Duration longest = *std::max_element(rounds.begin(), rounds.end());
   const Duration skipped = to - longest - 2 * bounds.lag - queue.now();
   for (raft::Member m = 0; m < c.group.members; ++m) {

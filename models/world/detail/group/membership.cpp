@@ -56,12 +56,12 @@ Environment Membership::without_outsiders(Environment environment) const {
   return environment;
 }
 
-void Membership::follow_leaders(Cores cores, MemberSet alive, MemberSet behind, Instant now, const std::function<raft::Member()>& find_writer) {
+void Membership::follow_leaders(Cores cores, MemberSet alive, MemberSet behind, Instant now, const std::function<raft::Member()>& leader_with_quorum) {
   for (raft::Member m = 0; m < cores.size(); ++m) {
     const raft::Core& core = cores[m];
     if (!has(alive - uninformed_, m) || !core.committed_in_term()) continue;
     // Terms begin anew after disks are lost, so a leader that can write is the newest even with a lower term.
-    if (core.term() < term_ && m != find_writer()) continue;
+    if (core.term() < term_ && m != leader_with_quorum()) continue;
     term_ = core.term();
     configuration_ = core.configuration();
     uninformed_ = {};

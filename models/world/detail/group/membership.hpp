@@ -24,8 +24,8 @@ struct Health {
 // * A voter leaves only when its successor votes, and only if the remaining voters are a working quorum.
 // * Products with joint configurations use one for each change of voters.
 //
-// A group has a core for each broker that may ever join it. Those that are no members are *outside*. The group treats
-// them as down, so a spare costs nothing to simulate, and a removed member sends no messages.
+// A group has a core for each broker that may ever join it. A core that is not in the configuration is *outside*. The group treats
+// it as down, so a spare costs nothing to simulate, and a removed member sends no messages.
 //
 // Without a quorum, people can *force* a configuration on the surviving voters. The removed ones must stay down and
 // return empty (Camunda, "Dual-region operational procedure"). They then join again by ordinary steps.
@@ -53,8 +53,8 @@ class Membership {
 
   // --- Ordinary changes ---
 
-  // Adopts the configuration of the newest leader among `alive`. `find_writer` is called only if terms have begun anew.
-  void follow_leaders(Cores cores, MemberSet alive, MemberSet behind, Instant now, const std::function<raft::Member()>& find_writer);
+  // Adopts the configuration of the newest leader among `alive`. `leader_with_quorum` is called only if terms have begun anew.
+  void follow_leaders(Cores cores, MemberSet alive, MemberSet behind, Instant now, const std::function<raft::Member()>& leader_with_quorum);
   // All voters have lost their disks, so terms begin anew.
   void forget_terms() { term_ = 0; }
   // A new leader may lack changes of members that were lost with other entries. They must then be made again.

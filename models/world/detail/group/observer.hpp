@@ -27,7 +27,7 @@ class Observer {
 
   // The fault mode of the latest change. Outages and losses that begin from now on are attributed to it.
   void note_cause(std::uint16_t cause);
-  // `leader` can commit, or is nobody: see View::find_writer(). A new one becomes the writer after the profile's
+  // `leader` can commit, or is nobody: see View::leader_with_quorum(). A new one becomes the writer after the profile's
   // `services_start`, for which this adds a `serve` event.
   void note_leader(const Context& c, const Environment& environment, Cores cores, raft::Member leader, EventQueue& queue);
   void note_quorum(Instant now, Ledger::Quorum quorum) { ledger_.note_quorum(now, cause_, quorum); }

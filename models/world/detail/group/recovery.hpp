@@ -10,15 +10,18 @@ namespace nines::world::parts {
 
 // Recovery knows in which state the log of each member is:
 //
-//   complete --- its disk is lost -----> (down) ---> waiting ---> behind and emptied ---> complete
-//   complete --- its log loses its end -> (down) --------------> behind ----------------> complete
+//   complete --- its disk is lost ------> (down) ---> waiting ---> behind and emptied ---> complete
+//   complete --- its log loses its end --> (down) ---------------> behind ---------------> complete
 //
-// The profile decides whether a member must wait. If a follower may take back what it acknowledged (`match_may_fall`,
-// as in Zeebe), the member returns under its old name and votes at once, perhaps a second time in one term.
+// The profile's `match_may_fall` says whether a follower may take back what it has acknowledged, as in Zeebe. If so, a
+// member with an empty disk does not wait: it returns under its old name and votes at once, perhaps a second time in one
+// term. A corrupt log then only loses its end. In other products a corrupt log is wiped, and the second line applies
+// only to entries that were not flushed before a power loss.
 //
-// Everywhere else it is a new member (etcd, op-guide/runtime-configuration; Raft thesis 4). It waits until a leader
-// has committed an entry that stands for the removal of the old member. Whoever holds that entry votes for nobody who
-// lacks it, whatever the old member had promised. Removal and addition come together, when the new machine is ready.
+// In those products an empty member is a new member (etcd, op-guide/runtime-configuration; Raft thesis 4). It waits
+// until a leader has committed an entry that stands for the removal of the old member. A quorum of the others then
+// holds that entry, and votes for no candidate that lacks it. So a vote that the old member gave to an earlier
+// candidate can no longer elect it. Removal and addition come together, when the new machine is ready.
 //
 // If a quorum has lost its data, no leader can admit anybody, and people's procedures take over.
 class Recovery {
@@ -29,15 +32,16 @@ class Recovery {
   bool has_seen_loss() const { return has_seen_loss_; }
   // Their brokers are back with empty disks, and no leader has admitted them yet. The group treats them as down.
   MemberSet waiting() const { return waiting_; }
-  // They take part, but lack committed entries. So they count for no quorum that commits.
+  // They take part, but lack committed entries. The observer does not count them for a quorum. The cores
+  // are not told: a leader finds out by Raft's own rules.
   MemberSet behind() const { return behind_; }
   // Those of behind() that started on an empty disk. They are sent a snapshot.
   MemberSet emptied() const { return emptied_; }
   // They are down, and their disks will be wiped when they start.
   MemberSet invalid() const { return invalid_; }
-  // Their brokers are up and not paused. That includes waiting members.
+  // Their brokers are up and not paused. Unlike Membership::ready(), this lacks the members that are outside.
   MemberSet available() const { return available_; }
-  // Members that are down and will start without any data. A damaged log is wiped too, unless `match_may_fall`.
+  // Members that are down and will start without any data. A corrupt log is wiped too, unless `match_may_fall`.
   MemberSet without_data(const raft::Profile& profile, const Environment& environment) const;
 
   // --- Changes of the environment ---
@@ -53,6 +57,7 @@ class Recovery {
   void expect_loss() { has_seen_loss_ = true; }
   void mark_invalid(raft::Member member) { invalid_.insert(member); }
   void mark_waiting(raft::Member member);
+  // The member has lost entries, or will start without them. This and the next imply expect_loss().
   void mark_behind(raft::Member member);
   void mark_emptied(raft::Member member);
   void mark_complete(raft::Member member);

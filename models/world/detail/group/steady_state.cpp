@@ -11,9 +11,9 @@ namespace {
 using raft::Kind;
 
 // Sorts the live members by their links and disks. It does not check that they behave accordingly.
-SteadyState classify(const Context& c, const View& group, raft::Member leader) {
-  const Environment& environment = group.environment;
-  const bool may_sleep_in_transfer = !group.connections.is_lossy() && environment.hung == 0 && group.observer.writer() == leader &&
+SteadyState classify(const Context& c, const View& view, raft::Member leader) {
+  const Environment& environment = view.environment;
+  const bool may_sleep_in_transfer = !view.connections.is_lossy() && environment.hung == 0 && view.observer.writer() == leader &&
                                      !c.followers_fetch() && c.profile.quiesce_after <= 0ns;
   SteadyState state{.leader = leader};
   for (raft::Member m = 0; m < c.group.members; ++m) {
@@ -23,90 +23,90 @@ SteadyState classify(const Context& c, const View& group, raft::Member leader) {
     } else if (!has(environment.reaches[m], leader)) {
       state.unheard.insert(m);
     } else if (has(environment.hung, m)) {
-      state.stalled.insert(m);
-    } else if (const Instant chunk = group.connections.chunk_arrival(leader, m); chunk > group.now() && may_sleep_in_transfer) {
-      state.stalled.insert(m);
+      state.lagging.insert(m);
+    } else if (const Instant chunk = view.connections.chunk_arrival(leader, m); chunk > view.now() && may_sleep_in_transfer) {
+      state.lagging.insert(m);
       state.receivers.insert(m);
       state.until = std::min(state.until, chunk);
     }
   }
-  state.replicating = environment.alive - (state.isolated | state.unheard | state.stalled);
+  state.replicating = environment.alive - (state.isolated | state.unheard | state.lagging);
   return state;
 }
 
-bool are_parts_settled(const Context& c, const View& group, const SteadyState& state) {
-  if (!group.recovery.is_settled(group.environment, state.receivers) || !group.storage.is_settled(group.now())) return false;
-  const raft::Member writer = group.observer.writer();
-  const bool may_change_members = writer != raft::nobody && group.membership.is_changing();
-  if (may_change_members && !group.membership.is_settled(c, group.cores[writer].configuration(), group.health())) return false;
-  return group.connections.is_settled(c, group.environment, state.isolated | only(state.leader), group.now());
+bool are_parts_settled(const Context& c, const View& view, const SteadyState& state) {
+  if (!view.recovery.is_settled(view.environment, state.receivers) || !view.storage.is_settled(view.now())) return false;
+  const raft::Member writer = view.observer.writer();
+  const bool may_change_members = writer != raft::nobody && view.membership.is_changing();
+  if (may_change_members && !view.membership.is_settled(c, view.cores[writer].configuration(), view.health())) return false;
+  return view.connections.is_settled(c, view.environment, state.isolated | only(state.leader), view.now());
 }
 
-bool are_followers_steady(const Context& c, const View& group, const Quiet& bounds, const SteadyState& state) {
-  const Instant now = group.now();
-  const raft::Core& leader = group.cores[state.leader];
+bool are_followers_steady(const Context& c, const View& view, const Quiet& bounds, const SteadyState& state) {
+  const Instant now = view.now();
+  const raft::Core& leader = view.cores[state.leader];
   // The next contact is the heartbeat that has just been sent, or the one after it if heartbeats wait for appends.
   const bool heartbeats_wait = c.is_loaded() && c.profile.heartbeat_only_when_idle;
   const Instant contact = now + bounds.most_delay + (heartbeats_wait ? c.profile.heartbeat + bounds.lag : 0ns);
   const auto is_steady = [&](raft::Member m) {
-    const raft::Core& core = group.cores[m];
-    if (has(state.isolated, m)) return has(group.environment.paused, m) || is_isolated(c, group, m, state.leader);
+    const raft::Core& core = view.cores[m];
+    if (has(state.isolated, m)) return has(view.environment.paused, m) || is_isolated(c, view, m, state.leader);
     if (has(state.unheard, m)) return core.listens_calmly(leader, now, now + bounds.most_delay);
     if (has(state.receivers, m)) return core.receives_calmly(leader, contact);
-    if (has(state.stalled, m)) return core.waits_calmly(leader, now, contact, c.is_loaded());
+    if (has(state.lagging, m)) return core.waits_calmly(leader, now, contact, c.is_loaded());
     return core.follows_calmly(leader, contact);
   };
   for (raft::Member m = 0; m < c.group.members; ++m) {
-    if (m == state.leader || !has(group.environment.alive, m)) continue;
-    if (group.gossip.is_pending(group.environment, group.cores, m) || !is_steady(m)) return false;
+    if (m == state.leader || !has(view.environment.alive, m)) continue;
+    if (view.gossip.is_pending(view.environment, view.cores, m) || !is_steady(m)) return false;
   }
   return true;
 }
 
 // A jump is exact beside hung disks only if the other members are a quorum, and the leader does not wait for its own.
-bool is_steady_with_hung_disks(const Context& c, const View& group, const SteadyState& state) {
+bool is_steady_with_hung_disks(const Context& c, const View& view, const SteadyState& state) {
   const raft::Profile& profile = c.profile;
-  if (group.connections.is_lossy() || group.membership.is_forced() || group.observer.writer() != state.leader) return false;
+  if (view.connections.is_lossy() || view.membership.is_forced() || view.observer.writer() != state.leader) return false;
   if (c.followers_fetch() || !profile.flush.follower_before_ack || profile.quiesce_after != 0ns) return false;
   const bool leader_waits = profile.hung_disk_stops_heartbeats || profile.flush.leader_before_commit;
-  if (leader_waits && has(group.environment.hung, state.leader)) return false;
-  return quorum::has_quorum(state.replicating - group.environment.hung, group.cores[state.leader].configuration());
+  if (leader_waits && has(view.environment.hung, state.leader)) return false;
+  return quorum::has_quorum(state.replicating - view.environment.hung, view.cores[state.leader].configuration());
 }
 
-bool is_leader_steady(const Context& c, const View& group, const Quiet& bounds, const SteadyState& state) {
-  const Environment& environment = group.environment;
-  const raft::Core& leader = group.cores[state.leader];
+bool is_leader_steady(const Context& c, const View& view, const Quiet& bounds, const SteadyState& state) {
+  const Environment& environment = view.environment;
+  const raft::Core& leader = view.cores[state.leader];
   const bool can_commit = quorum::has_quorum(state.replicating, leader.configuration());
-  if (group.observer.writer() == raft::nobody) {
+  if (view.observer.writer() == raft::nobody) {
     const bool may_step_down = c.profile.check_quorum.window > 0ns;
-    if (can_commit || may_step_down || group.membership.is_forced() || group.connections.is_lossy()) return false;
-  } else if (!group.observer.ledger().writable()) {
+    if (can_commit || may_step_down || view.membership.is_forced() || view.connections.is_lossy()) return false;
+  } else if (!view.observer.ledger().writable()) {
     return false;
   }
-  if (environment.hung != 0 && !is_steady_with_hung_disks(c, group, state)) return false;
+  if (environment.hung != 0 && !is_steady_with_hung_disks(c, view, state)) return false;
   if (state.receivers != 0 && !can_commit) return false;
-  if (!leader.leads_calmly(group.now(), state.replicating, c.is_loaded(), state.receivers)) return false;
-  const Instant last_proposal = c.is_loaded() ? group.load.next_proposal() - c.group.arrival_interval : never;
+  if (!leader.leads_calmly(view.now(), state.replicating, c.is_loaded(), state.receivers)) return false;
+  const Instant last_proposal = c.is_loaded() ? view.load.next_proposal() - c.group.arrival_interval : never;
   if (leader.may_fall_silent(last_proposal, state.replicating)) return false;
   // Messages to a paused member are held. Once the leader considers it gone, it sends only heartbeats, of which the last
   // one is held. With lost packets, that one may be late.
-  if (group.connections.is_lossy() && (environment.paused != 0 || state.unheard != 0)) return false;
+  if (view.connections.is_lossy() && (environment.paused != 0 || state.unheard != 0)) return false;
   const bool appends_to_paused = c.is_loaded() && environment.paused != 0 && leader.gone_by(all_of(raft::max_members) - environment.paused) != long_ago;
-  const bool misses_next_fetch = c.followers_fetch() && leader.deadline() - group.now() <= bounds.lag;
+  const bool misses_next_fetch = c.followers_fetch() && leader.deadline() - view.now() <= bounds.lag;
   return !appends_to_paused && !misses_next_fetch;
 }
 
 // Checks that the pending events are the usual exchange between the leader and its followers.
 class TrafficCheck {
  public:
-  TrafficCheck(const Context& c, const View& group, const Quiet& bounds, const SteadyState& state)
-      : c_(c), group_(group), bounds_(bounds), state_(state), leader_(group.cores[state.leader]), fetching_(only(state.leader)) {}
+  TrafficCheck(const Context& c, const View& view, const Quiet& bounds, const SteadyState& state)
+      : c_(c), view_(view), bounds_(bounds), state_(state), leader_(view.cores[state.leader]), fetching_(only(state.leader)) {}
 
   bool is_routine() {
-    for (const Pending event : group_.queue.loop().pending()) {
+    for (const Pending event : view_.queue.loop().pending()) {
       if (event.kind() == Event::serve) return false;
-      if (event.kind() == Event::durable && !admit_write(group_.queue.mail().write(event.index()))) return false;
-      if (event.kind() == Event::arrival && !admit_message(event.at(), group_.queue.mail().brief(event.index()))) return false;
+      if (event.kind() == Event::durable && !admit_write(view_.queue.mail().write(event.index()))) return false;
+      if (event.kind() == Event::arrival && !admit_message(event.at(), view_.queue.mail().brief(event.index()))) return false;
     }
     // The leader still counts an append as in flight that a fault has dropped. The effect of that is yet to come.
     for (raft::Member m = 0; m < c_.group.members; ++m) {
@@ -119,9 +119,9 @@ class TrafficCheck {
 
  private:
   bool admit_write(const Mail::Write& write) {
-    const MemberSet idle = state_.isolated | state_.unheard | state_.receivers | group_.environment.hung;
+    const MemberSet idle = state_.isolated | state_.unheard | state_.receivers | view_.environment.hung;
     if (!c_.is_loaded() || has(idle, write.writer)) return false;
-    const Mail& mail = group_.queue.mail();
+    const Mail& mail = view_.queue.mail();
     for (std::uint32_t waiting = write.waiting; waiting != Mail::none; waiting = mail.after(waiting)) {
       const raft::Brief& answer = mail.brief(waiting);
       if (answer.entries > 0) ++in_flight_[write.writer];
@@ -134,28 +134,28 @@ class TrafficCheck {
   bool admit_message(Instant arrival, const raft::Brief& m) {
     const raft::Member leader = state_.leader;
     const bool is_chunk = m.kind == Kind::snapshot && m.from == leader && has(state_.receivers, m.to);
-    if (is_chunk && arrival == group_.connections.chunk_arrival(leader, m.to)) return true;
+    if (is_chunk && arrival == view_.connections.chunk_arrival(leader, m.to)) return true;
     // A message that an earlier fault has delayed still holds up its channel.
-    if (arrival > group_.now() + bounds_.most_delay) return false;
+    if (arrival > view_.now() + bounds_.most_delay) return false;
     if (has(state_.isolated, m.from) || has(state_.isolated, m.to))
-      return is_pre_vote(m) || (m.kind == Kind::heartbeat && has(group_.environment.paused, m.to));
+      return is_pre_vote(m) || (m.kind == Kind::heartbeat && has(view_.environment.paused, m.to));
     // Over a long link such an answer is always on its way. It tells the leader only that the snapshot is still missing.
     const bool is_receivers_answer = m.kind == Kind::heartbeat_ack && has(state_.receivers, m.from) && m.to == leader;
     if (is_receivers_answer && m.term == leader_.term() && m.reject == c_.profile.heartbeat_checks_log) return true;
-    const MemberSet listeners = state_.unheard | state_.stalled;
+    const MemberSet listeners = state_.unheard | state_.lagging;
     if (has(listeners, m.from) || (has(listeners, m.to) && m.kind != Kind::heartbeat)) return false;
     return admit_replication(m);
   }
 
   bool admit_replication(const raft::Brief& m) {
     if (!is_usual_kind(m) || m.term != leader_.term() || m.reject) return false;
-    if ((m.from != state_.leader && m.to != state_.leader) || !has(group_.environment.alive, m.from)) return false;
+    if ((m.from != state_.leader && m.to != state_.leader) || !has(view_.environment.alive, m.from)) return false;
     if (c_.followers_fetch() && (m.kind == Kind::append || m.kind == Kind::fetch)) {
       const raft::Member follower = m.kind == Kind::append ? m.to : m.from;
-      if (m.round != group_.cores[follower].fetch_round() || !admit_fetch_of(follower)) return false;
+      if (m.round != view_.cores[follower].fetch_round() || !admit_fetch_of(follower)) return false;
     }
     // The answer to a message that is very late would come before the slots that the scan for lost packets begins with.
-    if (m.kind == Kind::heartbeat && group_.now() - leader_.beat_time(m.slot) > bounds_.most_delay) return false;
+    if (m.kind == Kind::heartbeat && view_.now() - leader_.beat_time(m.slot) > bounds_.most_delay) return false;
     if (m.kind == Kind::append && is_missed_by_scan(m.slot)) return false;
     if (m.kind == Kind::append && m.entries > 0) ++in_flight_[m.to];
     if (m.kind == Kind::append_ack && m.entries > 0) ++in_flight_[m.from];
@@ -180,15 +180,15 @@ class TrafficCheck {
     return is_first;
   }
 
-  // Whether the append that ends at `index` is older than those that LossScan reads.
+  // Whether the append that ends at `index` is older than those that PacketLossScan reads.
   bool is_missed_by_scan(raft::Index index) const {
     const raft::Index last = leader_.log().last_index();
-    if (!group_.connections.is_lossy() || index > last) return false;
+    if (!view_.connections.is_lossy() || index > last) return false;
     return static_cast<std::int64_t>((last - index) / c_.group.arrival_entries) * c_.group.arrival_interval > bounds_.lag;
   }
 
   const Context& c_;
-  const View& group_;
+  const View& view_;
   const Quiet& bounds_;
   const SteadyState& state_;
   const raft::Core& leader_;
@@ -198,12 +198,12 @@ class TrafficCheck {
 
 }  // namespace
 
-SteadyState find_steady_state(const Context& c, const View& group, const Quiet& bounds) {
-  const raft::Member leader = group.present_leader();
+SteadyState find_steady_state(const Context& c, const View& view, const Quiet& bounds) {
+  const raft::Member leader = view.present_leader();
   if (leader == raft::nobody) return {};
-  const SteadyState state = classify(c, group, leader);
-  const bool is_steady = are_parts_settled(c, group, state) && are_followers_steady(c, group, bounds, state) &&
-                         is_leader_steady(c, group, bounds, state) && TrafficCheck(c, group, bounds, state).is_routine();
+  const SteadyState state = classify(c, view, leader);
+  const bool is_steady = are_parts_settled(c, view, state) && are_followers_steady(c, view, bounds, state) &&
+                         is_leader_steady(c, view, bounds, state) && TrafficCheck(c, view, bounds, state).is_routine();
   return is_steady ? state : SteadyState{};
 }
 

@@ -1,8 +1,7 @@
 // The disks of a group's members. They answer: when is this write durable, and what is left after a failure?
 //
-// A new kind of disk fault begins as a field of the environment (around.hpp), which World sets. If it changes how long
-// writes take, or which entries a disk keeps, its rule belongs here. Group::apply_to_disks() notices the change.
-// Recovery tracks the members that have lost entries, whatever the cause.
+// A disk fault is a field of the environment (around.hpp). The rule for how long writes take, or for which entries a
+// disk keeps, belongs here. README.md lists the other steps for a new kind of fault.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +14,8 @@
 
 namespace nines::world::parts {
 
-// Storage times the writes. The contents of the disks are part of the Raft cores.
+// Storage times the writes. The logs themselves are part of the Raft cores. So Storage only computes the last entry
+// that a failed disk keeps, and Group passes that to Core::lose_after().
 //
 // * A disk finishes its writes in order. A slow disk adds a constant to each.
 // * A hung disk finishes none. Its writes are timed as usual, and EventQueue holds them when they are due.

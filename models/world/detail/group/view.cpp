@@ -2,7 +2,7 @@
 
 namespace nines::world::parts {
 
-raft::Member View::find_writer() const {
+raft::Member View::leader_with_quorum() const {
   const MemberSet running = environment.running();
   const MemberSet blocked = blocked_by_disks();
   const MemberSet acknowledging = running - (blocked | recovery.behind());
@@ -91,10 +91,10 @@ bool View::is_sent_slots_again(raft::Member member) const {
   return cores[writer].progress(member).pending_snapshot != 0;
 }
 
-void follow_configuration(const View& group, Membership& membership, Observer& observer) {
-  const auto find_writer = [&] { return group.find_writer(); };
-  membership.follow_leaders(group.cores, group.environment.alive, group.recovery.behind(), group.now(), find_writer);
-  observer.ledger().note_voters(group.now(), membership.configuration().voters(), membership.configuration().learners);
+void follow_configuration(const View& view, Membership& membership, Observer& observer) {
+  const auto leader_with_quorum = [&] { return view.leader_with_quorum(); };
+  membership.follow_leaders(view.cores, view.environment.alive, view.recovery.behind(), view.now(), leader_with_quorum);
+  observer.ledger().note_voters(view.now(), membership.configuration().voters(), membership.configuration().learners);
 }
 
 bool reaches_quorum(const Environment& environment, const quorum::Configuration& configuration, raft::Member leader) {

@@ -14,7 +14,7 @@
 
 namespace nines::world::parts {
 
-// View gives read-only access to the parts. It is only passed as an argument, and never stored.
+// View gives read-only access to the parts. It is built for one call and passed as an argument. No part stores it.
 struct View {
   Instant now() const { return queue.now(); }
   const raft::Profile& profile() const { return cores.front().profile(); }
@@ -22,8 +22,9 @@ struct View {
   // --- Who leads ---
 
   // The member that can commit, or nobody. It runs, has committed in its term, and reaches in both directions a quorum
-  // of voters that run, hold the log, can write to disk and would accept its term.
-  raft::Member find_writer() const;
+  // of voters that run, hold the log, can write to disk and would accept its term. It becomes the writer once its
+  // services have started: see Observer.
+  raft::Member leader_with_quorum() const;
   // The running leader of the highest term that has committed in it, or nobody. It gets the proposals, and may have no
   // quorum any more.
   raft::Member newest_leader() const;
@@ -34,7 +35,7 @@ struct View {
   // Whether rebalancing wants this member to lead.
   bool is_preferred(const GroupPlan& group, raft::Member member) const;
 
-  // --- Who is well ---
+  // --- Health ---
 
   // Whether a quorum could elect a leader. It depends only on the environment and on who has data.
   Ledger::Quorum quorum() const;
@@ -44,9 +45,9 @@ struct View {
 
   // --- Who has data ---
 
-  // Members whose logs belong to the present history of the group. They need not run.
+  // Members whose logs belong to the present history of the group, whether they run or not.
   MemberSet with_valid_log() const;
-  // Voters that hold more than an empty log. They need not run.
+  // Voters that hold more than an empty log, whether they run or not.
   MemberSet voters_with_data() const;
   // The member of `candidates` with the most up-to-date log (Raft paper 5.4.1), or nobody.
   raft::Member best_log_of(MemberSet candidates) const;
@@ -66,8 +67,8 @@ struct View {
   const Observer& observer;
 };
 
-// Lets `membership` adopt the configuration of the newest leader, and tells `observer`. Both are those of `group`.
-void follow_configuration(const View& group, Membership& membership, Observer& observer);
+// Lets `membership` adopt the configuration of the newest leader, and tells `observer`. Both are those of `view`.
+void follow_configuration(const View& view, Membership& membership, Observer& observer);
 
 // Whether `leader` runs, and reaches a quorum of running members in both directions.
 bool reaches_quorum(const Environment& environment, const quorum::Configuration& configuration, raft::Member leader);

@@ -32,13 +32,13 @@ TEST(GroupObserver, AnOutageLastsFromTheFaultUntilTheNextLeadersServicesRun) {
 TEST(GroupView, ALeaderCannotWriteWithFollowersThatAreDownBehindOrBlocked) {
   Parts parts;
   parts.environment = parts.without(only(2));
-  EXPECT_EQ(parts.view().find_writer(), 0);
+  EXPECT_EQ(parts.view().leader_with_quorum(), 0);
   parts.environment.hung = only(1);
-  EXPECT_EQ(parts.view().find_writer(), raft::nobody);
+  EXPECT_EQ(parts.view().leader_with_quorum(), raft::nobody);
   EXPECT_EQ(parts.view().quorum(), Ledger::Quorum::standstill);
   parts.environment.hung = 0;
   parts.recovery.mark_behind(1);
-  EXPECT_EQ(parts.view().find_writer(), raft::nobody);
+  EXPECT_EQ(parts.view().leader_with_quorum(), raft::nobody);
   EXPECT_EQ(parts.view().quorum(), Ledger::Quorum::without_data);
   parts.cut(0, 1);
   EXPECT_EQ(parts.view().quorum(), Ledger::Quorum::lost);

@@ -42,7 +42,7 @@ struct Parts {
   View view() const { return {environment, cores, draws, queue, connections, gossip, load, storage, recovery, membership, observer}; }
   void observe() {
     observer.note_quorum(queue.now(), view().quorum());
-    observer.note_leader(c, environment, cores, view().find_writer(), queue);
+    observer.note_leader(c, environment, cores, view().leader_with_quorum(), queue);
   }
   Environment without(MemberSet members) const {
     Environment next = environment;

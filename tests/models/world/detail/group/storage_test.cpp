@@ -1,7 +1,7 @@
 // Storage, the recovery of members, and the detection of lost entries.
 #include <gmock/gmock.h>
 
-#include "models/world/detail/group/loss_detector.hpp"
+#include "models/world/detail/group/data_loss_detector.hpp"
 #include "tests/models/world/detail/group/parts.hpp"
 
 namespace nines::world::parts::storage_test {
@@ -69,10 +69,10 @@ TEST(GroupLosses, ALeaderThatLacksCommittedEntriesHasLostThem) {
   const quorum::Configuration all = parts.membership.configuration();
   parts.cores[0].begin_with_snapshot(100, 1, all);
   parts.cores[1].begin_with_snapshot(70, 1, all);
-  LossDetector losses;
+  DataLossDetector losses;
   losses.note_commits(parts.cores, all_of(3));
   EXPECT_EQ(losses.check(parts.c, parts.cores[0].log()).entries, 0U);
-  const LossDetector::Loss loss = losses.check(parts.c, parts.cores[1].log());
+  const DataLossDetector::Loss loss = losses.check(parts.c, parts.cores[1].log());
   EXPECT_EQ(loss.entries, 30U);
   EXPECT_EQ(loss.last_kept, 70U);
   losses.roll_back(parts.cores[1].log(), 70);
@@ -80,7 +80,7 @@ TEST(GroupLosses, ALeaderThatLacksCommittedEntriesHasLostThem) {
 }
 
 TEST(GroupLosses, HalfOfTheDisksCostTheMajorityButEmptyNoQuorum) {
-  LossDetector losses;
+  DataLossDetector losses;
   losses.note_empty_disks(all_of(4), {}, all_of(2), true);
   EXPECT_EQ(losses.majorities_lost(), 1U);
   EXPECT_EQ(losses.quorums_emptied(), 0U);

@@ -8,10 +8,10 @@
 
 namespace nines::world::parts {
 
-// LossDetector remembers the highest entry that any member has known to be committed. A member forgets its commit
+// DataLossDetector remembers the highest entry that any member has known to be committed. A member forgets its commit
 // index when it crashes, so the group calls note_commits() before that. When a new leader first commits, its log is
 // compared with that entry.
-class LossDetector {
+class DataLossDetector {
  public:
   struct Loss {
     std::uint64_t entries = 0;

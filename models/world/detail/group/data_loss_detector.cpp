@@ -1,4 +1,4 @@
-#include "models/world/detail/group/loss_detector.hpp"
+#include "models/world/detail/group/data_loss_detector.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -43,7 +43,7 @@ std::uint64_t committed_in_own_term(const raft::Core& core) {
 
 }  // namespace
 
-void LossDetector::note_commits(Cores cores, MemberSet members) {
+void DataLossDetector::note_commits(Cores cores, MemberSet members) {
   for (raft::Member m = 0; m < cores.size(); ++m) {
     if (!has(members, m) || cores[m].commit() <= committed_) continue;
     committed_ = cores[m].commit();
@@ -51,7 +51,7 @@ void LossDetector::note_commits(Cores cores, MemberSet members) {
   }
 }
 
-LossDetector::Loss LossDetector::check(const Context& c, const raft::Log& log) {
+DataLossDetector::Loss DataLossDetector::check(const Context& c, const raft::Log& log) {
   const bool was_wiped = std::exchange(is_wiped_, false);
   // Without load, a log that began anew can have the same indices and terms as the lost one.
   if (committed_ <= log.base() || log.matches(committed_, committed_term_)) return {.entries = was_wiped && !c.is_loaded() ? 1U : 0U};
@@ -60,18 +60,18 @@ LossDetector::Loss LossDetector::check(const Context& c, const raft::Log& log) {
   return {committed_ - last_kept, last_kept};
 }
 
-void LossDetector::roll_back(const raft::Log& log, raft::Index last_kept) {
+void DataLossDetector::roll_back(const raft::Log& log, raft::Index last_kept) {
   committed_ = last_kept;
   committed_term_ = log.term_at(last_kept);
 }
 
-void LossDetector::note_restore(raft::Index entries) {
+void DataLossDetector::note_restore(raft::Index entries) {
   committed_ -= entries;
   committed_term_ = 0;
   is_wiped_ = false;
 }
 
-void LossDetector::note_empty_disks(MemberSet voters, MemberSet before, MemberSet after, bool has_served) {
+void DataLossDetector::note_empty_disks(MemberSet voters, MemberSet before, MemberSet after, bool has_served) {
   const auto is_quorum = [&](MemberSet members) { return quorum::has_quorum(members, voters); };
   if (is_quorum(voters - before) && !is_quorum(voters - after)) ++majorities_lost_;
   if (!is_quorum(before) && is_quorum(after)) ++quorums_emptied_;

@@ -1,4 +1,4 @@
-#include "models/world/detail/group/loss_scan.hpp"
+#include "models/world/detail/group/packet_loss_scan.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -107,16 +107,16 @@ struct Traffic {
 // One scan of a group's future draws.
 class Scan {
  public:
-  Scan(const Context& c, const View& group, const Quiet& bounds, raft::Member leader)
+  Scan(const Context& c, const View& view, const Quiet& bounds, raft::Member leader)
       : c_(c),
-        group_(group),
+        view_(view),
         bounds_(bounds),
-        now_(group.now()),
+        now_(view.now()),
         near_(std::max(bounds.late_answer, resend_timeout)),
         heartbeats_wait_(c.profile.heartbeat_only_when_idle && c.is_loaded()),
-        fatal_followers_(static_cast<std::size_t>(quorum::losses_to_stop(group.environment.alive, group.membership.configuration().voters()))) {
+        fatal_followers_(static_cast<std::size_t>(quorum::losses_to_stop(view.environment.alive, view.membership.configuration().voters()))) {
     for (raft::Member m = 0; m < c.group.members; ++m)
-      if (m != leader && has(group.environment.alive, m)) add_follower(leader, m);
+      if (m != leader && has(view.environment.alive, m)) add_follower(leader, m);
   }
 
   // The first instant in [now, before) at which a message may be sent that is too late for some timer; otherwise
@@ -170,19 +170,19 @@ class Scan {
  private:
   void add_follower(raft::Member leader, raft::Member follower) {
     const auto direction = [&](std::size_t channel) {
-      return Direction{.draws = group_.draws.losses(channel), .loss = packet_loss(c_, group_.environment, channel)};
+      return Direction{.draws = view_.draws.losses(channel), .loss = packet_loss(c_, view_.environment, channel)};
     };
     const Series links{.requests = direction(c_.channel(leader, follower)),
                        .answers = direction(c_.channel(follower, leader)),
-                       .term = group_.cores[leader].term(),
+                       .term = view_.cores[leader].term(),
                        .first_sent = {}};
     if (links.requests.loss <= 0 && links.answers.loss <= 0) return;
     Traffic& traffic = followers_.emplace_back();
     traffic.tolerated = bounds_.late_contact;
     const Duration shortest_timeout = c_.followers_fetch() ? c_.profile.election_timeout / 2 : c_.profile.election_timeout - c_.profile.tick;
-    if (!c_.profile.heartbeat_only_when_idle) traffic.tolerated += group_.cores[follower].patience() - shortest_timeout;
-    traffic.series.push_back(heartbeats(links, group_.cores[leader]));
-    if (c_.is_loaded()) traffic.series.push_back(appends(links, group_.cores[leader]));
+    if (!c_.profile.heartbeat_only_when_idle) traffic.tolerated += view_.cores[follower].patience() - shortest_timeout;
+    traffic.series.push_back(heartbeats(links, view_.cores[leader]));
+    if (c_.is_loaded()) traffic.series.push_back(appends(links, view_.cores[leader]));
   }
 
   // Includes the heartbeats that are not sent because an append is in flight.
@@ -213,7 +213,7 @@ class Scan {
     series.requests.kind = raft::Kind::append;
     series.answers.kind = c_.followers_fetch() ? raft::Kind::fetch : raft::Kind::append_ack;
     series.first_slot = loss_slot(raft::Kind::append, last + entries * (1 - unanswered), entries);
-    series.first_sent = group_.load.next_proposal() - static_cast<std::int64_t>(unanswered) * interval;
+    series.first_sent = view_.load.next_proposal() - static_cast<std::int64_t>(unanswered) * interval;
     series.period = interval;
     // An append has the slot of its last entry. Empty appends reuse that slot until the next proposal. So do entries
     // that a full window has held back, and for longer if they do not fit into one append.
@@ -275,7 +275,7 @@ class Scan {
   }
 
   const Context& c_;
-  const View& group_;
+  const View& view_;
   const Quiet& bounds_;
   Instant now_;
   Duration near_;                   // Exchanges that are further apart do not affect each other.
@@ -287,22 +287,22 @@ class Scan {
 
 }  // namespace
 
-Instant LossScan::last_safe_instant(const Context& c, const View& group, const Quiet& bounds, raft::Member leader, Instant t) {
-  if (answers(group, t)) return safe_;
-  Scan scan(c, group, bounds, leader);
-  late_ = scan.first_harmful(harmless_until(group), t);
+Instant PacketLossScan::last_safe_instant(const Context& c, const View& view, const Quiet& bounds, raft::Member leader, Instant t) {
+  if (answers(view, t)) return safe_;
+  Scan scan(c, view, bounds, leader);
+  late_ = scan.first_harmful(harmless_until(view), t);
   safe_ = scan.last_clean(late_);
   target_ = t;
   harmless_until_ = long_ago;
-  key_ = group.draws.key();
+  key_ = view.draws.key();
   return safe_;
 }
 
-bool LossScan::is_harmless_until(const Context& c, const View& group, const Quiet& bounds, Instant t) {
-  const Instant harmful = Scan(c, group, bounds, group.observer.writer()).first_harmful(harmless_until(group), t);
+bool PacketLossScan::is_harmless_until(const Context& c, const View& view, const Quiet& bounds, Instant t) {
+  const Instant harmful = Scan(c, view, bounds, view.observer.writer()).first_harmful(harmless_until(view), t);
   forget();
   harmless_until_ = harmful;
-  key_ = group.draws.key();
+  key_ = view.draws.key();
   return harmful >= t;
 }
 
