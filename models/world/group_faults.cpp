@@ -55,7 +55,8 @@ void Group::apply(const Context& c, Instant t, const Around& next, std::uint16_t
   observe(c);
   if ((before.paused | before.hung | environment_.hung) != 0 || recovery_.behind() != 0) resume(c, before);
   if (recovery_.waiting() != 0 || membership_.is_changing()) prompt_quiescent_leaders(c);
-  for (raft::Member m = 0; m < c.group.members; ++m) gossip_.watch(c, environment_, draws_, cores_, m, queue_);
+  for (raft::Member m = 0; m < c.group.members && c.profile.leader_gone_after > 0ns; ++m)
+    gossip_.watch(c, environment_, draws_, cores_, m, queue_);
 }
 
 void Group::apply_to_disks(const Context& c, const Around& before) {

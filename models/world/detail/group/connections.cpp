@@ -51,7 +51,7 @@ void Connections::close(const Context& c, const Environment& environment, const 
     if (const std::optional<raft::Message> closing = core.closing(to)) send(c, environment, draws, *closing, queue);
 }
 
-Duration Connections::delay_of(const Context& c, const Environment& environment, const Draws& draws, const raft::Message& message) {
+inline Duration Connections::delay_of(const Context& c, const Environment& environment, const Draws& draws, const raft::Message& message) {
   const std::size_t channel = index(message.from, message.to);
   const Quantiles& law = c.plan.link(c.group, message.from, message.to).delay;
   Duration delay = law.is_fixed() ? law.least() : law.at_bits(delay_bits(draws, message));
@@ -62,7 +62,7 @@ Duration Connections::delay_of(const Context& c, const Environment& environment,
   return delay + delay_by_loss(loss, bits_of_slot(draws.losses(channel).words(block_of(message, slot)), slot));
 }
 
-std::uint32_t Connections::delay_bits(const Draws& draws, const raft::Message& message) {
+inline std::uint32_t Connections::delay_bits(const Draws& draws, const raft::Message& message) {
   const std::size_t channel = index(message.from, message.to);
   const Slot block = block_of(message, message.slot);
   if (message.kind != raft::Kind::heartbeat && message.kind != raft::Kind::heartbeat_ack)

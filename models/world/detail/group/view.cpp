@@ -98,11 +98,10 @@ void follow_configuration(const View& view, Membership& membership, Observer& ob
 }
 
 bool reaches_quorum(const Environment& environment, const quorum::Configuration& configuration, raft::Member leader) {
-  const MemberSet running = environment.running();
-  if (!has(running, leader)) return false;
-  MemberSet reached;
-  for (raft::Member m = 0; Members{running} >> m != 0; ++m)
-    if (has(running, m) && environment.both_ways(leader, m)) reached.insert(m);
+  if (!has(environment.running(), leader)) return false;
+  MemberSet reached = (MemberSet(environment.running()) & environment.reaches[leader]) | only(leader);
+  for (raft::Member m = 0; Members{reached} >> m != 0; ++m)
+    if (m != leader && !has(environment.reaches[m], leader)) reached.erase(m);
   return quorum::has_quorum(reached, configuration);
 }
 
