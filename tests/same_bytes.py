@@ -37,7 +37,7 @@ PROCEDURES = {
                 {"fault": "stop", "on": "leader", "for": "10min"}),
     "member-steps": (TWO_ZONES, {**ONE_GROUP, "profile": "etcd-3.5"}, {}, {"do": "remove", "on": "broker-1"}),
     "scale": (TWO_ZONES, ZEEBE, {}, {"do": "scale", "brokers": 6}),
-    "rebalance": (TWO_ZONES, {**ZEEBE, "rebalance": {"every": "1h"}}, {}, {"fault": "stop", "on": "broker-0", "for": "10min"}),
+    "rebalance": (TWO_ZONES, ZEEBE, {"rebalance": "after-upgrades"}, {"fault": "planned-stop", "on": "broker-0", "for": "10min"}),
 }
 
 
@@ -79,7 +79,7 @@ class Build:
         self.folder = folder
         self.seen = {path: path.stat().st_mtime_ns for path in folder.rglob("*")}
         version = subprocess.run([self.program, "version", "--format", "json"], capture_output=True, check=True).stdout
-        self.digest = str(json.loads(version)["build"]).encode()
+        self.digest = str(json.loads(version)["sources"]).encode()
 
     def masked(self, data: bytes) -> bytes:
         for own in (self.digest, bytes(self.folder), bytes(self.program)):
