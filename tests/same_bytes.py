@@ -19,7 +19,7 @@ from pathlib import Path
 
 TESTS = Path(__file__).resolve().parent
 OF_A_SCENARIO = ("run {} --method exact --format json", "run {} --method simulate --years 1 --replications 20 --format json",
-                 "explain {} --full --replications 20", "validate {} --explain")
+                 "explain {} --full", "validate {} --explain")
 # The speed of `nines fuzz`.
 ELAPSED = re.compile(rb'"(seconds|events_per_second)": *[-+.e0-9]+')
 
@@ -68,7 +68,7 @@ def calls(scenarios: list[Path]) -> Iterator[tuple[str, bool]]:
     library = sorted(path.stem for path in (TESTS.parent / "scenarios/library").glob("*.yaml"))
     for name in library + [path.name for path in scenarios]:
         for call in OF_A_SCENARIO:
-            yield call.format(shlex.quote(name)), False
+            yield call.format(shlex.quote(name)), "exact" not in call  # The solver refuses some scenarios.
 
 
 class Build:

@@ -15,7 +15,7 @@ CauseWords words_of(FailureCause cause) {
     case rebuild: return {"new start", "the cluster is set up again, without its data"};
     case tokens: return {"login down", "the identity provider is down, and the tokens of clients expire"};
     case program: return {"no service", "a gateway or another program that requests need is down"};
-    case lockout: return {"locked out", "clients cannot get in from outside"};
+    case lockout: return {"locked out", "clients cannot get in from outside, or the leader refuses calls"};
     case stall: return {"stall", "a leader or its disk stands still"};
     case full_disks: return {"full disks", "exports have stopped, so the disks are full"};
     case slowness: return {"slowness", "links or disks are too slow for the clients' timeout"};

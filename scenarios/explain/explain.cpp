@@ -51,15 +51,16 @@ std::string sheet_suffix(const world::Options& world, std::size_t cluster) {
 }
 
 // Divides the downtime into the time without a quorum and the rest.
-std::string division_of(const Diagnosis::Solved& solved, analysis::Subject::Clients clients, double full_disks) {
+std::string division_of(const Diagnosis::Solved& solved, const world::Options& world, double full_disks) {
   const auto time = [](double share) { return analysis::time_said(share * seconds_a_year); };
+  const bool has_lockouts = std::ranges::count(world.modes, failure::Effect::cut_clients, &failure::Mode::effect) > 0;
   const analysis::Recurring& lost = solved.why.lost;
   std::string precision = lost.off > 0 ? "± " + time(lost.off) : "exact";
   if (lost.unexamined > 0) precision += fmt::format(", up to {} more in states that were not examined", time(lost.unexamined));
   return fmt::format("Without a quorum {} a year in {} losses of {} on average ({}); in addition {} (± {}) of {} (measured){}.", time(lost.fraction),
                      significant(lost.per_s * seconds_a_year, 3), lost.per_s > 0 ? analysis::human_time(lost.mean_s(), 3) : "-", precision,
                      time(solved.gaps.some().value), time(1.96 * solved.gaps.some().error),
-                     clients == analysis::Subject::Clients::outside ? "elections, restarts and clients that are locked out" : "elections and restarts",
+                     has_lockouts ? "elections, restarts and clients that are locked out" : "elections and restarts",
                      full_disks > 0 ? ", and " + time(full_disks) + " with full disks" : "");
 }
 
@@ -73,7 +74,7 @@ void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& bo
     book.headline.push_back(fmt::format("{}{} nines: {} a year in which some partition cannot be written.", name,
                                         nines_text(*down->value / minutes_a_year), analysis::time_said(60 * *down->value)));
   if (solved)
-    book.headline.push_back(division_of(*solved, evaluation.report().subject.clients, analysis::full_disk_shares(evaluation.world(), c).some.value));
+    book.headline.push_back(division_of(*solved, world, analysis::full_disk_shares(evaluation.world(), c).some.value));
   add(solved ? attribution_sheet(solved->why, places.modes, solved->gaps) : counted_causes_sheet(shares_of(metrics, metric_prefix(world, c))));
   if (const auto causes = request_causes(evaluation, c); !causes.empty()) add(request_causes_sheet(causes));
   if (solved || !places.atoms.empty()) add_structure(world, places, c, cuts, solved ? Numbers::with : Numbers::without, of, book);

@@ -95,7 +95,7 @@ IncidentFault described(const failure::ScriptedFault& fault, const world::Option
     case stop: !two&& out.hits_broker ? say("crashes", "", "down") : say("is lost", "are lost", "lost"); break;
     case planned_stop: say("is stopped in good order", "are stopped in good order", "stopped"); break;
     case pause: say("is paused", "are paused", "paused"); break;
-    case cut_clients: say("lets no clients in", "let no clients in", "closed to clients"); break;
+    case cut_clients: say(out.hits_broker ? "refuses calls" : "lets no clients in", "let no clients in", "closed to clients"); break;
     case cut: say("is cut off", "are cut off from each other", "cut off"); break;
     case cut_out: say("cannot send", "are cut off from each other, one way", "unheard"); break;
     case cut_one_way: say("receives but cannot send", "are cut off from each other, one way", "unheard"); break;

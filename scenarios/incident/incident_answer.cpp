@@ -98,7 +98,8 @@ std::string rejected_words(const Played& played, const Gap& gap) {
   add(count(Rejected::request_limit), "by back pressure (overload)");
   add(count(Rejected::write_limit), played.options.flow.writes.per_s > 0 ? "by back pressure (write limit)" : "by back pressure (slow exports)");
   add(without_quorum, "for lack of a quorum");
-  add(count(Rejected::no_leader) - without_quorum, played.record.lockouts.empty() ? "for lack of a leader" : "for lack of a leader or while clients are locked out");
+  const bool has_lockouts = std::ranges::count(played.record.outages, world::Phase::access, &world::Outage::phase) > 0 || !played.record.lockouts.empty();
+  add(count(Rejected::no_leader) - without_quorum, has_lockouts ? "for lack of a leader or while clients are locked out" : "for lack of a leader");
   add(count(Rejected::disk_full), "because a disk is full");
   std::uint64_t in_gap = 0;
   for (const workload::Interval& interval : played.timeline.intervals)

@@ -167,6 +167,12 @@ std::vector<std::string> unmodelled_effects(const Played& played, const Cluster&
   for (const Incident::ComponentStop& stop : played.incident.component_stops)
     loses_storage_node = loses_storage_node || (stop.component == "secondaryStorage" && stop.process);
   std::vector<std::string> all;
+  const auto closes_broker = [&](const failure::ScriptedFault& fault) {
+    const auto is_named = [&](const world::Broker& broker) { return broker.name == fault.on.front(); };
+    return failure::effect_of(fault, played.world.modes) == failure::Effect::cut_clients && std::ranges::any_of(played.world.brokers, is_named);
+  };
+  if (std::ranges::any_of(played.incident.script, closes_broker))
+    all.emplace_back("the server is assumed to refuse calls; if it drops them silently, its own clients also wait for their keep-alive");
   if (cluster.load.kind != Load::Kind::process_instances) return all;
   // camunda/camunda#55366.
   if (loses_storage_node)

@@ -28,14 +28,20 @@ struct PartitionOutage : Period {
   world::Phase phase{};
 };
 
-// In order of time. A partition whose clients are only locked out does not stop.
+// Whether clients from outside were locked out of the whole cluster. Those inside could still write.
+bool is_lockout(const world::Outage& outage, const Played& played) {
+  const auto covers = [&](const world::Lockout& one) { return one.cluster == played.incident.cluster && one.start <= outage.start && outage.end <= one.end; };
+  return outage.phase == world::Phase::access && std::ranges::any_of(played.record.lockouts, covers);
+}
+
+// In order of time. A partition does not stop in a lockout, but it does while its leader refuses calls.
 std::vector<PartitionOutage> partition_outages(const Played& played) {
   std::size_t first = 0;
   for (std::size_t c = 0; c < played.incident.cluster; ++c) first += played.world.clusters[c].partitions.size();
   std::vector<PartitionOutage> all;
   for (const world::Outage& outage : played.record.outages) {
     const std::size_t index = outage.partition.index();
-    if (index >= first && index < first + played.deployment.partitions.size() && outage.phase != world::Phase::access)
+    if (index >= first && index < first + played.deployment.partitions.size() && !is_lockout(outage, played))
       all.push_back({{std::max(outage.start, Instant{}), outage.end}, index - first, outage.phase});
   }
   std::sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return std::pair(a.from, a.partition) < std::pair(b.from, b.partition); });
@@ -48,7 +54,7 @@ const char* cause_of(world::Phase phase) {
     case world::Phase::quorum:
     case world::Phase::recovery: return "no quorum";
     case world::Phase::pause: return "leader stalls";
-    case world::Phase::access: return "clients locked out";
+    case world::Phase::access: return "leader refuses calls";
     case world::Phase::full_disk: return "disk full";
   }
   return "";

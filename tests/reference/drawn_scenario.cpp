@@ -196,7 +196,7 @@ class ScenarioDrawer {
     if (effect == "lossy") return with(link(), 10, 60, ", loss: 5%");
     if (effect == "slow-disk") return with(place(false), 10, 120, ", extraDelay: 20ms");
     if (effect == "pause" || effect == "hung-disk") return with(place(false), 0.5, 40);
-    if (effect == "cut-clients") return with(word({"region", "cluster", "backbone"}), 60, 3600);
+    if (effect == "cut-clients") return with(word({"broker", "region", "cluster", "backbone"}), 60, 3600);
     if (effect == "export-stop") return with("cluster", 3600, 400'000);
     const std::string scope = place(true);
     if (effect == "planned-stop") return with(scope, 60, 10'000);

@@ -363,8 +363,10 @@ const char* misplaced(failure::Effect effect, failure::Scope scope) {
   using enum failure::Effect;
   using failure::Scope;
   if (effect == export_stop) return scope == Scope::cluster ? nullptr : "export-stop hits a cluster";
-  if (effect == cut_clients)
-    return scope == Scope::region || scope == Scope::cluster || scope == Scope::backbone ? nullptr : "cut-clients hits a region, a cluster or the backbone";
+  if (effect == cut_clients) {
+    const bool fits = scope == Scope::broker || scope == Scope::region || scope == Scope::cluster || scope == Scope::backbone;
+    return fits ? nullptr : "cut-clients hits a broker, a region, a cluster or the backbone";
+  }
   return scope != Scope::backbone || effect == cut || effect == slow || effect == lossy ? nullptr : "the backbone has the effects cut, slow, lossy and cut-clients";
 }
 

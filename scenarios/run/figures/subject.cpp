@@ -141,7 +141,8 @@ analysis::Subject subject_of(const Scenario& scenario, const world::Options& wor
     subject.price_of = "a month" + subject.price_lacks + (price->parts.empty() ? "" : "; " + price->parts);
   }
   subject.on_call = scenario.operations.value_or(Operations{}).coverage;
-  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const failure::Mode& mode) { return mode.effect == failure::Effect::cut_clients; }))
+  const auto spares_local_clients = [](const failure::Mode& mode) { return mode.effect == failure::Effect::cut_clients && mode.scope != failure::Scope::broker; };
+  if (std::ranges::any_of(scenario.faults, spares_local_clients))
     subject.clients = scenario.topology.clients == Clients::inside ? analysis::Subject::Clients::inside : analysis::Subject::Clients::outside;
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) subject.clusters.push_back(subject_with_layout(scenario, world, c));
   return subject;

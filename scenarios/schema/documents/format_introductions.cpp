@@ -298,7 +298,7 @@ The name `trace` is reserved: it [replays recorded faults](#faultstrace).
 | `cut` | no message passes between the element and the rest |
 | `cut-one-way` | it receives messages but cannot send any |
 | `cut-out` | its packets are lost; without TCP acknowledgements, nothing passes in the other direction either after 0.2 s |
-| `cut-clients` | brokers run on, but clients from outside cannot get in; random faults need `topology.clients: outside` |
+| `cut-clients` | brokers run on, but clients from outside cannot get in; random faults need `topology.clients: outside`. A single broker refuses all calls, and keeps the partitions that it leads |
 | `export-stop` | the cluster exports nothing, so its disks fill; the downtime has the cause `full-disk` |
 | `slow`, `lossy` | messages take longer (`extraDelay`), or packets are lost (`loss`) |
 | `slow-disk`, `hung-disk` | writes to its disks take longer (`extraDelay`), or do not end before the fault does |

@@ -147,7 +147,8 @@ void warn_of_endless_elections(const std::vector<ModeDocument>& modes, const Sce
 }  // namespace
 
 bool is_unfelt(const failure::Mode& mode, const Scenario& scenario) {
-  return mode.effect == failure::Effect::cut_clients && !mode.recorded && scenario.topology.clients == Clients::inside;
+  const bool spares_local_clients = mode.effect == failure::Effect::cut_clients && mode.scope != failure::Scope::broker;
+  return spares_local_clients && !mode.recorded && scenario.topology.clients == Clients::inside;
 }
 
 std::string mode_text(const failure::Mode& mode) {

@@ -6,6 +6,8 @@
 
 #include <gmock/gmock.h>
 
+#include "tests/support/worlds.hpp"
+
 namespace nines::world {
 namespace entrances_test {
 
@@ -32,6 +34,26 @@ TEST(Entrances, ALockoutFillsTheTimeBetweenOwnOutages) {
 
 TEST(Entrances, AnOutageThatCoversLockoutsCountsOnce) {
   EXPECT_THAT(joined({election(5, 35)}, {lockout(10, 20), lockout(30, 40)}), testing::ElementsAre(Piece{5, 35, Phase::election}, Piece{35, 40, Phase::access}));
+}
+
+TEST(Entrances, LockoutsThatOverlapCountOnce) {
+  EXPECT_THAT(joined({}, {lockout(10, 20), lockout(12, 15), lockout(18, 25)}), testing::ElementsAre(Piece{10, 20, Phase::access}, Piece{20, 25, Phase::access}));
+}
+
+// hashicorp/nomad#17973: the leader's port was closed, and nobody was elected.
+TEST(Entrances, AClosedBrokerCostsItsPartitionsForAsLongAsItLeadsThem) {
+  using testing_worlds::scripted;
+  Options options = testing_worlds::cluster(3, 3, 3, 3, testing_worlds::zeebe());
+  options.horizon = 10min;
+  options.starts_balanced = true;
+  options.script = {scripted(60s, "cut-clients", {"b0"}, 300s), scripted(100s, "cut-clients", {"b0"}, 20s), scripted(200s, "stop", {"b0"}, 10s)};
+  const Record record = simulate(options, 1, 0);
+  ASSERT_EQ(record.outages.size(), 2U) << "after the restart, another broker leads";
+  EXPECT_EQ(record.outages[0].partition, PartitionId{0U});
+  EXPECT_EQ(std::tuple(record.outages[0].start, record.outages[0].end, record.outages[0].phase), std::tuple(second(60), second(200), Phase::access));
+  EXPECT_EQ(record.outages[1].phase, Phase::election);
+  EXPECT_EQ(record.client_outages.front().start, second(60)) << "clients inside a zone fail too";
+  EXPECT_THAT(record.lockouts, testing::IsEmpty());
 }
 
 TEST(Entrances, TheLockoutOfAnotherClusterAddsNothing) { EXPECT_THAT(joined({}, {lockout(10, 20, 1)}), testing::IsEmpty()); }

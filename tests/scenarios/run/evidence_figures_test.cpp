@@ -106,9 +106,22 @@ operations: {platform: kubernetes, failover: {}, backup: {every: 24h}}
   EXPECT_LT(figure(solved, "capability.log-in.uptime"), 0.99999) << "nobody logs in while all brokers are down";
 }
 
-TEST(Lockouts, HitOnlyRegionsClustersAndTheBackbone) {
+// One of the three brokers leads at any time, so the cluster is down for as long as one broker is closed: 4 hours a year. 500 years have
+// 2,000 faults of a leader, with a relative standard error of 2.2 %.
+TEST(Lockouts, ALeaderThatRefusesCallsIsNotReplaced) {
+  for (const Method method : {Method::exact, Method::simulate}) {
+    const Evaluation closed = design(1, "", "faults: {firewall: {scope: broker, effect: cut-clients, rate: 4/year, duration: 1h}}", method);
+    EXPECT_NEAR(minutes_down(closed), 240, 24);
+    EXPECT_NEAR(1 - figure(closed, "requests.succeeded"), 240 / 525'960.0, 24 / 525'960.0);
+    EXPECT_EQ(figure(closed, "failover.per_year"), 0);
+    EXPECT_EQ(figure(closed, "quorum_loss.per_year"), 0);
+    EXPECT_NEAR(figure(closed, "impact.firewall.seconds"), 3600, 1);
+  }
+}
+
+TEST(Lockouts, HitOnlyBrokersRegionsClustersAndTheBackbone) {
   for (const char* rest : {"faults: {x: {scope: node, effect: cut-clients, rate: 1/year, duration: 1h}}",
-                           "script: [{at: 1h, fault: cut-clients, on: broker-0, for: 1h}]"})
+                           "script: [{at: 1h, fault: cut-clients, on: eu-west-1/a, for: 1h}]"})
     EXPECT_THAT(read_design(1, "", rest).error().front().what, testing::HasSubstr("a region, a cluster or the backbone"));
   EXPECT_THAT(read_design(3, "", "faults: {x: {scope: backbone, effect: stop, rate: 1/year, duration: 1h}}").error().front().what,
               testing::HasSubstr("the backbone has the effects"));
