@@ -59,6 +59,9 @@ class Group {
   Instant whole_at() const { return forced_.whole_at; }  // When it last became whole again; never if it never did.
   // From `t` on, the leader changes the members step by step until they match `wanted`.
   void want(const Plan& plan, Instant t, Lineup wanted, raft::Output& scratch);
+  // The leader proposes `next` at `t`, without the checks that want() makes. It differs from the present members in one seat, and somebody can write.
+  // A member that joins starts at once, so change() must follow.
+  void reconfigure(const Plan& plan, Instant t, Lineup next, raft::Output& scratch);
   // What people mean the members to be, while all are well. It changes nothing by itself, but a group that begins anew begins so.
   void intend(Lineup intended) { roster_.intended = intended; }
   void prioritize(const Plan& plan, Instant t, std::span<const int> priorities, raft::Output& scratch);  // One for each member.
@@ -284,6 +287,7 @@ class Group {
   raft::Member next_to_leave(const Context& c, const quorum::Configuration& present) const;
   quorum::Configuration next_configuration(const Context& c) const;
   void change_members(const Context& c, raft::Member leader);
+  void propose_members(const Context& c, raft::Member leader, const quorum::Configuration& next);
   void take_in(const Context& c, raft::Member member);
   void put_outside(const Context& c, raft::Member member);
   void begin_as_intended(const Context& c);

@@ -14,6 +14,17 @@
 #include "models/world/group.hpp"
 
 namespace nines::world {
+namespace {
+
+// The members that were added empty and have not heard from any other. They have forgotten nothing, so they need no replacement.
+MemberSet unstarted_among(MemberSet emptied, std::span<const raft::Core> cores) {
+  MemberSet unstarted;
+  for (raft::Member m = 0; m < cores.size(); ++m)
+    if (has(emptied, m) && cores[m].term() == 0 && !cores[m].profile().match_may_fall) unstarted.insert(m);
+  return unstarted;
+}
+
+}  // namespace
 
 // --- Slow and hung disks ---
 
@@ -118,7 +129,8 @@ void Group::disks_changed(const Context& c, const Around& before, MemberSet runn
   for (raft::Member m = 0; m < c.group.members; ++m)
     if (has(around_.dark, m) && !has(before.dark, m)) lose_unflushed(c, m);
   const MemberSet voters = configuration().voters();
-  const auto gone = [&](const Around& around) { return voters & (without_data(c, around) | disks_.waiting | disks_.emptied | roster_.outside); };
+  const MemberSet emptied = disks_.emptied - (unstarted_among(disks_.emptied, cores_) - before.alive);
+  const auto gone = [&](const Around& around) { return voters & (without_data(c, around) | disks_.waiting | emptied | roster_.outside); };
   const MemberSet were_gone = gone(before), are_gone = gone(around_);
   if (quorum::has_quorum(voters - were_gone, voters) && !quorum::has_quorum(voters - are_gone, voters)) ++disks_.majorities_lost;
   if (!quorum::has_quorum(were_gone, voters) && quorum::has_quorum(are_gone, voters)) ++disks_.quorums_emptied;
@@ -128,7 +140,9 @@ void Group::disks_changed(const Context& c, const Around& before, MemberSet runn
 
 void Group::come_back_without(const Context& c, raft::Member member) {
   disks_.failed = true;
-  if (!c.plan.membership(c.group).replaces_empty && !is_removed(member)) {
+  if (has(unstarted_among(disks_.emptied, cores_), member) && !is_removed(member)) return begin_empty(c, member);
+  const bool is_alone = configuration().members() == only(member);  // It founds a new cluster.
+  if (!c.plan.membership(c.group).replaces_empty && !is_removed(member) && !is_alone) {
     disks_.contradict.insert(member);
     return put_outside(c, member);
   }

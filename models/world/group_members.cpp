@@ -52,6 +52,13 @@ void Group::want(const Plan& plan, Instant t, Lineup wanted, raft::Output& scrat
   ask_the_silent(context(plan, scratch));
 }
 
+void Group::reconfigure(const Plan& plan, Instant t, Lineup next, raft::Output& scratch) {
+  advance(plan, t, scratch);
+  const Context c = context(plan, scratch);
+  roster_.moves = true;
+  propose_members(c, writer_, configuration_of(c.group, next));
+}
+
 void Group::prioritize(const Plan& plan, Instant t, std::span<const int> priorities, raft::Output& scratch) {
   advance(plan, t, scratch);
   for (std::size_t m = 0; m < cores_.size(); ++m) cores_[m].set_priority(priorities[m], plan.groups[partition_.index()].top_priority);
@@ -124,7 +131,11 @@ void Group::change_members(const Context& c, raft::Member leader) {
   // Zeebe up to 8.9 cannot hand over. Its leader steps down when it has been removed.
   if (!has(next.incoming, leader) && c.profile.rebalance != raft::Rebalance::step_down)
     return step(c, leader, raft::HandOver{first_of((in_service() & next.incoming) - next.witnesses)});
-  const MemberSet joining = MemberSet(next.members()) - present.members();
+  propose_members(c, leader, next);
+}
+
+void Group::propose_members(const Context& c, raft::Member leader, const Configuration& next) {
+  const MemberSet joining = MemberSet(next.members()) - cores_[leader].configuration().members();
   for (raft::Member m = 0; m < c.group.members; ++m)
     if (has(joining - around_.alive, m)) take_in(c, m);
   step(c, leader, raft::Reconfigure{next});
