@@ -79,16 +79,23 @@ class WorldContent : public Content<WorldContent> {
   }
   void put(const world::StartOptions& start) {
     const auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders] = start;
-    const auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, call_out] = costs;
-    add(is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval);
+    const auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, call_out, sends_missed, connect,
+                 transfer_entry] = costs;
+    add(is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, sends_missed, connect, transfer_entry);
     if (is_added) add(entry_bytes, cores, write_bytes_per_s, begins_with_snapshot);
     if (costs.is_sealed()) add(unseal, call_out, key_holders);
   }
   void put(const world::Membership& members) {
-    const auto& [learners, spares, witnesses, healing, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty, log_copy] = members;
-    const auto& [replaces_after, removes_after, shift, promotes, copies, by_zones, stable] = healing;
+    const auto& [learners, spares, witnesses, healing, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty,
+                 log_copy, accepts] = members;
+    const auto& [replaces_after, removes_after, shift, promotes, copies, by_zones, stable, rejoining] = healing;
     add(learners, spares, witnesses, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty, log_copy);
-    add(replaces_after, removes_after, shift, promotes, copies, by_zones, stable);
+    add(replaces_after, removes_after, shift, promotes, copies, by_zones, stable, rejoining);
+    add(accepts.add_absent, accepts.promote_absent, accepts.remove_needed);
+  }
+  void put(const world::Rejoining& steps) {
+    const auto& [takes, shift, is_by_people] = steps;
+    add(takes, shift, is_by_people);
   }
   void put(const world::MemberStep& step) {
     const auto& [at, cluster, what, broker, from, to, placement] = step;

@@ -32,7 +32,7 @@ Start StartSteps::after(double age_s, double missed_s, Replays replays) const {
     const double since_latest_s = std::fmod(age_s + missed_s, period_s);
     start.needs_snapshot = missed_s - since_latest_s > kept_s;
   }
-  start.catch_up = step_of((start.needs_snapshot ? snapshot_s : 0) + log_share * std::min(missed_s, most_log_s(*this)));
+  start.catch_up = step_of((missed_s > 0 ? connect_s : 0) + (start.needs_snapshot ? snapshot_s : 0) + log_share * std::min(missed_s, most_log_s(*this)));
   return start;
 }
 
@@ -51,7 +51,7 @@ double StartSteps::mean_s(const Law& duration) const {
   const double first_s = until_joined_s();
   if (takes_quorum) return first_s + replay_s / 2;
   const double log_s = log_share > 0 ? log_share * (first_s + mean_up_to(duration, most_log_s(*this) - first_s)) : 0;
-  return first_s + snapshot_share(duration) * snapshot_s + log_s;
+  return first_s + connect_s + snapshot_share(duration) * snapshot_s + log_s;
 }
 
 // At best the snapshot is new when it is sent. The log behind it goes with the first later snapshot that is more than `kept_s` ahead.

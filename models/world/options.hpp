@@ -54,17 +54,32 @@ struct StartOptions {
   failure::Shift key_holders{};       // When people are there to unseal a process.
 };
 
+// How a server comes back that its cluster has removed, if it cannot do that by itself: somebody deletes its data and joins it again.
+struct Rejoining {
+  std::optional<Law> takes;  // From the return of the server; absent: only the steps of a script do it.
+  failure::Shift shift;      // It begins only while somebody of it is at work.
+  bool is_by_people = true;  // If false, an operator program does it.
+};
+
 // What a cluster does about a member that stays away (procedures/procedure_healing.cpp).
 struct Healing {
-  std::optional<Law> replaces_after;  // Until a learner or a spare takes its vote; absent: none does.
-  std::optional<Law> removes_after;   // Until it is removed even if nobody takes its place; absent: it stays.
-  failure::Shift shift;               // Replacements begin only while somebody of it is at work.
-  bool promotes = false;              // Learners may take a vote.
-  bool copies = false;                // So may spares. A voter that was replaced loses its replica.
-  bool by_zones = false;              // Voters stay where they are unless a zone has none. If false, the first voters get their votes back.
-  Duration stable{0};                 // A member that is back may vote only after this time.
+  std::optional<Law> replaces_after;     // Until a learner or a spare takes its vote; absent: none does.
+  std::optional<Law> removes_after;      // Until it is removed even if nobody takes its place; absent: it stays.
+  failure::Shift shift;                  // Replacements begin only while somebody of it is at work.
+  bool promotes = false;                 // Learners may take a vote.
+  bool copies = false;                   // So may spares. A voter that was replaced loses its replica.
+  bool by_zones = false;                 // Voters stay where they are unless a zone has none. If false, the first voters get their votes back.
+  Duration stable{0};                    // A member that is back may vote only after this time.
+  std::optional<Rejoining> rejoining{};  // Absent: a member that was removed joins by itself when it is back.
 
   bool acts() const { return replaces_after || removes_after; }
+};
+
+// The steps of a script that the product accepts although they can cost its quorum.
+struct UnsafeSteps {
+  bool add_absent = false;      // A member is added although it does not run.
+  bool promote_absent = false;  // A learner that is away is promoted, if it had caught up with the present leader.
+  bool remove_needed = false;   // A voter is removed although the others are no working quorum.
 };
 
 // Who belongs to the groups of a cluster besides the voters of Cluster::partitions, and the product's rules for changing that.
@@ -81,6 +96,7 @@ struct Membership {
   bool keeps_data = false;      // A member that was removed joins again with what its disk holds.
   bool replaces_empty = true;   // If false, a member that has lost its disk stays out until steps remove and add it.
   Duration log_copy{0};         // A new replica needs so long for the log that the product retains, in addition to its state.
+  UnsafeSteps accepts{};
 };
 
 struct Cluster {

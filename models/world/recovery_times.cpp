@@ -76,6 +76,13 @@ double mean_replacement_s(const Options& options, std::size_t cluster) {
   return steps == nullptr ? 0 : time_of_steps(steps->shift, {&steps->takes}).total_s() + seconds(steps->copy);
 }
 
+double mean_rejoining_s(const Options& options, std::size_t cluster) {
+  const Cluster& of = options.clusters[cluster];
+  const std::optional<Rejoining>& steps = of.members.healing.rejoining;
+  if (!steps || !steps->takes) return 0;
+  return time_of_steps(steps->shift, {&*steps->takes}).total_s() + seconds(of.start.costs.sealed_for(failure::Effect::planned_stop));
+}
+
 bool spans_regions(const Options& options, std::size_t cluster) {
   const auto& partitions = options.clusters[cluster].partitions;
   for (const auto& replicas : partitions)

@@ -49,6 +49,8 @@ double mean_repair_s(const failure::Mode& mode);                        // Witho
 double reseed_s(const Options& options, std::size_t cluster);
 // The mean time before that, from the return of its machine: somebody replaces the member, and it receives the retained log.
 double mean_replacement_s(const Options& options, std::size_t cluster);
+// The mean time from the return of a server that its cluster has removed until it has been joined and unsealed. 0 without Rejoining::takes.
+double mean_rejoining_s(const Options& options, std::size_t cluster);
 // How long a disk stays empty after its repair: its broker is unsealed, if it must be, and then receives the state.
 double refill_s(const Options& options, std::size_t cluster);
 // An upper bound on one transfer of the state, as a multiple of reseed_s(). It leaves room for chunks that are late by chance.

@@ -65,24 +65,29 @@ failure::StartSteps steps_for(const Cluster& cluster, const HeldReplicas& held) 
   const auto time_for = [](double bytes, double bytes_per_s) { return bytes_per_s > 0 ? bytes / bytes_per_s : 0; };
   const double replicas = held.count, state = static_cast<double>(cluster.state_bytes), per_s = cluster.load.appends_per_second;
   failure::StartSteps steps{.open_s = time_for(replicas * state, start.costs.open_bytes_per_s),
-                            .sealed_s = seconds(start.costs.sealed_for(failure::Effect::stop))};
+                            .sealed_s = seconds(start.costs.sealed_for(failure::Effect::stop)),
+                            .connect_s = seconds(start.costs.connect)};
   if (per_s <= 0) return steps;  // Nothing is written, so nothing is missed or replayed.
   // The replicas receive at the same time, and share the disk and the network.
   const double most_per_s = start.write_bytes_per_s > 0 ? start.write_bytes_per_s / replicas : infinity;
-  steps.log_share = time_for(per_s * start.entry_bytes, std::min(held.rates.log, most_per_s));
+  steps.log_share = time_for(per_s * start.entry_bytes, std::min(held.rates.log, most_per_s)) + per_s * seconds(start.costs.transfer_entry);
   const raft::Snapshots& snapshots = cluster.profile.snapshots;
   if (snapshots.period <= 0ns && snapshots.entries == 0) return steps;
   steps.period_s = snapshots.period > 0ns ? seconds(snapshots.period)
                                           : std::max(static_cast<double>(snapshots.entries) / per_s, seconds(start.costs.least_interval));
-  steps.kept_s = static_cast<double>(snapshots.prefer > 0 ? std::min(snapshots.keep, snapshots.prefer) : snapshots.keep) / per_s;
   steps.replay_s = steps.period_s * per_s * seconds(start.costs.replay) * (start.cores > 0 ? std::max(1.0, replicas / start.cores) : 1);
+  if (start.costs.sends_missed) {
+    steps.kept_s = infinity;
+    return steps;
+  }
+  steps.kept_s = static_cast<double>(snapshots.prefer > 0 ? std::min(snapshots.keep, snapshots.prefer) : snapshots.keep) / per_s;
   steps.snapshot_s = time_for(state, std::min(held.rates.snapshot, most_per_s)) + time_for(state, start.costs.restore_bytes_per_s);
   return steps;
 }
 
 bool starts_faster(const failure::StartSteps& a, const failure::StartSteps& b) {
   const auto longest = [](const failure::StartSteps& steps) {
-    return std::pair(steps.until_joined_s() + steps.snapshot_s + steps.replay_s, steps.log_share);
+    return std::pair(steps.until_joined_s() + steps.connect_s + steps.snapshot_s + steps.replay_s, steps.log_share);
   };
   return longest(a) < longest(b);
 }
@@ -122,7 +127,7 @@ failure::StartTable::Entries only_snapshots(failure::StartTable::Entries entries
   for (std::vector<failure::StartTable::Entry>& of_scope : entries)
     for (failure::StartTable::Entry& entry : of_scope) {
       const failure::StartSteps& all = entry.steps;
-      if (all.takes_quorum || all.period_s <= 0) entry.brokers.clear();
+      if (all.takes_quorum || all.period_s <= 0 || all.kept_s >= infinity) entry.brokers.clear();
       entry.steps = {.period_s = all.period_s, .kept_s = std::max(all.kept_s, seconds(failure::longest_pause)), .snapshot_s = all.snapshot_s};
     }
   return entries;

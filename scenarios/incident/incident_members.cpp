@@ -66,6 +66,29 @@ std::vector<std::string> vote_events(const std::vector<MembersFrom>& history) {
   return events;
 }
 
+// Absent unless the cluster has removed a broker that cannot join by itself. The script's own removals do not count.
+std::optional<std::string> rejoining_line(const Played& played) {
+  const world::Cluster& cluster = played.world.clusters[played.incident.cluster];
+  const std::optional<world::Rejoining>& steps = cluster.members.healing.rejoining;
+  if (!steps) return std::nullopt;
+  const std::vector<MembersFrom> history = members_of(played.world, played.incident.cluster, played.record);
+  std::set<std::uint16_t> removed;
+  for (std::size_t i = 1; i < history.size(); ++i)
+    for (const std::set<std::uint16_t>* before : {&history[i - 1].voters, &history[i - 1].learners})
+      for (const std::uint16_t broker : *before)
+        if (history[i].at > Instant{} && !history[i].voters.contains(broker) && !history[i].learners.contains(broker)) removed.insert(broker);
+  const std::size_t first = first_broker_of(played.world, played.incident.cluster);
+  for (const auto& [step, refusal] : outcomes_of(played))
+    if (step->what == world::MemberStep::What::remove) removed.erase(static_cast<std::uint16_t>(step->broker.index() - first));
+  if (removed.empty()) return std::nullopt;
+  const std::string rule = fmt::format("The cluster removes broker{} {}. A removed broker with its old data stays out until ",
+                                       removed.size() > 1 ? "s" : "", fmt::join(removed, ", "));
+  if (!steps->takes) return rule + "the script adds it (operations.memberReplacement).";
+  return rule + fmt::format("{} the data and {} it: {} after it is back{} (assumed).",
+                            steps->is_by_people ? "people delete" : "an operator program deletes", steps->is_by_people ? "join" : "joins",
+                            analysis::time_said(steps->takes->sample_mean_s()), steps->shift.always() ? "" : ", within working hours");
+}
+
 }  // namespace
 
 std::vector<MembersFrom> members_of(const world::Options& world, std::size_t cluster, const world::Record& record) {
@@ -181,8 +204,9 @@ std::vector<std::string> member_step_lines(const Played& played) {
                         : fmt::format("At {} people cannot {}: {}.", clock_text(Instant{step->at}), what, refusal_words(refusal)));
   }
   if (all == 0 && !played.world.clusters[played.incident.cluster].members.replaces_empty && loses_disks(played.world))
-    return {"Nobody replaces a broker that has lost its disks (operations.memberReplacement), so it stays out."};
+    lines.emplace_back("Nobody replaces a broker that has lost its disks (operations.memberReplacement), so it stays out.");
   if (all > lines.size()) lines.push_back(fmt::format("People take {} in all; see --section member_steps.", analysis::counted(all, "steps")));
+  if (std::optional<std::string> line = rejoining_line(played)) lines.push_back(std::move(*line));
   return lines;
 }
 

@@ -224,6 +224,9 @@ void let_members_change(RandomWorld& world, std::uint64_t seed) {
   members.checks_health = dice.chance(0.3);
   members.keeps_data = dice.chance(0.5);
   members.replaces_empty = dice.chance(0.8);
+  Dice rules(seed, 71);
+  members.accepts = {.add_absent = rules.chance(0.5), .promote_absent = rules.chance(0.5), .remove_needed = rules.chance(0.5)};
+  if (members.healing.removes_after && rules.chance(0.5)) members.healing.rejoining = world::Rejoining{.takes = Law::uniform(2s, 30s), .shift = {}};
   cluster.state_bytes = 10'000'000;
   if (cluster.profile.membership == raft::Membership::fixed) cluster.profile.membership = raft::Membership::single;
   if (dice.chance(0.5))

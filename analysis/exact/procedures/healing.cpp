@@ -8,6 +8,7 @@
 #include "analysis/exact/procedures/operations.hpp"
 #include "analysis/exact/procedures/steps.hpp"
 #include "models/world/procedures/procedure_healing.hpp"
+#include "models/world/recovery_times.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -29,6 +30,8 @@ class Ages {
     if (traits(mode.effect).of_disks) return;  // A member whose disk hangs still answers.
     if (healing.replaces_after) replaced_s = acts_after_s(*healing.replaces_after, seconds(failure::mean_wait(healing.shift))) + copy_s;
     if (healing.removes_after) removed_s = acts_after_s(*healing.removes_after, 0);
+    if (const double out_s = world::mean_rejoining_s(options, cluster); out_s > 0 && traits(mode.effect).disk != failure::DiskDamage::all)
+      waiting = duration_.survival(std::max(0.0, removed_s - later_s)) * (out_s + world::reseed_s(options, cluster)) / mean_s_;
   }
 
   double below(double age_s) const { return age_s >= infinity ? 1 : std::clamp(capped_with_start_s(duration_, later_s_, age_s) / mean_s_, 0.0, 1.0); }
@@ -46,6 +49,7 @@ class Ages {
   double healed_per_s() const { return heals_s() >= infinity ? 0 : duration_.survival(std::max(0.0, heals_s() - later_s_)) / mean_s_; }
 
   double replaced_s = infinity, removed_s = infinity;
+  double waiting = 0;  // The time in which their servers are back and wait to be joined, as a multiple of the time within such faults.
 
  private:
   Law duration_;
@@ -62,10 +66,16 @@ class FaultPairs {
       ages_.try_emplace(model.atoms[a].mode, options, cluster, options.modes[model.atoms[a].mode], model.atoms[a].start_s);
     const std::size_t count = std::min(most_partitions, of.partitions.size());
     for (std::size_t p = 0; p < count; ++p) add_partition(model, of, p, faults);
-    for (double* sum : {&fixed, &healed}) *sum /= static_cast<double>(count);
+    for (double* sum : {&fixed, &healed, &waiting, &if_waiting_were_down}) *sum /= static_cast<double>(count);
+    for (auto& [modes, sum] : while_waiting) sum /= static_cast<double>(count);
   }
 
   double fixed = 0, healed = 0;
+  double waiting = 0;  // The mean number of past faults whose servers wait to be joined.
+  // What single faults cost meanwhile, by their mode and that of the past fault. It is no part of `healed`.
+  std::map<std::pair<std::uint16_t, std::uint16_t>, double> while_waiting;
+  double if_waiting_were_down = 0;  // The same if these servers were voters that are down.
+  double waiting_after(std::uint16_t mode) const { return waiting > 0 ? ages_.at(mode).waiting : 0; }
   double unhealed_share() const { return away_ > 0 ? unhealed_ / away_ : 1; }  // Of the time in which a voter is away.
 
  private:
@@ -109,6 +119,8 @@ class FaultPairs {
     const MemberSet sooner = voters_after(members, away, ages, heals_s), later = voters_after(members, away, ages, fully_s);
     away_ += (away & first_.voters) != 0 ? share : 0;
     unhealed_ += (away & first_.voters) != 0 ? share * (sooner == quorum::Members{first_.voters} ? 1 : ages.below(heals_s)) : 0;
+    const bool removes = (away & first_.voters) - later != 0;
+    waiting += removes ? share * ages.waiting : 0;
     for (const auto& [second, second_share] : shares) {
       const quorum::Members taken = second.first;
       const auto is_lost = [&](MemberSet voters) { return !quorum::has_quorum(voters - away - taken, voters); };
@@ -125,6 +137,9 @@ class FaultPairs {
       };
       fixed += both * is_first;
       healed += both * (too_soon + cost(sooner, partly) + cost(later, fully));
+      if (removes && ages.waiting > 0 && !quorum::has_quorum(later - taken, later))
+        while_waiting[{second.second, earlier.second}] += both * ages.waiting;
+      if (is_lost(first_.voters)) if_waiting_were_down += both * ages.waiting;
     }
   }
 
@@ -167,15 +182,44 @@ SolvedHealing::SolvedHealing(Model& model, const world::Options& options, std::s
   // What takes three faults or more is left if the earlier ones have not healed yet, or if no learner or spare is left. That is only bounded.
   const FaultPairs pairs(model, options, cluster, all);
   const double of_pairs = std::min(fixed, pairs.fixed), of_more = fixed - of_pairs;
-  const double target = (pairs.fixed > 0 ? pairs.healed * of_pairs / pairs.fixed : 0) + of_more * pairs.unhealed_share();
+  const double scale = pairs.fixed > 0 ? of_pairs / pairs.fixed : 0;
+  // Two faults while one server waits: a cluster that lacks a voter fares no worse than one in which that voter is down.
+  constexpr double step = 1e-4;
+  std::vector<Dual> prolonged = faults.laws_in(as_they_are);
+  for (const std::uint32_t a : own) prolonged[faults.place_of(a)].value *= 1 + step * pairs.waiting_after(model.atoms[a].mode);
+  const double if_down = pairs.waiting > 0 ? (faults.solver().solve(prolonged).mean.fraction - fixed) / step : 0;
+  const double waiting_more = std::max(0.0, if_down - scale * pairs.if_waiting_were_down), waiting_off = (1 + 2 * pairs.waiting) * waiting_more;
+  const double target = scale * pairs.healed + (of_more + waiting_more) * pairs.unhealed_share();
+  double waiting_pairs = 0;
+  for (const auto& [modes, share] : pairs.while_waiting) waiting_pairs += share;
+  rejoining_matters_ = waiting_pairs + waiting_off > 0.1 * target;
+  add_while_waiting(model, cluster, all, pairs.while_waiting);
+  // The waits of several faults overlap. Further partitions are taken to lose their quorums together, which they need not do.
+  waiting_off_ = 0.1 + 2 * pairs.waiting + static_cast<double>(partitions.size() - 1);
   double cost = fixed;
   for (int round = 0; round < 6 && cost > 0 && std::abs(cost - target) > 0.01 * target; ++round)
     cost = cost_with(factor_ *= std::pow(target / cost, of_more > of_pairs ? 1.0 / 3 : 0.5));
   double away = 0;
   for (const std::uint32_t a : own) away += model.atoms[a].unavailability;
   away = std::min(1.0, away * static_cast<double>(partitions.front().size()) / static_cast<double>(model.clusters[cluster].brokers.size()));
-  off_ = (0.3 * target + (0.02 + 2 * away) * fixed + of_more + std::abs(cost - target) + std::max(0.0, whole - fixed)) / whole;
+  off_ = (0.3 * target + (0.02 + 2 * away) * fixed + of_more + waiting_off + std::abs(cost - target) + std::max(0.0, whole - fixed)) / whole;
   for (const std::uint32_t a : own) healed_.emplace_back(a, shorten_fault(model, cluster, a, Atom::Role::healed));
+}
+
+void SolvedHealing::add_while_waiting(Model& model, std::size_t cluster, const std::vector<std::uint32_t>& faults,
+                                      const std::map<std::pair<std::uint16_t, std::uint16_t>, double>& costs) {
+  std::map<std::uint16_t, std::vector<std::uint32_t>> of_mode;
+  for (const std::uint32_t a : faults) of_mode[model.atoms[a].mode].push_back(a);
+  std::vector<AtomLaw> laws = own_laws_of(model);
+  const Derivation as_they_are{.durations = model.durations, .laws = laws};
+  for (const auto& [modes, share] : costs) {
+    const auto& [later, earlier] = modes;
+    const double both = as_they_are.sum_of(of_mode[later]).unavailability * as_they_are.sum_of(of_mode[earlier]).per_s;
+    if (both <= 0) continue;
+    if (while_waiting_.empty() || model.atoms[while_waiting_.back().added].mode != later)
+      while_waiting_.push_back({append_atom(model, cluster, later, Atom::Role::added), of_mode[later], {}});
+    while_waiting_.back().earlier.push_back({of_mode[earlier], share / both});
+  }
 }
 
 void SolvedHealing::derive_single(const Derivation& derivation) const {
@@ -187,6 +231,14 @@ void SolvedHealing::derive_overlaps(const Derivation& derivation) const {
   if (!tolerated_) return;
   const Recurring fixed = tolerated_->solver().some_lost(tolerated_->laws_in(derivation));
   derivation.allow(margin_, off_ * fixed.fraction, fixed.per_s);
+  for (const WhileWaiting& one : while_waiting_) {
+    double exposed = 0;
+    for (const WhileWaiting::Earlier& earlier : one.earlier) exposed += earlier.exposed_s * derivation.sum_of(earlier.faults).per_s;
+    const AtomLaw all = derivation.sum_of(one.faults);
+    const AtomLaw lost{std::min(0.5, std::min(1.0, exposed) * all.unavailability), std::min(1.0, exposed) * all.per_s};
+    derivation.laws[one.added] = lost;
+    derivation.allow(margin_, waiting_off_ * lost.unavailability, waiting_off_ * lost.per_s);
+  }
 }
 
 }  // namespace nines::analysis

@@ -107,8 +107,10 @@ void SolvedOperations::add_cluster(Model& model, const world::Options& options, 
   }
   if (std::binary_search(empty_waits.begin(), empty_waits.end(), cluster))
     add(Mechanism::empty_wait, [&](std::uint32_t margin) { return SolvedEmptyWait(model, options, cluster, impacts, margin); });
-  if (options.clusters[cluster].members.healing.acts())  // Last, because it leaves the faults to the others that they have replaced.
+  if (options.clusters[cluster].members.healing.acts()) {  // Last, because it leaves the faults to the others that they have replaced.
     add(Mechanism::healing, [&](std::uint32_t margin) { return SolvedHealing(model, options, cluster, impacts, margin); });
+    if (std::get<SolvedHealing>(entries_.back().solved).rejoining_matters()) entries_.back().what = Mechanism::rejoining;
+  }
   double& least = least_.emplace_back(0);
   for (const Impact& impact : impacts)
     if (impact.stopped > 0 && acts_on(model, impact.atom, cluster)) least += (1 - least) * model.atoms[impact.atom].unavailability;

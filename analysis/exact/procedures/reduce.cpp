@@ -12,6 +12,12 @@
 namespace nines::analysis {
 namespace {
 
+// Whether the cluster can remove a server that nobody joins again.
+bool only_shrinks(const world::Cluster& cluster) {
+  const world::Membership& members = cluster.members;
+  return members.healing.rejoining && !members.healing.rejoining->takes && std::ssize(world::holders_of(cluster, 0)) > members.least_voters;
+}
+
 void remove_mechanism(Mechanism what, world::Options& world) {
   switch (what) {
     case Mechanism::empty_wait:
@@ -19,6 +25,9 @@ void remove_mechanism(Mechanism what, world::Options& world) {
     case Mechanism::healing: return;  // They never need a simulation.
     case Mechanism::no_replacement:
       for (world::Cluster& cluster : world.clusters) cluster.members.replaces_empty = true;
+      return;
+    case Mechanism::rejoining:
+      for (world::Cluster& cluster : world.clusters) cluster.members.healing.rejoining.reset();
       return;
     case Mechanism::script: world.member_steps.clear(); return world.script.clear();
     case Mechanism::failover: return world.failovers.clear();
@@ -53,6 +62,7 @@ const char* why_too_rough(Mechanism what) {
     case Mechanism::last_replica: return "other faults hit the last replica (operations.lastReplica)";
     case Mechanism::upgrade: return "rolling updates (operations.upgrades) meet other faults or each other";
     case Mechanism::replacement: return "replacements of nodes (operations.nodeReplacement) wait for a zone or for machines";
+    case Mechanism::rejoining: return "removed servers wait to be joined again (operations.memberReplacement) while other faults occur";
     default: return "planned work meets the disruption budget (operations.maxUnavailable)";
   }
 }
@@ -73,6 +83,7 @@ const char* name_of(Mechanism what) {
     case Mechanism::improvised: return "improvised recoveries";
     case Mechanism::healing: return "changes of members";
     case Mechanism::no_replacement: return "members that nobody replaces";
+    case Mechanism::rejoining: return "the wait of removed servers";
     case Mechanism::disruption_budget: break;
   }
   return "the disruption budget";
@@ -82,7 +93,9 @@ bool may_be_too_rough(Mechanism what) { return what != Mechanism::empty_wait && 
 
 std::optional<Omitted> first_obstacle(const world::Options& world) {
   if (auto obstacle = obstacle_in_faults(world)) return obstacle;
-  return has_operations(world) ? obstacle_in_operations(*unchecked_model_of(world)) : std::nullopt;
+  const auto needs_joining = [](const world::Cluster& cluster) { return cluster.members.healing.rejoining.has_value(); };
+  const bool may_be_refused = has_operations(world) || std::any_of(world.clusters.begin(), world.clusters.end(), needs_joining);
+  return may_be_refused ? obstacle_in_operations(*unchecked_model_of(world)) : std::nullopt;
 }
 
 std::optional<Omitted> obstacle_in_faults(const world::Options& world) {
@@ -93,6 +106,8 @@ std::optional<Omitted> obstacle_in_faults(const world::Options& world) {
   if (std::any_of(world.clusters.begin(), world.clusters.end(), [](const world::Cluster& cluster) { return !cluster.members.replaces_empty; }) &&
       std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return traits(mode.effect).damages_disks(); }))
     return because(Mechanism::no_replacement, "members that nobody replaces (operations.memberReplacement) make each year worse than the last");
+  if (std::any_of(world.clusters.begin(), world.clusters.end(), only_shrinks))
+    return because(Mechanism::rejoining, "removed servers that nobody joins again (operations.memberReplacement) make each year worse than the last");
   if (auto why = unsolved_repair(world.modes, world::site_of(world))) return because(Mechanism::waiting_repairs, std::move(*why));
   return std::nullopt;
 }

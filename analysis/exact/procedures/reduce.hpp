@@ -25,7 +25,8 @@ enum class Mechanism : std::uint8_t {
   empty_wait,
   improvised,  // Forcing the last replica without a prepared procedure.
   healing,
-  no_replacement
+  no_replacement,
+  rejoining  // Healing, if the servers that it has removed wait long for somebody to join them.
 };
 // Its name in a sentence: "failovers".
 const char* name_of(Mechanism what);

@@ -25,6 +25,9 @@ struct StartCosts {
   Duration least_interval{0};          // Between snapshots that are taken by entries.
   Duration unseal{};                   // People enter their keys after each start; 0: the process needs none.
   Duration call_out{};                 // Before that, they are called together, unless the stop was planned.
+  bool sends_missed{};                 // A follower is sent only the entries that it lacks, also if it has missed a snapshot.
+  Duration connect{};                  // After it has opened its state, until its leaders begin to send it what it has missed.
+  Duration transfer_entry{};           // To send one entry of the log, in addition to its bytes. The replicas of a broker receive theirs in parallel.
 
   bool is_sealed() const { return is_added && unseal > Duration{0}; }
   // From the start of the process until it is unsealed, while people are at work.
@@ -36,7 +39,7 @@ struct StartCosts {
 // One start.
 struct Start {
   Duration open{0};
-  Duration catch_up{0};  // Receiving the missed log, and a snapshot if it needs one.
+  Duration catch_up{0};  // Connecting, receiving the missed log, and a snapshot if it needs one.
   Duration replay{0};
   bool needs_snapshot = false;
   Duration sealed{};  // Comes first.
@@ -59,6 +62,7 @@ struct StartSteps {
   double log_share = 0;       // The time to receive the log of one second.
   bool takes_quorum = false;  // Some partition stands still without these brokers.
   double sealed_s{};          // Until people have unsealed them, without the wait for working hours.
+  double connect_s{};         // Until leaders that went on without them begin to send.
 
   // Until they ask for what they have missed.
   double until_joined_s() const { return sealed_s + open_s; }

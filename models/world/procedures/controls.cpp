@@ -48,6 +48,11 @@ void Controls::intend(const GroupPlan& group, Instant at, Lineup intended) {
 
 void Controls::want(const GroupPlan& group, Instant at, Lineup wanted) { world_.group(group.partition).want(plan(), at, wanted, world_.scratch()); }
 
+void Controls::reconfigure(const GroupPlan& group, Instant at, Lineup next) {
+  world_.group(group.partition).reconfigure(plan(), at, next, world_.scratch());
+  world_.group(group.partition).change(plan(), at, around(group), no_mode, world_.scratch());
+}
+
 void Controls::prioritize(const GroupPlan& group, Instant at, std::span<const int> priorities) {
   world_.group(group.partition).prioritize(plan(), at, priorities, world_.scratch());
 }

@@ -47,6 +47,7 @@ class Controls {
   void intend(const GroupPlan& group, Instant at, Lineup intended);
   // See the functions of Group with these names.
   void want(const GroupPlan& group, Instant at, Lineup wanted);
+  void reconfigure(const GroupPlan& group, Instant at, Lineup next);
   void prioritize(const GroupPlan& group, Instant at, std::span<const int> priorities);
   void force(const GroupPlan& group, Instant at, MemberSet kept, std::uint16_t mode);
   void restore_backup(const GroupPlan& group, Instant at, Duration since_backup, std::uint16_t mode);

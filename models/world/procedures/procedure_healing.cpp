@@ -1,5 +1,6 @@
 // A member is away while it does not run, stands still, or is cut off from the largest part of its group. What follows is the product's rule:
-// * Consul, Nomad and Vault remove a dead voter, and let it vote again when it has been back for a while (hashicorp/raft-autopilot, reconcile.go).
+// * Consul, Nomad and Vault remove a dead voter (hashicorp/raft-autopilot, reconcile.go). In Consul and Nomad it votes again when it has been back for a
+//   while. In Vault it stays out until somebody deletes its data and joins it (Healing::rejoining).
 // * With redundancy zones a learner takes its vote, from the same zone if there is one. People do the same by hand, and undo it afterwards.
 // * CockroachDB, TiKV and Redpanda make its replicas again on other brokers, and move replicas back when it has returned.
 // Each change is a write, so nothing heals without a quorum. This procedure only says whom a group needs; its leader does the rest.
@@ -73,6 +74,8 @@ void HealingProcedure::watch(const Controls& world, const GroupPlan& group, cons
   bool has_changed = false;
   for (raft::Member m = 0; m < group.members; ++m) {
     Seat& seat = one.seats[m];
+    if (!has(together, m) && seat.stable != never) one.emptied.erase(m);
+    if (world.plan().membership(group).healing.rejoining && world.has_lost_disk(group.brokers[m].value)) one.emptied.insert(m);
     if (has(together, m) == (seat.stable != never)) continue;
     seat = has(together, m) ? Seat{.stable = after(change.at, world.plan().membership(group).healing.stable)} : away_since(world, group.brokers[m], change);
     has_changed = true;
@@ -94,11 +97,37 @@ HealingProcedure::Seat HealingProcedure::away_since(const Controls& world, Broke
   return seat;
 }
 
+// The members that cannot join by themselves, and that nobody has joined by `at`. The group has been advanced to `at`.
+MemberSet HealingProcedure::left_out(const Controls& world, const GroupPlan& group, MemberSet to_remove, Instant at) {
+  const Cluster& cluster = world.options().clusters[cluster_];
+  const std::optional<Rejoining>& steps = cluster.members.healing.rejoining;
+  if (!steps) return {};
+  const auto joined_at = [&](BrokerId broker) {
+    if (!steps->takes) return never;
+    const double u = world.stream("rejoin", cluster_).uniform({broker.value, static_cast<std::uint64_t>(count_ns(at))});
+    return after(after(world.staffed(steps->shift, at), steps->takes->sample(u)), cluster.start.costs.sealed_for(failure::Effect::planned_stop));
+  };
+  Watched& one = watched(world, group);
+  const Group& state = world.state_of(group);
+  one.given_up = (one.given_up | to_remove) & state.intended().members;
+  for (raft::Member m = 0; m < group.members; ++m) {
+    Seat& seat = one.seats[m];
+    if (!has(one.given_up, m) || seat.stable == never) continue;
+    // It is still a member if it came back before the leader could remove it.
+    const bool needs_joining = !has(one.emptied | state.configuration().members(), m);
+    if (needs_joining && !seat.joined) seat.joined = joined_at(group.brokers[m]);
+    if (needs_joining && at < *seat.joined) continue;
+    one.given_up.erase(m);
+    if (needs_joining) seat.stable = after(at, cluster.members.healing.stable);
+  }
+  return one.given_up;
+}
+
 // The next review is when the health of a member changes, from `from` on. Who becomes stable matters only to a group that lacks somebody.
 void HealingProcedure::schedule(Watched& group, PartitionId partition, Instant from) {
   Instant due = never;
   for (const Seat& seat : group.seats)
-    for (const Instant at : {seat.to_replace, seat.to_remove, group.is_displaced ? seat.stable : never})
+    for (const Instant at : {seat.to_replace, seat.to_remove, seat.joined.value_or(never), group.is_displaced ? seat.stable : never})
       if (at >= from) due = std::min(due, at);
   set_due(group, partition, due);
 }
@@ -114,17 +143,19 @@ void HealingProcedure::act(Controls& world, Instant at) {
 
 void HealingProcedure::review(Controls& world, const GroupPlan& group, Instant at) {
   Watched& one = watched(world, group);
+  world.advance(group, at);
   Health health;
+  for (raft::Member m = 0; m < group.members; ++m)
+    if (one.seats[m].to_remove <= at) health.to_remove.insert(m);
+  health.to_remove |= left_out(world, group, health.to_remove, at);
   std::vector<ZoneId> zones;
   const std::uint32_t first_absent = world.brokers_of(cluster_).front() + static_cast<std::uint32_t>(brokers_at(world.options(), cluster_, at));
   for (raft::Member m = 0; m < group.members; ++m) {
     if (one.seats[m].to_replace <= at) health.to_replace.insert(m);
-    if (one.seats[m].to_remove <= at) health.to_remove.insert(m);
     const bool exists = group.brokers[m].value < first_absent || has(world.state_of(group).intended().members, m);
     if (one.seats[m].stable <= at && exists) health.stable.insert(m);
     zones.push_back(world.options().topology.nodes[world.options().brokers[group.brokers[m].index()].node.index()].zone);
   }
-  world.advance(group, at);
   const Group& state = world.state_of(group);
   const Lineup intended = state.intended();
   const Lineup wanted = healed(world.plan().membership(group).healing, intended, state.configuration().incoming, health, zones);

@@ -40,15 +40,20 @@ class HealingProcedure {
   // When a member counts as each of the three in Health, if it stays as it is.
   struct Seat {
     Instant to_replace = never, to_remove = never, stable = long_ago;
+    std::optional<Instant> joined{};  // When somebody has joined it again. Set once a member of Watched::given_up is back.
   };
   struct Watched {
     std::vector<Seat> seats;  // Empty until a member is away.
     Instant due = never;
     bool is_displaced = false;  // The last review found a member away for too long, or the group not as intended.
+    // Both are empty without Healing::rejoining.
+    MemberSet given_up;  // The group was told to remove them, and nobody has joined them since.
+    MemberSet emptied;   // They have lost their disks during their last absence, so they join as any new server does.
   };
   Watched& watched(const Controls& world, const GroupPlan& group);
   void watch(const Controls& world, const GroupPlan& group, const failure::Change& change);
   Seat away_since(const Controls& world, BrokerId broker, const failure::Change& change) const;
+  MemberSet left_out(const Controls& world, const GroupPlan& group, MemberSet to_remove, Instant at);
   void schedule(Watched& group, PartitionId partition, Instant from);
   void set_due(Watched& group, PartitionId partition, Instant due);
 

@@ -24,6 +24,8 @@ product:
     healsAfter: {value: 10s, source: "measured with Consul 1.7.3: a killed server is removed after 10 to 20 s"}
     looksEvery: {value: 10s, source: "hashicorp/raft-autopilot autopilot.go, DefaultReconcileInterval"}
     stableAfter: {value: 10s, source: "Consul docs, Autopilot: server_stabilization_time"}
+    rejoins: {value: true, source: "Consul agent/consul/leader.go, handleAliveMember: the leader adds each server that gossip finds alive; seen with 1.7.3"}
+    removesNeeded: {value: true, source: "Consul, Operator.RaftRemovePeerByAddress, and hashicorp/raft-autopilot raft.go, RemoveServer: neither checks the other servers"}
   steps:
     fewerBrokers: {value: "take one server at a time out of the cluster first, with consul leave", source: "hashicorp/consul, commands/leave.mdx"}
     moreBrokers: {value: in-place, source: "hashicorp/consul CHANGELOG.md, New Server Stabilization: a new server becomes a voter"}

@@ -23,6 +23,8 @@ product:
     witness: {value: false, source: "etcd docs, Runtime reconfiguration: a member is a voter or a learner"}
     joinsAsVoter: {value: true, source: "etcd docs, Runtime reconfiguration: member add changes the quorum at once"}
     checksHealth: {value: true, source: "etcd server/etcdserver/server.go, mayAddMember; strict-reconfig-check is on"}
+    addsAbsent: {value: true, source: "etcd server/etcdserver/server.go, mayAddMember: it checks only the present members; seen with 3.4.23"}
+    promotesAbsent: {value: true, source: "etcd server/etcdserver/server.go, isLearnerReady: the learner must have acknowledged 90 % of the log, and need not run"}
   release: "3.5"
   hardDisks: {value: true, source: "etcd-io/website@8245979, v3.5/op-guide/hardware.md: 7,200 RPM suffice for usual loads; SSDs are preferred"}
   steps:

@@ -93,7 +93,10 @@ raft:
   reconnectAfter: {value: 75s, source: "nats-server server/route.go, defaultRouteMaxPingInterval, and DEFAULT_PING_MAX_OUT: 60 to 90 s"}
 start:
   process: {value: 2s, source: "assumption: a native program"}
-  transfer: {value: 50MB/s, source: "assumption: as measured with Zeebe, camunda issue 938"}
+  connect: {value: 0.45s, source: "assumption: as measured with 2.9.10, tests/real/catch_up"}
+  sendsMissed: {value: true, source: "nats-server server/jetstream_cluster.go, calculateSyncRequest: a snapshot has no messages, and the follower asks for those after its last one"}
+  transfer: {value: 200MB/s, source: "assumption: as measured with 2.9.10, tests/real/catch_up"}
+  transferEntry: {value: 8us, source: "assumption: as measured with 2.9.10, tests/real/catch_up"}
   transferWindow: {value: 4MiB, source: "assumption: one TCP connection with the largest send buffer of Linux, tcp_wmem"}
 service:
   processing: {value: 5us, source: "derived from nats.docs natsbench.md: 404,000 messages of 128 B a second to one stream without replicas, on a laptop taken as twice as fast"}

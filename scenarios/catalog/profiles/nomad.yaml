@@ -25,6 +25,8 @@ product:
     healsAfter: {value: 10s, source: "assumption: as measured with Consul"}
     looksEvery: {value: 10s, source: "hashicorp/raft-autopilot autopilot.go, DefaultReconcileInterval"}
     stableAfter: {value: 10s, source: "Nomad docs, Autopilot: server_stabilization_time"}
+    rejoins: {value: true, source: "Nomad nomad/leader.go, reconcileMember: the leader adds each server that gossip finds alive"}
+    removesNeeded: {value: true, source: "Nomad nomad/operator_endpoint.go, RaftRemovePeerByID: it does not check the other servers"}
   steps:
     fewerBrokers: {value: "stop one server at a time, and run nomad server force-leave unless nomad server members shows that it has left", source: "hashicorp/web-unified-docs@5841917, nomad/v1.10.x, docs/upgrade/index.mdx"}
     moreBrokers: {value: in-place, source: "assumption: a server that has joined becomes a voter, as in Consul"}

@@ -26,6 +26,8 @@ product:
     minQuorum: {value: 3, source: "Vault docs, Autopilot: min_quorum must be 3 or more"}
     looksEvery: {value: 10s, source: "hashicorp/raft-autopilot autopilot.go, DefaultReconcileInterval"}
     stableAfter: {value: 10s, source: "Vault docs, Autopilot: server_stabilization_time"}
+    rejoins: {value: false, source: "hashicorp/vault pull requests 17455 and 20583: a removed server joins again only after its Raft data are deleted; issue 8854"}
+    removesNeeded: {value: true, source: "Vault physical/raft/raft.go, RemovePeer, and hashicorp/raft-autopilot raft.go, RemoveServer: neither checks the other servers"}
   steps:
     fewerBrokers: {value: "take one server at a time out of the cluster first, with vault operator raft remove-peer", source: "hashicorp/vault, docs/concepts/integrated-storage, Removing Peers"}
     moreBrokers: {value: in-place, source: "hashicorp/vault, docs/concepts/integrated-storage, Joining Nodes; assumes retry_join, and that the new server is unsealed"}

@@ -73,6 +73,8 @@ struct MemberRules {
   bool is_healing_on = true;
   Duration heals_after{0};
   int least_voters = 1;
+  bool rejoins = true;  // A member that the cluster has removed joins by itself when it is back.
+  bool adds_absent = false, promotes_absent = false, removes_needed = false;  // See world::UnsafeSteps.
 };
 
 // What people must do for a change of a running cluster: "move the partitions with ...". Absent: it is not known. Empty: nothing, the product does it

@@ -51,6 +51,12 @@ struct Table<MemberRulesDocument> {
         optional_field<Sourced<Integer<1, 15>>, &D::least_voters>("minQuorum", "The default of cluster.selfHealing.minQuorum. Default: 1."),
         optional_field<Wait, &D::looks_every>("looksEvery", "The interval at which it looks for such members. Default: 0s."),
         optional_field<Wait, &D::stable>("stableAfter", "How long a member is back before it may vote again. Default: 0s."),
+        optional_field<Sourced<Flag>, &D::rejoins>(
+            "rejoins", "Whether a member that it has removed joins by itself. If not, somebody deletes its data and joins it. Default: true."),
+        optional_field<Sourced<Flag>, &D::adds_absent>("addsAbsent", "Whether it adds a member that does not run. Default: false."),
+        optional_field<Sourced<Flag>, &D::promotes_absent>("promotesAbsent",
+                                                           "Whether it promotes a learner that had caught up and is away. Default: false."),
+        optional_field<Sourced<Flag>, &D::removes_needed>("removesNeeded", "Whether it removes a voter that the quorum needs. Default: false."),
     };
     return all;
   }
@@ -259,6 +265,10 @@ void lay_members(const MemberRulesDocument& document, MemberRules& rules) {
   lay(document.least_voters, rules.least_voters);
   lay(document.looks_every, rules.looks_every);
   lay(document.stable, rules.stable);
+  lay(document.rejoins, rules.rejoins);
+  lay(document.adds_absent, rules.adds_absent);
+  lay(document.promotes_absent, rules.promotes_absent);
+  lay(document.removes_needed, rules.removes_needed);
 }
 
 void lay_sizes(const Cited<std::vector<RecommendedSizeDocument>>& sizes, Product& product, Context& context) {

@@ -27,6 +27,7 @@ struct MemberRulesDocument {
   Cited<Promotion> promotion;
   Cited<SelfHealing> healing;
   Cited<Duration> heals_after, promotes_after, looks_every, stable;
+  Cited<bool> rejoins{}, adds_absent{}, promotes_absent{}, removes_needed{};
 };
 
 struct DirectUpgradeDocument {

@@ -24,8 +24,14 @@ constexpr auto start_fields() {
                                                    "Until the process runs. It is part of each fault's duration, so only the probe counts it."),
       optional_field<Wrap<Bandwidth>, &D::open>("open", "How fast a broker opens the states of its replicas, one after the other."),
       optional_field<Wrap<ReplayTime>, &D::replay>("replay", "The time to replay one entry of the log since the last snapshot."),
+      optional_field<Wrap<StartTime>, &D::connect>("connect",
+                                                   "From when a broker has opened its state until its leaders begin to send it what it has missed."),
+      optional_field<Wrap<Flag>, &D::sends_missed>(
+          "sendsMissed", "A follower that has missed a snapshot is sent only the entries that it lacks, not the whole state."),
       optional_field<Wrap<Bandwidth>, &D::transfer>(
           "transfer", "How fast one snapshot is sent between neighbours. Distance, disks and the network can lower the rate."),
+      optional_field<Wrap<ReplayTime>, &D::transfer_entry>("transferEntry",
+                                                           "The time to send a follower one entry of the log, in addition to its bytes."),
       optional_field<Wrap<Bytes>, &D::window>("transferWindow", "The sender of a snapshot waits for one round trip after so many bytes."),
       optional_field<Wrap<Bandwidth>, &D::restore>("restore", "How fast a follower loads a received snapshot before it accepts entries again."),
       optional_field<Wrap<Flag>, &D::keeps_log>("keepsLog", "A leader deletes no log while it sends a snapshot, so a follower always catches up."),
@@ -57,8 +63,8 @@ bool SourcedStart::read(const Node& node, StartDocument& out, Context& context) 
 std::string SourcedStart::schema(Definitions& definitions) { return schema_of(sourced_start_fields(), definitions); }
 
 void apply(const StartDocument& document, failure::StartCosts& costs) {
-  costs.is_added =
-      costs.is_added || document.open.given || document.replay.given || document.transfer.given || document.restore.given || document.unseal.given;
+  costs.is_added = costs.is_added || document.open.given || document.replay.given || document.transfer.given || document.restore.given ||
+                   document.unseal.given || document.connect.given;
   lay(document.is_added, costs.is_added);
   lay(document.process, costs.process);
   lay(document.open, costs.open_bytes_per_s);
@@ -70,6 +76,9 @@ void apply(const StartDocument& document, failure::StartCosts& costs) {
   lay(document.least_interval, costs.least_interval);
   lay(document.unseal, costs.unseal);
   lay(document.call_out, costs.call_out);
+  lay(document.sends_missed, costs.sends_missed);
+  lay(document.connect, costs.connect);
+  lay(document.transfer_entry, costs.transfer_entry);
 }
 
 }  // namespace nines::scenarios

@@ -9,6 +9,7 @@
 #include "analysis/why/data_loss.hpp"
 #include "models/failure/timeline.hpp"
 #include "models/world/consequences.hpp"
+#include "models/world/procedures/procedure_healing.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
 #include "models/world/starts.hpp"
@@ -70,6 +71,24 @@ double replacements_per_year(const world::Options& world, std::size_t cluster) {
   return per_s * seconds(year);
 }
 
+// How often a server with its data is away for long enough to be removed. Each fault is taken to meet a complete cluster.
+double rejoinings_per_year(const world::Options& world, std::size_t cluster) {
+  const world::Cluster& of = world.clusters[cluster];
+  const std::size_t voters = of.partitions.front().size(), least = static_cast<std::size_t>(of.members.least_voters);
+  const std::size_t removable = world::holders_of(of, 0).size() - std::min(voters, least);
+  const world::Consequences consequences(world, cluster);
+  double per_s = 0;
+  for (const failure::Mode& mode : world.modes) {
+    if (!traits(mode.effect).takes_brokers() || traits(mode.effect).of_disks) continue;
+    const double after_s = std::max(of.members.healing.removes_after->sample_mean_s(), traits(mode.effect).planned ? seconds(world::attended_stop) : 0);
+    const double sealed_s = traits(mode.effect).stops ? seconds(of.start.costs.sealed_for(mode.effect)) : 0;
+    const double share = mode.duration.survival(std::max(0.0, after_s - sealed_s));
+    for (const world::Consequence& hit : consequences.of(mode))
+      if (!hit.empties && !hit.loses_quorum()) per_s += share * hit.per_s * static_cast<double>(std::min(removable, hit.brokers.size()));
+  }
+  return per_s * seconds(year);
+}
+
 std::vector<Task> tasks_of(const world::Options& world) {
   std::vector<Task> tasks;
   const failure::Site site = world::site_of(world);
@@ -101,6 +120,10 @@ std::vector<Task> tasks_of(const world::Options& world) {
   for (const world::MemberReplacement& steps : world.member_replacements)
     if (const double per_year = replacements_per_year(world, steps.cluster); per_year > 0 && steps.by == world::MemberReplacement::By::people)
       tasks.push_back({"replace a member" + of(steps.cluster), "procedure", per_year, steps.takes.sample_mean_s(), 2});
+  for (std::uint16_t c = 0; c < static_cast<std::uint16_t>(world.clusters.size()); ++c)
+    if (const auto& steps = world.clusters[c].members.healing.rejoining; steps && steps->takes && steps->is_by_people)
+      if (const double per_year = rejoinings_per_year(world, c); per_year > 0)
+        tasks.push_back({"join a removed server" + of(c), "procedure", per_year, steps->takes->sample_mean_s(), 2});
   std::erase_if(tasks, [](const Task& task) { return task.kind == "improvised" && task.per_year <= 0; });
   std::stable_sort(tasks.begin(), tasks.end(), [](const Task& a, const Task& b) { return a.per_year > b.per_year; });
   return tasks;
@@ -139,6 +162,9 @@ std::optional<analysis::Sheet> people_sheet(const Scenario& scenario, const worl
   if (is_by(world::MemberReplacement::By::people) || is_by(world::MemberReplacement::By::operator_program))
     sheet.notes.push_back(std::string(is_by(world::MemberReplacement::By::people) ? "People are" : "An operator program is") +
                           " assumed to replace a member that has lost its disk; see operations.memberReplacement.");
+  if (std::any_of(world.clusters.begin(), world.clusters.end(), [](const world::Cluster& one) { return one.members.healing.rejoining.has_value(); }))
+    sheet.notes.emplace_back(
+        "A removed server stays out until its data are deleted and it is joined. That time is assumed; see operations.memberReplacement.");
   if (std::any_of(tasks.begin(), tasks.end(), [](const Task& task) { return task.kind == "improvised"; }))
     sheet.notes.emplace_back("The time of an improvised recovery is an assumption; operations.lastReplica describes a prepared one.");
   if (!world.failovers.empty())

@@ -110,7 +110,9 @@ Duration log_copy_of(const Cluster& cluster, const world::Options& world, std::s
   if (bytes <= 0 || cluster.replication < 2) return 0ns;
   const double sent = std::min(replicas, cluster.brokers - 1) * world::slowest_transfer_rate(world, index);
   const double written = world.clusters[index].start.write_bytes_per_s;
-  return from_seconds(std::min(seconds(year), bytes / (written > 0 ? std::min(sent, written) : sent)));
+  const double entries = cluster.load.appends_per_s / cluster.partitions * seconds(cluster.footprint.retention);
+  const double entries_s = entries * seconds(cluster.start.costs.transfer_entry);
+  return from_seconds(std::min(seconds(year), entries_s + bytes / (written > 0 ? std::min(sent, written) : sent)));
 }
 
 int most_replicas_on_a_broker(const world::Cluster& cluster) {
@@ -137,6 +139,14 @@ std::vector<std::vector<world::MemberStep::Place>> placement_with(Cluster cluste
   return placement;
 }
 
+// A product that fills an empty member by itself still needs somebody to empty this one.
+world::Rejoining rejoining_of(const Scenario& scenario, const Cluster& cluster, const failure::Shift& shift) {
+  const ReplacedBy by = replaced_by(scenario, cluster);
+  if (by == ReplacedBy::nobody) return {};
+  if (by == ReplacedBy::operator_program) return {.takes = replacing_takes(scenario, by), .shift = {}, .is_by_people = false};
+  return {.takes = replacing_takes(scenario, ReplacedBy::people), .shift = shift};
+}
+
 world::Healing healing_of(const Scenario& scenario, const Cluster& cluster, const failure::Shift& shift) {
   const MemberRules& rules = product_of(cluster).members;
   const auto noticed = [&](Duration after) { return rules.looks_every > 0ns ? Law::uniform(after, after + rules.looks_every) : Law::fixed(after); };
@@ -147,6 +157,7 @@ world::Healing healing_of(const Scenario& scenario, const Cluster& cluster, cons
   healing.promotes = cluster.learners > 0 && rules.promotion != Promotion::never && !is_left_to_scripts;
   healing.copies = kind == SelfHealing::copies && cluster.brokers > cluster.replication + cluster.learners;
   if (kind == SelfHealing::removes) healing.removes_after = noticed(rules.heals_after);
+  if (kind == SelfHealing::removes && !rules.rejoins) healing.rejoining = rejoining_of(scenario, cluster, shift);
   if (healing.copies) {
     healing.replaces_after = noticed(rules.heals_after);
   } else if (healing.promotes && rules.promotion == Promotion::by_zones) {
@@ -175,7 +186,8 @@ void put_membership(const Scenario& scenario, std::size_t cluster, const failure
   members.most_learners = std::max(rules.most_learners, from.learners);
   members.joins_as_voter = rules.joins_as_voter;
   members.checks_health = rules.checks_health;
-  members.keeps_data = rules.healing == SelfHealing::removes;
+  members.keeps_data = rules.healing == SelfHealing::removes && rules.rejoins;
+  members.accepts = {.add_absent = rules.adds_absent, .promote_absent = rules.promotes_absent, .remove_needed = rules.removes_needed};
   if (from.witnesses > 0) {
     members.witnesses = witnesses_of(scenario, world, cluster);
     for (Replicas& replicas : placed.partitions) put_last(members.witnesses, replicas);

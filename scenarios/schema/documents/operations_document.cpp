@@ -291,7 +291,10 @@ Fields<OperationsDocument> Table<OperationsDocument>::fields() {
           "How people force the surviving replicas back into service when a majority has lost its disks; '{}' takes all defaults. Default: they "
           "improvise it, which is assumed to take 3 h. Zeebe and NATS fill empty brokers by themselves, unless there is a backup."),
       optional_field<Object<MemberReplacementDocument>, &OperationsDocument::member_replacement>(
-          "memberReplacement", "Who removes a member that has lost its disk and adds it again, while the others keep their quorum."),
+          "memberReplacement",
+          "Who removes a member that has lost its disk and adds it again, while the others keep their quorum. They also join a server again that "
+          "Vault "
+          "has removed."),
       optional_field<Object<UpgradesDocument>, &OperationsDocument::upgrades>(
           "upgrades",
           "How often and in which steps the brokers are upgraded. Default: the failure mode 'rolling-upgrade' stops each broker independently."),

@@ -276,7 +276,8 @@ void review_start(const WrittenKey& written, const Cluster& cluster, const Scena
   const BrokerStart& start = cluster.start;
   const raft::Snapshots& snapshots = cluster.profile.snapshots;
   const bool has_probe = start.probe > 0ns, has_load = cluster.load.appends_per_s > 0;
-  const bool has_snapshots = has_load && (snapshots.period > 0ns || snapshots.entries > 0), sends_snapshots = has_snapshots && cluster.replication > 1;
+  const bool has_snapshots = has_load && (snapshots.period > 0ns || snapshots.entries > 0), misses_snapshots = has_snapshots && cluster.replication > 1;
+  const bool sends_snapshots = misses_snapshots && !start.costs.sends_missed;
   const char* why = start.costs.is_added ? "because no log or snapshot is sent or replayed" : "because starts are not added to faults: see start.addToFaults";
   const bool is_used = start.costs.is_added || has_probe;
   const bool fills_disks = can_happen(scenario, failure::Effect::replace) || can_happen(scenario, failure::Effect::corrupt) ||
@@ -287,6 +288,9 @@ void review_start(const WrittenKey& written, const Cluster& cluster, const Scena
   if (!is_used) written["open"].has_no_effect(why);
   if (!start.costs.is_added || !has_snapshots) written["replay"].has_no_effect(why);
   if (cluster.replication == 1 || (!fills_disks && !(is_used && has_load))) written.have_no_effect({"transfer", "transferWindow"}, why);
+  if (!start.costs.is_added || cluster.replication < 3) written["connect"].has_no_effect(why);
+  if (cluster.replication == 1 || !has_load || (!fills_disks && !is_used)) written["transferEntry"].has_no_effect(why);
+  if (!is_used || !misses_snapshots) written["sendsMissed"].has_no_effect(why);
   if (!is_used || !sends_snapshots) written["restore"].has_no_effect(why);
   if (!start.costs.is_added || !sends_snapshots)
     written["keepsLog"].has_no_effect(why);

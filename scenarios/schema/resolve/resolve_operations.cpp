@@ -66,7 +66,10 @@ void resolve_member_replacement(const MemberReplacementDocument& written, Operat
 }
 
 void explain_member_replacement(const Document& document, const Scenario& scenario, Context& context) {
-  const auto needs_it = [](const Cluster& cluster) { return cluster.replication > 2 && product_of(cluster).members.needs_replacing; };
+  const auto needs_it = [](const Cluster& cluster) {
+    const MemberRules& rules = product_of(cluster).members;
+    return cluster.replication > 2 && (rules.needs_replacing || (rules.is_healing_on && rules.healing == SelfHealing::removes && !rules.rejoins));
+  };
   const MemberReplacementDocument written = document.operations ? document.operations->member_replacement : MemberReplacementDocument{};
   if (!written.by.given && !written.takes.given && std::none_of(scenario.clusters.begin(), scenario.clusters.end(), needs_it)) return;
   if (!written.by.given) context.explain_default("operations.memberReplacement.by", "people", "assumption: no program does it");

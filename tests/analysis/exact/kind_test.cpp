@@ -133,20 +133,22 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   fields.law(flush);
 
   auto& [name, profile, load, state_bytes, partitions, rebalancing, start, members] = clusters[0];
-  auto& [learners, spares, witnesses, healing, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty, log_copy] = members;
+  auto& [learners, spares, witnesses, healing, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty, log_copy, accepts] = members;
+  fields.each(accepts.add_absent, accepts.promote_absent, accepts.remove_needed);
   fields.each(least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty, log_copy);
   for (auto* seats : {&learners, &spares}) fields.by(*seats, [](auto& lists) { lists.resize(2); });
   fields.by(witnesses, [](auto& list) { list.emplace_back(0U); });
-  auto& [replaces_after, removes_after, shift, promotes, copies, by_zones, stable] = healing;
+  auto& [replaces_after, removes_after, shift, promotes, copies, by_zones, stable, rejoining] = healing;
+  fields.by(rejoining, [](auto& steps) { steps.emplace(); });
   fields.each(shift.days, promotes, copies, by_zones, stable);
   for (auto* time : {&replaces_after, &removes_after}) fields.by(*time, [](auto& law) { law = Law::fixed(1min); });
   fields.each(name, load.appends_per_second, load.bytes, load.together, state_bytes, partitions[1][0].broker, partitions[1][0].priority);
   fields.each(rebalancing.after_work, rebalancing.every);
   {
     auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders] = start;
-    auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, call_out] = costs;
+    auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, call_out, sends_missed, connect, transfer_entry] = costs;
     fields.each(entry_bytes, cores, write_bytes_per_s, begins_with_snapshot);
-    fields.each(is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal);
+    fields.each(is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, sends_missed, connect, transfer_entry);
     static_cast<void>(call_out);  // These two count only where a process is sealed; see the next test.
     static_cast<void>(key_holders);
   }

@@ -71,6 +71,42 @@ TEST(Healing, ARemovedVoterDoesNotEndAnOutageByComingBack) {
   EXPECT_THAT(voters_at(o, record, 700s), ElementsAre(0, 1, 2));
 }
 
+Options removing_for_good() {
+  Options o = group_of(5, 5);
+  o.clusters[0].members.least_voters = 3;
+  o.clusters[0].members.healing.removes_after = Law::fixed(15s);
+  o.clusters[0].members.healing.rejoining = Rejoining{.takes = Law::fixed(300s), .shift = {}};
+  return o;
+}
+
+// hashicorp/vault, pull request 20583.
+TEST(Healing, AServerThatCannotRejoinStaysOutUntilPeopleJoinIt) {
+  Options o = removing_for_good();
+  o.script = {stop(100s, 4, 100s), stop(300s, 3, 100s), stop(300s, 2, 100s)};
+  const Record record = simulate(o, 1, 0);
+  EXPECT_EQ(without_quorum(record), 100s);
+  EXPECT_THAT(voters_at(o, record, 499s), ElementsAre(0, 1, 2, 3)) << "without a quorum, nobody else was removed";
+  EXPECT_THAT(voters_at(o, record, 510s), ElementsAre(0, 1, 2, 3, 4));
+}
+
+TEST(Healing, PeopleBeginAgainIfTheServerStopsWhileItIsOut) {
+  Options o = removing_for_good();
+  o.script = {stop(100s, 4, 100s), stop(400s, 4, 5s)};
+  const Record record = simulate(o, 1, 0);
+  EXPECT_THAT(voters_at(o, record, 700s), ElementsAre(0, 1, 2, 3));
+  EXPECT_THAT(voters_at(o, record, 715s), ElementsAre(0, 1, 2, 3, 4));
+}
+
+TEST(Healing, AServerNeedsNobodyIfItReturnsEmptyOrAScriptAddsIt) {
+  Options o = removing_for_good();
+  o.script = {scripted(100s, "replace", {"b4"}, 100s), stop(300s, 3, 100s)};
+  o.member_steps = {{450s, 0, What::add, BrokerId{3U}}};
+  const Record record = simulate(o, 1, 0);
+  EXPECT_THAT(voters_at(o, record, 210s), ElementsAre(0, 1, 2, 3, 4));
+  EXPECT_THAT(voters_at(o, record, 449s), ElementsAre(0, 1, 2, 4));
+  EXPECT_THAT(voters_at(o, record, 460s), ElementsAre(0, 1, 2, 3, 4));
+}
+
 TEST(Healing, ALearnerOfTheSameZoneIsPromotedAndOfAnotherOnlyWhileTheZoneIsLost) {
   Options o = group_of(6, 3, 3);
   o.clusters[0].members.healing = {.replaces_after = Law::fixed(15s), .removes_after = {}, .shift = {}, .promotes = true, .by_zones = true};
@@ -156,6 +192,72 @@ TEST(MemberSteps, AreRefusedByTheProductsChecks) {
   ASSERT_EQ(record.step_outcomes.size(), steps.size());
   for (const StepOutcome& outcome : record.step_outcomes) EXPECT_EQ(outcome.refusal, std::get<Refusal>(steps[outcome.step])) << outcome.step;
   EXPECT_THAT(voters_at(o, record, 790s), ElementsAre(0, 1, 3, 5));
+}
+
+TEST(MemberSteps, AVoterThatIsAddedBeforeItRunsStopsAClusterOfOneUntilItStarts) {
+  for (const char* fault : {"stop", "replace", "pause"}) {
+    Options o = group_of(2, 1);
+    o.clusters[0].members.replaces_empty = false;
+    o.script = {scripted(50s, fault, {"b1"}, 250s)};
+    o.member_steps = {{100s, 0, What::add, BrokerId{1U}}};
+    EXPECT_EQ(simulate(o, 1, 0).step_outcomes.at(0).refusal, Refusal::is_down) << fault;
+    o.clusters[0].members.accepts.add_absent = true;
+    const Record record = simulate(o, 1, 0);
+    ASSERT_EQ(record.outages.size(), 1U) << fault;
+    EXPECT_NEAR(seconds(record.outages[0].end - record.outages[0].start), 203, 3) << fault;
+    EXPECT_TRUE(record.data_losses.empty()) << fault;
+  }
+}
+
+TEST(MemberSteps, ALearnerThatIsAwayIsPromotedOnlyIfItHadCaughtUp) {
+  Options o = group_of(3, 1, 1);
+  o.clusters[0].members.accepts = {.add_absent = true, .promote_absent = true};
+  o.script = {stop(50s, 1, 450s), stop(50s, 2)};
+  o.member_steps = {{100s, 0, What::add_learner, BrokerId{2U}}, {200s, 0, What::promote, BrokerId{2U}}, {300s, 0, What::promote, BrokerId{1U}}};
+  const Record record = simulate(o, 1, 0);
+  EXPECT_EQ(record.step_outcomes.at(1).refusal, Refusal::is_down);
+  EXPECT_THAT(voters_at(o, record, 999s), ElementsAre(0, 1));
+  EXPECT_NEAR(seconds(without_quorum(record)), 200, 1);
+}
+
+TEST(MemberSteps, RemovingAVoterThatTheQuorumNeedsStopsWritesUntilTheDeadOneIsBack) {
+  for (const unsigned removed : {0U, 1U}) {  // One of them leads.
+    Options o = group_of(3, 3);
+    o.clusters[0].members.accepts.remove_needed = true;
+    o.script = {stop(50s, 2, 250s)};
+    o.member_steps = {{100s, 0, What::remove, BrokerId{removed}}};
+    const Record record = simulate(o, 1, 0);
+    ASSERT_FALSE(record.outages.empty());
+    EXPECT_NEAR(seconds(record.outages.back().end - record.outages.back().start), 203, 3) << removed;
+    EXPECT_THAT(voters_at(o, record, 999s), ElementsAre(1 - removed, 2));
+  }
+}
+
+// This and the next two were seen with etcd 3.4.23.
+TEST(MemberSteps, AVoterThatHasNeverRunDoesNotDelayARemoval) {
+  Options o = group_of(4, 3);
+  o.clusters[0].members.accepts.add_absent = true;
+  o.script = {stop(50s, 3)};
+  o.member_steps = {{100s, 0, What::add, BrokerId{3U}}, {200s, 0, What::remove, BrokerId{0U}}};
+  EXPECT_THAT(voters_at(o, simulate(o, 1, 0), 210s), ElementsAre(1, 2, 3));
+}
+
+TEST(MemberSteps, AVoterThatHasNeverRunHasLostNoData) {
+  Options o = group_of(4, 3);
+  o.clusters[0].members.accepts.add_absent = true;
+  o.last_replicas = {{.cluster = 0, .shift = {}, .detection = Law::fixed(1h), .decision = Law::fixed(1h), .force = Law::fixed(1h)}};
+  o.script = {stop(50s, 3, 250s), scripted(200s, "replace", {"b1"}, 1h)};
+  o.member_steps = {{100s, 0, What::add, BrokerId{3U}}};
+  EXPECT_LT(simulate(o, 1, 0).outages.back().end, at(310s));
+}
+
+TEST(MemberSteps, TheOnlyMemberStartsEmptyAlthoughNobodyReplacesMembers) {
+  Options o = group_of(1, 1);
+  o.clusters[0].members.replaces_empty = false;
+  o.script = {scripted(100s, "replace", {"b0"}, 10s)};
+  const Record record = simulate(o, 1, 0);
+  EXPECT_LT(record.outages.at(0).end, at(115s));
+  EXPECT_EQ(record.data_losses.size(), 1U);
 }
 
 TEST(ReplaceMember, CountsOnlyAfterPeopleAndTheCopyWhichNeedsAQuorum) {

@@ -25,15 +25,15 @@ def fault(minute, effect, broker, lasts=""):
 
 
 class Members(unittest.TestCase):
-    def nines(self, command, text, *options):
+    def nines(self, command, text, *options, code=0):
         with tempfile.TemporaryDirectory() as folder:
             operand = text
             if "\n" in text:
                 operand = pathlib.Path(folder, "s.yaml")
                 operand.write_text(text)
             done = subprocess.run([os.environ["NINES"], command, operand, "--quiet", *options], capture_output=True, text=True)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        return done.stdout
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done.stderr if code else done.stdout
 
     def words(self, *arguments):
         return " ".join(self.nines(*arguments).split())
@@ -92,6 +92,29 @@ class Members(unittest.TestCase):
         vault = scenario("vault", 5, replication=5, script=deaths)
         self.assertEqual(self.longest_outage_s(vault), 9 * 60)
         self.assertLess(self.longest_outage_s(vault, "--set", "cluster.selfHealing={after: 1min}"), 40)
+
+    def test_a_removed_server_returns_by_itself_except_in_vault(self):
+        script = [fault(1, "stop", 4, "2min"), fault(8, "stop", 3), fault(8, "stop", 2)]
+        healing = "--set", "cluster.selfHealing={after: 10s, minQuorum: 3}"
+        for profile in ("consul-1", "nomad"):
+            self.assertLess(self.longest_outage_s(scenario(profile, 5, replication=5, script=script, length="10min"), *healing), 40)
+        vault = scenario("vault", 5, replication=5, script=script, length="10min").replace("state:", "unseal: auto, state:")
+        self.assertEqual(self.longest_outage_s(vault, *healing), 120)
+        self.assertIn("stays out until people delete the data and join it: 30 min after it is back (assumed)", self.words("incident", vault, *healing))
+        self.assertLess(self.longest_outage_s(vault, *healing, "--set", "operations.memberReplacement.by=operator"), 40)
+
+    def test_the_solver_counts_the_wait_of_removed_servers_or_refuses(self):
+        text = scenario("vault", 5, replication=5, load="none, unseal: auto, selfHealing: {after: 10s}", more="""catalogs: {faults: none}
+faults:
+  crash: {scope: broker, effect: stop, rate: 10/year, duration: 5min}
+  zone: {scope: zone, effect: stop, rate: 10/year, duration: 30min}
+  region: {scope: region, effect: stop, rate: 2/year, duration: 30min}
+operations: {memberReplacement: {takes: 6h}}""")
+        slow, fast = (self.solved(text, "--set", f"operations.memberReplacement.takes={takes}")["quorum_loss.per_year"] for takes in ("6h", "1min"))
+        self.assertGreater(slow["low"], fast["high"])
+        self.assertIn("simulation and solution agree", self.words("run", text, "--replications", "25", "--full"))
+        for steps, reason in ("{takes: 3days}", "wait to be joined again"), ("{by: nobody}", "nobody joins again"):
+            self.assertIn(reason, self.nines("run", text, "--method", "exact", "--set", f"operations.memberReplacement={steps}", code=3))
 
     def test_cockroachdb_makes_replicas_again(self):
         text = scenario("cockroachdb", 6, 24, script=[fault(1, "stop", 0), fault(11, "stop", 1)], length="13min")

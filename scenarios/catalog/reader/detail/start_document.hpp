@@ -14,7 +14,8 @@ struct StartDocument {
   Cited<double> open, transfer, restore;
   Cited<std::int64_t> window;
   Cited<bool> is_added, keeps_log;
-  Cited<Duration> unseal{}, call_out{};
+  Cited<Duration> unseal{}, call_out{}, connect{}, transfer_entry{};
+  Cited<bool> sends_missed{};
 };
 
 // In a scenario, `start: {open: 2GB/s}` overrides values of the profile.

@@ -13,6 +13,9 @@
     cluster.start.transfer: 10MB/s
     cluster.start.transferWindow: 10KiB
     cluster.start.restore: 10MB/s
+    cluster.start.connect: 1min
+    cluster.start.sendsMissed: true
+    cluster.start.transferEntry: 1ms
     cluster.raft.snapshotPeriod: 1min
     cluster.raft.snapshotKeep+cluster.raft.snapshotPrefer: [1000000, 0]
 - base: plain
@@ -39,6 +42,8 @@
     cluster.start.transfer: 10MB/s
     cluster.raft.snapshotPeriod: 1min
     cluster.start.process: 1min
+    cluster.start.connect: 1min
+    cluster.start.sendsMissed: true
     cluster.start.keepsLog: true
 - base: etcd
   figures: run
