@@ -45,15 +45,18 @@ class Nats(Cluster):
     orderly_stop = signal.SIGUSR2  # Lame duck mode.
     started = "Server is ready"
 
+    def settings(self, node: int) -> dict[str, object]:
+        return {"server_name": f"n{node}", "listen": f"{address(node)}:4222", "server_tags": [f"az:{ZONES[node % 3]}"],
+                "jetstream": {"store_dir": f"{self.folder}/n{node}", "unique_tag": "az"},
+                "cluster": {"name": "lab", "listen": f"{address(node)}:6222", "routes": [f"nats://{address(n)}:6222" for n in self.network.others([node])]}}
+
     def command(self, node: int) -> list[str]:
-        settings = {"server_name": f"n{node}", "listen": f"{address(node)}:4222", "server_tags": [f"az:{ZONES[node % 3]}"],
-                    "jetstream": {"store_dir": f"{self.folder}/n{node}", "unique_tag": "az"},
-                    "cluster": {"name": "lab", "listen": f"{address(node)}:6222", "routes": [f"nats://{address(n)}:6222" for n in self.network.others([node])]}}
         with open(f"{self.folder}/n{node}.conf", "w") as file:
-            json.dump(settings, file, indent=1)
+            json.dump(self.settings(node), file, indent=1)
         return ["nats-server", "-c", f"n{node}.conf"]
 
-    def version(self) -> str:
+    @staticmethod
+    def version() -> str:
         return "nats-server " + run("nats-server", "--version").split()[1].lstrip("v")
 
     def request(self, subject: str, body: str = "") -> Any:

@@ -1,6 +1,7 @@
 """The network of a real cluster: a namespace for the client and one for each node, joined by the program of links_main.cpp."""
 import ctypes
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -12,6 +13,14 @@ FOLDER = "/dev/shm"  # Servers keep their data here. It is in memory, so a share
 
 def run(*command: str) -> str:
     return subprocess.run(command, check=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True).stdout
+
+
+def skip_without(programs: Sequence[str]) -> None:
+    """Exits with 77 unless this is root, and has these programs and those that isolate a cluster."""
+    needed = [program for program in [*programs, "ip", "unshare", "chrt"] if not shutil.which(program)]
+    if needed := needed + ([] if os.getuid() == 0 else ["root"]):
+        print(f"skipped: it needs {', '.join(needed)}")
+        sys.exit(77)
 
 
 def isolate(limit_s: float) -> None:

@@ -6,10 +6,10 @@ import pathlib
 import subprocess
 import sys
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from typing import Any
 
-from tests.real.members.recording import MACHINES, PROFILES, Row, machines, read, read_table
+from tests.real.members.recording import MACHINES, PROFILES, SEQUENCES, Row, machines, read, read_table
 
 QUIRKS = pathlib.Path(__file__).with_name("quirks.csv")
 STEP_S = 120
@@ -26,18 +26,30 @@ class State:
     writes: bool
 
 
+def change_of(row: Row) -> str:
+    """The step of a script that a row asks for, or an empty text."""
+    return next((step for step in ("add-learner", "add", "remove", "promote") if row.do.startswith(step)), "")
+
+
+def stop(row: Row, rows: Sequence[Row], at_s: int) -> str:
+    """A start is no line of its own: it ends the stop of its machine. If a step was refused, its machine is free for the next one."""
+    starts = [later.step * STEP_S for later in rows[row.step + 1:] if later.machine == row.machine and later.do.startswith(("restart", "start"))]
+    ends = [row.step * STEP_S + 1] if row.refused else starts
+    return f"{{at: {at_s}s, on: broker-{row.machine}, fault: stop" + (f", for: {ends[0] - at_s}s}}" if ends else "}")
+
+
 def script(rows: Sequence[Row]) -> list[str]:
-    """A restart is no line of its own: it ends the stop of its machine."""
     lines = []
     for row in rows:
-        where = f"at: {row.step * STEP_S}s, on: broker-{row.machine}"
-        if row.do == "kill":
-            back = next((later.step for later in rows if later.step > row.step and (later.do, later.machine) == ("restart", row.machine)), None)
-            lines.append(f"{{{where}, fault: stop" + (f", for: {(back - row.step) * STEP_S}s}}" if back else "}"))
+        at_s = row.step * STEP_S
+        if row.do.startswith("kill"):
+            lines.append(stop(row, rows, at_s))
+        elif row.do in ("add-stopped", "add-learner-stopped"):
+            lines.append(stop(row, rows, at_s - 1))
         elif row.do == "empty":
-            lines.append(f"{{{where}, fault: replace, for: 1s}}")
-        elif row.do not in ("start", "restart"):
-            lines.append(f"{{{where}, do: {row.do}}}")
+            lines.append(f"{{at: {at_s}s, on: broker-{row.machine}, fault: replace, for: 1s}}")
+        if change_of(row):
+            lines.append(f"{{at: {at_s}s, on: broker-{row.machine}, do: {change_of(row)}}}")
     return lines
 
 
@@ -47,7 +59,7 @@ def scenario(product: str, rows: Sequence[Row]) -> str:
         "topology:", "  regions: [{name: lab, zones: [a]}]", f"  nodePools: {{node: {{zones: lab/*, nodes: {MACHINES}}}}}",
         f"cluster: {{profile: {PROFILES[product]}, brokers: {MACHINES}, partitions: 1, replication: {len(machines(rows[0].voters))}, "
         "state: 1MiB, load: {appends: 5/s}}",
-        *(["operations: {memberReplacement: {by: nobody}}"] if product == "etcd" else []),
+        *(["operations: {memberReplacement: {by: nobody}}"] if product.startswith("etcd") else []),
         "incidents:", "  sequence:", f"    length: {len(rows) * STEP_S}s", "    script:", *(f"      - {line}" for line in script(rows)), ""])
 
 
@@ -62,9 +74,10 @@ def simulated(answer: Any, row: Row) -> State:
     """The simulated state just before the next step."""
     begin, end = row.step * STEP_S, (row.step + 1) * STEP_S
     members = [change for change in answer["members"]["rows"] if change["at"] < end - 0.001][-1]
-    steps = [step for step in answer["member_steps"]["rows"] if round(step["at"]) == begin and (step["do"], str(int(step["broker"]))) == (row.do, row.machine)]
+    asked = begin, change_of(row), row.machine
+    steps = [step for step in answer["member_steps"]["rows"] if (round(step["at"]), step["do"], str(int(step["broker"]))) == asked]
     intervals = [one for one in answer["timeline"]["rows"] if end - JUDGED_S <= one["from"] and one["to"] <= end]
-    if not intervals or (not steps and row.do in ("remove", "add", "add-learner", "promote")):
+    if not intervals or (not steps and change_of(row)):
         raise ValueError(f"the answer says nothing about {row}")
     return State(any(step["refused"] for step in steps), machines(members["voters"] or ""), machines(members["learners"] or ""),
                  any(one["completed"] for one in intervals))
@@ -88,12 +101,14 @@ def read_quirks(path: pathlib.Path) -> dict[Place, str]:
     return quirks
 
 
-def compare(nines: str, folder: pathlib.Path) -> dict[Place, str]:
-    """For each recorded step, its deviation or an empty text."""
+def compare(nines: str, folder: pathlib.Path, sample: Container[int] = range(SEQUENCES + 1)) -> dict[Place, str]:
+    """For each step of the sequences in `sample`, its deviation or an empty text."""
     deviations = {}
     for product in PROFILES:
         path = folder / f"{product}.csv"
         for sequence, rows in read(path).items() if path.exists() else []:
+            if sequence not in sample:
+                continue
             answer = simulate(nines, scenario(product, rows))
             for row in rows:
                 found = deviation(row, simulated(answer, row))
@@ -114,7 +129,7 @@ def report(deviations: dict[Place, str], quirks: dict[Place, str]) -> bool:
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python3 -m tests.real.members.compare", description=__doc__)
-    parser.add_argument("folder", type=pathlib.Path, help="holds etcd.csv, consul.csv or both")
+    parser.add_argument("folder", type=pathlib.Path, help="holds one or more of etcd.csv, etcd-unwise.csv and consul.csv")
     parser.add_argument("--nines", default="build/release/nines")
     parser.add_argument("--scenario", nargs=2, metavar=("PRODUCT", "SEQUENCE"), help="only print the scenario of this sequence")
     arguments = parser.parse_args()

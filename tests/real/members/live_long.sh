@@ -8,7 +8,7 @@ out=$(mktemp -d)
 trap 'rm -rf "$out"' EXIT
 
 recorded=
-for product in etcd consul; do
+for product in etcd etcd-unwise consul; do
   $python -m tests.real.members.record $product --out "$out"
   case $? in
     0) recorded=yes ;;

@@ -18,9 +18,11 @@ from tests.real.harness.record import PRIORITY, header
 from tests.real.members.recording import COLUMNS, MACHINES, SEQUENCES, Row, as_csv, machines
 from tests.real.members.servers import PRODUCTS, Changing
 
-WEIGHTS = {"kill": 6, "restart": 8, "empty": 2, "remove": 3, "add": 4, "add-learner": 4, "promote": 5}
+WEIGHTS = {"kill": 6, "restart": 8, "empty": 2, "remove": 3, "add": 4, "add-learner": 4, "promote": 5,
+           "add-stopped": 3, "add-learner-stopped": 2, "start-late": 8, "kill-learner": 20, "promote-stopped": 20,
+           "remove-live": 8, "remove-stopped": 8, "restart-removed": 20}
 LIMIT_S = 1800  # For one sequence.
-AT_ONCE = {"etcd": 7, "consul": 20}  # An etcd member reserves 128 MB of memory for its log.
+AT_ONCE = {"etcd": 7, "etcd-unwise": 10, "consul": 20}  # An etcd member reserves 128 MB of memory for its log.
 
 
 @dataclasses.dataclass(frozen=True)
@@ -39,6 +41,8 @@ class Experiment:
         self.cluster = cluster
         self.killed: set[int] = set()
         self.removed: set[int] = set()
+        self.unstarted: set[int] = set()  # Added, and never started.
+        self.retired: set[int] = set()  # Removed, and not started since. They still have their data.
         self.members: set[int] = set()  # As last seen, as are the next two.
         self.learners: set[int] = set()
         self.index = 0  # Of the leader's log. A server with a shorter log may have missed a change.
@@ -67,9 +71,14 @@ class Experiment:
     def draw(self, dice: random.Random) -> tuple[str, int]:
         """Draws a kind of step by its weight, and then one of the machines to which it applies. The likely outcome plays no part."""
         running = set(self.cluster.running())
-        spare = set(self.cluster.nodes) - self.members - running - self.killed
+        spare = set(self.cluster.nodes) - self.members - running - self.killed - self.unstarted
+        voters = self.members - self.learners
         targets = {"kill": running & self.members, "restart": self.killed - self.removed, "empty": running & self.members,
-                   "remove": self.members - self.removed, "add": spare, "add-learner": spare, "promote": self.learners}
+                   "remove": self.members - self.removed, "add": spare, "add-learner": spare, "promote": self.learners,
+                   "add-stopped": spare, "add-learner-stopped": spare, "start-late": self.unstarted & self.members if running & voters else set(),
+                   "kill-learner": self.learners & running, "promote-stopped": self.learners - running,
+                   "remove-live": voters & running if voters - running else set(), "remove-stopped": self.members - running,
+                   "restart-removed": self.retired}
         kinds = [kind for kind in self.cluster.steps if targets[kind]]
         kind = dice.choices(kinds, [WEIGHTS[kind] for kind in kinds])[0]
         return kind, dice.choice(sorted(targets[kind]))
@@ -77,15 +86,29 @@ class Experiment:
     def do(self, kind: str, node: int) -> str:
         refused: str = getattr(self.cluster, kind.replace("-", "_"))(node)
         if not refused:
-            self.killed = self.killed | {node} if kind == "kill" else self.killed - {node} if kind == "restart" else self.killed
-            self.removed = self.removed | {node} if kind == "remove" else self.removed - {node}
+            self.note(kind, node)
         return refused
+
+    def note(self, kind: str, node: int) -> None:
+        removes = kind.startswith("remove")
+        self.removed = self.removed | {node} if removes else self.removed - {node}
+        self.retired = self.retired | ({node} - self.unstarted) if removes else self.retired - {node}
+        if kind.startswith("kill"):
+            self.killed.add(node)
+        elif kind.startswith("restart"):
+            self.killed.discard(node)
+        elif kind in ("add-stopped", "add-learner-stopped"):
+            self.unstarted.add(node)
+        elif kind == "start-late":
+            self.unstarted.remove(node)
 
     def play(self, seed: int) -> Iterator[Row]:
         for node in self.cluster.first_voters:
             self.cluster.start(node)
         wait_for("the first voters", lambda: (state := self.observe()).writes == "yes" and state.voters == state.running)
-        dice = random.Random(f"{self.cluster.programs[0]} {seed}")
+        for _ in range(self.cluster.first_writes):
+            self.cluster.write(0)
+        dice = random.Random(f"{self.cluster.name} {seed}")
         kind, machine, refused = "start", "", ""
         for step in range(dice.randint(6, 9) + 1):
             if step:
@@ -96,10 +119,11 @@ class Experiment:
 
 
 def play(product: str, seed: int, logs: pathlib.Path | None) -> None:
-    """Prints the rows of one sequence. Odd seeds begin with 3 voters, and even ones with 5."""
+    """Prints the rows of one sequence."""
     network.isolate(LIMIT_S)
     os.sched_setscheduler(0, os.SCHED_RR, os.sched_param(PRIORITY))
-    with contextlib.closing(PRODUCTS[product](network.Loopback(MACHINES), 3 if seed % 2 else 5)) as cluster:
+    sizes = PRODUCTS[product].sizes
+    with contextlib.closing(PRODUCTS[product](network.Loopback(MACHINES), sizes[seed % len(sizes)])) as cluster:
         try:
             for row in Experiment(cluster).play(seed):
                 print(as_csv([row]), end="", flush=True)
@@ -129,10 +153,7 @@ def main() -> None:
     parser.add_argument("--out", type=pathlib.Path, default=".", help="the folder for the recording")
     parser.add_argument("--logs", type=pathlib.Path, help="a folder for the servers' logs")
     arguments = parser.parse_args()
-    needed = [program for program in [*PRODUCTS[arguments.product].programs, "ip", "unshare", "chrt"] if not shutil.which(program)]
-    if needed := needed + ([] if os.getuid() == 0 else ["root"]):
-        print(f"skipped: it needs {', '.join(needed)}")
-        sys.exit(77)
+    network.skip_without(PRODUCTS[arguments.product].programs)
     for folder in arguments.out, arguments.logs or arguments.out:
         folder.mkdir(parents=True, exist_ok=True)
     if arguments.seed is None:

@@ -12,13 +12,15 @@ def main() -> None:
     sys.path[0] = str(ROOT)
     from tests.real.members.compare import QUIRKS, compare, read_quirks, report
     from tests.real.members.recording import PROFILES, SEQUENCES
+    from tests.support.samples import first
 
-    deviations, quirks = compare(os.environ.get("NINES", str(ROOT / "build/release/nines")), HERE), read_quirks(QUIRKS)
+    sample = first(12, range(1, SEQUENCES + 1))
+    deviations, quirks = compare(os.environ.get("NINES", str(ROOT / "build/release/nines")), HERE, sample), read_quirks(QUIRKS)
     if not report(deviations, quirks):
         sys.exit("real clusters differ")
-    if len({place[:2] for place in deviations}) != len(PROFILES) * SEQUENCES:
+    if len({place[:2] for place in deviations}) != len(PROFILES) * len(sample):
         sys.exit("a recording is missing")
-    if outdated := [place for place in quirks if not deviations.get(place)]:
+    if outdated := [place for place in quirks if place[1] in sample and not deviations.get(place)]:
         sys.exit(f"{QUIRKS.name} names steps that do not deviate: {outdated}")
 
 

@@ -4,9 +4,10 @@ import dataclasses
 import io
 import pathlib
 from collections.abc import Iterable
+from typing import Any
 
 MACHINES = 7
-PROFILES = {"etcd": "etcd-3.4", "consul": "consul-1"}
+PROFILES = {"etcd": "etcd-3.4", "etcd-unwise": "etcd-3.4", "consul": "consul-1"}
 SEQUENCES = 20
 FORMER = "*"  # Follows the number of a machine whose member is the server that ran there before the disk was emptied.
 
@@ -17,7 +18,7 @@ class Row:
 
     sequence: int  # Also the seed.
     step: int  # Step 0 starts the cluster.
-    do: str  # start, kill, restart, empty, remove, add, add-learner or promote.
+    do: str  # start, or a step that README.md lists.
     machine: str
     voters: str  # Empty if no running server knows the newest configuration.
     learners: str
@@ -35,7 +36,8 @@ def machines(members: str) -> list[int]:
     return sorted(int(member.rstrip(FORMER)) for member in members.split())
 
 
-def as_csv(rows: Iterable[Row]) -> str:
+def as_csv(rows: Iterable[Any]) -> str:
+    """Takes instances of any dataclass."""
     text = io.StringIO()
     csv.writer(text, lineterminator="\n").writerows(dataclasses.astuple(row) for row in rows)
     return text.getvalue()

@@ -46,6 +46,9 @@ class Changing(Cluster):
 
     steps: ClassVar[tuple[str, ...]] = ("kill", "restart", "empty", "remove", "add")
     settling_s: ClassVar[float]
+    name: ClassVar[str]  # Of its recording.
+    sizes: ClassVar[tuple[int, ...]] = (5, 3)  # The number of first voters, by the seed modulo their number.
+    first_writes: ClassVar[int] = 0  # Before the first step.
 
     def __init__(self, network: Hosts, first_voters: int) -> None:
         super().__init__(network, 1)
@@ -86,7 +89,7 @@ class Changing(Cluster):
         for node in sorted(set(self.processes) - set(self.running())):
             del self.processes[node]
             text = "\n".join(self.new_lines(node))
-            error = re.search(r'"level":"(?:fatal|panic)".*?"msg":"(.*?)"(?:.*?"error":"(.*?)")?', text)
+            error = re.search(r'"level":"(?:fatal|panic|warn(?=.*"server error")).*?"msg":"(.*?)"(?:.*?"error":"(.*?)")?', text)
             message = (error[2] or error[1]) if error else text.rpartition("\n")[2]
             found.append(f"{node}: " + re.sub(r" \{.*\}", "", message))  # etcd prints all members in braces.
         return found
@@ -108,6 +111,7 @@ class Changing(Cluster):
 
 
 class Etcd(Changing):
+    name = "etcd"
     programs = ["etcd"]
     steps = (*Changing.steps, "add-learner", "promote")
     settling_s = 12  # A change needs connections that are 5 s old.
@@ -164,19 +168,48 @@ class Etcd(Changing):
         return self.join(node, {"isLearner": True})
 
     def join(self, node: int, role: dict[str, object]) -> str:
+        return self.announce(node, role) or self.empty(node)
+
+    def announce(self, node: int, role: dict[str, object]) -> str:
+        """Adds the member, and does not start it."""
         answer, error = self.change("add", node, {"peerURLs": [self.peer_url(node)], **role})
-        if error:
-            return error
-        self.initial[node] = "existing", [self.node_at[member["peerURLs"][0]] for member in answer["members"]]
-        return self.empty(node)
+        if not error:
+            self.initial[node] = "existing", [self.node_at[member["peerURLs"][0]] for member in answer["members"]]
+        return error
 
     def promote(self, node: int) -> str:
         return self.change("promote", node)[1]
 
 
+class UnwiseEtcd(Etcd):
+    """Small clusters, and steps that the manual warns of."""
+
+    name = "etcd-unwise"
+    steps = ("kill", "restart", "remove", "add", "add-learner", "promote", "add-stopped", "add-learner-stopped", "start-late", "kill-learner",
+             "promote-stopped", "remove-live", "remove-stopped", "restart-removed")
+    sizes = (2, 1, 3, 1, 2)
+    first_writes = 1500  # etcd promotes a learner that has 90 % of the log. As in a cluster in use, a few missed writes must not decide that.
+
+    def add_stopped(self, node: int) -> str:
+        return self.announce(node, {})
+
+    def add_learner_stopped(self, node: int) -> str:
+        return self.announce(node, {"isLearner": True})
+
+    def start_late(self, node: int) -> str:
+        """Its command line must name the present members."""
+        views = self.views()
+        self.initial[node] = "existing", list(self.members(max(views, key=lambda other: views[other].index)))
+        return self.empty(node)
+
+    kill_learner, promote_stopped = Etcd.kill, Etcd.promote
+    remove_live, remove_stopped, restart_removed = Etcd.remove, Etcd.remove, Etcd.restart
+
+
 class Consul(Changing):
     """Each server that starts with an empty disk has a new number, and with it a new name, new ports and a new node ID."""
 
+    name = "consul"
     programs = ["consul"]
     settling_s = 60  # Gossip finds a dead server, Autopilot runs every 10 s, and a new server needs 10 s of health.
     HOST = "127.0.0.1"
@@ -238,4 +271,4 @@ class Consul(Changing):
         return self.ask(asked, "DELETE", f"operator/raft/peer?address={self.HOST}:{self.RAFT + self.server(node)}")[1]
 
 
-PRODUCTS: dict[str, type[Changing]] = {"etcd": Etcd, "consul": Consul}
+PRODUCTS: dict[str, type[Changing]] = {product.name: product for product in (Etcd, UnwiseEtcd, Consul)}
