@@ -2,6 +2,7 @@
 #include "models/world/group.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "models/world/detail/group/first_leader.hpp"
@@ -98,7 +99,9 @@ void Group::execute(const Context& c, Pending event) {
       const raft::Member member = queue_.mail().write(index).writer;
       if (has(environment_.paused, member)) return queue_.hold_for_process(member, event);
       if (has(environment_.hung, member)) return queue_.hold_for_disk(event);
-      return finish_write(c, index);
+      const auto send = [&](const raft::Message& message) { connections_.send(c, environment_, draws_, message, queue_); };
+      if (const std::optional<raft::Durable> write = queue_.finish_write(index, environment_, send)) step(c, member, *write);
+      return;
     }
     case Event::alarm: {
       const auto member = static_cast<raft::Member>(index);
@@ -138,15 +141,6 @@ void Group::deliver(const Context& c, std::uint32_t message) {
   core.step(now(), received, c.out);
   carry_out(c, received.to);
   if (recovery_.has_seen_loss() || c.delays_flushes()) check_leader(c, received.to, before);
-}
-
-void Group::finish_write(const Context& c, std::uint32_t write) {
-  const Mail::Write done = queue_.mail().write(write);
-  const bool is_lost = !has(environment_.alive, done.writer) || done.epoch != queue_.incarnation(done.writer);
-  queue_.finish_write(write, [&](const raft::Message& message) {
-    if (!is_lost) connections_.send(c, environment_, draws_, message, queue_);
-  });
-  if (!is_lost) step(c, done.writer, done.durable);
 }
 
 void Group::step(const Context& c, raft::Member member, const raft::Input& input) {

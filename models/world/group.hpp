@@ -83,6 +83,9 @@ class Group {
   void restore_backup(const Plan& plan, Instant t, Duration since_backup, std::uint16_t cause, raft::Output& scratch);
   // From `t` on, the leader changes the members step by step until they match `wanted`.
   void want(const Plan& plan, Instant t, Lineup wanted, raft::Output& scratch);
+  // The writer proposes `next` at `t`, without the checks that want() makes. There must be a writer, and `next` differs
+  // from the present members in one member. One that joins starts at once, so change() must follow.
+  void reconfigure(const Plan& plan, Instant t, Lineup next, raft::Output& scratch);
   // Sets the members with which the group begins again if it loses all data. It changes nothing before that.
   void intend(Lineup intended) { membership_.intend(intended); }
   // `priorities` has one entry for each member.
@@ -172,7 +175,6 @@ class Group {
   bool run_to_heartbeat(const Context& c, Instant t);
   void execute(const Context& c, Pending event);
   void deliver(const Context& c, std::uint32_t message);
-  void finish_write(const Context& c, std::uint32_t write);
   // Gives one input to a core, and carries out its output.
   void step(const Context& c, raft::Member member, const raft::Input& input);
   // Sends the messages of `c.out`, begins its write, sets its alarm, and reports what has changed.
@@ -214,7 +216,9 @@ class Group {
 
   // The next step of `leader` towards the wanted members.
   void change_members(const Context& c, raft::Member leader);
-  // A quiescent leader has no heartbeats, with which the two functions above are called. This calls them now.
+  // Starts the replicas that join, and lets `leader` propose the configuration `next`.
+  void propose_members(const Context& c, raft::Member leader, const quorum::Configuration& next);
+  // Heartbeats trigger change_members() and admit_waiting(). A quiescent leader has none, so this calls both now.
   void prompt_quiescent_leaders(const Context& c);
   // Ends the member's process, and puts it outside the group.
   void expel(const Context& c, raft::Member member);

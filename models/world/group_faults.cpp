@@ -55,8 +55,7 @@ void Group::apply(const Context& c, Instant t, const Around& next, std::uint16_t
   observe(c);
   if ((before.paused | before.hung | environment_.hung) != 0 || recovery_.behind() != 0) resume(c, before);
   if (recovery_.waiting() != 0 || membership_.is_changing()) prompt_quiescent_leaders(c);
-  for (raft::Member m = 0; m < c.group.members && c.profile.leader_gone_after > 0ns; ++m)
-    gossip_.watch(c, environment_, draws_, cores_, m, queue_);
+  for (raft::Member m = 0; m < c.group.members && c.profile.leader_gone_after > 0ns; ++m) gossip_.watch(c, environment_, draws_, cores_, m, queue_);
 }
 
 void Group::apply_to_disks(const Context& c, const Around& before) {
@@ -70,7 +69,8 @@ void Group::apply_to_disks(const Context& c, const Around& before) {
     cores_[m].lose_after(storage_.flushed(c.profile, now()));
   }
   const MemberSet voters = configuration().voters();
-  const MemberSet empty_anyway = recovery_.waiting() | recovery_.emptied() | membership_.outside();
+  const MemberSet emptied = recovery_.emptied() - (view().unstarted() - before.alive);
+  const MemberSet empty_anyway = recovery_.waiting() | emptied | membership_.outside();
   const auto empty_in = [&](const Around& one) { return voters & (empty_anyway | recovery_.without_data(c.profile, one)); };
   losses_.note_empty_disks(voters, empty_in(before), empty_in(environment_), observer_.last_leader() != raft::nobody);
 }

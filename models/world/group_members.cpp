@@ -16,6 +16,13 @@ void Group::want(const Plan& plan, Instant t, Lineup wanted, raft::Output& scrat
   prompt_quiescent_leaders(Context(plan, partition_, scratch));
 }
 
+void Group::reconfigure(const Plan& plan, Instant t, Lineup next, raft::Output& scratch) {
+  const Context c(plan, partition_, scratch);
+  advance(plan, t, scratch);
+  membership_.expect_change();
+  propose_members(c, writer(), parts::configuration_of(c.group, next));
+}
+
 void Group::prompt_quiescent_leaders(const Context& c) {
   for (raft::Member m = 0; m < c.group.members; ++m) {
     if (!has(environment_.running(), m) || cores_[m].role() != raft::Role::leader || !cores_[m].quiescent()) continue;
@@ -44,8 +51,12 @@ void Group::change_members(const Context& c, raft::Member leader) {
   // Zeebe up to 8.9 cannot hand over. Its leader steps down when it has been removed.
   if (!has(next.incoming, leader) && c.profile.rebalance != raft::Rebalance::step_down)
     return step(c, leader, raft::HandOver{parts::first_of((health.in_service & next.incoming) - next.witnesses)});
-  // The new replicas start first, so that they accept the leader's messages.
-  const MemberSet joining = MemberSet(next.members()) - present.members();
+  propose_members(c, leader, next);
+}
+
+// The new replicas start first, so that they accept the leader's messages.
+void Group::propose_members(const Context& c, raft::Member leader, const quorum::Configuration& next) {
+  const MemberSet joining = MemberSet(next.members()) - cores_[leader].configuration().members();
   for (raft::Member m = 0; m < c.group.members; ++m) {
     if (!has(joining - environment_.alive, m)) continue;
     recovery_.mark_available(only(m));

@@ -11,7 +11,9 @@ MemberSet Group::voters_with_data() const { return view().voters_with_data(); }
 void Group::start_without_data(const Context& c, raft::Member member) {
   recovery_.expect_loss();
   const bool is_forced_out = membership_.is_forced_out(member);
-  if (!is_forced_out && !c.cluster().members.replaces_empty) {
+  if (!is_forced_out && has(view().unstarted(), member)) return start_empty(c, member);
+  const bool founds_cluster = configuration().members() == only(member);
+  if (!is_forced_out && !founds_cluster && !c.cluster().members.replaces_empty) {
     recovery_.mark_invalid(member);
     return expel(c, member);
   }
@@ -140,7 +142,7 @@ void Group::check_leader(const Context& c, raft::Member leader, Office before) {
       if (m != leader && has_lost_entries && !has(recovery_.waiting(), m)) wipe(c, m);
     }
     if (loss.last_kept) losses_.roll_back(core.log(), *loss.last_kept);
-    membership_.note_first_commit(core.configuration());
+    if (core.configuration() != configuration()) membership_.expect_change();  // Changes of members can be lost too.
   }
   if (!before.led) {
     recovery_.note_elected(leader);

@@ -30,7 +30,9 @@ struct PartitionOutage : Period {
 
 // Whether clients from outside were locked out of the whole cluster. Those inside could still write.
 bool is_lockout(const world::Outage& outage, const Played& played) {
-  const auto covers = [&](const world::Lockout& one) { return one.cluster == played.incident.cluster && one.start <= outage.start && outage.end <= one.end; };
+  const auto covers = [&](const world::Lockout& one) {
+    return one.cluster == played.incident.cluster && one.start <= outage.start && outage.end <= one.end;
+  };
   return outage.phase == world::Phase::access && std::ranges::any_of(played.record.lockouts, covers);
 }
 

@@ -127,7 +127,10 @@ void EventQueue::end_process(raft::Member member) {
 
 void EventQueue::discard(Pending event) {
   if (event.kind() == Event::arrival) mail_.discard(event.index());
-  if (event.kind() == Event::durable) finish_write(event.index(), [](const raft::Message&) {});
+  if (event.kind() != Event::durable) return;
+  for (std::uint32_t waiting = mail_.write(event.index()).waiting; waiting != Mail::none;)
+    mail_.discard(std::exchange(waiting, mail_.after(waiting)));
+  mail_.forget_write(event.index());
 }
 
 void EventQueue::clear_except(MemberSet kept, MemberSet receivers) {

@@ -3,6 +3,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <utility>
 #include <vector>
 
 #include "models/world/detail/group/context.hpp"
@@ -72,18 +74,19 @@ class EventQueue {
     return !has(environment.alive, receiver) || mail_.epoch(message) != processes_[receiver].incarnation;
   }
   void discard_message(std::uint32_t message) { mail_.discard(message); }
-  // Removes a write, and calls send(message) for each message that waited for it.
+  // Removes a write, and calls send(message) for each message that waited for it. Returns what is durable now. If its
+  // process has ended, nothing is sent or returned.
   template <class Send>
-  void finish_write(std::uint32_t write, const Send& send) {
-    std::uint32_t waiting = mail_.write(write).waiting;
-    mail_.forget_write(write);
-    while (waiting != Mail::none) {
+  std::optional<raft::Durable> finish_write(std::uint32_t number, const Environment& environment, const Send& send) {
+    const Mail::Write write = mail_.write(number);
+    const bool is_valid = has(environment.alive, write.writer) && write.epoch == incarnation(write.writer);
+    mail_.forget_write(number);
+    for (std::uint32_t waiting = write.waiting; waiting != Mail::none;) {
       const raft::Message message = mail_.message(waiting);
-      const std::uint32_t next = mail_.after(waiting);
-      mail_.discard(waiting);
-      send(message);
-      waiting = next;
+      mail_.discard(std::exchange(waiting, mail_.after(waiting)));
+      if (is_valid) send(message);
     }
+    return is_valid ? std::optional(write.durable) : std::nullopt;
   }
   // Returns false for an alarm that was replaced by an earlier one, or cancelled.
   bool accept_alarm(raft::Member member, Instant at) { return processes_[member].alarm.comes(at); }

@@ -9,12 +9,6 @@ namespace {
 
 using quorum::Configuration;
 
-// A witness that is left alone with the data has to lead, so it is a witness no longer.
-Configuration configuration_of(const GroupPlan& group, Lineup lineup) {
-  const bool has_full_voters = lineup.voters - group.witnesses != 0;
-  return {.incoming = lineup.voters, .learners = lineup.members - lineup.voters, .witnesses = has_full_voters ? lineup.voters & group.witnesses : MemberSet{}};
-}
-
 // Changes all of `members` if the profile has joint configurations, and otherwise the first of them.
 Configuration changed(const Context& c, const Configuration& present, quorum::Change::Kind kind, MemberSet members) {
   using enum quorum::Change::Kind;
@@ -26,6 +20,11 @@ Configuration changed(const Context& c, const Configuration& present, quorum::Ch
 }
 
 }  // namespace
+
+Configuration configuration_of(const GroupPlan& group, Lineup lineup) {
+  const bool has_full_voters = lineup.voters - group.witnesses != 0;
+  return {.incoming = lineup.voters, .learners = lineup.members - lineup.voters, .witnesses = has_full_voters ? lineup.voters & group.witnesses : MemberSet{}};
+}
 
 raft::Member first_of(MemberSet members) {
   for (raft::Member m = 0; m < raft::max_members; ++m)
@@ -71,10 +70,6 @@ void Membership::follow_leaders(Cores cores, MemberSet alive, MemberSet behind, 
     is_forced_ = false;
     whole_at_ = now;
   }
-}
-
-void Membership::note_first_commit(const Configuration& of_leader) {
-  if (of_leader != configuration_) is_changing_ = true;
 }
 
 MemberSet Membership::removed(const GroupPlan& group, const Configuration& present) const {

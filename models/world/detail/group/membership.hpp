@@ -57,8 +57,8 @@ class Membership {
   void follow_leaders(Cores cores, MemberSet alive, MemberSet behind, Instant now, const std::function<raft::Member()>& leader_with_quorum);
   // All voters have lost their disks, so terms begin anew.
   void forget_terms() { term_ = 0; }
-  // A new leader may lack changes of members that were lost with other entries. They must then be made again.
-  void note_first_commit(const quorum::Configuration& of_leader);
+  // A leader's configuration differs from configuration(), or is going to, although nothing else is wanted.
+  void expect_change() { is_changing_ = true; }
   // Those that are not wanted and no longer in the leader's configuration, but are not outside yet.
   MemberSet removed(const GroupPlan& group, const quorum::Configuration& present) const;
   // The configuration that the writer proposes next. It equals `present` if no step is possible now.
@@ -109,6 +109,9 @@ class Membership {
   bool is_forced_ = false;
   Instant whole_at_ = never;
 };
+
+// A witness that is left alone with the data has to lead, so it is a witness no longer.
+quorum::Configuration configuration_of(const GroupPlan& group, Lineup lineup);
 
 // The member with the lowest number, or nobody.
 raft::Member first_of(MemberSet members);

@@ -74,6 +74,13 @@ MemberSet View::voters_with_data() const {
   return (membership.configuration().voters() & with_valid_log()) - empty;
 }
 
+MemberSet View::unstarted() const {
+  MemberSet members;
+  for (raft::Member m = 0; m < cores.size() && !profile().match_may_fall; ++m)
+    if (has(recovery.emptied(), m) && cores[m].term() == 0) members.insert(m);
+  return members;
+}
+
 raft::Member View::best_log_of(MemberSet candidates) const {
   raft::Member best = raft::nobody;
   for (raft::Member m = 0; m < cores.size(); ++m) {

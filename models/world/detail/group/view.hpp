@@ -49,6 +49,9 @@ struct View {
   MemberSet with_valid_log() const;
   // Voters that hold more than an empty log, whether they run or not.
   MemberSet voters_with_data() const;
+  // New members that started empty and have not heard from any other. They have forgotten nothing, so they need no
+  // replacement if they lose their disks.
+  MemberSet unstarted() const;
   // The member of `candidates` with the most up-to-date log (Raft paper 5.4.1), or nobody.
   raft::Member best_log_of(MemberSet candidates) const;
   // Whether `member`, which is about to start, will be sent entries or chunks that it has had before. See Draws.
