@@ -4,6 +4,9 @@
 #include <set>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "scenarios/import/products/table.hpp"
 #include "scenarios/import/settings/broker_files.hpp"
 #include "scenarios/import/settings/broker_table.hpp"
 #include "scenarios/import/helm/chart_version.hpp"
@@ -103,10 +106,10 @@ std::string summary_of(const Deployment& deployment) {
 
 // Reads what one program says about the whole cluster. `deployment` has the profile if the product is Camunda.
 Result<void> read_one(const SeenProgram& broker, const std::string& release, const ImportInputs& inputs, Deployment& deployment) {
-  if (broker.role != Role::zeebe)
+  if (!broker.runs.is_zeebe())
     if (auto read = read_product(broker, inputs.files, inputs.catalogs, deployment); !read) return read;
   if (auto read = read_container(broker, inputs.catalogs, deployment); !read) return read;
-  if (broker.role != Role::zeebe) return {};
+  if (!broker.runs.is_zeebe()) return {};
   if (Errors errors = read_broker_properties(properties_of(broker, inputs), release, deployment); !errors.empty()) return fail(std::move(errors));
   return {};
 }
@@ -129,7 +132,7 @@ Result<void> read_components(const Brokers& brokers, const std::vector<SeenProgr
   UsedByBrokers used{storage_of(properties), property_named(properties, "camunda.data.secondary-storage.rdbms.url"),
                      property_named(properties, "spring.profiles.active"), property_named(properties, "camunda.security.authentication.method")};
   const SeenProgram& first = *brokers.front();
-  const auto is_store = [](const SeenProgram& program) { return program.role == Role::elasticsearch || program.role == Role::opensearch; };
+  const auto is_store = [](const SeenProgram& program) { return program.runs.is_search_engine(); };
   const bool is_all_known = first.pods.empty() && first.configuration.missing.empty() && first.container->find("image") != nullptr;
   const bool has_no_default = deployment.profile.value < "camunda-8.8" && deployment.profile.value != "camunda-8.10";
   if (used.storage.value.empty() && is_all_known && has_no_default && std::none_of(programs.begin(), programs.end(), is_store))
@@ -148,42 +151,39 @@ Result<void> read_components(const Brokers& brokers, const std::vector<SeenProgr
 Result<Brokers> choose_brokers(const std::vector<SeenProgram>& programs, Errors& warnings) {
   Brokers members, others;
   for (const SeenProgram& program : programs)
-    if (has_profile(program.role) && program.replicas.value > 0) (votes(program) ? members : others).push_back(&program);
-  const auto is_next_to_others = [](const SeenProgram* program) { return is_auxiliary(program->role); };
+    if (program.runs.product != nullptr && program.replicas.value > 0) (votes(program) ? members : others).push_back(&program);
+  const auto is_next_to_others = [](const SeenProgram* program) { return program->runs.is_auxiliary(); };
   std::erase_if(others, is_next_to_others);
   if (!std::all_of(members.begin(), members.end(), is_next_to_others)) std::erase_if(members, is_next_to_others);
-  if (members.empty() && !others.empty() && others.front()->role == Role::kafka)
-    return fail(others.front()->replicas.place,
-                "no node of this Kafka is a KRaft controller; only controllers are simulated, and ZooKeeper has no profile");
+  if (members.empty() && !others.empty() && !others.front()->product().members.without_voters.empty())
+    return fail(others.front()->replicas.place, std::string(others.front()->product().members.without_voters));
   if (members.empty()) return members;
-  const auto is_zeebe = [](const SeenProgram* program) { return program->role == Role::zeebe; };
-  const Role product = std::any_of(members.begin(), members.end(), is_zeebe) ? Role::zeebe : members.front()->role;
-  std::set<Role> named;
+  const KnownProduct& product = (*std::ranges::min_element(members, {}, [](const SeenProgram* one) { return one->product().rank; }))->product();
+  std::set<std::string_view> named{product.title};
   for (const SeenProgram* program : members) {
-    if (program->role == product || !named.insert(program->role).second) continue;
-    const std::string title(title_of(program->role));
-    if (product != Role::zeebe)
-      return fail(program->replicas.place,
-                  "the files describe " + std::string(title_of(product)) + " and " + title + "; give only those of one cluster");
+    const std::string_view title = program->product().title;
+    if (!named.insert(title).second) continue;
+    if (product.rank != ProductRank::main)
+      return fail(program->replicas.place, fmt::format("the files describe {} and {}; give only those of one cluster", product.title, title));
     if (program->label("tier") != "control-plane")
-      warnings.push_back({program->replicas.place, title + " (" + shown_name(program->name) + ") is left out: the scenario describes Camunda"});
+      warnings.push_back(
+          {program->replicas.place, fmt::format("{} ({}) is left out: the scenario describes {}", title, shown_name(program->name), product.title)});
   }
-  std::erase_if(members, [&](const SeenProgram* program) { return program->role != product; });
-  std::erase_if(others, [&](const SeenProgram* program) {
-    return program->role != Role::kafka || product != Role::kafka || program->label("strimzi.io/broker-role") == "false" ||
-           (!program->label("strimzi.io/cluster").empty() && program->label("strimzi.io/broker-role").empty());
-  });
+  std::erase_if(members, [&](const SeenProgram* program) { return program->runs.product != &product; });
+  std::erase_if(others, [&](const SeenProgram* program) { return program->runs.product != &product || !only_stores(*program); });
   if (!others.empty())
-    warnings.push_back({others.front()->replicas.place,
-                        "the " + std::to_string(processes_of(others)) + " brokers of Kafka do not vote, so they are left out: the scenario describes the controllers"});
+    warnings.push_back(
+        {others.front()->replicas.place, fmt::format("the {} brokers of {} do not vote, so they are left out: the scenario describes the {}",
+                                                     processes_of(others), product.title, product.members.voters)});
   if (processes_of(members) > 2000) return fail(Place{}, "more than 2,000 brokers; at most 2,000 are simulated");
   return members;
 }
 
 Errors why_no_brokers(const std::vector<SeenProgram>& programs) {
-  const auto is_vault = [](const SeenProgram& program) { return program.role == Role::vault && program.replicas.value > 0; };
-  const auto vault = std::find_if(programs.begin(), programs.end(), is_vault);
-  return vault == programs.end() ? Errors() : Errors{refusal_of_vault(*vault)};
+  for (const SeenProgram& program : programs)
+    if (program.runs.product != nullptr && program.product().members.refusal != nullptr && program.replicas.value > 0)
+      return {program.product().members.refusal(program)};
+  return {};
 }
 
 int processes_of(const Brokers& brokers) {
@@ -194,10 +194,10 @@ int processes_of(const Brokers& brokers) {
 
 Result<void> read_brokers(const Brokers& brokers, const std::vector<SeenProgram>& programs, const ImportInputs& inputs, Deployment& deployment) {
   const SeenProgram& first = *brokers.front();
-  const bool is_zeebe = first.role == Role::zeebe;
+  const bool is_zeebe = first.runs.is_zeebe();
   if (!is_zeebe && (inputs.topology != nullptr || !inputs.applications.empty()))
     return fail(first.replicas.place,
-                "this is " + std::string(title_of(first.role)) + ", and the other files describe Camunda; import them separately");
+                "this is " + std::string(first.product().title) + ", and the other files describe Camunda; import them separately");
   deployment.brokers = {processes_of(brokers), first.replicas.how, first.replicas.place, !is_zeebe};
   if (brokers.size() > 1) deployment.brokers.how += ", and " + std::to_string(brokers.size() - 1) + " more";
   if (!is_zeebe) count_members(brokers, inputs.files, deployment);

@@ -10,6 +10,7 @@
 #include "scenarios/import/documents.hpp"
 #include "scenarios/import/helm/resources.hpp"
 #include "scenarios/import/kubernetes/workloads.hpp"
+#include "scenarios/import/products/table.hpp"
 #include "scenarios/import/products/written_files.hpp"
 #include "scenarios/text/encoding.hpp"
 #include "scenarios/text/quantity.hpp"
@@ -219,7 +220,9 @@ class ComposeReader {
   }
 
   // `named` is the path of the configuration that the service's command names.
-  void add_file(const Node& reference, const std::string& path, const std::string& target, const std::string& named, Configuration& configuration) {
+  void add_file(const Node& reference, const std::string& path, const std::string& target, const std::string& named, SeenProgram& program) {
+    Configuration& configuration = program.configuration;
+    const ProductConfiguration& usual = program.product().configuration;
     const auto ends = {".yaml", ".yml", ".properties", ".json", ".hcl", ".toml", ".conf", ".config"};
     const std::string folder = target.ends_with('/') ? target : target + '/';
     bool is_read = false;
@@ -230,14 +233,15 @@ class ComposeReader {
     else if (is_folder_of_settings(target, configuration))
       for (const std::string& name : files_that_spring_loads(configuration))
         is_read = mount(reference, path + name, target + name, configuration) || is_read;
-    else if (folder.ends_with("/etc/rabbitmq/"))
-      is_read = mount(reference, path + "/rabbitmq.conf", folder + "rabbitmq.conf", configuration);
-    else if (!folder.ends_with("/rabbitmq/conf.d/") && !folder.ends_with("/rabbitmq/conf/"))  // The names of the files in these are not known.
+    else if (!usual.folder.empty() && folder.ends_with(std::string(usual.folder) + '/'))
+      is_read = mount(reference, path + '/' + std::string(usual.file), folder + std::string(usual.file), configuration);
+    else if (std::ranges::none_of(usual.folders_of_any_files, [&](std::string_view end) { return folder.ends_with(end); }))
       return;
     if (!is_read) configuration.missing.push_back(unreadable(reference, path));
   }
 
-  void add_files(const Node& service, const std::string& named, Configuration& configuration) {
+  void add_files(const Node& service, SeenProgram& program) {
+    const std::string named = configuration_path(*program.container);
     for (const Node* use : one_or_many(service.find("configs"))) {
       const std::string name = text_or(*use, "source"), target = use->find("target") == nullptr ? name : text_below(*use, {"target"});
       const Node* content = below(configs_, {name.c_str(), "content"});
@@ -245,18 +249,18 @@ class ComposeReader {
       if (content != nullptr) {
         const Node*& text = texts_[content];
         if (text == nullptr) text = &made_.emplace_back(*content);
-        configuration.files.push_back({target, text});
+        program.configuration.files.push_back({target, text});
       } else {
-        add_file(file == nullptr ? *use : *file, file == nullptr ? name : file->text, target, named, configuration);
+        add_file(file == nullptr ? *use : *file, file == nullptr ? name : file->text, target, named, program);
       }
     }
     for (const Node* volume : one_or_many(service.find("volumes"))) {
       const std::string& text = volume->text;
       const std::size_t colon = text.find(':');
       if (volume->kind == Node::Kind::map)
-        add_file(*volume, text_below(*volume, {"source"}), text_below(*volume, {"target"}), named, configuration);
+        add_file(*volume, text_below(*volume, {"source"}), text_below(*volume, {"target"}), named, program);
       else if (colon != std::string::npos)
-        add_file(*volume, text.substr(0, colon), text.substr(colon + 1, text.find(':', colon + 1) - colon - 1), named, configuration);
+        add_file(*volume, text.substr(0, colon), text.substr(colon + 1, text.find(':', colon + 1) - colon - 1), named, program);
     }
   }
 
@@ -301,21 +305,21 @@ class ComposeReader {
     if (const Node* environment = service.find("environment"))
       for (const auto& variable : environment->entries) own.set(variable.key, variable.value);
     Node container = container_of(service, own);
-    const Role role = role_of(container, {});
-    if (const Node* image = service.find("image"); role == Role::other && image != nullptr && image_of(image->text).name.starts_with('$'))
+    const Software runs = software_of(container, {});
+    if (const Node* image = service.find("image"); !runs.is_known() && image != nullptr && image_of(image->text).name.starts_with('$'))
       deployment_.unread.push_back({"the image of the service " + entry.key, image->text, image->place,
                                     "set the variable in .env, or import the output of 'docker compose config'"});
-    if (role == Role::other) return;
+    if (!runs.is_known()) return;
     const Node* count = below(service, {"deploy", "replicas"});
     const std::string name = "service " + shown_name(entry.key);
     auto replicas = read_replicas(count == nullptr ? service.find("scale") : count, service, "replicas of the " + name, 1);
     if (!replicas) return void(errors_.insert(errors_.end(), replicas.error().begin(), replicas.error().end()));
     if (count == nullptr && service.find("scale") == nullptr) *replicas = {1, origin_of(scalar_node({}, entry.place), name), entry.place, true};
-    SeenProgram program{.role = role, .name = entry.key, .in = {}, .replicas = *replicas, .spec = &made_.emplace_back(with_tmpfs_marked(service))};
+    SeenProgram program{.runs = runs, .name = entry.key, .in = {}, .replicas = *replicas, .spec = &made_.emplace_back(with_tmpfs_marked(service))};
     program.container = &made_.emplace_back(std::move(container));
-    if (has_profile(role)) {
+    if (runs.product != nullptr) {
       program.configuration = variables_of(service);
-      add_files(service, configuration_path(*program.container), program.configuration);
+      add_files(service, program);
       add_written_files(*program.container, program.configuration, made_, program);
     }
     programs.push_back(std::move(program));
@@ -330,7 +334,7 @@ class ComposeReader {
       const auto is_active = [&](const Node& profile) { return (',' + active + ',').find(',' + profile.text + ',') != std::string::npos; };
       return profiles_of(program).empty() || std::any_of(profiles_of(program).begin(), profiles_of(program).end(), is_active);
     };
-    const auto is_broker = [](const SeenProgram& one) { return has_profile(one.role) && !is_auxiliary(one.role); };
+    const auto is_broker = [](const SeenProgram& one) { return one.runs.product != nullptr && !one.runs.is_auxiliary(); };
     const auto first = std::find_if(programs.begin(), programs.end(), is_broker);
     if (first != programs.end() && std::none_of(programs.begin(), programs.end(), [&](const SeenProgram& one) { return is_broker(one) && starts(one); }))
       active += ',' + profiles_of(*first).front().text;

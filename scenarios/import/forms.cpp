@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "scenarios/import/products/table.hpp"
 #include "scenarios/import/settings/broker_properties.hpp"
 #include "scenarios/import/helm/chart_values.hpp"
 #include "scenarios/import/compose_services.hpp"
@@ -51,7 +52,7 @@ bool runs_brokers(const Node& resource, const std::string& kind) {
   if (pod == nullptr) return false;
   const auto& containers = items_below(*pod, {"spec", "containers"});
   const Labels labels = labels_of(below(*pod, {"metadata", "labels"}));
-  return std::any_of(containers.begin(), containers.end(), [&](const Node& container) { return role_of(container, labels) == Role::zeebe; });
+  return std::any_of(containers.begin(), containers.end(), [&](const Node& container) { return software_of(container, labels).is_zeebe(); });
 }
 
 // Resources of Argo CD, Flux, k3s, Kustomize and Crossplane.
@@ -67,9 +68,9 @@ bool may_hold_values(const Node& resource, const std::string& kind) {
 }
 
 bool is_usual_resource(const Node& /*resource*/, const std::string& kind) {
-  static constexpr std::string_view kinds[] = {"StatefulSet",   "Deployment",      "Pod",      "Node",        "Kafka",
-                                               "KafkaNodePool", "RabbitmqCluster", "Redpanda", "EtcdCluster", "Service"};
-  return std::find(std::begin(kinds), std::end(kinds), kind) != std::end(kinds);
+  static constexpr std::string_view kinds[] = {"StatefulSet", "Deployment", "Pod", "Node", "Service"};
+  const auto is_of_operator = [&](const KnownProduct& product) { return std::ranges::count(product.operated.kinds, kind) > 0; };
+  return std::ranges::count(kinds, kind) > 0 || std::ranges::any_of(known_products(), is_of_operator);
 }
 
 Form form_of_resources(const SourceFile& file, const std::vector<Node>& documents, const Catalogs& catalogs) {
@@ -238,7 +239,7 @@ Result<Deployment> read_values_with(const SortedFiles& sorted, const Lists& list
   if (*has_storage) take_storage_volumes(programs, lists, *deployment);
   const char* advice = "to have it read, import the output of 'helm template' instead of the values";
   for (const SeenProgram& program : programs)
-    if (!*has_storage || (program.role != Role::elasticsearch && program.role != Role::opensearch))
+    if (!*has_storage || !program.runs.is_search_engine())
       deployment->unread.push_back({"the workload " + program.name, {}, program.replicas.place, advice});
   for (const auto& [list, kind] : {std::pair(&lists.budgets, "PodDisruptionBudget"), std::pair(&lists.storage_classes, "StorageClass"),
                                    std::pair(&lists.configurations, "ConfigMap")})
@@ -261,9 +262,8 @@ tl::unexpected<Errors> no_brokers(const SortedFiles& sorted, const Lists& lists,
                     " pods is a broker of Zeebe (label app.kubernetes.io/component: zeebe-broker): give what 'kubectl get pods -n NAMESPACE -o json' "
                     "prints, or the Helm values");
   return fail(sorted.resources.front().place,
-              "none of these resources runs a broker of Camunda, or etcd, Kafka, Redpanda, NATS JetStream, RabbitMQ, Consul, CockroachDB or TiKV, "
-              "or Nomad, or Vault with Raft storage. If an operator makes the pods, "
-              "give what 'kubectl get nodes,statefulsets,pods,configmaps -o json' prints");
+              "none of these resources runs a broker of Camunda, or " + other_products_said() +
+                  ". If an operator makes the pods, give what 'kubectl get nodes,statefulsets,pods,configmaps -o json' prints");
 }
 
 // With Elasticsearch or OpenSearch, all parts of a backup need one id, which the user supplies. The brokers' own schedule is meant for a relational
@@ -300,7 +300,7 @@ Result<Deployment> read_sorted(SortedFiles& sorted, const std::vector<SourceFile
   const ImportInputs inputs{files, settings, catalogs, sorted.applications, sorted.topology ? &*sorted.topology : nullptr};
   if (!sorted.compose.empty() && (!sorted.values.empty() || !sorted.resources.empty() || settings.known_nodes != nullptr))
     return fail(sorted.compose.front().place, "this is a Compose file, and other files describe Kubernetes; import them separately");
-  if (!sorted.values.empty() && !brokers->empty() && brokers->front()->role == Role::zeebe)
+  if (!sorted.values.empty() && !brokers->empty() && brokers->front()->runs.is_zeebe())
     return fail(brokers->front()->replicas.place,
                 "these brokers are also described by the Helm values in " + basename_of(sorted.values.front()->name) + "; give only one of both");
   auto deployment = !sorted.values.empty()                            ? read_values_with(sorted, *lists, *programs, inputs)

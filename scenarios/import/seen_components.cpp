@@ -39,7 +39,7 @@ std::vector<const SeenProgram*> programs_named(const std::vector<SeenProgram>& p
   std::vector<const SeenProgram*> found;
   for (const ComponentRole& one : component_roles)
     for (const SeenProgram& program : programs)
-      if (one.name == name && one.kind == kind && one.role == program.role && program.replicas.value > 0) found.push_back(&program);
+      if (one.name == name && one.kind == kind && one.role == program.runs.role && program.replicas.value > 0) found.push_back(&program);
   const auto only_forwards = [](const SeenProgram* one) { return !has_search_role(*one, "master") && !has_search_role(*one, "data"); };
   if (kind.ends_with("search") && !std::all_of(found.begin(), found.end(), only_forwards)) std::erase_if(found, only_forwards);
   if (kind != "postgresql") return found;
@@ -176,7 +176,7 @@ class ComponentFinder {
       check_container(read_container_sizes(Asked(*program->container, "the pods"), "resources", java), component);
     }
     // Groups of nodes may differ in size. Web Modeler has several pods, whose sum the scenario counts.
-    if (found.size() > 1 || name == "webModeler" || first.role == Role::hub) return component;
+    if (found.size() > 1 || name == "webModeler" || first.runs.role == Role::hub) return component;
     Asked container(*first.container, "the pods");
     Said<std::optional<double>> cpu;
     if (name == "secondaryStorage") container.quantity("resources.limits.cpu", 0.01, 1024, "2000m or 2", cpu);

@@ -10,6 +10,7 @@
 #include "scenarios/import/products/data_folder.hpp"
 #include "scenarios/import/products/joins.hpp"
 #include "scenarios/import/products/members.hpp"
+#include "scenarios/import/products/table.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -87,8 +88,7 @@ Result<Deployment> read_compose(const std::vector<Node>& documents, const ReadNe
   if (brokers->empty()) {
     if (Errors reasons = why_no_brokers(*programs); !reasons.empty()) return fail(std::move(reasons));
     Errors errors{{documents.front().place,
-                   "no service of this Compose file runs a broker: an image such as camunda/camunda or camunda/zeebe, or one of etcd, Kafka, "
-                   "Redpanda, NATS JetStream, RabbitMQ, Consul, CockroachDB or TiKV, or Nomad, or Vault with Raft storage"}};
+                   "no service of this Compose file runs a broker: an image such as camunda/camunda or camunda/zeebe, or one of " + other_products_said()}};
     for (const UnreadSetting& unread : deployment.unread)
       errors.push_back({unread.place, shown_name(unread.name, 100) + " is not read; " + unread.advice});
     return fail(std::move(errors));
@@ -116,7 +116,7 @@ Result<Deployment> read_compose(const std::vector<Node>& documents, const ReadNe
 }
 
 bool is_static_pod(const SeenProgram& program) {
-  if (program.role != Role::etcd || program.set == nullptr || text_below(*program.set, {"kind"}) != "Pod") return false;
+  if (!program.product().members.runs_as_static_pod || program.set == nullptr || text_below(*program.set, {"kind"}) != "Pod") return false;
   return program.label("tier") == "control-plane" || text_below(*program.spec, {"hostNetwork"}) == "true";
 }
 
@@ -141,7 +141,8 @@ Result<Deployment> read_without_places(const ImportInputs& inputs) {
   const RunningTopology* topology = inputs.topology;
   const Place place = topology != nullptr ? topology->brokers.place : Place{inputs.applications.front().text->place.file, 1, 1};
   const Node nothing = map_node(place);
-  const SeenProgram broker{.role = Role::zeebe, .name = {}, .in = {}, .replicas = {1, "Zeebe's default", place}, .spec = &nothing, .container = &nothing};
+  const SeenProgram broker{
+      .runs = {.product = &camunda_product()}, .name = {}, .in = {}, .replicas = {1, "Zeebe's default", place}, .spec = &nothing, .container = &nothing};
   Deployment deployment;
   if (auto read = read_brokers({&broker}, {}, inputs, deployment); !read) return fail(std::move(read.error()));
   if (topology != nullptr) deployment.brokers = topology->brokers;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <initializer_list>
-#include <iterator>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,29 +11,11 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/import/products/table.hpp"
 #include "scenarios/import/settings/spring_values.hpp"
 
 namespace nines::scenarios {
 namespace {
-
-struct BackupCommand {
-  Role role;
-  std::string_view program, words;  // In lower case. A job has both, and flags may stand between them.
-};
-// Sources: etcd.io/docs, "Disaster recovery"; the snapshotter of Bitnami's chart of etcd; the "snapshot" commands and endpoints of Consul, Vault and
-// Nomad; docs.nats.io, "Disaster Recovery"; CockroachDB docs, "BACKUP"; Camunda docs, "Backup and restore".
-constexpr BackupCommand backup_commands[] = {{Role::etcd, "etcdctl", "snapshot save"},
-                                             {Role::etcd, "etcd", "/etcd/snapshot.sh"},
-                                             {Role::consul, "consul ", "snapshot save"},
-                                             {Role::consul, "", "/v1/snapshot"},
-                                             {Role::vault, "vault ", "raft snapshot save"},
-                                             {Role::vault, "", "/sys/storage/raft/snapshot"},
-                                             {Role::nomad, "nomad ", "operator snapshot save"},
-                                             {Role::nats, "nats ", "account backup"},
-                                             {Role::nats, "nats ", "stream backup"},
-                                             {Role::cockroachdb, "cockroach", "backup into"},
-                                             {Role::zeebe, "", "/actuator/backupruntime"},
-                                             {Role::zeebe, "", "/actuator/backups"}};
 
 constexpr std::size_t most_backup_jobs = 200, most_script_bytes = std::size_t{1} << 20;
 
@@ -75,18 +56,17 @@ CronJob cron_job_of(const Node& resource, const Node& pod, const Lists& lists) {
 }
 
 // The program may be the entry point of the job's image.
-bool takes_backup(const CronJob& job, Role product) {
-  return std::any_of(std::begin(backup_commands), std::end(backup_commands), [&](const BackupCommand& command) {
+bool takes_backup(const CronJob& job, const KnownProduct& product) {
+  return std::ranges::any_of(product.backups.commands, [&](const BackupCommand& command) {
     const std::string_view in_image = command.program.substr(0, command.program.find(' '));
-    return command.role == product && has_any_part(job.script, {command.words}) &&
-           (has_any_part(job.script, {command.program}) || has_any_part(job.images, {in_image}));
+    return has_any_part(job.script, {command.words}) && (has_any_part(job.script, {command.program}) || has_any_part(job.images, {in_image}));
   });
 }
 
 // A backup of Camunda can be restored only together with one of Elasticsearch or OpenSearch.
-bool lacks_history(const CronJob& job, Role product, const Deployment& deployment) {
+bool lacks_history(const CronJob& job, const KnownProduct& product, const Deployment& deployment) {
   const auto needs_none = [](const ImportedComponent& one) { return one.name == "secondaryStorage" && (!one.on || one.kind == "rdbms"); };
-  return product == Role::zeebe && std::none_of(deployment.components.begin(), deployment.components.end(), needs_none) &&
+  return &product == &camunda_product() && std::none_of(deployment.components.begin(), deployment.components.end(), needs_none) &&
          !has_any_part(job.script, {"/actuator/backuphistory", "/_snapshot/"});
 }
 
@@ -100,7 +80,7 @@ std::optional<double> cron_job_seconds(std::string schedule) {
 
 // Why the job does not count as a backup of the cluster. Empty if it does.
 std::string obstacle_of(const CronJob& job, const SeenProgram* broker, const Deployment& deployment) {
-  const Role product = broker == nullptr ? Role::zeebe : broker->role;
+  const KnownProduct& product = broker == nullptr ? camunda_product() : broker->product();
   const std::string give = "give 'operations.backup.every'";
   if (text_below(*job.resource, {"spec", "suspend"}) == "true") return "it is suspended, so it takes no backups";
   if (!takes_backup(job, product)) return "if it backs up this cluster, " + give;
@@ -112,10 +92,10 @@ std::string obstacle_of(const CronJob& job, const SeenProgram* broker, const Dep
 }
 
 // The volume in the cluster that keeps the backups; null if the job may send them elsewhere.
-const Node* local_destination(const CronJob& job, Role product) {
+const Node* local_destination(const CronJob& job, const KnownProduct& product) {
   const bool may_upload = has_any_part(job.script + job.images, {"s3", "gs://", "gsutil", "gcloud", "az storage", "azcopy", "rclone", "restic", "mc ",
                                                                  "scp ", "rsync", "sftp", "upload"});
-  if (may_upload || product == Role::zeebe || product == Role::cockroachdb) return nullptr;  // These two write to a store of their own.
+  if (may_upload || product.backups.have_own_store) return nullptr;
   const auto& volumes = items_below(*job.pod, {"volumes"});
   const auto found = std::find_if(volumes.begin(), volumes.end(), [](const Node& volume) {
     const std::string path = text_below(volume, {"hostPath", "path"});
@@ -124,7 +104,7 @@ const Node* local_destination(const CronJob& job, Role product) {
   return found == volumes.end() ? nullptr : &*found;
 }
 
-void take_backup_job(const CronJob& job, double every_s, Role product, Deployment& deployment) {
+void take_backup_job(const CronJob& job, double every_s, const KnownProduct& product, Deployment& deployment) {
   const Node& schedule = *below(*job.resource, {"spec", "schedule"});
   const long long minutes = std::llround(every_s / 60);
   const std::string name = "CronJob " + shown_name(job.name), every = minutes % 60 == 0 ? fmt::format("{}h", minutes / 60) : fmt::format("{}min", minutes);
@@ -142,7 +122,7 @@ void take_backup_job(const CronJob& job, double every_s, Role product, Deploymen
 }  // namespace
 
 void read_backup_jobs(const Lists& lists, const SeenProgram* broker, Deployment& deployment) {
-  const Role product = broker == nullptr ? Role::zeebe : broker->role;
+  const KnownProduct& product = broker == nullptr ? camunda_product() : broker->product();
   const auto is_schedule = [](const ImportedSetting& setting) { return setting.key == "operations.backup.every"; };
   const bool has_schedule = std::any_of(deployment.settings.begin(), deployment.settings.end(), is_schedule);
   const auto leave_unread = [&](const Node& resource, const std::string& name, std::string advice, Bearing bearing) {

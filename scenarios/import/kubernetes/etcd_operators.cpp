@@ -109,7 +109,7 @@ constexpr EtcdOperator etcd_operators[] = {{"operator.etcd.io/", "size", 0, pods
                                            {"etcd.aenix.io/", "replicas", 3, pods_of_aenix},
                                            {"etcd.improbable.io/", "replicas", 0, pods_of_improbable}};
 
-Result<SeenProgram> program_of_etcd(const Node& cluster, const EtcdOperator& maker, MadeNodes& made) {
+Result<SeenProgram> program_of_etcd(const KnownProduct& product, const Node& cluster, const EtcdOperator& maker, MadeNodes& made) {
   const std::string name = text_below(cluster, {"metadata", "name"});
   const Node* count = below(cluster, {"spec", maker.count});
   if (count == nullptr && maker.usual_count == 0)
@@ -122,7 +122,7 @@ Result<SeenProgram> program_of_etcd(const Node& cluster, const EtcdOperator& mak
   if (const Node* version = below(cluster, {"spec", "version"}); version != nullptr && pods.container.find("image") == nullptr)
     put(pods.container, "image", scalar_node("etcd:" + version->text, version->place));
   pods.labels.emplace("app.kubernetes.io/instance", name);  // It keeps two resources from counting as one cluster.
-  return SeenProgram{.role = Role::etcd,
+  return SeenProgram{.runs = {.product = &product},
                      .name = name,
                      .in = text_below(cluster, {"metadata", "namespace"}),
                      .replicas = *replicas,
@@ -135,8 +135,10 @@ Result<SeenProgram> program_of_etcd(const Node& cluster, const EtcdOperator& mak
 
 }  // namespace
 
-Result<void> add_etcd_clusters(const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
-  const auto is_other_product = [](const SeenProgram& one) { return has_profile(one.role) && !is_auxiliary(one.role) && one.role != Role::etcd; };
+Result<void> add_etcd_clusters(const KnownProduct& product, const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
+  const auto is_other_product = [&](const SeenProgram& one) {
+    return one.runs.product != nullptr && one.runs.product != &product && !one.runs.is_auxiliary();
+  };
   if (std::any_of(programs.begin(), programs.end(), is_other_product)) return {};
   constexpr int most_clusters = 200;
   int clusters = 0;
@@ -145,10 +147,10 @@ Result<void> add_etcd_clusters(const std::vector<const Node*>& resources, MadeNo
     const auto* maker = std::find_if(std::begin(etcd_operators), std::end(etcd_operators), is_maker);
     if (maker == std::end(etcd_operators) || text_below(*cluster, {"kind"}) != "EtcdCluster") continue;
     if (++clusters > most_clusters) return fail(cluster->place, "more than 200 resources of etcd; give only those of one cluster");
-    auto program = program_of_etcd(*cluster, *maker, made);
+    auto program = program_of_etcd(product, *cluster, *maker, made);
     if (!program) return fail(std::move(program.error()));
     const auto is_its_set = [&](const SeenProgram& one) {
-      return one.role == Role::etcd && one.name == program->name && is_same_namespace(one.in, program->in);
+      return one.runs.product == &product && one.name == program->name && is_same_namespace(one.in, program->in);
     };
     if (std::none_of(programs.begin(), programs.end(), is_its_set)) programs.push_back(std::move(*program));
   }

@@ -178,7 +178,7 @@ Result<Lists> sorted_resources(const std::vector<Node>& roots) {
     else if ((resource.kind == "StatefulSet" || resource.kind == "Deployment") && is_patch(*counted) && !is_patch(*resource.item))
       errors.push_back(
           {counted->place, "this is a patch of an earlier workload, and patches are not applied; import the output of 'kustomize build'"});
-    else if (resource.kind == "Node" || (is_live_pod(resource) && role_of(map_node({}), labels_of(below(*counted, {"metadata", "labels"}))) == Role::zeebe))
+    else if (resource.kind == "Node" || (is_live_pod(resource) && software_of(map_node({}), labels_of(below(*counted, {"metadata", "labels"}))).is_zeebe()))
       errors.push_back({counted->place, (resource.kind == "Node" ? "the node '" : "the pod '") + shown_name(std::get<2>(identity(resource))) + "' is there twice"});
   }
   // The servers of k3s and of a local cluster are control planes that also run pods.
@@ -212,7 +212,7 @@ Result<Lists> sorted_lists(const std::vector<Node>& roots) {
   const auto programs = programs_of(*lists, made);
   if (!programs) return fail(programs.error());
   for (const SeenProgram& program : *programs)
-    for (const Node* item : program.role == Role::zeebe ? program.pods : std::vector<const Node*>()) {
+    for (const Node* item : program.runs.is_zeebe() ? program.pods : std::vector<const Node*>()) {
       auto pod = broker_pod(*item, program.container);
       if (!pod) return fail(std::move(pod.error()));
       lists->brokers.push_back(std::move(*pod));

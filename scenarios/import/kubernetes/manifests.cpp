@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "scenarios/import/kubernetes/assumed_nodes.hpp"
-#include "scenarios/import/kubernetes/operator_limits.hpp"
+#include "scenarios/import/products/table.hpp"
 #include "scenarios/import/settings/broker_files.hpp"
 #include "scenarios/import/kubernetes/pins.hpp"
 #include "scenarios/import/kubernetes/pod_fitting.hpp"
@@ -31,12 +31,12 @@ tl::unexpected<Errors> several_clusters(const Brokers& brokers) {
               "these workloads are not one cluster together: " + names_of_brokers(brokers) + "; give the manifests of one");
 }
 
-// Unless their settings join them, workloads of one cluster have the same release, or belong to the same Kafka of Strimzi.
+// Unless their settings join them, workloads of one cluster have the same release, or the same label of their operator.
 bool are_of_one_cluster(const Brokers& brokers, const ImportInputs& inputs) {
   return brokers.size() == 1 || joining_of(brokers, inputs) == Joining::joined || std::all_of(brokers.begin(), brokers.end(), [&](const SeenProgram* one) {
            const SeenProgram& first = *brokers.front();
-           const bool is_single_pod = one->replicas.value == 1 || one->role == Role::kafka || one->role == Role::tikv;
-           return is_same_namespace(one->in, first.in) && one->label("strimzi.io/cluster") == first.label("strimzi.io/cluster") &&
+           const bool is_single_pod = one->replicas.value == 1 || one->product().members.has_pools;
+           return is_same_namespace(one->in, first.in) && operated_cluster_of(*one) == operated_cluster_of(first) &&
                   one->label("app.kubernetes.io/instance") == first.label("app.kubernetes.io/instance") &&
                   (is_single_pod || !one->label("app.kubernetes.io/instance").empty());
          });
@@ -49,9 +49,9 @@ Result<void> count_brokers(const Brokers& brokers, const Said<int>& regions, con
   if (!deployment.named_zones.value.empty()) return {};
   const bool is_per_region = regions.value > 1;
   const int pods = is_per_region ? first.replicas.value * regions.value : processes_of(brokers);
-  const bool is_one = first.role != Role::zeebe ? are_of_one_cluster(brokers, inputs)
-                      : is_per_region           ? std::cmp_less_equal(brokers.size(), regions.value)
-                                                : size.is_given && size.value == pods;
+  const bool is_one = !first.runs.is_zeebe() ? are_of_one_cluster(brokers, inputs)
+                      : is_per_region        ? std::cmp_less_equal(brokers.size(), regions.value)
+                                             : size.is_given && size.value == pods;
   if (brokers.size() > 1 && !is_one) return several_clusters(brokers);
   if (pods > 2000) return fail(first.replicas.place, "more than 2,000 brokers; at most 2,000 are simulated");
   const std::string both =
@@ -152,7 +152,7 @@ std::vector<SeenProgram> neighbours_of(const Brokers& brokers, const std::vector
   std::vector<SeenProgram> neighbours;
   for (const SeenProgram& program : programs) {
     const auto is_near = [&](const SeenProgram* broker) { return is_same_namespace(broker->in, program.in); };
-    if (has_profile(program.role) || std::none_of(brokers.begin(), brokers.end(), is_near)) continue;
+    if (program.runs.product != nullptr || std::none_of(brokers.begin(), brokers.end(), is_near)) continue;
     if (!is_one_of_several || (is_near(&first) && program.replicas.place.file == first.replicas.place.file)) neighbours.push_back(program);
   }
   return neighbours;
@@ -185,7 +185,7 @@ Result<void> read_budgets(const SeenProgram& broker, const Lists& lists, Deploym
 
 Result<Deployment> read_manifests(Brokers& brokers, const std::vector<SeenProgram>& programs, const Lists& lists, const ImportInputs& inputs) {
   Deployment deployment;
-  if (brokers.front()->role == Role::zeebe)
+  if (brokers.front()->runs.is_zeebe())
     check_joins(brokers, inputs, deployment.warnings);
   else
     keep_one_cluster(brokers, programs, inputs, deployment);
@@ -197,7 +197,7 @@ Result<Deployment> read_manifests(Brokers& brokers, const std::vector<SeenProgra
   deployment.platform.how = "read: resources of Kubernetes";
   const auto place = [&] {
     if (first.pods.empty()) return place_by_rules(brokers, neighbours, lists, *volume, inputs, deployment);
-    if (first.role != Role::zeebe && !are_of_one_cluster(brokers, inputs)) return Result<void>(several_clusters(brokers));
+    if (!first.runs.is_zeebe() && !are_of_one_cluster(brokers, inputs)) return Result<void>(several_clusters(brokers));
     if (inputs.settings.zones || inputs.settings.nodes)
       deployment.warnings.push_back({{}, "--zones and --nodes have no effect: the files say where the pods run"});
     if (const auto& zones = deployment.named_zones; !zones.value.empty())
@@ -208,7 +208,7 @@ Result<Deployment> read_manifests(Brokers& brokers, const std::vector<SeenProgra
   const auto read =
       read_brokers(brokers, neighbours, inputs, deployment).and_then(place).and_then([&] { return read_budgets(first, lists, deployment); });
   if (!read) return fail(read.error());
-  if (first.role == Role::zeebe && brokers.size() > 1 && joining_of(brokers, inputs) == Joining::separate) return several_clusters(brokers);
+  if (first.runs.is_zeebe() && brokers.size() > 1 && joining_of(brokers, inputs) == Joining::separate) return several_clusters(brokers);
   take_volume(*volume, lists, inputs.catalogs, deployment);
   identify_brokers(brokers, lists, inputs, deployment);
   note_limits_of_operator(first, deployment);

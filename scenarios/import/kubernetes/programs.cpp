@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "scenarios/import/products/table.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
@@ -15,45 +16,27 @@ struct RoleName {
 };
 
 // The label app.kubernetes.io/component in Camunda's chart.
+constexpr std::string_view labels_of_zeebe[] = {"zeebe-broker", "orchestration", "core"};
 constexpr RoleName component_labels[] = {
-    {"zeebe-broker", Role::zeebe},    {"orchestration", Role::zeebe}, {"core", Role::zeebe},          {"zeebe-gateway", Role::gateway},
-    {"operate", Role::operate},       {"tasklist", Role::tasklist},   {"identity", Role::identity},   {"optimize", Role::optimize},
-    {"connectors", Role::connectors}, {"console", Role::console},     {"restapi", Role::web_modeler}, {"web-modeler-restapi", Role::web_modeler}};
+    {"zeebe-gateway", Role::gateway}, {"operate", Role::operate},     {"tasklist", Role::tasklist},
+    {"identity", Role::identity},     {"optimize", Role::optimize},   {"connectors", Role::connectors},
+    {"console", Role::console},       {"restapi", Role::web_modeler}, {"web-modeler-restapi", Role::web_modeler}};
 
 // Images that count only in a repository of Camunda, because other products have the same names.
 constexpr RoleName images_of_camunda[] = {{"identity", Role::identity}, {"console", Role::console},       {"console-sm", Role::console},
                                           {"hub", Role::hub},           {"connectors", Role::connectors}, {"optimize", Role::optimize}};
 
-constexpr RoleName known_images[] = {{"zeebe", Role::zeebe},
-                                     {"camunda", Role::zeebe},
-                                     {"zeebe-with-hazelcast-exporter", Role::zeebe},
-                                     {"operate", Role::operate},
-                                     {"tasklist", Role::tasklist},
-                                     {"connectors-bundle", Role::connectors},
-                                     {"web-modeler-restapi", Role::web_modeler},
-                                     {"modeler-restapi", Role::web_modeler},
-                                     {"elasticsearch", Role::elasticsearch},
-                                     {"elasticsearch-oss", Role::elasticsearch},
-                                     {"opensearch", Role::opensearch},
-                                     {"keycloak", Role::keycloak},
-                                     {"postgres", Role::postgresql},
-                                     {"postgresql", Role::postgresql},
-                                     {"etcd", Role::etcd},
-                                     {"kafka", Role::kafka},
-                                     {"kafka-native", Role::kafka},
-                                     {"cp-kafka", Role::kafka},
-                                     {"cp-server", Role::kafka},
-                                     {"redpanda", Role::redpanda},
-                                     {"consul", Role::consul},
-                                     {"consul-enterprise", Role::consul},
-                                     {"cockroach", Role::cockroachdb},
-                                     {"nats", Role::nats},
-                                     {"nats-server", Role::nats},
-                                     {"rabbitmq", Role::rabbitmq},
-                                     {"vault", Role::vault},
-                                     {"vault-enterprise", Role::vault},
-                                     {"nomad", Role::nomad},
-                                     {"tikv", Role::tikv}};
+constexpr RoleName component_images[] = {{"operate", Role::operate},
+                                         {"tasklist", Role::tasklist},
+                                         {"connectors-bundle", Role::connectors},
+                                         {"web-modeler-restapi", Role::web_modeler},
+                                         {"modeler-restapi", Role::web_modeler},
+                                         {"elasticsearch", Role::elasticsearch},
+                                         {"elasticsearch-oss", Role::elasticsearch},
+                                         {"opensearch", Role::opensearch},
+                                         {"keycloak", Role::keycloak},
+                                         {"postgres", Role::postgresql},
+                                         {"postgresql", Role::postgresql}};
 
 Role role_named(std::span<const RoleName> table, std::string_view name) {
   const auto found = std::find_if(table.begin(), table.end(), [&](const RoleName& one) { return one.name == name; });
@@ -81,16 +64,13 @@ std::string hyphenated_name(const Image& image) {
   return name;
 }
 
-// Rancher has mirrored-coreos-etcd and hardened-etcd. Tools for etcd have their name behind it, as etcd-operator does.
-bool is_image_of_etcd(const Image& image) {
-  const auto variants = {"-etcd-", "-etcd-amd64-", "-etcd-arm64-", "-etcd-arm-", "-etcd-ppc64le-", "-etcd-s390x-", "-etcd-fips-", "-etcd-server-"};
-  return std::any_of(variants.begin(), variants.end(), [name = hyphenated_name(image)](const char* end) { return name.ends_with(end); });
+template <class Test>
+const KnownProduct* first_product(const Test& is_it) {
+  const auto found = std::ranges::find_if(known_products(), is_it);
+  return found == known_products().end() ? nullptr : &*found;
 }
 
-// The words that start a server, in an image of any name.
-constexpr RoleName server_commands[] = {{"etcd -", Role::etcd},         {"nats-server -", Role::nats},          {"consul agent ", Role::consul},
-                                        {"vault server ", Role::vault}, {"nomad agent ", Role::nomad},          {"redpanda start ", Role::redpanda},
-                                        {"tikv-server -", Role::tikv},  {"cockroach start ", Role::cockroachdb}};
+Software zeebe_software() { return {.product = &camunda_product()}; }
 
 // Whether a line of the command runs these words, and does not only name them as an argument or as a folder.
 bool runs_words(std::string_view command, std::string_view words) {
@@ -106,14 +86,28 @@ bool runs_words(std::string_view command, std::string_view words) {
   return false;
 }
 
-Role role_by_command(const Node& container, const Image& image) {
+const KnownProduct* product_by_command(const Node& container, const Image& image) {
   const std::string command = command_text(container) + '-';  // A server may have no flags.
-  for (const RoleName& server : server_commands)
-    if (runs_words(command, server.name)) return server.role;
-  const bool is_tool = mentions(image.name, "backup") || mentions(image.name, "operator") || mentions(image.name, "exporter");
-  const bool has_peers =
-      !value_of_variable(container, "ETCD_LISTEN_PEER_URLS").empty() || !value_of_variable(container, "ETCD_INITIAL_ADVERTISE_PEER_URLS").empty();
-  return !is_tool && (has_peers || mentions(command, " --listen-peer-urls") || mentions(command, " --initial-advertise-peer-urls")) ? Role::etcd : Role::other;
+  const auto is_started = [&](const KnownProduct& one) { return !one.images.command.empty() && runs_words(command, one.images.command); };
+  if (const KnownProduct* product = first_product(is_started)) return product;
+  if (mentions(image.name, "backup") || mentions(image.name, "operator") || mentions(image.name, "exporter")) return nullptr;
+  const auto has_variable = [&](std::string_view name) { return !value_of_variable(container, name).empty(); };
+  const auto has_flag = [&](std::string_view flag) { return mentions(command, ' ' + std::string(flag)); };
+  return first_product([&](const KnownProduct& one) {
+    return std::ranges::any_of(one.images.own_variables, has_variable) || std::ranges::any_of(one.images.own_flags, has_flag);
+  });
+}
+
+// A pod may run an image of any name. Exporters of metrics have the same labels.
+Software software_by_labels(const Labels& labels, const Image& image) {
+  const bool is_for_metrics = value_of_label(labels, "app.kubernetes.io/component") == "metrics" || mentions(image.name, "exporter");
+  if (is_for_metrics || mentions(image.name, "operator")) return {};
+  if (labels.contains("cnpg.io/instanceName")) return {Role::postgresql};
+  std::string name = value_of_label(labels, "app.kubernetes.io/name");
+  if (name.empty()) name = value_of_label(labels, "common.k8s.elastic.co/type");
+  if (const Role role = role_named(component_images, name); role >= Role::elasticsearch) return {role};
+  const auto is_named = [&](const KnownProduct& one) { return one.images.is_named_by_label && one.images.names.front() == name; };
+  return {.product = mentions(image.name, name) ? first_product(is_named) : nullptr};
 }
 
 bool has_variables_of_broker(const Node& container) {
@@ -126,19 +120,19 @@ bool has_variables_of_broker(const Node& container) {
 }
 
 // The images of Zeebe and Camunda also run gateways and web applications.
-Role role_in_image_of_brokers(const Node& container, const Image& image) {
+Software software_in_image_of_brokers(const Node& container, const Image& image) {
   const std::string profiles = value_of_variable(container, "SPRING_PROFILES_ACTIVE");
-  if (value_of_variable(container, "ZEEBE_STANDALONE_GATEWAY") == "true") return Role::gateway;
+  if (value_of_variable(container, "ZEEBE_STANDALONE_GATEWAY") == "true") return {Role::gateway};
   for (const Node* word : command_of(container)) {
-    if (word->text.ends_with("bin/gateway") || word->text == "gateway") return Role::gateway;
-    if (word->text.ends_with("bin/operate")) return Role::operate;
-    if (word->text.ends_with("bin/tasklist")) return Role::tasklist;
+    if (word->text.ends_with("bin/gateway") || word->text == "gateway") return {Role::gateway};
+    if (word->text.ends_with("bin/operate")) return {Role::operate};
+    if (word->text.ends_with("bin/tasklist")) return {Role::tasklist};
   }
-  if (mentions(profiles, "broker")) return Role::zeebe;
-  if (mentions(profiles, "gateway")) return Role::gateway;
-  if (image.name == "camunda" && mentions(profiles, "operate")) return Role::operate;
-  if (image.name == "camunda" && mentions(profiles, "tasklist")) return Role::tasklist;
-  return Role::zeebe;
+  if (mentions(profiles, "broker")) return zeebe_software();
+  if (mentions(profiles, "gateway")) return {Role::gateway};
+  if (image.name == "camunda" && mentions(profiles, "operate")) return {Role::operate};
+  if (image.name == "camunda" && mentions(profiles, "tasklist")) return {Role::tasklist};
+  return zeebe_software();
 }
 
 }  // namespace
@@ -231,34 +225,38 @@ std::string configuration_path(const Node& container) {
   return {};
 }
 
-Role role_of_image(const Image& image) {
-  if (image.name == "pd") return Role::placement_driver;
-  const Role role = is_image_of_etcd(image) ? Role::etcd : role_named(known_images, image.name);
-  return role == Role::other && mentions(image.repository, "camunda") ? role_named(images_of_camunda, image.name) : role;
+bool Software::is_zeebe() const { return product == &camunda_product(); }
+
+bool Software::is_auxiliary() const { return product != nullptr && product->rank == ProductRank::auxiliary; }
+
+Software software_of_image(const Image& image) {
+  if (image.name.empty()) return {};
+  if (first_product([&](const KnownProduct& one) { return one.joins.coordinator == image.name; }) != nullptr) return {.is_coordinator = true};
+  const auto ends_with = [name = hyphenated_name(image)](std::string_view ending) { return name.ends_with(ending); };
+  const auto is_its_image = [&](const KnownProduct& one) {
+    return std::ranges::count(one.images.names, image.name) > 0 || std::ranges::any_of(one.images.endings, ends_with);
+  };
+  if (const KnownProduct* product = first_product(is_its_image)) return {.product = product};
+  const Role role = role_named(component_images, image.name);
+  return {role == Role::other && mentions(image.repository, "camunda") ? role_named(images_of_camunda, image.name) : role};
 }
 
-Role role_of(const Node& container, const Labels& labels) {
+Software software_of(const Node& container, const Labels& labels) {
   const Image image = image_of(text_below(container, {"image"}));
   const std::string component = value_of_label(labels, "app.kubernetes.io/component"), name = value_of_label(labels, "app.kubernetes.io/name");
   const bool is_of_chart = value_of_label(labels, "app.kubernetes.io/part-of") == "camunda-platform" || name == "camunda-platform";
-  const Role by_image = role_of_image(image);
-  const Role by_label = role_named(component_labels, component);
+  const Software by_image = software_of_image(image);
+  const Software by_label = std::ranges::count(labels_of_zeebe, component) > 0 ? zeebe_software() : Software{role_named(component_labels, component)};
   const bool is_common_word = component == "core" || component == "orchestration" || component == "console" || component == "restapi";
-  if (by_image == Role::hub) return by_image;
-  if (by_label != Role::other && (!is_common_word || is_of_chart || name == "web-modeler" || mentions(image.repository, "camunda"))) return by_label;
-  if (by_image == Role::zeebe && is_of_chart && !component.empty() && !has_variables_of_broker(container)) return Role::other;  // An importer.
-  if (by_image == Role::zeebe || (by_image == Role::other && has_variables_of_broker(container))) return role_in_image_of_brokers(container, image);
-  if (by_image == Role::vault) {  // Its image also runs the agent next to other programs.
-    const auto words = command_of(container);
-    return std::any_of(words.begin(), words.end(), [](const Node* word) { return mentions(' ' + word->text, " server"); }) ? by_image : Role::other;
-  }
-  if (by_image != Role::other) return by_image;
-  if (const Role by_command = role_by_command(container, image); by_command != Role::other) return by_command;
-  // A pod of these products may run an image of any name. Their exporters of metrics have the same label.
-  if (component == "metrics" || mentions(image.name, "exporter") || mentions(image.name, "operator")) return Role::other;
-  if (labels.contains("cnpg.io/instanceName")) return Role::postgresql;
-  const Role by_name = role_named(known_images, name.empty() ? value_of_label(labels, "common.k8s.elastic.co/type") : name);
-  return by_name >= Role::elasticsearch || (by_name == Role::etcd && mentions(image.name, "etcd")) ? by_name : Role::other;
+  if (by_image.role == Role::hub) return by_image;
+  if (by_label.is_known() && (!is_common_word || is_of_chart || name == "web-modeler" || mentions(image.repository, "camunda"))) return by_label;
+  if (by_image.is_zeebe() && is_of_chart && !component.empty() && !has_variables_of_broker(container)) return {};  // An importer.
+  if (by_image.is_zeebe() || (!by_image.is_known() && has_variables_of_broker(container))) return software_in_image_of_brokers(container, image);
+  if (by_image.product != nullptr && !by_image.product->images.needs_word.empty())
+    return mentions(command_text(container), ' ' + std::string(by_image.product->images.needs_word)) ? by_image : Software{};
+  if (by_image.is_known()) return by_image;
+  if (const KnownProduct* product = product_by_command(container, image)) return {.product = product};
+  return software_by_labels(labels, image);
 }
 
 }  // namespace nines::scenarios

@@ -38,22 +38,11 @@ struct Image {
 Image image_of(std::string_view text);
 std::string release_of_tag(std::string_view tag);
 
+struct KnownProduct;  // See ../products/table.hpp.
+
+// The components of Camunda other than its brokers.
 enum class Role : std::uint8_t {
   other,
-  // Products that have a profile.
-  zeebe,
-  etcd,
-  kafka,
-  redpanda,
-  consul,
-  cockroachdb,
-  nats,
-  rabbitmq,
-  vault,
-  nomad,
-  tikv,
-  placement_driver,  // Of TiKV. It only shows which stores form a cluster.
-  // Components of Camunda.
   gateway,
   operate,
   tasklist,
@@ -68,9 +57,19 @@ enum class Role : std::uint8_t {
   keycloak,
   postgresql
 };
-constexpr bool has_profile(Role role) { return role >= Role::zeebe && role <= Role::tikv; }
-// These often run next to another product, which the files are then about.
-constexpr bool is_auxiliary(Role role) { return role == Role::vault || role == Role::nomad; }
+
+// What a container runs.
+struct Software {
+  Role role = Role::other;
+  const KnownProduct* product = nullptr;  // Of a broker or server, which has no role.
+  bool is_coordinator = false;            // It only shows which members form a cluster; see JoinRule.
+
+  bool operator==(const Software&) const = default;
+  bool is_known() const { return *this != Software{}; }
+  bool is_zeebe() const;
+  bool is_auxiliary() const;
+  bool is_search_engine() const { return role == Role::elasticsearch || role == Role::opensearch; }
+};
 
 // Everything that configures a program.
 struct Configuration {
@@ -89,7 +88,7 @@ struct Configuration {
 inline constexpr std::size_t most_variables = 10'000;
 
 struct SeenProgram {
-  Role role = Role::other;
+  Software runs{};
   std::string name, in;  // `in` is the namespace; it is empty if the file names none.
   Said<int> replicas;
   Labels labels{};
@@ -97,16 +96,17 @@ struct SeenProgram {
   const Node* container = nullptr;  // Never null.
   const Node* set = nullptr;        // Its StatefulSet, if the files have it.
   std::vector<const Node*> pods{};  // Its running pods, if the files have them.
-  Configuration configuration{};    // Only for products that have a profile, and for Connectors.
+  Configuration configuration{};    // Only for brokers, servers and Connectors.
   const Node* group = nullptr;      // The part of an operator's resource that describes these pods; `set` is then the resource.
 
+  const KnownProduct& product() const { return *runs.product; }  // Only for brokers and servers.
   Image image() const { return image_of(text_below(*container, {"image"})); }
   std::string label(const std::string& key) const;
 };
 
-Role role_of_image(const Image& image);
+Software software_of_image(const Image& image);
 // Finds out what a container runs, by the labels of its pod, its image, its command and its variables.
-Role role_of(const Node& container, const Labels& labels);
+Software software_of(const Node& container, const Labels& labels);
 
 // The command and the arguments of a container.
 std::vector<const Node*> command_of(const Node& container);

@@ -76,7 +76,7 @@ Labels rabbitmq_labels(const Node& cluster, const std::string& name) {
 
 }  // namespace
 
-Result<void> add_rabbitmq_clusters(const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
+Result<void> add_rabbitmq_clusters(const KnownProduct& product, const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
   for (const Node* cluster : resources) {
     if (text_below(*cluster, {"kind"}) != "RabbitmqCluster" || !text_below(*cluster, {"apiVersion"}).starts_with("rabbitmq.com/")) continue;
     const std::string name = text_below(*cluster, {"metadata", "name"}), in = text_below(*cluster, {"metadata", "namespace"});
@@ -86,7 +86,7 @@ Result<void> add_rabbitmq_clusters(const std::vector<const Node*>& resources, Ma
     if (count == nullptr) count = below(*cluster, {"spec", "replicas"});
     const auto replicas = read_replicas(count, *cluster, "replicas of the RabbitmqCluster " + shown_name(name), 1);
     if (!replicas) return fail(replicas.error());
-    SeenProgram program{.role = Role::rabbitmq,
+    SeenProgram program{.runs = {.product = &product},
                         .name = name,
                         .in = in,
                         .replicas = *replicas,

@@ -119,20 +119,20 @@ Labels redpanda_labels(const Node& values, const std::string& name) {
 
 }  // namespace
 
-Result<void> add_redpanda_clusters(const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
+Result<void> add_redpanda_clusters(const KnownProduct& product, const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
   constexpr int most_clusters = 200;
   int clusters = 0;
   for (const Node* cluster : resources) {
     if (!is_of_redpanda(*cluster, "Redpanda")) continue;
     if (++clusters > most_clusters) return fail(cluster->place, "more than 200 resources of Redpanda; give only those of one cluster");
     const std::string name = text_below(*cluster, {"metadata", "name"}), in = text_below(*cluster, {"metadata", "namespace"});
-    const auto is_its_set = [&](const SeenProgram& one) { return one.role == Role::redpanda && one.name == name && is_same_namespace(one.in, in); };
+    const auto is_its_set = [&](const SeenProgram& one) { return one.runs.product == &product && one.name == name && is_same_namespace(one.in, in); };
     if (std::any_of(programs.begin(), programs.end(), is_its_set)) continue;
     const Node* given = given_value(*cluster, {"spec", "clusterSpec"});
     const Node& values = given != nullptr ? *given : made.emplace_back(map_node(cluster->place));
     const auto replicas = read_replicas(below(values, {"statefulset", "replicas"}), *cluster, "replicas of the Redpanda " + shown_name(name), 3);
     if (!replicas) return fail(replicas.error());
-    SeenProgram program{.role = Role::redpanda,
+    SeenProgram program{.runs = {.product = &product},
                         .name = name,
                         .in = in,
                         .replicas = *replicas,

@@ -9,6 +9,6 @@
 namespace nines::scenarios {
 
 // Adds one program for each cluster, unless `programs` has its StatefulSet already.
-Result<void> add_redpanda_clusters(const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs);
+Result<void> add_redpanda_clusters(const KnownProduct& product, const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs);
 
 }  // namespace nines::scenarios

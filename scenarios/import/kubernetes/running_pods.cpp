@@ -22,7 +22,7 @@ struct Group {
 Result<Group> group_of(const SeenProgram& program) {
   Group group{program.in + '/' + program.name, {}};
   for (const Node* item : program.pods) {
-    auto pod = broker_pod(*item, program.container, program.role == Role::zeebe ? std::nullopt : std::optional(static_cast<int>(group.pods.size())));
+    auto pod = broker_pod(*item, program.container, program.runs.is_zeebe() ? std::nullopt : std::optional(static_cast<int>(group.pods.size())));
     if (!pod) return fail(std::move(pod.error()));
     group.pods.push_back(std::move(*pod));
   }
@@ -252,7 +252,7 @@ Result<void> place_as_running(const Brokers& brokers, const std::vector<SeenProg
   if (lists.nodes.empty()) return fail(Place{}, "no nodes: give what 'kubectl get nodes -o json' prints");
   const auto groups = groups_of(brokers);
   if (!groups) return fail(groups.error());
-  const auto pods = brokers.front()->role == Role::zeebe ? by_node_id(*groups, deployment) : in_listed_order(*groups);
+  const auto pods = brokers.front()->runs.is_zeebe() ? by_node_id(*groups, deployment) : in_listed_order(*groups);
   if (!pods) return fail(pods.error());
   auto stand = nodes_of(*pods, lists, deployment);
   if (!stand) return fail(stand.error());

@@ -56,7 +56,7 @@ Labels labels_of_pool(const Node& pool, const Node* pod) {
   return labels;
 }
 
-Result<SeenProgram> program_of_pool(const Node& pool, const Node* kafka, MadeNodes& made) {
+Result<SeenProgram> program_of_pool(const KnownProduct& product, const Node& pool, const Node* kafka, MadeNodes& made) {
   const std::string name = text_below(pool, {"metadata", "name"});
   const auto replicas = read_replicas(below(pool, {"spec", "replicas"}), pool, "replicas of the node pool " + shown_name(name), 1);
   if (!replicas) return fail(replicas.error());
@@ -64,7 +64,7 @@ Result<SeenProgram> program_of_pool(const Node& pool, const Node* kafka, MadeNod
   Node& container = made.emplace_back(map_node(pool.place));
   if (const Node* resources = own_or_inherited(pool, kafka, {"resources"})) put(container, "resources", *resources);
   Node& set = made.emplace_back(set_with_storage(pool));
-  SeenProgram program{.role = Role::kafka,
+  SeenProgram program{.runs = {.product = &product},
                       .name = name,
                       .in = text_below(pool, {"metadata", "namespace"}),
                       .replicas = *replicas,
@@ -90,7 +90,7 @@ Result<SeenProgram> program_of_pool(const Node& pool, const Node* kafka, MadeNod
 
 }  // namespace
 
-Result<void> add_strimzi(const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
+Result<void> add_strimzi(const KnownProduct& product, const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
   std::vector<const Node*> clusters, pools;
   for (const Node* resource : resources) {
     if (is_of_strimzi(*resource, "Kafka")) clusters.push_back(resource);
@@ -100,7 +100,7 @@ Result<void> add_strimzi(const std::vector<const Node*>& resources, MadeNodes& m
   const auto belongs = [](const Node* pool, const Node* kafka) { return cluster_of_pool(*pool) == text_below(*kafka, {"metadata", "name"}); };
   for (const Node* pool : pools) {
     const auto kafka = std::find_if(clusters.begin(), clusters.end(), [&](const Node* one) { return belongs(pool, one); });
-    auto program = program_of_pool(*pool, kafka == clusters.end() ? nullptr : *kafka, made);
+    auto program = program_of_pool(product, *pool, kafka == clusters.end() ? nullptr : *kafka, made);
     if (!program) return fail(std::move(program.error()));
     if (kafka == clusters.end())
       program->configuration.missing.push_back(
@@ -108,7 +108,7 @@ Result<void> add_strimzi(const std::vector<const Node*>& resources, MadeNodes& m
     programs.push_back(std::move(*program));
   }
   // Next to Camunda, Kafka is only a neighbour.
-  if (std::any_of(programs.begin(), programs.end(), [](const SeenProgram& program) { return program.role == Role::zeebe; })) return {};
+  if (std::any_of(programs.begin(), programs.end(), [](const SeenProgram& program) { return program.runs.is_zeebe(); })) return {};
   for (const Node* kafka : clusters) {
     if (const Node* zookeeper = below(*kafka, {"spec", "zookeeper"}))
       return fail(zookeeper->place, "this Kafka uses ZooKeeper, which has no profile; only KRaft controllers are simulated");

@@ -9,6 +9,6 @@
 namespace nines::scenarios {
 
 // Adds one program for each node pool. It fails for a cluster with ZooKeeper, and for one whose node pools are not among the resources.
-Result<void> add_strimzi(const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs);
+Result<void> add_strimzi(const KnownProduct& product, const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs);
 
 }  // namespace nines::scenarios

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/import/kubernetes/cloud.hpp"
+#include "scenarios/import/products/table.hpp"
 #include "scenarios/import/seen_components.hpp"
 #include "scenarios/import/stores/stores.hpp"
 
@@ -16,11 +17,14 @@ namespace {
 // The name of the volume that holds the data: by the path of its mount, or else the first claim. Empty if there is neither.
 std::string name_of_data_volume(const SeenProgram& broker) {
   const auto& mounts = items_below(*broker.container, {"volumeMounts"});
-  for (const char* end : {"/data", "data", "/etcd", "/kafka", "/consul", "/tikv", "/mnesia", "/rabbitmq"})
+  NameList endings = broker.runs.is_zeebe() ? NameList{"/data"} : NameList{"/data", "data"};
+  if (const KnownProduct* product = broker.runs.product)
+    endings.insert(endings.end(), product->data.mount_endings.begin(), product->data.mount_endings.end());
+  for (const std::string_view end : endings)
     for (const Node& mount : mounts) {
       std::string path = text_below(mount, {"mountPath"});
       if (path.ends_with('/')) path.pop_back();
-      if (path.ends_with(end) && !path.starts_with("/etc/") && (broker.role != Role::zeebe || end[0] == '/')) return text_below(mount, {"name"});
+      if (path.ends_with(end) && !path.starts_with("/etc/")) return text_below(mount, {"name"});
     }
   for (const Node& volume : items_below(*broker.spec, {"volumes"}))
     if (volume.find("persistentVolumeClaim") != nullptr) return text_below(volume, {"name"});

@@ -9,10 +9,7 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/import/kubernetes/etcd_operators.hpp"
-#include "scenarios/import/kubernetes/rabbitmq_operator.hpp"
-#include "scenarios/import/kubernetes/redpanda_operator.hpp"
-#include "scenarios/import/kubernetes/strimzi.hpp"
+#include "scenarios/import/products/table.hpp"
 #include "scenarios/import/products/written_files.hpp"
 #include "scenarios/text/quantity.hpp"
 
@@ -21,7 +18,7 @@ namespace {
 
 constexpr std::size_t most_programs = 2000, most_mounted_files = 1000;
 
-// The container of a pod that has a role. Labels apply to the first container, unless another one has the image or the variables of this role.
+// The container of a pod that runs known software. Labels apply to the first container, unless another one has the image or the variables of it.
 std::optional<SeenProgram> program_in(const Node& pod, const Node& owner) {
   const Node* spec = pod.find("spec");
   const auto& containers = items_below(pod, {"spec", "containers"});
@@ -32,16 +29,15 @@ std::optional<SeenProgram> program_in(const Node& pod, const Node& owner) {
                       .labels = labels_of(below(pod, {"metadata", "labels"})),
                       .spec = spec,
                       .container = &containers.front()};
-  program.role = role_of(containers.front(), program.labels);
+  program.runs = software_of(containers.front(), program.labels);
   for (const Node& container : containers) {
-    const Role own = role_of(container, {});
-    if (own == Role::other || (program.role != Role::other && own != program.role)) continue;
-    if (program.role == Role::other && role_of(container, program.labels) != own) continue;
-    program.role = own;
+    const Software own = software_of(container, {});
+    if (!own.is_known() || own != (program.runs.is_known() ? program.runs : software_of(container, program.labels))) continue;
+    program.runs = own;
     program.container = &container;
     break;
   }
-  if (program.role == Role::other) return std::nullopt;
+  if (!program.runs.is_known()) return std::nullopt;
   return program;
 }
 
@@ -83,7 +79,8 @@ void add_variables(const Lists& lists, const Node& container, const std::string&
 void add_mounted(const Node& mount, const Node& reference, const Lists& lists, SeenProgram& program) {
   const std::string path = text_below(mount, {"mountPath"}), only = text_below(mount, {"subPath"});
   const Node* map = config_map(lists, text_below(reference, {"name"}), program.in);
-  const bool may_configure = path.find("conf") != std::string::npos || path.ends_with("ml") || path.starts_with("/etc/rabbitmq") ||
+  const std::string_view usual = program.runs.product == nullptr ? "" : program.product().configuration.folder;
+  const bool may_configure = path.find("conf") != std::string::npos || path.ends_with("ml") || (!usual.empty() && path.starts_with(usual)) ||
                              path.ends_with(".properties") || (!path.empty() && configuration_path(*program.container).starts_with(path));
   if (map == nullptr && may_configure) name_as_missing(reference, program.configuration);
   const Node* data = map == nullptr ? nullptr : map->find("data");
@@ -106,7 +103,7 @@ void name_secret(const Node& mount, const std::string& name, const Lists& lists,
   const auto credentials = {"tls", "cert", "ssl", "password", "token", "license", "/secrets", "/userconfig/"};
   const bool is_named = !path.empty() && configuration_path(*program.container).starts_with(path);
   const bool may_configure = has("conf") || is_named || std::any_of(ends.begin(), ends.end(), [&](const char* end) { return path.ends_with(end); });
-  if (program.role == Role::zeebe || !may_configure || (!is_named && std::any_of(credentials.begin(), credentials.end(), has))) return;
+  if (program.runs.is_zeebe() || !may_configure || (!is_named && std::any_of(credentials.begin(), credentials.end(), has))) return;
   UnreadSetting unread{"the Secret '" + name + '\'', {}, mount.place, "the scenario has the product's defaults for the settings in it"};
   for (const Node* secret : lists.others)
     if (text_below(*secret, {"kind"}) == "Secret" && text_below(*secret, {"metadata", "name"}) == name)
@@ -124,7 +121,7 @@ void add_files(const Lists& lists, SeenProgram& program) {
   const auto& volumes = items_below(*program.spec, {"volumes"});
   std::vector<const Node*> containers{program.container};
   // Charts of other products let an init container copy the configuration.
-  if (program.role != Role::zeebe)
+  if (!program.runs.is_zeebe())
     for (const Node& container : items_below(*program.spec, {"initContainers"})) containers.push_back(&container);
   for (const Node* container : containers)
     for (const Node& mount : items_below(*container, {"volumeMounts"})) {
@@ -140,7 +137,7 @@ void add_files(const Lists& lists, SeenProgram& program) {
       if (const std::string path = text_below(mount, {"mountPath"}); volume->find("secret") != nullptr && path.find("/application") != std::string::npos)
         program.configuration.missing.push_back({"the file " + path, {}, mount.place, "it is in a Secret; give it as a further file"});
     }
-  if (!volumes.empty() || program.role != Role::zeebe) return;
+  if (!volumes.empty() || !program.runs.is_zeebe()) return;
   // The lists were shortened, so they do not say which ConfigMap is the brokers'.
   for (const Node* map : lists.configurations)
     if (const Node* data = map->find("data"); data != nullptr && is_same_namespace(text_below(*map, {"metadata", "namespace"}), program.in))
@@ -152,14 +149,18 @@ void add_files(const Lists& lists, SeenProgram& program) {
 // "camunda-zeebe" for the pod "camunda-zeebe-0".
 std::string stem_of(const std::string& name) { return name.substr(0, name.find_last_of('-')); }
 
+// It can be sorted, unlike a pointer.
+using SoftwareKey = std::pair<Role, std::string_view>;
+SoftwareKey key_of(const Software& software) { return {software.role, software.product == nullptr ? "" : software.product->title}; }
+
 void add_running(const Lists& lists, std::vector<SeenProgram>& programs) {
-  std::map<std::tuple<Role, std::string, std::string>, std::size_t> known;
+  std::map<std::tuple<SoftwareKey, std::string, std::string>, std::size_t> known;
   for (const Node* pod : lists.pods) {
     auto program = program_in(*pod, *pod);
     if (!program) continue;
     const bool is_static = text_below(*pod, {"metadata", "labels", "tier"}) == "control-plane";  // kubeadm names these pods after their nodes.
     program->name = is_static ? program->label("component") : stem_of(program->name);
-    const auto [found, is_new] = known.emplace(std::tuple(program->role, program->in, program->name), programs.size());
+    const auto [found, is_new] = known.emplace(std::tuple(key_of(program->runs), program->in, program->name), programs.size());
     if (is_new) {
       program->replicas = {0, origin_of(*pod, "pods " + shown_name(program->name) + "-*"), pod->place, true};
       programs.push_back(std::move(*program));
@@ -207,7 +208,7 @@ Result<void> add_operated(const Node& resource, const Operated& kind, std::vecto
     if (!replicas) return fail(replicas.error());
     const Node* pod = below(*group, {"podTemplate", "spec"});
     const auto& containers = items_below(*group, {"podTemplate", "spec", "containers"});
-    programs.push_back({.role = kind.role,
+    programs.push_back({.runs = {kind.role},
                         .name = name,
                         .in = text_below(resource, {"metadata", "namespace"}),
                         .replicas = *replicas,
@@ -235,10 +236,10 @@ Result<std::vector<SeenProgram>> declared_programs(const Lists& lists, MadeNodes
   for (const Node* resource : lists.others)
     for (const Operated& kind : operated)
       if (auto added = add_operated(*resource, kind, programs); !added) return fail(std::move(added.error()));
-  if (auto added = add_rabbitmq_clusters(lists.others, made, programs); !added) return fail(std::move(added.error()));
-  if (auto added = add_redpanda_clusters(lists.others, made, programs); !added) return fail(std::move(added.error()));
-  if (auto added = add_strimzi(lists.others, made, programs); !added) return fail(std::move(added.error()));
-  if (auto added = add_etcd_clusters(lists.others, made, programs); !added) return fail(std::move(added.error()));
+  // In reverse order, because an operator of etcd gives way to the products that are already found.
+  for (auto product = known_products().rbegin(); product != known_products().rend(); ++product)
+    if (const auto add = product->operated.add_programs)
+      if (auto added = add(*product, lists.others, made, programs); !added) return fail(std::move(added.error()));
   return programs;
 }
 
@@ -255,9 +256,9 @@ Result<Said<int>> read_replicas(const Node* count, const Node& owner, const std:
 Result<std::vector<SeenProgram>> programs_of(const Lists& lists, MadeNodes& made) {
   std::vector<SeenProgram> programs;
   add_running(lists, programs);
-  std::set<Role> running;
+  std::set<SoftwareKey> running;
   for (SeenProgram& program : programs) {
-    running.insert(program.role);
+    running.insert(key_of(program.runs));
     for (const Node* set : lists.sets)
       if (text_below(*set, {"metadata", "name"}) == program.name && is_same_namespace(text_below(*set, {"metadata", "namespace"}), program.in))
         program.set = set;
@@ -265,10 +266,10 @@ Result<std::vector<SeenProgram>> programs_of(const Lists& lists, MadeNodes& made
   auto declared = declared_programs(lists, made);
   if (!declared) return declared;
   for (SeenProgram& program : *declared)
-    if (!running.contains(program.role)) programs.push_back(std::move(program));
+    if (!running.contains(key_of(program.runs))) programs.push_back(std::move(program));
   if (programs.size() > most_programs) return fail(Place{}, "more than 2,000 workloads; give only the resources of one cluster");
   for (SeenProgram& program : programs) {
-    if (!has_profile(program.role) && program.role != Role::connectors) continue;
+    if (program.runs.product == nullptr && program.runs.role != Role::connectors) continue;
     add_variables(lists, *program.container, program.in, program.configuration);
     add_files(lists, program);
     for (const Node& container : items_below(*program.spec, {"initContainers"})) {

@@ -1,7 +1,6 @@
 #include "scenarios/import/products/data_folder.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -14,6 +13,7 @@
 
 #include "scenarios/import/products/lookup.hpp"
 #include "scenarios/import/products/members.hpp"
+#include "scenarios/import/products/table.hpp"
 #include "scenarios/import/settings/broker_files.hpp"
 
 namespace nines::scenarios {
@@ -68,31 +68,23 @@ std::vector<WritableMount> mounts_of_pod(const SeenProgram& program) {
   return mounts;
 }
 
-// Later ones win. Sources: as for the settings in products.cpp.
-constexpr std::pair<Role, std::string_view> folder_settings[] = {{Role::etcd, "data_dir"},
-                                                                 {Role::consul, "data_dir"},
-                                                                 {Role::nomad, "data_dir"},
-                                                                 {Role::tikv, "data_dir"},
-                                                                 {Role::nats, "store"},
-                                                                 {Role::nats, "storedir"},
-                                                                 {Role::nats, "store_dir"},
-                                                                 {Role::nats, "sd"},
-                                                                 {Role::kafka, "log_dirs"},
-                                                                 {Role::kafka, "metadata_log_dir"},
-                                                                 {Role::cockroachdb, "store"},
-                                                                 {Role::redpanda, "data_directory"},
-                                                                 {Role::vault, "vault_raft_path"},
-                                                                 {Role::rabbitmq, "rabbitmq_mnesia_base"},
-                                                                 {Role::rabbitmq, "rabbitmq_mnesia_dir"}};
+std::optional<ProductValue> folder_of_zeebe(const BrokerProperties& properties) {
+  std::optional<ProductValue> found;
+  for (const std::string_view name : camunda_product().data.folder)
+    if (const Said<std::string> folder = property_named(properties, name); !folder.value.empty())
+      found = {std::string(name), folder.value, folder.place};
+  return found;
+}
 
 // The setting that names the folder. Its text is empty if a start script may replace it.
 std::optional<ProductValue> setting_of_folder(const SeenProgram& program, const ImportInputs& inputs) {
+  if (program.runs.is_zeebe()) return folder_of_zeebe(properties_of(program, inputs));
+  const ProductData& data = program.product().data;
   std::optional<ProductValue> found;
-  if (program.role == Role::vault)
-    for (const std::string& block : whole_values(program, "raft"))
-      for (const std::string& path : whole_values_in(block, "path")) found = {"path", path, program.replicas.place};
-  for (const auto& [role, name] : folder_settings) {
-    const auto value = role == program.role ? find_value(program, name) : std::nullopt;
+  if (const auto path = value_in_block(program, data.folder_in_block.block, data.folder_in_block.key))
+    found = {std::string(data.folder_in_block.key), *path, program.replicas.place};
+  for (const std::string_view name : data.folder) {
+    const auto value = find_value(program, name);
     if (!value) continue;
     found = {value->name, value->text, place_in_file(*value, inputs.files)};
     for (const auto& file : program.configuration.files)
@@ -100,26 +92,12 @@ std::optional<ProductValue> setting_of_folder(const SeenProgram& program, const 
         for (const std::string& other : whole_values_in(file.text->text, name))
           if (other != value->text) found->text.clear();
   }
-  if (program.role != Role::zeebe) return found;
-  const BrokerProperties properties = properties_of(program, inputs);
-  for (const char* name : {"zeebe.broker.data.directory", "camunda.data.primary-storage.directory"})
-    if (const Said<std::string> folder = property_named(properties, name); !folder.value.empty()) found = {name, folder.value, folder.place};
   return found;
 }
 
-// Without a setting. Empty for most products, because their images differ. NATS: nats-server, server/jetstream.go.
 std::vector<std::string> usual_folders(const SeenProgram& program) {
-  const Configuration& configuration = program.configuration;
-  const std::string repository = program.image().repository, command = command_text(*program.container);
-  if (!configuration.missing.empty()) return {};
-  if (program.role == Role::zeebe && repository.find("camunda/") != std::string::npos) return {"/usr/local/zeebe/data/", "/usr/local/camunda/data/"};
-  const auto may_name_folder = [](const std::string& text) {
-    return std::ranges::any_of(std::array{"store_dir", "include", ".sh", "$"}, [&](const char* part) { return text.find(part) != std::string::npos; });
-  };
-  const bool is_all_read = (!configuration.files.empty() || (!has_word(program, "-c") && !has_word(program, "--config"))) && !may_name_folder(command) &&
-                           std::ranges::none_of(configuration.files, [&](const Configuration::File& file) { return may_name_folder(file.text->text); });
-  if (program.role == Role::nats && (repository == "nats" || repository.ends_with("library/nats")) && is_all_read) return {"/tmp/nats/jetstream/"};
-  return {};
+  const auto find = program.product().data.usual_folders;
+  return find == nullptr || !program.configuration.missing.empty() ? std::vector<std::string>() : find(program);
 }
 
 struct DataFolders {

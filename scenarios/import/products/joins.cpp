@@ -1,10 +1,8 @@
 #include "scenarios/import/products/joins.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 #include <cstdint>
-#include <iterator>
 #include <optional>
 #include <set>
 #include <string>
@@ -16,55 +14,19 @@
 
 #include "scenarios/import/products/lookup.hpp"
 #include "scenarios/import/products/members.hpp"
-#include "scenarios/import/products/rabbitmq_peers.hpp"
+#include "scenarios/import/products/table.hpp"
 #include "scenarios/import/settings/broker_files.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
 namespace {
 
-using SettingsOfJoin = std::array<std::string_view, 4>;  // Unused elements are empty.
-struct JoinRule {
-  Role role;
-  SettingsOfJoin peers;    // They list addresses. Messages name the first one.
-  SettingsOfJoin names{};  // Members with different values are in different clusters.
-  std::string_view usual_name{};
-  SettingsOfJoin sizes{};  // The number of members that each one waits for.
-};
-// Sources: etcd.io/docs, "Clustering Guide"; Consul docs, "Join" and "Consensus" (each datacenter elects its own leader); Nomad docs, "server_join"
-// and "Architecture" (each region does); Vault docs, "Integrated storage"; docs.nats.io, "Clustering"; docs.redpanda.com, "Broker Configuration
-// Properties"; kafka.apache.org, "KRaft"; CockroachDB docs, "cockroach start"; Camunda docs, "Setting up a Zeebe cluster"; docs.pingcap.com,
-// "TiKV Configuration Flags"; the README of Bitnami's image of RabbitMQ. JOIN_CLUSTER_HOST and CLUSTER_WITH are read by widely copied start scripts of
-// RabbitMQ; rabbitmq_peers.cpp finds its other settings.
-constexpr JoinRule join_rules[] = {{Role::etcd, {"initial_cluster", "discovery", "discovery_srv", "discovery_endpoints"}},
-                                   {Role::consul, {"retry_join", "join", "start_join", "retry_join_address"}, {"datacenter"}, "dc1", {"bootstrap_expect"}},
-                                   {Role::nomad, {"retry_join", "join", "start_join"}, {"region"}, "global", {"bootstrap_expect"}},
-                                   {Role::vault, {"retry_join"}},
-                                   {Role::nats, {"routes"}, {"cluster_name"}},
-                                   {Role::redpanda, {"seed_servers", "seeds"}},
-                                   {Role::kafka, {"controller_quorum_voters", "controller_quorum_bootstrap_servers"}},
-                                   {Role::cockroachdb, {"join"}, {"cluster_name"}},
-                                   {Role::tikv, {"pd", "pd_endpoints", "endpoints"}},
-                                   {Role::rabbitmq,
-                                    {"cluster_formation", "rabbitmq_cluster_node_name", "join_cluster_host", "cluster_with"},
-                                    {"cluster_formation_consul_svc", "cluster_formation_etcd_cluster_name"}},
-                                   {Role::zeebe,
-                                    {"camunda.cluster.initial-contact-points", "zeebe.broker.cluster.initialContactPoints"},
-                                    {"camunda.cluster.name", "zeebe.broker.cluster.clusterName"},
-                                    {},
-                                    {"camunda.cluster.size", "zeebe.broker.cluster.clusterSize"}}};
-
-static_assert(std::size(join_rules) == static_cast<std::size_t>(Role::tikv), "Each product that has a profile needs a rule.");
-
 constexpr std::size_t most_peers = 200;
 
-const JoinRule& join_rule_of(const Brokers& brokers) {
-  return *std::find_if(std::begin(join_rules), std::end(join_rules) - 1, [&](const JoinRule& one) { return one.role == brokers.front()->role; });
-}
+const JoinRule& join_rule_of(const Brokers& brokers) { return brokers.front()->product().joins; }
 
-// Strimzi joins the pools that have the label of one Kafka.
-bool are_of_strimzi(const Brokers& brokers) {
-  return std::any_of(brokers.begin(), brokers.end(), [](const SeenProgram* one) { return !one->label("strimzi.io/cluster").empty(); });
+bool are_joined_by_label(const Brokers& brokers) {
+  return std::ranges::any_of(brokers, [](const SeenProgram* one) { return !operated_cluster_of(*one).empty(); });
 }
 
 // The hosts in a list of addresses or in a block, without keys, paths, credentials and ports. On the network of the host or of another service, a
@@ -112,7 +74,7 @@ struct JoinedGroup {
   bool is_by_guess = false;  // No setting joins all of its members.
   bool is_computed = false;  // It has a list of peers that is only known at run time.
   std::string_view setting_of_name{};
-  std::optional<std::string> cookie{};  // See RabbitPeers.
+  std::optional<std::string> cookie{};  // See FoundPeers.
 
   // "kv-0.kv.team.svc" names the StatefulSet kv.
   bool is_named_by(const std::string& host) const {
@@ -141,48 +103,44 @@ void add_peers(const std::vector<std::string>& lists, JoinedGroup& group) {
   }
 }
 
-// Stores of TiKV may each name another member of one cluster of placement drivers (docs.pingcap.com, "PD Configuration Flags").
-void add_peers_of_drivers(const std::vector<SeenProgram>& programs, std::vector<JoinedGroup>& stores) {
-  std::size_t drivers = 0;
+// Each member may name another one of the same coordinators.
+void add_peers_of_coordinators(const std::vector<SeenProgram>& programs, const JoinRule& rule, std::vector<JoinedGroup>& groups) {
+  std::size_t seen = 0;
   for (const SeenProgram& program : programs) {
-    if (program.role != Role::placement_driver || ++drivers > most_compared_members) continue;
-    JoinedGroup driver{.members = {&program}, .own_names = host_names_of(program)};
-    for (const char* setting : {"initial_cluster", "join"}) add_peers(whole_values(program, setting), driver);
-    for (JoinedGroup& store : stores)
-      if (is_same_namespace(store.members.front()->in, program.in) &&
-          std::any_of(store.peers.begin(), store.peers.end(), [&](const std::string& host) { return driver.is_named_by(host); }))
-        store.peers.insert(driver.peers.begin(), driver.peers.end());
+    if (!program.runs.is_coordinator || program.image().name != rule.coordinator || ++seen > most_compared_members) continue;
+    JoinedGroup coordinator{.members = {&program}, .own_names = host_names_of(program)};
+    for (const std::string_view setting : rule.peers_of_coordinator) add_peers(whole_values(program, setting), coordinator);
+    for (JoinedGroup& group : groups)
+      if (is_same_namespace(group.members.front()->in, program.in) &&
+          std::ranges::any_of(group.peers, [&](const std::string& host) { return coordinator.is_named_by(host); }))
+        group.peers.insert(coordinator.peers.begin(), coordinator.peers.end());
   }
 }
 
 JoinedGroup joined_group_of(const SeenProgram& program, const JoinRule& rule, const ImportInputs& inputs) {
   JoinedGroup group{.members = {&program}, .own_names = host_names_of(program), .is_unknown = may_have_more_settings(program)};
-  const bool is_zeebe = program.role == Role::zeebe;
+  const bool is_zeebe = program.runs.is_zeebe();
   const BrokerProperties properties = is_zeebe ? properties_of(program, inputs) : BrokerProperties();
-  const auto value_of = [&](const SettingsOfJoin& settings) {
+  const auto value_of = [&](const NameList& settings) {
     std::string value;
     for (const std::string_view setting : settings)
-      if (value.empty() && !setting.empty())
-        value = is_zeebe ? property_named(properties, setting).value : find_value(program, setting).value_or(ProductValue{}).text;
+      if (value.empty()) value = is_zeebe ? property_named(properties, setting).value : find_value(program, setting).value_or(ProductValue{}).text;
     return value;
   };
   for (const std::string_view setting : rule.peers) {
-    const bool is_overridden = setting == "endpoints" && has_word(program, "--pd");  // The flag of TiKV replaces the list in its file.
-    if (!setting.empty() && !is_overridden)
-      add_peers(is_zeebe ? std::vector{property_named(properties, setting).value} : whole_values(program, setting), group);
+    const bool is_overridden = setting == rule.replaced_by_flag.first && has_word(program, rule.replaced_by_flag.second);
+    if (!is_overridden) add_peers(is_zeebe ? std::vector{property_named(properties, setting).value} : whole_values(program, setting), group);
   }
-  if (program.role == Role::rabbitmq) {
-    RabbitPeers peers = peers_of_rabbitmq(program);
+  if (rule.more_peers != nullptr) {
+    FoundPeers peers = rule.more_peers(program);
     add_peers(peers.addresses, group);
     group.cookie = std::move(peers.cookie);
     group.is_unknown = group.is_unknown || peers.runs_unread_script;
   }
   group.name = value_of(rule.names);
-  const auto* setting_of_name = std::find_if(rule.names.begin(), rule.names.end(), [&](std::string_view one) { return !value_of({one}).empty(); });
-  group.setting_of_name = setting_of_name == rule.names.end() ? rule.names.front() : *setting_of_name;
-  if (program.role == Role::nats)
-    for (const std::string& block : whole_values(program, "cluster"))
-      for (const std::string& name : whole_values_in(block, "name")) group.name = name;
+  const auto setting_of_name = std::find_if(rule.names.begin(), rule.names.end(), [&](std::string_view one) { return !value_of({one}).empty(); });
+  if (!rule.names.empty()) group.setting_of_name = setting_of_name == rule.names.end() ? rule.names.front() : *setting_of_name;
+  if (const auto name = value_in_block(program, rule.name_in_block.block, rule.name_in_block.key)) group.name = *name;
   if (group.name.empty() && !group.is_unknown) group.name = rule.usual_name;
   group.name = group.name.find('$') == std::string::npos ? lowered(group.name.substr(0, group.name.find_first_of(",}"))) : "";
   group.size = static_cast<int>(std::clamp<std::int64_t>(read_whole(value_of(rule.sizes)).value_or(0), 0, 2000));
@@ -200,11 +158,10 @@ bool names_member_or_seed(const JoinedGroup& one, const JoinedGroup& other) {
 
 bool may_join_unseen(const JoinedGroup& one, const JoinedGroup& other) {
   const auto is_short = [](const JoinedGroup& group) { return processes_of(group.members) < group.size; };
-  // The lists of etcd and Kafka have all members. Those of the others may have only a seed.
-  const Role product = one.members.front()->role;
-  const bool is_complete = (product == Role::etcd || product == Role::kafka) && std::cmp_less_equal(one.peers.size(), processes_of(one.members));
+  // Some lists have all members. The others may have only a seed.
+  const bool is_complete = !join_rule_of(one.members).all_members.empty() && std::cmp_less_equal(one.peers.size(), processes_of(one.members));
   const bool may_be_seed = other.peers.empty() && one.names_strangers() && !is_complete;
-  // Nodes of RabbitMQ that share a cookie may be joined by hand, or by another service.
+  // Members that share a cookie may be joined by hand, or by another service.
   const bool share_cookie = one.cookie && other.cookie && (one.cookie == other.cookie || one.cookie->empty()) && one.peers.empty() && other.peers.empty();
   return one.is_unknown || may_be_seed || share_cookie || (is_short(one) && (is_short(other) || (other.size == 0 && other.peers.empty())));
 }
@@ -234,7 +191,7 @@ std::vector<JoinedGroup> joined_groups(const Brokers& brokers, const std::vector
   std::vector<JoinedGroup> groups;
   groups.reserve(brokers.size());
   for (const SeenProgram* program : brokers) groups.push_back(joined_group_of(*program, join_rule_of(brokers), inputs));
-  if (brokers.front()->role == Role::tikv) add_peers_of_drivers(programs, groups);
+  add_peers_of_coordinators(programs, join_rule_of(brokers), groups);
   merge_groups(groups, names_member_or_seed, Joining::joined);
   merge_groups(groups, may_join_unseen, Joining::unknown);
   return groups;
@@ -271,7 +228,7 @@ bool warn_of_too_many_members(const Brokers& brokers, Errors& warnings) {
 }  // namespace
 
 Joining joining_of(const Brokers& brokers, const ImportInputs& inputs) {
-  if (brokers.size() > most_compared_members || are_of_strimzi(brokers)) return Joining::unknown;
+  if (brokers.size() > most_compared_members || are_joined_by_label(brokers)) return Joining::unknown;
   const std::vector<JoinedGroup> groups = joined_groups(brokers, {}, inputs);
   return groups.size() > 1 ? Joining::separate : groups.front().is_by_guess ? Joining::unknown : Joining::joined;
 }
@@ -284,7 +241,7 @@ void check_joins(const Brokers& brokers, const ImportInputs& inputs, Errors& war
 }
 
 void keep_one_cluster(Brokers& brokers, const std::vector<SeenProgram>& programs, const ImportInputs& inputs, Deployment& deployment) {
-  if (processes_of(brokers) == 1 || are_of_strimzi(brokers) || warn_of_too_many_members(brokers, deployment.warnings)) return;
+  if (processes_of(brokers) == 1 || are_joined_by_label(brokers) || warn_of_too_many_members(brokers, deployment.warnings)) return;
   const JoinRule& rule = join_rule_of(brokers);
   const std::vector<JoinedGroup> groups = joined_groups(brokers, programs, inputs);
   const JoinedGroup& kept = *std::max_element(

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "scenarios/import/products/table.hpp"
 #include "scenarios/text/encoding.hpp"
 #include "scenarios/text/quantity.hpp"
 
@@ -24,9 +25,8 @@ bool is_name_of(std::string_view written, std::string_view setting) {
   std::transform(name.begin(), name.end(), name.begin(), folded);
   if (!name.ends_with(setting)) return false;
   name.resize(name.size() - setting.size());
-  static constexpr std::string_view prefixes[] = {"",          "_",       "__",         "etcd_",      "kafka_", "kafka_cfg_",
-                                                  "redpanda_", "consul_", "cockroach_", "raftstore_", "nats_"};
-  return std::find(std::begin(prefixes), std::end(prefixes), name) != std::end(prefixes);
+  const auto has_prefix = [&](const KnownProduct& product) { return std::ranges::count(product.configuration.prefixes, name) > 0; };
+  return name.empty() || name == "_" || name == "__" || std::ranges::any_of(known_products(), has_prefix);
 }
 
 // Finds `name=value`, `name: value`, `"name": value` and `--name value` in a line of a command, a script, YAML, JSON, TOML or properties.
@@ -66,9 +66,9 @@ std::optional<ProductValue> find_in_text(std::string_view text, const Place& pla
   return found;
 }
 
-// HashiCorp's images write these variables into a file of the configuration.
 bool holds_file(std::string_view variable) {
-  return variable == "CONSUL_LOCAL_CONFIG" || variable == "VAULT_LOCAL_CONFIG" || variable == "NOMAD_LOCAL_CONFIG";
+  const auto is_its_own = [&](const KnownProduct& product) { return product.configuration.variable_of_file == variable; };
+  return !variable.empty() && std::ranges::any_of(known_products(), is_its_own);
 }
 
 std::vector<const Node*> configuration_texts(const SeenProgram& program) {
@@ -169,6 +169,14 @@ std::vector<std::string> whole_values(const SeenProgram& program, std::string_vi
     if (is_name_of(text_below(variable, {"name"}), setting))
       values.push_back(variable.find("value") == nullptr ? "$" : text_below(variable, {"value"}));
   return values;
+}
+
+std::optional<std::string> value_in_block(const SeenProgram& program, std::string_view block, std::string_view setting) {
+  std::optional<std::string> found;
+  if (block.empty()) return found;
+  for (const std::string& text : whole_values(program, block))
+    for (std::string& value : whole_values_in(text, setting)) found = std::move(value);
+  return found;
 }
 
 std::optional<ProductValue> label_of_block(const SeenProgram& program, std::string_view block) {

@@ -25,6 +25,8 @@ std::optional<ProductValue> find_value(const SeenProgram& program, std::string_v
 // These texts may hold credentials: never show them.
 std::vector<std::string> whole_values(const SeenProgram& program, std::string_view setting);
 std::vector<std::string> whole_values_in(std::string_view text, std::string_view setting);
+// The last value of a setting inside of such blocks. Absent if `block` is empty.
+std::optional<std::string> value_in_block(const SeenProgram& program, std::string_view block, std::string_view setting);
 
 // The label of a block such as `seal "awskms" {` in HCL, or `"seal": {"awskms": {` in JSON. Comments do not count.
 std::optional<ProductValue> label_of_block(const SeenProgram& program, std::string_view block);

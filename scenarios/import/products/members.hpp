@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <span>
+#include <string>
 
 #include "scenarios/import/kubernetes/programs.hpp"
 
@@ -12,14 +13,16 @@ inline constexpr std::size_t most_compared_members = 50;  // It bounds the time 
 
 // False for the brokers of Kafka that are no controllers, for the clients of Consul, and for helpers that only use the product's image.
 bool votes(const SeenProgram& program);
+bool only_stores(const SeenProgram& program);  // It does not vote, but it holds data.
 
 // The operator joins the pods of such a resource, and mounts their volumes.
 bool is_resource_of_operator(const SeenProgram& program);
 
-// Whether this is a Vault whose storage is not in the files, and whose pods have a volume claim.
-bool is_raft_assumed(const SeenProgram& server);
+// Empty unless an operator joins several workloads by a label.
+std::string operated_cluster_of(const SeenProgram& program);
 
-Error refusal_of_vault(const SeenProgram& server);  // Says why this server does not vote.
+// Notes the changes of size that the member's operator refuses.
+void note_limits_of_operator(const SeenProgram& member, Deployment& deployment);
 
 // `deployment.brokers` is the number of members that the files start. If the configuration lists more, it becomes that number: the others run
 // elsewhere. Any other difference causes a warning.

@@ -1,14 +1,11 @@
-// The products other than Camunda that have a profile, and which of their settings a scenario can express.
+// Reads the settings of a product other than Camunda, as its row in table.hpp describes them.
 #pragma once
 
 #include <span>
-#include <string_view>
 
 #include "scenarios/import/kubernetes/programs.hpp"
 
 namespace nines::scenarios {
-
-std::string_view title_of(Role product);  // "etcd"
 
 // Reads profile, partitions, replication, timers and load. `deployment.brokers` must be set.
 Result<void> read_product(const SeenProgram& member, std::span<const SourceFile> files, const Catalogs& catalogs, Deployment& deployment);

@@ -78,11 +78,11 @@ bool runs_unread_script(const SeenProgram& node) {
 
 }  // namespace
 
-RabbitPeers peers_of_rabbitmq(const SeenProgram& node) {
+FoundPeers peers_of_rabbitmq(const SeenProgram& node) {
   const std::string text = settings_and_scripts(node);
   std::string folded = lowered(text);
   std::replace(folded.begin(), folded.end(), '.', '_');
-  RabbitPeers peers{.addresses = {}, .cookie = cookie_of(node, text, folded), .runs_unread_script = runs_unread_script(node)};
+  FoundPeers peers{.addresses = {}, .cookie = cookie_of(node, text, folded), .runs_unread_script = runs_unread_script(node)};
   for (const std::string_view key : keys_of_peers)
     for (const std::string& address : words_after(text, folded, key)) peers.addresses.push_back(address);
   add_erlang_nodes(text, peers.addresses);

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "scenarios/import/products/table.hpp"
+
 namespace nines::scenarios {
 namespace {
 
@@ -45,7 +47,7 @@ Node without_escapes(Node script) {
 
 void add_written_files(const Node& writer, const Configuration& own, MadeNodes& made, SeenProgram& program) {
   const bool is_init = &writer != program.container;
-  if (program.role != Role::vault && program.role != Role::consul && program.role != Role::nomad) return;
+  if (program.runs.product == nullptr || !program.product().configuration.is_often_written) return;
   if (is_init && !shares_volume(writer, *program.container)) return;
   Configuration& configuration = program.configuration;
   const auto add = [&](Node text) {

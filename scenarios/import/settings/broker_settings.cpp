@@ -22,7 +22,7 @@ Result<void> read_broker_settings(const Lists& lists, const ImportSettings& sett
 void finish_broker_settings(const Lists& lists, const Catalogs& catalogs, Deployment& deployment) {
   MadeNodes made;
   const std::vector<SeenProgram> programs = programs_of(lists, made).value_or(std::vector<SeenProgram>());
-  const auto broker = std::find_if(programs.begin(), programs.end(), [](const SeenProgram& program) { return program.role == Role::zeebe; });
+  const auto broker = std::find_if(programs.begin(), programs.end(), [](const SeenProgram& program) { return program.runs.is_zeebe(); });
   take_volume(broker == programs.end() ? DataVolume{} : data_volume_of(*broker, lists).value_or(DataVolume{}), lists, catalogs, deployment);
 }
 
