@@ -229,6 +229,12 @@ class ChangeSet {
   std::vector<Effect> effects_;
 };
 
+// The scenario does not hold the names of claims or the address of a storage, but a step judges them.
+bool is_step_at(const Place& place, const Check& check) {
+  const Place& own = check.gate.place;
+  return check.finding != Check::Finding::incomparable && own.line > 0 && own.file == place.file && own.line == place.line && own.column == place.column;
+}
+
 void add_changes(const Side& base, const Side& head, const ChangeSet& changes, const Checks& checks, Gated& gated) {
   std::vector<Unjudged> all;
   changes.add_to(gated, all, checks);
@@ -236,7 +242,8 @@ void add_changes(const Side& base, const Side& head, const ChangeSet& changes, c
     for (const ChangedSetting& one : overridden_changes(*base.source, *head.source))
       all.push_back({changes.not_judged(one, "the scenario overrides it")});
     for (const UnreadChange& one : unread_changes(*base.source, *head.source))
-      all.push_back({changes.not_judged(one), one.may_matter ? Unjudged::Weight::may_matter : Unjudged::Weight::unread, one.name});
+      if (std::ranges::none_of(checks, [&](const Check& check) { return is_step_at(one.place, check); }))
+        all.push_back({changes.not_judged(one), one.may_matter ? Unjudged::Weight::may_matter : Unjudged::Weight::unread, one.name});
   }
   // A failure already draws attention to the change.
   const bool has_failed = std::any_of(checks.begin(), checks.end(), [](const Check& check) { return check.finding == Check::Finding::worse; });

@@ -47,6 +47,7 @@ struct GateRules {
   bool fails_unjudged = false;           // A change that cannot be judged fails.
   bool is_in_place = false;              // HEAD is applied to the running BASE, so a policy also judges the step.
   std::vector<std::string> confirmed{};  // The steps whose procedures were followed; see steps.hpp.
+  bool has_real_paths = false;           // BASE is a revision, not a copy in another folder. Compose names its volumes after the folder.
 };
 
 // Fails if a tolerance belongs to a metric that is not judged. Cluster names are not known yet, so they are not checked.

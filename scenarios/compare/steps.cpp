@@ -61,6 +61,21 @@ void add_changes_of_size(const Scenario& base, std::size_t index, const Cluster&
     add("", "More " + partitions, &Cluster::partitions, "partitions", product_of(is).steps.more_partitions);
 }
 
+// A product that creates its groups at run time has an assumed replication, which follows the number of members. Existing groups keep theirs.
+void excuse_assumed_replication(const Side& base, const Side& head, const ClusterPair& pair, Transitions& of_size) {
+  const auto is_assumed = [](const Side& side, std::size_t cluster) {
+    const Basis* basis = imported_basis(side);
+    return basis != nullptr && basis->is_replication_assumed && side.scenario->place_of(side.scenario->clusters[cluster].path + ".replication").line == 0;
+  };
+  if (!is_assumed(base, pair.base) || !is_assumed(head, pair.head)) return;
+  const auto step = std::ranges::find(of_size, "replication", &Transition::confirmation);
+  if (step == of_size.end()) return;
+  if (head.scenario->clusters[pair.head].replication > base.scenario->clusters[pair.base].replication)
+    step->confirmation.clear();
+  else
+    of_size.erase(step);
+}
+
 // The product's procedure is of no use if the operator that runs it cannot make the change.
 void apply_limits_of_operator(const Side& head, int added_brokers, Transitions& of_size) {
   const Basis* basis = imported_basis(head);
@@ -138,6 +153,20 @@ void add_smaller_volumes(const Scenario& base, const Scenario& head, const Clust
                    "replace the volumes of the secondary storage one at a time, since a volume cannot shrink"});
 }
 
+// Kubernetes refuses any change of a claim template, also a larger size.
+void note_larger_claims(const Scenario& base, const Scenario& head, const Basis& files, Transitions& all) {
+  const Stores& stores = files.stores_of_any_release ? *files.stores_of_any_release : files.stores;
+  const auto note = [&](const StoreIdentity& store, const char* label, std::int64_t was, std::int64_t is, const std::string& setting) {
+    if (is <= was || store.fixed_fields.empty() || !store.parts.contains(StorePart::storage_class)) return;
+    all.push_back({"", label, analysis::size_said(static_cast<double>(was)), analysis::size_said(static_cast<double>(is)), setting,
+                   fmt::format("expand the existing claims, {}", recreate_stateful_set)});
+  };
+  const NodePool &was = base.topology.pools.front(), &is = head.topology.pools.front();
+  note(stores.brokers, "Larger volume", was.disk.size_bytes, is.disk.size_bytes, "topology.nodePools." + is.name + ".disk.size");
+  if (const auto& before = base.costs.secondary_storage, &after = head.costs.secondary_storage; before && after)
+    note(stores.secondary, "Larger volume of the storage", before->disk_bytes, after->disk_bytes, "costs.secondaryStorage.disk.size");
+}
+
 // Without a tag, the brokers have the image of their chart. Its patch is not known, so the versions of the charts are compared.
 void add_change_of_chart(const Basis& base, const Basis& head, const StepProcedures& steps, Transitions& all) {
   const std::vector<int> before = numbers_of_release(base.release), after = numbers_of_release(head.release);
@@ -159,7 +188,7 @@ void add_change_of_chart(const Basis& base, const Basis& head, const StepProcedu
   }
 }
 
-Transitions transitions_of(const Side& base, const Side& head, const ClusterPair& pair) {
+Transitions transitions_of(const Side& base, const Side& head, const ClusterPair& pair, const GateRules& rules) {
   const Cluster &was = base.scenario->clusters[pair.base], &is = head.scenario->clusters[pair.head];
   const std::string &before = product_of(was).words.name, &after = product_of(is).words.name;
   if (before != after && !before.empty() && !after.empty())
@@ -167,24 +196,30 @@ Transitions transitions_of(const Side& base, const Side& head, const ClusterPair
         {"another-product", "Another product", before, after, is.path + ".profile", "install a second cluster, and move the data and the clients"}};
   Transitions all;
   add_changes_of_size(*base.scenario, pair.base, is, all);
+  excuse_assumed_replication(base, head, pair, all);
   apply_limits_of_operator(head, is.brokers - was.brokers, all);
   add_change_of_release(base, head, pair, all);
   add_smaller_volumes(*base.scenario, *head.scenario, pair, all);
   if (const Basis* old_files = imported_basis(base), *new_files = imported_basis(head); old_files != nullptr && new_files != nullptr) {
     add_change_of_chart(*old_files, *new_files, product_of(was).steps, all);
-    add_changes_of_stores(*old_files, *new_files, all);
+    note_larger_claims(*base.scenario, *head.scenario, *old_files, all);
+    add_changes_of_stores(*old_files, *new_files, rules, all);
   }
   std::erase_if(all, [](const Transition& step) { return step.procedure && step.procedure->empty(); });
   return all;
 }
 
 Check check_of_step(const Transition& step, const std::string& of, const GateRules& rules) {
+  constexpr std::size_t widest_cell = 20;
   std::string name = step.label + of;
   const std::string procedure = step.procedure.value_or("see the product's manual");
-  const std::string text = "the step is prepared: " + name, change = fmt::format("from {} to {}", step.was, step.is);
-  analysis::Gate::Row row{name, step.was, step.is};
+  const std::string text = "the step is prepared: " + name,
+                    where = step.setting.empty() && step.place.line > 0 ? fmt::format(" ({}:{})", step.place.file, step.place.line) : "";
+  const bool is_shown = !step.was.empty() && !step.is.empty(), fits = is_shown && std::max(step.was.size(), step.is.size()) <= widest_cell;
+  const std::string change = is_shown ? fmt::format("from {} to {}", step.was, step.is) : "changed";
+  analysis::Gate::Row row{name, fits ? step.was : "-", fits ? step.is : "changed"};
   if (step.confirmation.empty()) {
-    row.note = fmt::format("{}: the figures hold once you {}.", name, procedure);
+    row.note = fmt::format("{}{}: the figures hold once you {}.", name, where, procedure);
     return passed_check(text, row.note, row, Check::Finding::allowed);
   }
   if (is_confirmed(rules, step.confirmation)) {
@@ -193,11 +228,11 @@ Check check_of_step(const Transition& step, const std::string& of, const GateRul
   }
   std::string advice = procedure + '.';
   if (!step.is_refused) advice += fmt::format(" {}{}When that is done, add --confirm {}", step.harm, step.harm.empty() ? "" : " ", step.confirmation);
-  if (step.is_uncertain) return {.gate = {.text = text, .verdict = analysis::Verdict::undecided, .because = advice, .row = row}};
-  row.note = name + ": " + advice;
+  if (step.is_uncertain) return {.gate = {.text = text, .verdict = analysis::Verdict::undecided, .because = advice + where, .row = row}};
+  row.note = name + where + ": " + advice;
   name.front() = static_cast<char>(std::tolower(name.front()));
   const char* problem = step.is_refused ? "the operator does not support" : "a running cluster needs a procedure for";
-  return failed_check(text, fmt::format("{} this step: {}, {}", problem, name, change), advice, row);
+  return failed_check(text, fmt::format("{} this step: {}{}", problem, name, is_shown ? ", " + change : ""), advice, row);
 }
 
 }  // namespace
@@ -232,7 +267,7 @@ Checks step_checks(const Side& base, const Side& head, const GateRules& rules) {
   Checks checks;
   if (!rules.is_in_place) return checks;
   for (const ClusterPair& pair : cluster_pairs(base, head))
-    for (const Transition& step : transitions_of(base, head, pair)) {
+    for (const Transition& step : transitions_of(base, head, pair, rules)) {
       Check& check = checks.emplace_back(check_of_step(step, pair.of, rules));
       check.setting = step.setting;
       const Place place = step.place.line > 0 ? step.place : head.scenario->place_of(step.setting);

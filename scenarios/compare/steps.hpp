@@ -10,7 +10,7 @@ namespace nines::scenarios {
 // What --confirm takes, separated by blanks.
 inline constexpr const char* confirmations =
     "fewer-brokers fewer-partitions replication downgrade skipped-release pre-release smaller-volume new-volumes new-storage "
-    "another-product survives-less fewer-functions unread-files";
+    "immutable-field another-product survives-less fewer-functions unread-files";
 
 struct Basis;
 const Basis* imported_basis(const Side& side);  // Null unless its scenario comes from the files of a deployment.

@@ -1,7 +1,12 @@
-// The steps after which pods no longer find their data.
+// The steps after which pods no longer find their data. Only the names of resources are shown, because others may be secrets.
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
+#include <utility>
+
+#include <fmt/format.h>
 
 #include "scenarios/compare/transition.hpp"
 
@@ -14,54 +19,132 @@ struct StoreStep {
 };
 
 // The first part that differs names the step.
-constexpr StoreStep steps_of_brokers[] = {{StorePart::name_space, "Volumes in another namespace", "name"},
-                                          {StorePart::volumes, "Renamed volumes", "names"},
-                                          {StorePart::storage_class, "Another class of volumes", "class"}};
+constexpr StoreStep steps_of_brokers[] = {
+    {StorePart::cluster, "Another Kubernetes cluster", "cluster"},   {StorePart::machines, "Another Kubernetes cluster", "cluster"},
+    {StorePart::name_space, "Volumes in another namespace", "name"}, {StorePart::volumes, "Renamed volumes", "names"},
+    {StorePart::storage_class, "Another class of volumes", "class"}, {StorePart::bound_volume, "Claims of other volumes", "volumes"},
+    {StorePart::folder, "Another folder of the data", "folder"},     {StorePart::node_name, "Data under another node name", "name"},
+    {StorePart::mode, "Another mode of the servers", "mode"}};
 constexpr StoreStep steps_of_storage[] = {
-    {StorePart::product, "Another secondary storage", "product"},        {StorePart::address, "Another secondary storage", "address"},
-    {StorePart::export_address, "Another secondary storage", "address"}, {StorePart::prefix, "Other indices or tables", "prefix"},
-    {StorePart::name_space, "Storage in another namespace", "name"},     {StorePart::volumes, "Other volumes of the storage", "names"},
-    {StorePart::storage_class, "Other volumes of the storage", "class"}};
-
-bool includes_names(const StoreIdentity::Names& whole, const StoreIdentity::Names& part) {
-  return std::ranges::all_of(part.all, [&](const Undisclosed& name) { return std::find(whole.all.begin(), whole.all.end(), name) != whole.all.end(); });
-}
+    {StorePart::product, "Another secondary storage", "product"},          {StorePart::address, "Secondary storage elsewhere", "address"},
+    {StorePart::export_address, "Secondary storage elsewhere", "address"}, {StorePart::prefix, "Other indices or tables", "prefix"},
+    {StorePart::cluster, "Storage in another cluster", "cluster"},         {StorePart::machines, "Storage in another cluster", "cluster"},
+    {StorePart::name_space, "Storage in another namespace", "name"},       {StorePart::volumes, "Other volumes of the storage", "names"},
+    {StorePart::storage_class, "Other volumes of the storage", "class"},   {StorePart::bound_volume, "Other volumes of the storage", "volumes"},
+    {StorePart::folder, "Another folder of the storage", "folder"}};
 
 enum class FewerNames : std::uint8_t { are_a_step, are_expected };
+enum class NameAliases : std::uint8_t { count, are_ignored };
 
-// A further workload or exporter loses nothing, so only a name that disappears counts. The names may be secrets, and are not shown.
-void add_first_difference(const StoreIdentity& before, const StoreIdentity& after, std::span<const StoreStep> steps, FewerNames fewer,
-                          const char* confirmation, const char* harm, Transitions& all) {
-  for (const auto& [part, label, noun] : steps) {
-    const auto was = before.parts.find(part), is = after.parts.find(part);
-    if (was == before.parts.end() || is == after.parts.end() || includes_names(is->second, was->second)) continue;
-    const bool are_gone = is->second.all.empty();
-    if (fewer == FewerNames::are_expected && !are_gone && includes_names(was->second, is->second)) continue;
-    all.push_back({.confirmation = confirmation,
-                   .label = are_gone ? "Volumes no longer used" : label,
-                   .was = std::string("old ") + noun,
-                   .is = are_gone ? "none" : std::string("new ") + noun,
+struct ComparedStore {
+  std::span<const StoreStep> steps;
+  const char *confirmation, *harm;
+  FewerNames fewer = FewerNames::are_a_step;
+};
+
+// The index of the first name of `part` that `whole` lacks. Workloads often have the same class or folder, so each name needs a partner of its
+// own, unless there are too few for that.
+std::optional<std::size_t> first_missing(const StoreIdentity::Names& whole, const StoreIdentity::Names& part, NameAliases aliases) {
+  std::vector<bool> is_taken(whole.all.size());
+  for (std::size_t p = 0; p < part.all.size(); ++p) {
+    const auto is_partner = [&](std::size_t w) {
+      return !is_taken[w] && (whole.all[w] == part.all[p] || (aliases == NameAliases::count && whole.aliases[w] == part.aliases[p]));
+    };
+    std::size_t w = 0;
+    while (w < whole.all.size() && !is_partner(w)) ++w;
+    if (w == whole.all.size()) return p;
+    is_taken[w] = whole.all.size() >= part.all.size();
+  }
+  return std::nullopt;
+}
+
+// Absent if no name disappears: a further workload or exporter loses nothing.
+std::optional<Transition> step_of_part(const StoreStep& step, const StoreIdentity::Names& was, const StoreIdentity::Names& is, NameAliases aliases,
+                                       const ComparedStore& store) {
+  const auto lost = first_missing(is, was, aliases), added = first_missing(was, is, aliases);
+  const bool are_gone = is.all.empty();
+  if (!lost || (store.fewer == FewerNames::are_expected && !are_gone && !added && is.all.size() < was.all.size())) return std::nullopt;
+  Transition found{.confirmation = store.confirmation,
+                   .label = are_gone && step.part != StorePart::node_name ? "Volumes no longer used" : step.label,
+                   .was = was.shown[*lost],
+                   .is = added ? is.shown[*added] : "none",
                    .setting = {},
                    .procedure = "move the data first; see the product's manual",
-                   .harm = part == StorePart::storage_class ? "Existing volumes keep their class, and new ones are empty." : harm,
-                   .place = is->second.place});
-    return;
+                   .harm = step.part == StorePart::storage_class ? "Existing volumes keep their class, and new ones are empty." : store.harm,
+                   .place = is.place,
+                   .is_uncertain = !are_gone && was.terms != is.terms};
+  if (found.is_uncertain)
+    found.procedure = fmt::format("the files do not show whether the {} stays the same; check that, or move the data first", step.noun);
+  return found;
+}
+
+// Kubernetes docs, "Delete a StatefulSet". A further claim loses nothing, so it only gets a note.
+void add_refused_changes(const StoreIdentity& before, const StoreIdentity& after, Transitions& all) {
+  for (const auto& [key, is] : after.fixed_fields) {
+    const auto was = before.fixed_fields.find(key);
+    if (was == before.fixed_fields.end() || was->second.values == is.values) continue;
+    const auto is_kept = [&values = is.values](const Undisclosed& one) { return std::find(values.begin(), values.end(), one) != values.end(); };
+    const bool only_adds = is.values.size() > was->second.values.size() && std::ranges::all_of(was->second.values, is_kept);
+    const std::string& field = key.second;
+    all.push_back({.confirmation = only_adds ? "" : "immutable-field",
+                   .label = "Changed " + field,
+                   .was = {},
+                   .is = {},
+                   .setting = {},
+                   .procedure = fmt::format("{}, because Kubernetes refuses to change this field", recreate_stateful_set),
+                   .harm = field == "serviceName" ? "The pods then get other addresses, which their peers must learn."
+                           : field == "selector"  ? "The new one adopts only the pods that it selects."
+                                                  : "",
+                   .place = is.place});
   }
+}
+
+// A certain step comes before an uncertain one. Other claims need another StatefulSet anyway, so its fixed fields then do not count.
+void add_first_difference(const StoreIdentity& before, const StoreIdentity& after, const ComparedStore& store, const GateRules& rules, Transitions& all) {
+  Transitions found;
+  bool has_other_claims = false;
+  for (const StoreStep& step : store.steps) {
+    const auto was = before.parts.find(step.part), is = after.parts.find(step.part);
+    if (was == before.parts.end() || is == after.parts.end()) continue;
+    const NameAliases aliases = step.part == StorePart::volumes && rules.has_real_paths ? NameAliases::are_ignored : NameAliases::count;
+    auto one = step_of_part(step, was->second, is->second, aliases, store);
+    if (!one) continue;
+    has_other_claims = has_other_claims || step.part == StorePart::volumes || step.part == StorePart::storage_class || step.part == StorePart::name_space;
+    found.push_back(std::move(*one));
+  }
+  const auto first = std::ranges::min_element(found, {}, &Transition::is_uncertain);
+  if (first != found.end()) all.push_back(*first);
+  if (!has_other_claims) add_refused_changes(before, after, all);
+}
+
+// Without a namespace in the files, the command that installs them gives one.
+void note_unknown_namespace(const StoreIdentity& before, const StoreIdentity& after, Transitions& all) {
+  const bool was_named = before.parts.contains(StorePart::name_space), is_named = after.parts.contains(StorePart::name_space);
+  if (was_named == is_named || !before.parts.contains(StorePart::volumes) || !after.parts.contains(StorePart::volumes)) return;
+  all.push_back({.confirmation = {},
+                 .label = "Namespace",
+                 .was = was_named ? "named" : "not named",
+                 .is = is_named ? "named" : "not named",
+                 .setting = {},
+                 .procedure = "have checked that it stays the same, because volumes do not move with their pods"});
 }
 
 }  // namespace
 
-void add_changes_of_stores(const Basis& base, const Basis& head, Transitions& all) {
+void add_changes_of_stores(const Basis& base, const Basis& head, const GateRules& rules, Transitions& all) {
   const Stores *before = &base.stores, *after = &head.stores;
   if (base.stores_of_any_release && head.stores_of_any_release && (before->brokers.parts.empty() || after->brokers.parts.empty())) {
     before = &*base.stores_of_any_release;
     after = &*head.stores_of_any_release;
   }
   const bool shrinks = std::ranges::count(all, "fewer-brokers", &Transition::confirmation) > 0;
-  add_first_difference(before->brokers, after->brokers, steps_of_brokers, shrinks ? FewerNames::are_expected : FewerNames::are_a_step, "new-volumes",
-                       "Otherwise the brokers start without their data.", all);
-  add_first_difference(before->secondary, after->secondary, steps_of_storage, FewerNames::are_a_step, "new-storage",
-                       "Otherwise the new storage is empty, and what was exported stays in the old one.", all);
+  const ComparedStore brokers{steps_of_brokers, "new-volumes", "Otherwise the brokers start without their data.",
+                              shrinks ? FewerNames::are_expected : FewerNames::are_a_step};
+  const ComparedStore storage{steps_of_storage, "new-storage",
+                              "Otherwise the new secondary storage is empty, and what was exported stays in the old one."};
+  add_first_difference(before->brokers, after->brokers, brokers, rules, all);
+  add_first_difference(before->secondary, after->secondary, storage, rules, all);
+  note_unknown_namespace(before->brokers, after->brokers, all);
 }
 
 }  // namespace nines::scenarios

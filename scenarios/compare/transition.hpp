@@ -5,14 +5,15 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/compare/gate.hpp"
 #include "scenarios/schema/basis.hpp"
 
 namespace nines::scenarios {
 
 struct Transition {
-  std::string confirmation;  // Empty: it does no harm.
-  std::string label;         // "Fewer brokers"
-  std::string was, is;
+  std::string confirmation;              // Empty: it does no harm.
+  std::string label;                     // "Fewer brokers"
+  std::string was, is;                   // One is empty if they cannot be shown.
   std::string setting;                   // The path of what was changed.
   std::optional<std::string> procedure;  // See StepProcedures.
   std::string harm{};                    // What happens without the procedure, if that is known: a sentence.
@@ -22,7 +23,10 @@ struct Transition {
 };
 using Transitions = std::vector<Transition>;
 
-// Adds at most one step for the brokers' volumes, and one for the secondary storage. Call it after the changes of size are in `all`.
-void add_changes_of_stores(const Basis& base, const Basis& head, Transitions& all);
+inline constexpr const char* recreate_stateful_set = "delete the StatefulSet with --cascade=orphan and create it anew";
+
+// Adds at most one step for the brokers' volumes, one for the secondary storage, and one for each field of a StatefulSet that cannot change.
+// Call it after the changes of size are in `all`.
+void add_changes_of_stores(const Basis& base, const Basis& head, const GateRules& rules, Transitions& all);
 
 }  // namespace nines::scenarios

@@ -25,9 +25,7 @@ void choose_catalogs(const Catalogs& catalogs, Deployment& deployment, const std
       deployment.prices = {"none", assumed("the disk is one of ") + std::string(cloud->title) + ", and " + machine + " in " + region + " is not"};
     return;
   }
-  deployment.disk_type = {usual_disk(deployment),
-                          storage_class.empty() ? assumed("the provider's usual disk; no storage class is named")
-                                                : assumed("what the storage class '") + first_word(storage_class) + "' is, its name does not tell"};
+  deployment.disk_type = assumed_disk(storage_class, deployment);
 }
 
 }  // namespace nines::scenarios

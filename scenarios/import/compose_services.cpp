@@ -115,6 +115,7 @@ class ComposeReader {
       if (const Node* needed = service.value.find("depends_on"))
         for (const auto& other : needed->entries)
           if (text_below(other.value, {"condition"}) == "service_completed_successfully") awaited.insert(other.key);
+    project_ = &made_.emplace_back(project_at(documents.front().place));
     std::vector<SeenProgram> programs;
     for (const auto& service : services_.entries)
       if (!is_job(service, awaited)) add_program(service, programs);
@@ -124,6 +125,15 @@ class ComposeReader {
   }
 
  private:
+  Node project_at(const Place& place) const {
+    Node project = map_node(place);
+    put(project, "volumes", volumes_);
+    if (!name_.text.empty()) put(project, "name", name_);
+    if (const auto name = variables_.find("COMPOSE_PROJECT_NAME"); name != variables_.end() && !name->second.empty())
+      put(project, "name", scalar_node(name->second, place));
+    return project;
+  }
+
   // Null if the file cannot be read. Each file is read once.
   const SourceFile* neighbour(const Place& named_in, const std::string& path) {
     const std::pair key(named_in.file, path);
@@ -173,6 +183,7 @@ class ComposeReader {
     for (const Node* include : one_or_many(document.find("include")))
       for (const Node* path : include->kind == Node::Kind::map ? one_or_many(include->find("path")) : std::vector{include})
         if (const auto other = other_compose_file(*path, path->text, depth)) add_prepared(*other, depth + 1);
+    if (const Node* name = document.find("name"); name != nullptr && depth == 0) name_ = *name;
     if (const Node* configs = document.find("configs"); configs != nullptr && configs->kind == Node::Kind::map) lay_over(configs_, *configs);
     if (const Node* volumes = document.find("volumes"); volumes != nullptr && volumes->kind == Node::Kind::map) lay_over(volumes_, *volumes);
     const Node* services = document.find("services");
@@ -316,6 +327,7 @@ class ComposeReader {
     if (!replicas) return void(errors_.insert(errors_.end(), replicas.error().begin(), replicas.error().end()));
     if (count == nullptr && service.find("scale") == nullptr) *replicas = {1, origin_of(scalar_node({}, entry.place), name), entry.place, true};
     SeenProgram program{.runs = runs, .name = entry.key, .in = {}, .replicas = *replicas, .spec = &made_.emplace_back(with_tmpfs_marked(service))};
+    program.project = project_;
     program.container = &made_.emplace_back(std::move(container));
     if (runs.product != nullptr) {
       program.configuration = variables_of(service);
@@ -352,7 +364,8 @@ class ComposeReader {
   MadeNodes& made_;
   Deployment& deployment_;
   ComposeVariables variables_;
-  Node services_ = map_node({}), configs_ = map_node({}), volumes_ = map_node({});
+  Node services_ = map_node({}), configs_ = map_node({}), volumes_ = map_node({}), name_{};
+  const Node* project_ = nullptr;
   std::map<std::pair<std::string, std::string>, std::optional<SourceFile>> neighbours_;
   std::map<const void*, const Node*> texts_;  // Only for look-ups: the text of a file or of a config is copied once.
   std::size_t references_ = 0;

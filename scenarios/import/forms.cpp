@@ -18,6 +18,7 @@
 #include "scenarios/import/kubernetes/kubectl.hpp"
 #include "scenarios/import/kubernetes/manifests.hpp"
 #include "scenarios/import/seen_components.hpp"
+#include "scenarios/import/stores/stores.hpp"
 #include "scenarios/import/without_kubernetes.hpp"
 #include "scenarios/import/kubernetes/volumes.hpp"
 #include "scenarios/import/kubernetes/workloads.hpp"
@@ -188,6 +189,7 @@ struct SortedFiles {
   std::vector<Configuration::File> applications;
   std::optional<RunningTopology> topology;
   KnownNodes nodes;
+  std::optional<StoreName> cluster_of_nodes;
 };
 
 Result<void> add_file(FileOfForm read, const Catalogs& catalogs, SortedFiles& sorted) {
@@ -205,6 +207,8 @@ Result<void> add_file(FileOfForm read, const Catalogs& catalogs, SortedFiles& so
     case Form::topology: return read_topology(file).map([&](RunningTopology topology) { sorted.topology = std::move(topology); });
     case Form::eksctl:
       for (Node& document : *read.documents) {
+        if (const Node* metadata = document.find("metadata"); metadata != nullptr && is_eksctl(document))
+          sorted.cluster_of_nodes = {text_below(*metadata, {"name"}) + ' ' + text_below(*metadata, {"region"}), metadata->place};
         if (!is_eksctl(document))
           sorted.resources.push_back(std::move(document));
         else if (auto added = add_eksctl(document, sorted.nodes); !added)
@@ -236,7 +240,10 @@ Result<Deployment> read_values_with(const SortedFiles& sorted, const Lists& list
          "these could be the values of any chart; they are taken for those of Camunda's, whose brokers then have its defaults"});
   const auto has_storage = read_seen_storage(programs, inputs.catalogs, *deployment);
   if (!has_storage) return fail(has_storage.error());
-  if (*has_storage) take_storage_volumes(programs, lists, *deployment);
+  if (*has_storage) {
+    take_storage_volumes(programs, lists, *deployment);
+    identify_storage(programs, lists, inputs, *deployment);
+  }
   const char* advice = "to have it read, import the output of 'helm template' instead of the values";
   for (const SeenProgram& program : programs)
     if (!*has_storage || !program.runs.is_search_engine())
@@ -309,6 +316,7 @@ Result<Deployment> read_sorted(SortedFiles& sorted, const std::vector<SourceFile
                     : !sorted.applications.empty() || sorted.topology ? read_without_places(inputs)
                                                                       : Result<Deployment>(no_brokers(sorted, *lists, *programs));
   if (deployment) deployment->warnings.insert(deployment->warnings.begin(), warnings.begin(), warnings.end());
+  if (deployment && sorted.cluster_of_nodes) identify_cluster(StorePart::machines, *sorted.cluster_of_nodes, *deployment);
   if (deployment) drop_partial_backups(*deployment);
   if (deployment) read_backup_jobs(*lists, brokers->empty() || !sorted.values.empty() ? nullptr : brokers->front(), *deployment);
   return deployment;

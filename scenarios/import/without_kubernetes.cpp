@@ -11,6 +11,8 @@
 #include "scenarios/import/products/joins.hpp"
 #include "scenarios/import/products/members.hpp"
 #include "scenarios/import/products/table.hpp"
+#include "scenarios/import/settings/broker_files.hpp"
+#include "scenarios/import/stores/stores.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -112,6 +114,7 @@ Result<Deployment> read_compose(const std::vector<Node>& documents, const ReadNe
   name_unread_keys(*brokers->front(), deployment);
   choose_disk_under(volume_of_services(*brokers, inputs, deployment.warnings), inputs.catalogs, deployment);
   read_store_in_memory(*brokers->front(), inputs.files, deployment);
+  identify_services(*brokers, *programs, inputs, deployment);
   return deployment;
 }
 
@@ -162,6 +165,7 @@ Result<Deployment> read_without_places(const ImportInputs& inputs) {
   const auto placed = finish_brokers(inputs, deployment).and_then([&] { return place_on_own_machines(inputs, deployment); });
   if (!placed) return fail(placed.error());
   choose_disk(inputs.catalogs, deployment);
+  if (!inputs.applications.empty()) identify_folder(properties_of(broker, inputs), deployment.stores.brokers);
   return deployment;
 }
 

@@ -54,6 +54,7 @@ struct Basis {
   std::optional<Stores> stores_of_any_release{};
   std::optional<bool> has_budget{};            // Whether a disruption budget protects the brokers.
   std::string cannot_shrink{}, cannot_grow{};  // See Deployment.
+  bool is_replication_assumed = false;
 };
 using SharedBasis = std::shared_ptr<const Basis>;
 

@@ -70,4 +70,5 @@ disks:
   local-nvme: {fsync: {lognormal: {median: 0.25ms, sigma: 0.4}, min: 50us, max: 5ms}, iops: 100000/s, throughput: 1GB/s, source: "Ongaro 2014 (thesis), chapter 10: about 0.25 ms for 1 KB on a data-centre SSD; the scatter is an assumption; IOPS and throughput are assumptions"}
   hdd: {fsync: {lognormal: {median: 8ms, sigma: 0.5}, min: 2ms, max: 100ms}, iops: 120/s, throughput: 150MB/s, source: "assumption: one turn of a 7,200 rpm disk; IOPS and throughput are assumptions"}
   nfs: {fsync: {lognormal: {median: 3ms, sigma: 0.5}, min: 1ms, max: 300ms}, source: "assumption: a network file system such as EFS, Azure Files or Filestore; it was not measured"}
+  unknown-class: {fsync: {lognormal: {median: 3ms, sigma: 0.5}, min: 1ms, max: 100ms}, source: "assumption for a storage class that an import does not know: a slower fsync than any SSD here, and no known limits"}
   memory: {fsync: {fixed: 0s, max: 1us}, source: "no disk: nothing is ever durable"}

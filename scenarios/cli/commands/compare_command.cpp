@@ -136,6 +136,7 @@ Exit answer_stored_scenarios_again(std::vector<Contender>& all) {
 GateRules rules_of(const Arguments& arguments) {
   GateRules rules = arguments.gates;
   rules.is_in_place = rules.is_in_place || !arguments.base.empty();
+  rules.has_real_paths = !arguments.base.empty();
   return rules;
 }
 

@@ -1,6 +1,7 @@
 #include "scenarios/import/gitops/follow.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <string>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "scenarios/import/gitops/recipe.hpp"
 #include "scenarios/import/kubernetes/lists.hpp"
 #include "scenarios/import/kubernetes/programs.hpp"
+#include "scenarios/import/stores/stores.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -115,6 +117,7 @@ void add_outcome(Outcome outcome, const SourceFile& file, Followed& followed) {
     append_all(followed.missing, values->missing);
     append_all(followed.unread, values->unread);
     append_all(followed.used, values->used);
+    if (values->cluster) followed.cluster = values->cluster;
   } else if (!outcome.built.command.empty()) {
     append_all(followed.hints, outcome.why_no_values);
     append_all(followed.hints, outcome.built.missing);
@@ -122,7 +125,21 @@ void add_outcome(Outcome outcome, const SourceFile& file, Followed& followed) {
   }
   append_all(followed.missing, std::move(outcome.built.missing));
   append_all(followed.unread, std::move(outcome.built.unread));
+  append_all(followed.destinations, std::move(outcome.built.destinations));
   followed.given[&file] = std::move(outcome.file);
+}
+
+// A release that names no other cluster is installed where its own file is applied. If no destination has the brokers' file, all count.
+void identify_clusters(const Followed& followed, Deployment& deployment) {
+  std::vector<Destination> destinations = followed.destinations;
+  const auto volumes = deployment.stores.brokers.parts.find(StorePart::volumes);
+  const std::string file = followed.cluster                                   ? followed.cluster->place.file
+                           : volumes != deployment.stores.brokers.parts.end() ? volumes->second.place.file
+                                                                              : "";
+  const auto has_brokers = [&](const Destination& one) { return one.files.contains(file); };
+  if (std::ranges::any_of(destinations, has_brokers)) std::erase_if(destinations, std::not_fn(has_brokers));
+  if (followed.cluster && (!followed.cluster->name.empty() || destinations.empty())) destinations = {{*followed.cluster}};
+  for (const Destination& destination : destinations) identify_cluster(StorePart::cluster, destination.cluster, deployment);
 }
 
 }  // namespace
@@ -136,6 +153,7 @@ Result<Deployment> Followed::noted_in(Result<Deployment> deployment) const {
     append_all(deployment.error(), hints);
     return deployment;
   }
+  identify_clusters(*this, *deployment);
   deployment->missing = missing;
   deployment->followed_files = files;
   deployment->warnings.insert(deployment->warnings.begin(), warnings.begin(), warnings.end());

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "scenarios/import/deployment.hpp"
+#include "scenarios/import/gitops/kustomize.hpp"
 #include "scenarios/import/gitops/repository.hpp"
 #include "scenarios/import/helm/chart_values.hpp"
 
@@ -26,14 +27,16 @@ struct Followed {
   std::vector<Place> used;        // The ConfigMaps and Secrets that gave values.
   Errors missing, warnings;
   std::vector<UnreadSetting> unread;
-  Errors hints;  // They explain why the files may have no brokers.
+  Errors hints;                      // They explain why the files may have no brokers.
+  std::optional<StoreName> cluster;  // That of the release.
+  std::vector<Destination> destinations;
 
   const std::vector<SourceFile>* named = nullptr;  // The given files.
   std::vector<SourceFile> all;                     // Both kinds, if `files` is not empty.
 
   const std::vector<SourceFile>& texts() const { return files.empty() ? *named : all; }
   bool is_used(const Node& resource) const;
-  // Adds the warnings, the missing references and the unread settings. To errors, it adds what may have caused them.
+  // Adds the warnings, the missing references, the unread settings and the Kubernetes cluster. To errors, it adds what may have caused them.
   Result<Deployment> noted_in(Result<Deployment> deployment) const;
 };
 

@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/import/gitops/configurations.hpp"
+#include "scenarios/import/gitops/destinations.hpp"
 #include "scenarios/import/gitops/recipe.hpp"
 #include "scenarios/import/kubernetes/lists.hpp"
 #include "scenarios/import/kubernetes/programs.hpp"
@@ -306,16 +307,22 @@ Result<Built> build_named_folders(std::span<const Node> documents, Repository& r
           kustomizer.name_step({fmt::format("the field '{}'", field), *step});
     return true;
   };
+  std::vector<Destination> destinations;
+  const auto note_destination = [&](StoreName cluster, std::size_t first) {
+    Destination& destination = destinations.emplace_back(Destination{std::move(cluster)});
+    for (const Node& resource : std::span(resources).subspan(first)) destination.files.insert(resource.place.file);
+  };
   for (const Node& document : documents) {
+    const std::size_t first = resources.size();
     const std::string kind = text_below(document, {"kind"}), name = as_shell_word(text_below(document, {"metadata", "name"}));
     const Node* spec = value_below(document, {"spec"});
     if (spec != nullptr && kind == "Kustomization" && add(*spec, spec, Subfolders::taken))
       command = fmt::format("flux build kustomization {} --path {} --kustomization-file {} --dry-run", name,
                             as_shell_word(text_below(*spec, {"path"})), as_shell_word(document.place.file));
+    if (spec != nullptr && kind == "Kustomization") note_destination(cluster_of_flux(*spec), first);
     if (spec == nullptr || kind != "Application") continue;
     std::vector<Node> sources = items_below(*spec, {"sources"});
     if (const Node* one = value_below(*spec, {"source"}); one != nullptr && sources.empty()) sources.push_back(*one);
-    const std::size_t first = resources.size();
     for (const Node& written : sources) {
       const Node source = with_argo_overrides(written, text_below(document, {"metadata", "name"}), repository, kustomizer.refused());
       const bool is_chart = source.find("helm") != nullptr ||
@@ -324,8 +331,11 @@ Result<Built> build_named_folders(std::span<const Node> documents, Repository& r
         command = "argocd app manifests " + name;
     }
     set_namespaces(std::span(resources).subspan(first), value_below(*spec, {"destination", "namespace"}), Namespaces::filled_in);
+    note_destination(cluster_of_argo(*spec, nullptr), first);
   }
-  return kustomizer.finish(std::move(resources), command);
+  auto built = kustomizer.finish(std::move(resources), command);
+  if (built) built->destinations = std::move(destinations);
+  return built;
 }
 
 }  // namespace nines::scenarios

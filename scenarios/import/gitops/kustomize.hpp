@@ -1,6 +1,7 @@
 // Collects the resources of a kustomization, with its bases, components and generated ConfigMaps. Patches and other transformers are only named.
 #pragma once
 
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -11,11 +12,18 @@
 
 namespace nines::scenarios {
 
+// The files whose resources an Application or a Kustomization of Flux installs into one Kubernetes cluster.
+struct Destination {
+  StoreName cluster;
+  std::set<std::string> files{};
+};
+
 struct Built {
   std::vector<Node> resources;  // A kustomization with `helmCharts` is among them.
   Errors missing{};
   std::vector<UnreadSetting> unread{};
   std::string command{};  // It prints the manifests.
+  std::vector<Destination> destinations{};
 };
 
 bool is_kustomization(const Node& document);

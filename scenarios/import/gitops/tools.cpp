@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/import/gitops/argo_overrides.hpp"
+#include "scenarios/import/gitops/destinations.hpp"
 #include "scenarios/import/gitops/recipe.hpp"
 #include "scenarios/import/helm/chart_values.hpp"
 #include "scenarios/import/kubernetes/lists.hpp"
@@ -174,6 +175,7 @@ class RecipeReader {
       if (!read_argo_source(whole, recipe)) continue;
       recipe.release.installed_as = first_text({below(whole, {"helm", "releaseName"}), application});
       recipe.release.in = first_text({below(*spec, {"destination", "namespace"})});
+      recipe.release.cluster = cluster_of_argo(*spec, outer.find("generators"));
       add_unapplied(whole, {"plugin"}, recipe.unapplied);
       if (!origins.entries.empty()) recipe.unapplied.push_back({"the repository and revision of the values", origins, Bearing::small});
       recipe.renders_templates = kind == "ApplicationSet";
@@ -218,6 +220,7 @@ class RecipeReader {
     if (text_below(spec, {"releaseName"}).empty() && !name.empty() && !target.empty()) release.value = target + '-' + name;
     recipe.release.in = first_text({spec.find("targetNamespace"), below(document, {"metadata", "namespace"})});
     recipe.command = manifest_command(release.value, in);
+    recipe.release.cluster = cluster_of_flux(spec);
     recipe.release.takes_only_references = true;
     const Node* chart = value_below(spec, {"chart", "spec"});
     if (chart == nullptr) chart = value_below(spec, {"chart"});  // The older Helm operator.
@@ -294,6 +297,7 @@ class RecipeReader {
     recipe.release.installed_as =
         first_text({below(document, {"metadata", "annotations", "crossplane.io/external-name"}), below(document, {"metadata", "name"})});
     recipe.release.in = first_text({parameters.find("namespace")});
+    recipe.release.cluster = cluster_of_crossplane(*document.find("spec"));
     recipe.command = manifest_command(recipe.release.installed_as.value, recipe.release.in.value);
     recipe.release.chart = text_below(parameters, {"chart", "name"});
     set_version(below(parameters, {"chart", "version"}), recipe.release);
@@ -351,7 +355,8 @@ class RecipeReader {
     recipe.release.chart = chart;
     set_version(entry.find("version"), recipe.release);
     recipe.release.installed_as = first_text({entry.find("name")});
-    recipe.release.in = first_text({entry.find("namespace")});
+    recipe.release.in = first_text({document.find("namespace"), entry.find("namespace")});
+    recipe.release.cluster = {text_below(entry, {"kubeContext"}), entry.place};
     const bool is_local = chart.starts_with('.');  // "charts/flow" may be a folder or a chart of a registry.
     if (is_local || chart.starts_with("charts/")) recipe.chart_folder = Reference{chart, entry.place, PathFrom::file, !is_local};
     const std::string handler = text_below(entry, {"missingFileHandler"});
@@ -396,6 +401,7 @@ const std::vector<Node>& list_in(const Node& holder, const char* field, Errors& 
 
 void add_helmfile_state(std::span<const Node> documents, Recipe& recipe) {
   for (const Node& document : documents) add_unapplied(document, {"environments", "values", "bases"}, recipe.inputs_of_templates);
+  recipe.release.cluster = cluster_of_helmfile(recipe.release.cluster.value_or(StoreName{}), documents);
 }
 
 bool is_helmfile(const Node& document) {

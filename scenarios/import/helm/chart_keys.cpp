@@ -4,6 +4,7 @@
 #include <array>
 #include <functional>
 
+#include "scenarios/import/gitops/recipe.hpp"
 #include "scenarios/text/table.hpp"
 
 namespace nines::scenarios {
@@ -76,6 +77,13 @@ void remove_unknown_keys(Node& values, const std::string& section, const ChartDe
   for (Node::Entry& entry : values.entries) remove_unknown_keys(entry.value, section + '.' + entry.key, chart);
 }
 
+std::string values_that_matter(const Node::Entry& entry) {
+  if (!path_may_matter(entry.key)) return {};
+  std::string text = entry.value.text.empty() && entry.value.items.empty() ? "" : entry.value.flow();
+  for (const auto& below : entry.value.entries) text += values_that_matter(below);
+  return text.empty() ? text : entry.key + ": {" + text + '}';
+}
+
 std::size_t count_keys(const Node::Entry& entry) {
   std::size_t count = 1;
   for (const auto& below : entry.value.entries) count += count_keys(below);
@@ -128,6 +136,16 @@ std::size_t count_unknown_keys(const Node& values, const ChartDefaults& chart) {
 void remove_unknown_keys_of_brokers(Node& values, const ChartDefaults& chart) {
   for (Node::Entry& section : values.entries)
     if (section.key == chart.brokers) remove_unknown_keys(section.value, section.key, chart);
+}
+
+void name_keys_of_pre_release(const Node& values, const ChartDefaults& chart, std::vector<UnreadSetting>& unread) {
+  const std::string command = "helm template RELEASE CHART -f VALUES";
+  walk(values, {}, chart, [&](const Node::Entry& entry, const std::string& section, const std::vector<std::string>&) {
+    const std::string path = (section.empty() ? "" : section + '.') + first_word(entry.key), value = values_that_matter(entry);
+    if (value.empty() || section.ends_with("image") || (section == "global" && std::ranges::count(shared_globals, entry.key) > 0)) return;
+    unread.push_back({"the key " + path, value, entry.place,
+                      "the final chart does not have it, but this pre-release may; " + rendering_advice(command), Bearing::large, command});
+  });
 }
 
 void warn_of_unknown_keys(const Node& values, const ChartDefaults& chart, const std::string& release, Errors& warnings) {

@@ -3,7 +3,9 @@
 
 #include <cstddef>
 #include <string>
+#include <vector>
 
+#include "scenarios/import/deployment.hpp"
 #include "scenarios/import/values.hpp"
 #include "sim/base/result.hpp"
 
@@ -20,5 +22,8 @@ void remove_unknown_keys_of_brokers(Node& values, const ChartDefaults& chart);
 
 // Whether the chart of 8.8 takes the brokers' settings from 'zeebe', as up to 8.7.
 bool reads_old_sections(const Node& values);
+
+// A pre-release may read keys that the final chart does not have. Names those that may matter as not read, so that the gate does not pass them.
+void name_keys_of_pre_release(const Node& values, const ChartDefaults& chart, std::vector<UnreadSetting>& unread);
 
 }  // namespace nines::scenarios

@@ -275,6 +275,7 @@ Result<ChartValues> merged_releases(std::vector<Release> releases, ValuesHolder 
     if (!release.version.value.empty()) out.version = release.version;
     if (!release.installed_as.value.empty()) out.installed_as = release.installed_as;
     if (!release.in.value.empty()) out.in = release.in;
+    if (release.cluster) out.cluster = release.cluster;
     out.warnings.insert(out.warnings.end(), release.warnings.begin(), release.warnings.end());
     out.missing.insert(out.missing.end(), release.other_resources.begin(), release.other_resources.end());
     out.unread.insert(out.unread.end(), release.unread.begin(), release.unread.end());

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,7 @@ struct ChartValues {
   std::vector<Place> used{};            // The ConfigMaps and Secrets that gave values.
   bool has_references = false;
   Said<std::string> installed_as{}, in{};  // See Release.
+  std::optional<StoreName> cluster{};
 };
 
 // Fails if the file has no values of this chart, or values of several releases.

@@ -61,7 +61,7 @@ struct Tag {
 };
 
 Tag find_tag(const Node& values) {
-  for (const char* section : {"orchestration", "zeebe", "zeebeGateway", "operate", "tasklist", "optimize", "identity", "connectors", "global"}) {
+  for (const char* section : {"orchestration", "zeebe", "global", "zeebeGateway", "operate", "tasklist", "optimize", "identity", "connectors"}) {
     const Node* tag = image_tag_in(values, section);
     if (tag == nullptr) continue;
     if (std::string release = release_of_tag(tag->text); release.starts_with("8."))
@@ -104,6 +104,7 @@ std::vector<std::string> chart_versions(const Catalogs& catalogs) {
 
 std::string camunda_release(std::string_view version) {
   if (version.starts_with('<')) return {};
+  if (version.starts_with("0.0.0-")) version.remove_prefix(std::min(version.find("-8."), version.size()));  // As in 0.0.0-rc-8.6.
   const std::vector<int> numbers = numbers_of_version(version);
   const int major = numbers.empty() ? 0 : numbers[0];
   if (major == 8) return numbers.size() > 1 && numbers[1] < 10'000 ? "8." + std::to_string(numbers[1]) : std::string();
@@ -159,6 +160,10 @@ Result<Said<std::string>> choose_release(const ImportSettings& settings, const S
   } else {
     release = {release_by_keys(values, catalogs), assumed("by the values' keys (--chart-version)")};
   }
+  // An upgrade to the oldest release starts from the one before it, so the gate must read that too.
+  const std::string oldest = chart_versions(catalogs).front();
+  if (settings.chart_version.empty() && release.value == "8." + std::to_string(numbers_of_release(oldest).back() - 1))
+    return Said<std::string>{oldest, assumed("the chart of " + release.value + " is not known, and this is the next one"), release.place};
   if (find_chart(catalogs, release.value) == nullptr) return fail(release.place, no_chart(catalogs, release.value));
   return release;
 }

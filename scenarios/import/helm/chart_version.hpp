@@ -25,7 +25,7 @@ std::string no_chart(const Catalogs& catalogs, const std::string& release);
 Result<std::string> known_release(const std::string& version, const Catalogs& catalogs);
 
 // The release of the chart, in this order: --chart-version, the version that the file names, the tag of an image, the keys of the values.
-// Fails if the catalogue has no chart of it.
+// Fails if the catalogue has no chart of it. For the release before the oldest chart, that chart is assumed.
 Result<Said<std::string>> choose_release(const ImportSettings& settings, const Said<std::string>& version, const Node& values, const Catalogs& catalogs);
 
 // The tag of the brokers' image if the values have one, or else `release` if that is not assumed.

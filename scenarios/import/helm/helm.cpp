@@ -25,6 +25,7 @@
 #include "scenarios/import/kubernetes/volumes.hpp"
 #include "scenarios/import/stores/stores.hpp"
 #include "scenarios/text/encoding.hpp"
+#include "scenarios/text/release.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -246,13 +247,16 @@ Result<ChartValues> merged_values(const std::vector<const SourceFile*>& files, c
 }
 
 // Gives the values the form that the chart's templates see, and warns of keys that they ignore.
-Errors prepare_values(Node& values, const ChartRelease& release, const Said<std::string>& chosen, Errors& warnings) {
-  Errors errors;
+Errors prepare_values(Node& values, const ChartRelease& release, const Said<std::string>& chosen, const std::string& pinned, Deployment& deployment) {
+  Errors errors, &warnings = deployment.warnings;
   check_sections(values, release.chart, chosen, warnings, errors);
   if (release.name == "8.8" && reads_old_sections(values)) move_old_sections(values, errors);
   if (release.chart.brokers == "zeebe") move_old_gateway(values);
   remove_later_keys(values, release, warnings);
-  warn_of_unknown_keys(values, release.chart, release.name, warnings);
+  if (!pre_release_of(pinned).empty() || pinned.starts_with("0.0.0-"))
+    name_keys_of_pre_release(values, release.chart, deployment.unread);
+  else
+    warn_of_unknown_keys(values, release.chart, release.name, warnings);
   remove_unknown_keys_of_brokers(values, release.chart);
   return errors;
 }
@@ -298,8 +302,12 @@ Result<Deployment> read_followed_values(const std::vector<const SourceFile*>& fi
                       (chosen->is_given ? "." : " (assumed; --chart-version).");
   deployment.profile = {"camunda-" + name, chosen->how, chosen->place};
   deployment.version = version_of_brokers(values, *chosen);
+  if (!chosen->is_given && chosen->place.line > 0) {
+    deployment.warnings.push_back({chosen->place, "this release is older than every known chart, so the values are read as those of " + name});
+    if (deployment.version.value.empty()) deployment.version = {camunda_release(given->version.value), {}, chosen->place};
+  }
   deployment.chart_version = release.version;
-  if (Errors errors = prepare_values(values, release, *chosen, deployment.warnings); !errors.empty()) return fail(std::move(errors));
+  if (Errors errors = prepare_values(values, release, *chosen, given->version.value, deployment); !errors.empty()) return fail(std::move(errors));
   Node merged = tree_of(release.chart);
   lay_over_defaults(merged, values);
   Asked asked(merged, "chart " + name);

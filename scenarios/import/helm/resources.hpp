@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,7 @@ struct Release {
   bool has_references = false;             // It takes values from a file, a ConfigMap or a Secret.
   bool takes_only_references = false;      // A ConfigMap that it does not name has no effect.
   Said<std::string> installed_as{}, in{};  // The name and the namespace that Helm gets. Each is empty if the files do not say it.
+  std::optional<StoreName> cluster{};      // The Kubernetes cluster, if the tool chooses one.
 };
 
 // Appends the releases of one YAML document. Returns false if the document is none of these resources. `file` has the text of the document, because

@@ -50,13 +50,44 @@ constexpr Sign node_labels[] = {{"cloud.google.com/", "gcp"}, {"kubernetes.azure
 // Annotations of a service account that connect it with an identity of each cloud.
 constexpr Sign identities[] = {{"iam.gke.io/", "gcp"}, {"azure.workload.identity/", "azure"}, {"eks.amazonaws.com/", "aws"}};
 
-// Storage classes that the drivers of each cloud install, and names of their disks.
-constexpr Sign storage_classes[] = {{"-rwo", "gcp"},    {"-rwx", "gcp"},      {"filestore", "gcp"}, {"pd-", "gcp"},   {"hyperdisk", "gcp"},
-                                    {"gke", "gcp"},     {"managed", "azure"}, {"azure", "azure"},   {"aks", "azure"}, {"premium", "azure"},
-                                    {"ultra", "azure"}, {"gp2", "aws"},       {"gp3", "aws"},       {"io1", "aws"},   {"io2", "aws"},
-                                    {"ebs", "aws"},     {"eks", "aws"}};
+// Storage classes that the drivers of each cloud install, the drivers, and names of their disks. They count as whole words: openebs is not of AWS.
+// A word that anybody may use, such as "premium" or "rwo", says nothing.
+constexpr Sign storage_classes[] = {{"standard-rwo", "gcp"},
+                                    {"premium-rwo", "gcp"},
+                                    {"ssd-rwo", "gcp"},
+                                    {"dynamic-rwo", "gcp"},
+                                    {"standard-rwx", "gcp"},
+                                    {"premium-rwx", "gcp"},
+                                    {"enterprise-rwx", "gcp"},
+                                    {"zonal-rwx", "gcp"},
+                                    {"multishare-rwx", "gcp"},
+                                    {"filestore", "gcp"},
+                                    {"pd", "gcp"},
+                                    {"hyperdisk", "gcp"},
+                                    {"gke", "gcp"},
+                                    {"managed-csi", "azure"},
+                                    {"managed-premium", "azure"},
+                                    {"azure", "azure"},
+                                    {"azuredisk", "azure"},
+                                    {"azurefile", "azure"},
+                                    {"azurefiles", "azure"},
+                                    {"aks", "azure"},
+                                    {"premium-ssd", "azure"},
+                                    {"premium-lrs", "azure"},
+                                    {"premium-zrs", "azure"},
+                                    {"premiumv2", "azure"},
+                                    {"premium-v2", "azure"},
+                                    {"premium2", "azure"},
+                                    {"standardssd", "azure"},
+                                    {"ultrassd", "azure"},
+                                    {"gp2", "aws"},
+                                    {"gp3", "aws"},
+                                    {"io1", "aws"},
+                                    {"io2", "aws"},
+                                    {"ebs", "aws"},
+                                    {"eks", "aws"}};
 
-// The first part that a name contains counts. premium-rwo and standard-rwo are Google's classes; managed-csi-premium and the names with _LRS are Azure's.
+// The first part that the name of a cloud's class contains counts. premium-rwo and standard-rwo are Google's classes; managed-csi-premium and the names with _LRS are Azure's.
 constexpr std::pair<std::string_view, std::string_view> disks_of_storage[] = {{"gp3", "gp3"},
                                                                               {"gp2", "gp2"},
                                                                               {"io2", "io2"},
@@ -70,9 +101,7 @@ constexpr std::pair<std::string_view, std::string_view> disks_of_storage[] = {{"
                                                                               {"premium-v2", "premium-ssd-v2"},
                                                                               {"premium2", "premium-ssd-v2"},
                                                                               {"premium-ssd-v2", "premium-ssd-v2"},
-                                                                              {"premium", "premium-ssd"},
-                                                                              {"nvme", "local-nvme"},
-                                                                              {"local", "local-nvme"}};
+                                                                              {"premium", "premium-ssd"}};
 
 // These count only as whole words: us-east1-ssd is no st1. Classes of Filestore end in -rwx, and the driver of Azure Files is file.csi.azure.com.
 constexpr std::string_view network_file_systems[] = {
@@ -80,7 +109,11 @@ constexpr std::string_view network_file_systems[] = {
     "azure-files", "file-csi", "filestore", "standard-rwx", "premium-rwx", "enterprise-rwx", "zonal-rwx", "multishare-rwx", "cephfs",
     "glusterfs",   "smb",      "cifs"};
 constexpr std::string_view hard_disks[] = {"sc1", "st1", "pd-standard", "standard-lrs", "standardlrs", "magnetic"};
-constexpr std::string_view storage_of_nodes[] = {"local", "localpv", "localpath", "hostpath", "host-path", "lvm", "lvmpv", "zfspv", "topolvm"};
+// Storage systems whose volumes any node can attach. Their names do not say how fast they are.
+constexpr std::string_view network_block_devices[] = {"ceph",    "rbd",   "longhorn", "cinder",  "vsphere",          "vsan",        "portworx",
+                                                      "linstor", "iscsi", "hcloud",   "hetzner", "do-block-storage", "digitalocean"};
+constexpr std::string_view storage_of_nodes[] = {"local",    "localpv",   "localpath", "localssd", "localstorage", "localdisk",
+                                                 "hostpath", "host-path", "lvm",       "lvmpv",    "zfspv",        "topolvm"};
 
 bool has_word_of(std::string name, std::span<const std::string_view> words) {
   std::replace_if(
@@ -93,10 +126,10 @@ bool has_word_of(std::string name, std::span<const std::string_view> words) {
 
 const Cloud* cloud_of_storage(std::string_view storage_class) {
   const std::string name = lowered(storage_class);
-  for (const Sign& sign : storage_classes) {
-    const bool is_abbreviation = sign.part == "ebs" || sign.part == "eks" || sign.part == "aks";  // openebs is not of AWS.
-    if (is_abbreviation ? has_word_of(name, {&sign.part, 1}) : name.find(sign.part) != std::string::npos) return cloud_named(sign.cloud);
-  }
+  if (name == "managed") return cloud_named("azure");
+  if (has_word_of(name, network_block_devices)) return nullptr;
+  for (const Sign& sign : storage_classes)
+    if (has_word_of(name, {&sign.part, 1})) return cloud_named(sign.cloud);
   return nullptr;
 }
 
@@ -105,13 +138,22 @@ bool is_storage_of_node(std::string_view storage_class) {
   return (disk == "local-nvme" || disk == "hdd") && has_word_of(lowered(storage_class), storage_of_nodes);
 }
 
+bool outlives_nodes(std::string_view storage_class) {
+  const std::string name = lowered(storage_class);
+  if (is_storage_of_node(name)) return false;
+  return has_word_of(name, network_file_systems) || has_word_of(name, network_block_devices) || has_word_of(name, hard_disks) ||
+         (cloud_of_storage(name) != nullptr && disk_of_storage(name) != "local-nvme");
+}
+
 std::string disk_of_storage(std::string_view storage_class) {
   const std::string name = lowered(storage_class);
   if (has_word_of(name, network_file_systems)) return "nfs";
   if (name.find("hdd") != std::string::npos) return "hdd";
-  for (const auto& [part, disk] : disks_of_storage)
-    if (name.find(part) != std::string::npos) return std::string(disk);
+  if (cloud_of_storage(name) != nullptr)
+    for (const auto& [part, disk] : disks_of_storage)
+      if (name.find(part) != std::string::npos) return std::string(disk);
   if (has_word_of(name, storage_of_nodes)) return "local-nvme";
+  if (name.find("nvme") != std::string::npos && !has_word_of(name, network_block_devices)) return "local-nvme";
   return has_word_of(name, hard_disks) && name.find("ssd") == std::string::npos ? "hdd" : "";
 }
 

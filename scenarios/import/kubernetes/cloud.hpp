@@ -52,5 +52,7 @@ std::vector<std::string> zone_names(const Cloud& cloud, const std::string& regio
 
 // Whether the name or the driver of a storage class stands for folders or disks of the nodes.
 bool is_storage_of_node(std::string_view storage_class);
+// Whether it is known to stand for volumes that another node can attach. Both are false for an unknown class.
+bool outlives_nodes(std::string_view storage_class);
 
 }  // namespace nines::scenarios

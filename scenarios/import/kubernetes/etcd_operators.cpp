@@ -121,6 +121,11 @@ Result<SeenProgram> program_of_etcd(const KnownProduct& product, const Node& clu
   EtcdPods pods = maker.pods(spec == nullptr ? empty : *spec, name, {empty, empty, empty, {}});
   if (const Node* version = below(cluster, {"spec", "version"}); version != nullptr && pods.container.find("image") == nullptr)
     put(pods.container, "image", scalar_node("etcd:" + version->text, version->place));
+  // One operator does not take over the claims of another.
+  if (!items_below(pods.set, {"spec", "volumeClaimTemplates"}).empty()) {
+    const std::string claim = maker.group + text_below(cluster, {"spec", "storage", "volumeClaimTemplate", "metadata", "name"});
+    set_by_path(pods.set, "spec.volumeClaimTemplates[0].metadata.name", scalar_node(claim, cluster.place));
+  }
   pods.labels.emplace("app.kubernetes.io/instance", name);  // It keeps two resources from counting as one cluster.
   return SeenProgram{.runs = {.product = &product},
                      .name = name,

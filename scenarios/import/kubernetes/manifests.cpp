@@ -192,6 +192,7 @@ Result<Deployment> read_manifests(Brokers& brokers, const std::vector<SeenProgra
   const SeenProgram& first = *brokers.front();
   const auto volume = volume_of_pods(brokers, lists, inputs, deployment.warnings);
   if (!volume) return fail(volume.error());
+  identify_brokers(brokers, programs, lists, inputs, deployment);
   if (is_static_pod(first)) return read_static_pods(brokers, *volume, inputs, deployment).map([&] { return std::move(deployment); });
   const std::vector<SeenProgram> neighbours = neighbours_of(brokers, programs);
   deployment.platform.how = "read: resources of Kubernetes";
@@ -210,10 +211,10 @@ Result<Deployment> read_manifests(Brokers& brokers, const std::vector<SeenProgra
   if (!read) return fail(read.error());
   if (first.runs.is_zeebe() && brokers.size() > 1 && joining_of(brokers, inputs) == Joining::separate) return several_clusters(brokers);
   take_volume(*volume, lists, inputs.catalogs, deployment);
-  identify_brokers(brokers, lists, inputs, deployment);
   note_limits_of_operator(first, deployment);
   read_store_in_memory(first, inputs.files, deployment);
   take_storage_volumes(neighbours, lists, deployment);
+  identify_storage(neighbours, lists, inputs, deployment);
   return deployment;
 }
 

@@ -98,6 +98,7 @@ struct SeenProgram {
   std::vector<const Node*> pods{};  // Its running pods, if the files have them.
   Configuration configuration{};    // Only for brokers, servers and Connectors.
   const Node* group = nullptr;      // The part of an operator's resource that describes these pods; `set` is then the resource.
+  const Node* project = nullptr;    // Only for a Compose service: the `name` and the `volumes` of its project, at the place of the first file.
 
   const KnownProduct& product() const { return *runs.product; }  // Only for brokers and servers.
   Image image() const { return image_of(text_below(*container, {"image"})); }

@@ -42,12 +42,16 @@ Node rabbitmq_pod(const Node& cluster) {
 Node rabbitmq_container(const Node& cluster) {
   Node container = map_node(cluster.place);
   for (const auto& [path, usual] : rabbitmq_resources) set_by_path(container, path, operator_default(usual));
+  set_by_path(container, "volumeMounts[0].name", operator_default("persistence"));
+  set_by_path(container, "volumeMounts[0].mountPath", operator_default("/var/lib/rabbitmq/mnesia/"));
   for (const char* key : {"image", "resources"})
     if (const Node* value = below(cluster, {"spec", key})) put(container, key, *value);
   if (const Node* spec = overridden_part(cluster, "spec"))
     for (Node own : items_below(*spec, {"containers"})) {
       if (text_below(own, {"name"}) != "rabbitmq") continue;
-      std::erase_if(own.entries, [](const Node::Entry& entry) { return entry.key != "image" && entry.key != "resources"; });
+      for (const Node& mount : items_below(own, {"volumeMounts"}))
+        if (text_below(mount, {"name"}) == "persistence") set_by_path(container, "volumeMounts[0]", mount);
+      std::erase_if(own.entries, [](const Node::Entry& entry) { return entry.key != "image" && entry.key != "resources" && entry.key != "env"; });
       lay_over(container, own);
     }
   return container;

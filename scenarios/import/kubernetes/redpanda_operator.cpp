@@ -69,7 +69,10 @@ Node redpanda_pod(const Node& values) {
   if (const Node* enabled = below(values, {"storage", "persistentVolume", "enabled"}); enabled != nullptr && enabled->text == "false") {
     Node volume = map_node(enabled->place);
     put(volume, "name", scalar_node("datadir", enabled->place));
-    put(volume, given_value(values, {"storage", "hostPath"}) != nullptr ? "hostPath" : "emptyDir", map_node(enabled->place));
+    if (const Node* path = given_value(values, {"storage", "hostPath"}))
+      set_by_path(volume, "hostPath.path", *path);
+    else
+      put(volume, "emptyDir", map_node(enabled->place));
     put(pod, "volumes", {.kind = Node::Kind::list, .place = enabled->place, .items = {volume}, .entries = {}});
   }
   return pod;
@@ -97,6 +100,7 @@ Node redpanda_set(const Node& values) {
   if (text_below(values, {"storage", "persistentVolume", "enabled"}) == "false") return set;
   set_by_path(set, "spec.volumeClaimTemplates[0].spec.resources.requests.storage",
               value_or_usual(values, {"storage", "persistentVolume", "size"}, "20Gi"));
+  set_by_path(set, "spec.volumeClaimTemplates[0].metadata.name", operator_default("datadir"));
   if (const Node* name = given_value(values, {"storage", "persistentVolume", "storageClass"}))
     set_by_path(set, "spec.volumeClaimTemplates[0].spec.storageClassName", *name);
   return set;
@@ -126,14 +130,18 @@ Result<void> add_redpanda_clusters(const KnownProduct& product, const std::vecto
     if (!is_of_redpanda(*cluster, "Redpanda")) continue;
     if (++clusters > most_clusters) return fail(cluster->place, "more than 200 resources of Redpanda; give only those of one cluster");
     const std::string name = text_below(*cluster, {"metadata", "name"}), in = text_below(*cluster, {"metadata", "namespace"});
-    const auto is_its_set = [&](const SeenProgram& one) { return one.runs.product == &product && one.name == name && is_same_namespace(one.in, in); };
+    const Node* other_name = given_value(*cluster, {"spec", "clusterSpec", "fullnameOverride"});
+    const std::string name_of_set = other_name != nullptr ? other_name->text : name;
+    const auto is_its_set = [&](const SeenProgram& one) {
+      return one.runs.product == &product && one.name == name_of_set && is_same_namespace(one.in, in);
+    };
     if (std::any_of(programs.begin(), programs.end(), is_its_set)) continue;
     const Node* given = given_value(*cluster, {"spec", "clusterSpec"});
     const Node& values = given != nullptr ? *given : made.emplace_back(map_node(cluster->place));
     const auto replicas = read_replicas(below(values, {"statefulset", "replicas"}), *cluster, "replicas of the Redpanda " + shown_name(name), 3);
     if (!replicas) return fail(replicas.error());
     SeenProgram program{.runs = {.product = &product},
-                        .name = name,
+                        .name = name_of_set,
                         .in = in,
                         .replicas = *replicas,
                         .labels = redpanda_labels(values, name),

@@ -22,19 +22,22 @@ const Node* own_or_inherited(const Node& pool, const Node* kafka, std::initializ
   return nullptr;
 }
 
-// The metadata log is on the volume that is marked for it, or else on the first one.
+// The metadata log is on the volume that is marked for it, or else on the first one. That volume becomes the first claim.
 Node set_with_storage(const Node& pool) {
-  Node set = map_node(pool.place);
-  const Node* storage = below(pool, {"spec", "storage"});
-  const auto& volumes = items_below(pool, {"spec", "storage", "volumes"});
-  const auto marked = std::find_if(volumes.begin(), volumes.end(), [](const Node& one) { return text_below(one, {"kraftMetadata"}) == "shared"; });
-  if (!volumes.empty()) storage = marked == volumes.end() ? &volumes.front() : &*marked;
-  if (storage == nullptr || text_below(*storage, {"type"}) == "ephemeral") return set;
-  set_by_path(set, "spec.volumeClaimTemplates[0]", map_node(storage->place));
-  const std::string claim = "data-" + (volumes.empty() ? "" : text_below(*storage, {"id"}) + '-') + cluster_of_pool(pool);
-  set_by_path(set, "spec.volumeClaimTemplates[0].metadata.name", scalar_node(claim, storage->place));
-  if (const Node* size = storage->find("size")) set_by_path(set, "spec.volumeClaimTemplates[0].spec.resources.requests.storage", *size);
-  if (const Node* name = storage->find("class")) set_by_path(set, "spec.volumeClaimTemplates[0].spec.storageClassName", *name);
+  Node set = map_node(pool.place), claims{.kind = Node::Kind::list, .place = pool.place, .entries = {}};
+  std::vector<Node> volumes = items_below(pool, {"spec", "storage", "volumes"});
+  const bool has_ids = !volumes.empty();
+  if (const Node* only = below(pool, {"spec", "storage"}); only != nullptr && !has_ids) volumes.push_back(*only);
+  std::ranges::stable_partition(volumes, [](const Node& one) { return text_below(one, {"kraftMetadata"}) == "shared"; });
+  if (volumes.empty() || text_below(volumes.front(), {"type"}) == "ephemeral") return set;
+  for (const Node& volume : volumes) {
+    if (text_below(volume, {"type"}) == "ephemeral") continue;
+    Node& claim = claims.items.emplace_back(map_node(volume.place));
+    set_by_path(claim, "metadata.name", scalar_node("data-" + (has_ids ? text_below(volume, {"id"}) + '-' : "") + cluster_of_pool(pool), volume.place));
+    if (const Node* size = volume.find("size")) set_by_path(claim, "spec.resources.requests.storage", *size);
+    if (const Node* name = volume.find("class")) set_by_path(claim, "spec.storageClassName", *name);
+  }
+  set_by_path(set, "spec.volumeClaimTemplates", claims);
   return set;
 }
 

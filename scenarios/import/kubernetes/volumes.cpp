@@ -9,7 +9,6 @@
 #include "scenarios/import/kubernetes/cloud.hpp"
 #include "scenarios/import/products/table.hpp"
 #include "scenarios/import/seen_components.hpp"
-#include "scenarios/import/stores/stores.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -111,20 +110,39 @@ Result<DataVolume> named_volume_of(const SeenProgram& broker, const std::string&
       DataVolume local = lost(*volume, kind);
       local.is_in_memory = text_below(*volume, {"emptyDir", "medium"}) == "Memory";
       local.is_on_host = volume->find("hostPath") != nullptr;
-      local.name = text_below(*volume, {"hostPath", "path"});
+      local.name = local.is_on_host ? location_of_volume(*volume) : "";
+      local.mounted_as = name;
       return local;
     }
+    DataVolume remote{.bytes = {}, .storage_class = {}, .is_lost = {}, .name = location_of_volume(*volume), .mounted_as = name};
     for (const char* kind : {"nfs", "azureFile", "cephfs", "glusterfs"})
-      if (volume->find(kind) != nullptr)
-        return DataVolume{
-            .bytes = {}, .storage_class = {kind, origin_of(*volume, "the volume"), volume->place, true}, .is_lost = {}, .name = volume->find(kind)->written()};
-    return DataVolume{};
+      if (volume->find(kind) != nullptr) remote.storage_class = {kind, origin_of(*volume, "the volume"), volume->place, true};
+    return remote;
   }
   const Node* claim = claim_of(broker, lists, name, volume);
   if (claim == nullptr && broker.set != nullptr && volume == nullptr) return lost(*broker.set, "no volumeClaimTemplates");
   Result<DataVolume> found = claim != nullptr ? volume_of_claim(*claim, lists) : DataVolume{};
-  if (found) found->name = name_of_claims(broker, name, volume);
+  if (!found) return found;
+  found->name = name_of_claims(broker, name, volume);
+  found->mounted_as = has_template || volume != nullptr || claim == nullptr ? name : text_below(*claim, {"metadata", "name"});
+  found->claim = claim;
   return found;
+}
+
+DataVolume volume_of_storage(const SeenProgram& program, const Lists& lists) {
+  DataVolume volume = program.group != nullptr ? volume_of_operator(program, lists) : data_volume_of(program, lists).value_or(DataVolume{});
+  if (!program.pods.empty() && program.spec->find("volumes") == nullptr) volume.is_lost = {};  // The list was shortened.
+  if (program.group != nullptr && !volume.is_lost.value) volume.name = text_below(*program.set, {"metadata", "name"});
+  return volume;
+}
+
+std::string location_of_volume(const Node& volume) {
+  std::string location;
+  for (const Node::Entry& source : volume.entries)
+    for (const char* key :
+         {"server", "path", "volumeHandle", "volumeID", "volumePath", "pdName", "diskURI", "shareName", "pool", "image", "iqn", "lun"})
+      if (std::string value = text_below(source.value, {key}); !value.empty()) location += ' ' + value.substr(0, value.find_last_not_of('/') + 1);
+  return location;
 }
 
 Said<std::string> described_class(Said<std::string> storage_class, const Lists& lists) {
@@ -147,6 +165,8 @@ Said<std::string> described_class(Said<std::string> storage_class, const Lists& 
     if (type != nullptr && disk_of_storage(name) == "hdd" && lowered(type->text).find("ssd") != std::string::npos) return said(type->text, *type);
     // The default of Google's driver (the README of gcp-compute-persistent-disk-csi-driver).
     if (type == nullptr && driver != nullptr && driver->text == "pd.csi.storage.gke.io") return said("pd-standard", *driver);
+    const bool is_name_known = cloud_of_storage(name) != nullptr || is_storage_of_node(name);
+    if (driver != nullptr && !is_name_known && outlives_nodes(driver->text)) return said(name + '/' + driver->text, *driver);
   }
   return storage_class;
 }
@@ -156,19 +176,30 @@ std::string disk_of_class(const std::string& words, const Deployment& deployment
   return words == "standard" && deployment.prices.value == "gcp" ? "hdd" : disk_of_storage(words);
 }
 
-std::string usual_disk(const Deployment& deployment) {
-  return deployment.prices.value == "azure" ? "premium-ssd" : deployment.prices.value == "gcp" ? "pd-ssd" : "gp3";
+Said<std::string> assumed_disk(const std::string& words, const Deployment& deployment) {
+  if (!words.empty() && cloud_of_storage(words) == nullptr)
+    return {"unknown-class", assumed("the disks of the storage class '") + first_word(words) + "' are not known"};
+  return {deployment.prices.value == "azure" ? "premium-ssd"
+          : deployment.prices.value == "gcp" ? "pd-ssd"
+                                             : "gp3",
+          words.empty() ? assumed("the provider's usual disk; no storage class is named")
+                        : assumed("the provider's usual disk; the storage class '") + first_word(words) + "' names no type"};
 }
 
 void take_lifetime_of_class(const Said<std::string>& words, Deployment& deployment) {
   if (words.value.empty() || deployment.loses_disk.value) return;
   const std::string subject = "the storage class '" + first_word(words.value) + '\'';
+  const bool is_of_gke = words.value == "standard" && deployment.prices.value == "gcp";
   if (is_storage_of_node(words.value)) {
     deployment.loses_disk = {true, words.how, words.place, true};
     deployment.warnings.push_back({words.place, subject + " keeps its volumes on the nodes: a broker loses its data with its node"});
-  } else if (disk_of_class(words.value, deployment).empty() && cloud_of_storage(words.value) == nullptr) {
+  } else if (!outlives_nodes(words.value) && !is_of_gke) {
+    deployment.loses_disk = {true, assumed(subject + " is unknown"), words.place};
     deployment.warnings.push_back(
-        {words.place, subject + " is unknown: the figures hold only if its volumes outlive their nodes and are as fast as " + deployment.disk_type.value});
+        {words.place, subject + " is unknown, so the scenario assumes that a broker loses its data with its node. If it does not, also give the "
+                                "StorageClass, or set faults.node-replacement.effect to 'stop'"});
+  } else if (deployment.disk_type.value == "unknown-class") {
+    deployment.warnings.push_back({words.place, subject + " outlives its nodes, but the speed and the price of its disks are unknown"});
   }
 }
 
@@ -194,24 +225,16 @@ void take_storage_volumes(const std::vector<StorageVolumes>& groups, const Lists
   if (groups.size() > 1) deployment.storage_disk_bytes.how += fmt::format("; the volumes with data, divided among all {} nodes", nodes);
   const Said<std::string> type = described_class(first->storage_class, lists);
   const std::string disk = disk_of_class(type.value, deployment);
-  deployment.storage_disk_type = disk.empty() ? Said<std::string>{usual_disk(deployment), assumed("the provider's usual disk")}
-                                              : Said<std::string>{disk, type.how + ": " + first_word(type.value), type.place, true};
+  deployment.storage_disk_type =
+      disk.empty() ? assumed_disk(type.value, deployment) : Said<std::string>{disk, type.how + ": " + first_word(type.value), type.place, true};
 }
 
 void take_storage_volumes(const std::vector<SeenProgram>& programs, const Lists& lists, Deployment& deployment) {
   const auto storage = std::ranges::find(deployment.components, "secondaryStorage", &ImportedComponent::name);
   if (storage == deployment.components.end()) return;
-  if (storage->on) deployment.stores.secondary.parts.try_emplace(StorePart::volumes);  // A workload that leaves the files is deleted.
   std::vector<StorageVolumes> groups;
-  for (const SeenProgram* program : programs_of_component(programs, *storage)) {
-    const bool is_shortened = !program->pods.empty() && program->spec->find("volumes") == nullptr;  // Running pods always have some.
-    DataVolume volume = program->group != nullptr ? volume_of_operator(*program, lists) : data_volume_of(*program, lists).value_or(DataVolume{});
-    if (is_shortened) volume.is_lost = {};
-    if (program->group != nullptr && !volume.is_lost.value) volume.name = text_below(*program->set, {"metadata", "name"});
-    identify_volumes(*program, volume, deployment.stores.secondary);
-    if (deployment.stores_of_any_release) identify_volumes(*program, volume, deployment.stores_of_any_release->secondary);
-    groups.push_back({program->replicas.value, std::move(volume), has_search_role(*program, "data")});
-  }
+  for (const SeenProgram* program : programs_of_component(programs, *storage))
+    groups.push_back({program->replicas.value, volume_of_storage(*program, lists), has_search_role(*program, "data")});
   take_storage_volumes(groups, lists, deployment);
 }
 

@@ -15,7 +15,7 @@ Joining joining_of(const Brokers& brokers, const ImportInputs& inputs);
 // For brokers that are all kept. It warns if the files do not show that they join each other, or if there are too many to compare their settings.
 void check_joins(const Brokers& brokers, const ImportInputs& inputs, Errors& warnings);
 
-// Keeps the largest cluster, and names the others as not read. It warns if the files do not show that the remaining members join each other.
+// MountKeeps the largest cluster, and names the others as not read. It warns if the files do not show that the remaining members join each other.
 void keep_one_cluster(Brokers& brokers, const std::vector<SeenProgram>& programs, const ImportInputs& inputs, Deployment& deployment);
 
 }  // namespace nines::scenarios

@@ -130,9 +130,14 @@ void read_more_of_vault(const SeenProgram& server, std::span<const SourceFile> f
   read_seal(server, files, deployment);
 }
 
+std::vector<std::string> folders_of_camunda() { return {"/usr/local/zeebe/data/", "/usr/local/camunda/data/"}; }
+
+// Each image has only one of them (Dockerfile and camunda.Dockerfile in camunda/camunda).
 std::vector<std::string> usual_folders_of_camunda(const SeenProgram& broker) {
-  if (broker.image().repository.find("camunda/") == std::string::npos) return {};
-  return {"/usr/local/zeebe/data/", "/usr/local/camunda/data/"};
+  const Image image = broker.image();
+  if (image.repository.find("camunda/") == std::string::npos) return {};
+  if (image.name == "zeebe" || image.name == "camunda") return {"/usr/local/" + image.name + "/data/"};
+  return folders_of_camunda();
 }
 
 // nats-server, server/jetstream.go.

@@ -25,6 +25,7 @@ bool is_broker_of_kafka(const SeenProgram& program);
 Error refusal_of_vault(const SeenProgram& server);
 void read_more_of_vault(const SeenProgram& server, std::span<const SourceFile> files, Deployment& deployment);
 
+std::vector<std::string> folders_of_camunda();  // Those of the official images.
 std::vector<std::string> usual_folders_of_camunda(const SeenProgram& broker);
 std::vector<std::string> usual_folders_of_nats(const SeenProgram& server);
 bool is_size_of_zero(std::string_view size);

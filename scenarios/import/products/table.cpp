@@ -109,7 +109,8 @@ KnownProduct row_of_redpanda() {
           .operated = {.kinds = {"Redpanda"}, .add_programs = add_redpanda_clusters}};
 }
 
-// docs.nats.io, "Clustering" and "Disaster Recovery"; nats-server, server/opts.go, and `fileStore.enabled` in its chart.
+// docs.nats.io, "Clustering" and "Disaster Recovery"; nats-server, server/opts.go, and `fileStore.enabled` in its chart. A cluster deletes the
+// streams of a standalone server as orphans (server/jetstream_cluster.go).
 KnownProduct row_of_nats() {
   using enum ProductUnit;
   return {.title = "NATS",
@@ -123,12 +124,13 @@ KnownProduct row_of_nats() {
           .joins = {.peers = {"routes"}, .names = {"cluster_name"}, .name_in_block = {"cluster", "name"}},
           .data = {.folder = {"store", "storedir", "store_dir", "sd"},
                    .usual_folders = usual_folders_of_nats,
-                   .in_memory = {{"max_file_store", is_size_of_zero}, {"max_file", is_size_of_zero}}},
+                   .in_memory = {{"max_file_store", is_size_of_zero}, {"max_file", is_size_of_zero}},
+                   .has_standalone_mode = true},
           .backups = {.commands = {{"nats ", "account backup"}, {"nats ", "stream backup"}}}};
 }
 
-// The README of Bitnami's image; rabbitmq/cluster-operator@06cda8e, internal/controller/reconcile_scale_down.go. Widely copied start scripts read
-// JOIN_CLUSTER_HOST and CLUSTER_WITH.
+// The README of Bitnami's image; rabbitmq/cluster-operator@06cda8e, internal/controller/reconcile_scale_down.go; rabbitmq-server(8). Widely copied
+// start scripts read JOIN_CLUSTER_HOST and CLUSTER_WITH.
 KnownProduct row_of_rabbitmq() {
   using enum ProductUnit;
   return {.title = "RabbitMQ",
@@ -146,7 +148,10 @@ KnownProduct row_of_rabbitmq() {
           .joins = {.peers = {"cluster_formation", "rabbitmq_cluster_node_name", "join_cluster_host", "cluster_with"},
                     .names = {"cluster_formation_consul_svc", "cluster_formation_etcd_cluster_name"},
                     .more_peers = peers_of_rabbitmq},
-          .data = {.folder = {"rabbitmq_mnesia_base", "rabbitmq_mnesia_dir"}, .mount_endings = {"/mnesia", "/rabbitmq"}},
+          .data = {.folder = {"rabbitmq_mnesia_base", "rabbitmq_mnesia_dir"},
+                   .mount_endings = {"/mnesia", "/rabbitmq"},
+                   .node_name = {"rabbitmq_nodename", "rabbitmq_node_name"},
+                   .usual_node = "rabbit"},
           .operated = {.kinds = {"RabbitmqCluster"},
                        .add_programs = add_rabbitmq_clusters,
                        .labels = {{"app.kubernetes.io/part-of", "rabbitmq"}, {"app.kubernetes.io/component", "rabbitmq"}},

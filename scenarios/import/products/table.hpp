@@ -122,6 +122,9 @@ struct ProductData {
   std::vector<std::string> (*usual_folders)(const SeenProgram&) = nullptr;  // Without a setting. Null or empty where images differ.
   NameList mount_endings{};                                                 // Of paths that are meant for data, in addition to "data".
   std::vector<MemorySetting> in_memory{};
+  NameList node_name{};              // If the data are kept under a name NAME@HOST, the settings that give that name.
+  std::string_view usual_node{};     // NAME without them.
+  bool has_standalone_mode = false;  // A cluster does not take over the data of a single server.
 };
 
 struct BackupCommand {

@@ -6,6 +6,7 @@
 
 #include <boost/algorithm/string/replace.hpp>
 
+#include "scenarios/import/helm/resources.hpp"
 #include "scenarios/import/settings/cluster_settings.hpp"
 #include "scenarios/import/stores/stores.hpp"
 
@@ -24,6 +25,7 @@ class ChartStores {
   Stores stores(BrokerProperties properties, const Deployment& deployment) {
     Stores stores;
     add_brokers(stores.brokers);
+    if (stores.brokers.parts.contains(StorePart::storage_class)) identify_folder(properties, stores.brokers);
     const auto storage = std::ranges::find(deployment.components, "secondaryStorage", &ImportedComponent::name);
     if (storage == deployment.components.end() || !storage->on) return stores;
     if (first_of({base_ + ".configuration"}).value.empty()) add_settings(storage->kind, properties);
@@ -59,32 +61,78 @@ class ChartStores {
   }
 
   static void add_claims(const Value& name, const Value& storage_class, StoreIdentity& store) {
-    store.add(StorePart::volumes, name.value, name.place);
-    store.add(StorePart::storage_class, storage_class.value, storage_class.place);
+    store.add(StorePart::volumes, printable_name(name.value, name.place));
+    store.add(StorePart::storage_class, name_of_class(storage_class));
   }
 
   void add_brokers(StoreIdentity& store) {
-    if (!in_.value.empty()) store.add(StorePart::name_space, in_.value, in_.place);
+    if (!in_.value.empty()) store.add(StorePart::name_space, printable_name(in_.value, in_.place));
     const Value type = first_of({base_ + ".persistenceType"}, {"disk"}), name = name_of_brokers();
     if (type.value == "disk")
       add_claims({"data-" + name.value, {}, name.place}, first_of({base_ + ".pvcStorageClassName"}), store);
     else
       store.parts[StorePart::volumes].place = type.place;
+    Node spec = spec_with_selector("nameOverride", "camunda-platform");
+    set_by_path(spec, "selector.labels.app", scalar_node("camunda-platform", {}));
+    if (const Node* labels = values_.find("global.labels"))
+      for (const Node::Entry& label : labels->entries) set_by_path(spec, "selector.labels." + label.key, label.value);
+    if (type.value == "disk") {
+      add_claim_template({base_ + ".pvcAnnotations", base_ + ".pvcSelector"}, base_ + ".pvcAccessModes", spec);
+      if (const Node* more = values_.find(base_ + ".extraVolumeClaimTemplates"))
+        for (const Node& claim : more->items) append_claim(claim, spec);
+    }
+    add_fixed_fields("values of " + name.value, spec, store);
+  }
+
+  // The fixed fields have only what the values decide, so they are not compared with those of manifests.
+  Node spec_with_selector(const std::string& path_of_name, const char* usual_name) {
+    Node spec = map_node({});
+    const Value name = first_of({path_of_name}, {usual_name});
+    set_by_path(spec, "selector.name", scalar_node(name.value, name.place));
+    set_by_path(spec, "selector.instance", scalar_node(release_.value, release_.place));
+    return spec;
+  }
+
+  static void append_claim(const Node& claim, Node& spec) {
+    set_by_path(spec, "volumeClaimTemplates[" + std::to_string(items_below(spec, {"volumeClaimTemplates"}).size()) + ']', claim);
+  }
+
+  void add_claim_template(std::initializer_list<std::string> paths, const std::string& path_of_modes, Node& spec) {
+    Node claim = map_node({});
+    const Node* modes = values_.find(path_of_modes);
+    put(claim, "accessModes", modes != nullptr ? *modes : scalar_node("ReadWriteOnce", {}));
+    for (const std::string& path : paths)
+      if (const Node* value = values_.find(path)) put(claim, path.substr(path.rfind('.') + 1), *value);
+    append_claim(claim, spec);
+  }
+
+  void add_fixed_fields_of_group(const std::string& section, const std::string& name, StoreIdentity& store) {
+    Node spec = spec_with_selector("elasticsearch.nameOverride", "elasticsearch");
+    const Value policy = first_of({section + ".podManagementPolicy"}, {"Parallel"}), service = first_of({section + ".servicenameOverride"});
+    put(spec, "podManagementPolicy", scalar_node(policy.value, policy.place));
+    put(spec, "serviceName", scalar_node(service.value, service.place));
+    const std::string claims = section + ".persistence.";
+    if (first_of({claims + "enabled"}).value != "false" && first_of({claims + "existingClaim"}).value.empty())
+      add_claim_template(
+          {claims + "annotations", claims + "selector", claims + "existingVolume", "elasticsearch.commonAnnotations", "elasticsearch.commonLabels"},
+          claims + "accessModes", spec);
+    add_fixed_fields("values of " + name, spec, store);
   }
 
   void add_bundled(StoreIdentity& store) {
     const Value in = first_of({"elasticsearch.namespaceOverride"}, in_);
-    if (!in.value.empty()) store.add(StorePart::name_space, in.value, in.place);
+    if (!in.value.empty()) store.add(StorePart::name_space, printable_name(in.value, in.place));
     for (const std::string group : {"master", "data"}) {
       const std::string section = "elasticsearch." + group;
       if (first_of({section + ".replicaCount"}).value.empty()) continue;
+      Value name = full_name("elasticsearch", "elasticsearch");
+      name.value += '-' + first_of({section + ".nameOverride"}, {group}).value;
+      name = first_of({section + ".fullnameOverride"}, name);
+      add_fixed_fields_of_group(section, name.value, store);
       if (const Value persists = first_of({section + ".persistence.enabled"}); persists.value == "false") {
         store.parts[StorePart::volumes].place = persists.place;
         continue;
       }
-      Value name = full_name("elasticsearch", "elasticsearch");
-      name.value += '-' + first_of({section + ".nameOverride"}, {group}).value;
-      name = first_of({section + ".fullnameOverride"}, name);
       add_claims(
           first_of({section + ".persistence.existingClaim"}, {"data-" + name.value, {}, name.place}),
           first_of({"global.storageClass", "elasticsearch.global.storageClass", section + ".persistence.storageClass", "global.defaultStorageClass"}), store);

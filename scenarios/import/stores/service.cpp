@@ -34,7 +34,7 @@ bool is_address_of_exporter(std::string_view name) {
 void identify_service(const BrokerProperties& properties, const std::string& in, const Deployment& deployment, StoreIdentity& store) {
   const auto storage = std::ranges::find(deployment.components, "secondaryStorage", &ImportedComponent::name);
   if (storage == deployment.components.end() || !storage->on || storage->kind.empty()) return;
-  store.add(StorePart::product, storage->kind, storage->place);
+  store.add(StorePart::product, printable_name(storage->kind, storage->place));
   std::map<std::string, BrokerProperty> effective;
   for (const BrokerProperty& property : properties.ranked()) effective[flat_name(property.name)] = property;
   const std::string section = "camundadatasecondarystorage" + storage->kind;

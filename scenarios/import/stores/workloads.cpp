@@ -1,28 +1,134 @@
 // The volumes that the pods of manifests find.
+#include <algorithm>
 #include <cstddef>
 
 #include "scenarios/import/products/data_folder.hpp"
+#include "scenarios/import/products/members.hpp"
+#include "scenarios/import/products/table.hpp"
+#include "scenarios/import/seen_components.hpp"
 #include "scenarios/import/stores/stores.hpp"
 
 namespace nines::scenarios {
+namespace {
 
-void identify_volumes(const SeenProgram& program, const DataVolume& volume, StoreIdentity& store) {
-  const Node* name = program.set == nullptr ? nullptr : below(*program.set, {"metadata", "name"});
-  const Place& place = name != nullptr ? name->place : program.replicas.place;
-  if (!program.in.empty()) store.add(StorePart::name_space, program.in, place);
-  if (volume.is_lost.value) store.parts[StorePart::volumes].place = volume.is_lost.place;
-  if (!volume.name.empty()) store.add(StorePart::volumes, volume.name, place);
-  if (!volume.is_lost.value && volume.bytes.value) store.add(StorePart::storage_class, volume.storage_class.value, volume.storage_class.place);
+constexpr std::size_t most_read_configurations = 16;
+
+// A claim may name its volume. A PersistentVolume among the files may name its claim, or serve all claims of a class.
+void identify_bound_volumes(const DataVolume& volume, const Lists& lists, StoreIdentity& store) {
+  const Node* named = volume.claim == nullptr ? nullptr : below(*volume.claim, {"spec", "volumeName"});
+  bool is_found = false;
+  for (const Node* other : lists.others) {
+    const Node* spec = other->find("spec");
+    if (spec == nullptr || text_below(*other, {"kind"}) != "PersistentVolume") continue;
+    const std::string claim = text_below(*spec, {"claimRef", "name"}), storage_class = text_below(*spec, {"storageClassName"});
+    const bool is_its_own = named != nullptr && text_below(*other, {"metadata", "name"}) == named->text;
+    const bool may_serve = claim.empty() ? !storage_class.empty() && storage_class == volume.storage_class.value : claim.starts_with(volume.name);
+    if (!is_its_own && (named != nullptr || !may_serve)) continue;
+    store.add(StorePart::bound_volume, {location_of_volume(*spec), spec->place, {}, "its location"});
+    is_found = true;
+  }
+  if (named != nullptr && !is_found) store.add(StorePart::bound_volume, named->text, named->place);
 }
 
-void identify_brokers(const Brokers& brokers, const Lists& lists, const ImportInputs& inputs, Deployment& deployment) {
-  constexpr std::size_t most_read_configurations = 16;
+// Operators add their own mounts, and people shorten the lists of kubectl.
+void identify_mount(const SeenProgram& program, const DataVolume& volume, const ImportInputs& inputs, StoreIdentity& store) {
+  std::vector<WritableMount> mounts = mounts_of_pod(program);
+  std::erase_if(mounts, [&](const WritableMount& mount) { return mount.volume != volume.mounted_as; });
+  if (mounts.empty()) {
+    if (program.pods.empty() && program.group == nullptr && !is_resource_of_operator(program))
+      store.parts[StorePart::folder].place = program.container->place;
+    return;
+  }
+  const auto setting = setting_of_folder(program, inputs);
+  const WritableMount* mount = setting ? mount_of_folders(mounts, {as_folder(first_path_in(setting->text))}) : nullptr;
+  if (mount == nullptr) mount = guessed_mount(mounts);
+  identify_folder(program, mount != nullptr ? *mount : mounts.front(), inputs, store);
+}
+
+// An operator's resource may describe several volumes for data.
+void identify_further_claims(const SeenProgram& program, const DataVolume& volume, StoreIdentity& store) {
+  if (!is_resource_of_operator(program)) return;
+  for (const Node& claim : items_below(*program.set, {"spec", "volumeClaimTemplates"})) {
+    if (&claim == volume.claim) continue;
+    store.add(StorePart::volumes, printable_name(text_below(claim, {"metadata", "name"}) + '-' + program.name, claim.place));
+    store.add(StorePart::storage_class, name_of_class({text_below(claim, {"spec", "storageClassName"}), {}, claim.place}));
+  }
+}
+
+Place place_of_namespace(const SeenProgram& program) {
+  const Node* in = program.set == nullptr ? nullptr : below(*program.set, {"metadata", "namespace"});
+  return in != nullptr ? in->place : program.replicas.place;
+}
+
+void identify_volumes(const SeenProgram& program, const DataVolume& volume, const Lists& lists, StoreIdentity& store) {
+  const Node* name = program.set == nullptr ? nullptr : below(*program.set, {"metadata", "name"});
+  const Place& place = name != nullptr ? name->place : program.replicas.place;
+  if (!program.in.empty()) store.add(StorePart::name_space, printable_name(program.in, place_of_namespace(program)));
+  if (const Node* spec = name == nullptr || text_below(*program.set, {"kind"}) != "StatefulSet" ? nullptr : program.set->find("spec"))
+    add_fixed_fields(program.name, *spec, store);
+  if (volume.is_lost.value) store.parts[StorePart::volumes].place = volume.is_lost.place;
+  if (volume.name.empty()) return;
+  if (volume.claim != nullptr)
+    store.add(StorePart::volumes, printable_name(volume.name, place));
+  else
+    store.add(StorePart::volumes, volume.name, volume.is_on_host ? volume.is_lost.place : place);
+  if (volume.is_lost.value) return;
+  if (volume.bytes.value) store.add(StorePart::storage_class, name_of_class(volume.storage_class));
+  identify_bound_volumes(volume, lists, store);
+  identify_further_claims(program, volume, store);
+}
+
+}  // namespace
+
+void identify_mode(const Brokers& brokers, StoreIdentity& store) {
+  if (brokers.front()->product().data.has_standalone_mode)
+    store.add(StorePart::mode, printable_name(processes_of(brokers) == 1 ? "standalone" : "clustered", brokers.front()->replicas.place));
+}
+
+Brokers holders_of_data(const Brokers& brokers, const std::vector<SeenProgram>& programs) {
+  const SeenProgram& first = *brokers.front();
+  Brokers holders = brokers;
+  for (const SeenProgram& program : programs)
+    if (program.runs == first.runs && program.replicas.value > 0 && is_same_namespace(program.in, first.in) &&
+        operated_cluster_of(program) == operated_cluster_of(first) && only_stores(program))
+      holders.push_back(&program);
+  return holders;
+}
+
+void identify_brokers(const Brokers& brokers, const std::vector<SeenProgram>& programs, const Lists& lists, const ImportInputs& inputs, Deployment& deployment) {
+  const Brokers holders = holders_of_data(brokers, programs);
+  const bool are_few = holders.size() <= most_read_configurations;
+  identify_mode(brokers, deployment.stores.brokers);
   Errors ignored;
-  for (const SeenProgram* broker : brokers) {
-    const auto volume = brokers.size() <= most_read_configurations ? volume_of_pods({broker}, lists, inputs, ignored) : data_volume_of(*broker, lists);
+  for (const SeenProgram* holder : holders) {
+    const auto volume = are_few ? volume_of_pods({holder}, lists, inputs, ignored) : data_volume_of(*holder, lists);
     if (!volume) continue;
-    identify_volumes(*broker, *volume, deployment.stores.brokers);
-    if (brokers.size() == 1 && !volume->is_lost.value) deployment.claim_names = {volume->name, {}, broker->replicas.place};
+    identify_volumes(*holder, *volume, lists, deployment.stores.brokers);
+    if (are_few && !volume->name.empty()) identify_mount(*holder, *volume, inputs, deployment.stores.brokers);
+    if (Brokers{holder} == brokers && !volume->is_lost.value) deployment.claim_names = {volume->name, {}, holder->replicas.place};
+  }
+}
+
+void identify_storage(const std::vector<SeenProgram>& programs, const Lists& lists, const ImportInputs& inputs, Deployment& deployment) {
+  const auto storage = std::ranges::find(deployment.components, "secondaryStorage", &ImportedComponent::name);
+  if (storage == deployment.components.end() || !storage->on) return;
+  deployment.stores.secondary.parts.try_emplace(StorePart::volumes);  // A workload that leaves the files is deleted.
+  for (const SeenProgram* program : programs_of_component(programs, *storage)) {
+    const DataVolume volume = volume_of_storage(*program, lists);
+    for (Stores* stores : {&deployment.stores, deployment.stores_of_any_release ? &*deployment.stores_of_any_release : nullptr}) {
+      if (stores == nullptr) continue;
+      identify_volumes(*program, volume, lists, stores->secondary);
+      if (!volume.name.empty()) identify_mount(*program, volume, inputs, stores->secondary);
+    }
+  }
+}
+
+void identify_cluster(StorePart part, const StoreName& cluster, Deployment& deployment) {
+  for (Stores* stores : {&deployment.stores, deployment.stores_of_any_release ? &*deployment.stores_of_any_release : nullptr}) {
+    if (stores == nullptr) continue;
+    if (!stores->brokers.parts.empty()) stores->brokers.add(part, cluster);
+    const auto volumes = stores->secondary.parts.find(StorePart::volumes);
+    if (volumes != stores->secondary.parts.end() && !volumes->second.all.empty()) stores->secondary.add(part, cluster);
   }
 }
 

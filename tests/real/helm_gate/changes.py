@@ -38,6 +38,9 @@ CHOICES = {
     "elasticsearch.fullnameOverride": ["other"], "elasticsearch.master.nameOverride": ["other"], "elasticsearch.master.replicaCount": [1, 5],
     "elasticsearch.master.persistence.size": ["32Gi", "128Gi"], "elasticsearch.master.persistence.storageClass": ["gp2"],
     "elasticsearch.master.persistence.enabled": [False], "elasticsearch.master.persistence.existingClaim": ["kept"],
+    "global.labels": [{"team": "orders"}], "global.commonLabels": [{"team": "orders"}], "B.pvcAnnotations": [{"team": "orders"}],
+    "B.pvcAccessModes": [["ReadWriteOnce"], ["ReadWriteOncePod"]], "elasticsearch.master.podManagementPolicy": ["OrderedReady", "Parallel"],
+    "elasticsearch.commonLabels": [{"team": "orders"}], "elasticsearch.master.persistence.accessModes": [["ReadWriteOncePod"]],
     "connectors.enabled": [False], "connectors.replicas": [1, 3], "connectors.inbound.mode": ["disabled"]}
 CHANGES = [{path: value} for path, values in CHOICES.items() for value in values] + [EXTERNAL, DATABASE]
 
@@ -68,4 +71,4 @@ def gate(folder, before, after):
     done = subprocess.run([os.environ["NINES"], "compare", "before.json", "after.json", "--policy", "safety", "--in-place", "--format", "json"],
                           cwd=folder, capture_output=True, text=True, timeout=300)
     assert done.returncode in (0, 3, 5, 7), done.stderr
-    return done.returncode == 0, set(re.findall(r"--confirm (new-\w+)", done.stdout))
+    return done.returncode == 0, set(re.findall(r"--confirm (new-\w+|immutable-field)", done.stdout))

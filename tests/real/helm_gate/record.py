@@ -54,10 +54,22 @@ def address(resources):
     return url.split("//")[-1]
 
 
+def fixed_fields(resources):
+    """What Kubernetes refuses to change in each StatefulSet of a store, except the size of the claims."""
+    def without_size(claim):
+        return claim | {"spec": claim["spec"] | {"resources": None}}
+
+    return {one["metadata"]["name"]: [one["spec"][field] for field in ("serviceName", "selector", "podManagementPolicy")]
+            + [without_size(claim) for claim in one["spec"].get("volumeClaimTemplates", [])]
+            for component in ("zeebe-broker", "master") for one in sets_of(resources, component)}
+
+
 def needed_steps(before, after):
     """It shares no code with nines."""
     moved = {"new-volumes": claims(before, "zeebe-broker") - claims(after, "zeebe-broker"),
              "new-storage": claims(before, "master") - claims(after, "master") or address(before) != address(after)}
+    was, now = fixed_fields(before), fixed_fields(after)
+    moved["immutable-field"] = not any(moved.values()) and any(was[name] != now[name] for name in was.keys() & now.keys())
     return [step for step, is_needed in moved.items() if is_needed]
 
 

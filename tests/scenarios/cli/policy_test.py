@@ -110,6 +110,7 @@ def steps_need_their_procedure():
                                  (SMALL, ("8.9.6", "8.9.2"), "downgrade"),
                                  (SMALL, ("pvcSize: 64Gi", "pvcSize: 60Gi"), "smaller-volume"),
                                  (SMALL, ("  pvcSize:", "  fullnameOverride: other\n  pvcSize:"), "new-volumes"),
+                                 (SMALL, ("  pvcSize:", "  pvcAnnotations: {a: b}\n  pvcSize:"), "immutable-field"),
                                  (ETCD, FIVE, "replication"),
                                  (ETCD, ("3.6", "3.5"), "downgrade"),
                                  (ETCD.replace("3.6", "3.4"), ("3.4", "3.6"), "skipped-release")):
@@ -146,6 +147,7 @@ spec: {replicas: 3, roles: [controller], storage: {type: persistent-claim, size:
     said = compare(5, pool, ("replicas: 3", "replicas: 5"), "--in-place")
     assert "static quorum" in said and "--confirm" not in said and "kafka-metadata-quorum" not in said, said
     assert "refuses to remove nodes" in compare(5, QUEUES.replace("3", "5"), QUEUES, "--in-place")
+    assert "the figures hold once you" in compare(0, QUEUES.replace("3", "1"), QUEUES, "--in-place")  # Its replication is only assumed.
 
 
 def data_must_stay_where_the_pods_find_them():
@@ -158,7 +160,9 @@ def data_must_stay_where_the_pods_find_them():
     if WHOLE:
         compare(5, at("http://search.data"), at("http://search.test"), "--in-place")
         compare(0, at("http://search.data"), at("http://search.test"), "--in-place", "--confirm", "new-storage")
-    assert "--confirm new-volumes" in compare(5, QUEUES, ("ceph-block", "longhorn"), "--in-place")
+    said = compare(5, QUEUES, ("ceph-block", "longhorn"), "--in-place")
+    assert "--confirm new-volumes" in said and "from ceph-block to longhorn" in said and "(after.yaml:4)" in said, said
+    assert "expand the existing claims" in compare(0, SMALL, ("pvcSize: 64Gi", "pvcSize: 80Gi"), "--in-place")
     assert "--confirm new-volumes" in compare(5, QUEUES, ("namespace: prod", "namespace: test"), "--in-place")
     assert "ephemeral disks" in compare(5, QUEUES, ("ceph-block", "openebs-hostpath")).lower()
 

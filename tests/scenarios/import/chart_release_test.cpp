@@ -41,6 +41,25 @@ TEST(ChartRelease, IsThatOfTheBrokersImage) {
   EXPECT_EQ(profile_of(import_helm({"zeebe: {image: {tag: our-build-7}}\n"})), "zeebe-8.7");
 }
 
+TEST(ChartRelease, IsThatOfTheBrokersImage) {
+  EXPECT_EQ(profile_of(import_helm({"global: {image: {tag: 8.6.2}}\nconnectors: {image: {tag: 8.5.4}}\nzeebe: {clusterSize: 3}\n"})), "zeebe-8.6");
+}
+
+TEST(ChartRelease, BeforeTheOldestChartIsReadAsThatOne) {
+  const Imported imported = import_helm({"zeebe: {image: {tag: 8.4.7}}\n"});
+  EXPECT_EQ(profile_of(imported), "zeebe-8.5");
+  EXPECT_THAT(imported.warnings, HasSubstr("older than every known chart"));
+}
+
+TEST(ChartRelease, APreReleaseMayReadKeysThatTheFinalChartLacks) {
+  const auto warnings = [](const std::string& version) {
+    return import_helm({"{kind: HelmRelease, spec: {chart: {spec: {chart: camunda-platform, version: " + version + "}}, values: {core: {pvcSize: 9Gi}}}}"})
+        .warnings;
+  };
+  EXPECT_THAT(warnings("13.0.0"), HasSubstr("has no key 'core' and ignores it"));
+  for (const char* version : {"13.0.0-alpha2", "0.0.0-rc-8.8"}) EXPECT_THAT(warnings(version), HasSubstr("the key core is not read"));
+}
+
 TEST(ChartRelease, ThatIsTooOldOrUnknownIsRefusedByName) {
   EXPECT_EQ(import_helm({"zeebe: {image: {tag: 8.3.7}}\n"}).errors,
             "a.yaml:1:22: the chart of Camunda 8.3 is too old: the import reads those of 8.5 to 8.10\n");

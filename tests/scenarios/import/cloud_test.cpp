@@ -33,6 +33,26 @@ TEST(ImportedCloud, IsThatOfTheStorageClass) {
   EXPECT_EQ(place_of("pvcStorageClassName: ebs-gp3"), (Place{"us-east-1", "us-east-1/a", "m6i.xlarge", "gp3", "aws"}));
 }
 
+TEST(ImportedCloud, AnUnknownClassIsNoDiskOfACloud) {
+  const auto is_lost = [](const std::string& name) {
+    return import_helm({"orchestration: {pvcStorageClassName: " + name + "}\n"}).text.find("{effect: replace}") != std::string::npos;
+  };
+  for (const std::string name : {"fast", "premium", "shared-rwo", "unmanaged", "minio1", "longhorn", "ceph-nvme"}) {
+    EXPECT_EQ(place_of("pvcStorageClassName: " + name).disk, "unknown-class") << name;
+    EXPECT_EQ(is_lost(name), name != "longhorn" && name != "ceph-nvme") << name;
+  }
+  for (const char* name : {"ebs-sc", "managed-csi", "nfs-client"}) EXPECT_FALSE(is_lost(name)) << name;
+  EXPECT_THAT(import_helm({"orchestration: {pvcStorageClassName: fast}\n"}).warnings,
+              HasSubstr("assumes that a broker loses its data with its node"));
+}
+
+TEST(ImportedCloud, TheDriverOfAClassSaysThatItOutlivesNodes) {
+  const Imported imported =
+      import_helm({"orchestration: {pvcStorageClassName: fast}\n"
+                   "global: {extraManifests: [{kind: StorageClass, metadata: {name: fast}, provisioner: ebs.csi.aws.com}]}\n"});
+  EXPECT_THAT(imported.text, testing::AllOf(HasSubstr("type: gp3"), testing::Not(HasSubstr("effect: replace"))));
+}
+
 TEST(ImportedCloud, IsThatOfTheNodes) {
   EXPECT_EQ(place_of("nodeSelector: {kubernetes.azure.com/agentpool: brokers}").prices, "azure");
   EXPECT_EQ(place_of("serviceAccount: {annotations: {iam.gke.io/gcp-service-account: a@b}}").prices, "gcp");

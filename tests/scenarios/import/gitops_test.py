@@ -444,6 +444,16 @@ class Gate(InRepository):
                 self.nines("compare", file, "--base", "HEAD", "--policy", "safety", code=5)
                 self.assertIn("--confirm new-volumes", self.said)
 
+    def test_manifests_follow_their_application_to_another_cluster(self):
+        def files(server):
+            argo = resource("Application", "queues", spec={"source": {"path": "queues"}, "destination": {"server": server}})
+            return {"argo.yaml": argo, "queues/all.yaml": resource("RabbitmqCluster", "queues", spec={"replicas": 3}) | {"apiVersion": "rabbitmq.com/v1beta1"}}
+
+        self.commit(files("https://east.example"))
+        self.write(files("https://west.example"))
+        self.nines("compare", "argo.yaml", "--base", "HEAD", "--policy", "safety", code=5)
+        self.assertIn("Another Kubernetes cluster", self.said)
+
     def test_changes_that_are_not_judged_are_listed(self):
         def files(cpu):
             patch = f'[{{op: add, path: /spec/template/spec/containers/0/resources/limits/cpu, value: "{cpu}"}}]'
