@@ -111,12 +111,19 @@ void add_change_of_release(const Side& base, const Side& head, const ClusterPair
   const Cluster &was = base.scenario->clusters[pair.base], &is = head.scenario->clusters[pair.head];
   const std::string from = release_said(release_of(base, was)), to = release_said(release_of(head, is));
   const std::vector<int> before = numbers_of_release(from), after = numbers_of_release(to);
-  if (before.size() < 2 || after.size() < 2 || from == to) return;
+  if (before.size() < 2 || from == to) return;
   const StepProcedures& steps = product_of(was).steps;
   const auto add = [&](const char* confirmation, const char* label, const std::optional<std::string>& how) {
     all.push_back({confirmation, label, from, to, is.path + ".profile", how});
     if (const Basis* basis = imported_basis(head)) all.back().place = basis->release_place;
   };
+  if (after.size() < 2) {
+    if (const Basis* files = imported_basis(head); files == nullptr || !files->has_values) return;  // A result stores no release.
+    add("downgrade", "Unknown release", "the files no longer name the release of the brokers; check that they may change to it");
+    all.back().is = "not named";
+    all.back().is_uncertain = true;
+    return;
+  }
   const std::pair minor_before(before[0], before[1]), minor_after(after[0], after[1]);
   if (minor_after < minor_before)
     add("downgrade", "Downgrade", steps.downgrade);
@@ -127,14 +134,36 @@ void add_change_of_release(const Side& base, const Side& head, const ClusterPair
   if (!pre_release_of(from).empty() || !pre_release_of(to).empty()) add("pre-release", "Pre-release", steps.pre_release.value_or(""));
 }
 
+const Stores& stores_of(const Basis& files) { return files.stores_of_any_release ? *files.stores_of_any_release : files.stores; }
+
+// Claims of a class that keeps its volumes on the nodes count too.
+bool has_claims(const Basis* files) { return files != nullptr && stores_of(*files).brokers.parts.contains(StorePart::storage_class); }
+
+// A volume stays in its zone. Only zones that both sides name count, and fewer brokers may need fewer zones.
+void add_change_of_zones(const Scenario& base, const Scenario& head, Transitions& all) {
+  const auto named_zones = [](const Scenario& scenario) {
+    std::vector<std::string> zones;
+    for (const auto& region : scenario.topology.regions)
+      if (scenario.place_of("topology.regions." + region.name + ".zones").line > 0)
+        for (const auto& zone : region.zones) zones.push_back(zone.name);
+    return zones;
+  };
+  const std::vector<std::string> before = named_zones(base), after = named_zones(head);
+  const auto lost = std::ranges::find_if(before, [&](const std::string& zone) { return std::ranges::count(after, zone) == 0; });
+  if (after.empty() || lost == before.end() || std::ranges::count(all, "fewer-brokers", &Transition::confirmation) > 0) return;
+  all.push_back({"new-volumes", "Volumes in another zone", "", "", "topology.regions." + head.topology.regions.front().name + ".zones",
+                 "move the data first; see the product's manual", fmt::format("Otherwise no pod can reach the volumes in {}.", analysis::plain(*lost))});
+}
+
 // A volume cannot shrink: Kubernetes, "Expanding Persistent Volumes Claims". Only the brokers and the secondary storage keep data on theirs.
-void add_smaller_volumes(const Scenario& base, const Scenario& head, const ClusterPair& pair, Transitions& all) {
+void add_smaller_volumes(const Side& old_side, const Scenario& head, const ClusterPair& pair, Transitions& all) {
+  const Scenario& base = *old_side.scenario;
   const Cluster& cluster = head.clusters[pair.head];
   const std::vector<std::string>& was_on = base.clusters[pair.base].pools;
   std::vector<std::string> pools = cluster.pools;
   for (const Component& component : cluster.components)
     if (component.spec.name == "secondaryStorage") pools.push_back(component.node_pool);
-  const std::vector<std::string> without_volumes = pools_with_ephemeral_disks(base);
+  const std::vector<std::string> without_volumes = has_claims(imported_basis(old_side)) ? std::vector<std::string>() : pools_with_ephemeral_disks(base);
   for (const NodePool& is : head.topology.pools) {
     if (std::find(pools.begin(), pools.end(), is.name) == pools.end()) continue;
     for (const NodePool& was : base.topology.pools) {
@@ -155,7 +184,7 @@ void add_smaller_volumes(const Scenario& base, const Scenario& head, const Clust
 
 // Kubernetes refuses any change of a claim template, also a larger size.
 void note_larger_claims(const Scenario& base, const Scenario& head, const Basis& files, Transitions& all) {
-  const Stores& stores = files.stores_of_any_release ? *files.stores_of_any_release : files.stores;
+  const Stores& stores = stores_of(files);
   const auto note = [&](const StoreIdentity& store, const char* label, std::int64_t was, std::int64_t is, const std::string& setting) {
     if (is <= was || store.fixed_fields.empty() || !store.parts.contains(StorePart::storage_class)) return;
     all.push_back({"", label, analysis::size_said(static_cast<double>(was)), analysis::size_said(static_cast<double>(is)), setting,
@@ -199,11 +228,12 @@ Transitions transitions_of(const Side& base, const Side& head, const ClusterPair
   excuse_assumed_replication(base, head, pair, all);
   apply_limits_of_operator(head, is.brokers - was.brokers, all);
   add_change_of_release(base, head, pair, all);
-  add_smaller_volumes(*base.scenario, *head.scenario, pair, all);
+  add_smaller_volumes(base, *head.scenario, pair, all);
   if (const Basis* old_files = imported_basis(base), *new_files = imported_basis(head); old_files != nullptr && new_files != nullptr) {
     add_change_of_chart(*old_files, *new_files, product_of(was).steps, all);
     note_larger_claims(*base.scenario, *head.scenario, *old_files, all);
     add_changes_of_stores(*old_files, *new_files, rules, all);
+    if (has_claims(old_files) && base.scenario->topology.pools.front().disk.type != "nfs") add_change_of_zones(*base.scenario, *head.scenario, all);
   }
   std::erase_if(all, [](const Transition& step) { return step.procedure && step.procedure->empty(); });
   return all;
@@ -258,9 +288,15 @@ void ask_for_confirmation(const GateRules& rules, const std::string& word, Check
 
 Checks budget_checks(const Side& base, const Side& head) {
   const Basis *before = imported_basis(base), *after = imported_basis(head);
-  if (before == nullptr || after == nullptr || before->has_budget != true || after->has_budget != false) return {};
-  return {failed_check("the brokers keep their disruption budget", "the brokers lose their disruption budget",
-                       "without it, drains of several nodes can take a quorum", {"Disruption budget", "yes", "no"})};
+  Checks checks;
+  if (before == nullptr || after == nullptr) return checks;
+  if (before->has_budget == true && after->has_budget == false)
+    checks.push_back(failed_check("the brokers keep their disruption budget", "the brokers lose their disruption budget",
+                                  "without it, drains of several nodes can take a quorum", {"Disruption budget", "yes", "no"}));
+  if (before->has_own_nodes == true && after->has_own_nodes == false)
+    checks.push_back(failed_check("the brokers keep their anti-affinity", "no rule forbids two brokers on one node any more",
+                                  "the loss of that node can take a quorum", {"One broker a node", "required", "not required"}));
+  return checks;
 }
 
 Checks step_checks(const Side& base, const Side& head, const GateRules& rules) {

@@ -23,7 +23,8 @@ void ask_for_confirmation(const GateRules& rules, const std::string& word, Check
 // One check for each step. It fails unless `rules` confirm it. A step that does no harm, but has no effect without its procedure, passes with a note.
 Checks step_checks(const Side& base, const Side& head, const GateRules& rules);
 
-// A check that fails if the brokers lose their disruption budget. The figures assume in any case that nodes are drained one at a time.
+// Checks that fail if the brokers lose their disruption budget, or the rule that gives each its own node. The figures assume in any case that nodes
+// are drained one at a time, and that brokers share none.
 Checks budget_checks(const Side& base, const Side& head);
 
 // One check for each file that a side refers to and that cannot be read. It is undecided unless `rules` confirm it. Its finding is

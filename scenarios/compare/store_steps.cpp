@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/compare/transition.hpp"
+#include "scenarios/text/release.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -28,10 +29,10 @@ constexpr StoreStep steps_of_brokers[] = {
 constexpr StoreStep steps_of_storage[] = {
     {StorePart::product, "Another secondary storage", "product"},          {StorePart::address, "Secondary storage elsewhere", "address"},
     {StorePart::export_address, "Secondary storage elsewhere", "address"}, {StorePart::prefix, "Other indices or tables", "prefix"},
-    {StorePart::cluster, "Storage in another cluster", "cluster"},         {StorePart::machines, "Storage in another cluster", "cluster"},
-    {StorePart::name_space, "Storage in another namespace", "name"},       {StorePart::volumes, "Other volumes of the storage", "names"},
-    {StorePart::storage_class, "Other volumes of the storage", "class"},   {StorePart::bound_volume, "Other volumes of the storage", "volumes"},
-    {StorePart::folder, "Another folder of the storage", "folder"}};
+    {StorePart::export_prefix, "Other indices or tables", "prefix"},       {StorePart::cluster, "Storage in another cluster", "cluster"},
+    {StorePart::machines, "Storage in another cluster", "cluster"},        {StorePart::name_space, "Storage in another namespace", "name"},
+    {StorePart::volumes, "Other volumes of the storage", "names"},         {StorePart::storage_class, "Other volumes of the storage", "class"},
+    {StorePart::bound_volume, "Other volumes of the storage", "volumes"},  {StorePart::folder, "Another folder of the storage", "folder"}};
 
 enum class FewerNames : std::uint8_t { are_a_step, are_expected };
 enum class NameAliases : std::uint8_t { count, are_ignored };
@@ -65,7 +66,7 @@ std::optional<Transition> step_of_part(const StoreStep& step, const StoreIdentit
   const bool are_gone = is.all.empty();
   if (!lost || (store.fewer == FewerNames::are_expected && !are_gone && !added && is.all.size() < was.all.size())) return std::nullopt;
   Transition found{.confirmation = store.confirmation,
-                   .label = are_gone && step.part != StorePart::node_name ? "Volumes no longer used" : step.label,
+                   .label = (are_gone && step.part != StorePart::node_name) || (!added && step.part == StorePart::volumes) ? "Volumes no longer used" : step.label,
                    .was = was.shown[*lost],
                    .is = added ? is.shown[*added] : "none",
                    .setting = {},
@@ -117,6 +118,21 @@ void add_first_difference(const StoreIdentity& before, const StoreIdentity& afte
   if (!has_other_claims) add_refused_changes(before, after, all);
 }
 
+void add_downgrade_of_storage(const StoreName& was, const StoreName& is, Transitions& all) {
+  const std::vector<int> before = numbers_of_release(was.name), after = numbers_of_release(is.name);
+  const bool is_uncertain = before.empty() != after.empty();
+  if (was.terms != is.terms || (!is_uncertain && (before.size() != after.size() || after >= before))) return;
+  all.push_back({.confirmation = "downgrade",
+                 .label = "Downgrade of the storage",
+                 .was = fmt::format("{}", fmt::join(before, ".")),
+                 .is = fmt::format("{}", fmt::join(after, ".")),
+                 .setting = {},
+                 .procedure = {},
+                 .place = is.place,
+                 .is_uncertain = is_uncertain});
+  if (is_uncertain) all.back().procedure = "only one side names the release of the search engine; check that it does not fall";
+}
+
 // Without a namespace in the files, the command that installs them gives one.
 void note_unknown_namespace(const StoreIdentity& before, const StoreIdentity& after, Transitions& all) {
   const bool was_named = before.parts.contains(StorePart::name_space), is_named = after.parts.contains(StorePart::name_space);
@@ -144,6 +160,7 @@ void add_changes_of_stores(const Basis& base, const Basis& head, const GateRules
                               "Otherwise the new secondary storage is empty, and what was exported stays in the old one."};
   add_first_difference(before->brokers, after->brokers, brokers, rules, all);
   add_first_difference(before->secondary, after->secondary, storage, rules, all);
+  add_downgrade_of_storage(before->secondary.release, after->secondary.release, all);
   note_unknown_namespace(before->brokers, after->brokers, all);
 }
 

@@ -55,6 +55,7 @@ struct Basis {
   std::optional<bool> has_budget{};            // Whether a disruption budget protects the brokers.
   std::string cannot_shrink{}, cannot_grow{};  // See Deployment.
   bool is_replication_assumed = false;
+  std::optional<bool> has_own_nodes{};  // See Deployment.
 };
 using SharedBasis = std::shared_ptr<const Basis>;
 

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <iterator>
 #include <set>
+#include <sstream>
 #include <string_view>
 #include <system_error>
 #include <utility>
@@ -111,12 +112,25 @@ class LayerMerger {
       release_.is_umbrella = true;
       release_.version = {};
       set_version(dependency.find("version"), release_);
+      condition_ = text_below(dependency, {"condition"});
       dependency_ = text_below(dependency, {value_below(dependency, {"alias"}) != nullptr ? "alias" : "name"});
+    }
+  }
+
+  // Helm leaves a dependency out if the first of these paths that exists is false.
+  void name_false_condition() {
+    std::istringstream paths(condition_);
+    for (std::string path; std::getline(paths >> std::ws, path, ',');) {
+      const Node* value = Asked(release_.values, {}).find(path);
+      if (value == nullptr) continue;
+      if (value->text == "false") recipe_.unapplied.push_back({"the condition " + first_word(path) + ", which removes Camunda's chart,", *value});
+      return;
     }
   }
 
   // Camunda's chart gets only its own section and `global`. Its alias becomes its name.
   void keep_dependency() {
+    name_false_condition();
     const Node* given = value_below(release_.values, {dependency_.c_str()});
     Node section = given != nullptr ? *given : map_node(release_.place);
     if (!is_camundas_chart(dependency_) && section.find("nameOverride") == nullptr)
@@ -280,6 +294,7 @@ class LayerMerger {
   Repository& repository_;
   Configurations& configurations_;
   std::string dependency_;  // The key of Camunda's chart in the values of an umbrella chart.
+  std::string condition_;
   bool uses_templates_ = false;
   Errors errors_;
 };

@@ -229,6 +229,11 @@ Errors place_on_assumed_nodes(const BrokerRules& rules, const ImportSettings& se
     if (Errors errors = place_in_named_zones(pool, spread, *rules.cloud.cloud, with_zones, catalogs, deployment); !errors.empty()) return errors;
     if (settings.nodes) deployment.warnings.push_back({{}, "--nodes has no effect with zone-aware partitioning: each broker gets one node"});
   }
+  if (const int brokers = deployment.brokers.value; brokers > 1) {
+    const bool has_own_zones = scheduling.zone.wish == Wish::hard && scheduling.skew <= 1 &&
+                               std::cmp_less_equal(brokers, deployment.regions.size() * deployment.regions.front().zones.size());
+    deployment.has_own_nodes = scheduling.host.wish == Wish::hard || has_own_zones;
+  }
   if (scheduling.host.wish != Wish::hard && deployment.brokers.value > 1) {
     deployment.warnings.push_back({scheduling.host.place, rules.subject + ": nothing forbids two brokers on one node, whose loss would take both "
                                                                           "(podAntiAffinity, topologyKey kubernetes.io/hostname)"});

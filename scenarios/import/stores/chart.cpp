@@ -120,6 +120,8 @@ class ChartStores {
   }
 
   void add_bundled(StoreIdentity& store) {
+    const Value tag = first_of({"elasticsearch.image.tag"});
+    store.release = {tag.value, tag.place, {}, "elasticsearch"};
     const Value in = first_of({"elasticsearch.namespaceOverride"}, in_);
     if (!in.value.empty()) store.add(StorePart::name_space, printable_name(in.value, in.place));
     for (const std::string group : {"master", "data"}) {
@@ -151,7 +153,10 @@ class ChartStores {
     const auto add = [&](const std::string& name, const Value& value) {
       properties.add({BrokerProperty::Source::chart, name, value.value, value.place, {}, {}});
     };
-    if (base_ == "zeebe") return add("zeebe.broker.exporters." + kind + ".args.url", address_of(kind));
+    if (base_ == "zeebe") {
+      add("zeebe.broker.exporters." + kind + ".args.index.prefix", first_of({"global." + kind + ".prefix"}));
+      return add("zeebe.broker.exporters." + kind + ".args.url", address_of(kind));
+    }
     const std::string section = "camunda.data.secondary-storage." + kind;
     add(section + ".url", address_of(kind));
     add(section + ".index-prefix", first_of({base_ + ".index.prefix"}));

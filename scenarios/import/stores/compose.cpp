@@ -49,6 +49,7 @@ void identify_driver(const std::string& key, const Node& project, const Place& p
 }
 
 void identify_one_service(const SeenProgram& service, const ImportInputs& inputs, StoreIdentity& store) {
+  identify_release(service, store);
   const WritableMount mount = mount_of_data(service, inputs);
   const Node *lenders = service.spec->find("volumes_from"), &project = *service.project;
   const std::string& source = mount.volume;

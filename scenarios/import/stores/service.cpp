@@ -45,7 +45,13 @@ void identify_service(const BrokerProperties& properties, const std::string& in,
     if (name == section + "url" || (is_of_exporter && !effective.contains(section + "url")))
       store.add(StorePart::address, plain_address(property.value, in), property.place);
   }
-  if (!effective.contains(section + "url")) return;
+  if (!effective.contains(section + "url")) {
+    // Operate and Tasklist then import from the indices of the exporter.
+    const BrokerProperty& prefix = effective["zeebebrokerexporters" + storage->kind + "argsindexprefix"];
+    if (store.parts.contains(StorePart::export_address))
+      store.add(StorePart::export_prefix, prefix.value.empty() ? "zeebe-record" : prefix.value, prefix.place);
+    return;
+  }
   const BrokerProperty& prefix = effective[section + (storage->kind == "rdbms" ? "prefix" : "indexprefix")];
   store.add(StorePart::prefix, prefix.value, prefix.place);
 }

@@ -27,6 +27,7 @@ void identify_cluster(StorePart part, const StoreName& cluster, Deployment& depl
 
 // The programs that a cluster's data are on: its brokers, and those that only store.
 Brokers holders_of_data(const Brokers& brokers, const std::vector<SeenProgram>& programs);
+void identify_release(const SeenProgram& program, StoreIdentity& store);  // Only of a search engine.
 void identify_mode(const Brokers& brokers, StoreIdentity& store);
 // Adds the folder of the data below the volume of this mount, and the name of the node if the product keeps its data under it.
 void identify_folder(const SeenProgram& program, const WritableMount& mount, const ImportInputs& inputs, StoreIdentity& store);

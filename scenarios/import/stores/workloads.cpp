@@ -1,17 +1,20 @@
 // The volumes that the pods of manifests find.
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 
 #include "scenarios/import/products/data_folder.hpp"
 #include "scenarios/import/products/members.hpp"
 #include "scenarios/import/products/table.hpp"
 #include "scenarios/import/seen_components.hpp"
 #include "scenarios/import/stores/stores.hpp"
+#include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
 namespace {
 
 constexpr std::size_t most_read_configurations = 16;
+constexpr int most_counted_pods = 100;
 
 // A claim may name its volume. A PersistentVolume among the files may name its claim, or serve all claims of a class.
 void identify_bound_volumes(const DataVolume& volume, const Lists& lists, StoreIdentity& store) {
@@ -78,7 +81,28 @@ void identify_volumes(const SeenProgram& program, const DataVolume& volume, cons
   identify_further_claims(program, volume, store);
 }
 
+int first_ordinal(const SeenProgram& program) {
+  const std::string start = program.set == nullptr ? "" : text_below(*program.set, {"spec", "ordinals", "start"});
+  return static_cast<int>(std::clamp<std::int64_t>(read_whole(start).value_or(0), 0, 1'000'000));
+}
+
+DataVolume with_number(DataVolume volume, int pod) {
+  if (pod > 0 && volume.claim != nullptr) volume.name += '-' + std::to_string(pod);
+  return volume;
+}
+
 }  // namespace
+
+void identify_release(const SeenProgram& program, StoreIdentity& store) {
+  if (!program.runs.is_search_engine()) return;
+  const Node* version = program.group == nullptr ? nullptr : below(*program.set, {"spec", "version"});
+  if (version == nullptr && program.group != nullptr) version = below(*program.set, {"spec", "general", "version"});
+  const std::string engine = program.runs.role == Role::opensearch ? "opensearch" : "elasticsearch";
+  if (version != nullptr)
+    store.release = {version->text, version->place, {}, engine};
+  else if (const Node* image = program.container->find("image"))
+    store.release = {program.image().tag, image->place, {}, engine};
+}
 
 void identify_mode(const Brokers& brokers, StoreIdentity& store) {
   if (brokers.front()->product().data.has_standalone_mode)
@@ -98,13 +122,22 @@ Brokers holders_of_data(const Brokers& brokers, const std::vector<SeenProgram>& 
 void identify_brokers(const Brokers& brokers, const std::vector<SeenProgram>& programs, const Lists& lists, const ImportInputs& inputs, Deployment& deployment) {
   const Brokers holders = holders_of_data(brokers, programs);
   const bool are_few = holders.size() <= most_read_configurations;
-  identify_mode(brokers, deployment.stores.brokers);
+  StoreIdentity& store = deployment.stores.brokers;
+  identify_mode(brokers, store);
   Errors ignored;
   for (const SeenProgram* holder : holders) {
     const auto volume = are_few ? volume_of_pods({holder}, lists, inputs, ignored) : data_volume_of(*holder, lists);
     if (!volume) continue;
-    identify_volumes(*holder, *volume, lists, deployment.stores.brokers);
-    if (are_few && !volume->name.empty()) identify_mount(*holder, *volume, inputs, deployment.stores.brokers);
+    // The number of voters is a step of its own. The others count one by one, so that none is removed with its data.
+    const bool is_voter = std::ranges::count(brokers, holder) > 0;
+    const int first = first_ordinal(*holder), counted = is_voter || !are_few || volume->claim == nullptr ? 1 : std::min(holder->replicas.value, most_counted_pods);
+    identify_volumes(*holder, with_number(*volume, first), lists, store);
+    for (int pod = first + 1; pod < first + counted; ++pod)
+      store.add(StorePart::volumes, printable_name(with_number(*volume, pod).name, holder->replicas.place));
+    if (!is_voter && volume->bytes.is_given)
+      deployment.unread.push_back(
+          {"the size of the volumes of " + holder->name, std::to_string(volume->bytes.value.value_or(0)), volume->bytes.place, {}, Bearing::small});
+    if (are_few && !volume->name.empty()) identify_mount(*holder, *volume, inputs, store);
     if (Brokers{holder} == brokers && !volume->is_lost.value) deployment.claim_names = {volume->name, {}, holder->replicas.place};
   }
 }
@@ -118,6 +151,7 @@ void identify_storage(const std::vector<SeenProgram>& programs, const Lists& lis
     for (Stores* stores : {&deployment.stores, deployment.stores_of_any_release ? &*deployment.stores_of_any_release : nullptr}) {
       if (stores == nullptr) continue;
       identify_volumes(*program, volume, lists, stores->secondary);
+      identify_release(*program, stores->secondary);
       if (!volume.name.empty()) identify_mount(*program, volume, inputs, stores->secondary);
     }
   }

@@ -25,7 +25,8 @@ enum class StorePart : std::uint8_t {
   bound_volume,  // What the claims are bound to.
   folder,        // Inside of the volume.
   node_name,     // For a product that keeps its data under that name.
-  mode           // For a product that keeps the data of a single server apart from those of a cluster.
+  mode,          // For a product that keeps the data of a single server apart from those of a cluster.
+  export_prefix
 };
 
 // The value of one part for one workload or exporter. Its texts may be secrets, except `shown`.
@@ -54,6 +55,7 @@ struct StoreIdentity {
     Place place;
   };
   std::map<std::pair<std::string, std::string>, FixedField> fixed_fields{};  // By the workload and the name of the field.
+  StoreName release{};                                                       // Of a search engine, if the files name it. It may be printed.
 
   void add(StorePart part, const StoreName& one) {
     Names& names = parts[part];

@@ -39,6 +39,7 @@ CHOICES = {
     "elasticsearch.master.persistence.size": ["32Gi", "128Gi"], "elasticsearch.master.persistence.storageClass": ["gp2"],
     "elasticsearch.master.persistence.enabled": [False], "elasticsearch.master.persistence.existingClaim": ["kept"],
     "global.labels": [{"team": "orders"}], "global.commonLabels": [{"team": "orders"}], "B.pvcAnnotations": [{"team": "orders"}],
+    "B.affinity": [{"podAntiAffinity": None}], "elasticsearch.image.tag": ["8.19.9"],
     "B.pvcAccessModes": [["ReadWriteOnce"], ["ReadWriteOncePod"]], "elasticsearch.master.podManagementPolicy": ["OrderedReady", "Parallel"],
     "elasticsearch.commonLabels": [{"team": "orders"}], "elasticsearch.master.persistence.accessModes": [["ReadWriteOncePod"]],
     "connectors.enabled": [False], "connectors.replicas": [1, 3], "connectors.inbound.mode": ["disabled"]}

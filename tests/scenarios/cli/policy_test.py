@@ -167,6 +167,18 @@ def data_must_stay_where_the_pods_find_them():
     assert "ephemeral disks" in compare(5, QUEUES, ("ceph-block", "openebs-hostpath")).lower()
 
 
+def volumes_and_members_stay_where_they_are():
+    def placed(rule):
+        return QUEUES.replace("replicas: 3,", "replicas: 3, affinity: {" + rule + "},")
+
+    zone = "{nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [us-east-1a]}]}]}"
+    said = compare(5, placed("nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " + zone + "}"), ("1a", "1b"), "--in-place")
+    assert "volumes in us-east-1" in said, said
+    apart = "[{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/name: queues}}}]"
+    assert "two brokers on one node" in compare(5, placed("podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " + apart + "}"), QUEUES)
+    assert "Unknown release" in compare(7, servers("etcd:v3.5.9"), ("v3.5.9", "latest"), "--in-place")
+
+
 def defaults_of_an_operator_count():
     pathlib.Path("queues.yaml").write_text(QUEUES)
     said = nines(0, "import", "queues.yaml")
@@ -240,6 +252,7 @@ with tempfile.TemporaryDirectory() as folder:
     releases_follow_the_rules_of_their_product()
     no_procedure_is_named_that_the_operator_prevents()
     data_must_stay_where_the_pods_find_them()
+    volumes_and_members_stay_where_they_are()
     defaults_of_an_operator_count()
     inbound_connectors_are_a_function()
     a_revision_is_a_step()

@@ -148,6 +148,12 @@ TEST(StoreSteps, ASettingMovesTheFolderOfCamunda) {
   EXPECT_EQ(steps("zeebe: {broker: {cluster: {clusterSize: 3}, data: {directory: /srv/a}}}", "/srv/a", "/srv/b"), "Another folder of the data");
 }
 
+TEST(StoreSteps, UpTo87TheExportersPrefixNamesTheIndices) {
+  const std::string values = "zeebe: {clusterSize: '3'}\nglobal: {elasticsearch: {prefix: zeebe-record}}";
+  EXPECT_EQ(steps(values, "zeebe-record", "other"), "Other indices or tables");
+  EXPECT_EQ(steps(values, "prefix: zeebe-record", ""), "");
+}
+
 TEST(StoreSteps, ComposeNamesVolumesAfterTheProject) {
   const std::string file = "services: {one: {image: 'nats:2.14.1', command: -js -sd /bus, volumes: ['log:/bus']}}\nvolumes: {log: {}}\n";
   EXPECT_EQ(steps(file, "services", "name: shop\nservices"), "");
@@ -172,6 +178,8 @@ TEST(StoreSteps, TheSecondaryStorageOfComposeHasVolumesToo) {
 )";
   EXPECT_EQ(steps(file, "index:", "other:"), "Other volumes of the storage");
   EXPECT_EQ(steps(file, "elasticsearch/data", "data"), "Another folder of the storage");
+  EXPECT_EQ(steps(file, "8.19.0", "8.17.2"), "Downgrade of the storage");
+  EXPECT_EQ(steps(file, "8.19.0", "9.0.1"), "");
 }
 
 TEST(StoreSteps, RabbitMQKeepsItsDataUnderTheNameOfTheNode) {
@@ -204,6 +212,7 @@ TEST(StoreSteps, KubernetesRefusesToChangeSomeFields) {
   EXPECT_EQ(steps(set, "storageClassName", "accessModes: [ReadWriteOncePod], storageClassName"), "Changed volumeClaimTemplates");
   EXPECT_EQ(steps(set, "storageClassName", "volumeMode: Filesystem, storageClassName"), "");
   EXPECT_EQ(steps(set, "9Gi}}}}", "9Gi}}}}, {metadata: {name: more}}"), "Changed volumeClaimTemplates.");
+  EXPECT_EQ(steps(set, "serviceName", "ordinals: {start: 3}\n  serviceName"), "Renamed volumes");
   EXPECT_EQ(steps(set, ", namespace: prod", ""), "Namespace.");
 }
 
@@ -229,13 +238,14 @@ TEST(StoreSteps, OperatorsNameTheirClaims) {
       resource("etcd.improbable.io", "EtcdCluster", "{replicas: 3, storage: {volumeClaimTemplate: {spec: {storageClassName: a}}}}");
   EXPECT_EQ(steps(keys, "improbable", "aenix"), "Renamed volumes");
   const std::string controllers = resource("kafka.strimzi.io", "KafkaNodePool", "{roles: [controller], storage: {type: persistent-claim, size: 9Gi}}");
-  const std::string brokers = resource("kafka.strimzi.io", "KafkaNodePool", R"({roles: [broker], storage: {type: jbod, volumes: [
+  const std::string brokers = resource("kafka.strimzi.io", "KafkaNodePool", R"({replicas: 4, roles: [broker], storage: {type: jbod, volumes: [
     {id: 0, type: persistent-claim, size: 9Gi}, {id: 1, type: persistent-claim, size: 9Gi}]}})");
   const std::string kafka = controllers + replace_all_copy(brokers, "name: main", "name: topics");
   EXPECT_EQ(steps(kafka, "topics", "other"), "Renamed volumes");
   EXPECT_EQ(steps(kafka, "id: 1", "id: 2"), "Renamed volumes");
   EXPECT_EQ(steps(kafka, "id: 1", "id: 1, class: gp3"), "Another class of volumes");
-  EXPECT_EQ(steps(kafka, "id: 1", "id: 1, kraftMetadata: shared"), "");
+  EXPECT_EQ(steps(kafka, "replicas: 4", "replicas: 3"), "Volumes no longer used");
+  EXPECT_EQ(steps(kafka, "replicas: 4", "replicas: 5"), "");
 }
 
 TEST(StoreSteps, EachToolNamesItsKubernetesCluster) {

@@ -454,6 +454,13 @@ class Gate(InRepository):
         self.nines("compare", "argo.yaml", "--base", "HEAD", "--policy", "safety", code=5)
         self.assertIn("Another Kubernetes cluster", self.said)
 
+    def test_a_condition_that_removes_the_chart_does_not_pass(self):
+        dependency = {"name": "camunda-platform", "version": "14.8.4", "condition": "flow.enabled"}
+        self.commit({"Chart.yaml": {"name": "all", "dependencies": [dependency]}, "values.yaml": {"camunda-platform": {"orchestration": {"pvcSize": "32Gi"}}}})
+        self.write({"values.yaml": {"camunda-platform": {"orchestration": {"pvcSize": "32Gi"}}, "flow": {"enabled": False}}})
+        self.nines("compare", "values.yaml", "--base", "HEAD", "--policy", "safety", code=7)
+        self.assertIn("the condition flow.enabled", self.said)
+
     def test_changes_that_are_not_judged_are_listed(self):
         def files(cpu):
             patch = f'[{{op: add, path: /spec/template/spec/containers/0/resources/limits/cpu, value: "{cpu}"}}]'
