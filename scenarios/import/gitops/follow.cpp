@@ -108,6 +108,7 @@ void apply_own_chart(const std::function<bool(const SourceFile&)>& may_refer, co
   auto values = values_in_own_chart(plain, catalogs, repository);
   if (!values) return;
   append_all(followed.missing, values->missing);
+  append_all(followed.unread, values->unread);
   for (const SourceFile* file : plain) followed.given[file] = {.is_followed = true, .values = ChartValues{}};
   followed.given[plain.front()].values = std::move(values);
 }

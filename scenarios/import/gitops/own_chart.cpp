@@ -60,8 +60,9 @@ std::optional<ChartValues> values_in_own_chart(const std::vector<const SourceFil
   auto values = find_chart_values(std::vector{release->values}, PlainValues::searched, catalogs, repository);
   if (!values) return std::nullopt;
   values->missing = release->other_resources;
+  values->unread = release->unread;
   const std::string pinned = camunda_release(release->version.value);
-  if (pinned.empty() || find_chart(catalogs, pinned) != nullptr)
+  if (pinned.empty() || choose_release({}, release->version, values->values, catalogs))
     values->version = release->version;
   else
     values->missing.push_back({release->version.place, no_chart(catalogs, pinned)});

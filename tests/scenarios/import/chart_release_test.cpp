@@ -41,7 +41,7 @@ TEST(ChartRelease, IsThatOfTheBrokersImage) {
   EXPECT_EQ(profile_of(import_helm({"zeebe: {image: {tag: our-build-7}}\n"})), "zeebe-8.7");
 }
 
-TEST(ChartRelease, IsThatOfTheBrokersImage) {
+TEST(ChartRelease, IsThatOfTheGlobalImageRatherThanAComponents) {
   EXPECT_EQ(profile_of(import_helm({"global: {image: {tag: 8.6.2}}\nconnectors: {image: {tag: 8.5.4}}\nzeebe: {clusterSize: 3}\n"})), "zeebe-8.6");
 }
 

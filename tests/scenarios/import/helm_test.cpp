@@ -228,7 +228,7 @@ TEST(ImportHelm, KnowsDisksByTheirStorageClass) {
   EXPECT_EQ(type("managed-csi-premium"), "premium-ssd");
   EXPECT_EQ(type("managed-csi-premium-v2"), "premium-ssd-v2");
   EXPECT_EQ(type("premium-rwo"), "pd-ssd");
-  EXPECT_EQ(type("ours"), "gp3");
+  EXPECT_EQ(type("ours"), "unknown-class");
   const Imported azure = import_helm({}, {.machine = "D4s_v5", .regions = {"eastus"}});
   EXPECT_EQ(azure.scenario.catalogs.prices, "azure");
   EXPECT_EQ(azure.scenario.topology.pools.at(0).disk.type, "premium-ssd");
