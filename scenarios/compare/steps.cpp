@@ -61,6 +61,21 @@ void add_changes_of_size(const Scenario& base, std::size_t index, const Cluster&
     add("", "More " + partitions, &Cluster::partitions, "partitions", product_of(is).steps.more_partitions);
 }
 
+// A product that creates its groups at run time has an assumed replication, which follows the number of members. Existing groups keep theirs.
+void excuse_assumed_replication(const Side& base, const Side& head, const ClusterPair& pair, Transitions& of_size) {
+  const auto is_assumed = [](const Side& side, std::size_t cluster) {
+    const Basis* basis = imported_basis(side);
+    return basis != nullptr && basis->is_replication_assumed && side.scenario->place_of(side.scenario->clusters[cluster].path + ".replication").line == 0;
+  };
+  if (!is_assumed(base, pair.base) || !is_assumed(head, pair.head)) return;
+  const auto step = std::ranges::find(of_size, "replication", &Transition::confirmation);
+  if (step == of_size.end()) return;
+  if (head.scenario->clusters[pair.head].replication > base.scenario->clusters[pair.base].replication)
+    step->confirmation.clear();
+  else
+    of_size.erase(step);
+}
+
 // The product's procedure is of no use if the operator that runs it cannot make the change.
 void apply_limits_of_operator(const Side& head, int added_brokers, Transitions& of_size) {
   const Basis* basis = imported_basis(head);
@@ -96,12 +111,19 @@ void add_change_of_release(const Side& base, const Side& head, const ClusterPair
   const Cluster &was = base.scenario->clusters[pair.base], &is = head.scenario->clusters[pair.head];
   const std::string from = release_said(release_of(base, was)), to = release_said(release_of(head, is));
   const std::vector<int> before = numbers_of_release(from), after = numbers_of_release(to);
-  if (before.size() < 2 || after.size() < 2 || from == to) return;
+  if (before.size() < 2 || from == to) return;
   const StepProcedures& steps = product_of(was).steps;
   const auto add = [&](const char* confirmation, const char* label, const std::optional<std::string>& how) {
     all.push_back({confirmation, label, from, to, is.path + ".profile", how});
     if (const Basis* basis = imported_basis(head)) all.back().place = basis->release_place;
   };
+  if (after.size() < 2) {
+    if (const Basis* files = imported_basis(head); files == nullptr || !files->has_values) return;  // A result stores no release.
+    add("downgrade", "Unknown release", "the files no longer name the release of the brokers; check that they may change to it");
+    all.back().is = "not named";
+    all.back().is_uncertain = true;
+    return;
+  }
   const std::pair minor_before(before[0], before[1]), minor_after(after[0], after[1]);
   if (minor_after < minor_before)
     add("downgrade", "Downgrade", steps.downgrade);
@@ -112,14 +134,36 @@ void add_change_of_release(const Side& base, const Side& head, const ClusterPair
   if (!pre_release_of(from).empty() || !pre_release_of(to).empty()) add("pre-release", "Pre-release", steps.pre_release.value_or(""));
 }
 
+const Stores& stores_of(const Basis& files) { return files.stores_of_any_release ? *files.stores_of_any_release : files.stores; }
+
+// Claims of a class that keeps its volumes on the nodes count too.
+bool has_claims(const Basis* files) { return files != nullptr && stores_of(*files).brokers.parts.contains(StorePart::storage_class); }
+
+// A volume stays in its zone. Only zones that both sides name count, and fewer brokers may need fewer zones.
+void add_change_of_zones(const Scenario& base, const Scenario& head, Transitions& all) {
+  const auto named_zones = [](const Scenario& scenario) {
+    std::vector<std::string> zones;
+    for (const auto& region : scenario.topology.regions)
+      if (scenario.place_of("topology.regions." + region.name + ".zones").line > 0)
+        for (const auto& zone : region.zones) zones.push_back(zone.name);
+    return zones;
+  };
+  const std::vector<std::string> before = named_zones(base), after = named_zones(head);
+  const auto lost = std::ranges::find_if(before, [&](const std::string& zone) { return std::ranges::count(after, zone) == 0; });
+  if (after.empty() || lost == before.end() || std::ranges::count(all, "fewer-brokers", &Transition::confirmation) > 0) return;
+  all.push_back({"new-volumes", "Volumes in another zone", "", "", "topology.regions." + head.topology.regions.front().name + ".zones",
+                 "move the data first; see the product's manual", fmt::format("Otherwise no pod can reach the volumes in {}.", analysis::plain(*lost))});
+}
+
 // A volume cannot shrink: Kubernetes, "Expanding Persistent Volumes Claims". Only the brokers and the secondary storage keep data on theirs.
-void add_smaller_volumes(const Scenario& base, const Scenario& head, const ClusterPair& pair, Transitions& all) {
+void add_smaller_volumes(const Side& old_side, const Scenario& head, const ClusterPair& pair, Transitions& all) {
+  const Scenario& base = *old_side.scenario;
   const Cluster& cluster = head.clusters[pair.head];
   const std::vector<std::string>& was_on = base.clusters[pair.base].pools;
   std::vector<std::string> pools = cluster.pools;
   for (const Component& component : cluster.components)
     if (component.spec.name == "secondaryStorage") pools.push_back(component.node_pool);
-  const std::vector<std::string> without_volumes = pools_with_ephemeral_disks(base);
+  const std::vector<std::string> without_volumes = has_claims(imported_basis(old_side)) ? std::vector<std::string>() : pools_with_ephemeral_disks(base);
   for (const NodePool& is : head.topology.pools) {
     if (std::find(pools.begin(), pools.end(), is.name) == pools.end()) continue;
     for (const NodePool& was : base.topology.pools) {
@@ -136,6 +180,20 @@ void add_smaller_volumes(const Scenario& base, const Scenario& head, const Clust
     all.push_back({"smaller-volume", "Smaller volume of the storage", analysis::size_said(static_cast<double>(before->disk_bytes)),
                    analysis::size_said(static_cast<double>(after->disk_bytes)), "costs.secondaryStorage.disk.size",
                    "replace the volumes of the secondary storage one at a time, since a volume cannot shrink"});
+}
+
+// Kubernetes refuses any change of a claim template, also a larger size.
+void note_larger_claims(const Scenario& base, const Scenario& head, const Basis& files, Transitions& all) {
+  const Stores& stores = stores_of(files);
+  const auto note = [&](const StoreIdentity& store, const char* label, std::int64_t was, std::int64_t is, const std::string& setting) {
+    if (is <= was || store.fixed_fields.empty() || !store.parts.contains(StorePart::storage_class)) return;
+    all.push_back({"", label, analysis::size_said(static_cast<double>(was)), analysis::size_said(static_cast<double>(is)), setting,
+                   fmt::format("expand the existing claims, {}", recreate_stateful_set)});
+  };
+  const NodePool &was = base.topology.pools.front(), &is = head.topology.pools.front();
+  note(stores.brokers, "Larger volume", was.disk.size_bytes, is.disk.size_bytes, "topology.nodePools." + is.name + ".disk.size");
+  if (const auto& before = base.costs.secondary_storage, &after = head.costs.secondary_storage; before && after)
+    note(stores.secondary, "Larger volume of the storage", before->disk_bytes, after->disk_bytes, "costs.secondaryStorage.disk.size");
 }
 
 // Without a tag, the brokers have the image of their chart. Its patch is not known, so the versions of the charts are compared.
@@ -159,7 +217,7 @@ void add_change_of_chart(const Basis& base, const Basis& head, const StepProcedu
   }
 }
 
-Transitions transitions_of(const Side& base, const Side& head, const ClusterPair& pair) {
+Transitions transitions_of(const Side& base, const Side& head, const ClusterPair& pair, const GateRules& rules) {
   const Cluster &was = base.scenario->clusters[pair.base], &is = head.scenario->clusters[pair.head];
   const std::string &before = product_of(was).words.name, &after = product_of(is).words.name;
   if (before != after && !before.empty() && !after.empty())
@@ -167,24 +225,31 @@ Transitions transitions_of(const Side& base, const Side& head, const ClusterPair
         {"another-product", "Another product", before, after, is.path + ".profile", "install a second cluster, and move the data and the clients"}};
   Transitions all;
   add_changes_of_size(*base.scenario, pair.base, is, all);
+  excuse_assumed_replication(base, head, pair, all);
   apply_limits_of_operator(head, is.brokers - was.brokers, all);
   add_change_of_release(base, head, pair, all);
-  add_smaller_volumes(*base.scenario, *head.scenario, pair, all);
+  add_smaller_volumes(base, *head.scenario, pair, all);
   if (const Basis* old_files = imported_basis(base), *new_files = imported_basis(head); old_files != nullptr && new_files != nullptr) {
     add_change_of_chart(*old_files, *new_files, product_of(was).steps, all);
-    add_changes_of_stores(*old_files, *new_files, all);
+    note_larger_claims(*base.scenario, *head.scenario, *old_files, all);
+    add_changes_of_stores(*old_files, *new_files, rules, all);
+    if (has_claims(old_files) && base.scenario->topology.pools.front().disk.type != "nfs") add_change_of_zones(*base.scenario, *head.scenario, all);
   }
   std::erase_if(all, [](const Transition& step) { return step.procedure && step.procedure->empty(); });
   return all;
 }
 
 Check check_of_step(const Transition& step, const std::string& of, const GateRules& rules) {
+  constexpr std::size_t widest_cell = 20;
   std::string name = step.label + of;
   const std::string procedure = step.procedure.value_or("see the product's manual");
-  const std::string text = "the step is prepared: " + name, change = fmt::format("from {} to {}", step.was, step.is);
-  analysis::Gate::Row row{name, step.was, step.is};
+  const std::string text = "the step is prepared: " + name,
+                    where = step.setting.empty() && step.place.line > 0 ? fmt::format(" ({}:{})", step.place.file, step.place.line) : "";
+  const bool is_shown = !step.was.empty() && !step.is.empty(), fits = is_shown && std::max(step.was.size(), step.is.size()) <= widest_cell;
+  const std::string change = is_shown ? fmt::format("from {} to {}", step.was, step.is) : "changed";
+  analysis::Gate::Row row{name, fits ? step.was : "-", fits ? step.is : "changed"};
   if (step.confirmation.empty()) {
-    row.note = fmt::format("{}: the figures hold once you {}.", name, procedure);
+    row.note = fmt::format("{}{}: the figures hold once you {}.", name, where, procedure);
     return passed_check(text, row.note, row, Check::Finding::allowed);
   }
   if (is_confirmed(rules, step.confirmation)) {
@@ -193,11 +258,11 @@ Check check_of_step(const Transition& step, const std::string& of, const GateRul
   }
   std::string advice = procedure + '.';
   if (!step.is_refused) advice += fmt::format(" {}{}When that is done, add --confirm {}", step.harm, step.harm.empty() ? "" : " ", step.confirmation);
-  if (step.is_uncertain) return {.gate = {.text = text, .verdict = analysis::Verdict::undecided, .because = advice, .row = row}};
-  row.note = name + ": " + advice;
+  if (step.is_uncertain) return {.gate = {.text = text, .verdict = analysis::Verdict::undecided, .because = advice + where, .row = row}};
+  row.note = name + where + ": " + advice;
   name.front() = static_cast<char>(std::tolower(name.front()));
   const char* problem = step.is_refused ? "the operator does not support" : "a running cluster needs a procedure for";
-  return failed_check(text, fmt::format("{} this step: {}, {}", problem, name, change), advice, row);
+  return failed_check(text, fmt::format("{} this step: {}{}", problem, name, is_shown ? ", " + change : ""), advice, row);
 }
 
 }  // namespace
@@ -223,16 +288,22 @@ void ask_for_confirmation(const GateRules& rules, const std::string& word, Check
 
 Checks budget_checks(const Side& base, const Side& head) {
   const Basis *before = imported_basis(base), *after = imported_basis(head);
-  if (before == nullptr || after == nullptr || before->has_budget != true || after->has_budget != false) return {};
-  return {failed_check("the brokers keep their disruption budget", "the brokers lose their disruption budget",
-                       "without it, drains of several nodes can take a quorum", {"Disruption budget", "yes", "no"})};
+  Checks checks;
+  if (before == nullptr || after == nullptr) return checks;
+  if (before->has_budget == true && after->has_budget == false)
+    checks.push_back(failed_check("the brokers keep their disruption budget", "the brokers lose their disruption budget",
+                                  "without it, drains of several nodes can take a quorum", {"Disruption budget", "yes", "no"}));
+  if (before->has_own_nodes == true && after->has_own_nodes == false)
+    checks.push_back(failed_check("the brokers keep their anti-affinity", "no rule forbids two brokers on one node any more",
+                                  "the loss of that node can take a quorum", {"One broker a node", "required", "not required"}));
+  return checks;
 }
 
 Checks step_checks(const Side& base, const Side& head, const GateRules& rules) {
   Checks checks;
   if (!rules.is_in_place) return checks;
   for (const ClusterPair& pair : cluster_pairs(base, head))
-    for (const Transition& step : transitions_of(base, head, pair)) {
+    for (const Transition& step : transitions_of(base, head, pair, rules)) {
       Check& check = checks.emplace_back(check_of_step(step, pair.of, rules));
       check.setting = step.setting;
       const Place place = step.place.line > 0 ? step.place : head.scenario->place_of(step.setting);

@@ -22,19 +22,22 @@ const Node* own_or_inherited(const Node& pool, const Node* kafka, std::initializ
   return nullptr;
 }
 
-// The metadata log is on the volume that is marked for it, or else on the first one.
+// The metadata log is on the volume that is marked for it, or else on the first one. That volume becomes the first claim.
 Node set_with_storage(const Node& pool) {
-  Node set = map_node(pool.place);
-  const Node* storage = below(pool, {"spec", "storage"});
-  const auto& volumes = items_below(pool, {"spec", "storage", "volumes"});
-  const auto marked = std::find_if(volumes.begin(), volumes.end(), [](const Node& one) { return text_below(one, {"kraftMetadata"}) == "shared"; });
-  if (!volumes.empty()) storage = marked == volumes.end() ? &volumes.front() : &*marked;
-  if (storage == nullptr || text_below(*storage, {"type"}) == "ephemeral") return set;
-  set_by_path(set, "spec.volumeClaimTemplates[0]", map_node(storage->place));
-  const std::string claim = "data-" + (volumes.empty() ? "" : text_below(*storage, {"id"}) + '-') + cluster_of_pool(pool);
-  set_by_path(set, "spec.volumeClaimTemplates[0].metadata.name", scalar_node(claim, storage->place));
-  if (const Node* size = storage->find("size")) set_by_path(set, "spec.volumeClaimTemplates[0].spec.resources.requests.storage", *size);
-  if (const Node* name = storage->find("class")) set_by_path(set, "spec.volumeClaimTemplates[0].spec.storageClassName", *name);
+  Node set = map_node(pool.place), claims{.kind = Node::Kind::list, .place = pool.place, .entries = {}};
+  std::vector<Node> volumes = items_below(pool, {"spec", "storage", "volumes"});
+  const bool has_ids = !volumes.empty();
+  if (const Node* only = below(pool, {"spec", "storage"}); only != nullptr && !has_ids) volumes.push_back(*only);
+  std::ranges::stable_partition(volumes, [](const Node& one) { return text_below(one, {"kraftMetadata"}) == "shared"; });
+  if (volumes.empty() || text_below(volumes.front(), {"type"}) == "ephemeral") return set;
+  for (const Node& volume : volumes) {
+    if (text_below(volume, {"type"}) == "ephemeral") continue;
+    Node& claim = claims.items.emplace_back(map_node(volume.place));
+    set_by_path(claim, "metadata.name", scalar_node("data-" + (has_ids ? text_below(volume, {"id"}) + '-' : "") + cluster_of_pool(pool), volume.place));
+    if (const Node* size = volume.find("size")) set_by_path(claim, "spec.resources.requests.storage", *size);
+    if (const Node* name = volume.find("class")) set_by_path(claim, "spec.storageClassName", *name);
+  }
+  set_by_path(set, "spec.volumeClaimTemplates", claims);
   return set;
 }
 
@@ -56,7 +59,7 @@ Labels labels_of_pool(const Node& pool, const Node* pod) {
   return labels;
 }
 
-Result<SeenProgram> program_of_pool(const Node& pool, const Node* kafka, MadeNodes& made) {
+Result<SeenProgram> program_of_pool(const KnownProduct& product, const Node& pool, const Node* kafka, MadeNodes& made) {
   const std::string name = text_below(pool, {"metadata", "name"});
   const auto replicas = read_replicas(below(pool, {"spec", "replicas"}), pool, "replicas of the node pool " + shown_name(name), 1);
   if (!replicas) return fail(replicas.error());
@@ -64,7 +67,7 @@ Result<SeenProgram> program_of_pool(const Node& pool, const Node* kafka, MadeNod
   Node& container = made.emplace_back(map_node(pool.place));
   if (const Node* resources = own_or_inherited(pool, kafka, {"resources"})) put(container, "resources", *resources);
   Node& set = made.emplace_back(set_with_storage(pool));
-  SeenProgram program{.role = Role::kafka,
+  SeenProgram program{.runs = {.product = &product},
                       .name = name,
                       .in = text_below(pool, {"metadata", "namespace"}),
                       .replicas = *replicas,
@@ -90,7 +93,7 @@ Result<SeenProgram> program_of_pool(const Node& pool, const Node* kafka, MadeNod
 
 }  // namespace
 
-Result<void> add_strimzi(const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
+Result<void> add_strimzi(const KnownProduct& product, const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
   std::vector<const Node*> clusters, pools;
   for (const Node* resource : resources) {
     if (is_of_strimzi(*resource, "Kafka")) clusters.push_back(resource);
@@ -100,7 +103,7 @@ Result<void> add_strimzi(const std::vector<const Node*>& resources, MadeNodes& m
   const auto belongs = [](const Node* pool, const Node* kafka) { return cluster_of_pool(*pool) == text_below(*kafka, {"metadata", "name"}); };
   for (const Node* pool : pools) {
     const auto kafka = std::find_if(clusters.begin(), clusters.end(), [&](const Node* one) { return belongs(pool, one); });
-    auto program = program_of_pool(*pool, kafka == clusters.end() ? nullptr : *kafka, made);
+    auto program = program_of_pool(product, *pool, kafka == clusters.end() ? nullptr : *kafka, made);
     if (!program) return fail(std::move(program.error()));
     if (kafka == clusters.end())
       program->configuration.missing.push_back(
@@ -108,7 +111,7 @@ Result<void> add_strimzi(const std::vector<const Node*>& resources, MadeNodes& m
     programs.push_back(std::move(*program));
   }
   // Next to Camunda, Kafka is only a neighbour.
-  if (std::any_of(programs.begin(), programs.end(), [](const SeenProgram& program) { return program.role == Role::zeebe; })) return {};
+  if (std::any_of(programs.begin(), programs.end(), [](const SeenProgram& program) { return program.runs.is_zeebe(); })) return {};
   for (const Node* kafka : clusters) {
     if (const Node* zookeeper = below(*kafka, {"spec", "zookeeper"}))
       return fail(zookeeper->place, "this Kafka uses ZooKeeper, which has no profile; only KRaft controllers are simulated");

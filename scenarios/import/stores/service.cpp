@@ -34,7 +34,7 @@ bool is_address_of_exporter(std::string_view name) {
 void identify_service(const BrokerProperties& properties, const std::string& in, const Deployment& deployment, StoreIdentity& store) {
   const auto storage = std::ranges::find(deployment.components, "secondaryStorage", &ImportedComponent::name);
   if (storage == deployment.components.end() || !storage->on || storage->kind.empty()) return;
-  store.add(StorePart::product, storage->kind, storage->place);
+  store.add(StorePart::product, printable_name(storage->kind, storage->place));
   std::map<std::string, BrokerProperty> effective;
   for (const BrokerProperty& property : properties.ranked()) effective[flat_name(property.name)] = property;
   const std::string section = "camundadatasecondarystorage" + storage->kind;
@@ -45,7 +45,13 @@ void identify_service(const BrokerProperties& properties, const std::string& in,
     if (name == section + "url" || (is_of_exporter && !effective.contains(section + "url")))
       store.add(StorePart::address, plain_address(property.value, in), property.place);
   }
-  if (!effective.contains(section + "url")) return;
+  if (!effective.contains(section + "url")) {
+    // Operate and Tasklist then import from the indices of the exporter.
+    const BrokerProperty& prefix = effective["zeebebrokerexporters" + storage->kind + "argsindexprefix"];
+    if (store.parts.contains(StorePart::export_address))
+      store.add(StorePart::export_prefix, prefix.value.empty() ? "zeebe-record" : prefix.value, prefix.place);
+    return;
+  }
   const BrokerProperty& prefix = effective[section + (storage->kind == "rdbms" ? "prefix" : "indexprefix")];
   store.add(StorePart::prefix, prefix.value, prefix.place);
 }

@@ -110,6 +110,7 @@ def steps_need_their_procedure():
                                  (SMALL, ("8.9.6", "8.9.2"), "downgrade"),
                                  (SMALL, ("pvcSize: 64Gi", "pvcSize: 60Gi"), "smaller-volume"),
                                  (SMALL, ("  pvcSize:", "  fullnameOverride: other\n  pvcSize:"), "new-volumes"),
+                                 (SMALL, ("  pvcSize:", "  pvcAnnotations: {a: b}\n  pvcSize:"), "immutable-field"),
                                  (ETCD, FIVE, "replication"),
                                  (ETCD, ("3.6", "3.5"), "downgrade"),
                                  (ETCD.replace("3.6", "3.4"), ("3.4", "3.6"), "skipped-release")):
@@ -146,6 +147,7 @@ spec: {replicas: 3, roles: [controller], storage: {type: persistent-claim, size:
     said = compare(5, pool, ("replicas: 3", "replicas: 5"), "--in-place")
     assert "static quorum" in said and "--confirm" not in said and "kafka-metadata-quorum" not in said, said
     assert "refuses to remove nodes" in compare(5, QUEUES.replace("3", "5"), QUEUES, "--in-place")
+    assert "the figures hold once you" in compare(0, QUEUES.replace("3", "1"), QUEUES, "--in-place")  # Its replication is only assumed.
 
 
 def data_must_stay_where_the_pods_find_them():
@@ -158,9 +160,23 @@ def data_must_stay_where_the_pods_find_them():
     if WHOLE:
         compare(5, at("http://search.data"), at("http://search.test"), "--in-place")
         compare(0, at("http://search.data"), at("http://search.test"), "--in-place", "--confirm", "new-storage")
-    assert "--confirm new-volumes" in compare(5, QUEUES, ("ceph-block", "longhorn"), "--in-place")
+    said = compare(5, QUEUES, ("ceph-block", "longhorn"), "--in-place")
+    assert "--confirm new-volumes" in said and "from ceph-block to longhorn" in said and "(after.yaml:4)" in said, said
+    assert "expand the existing claims" in compare(0, SMALL, ("pvcSize: 64Gi", "pvcSize: 80Gi"), "--in-place")
     assert "--confirm new-volumes" in compare(5, QUEUES, ("namespace: prod", "namespace: test"), "--in-place")
     assert "ephemeral disks" in compare(5, QUEUES, ("ceph-block", "openebs-hostpath")).lower()
+
+
+def volumes_and_members_stay_where_they_are():
+    def placed(rule):
+        return QUEUES.replace("replicas: 3,", "replicas: 3, affinity: {" + rule + "},")
+
+    zone = "{nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [us-east-1a]}]}]}"
+    said = compare(5, placed("nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " + zone + "}"), ("1a", "1b"), "--in-place")
+    assert "volumes in us-east-1" in said, said
+    apart = "[{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/name: queues}}}]"
+    assert "two brokers on one node" in compare(5, placed("podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " + apart + "}"), QUEUES)
+    assert "Unknown release" in compare(7, servers("etcd:v3.5.9"), ("v3.5.9", "latest"), "--in-place")
 
 
 def defaults_of_an_operator_count():
@@ -236,6 +252,7 @@ with tempfile.TemporaryDirectory() as folder:
     releases_follow_the_rules_of_their_product()
     no_procedure_is_named_that_the_operator_prevents()
     data_must_stay_where_the_pods_find_them()
+    volumes_and_members_stay_where_they_are()
     defaults_of_an_operator_count()
     inbound_connectors_are_a_function()
     a_revision_is_a_step()
