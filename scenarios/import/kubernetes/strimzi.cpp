@@ -28,7 +28,7 @@ Node set_with_storage(const Node& pool) {
   std::vector<Node> volumes = items_below(pool, {"spec", "storage", "volumes"});
   const bool has_ids = !volumes.empty();
   if (const Node* only = below(pool, {"spec", "storage"}); only != nullptr && !has_ids) volumes.push_back(*only);
-  std::ranges::stable_partition(volumes, [](const Node& one) { return text_below(one, {"kraftMetadata"}) == "shared"; });
+  std::stable_partition(volumes.begin(), volumes.end(), [](const Node& one) { return text_below(one, {"kraftMetadata"}) == "shared"; });
   if (volumes.empty() || text_below(volumes.front(), {"type"}) == "ephemeral") return set;
   for (const Node& volume : volumes) {
     if (text_below(volume, {"type"}) == "ephemeral") continue;
