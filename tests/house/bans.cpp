@@ -85,7 +85,7 @@ const std::vector<Ban>& bans() {
       {all_layers, Look::code, pattern(R"(\bstd::views\b|\bstd::ranges::views\b|\bsource_location\b)"), "clang-tidy 14 cannot read this"},
       {all_layers, Look::text, pattern(R"(\b(TODO|FIXME|XXX)\b)"), "an unfinished thought"},
       // The exception names the default folder of NATS in its container.
-      {{}, Look::text, std::regex(joined("(^|[^\\w.$}])/(work|farm|", "home|root|Users|tmp)/")), "names a path of one machine", {"scenarios/import/products/data_folder.cpp"}},
+      {{}, Look::text, std::regex(joined("(^|[^\\w.$}])/(work|farm|", "home|root|Users|tmp)/")), "names a path of one machine", {"scenarios/import/products/rules.cpp"}},
       {{},
        Look::text,
        std::regex(joined("(\\.\\./|\\b)sha", "red/(DESIGN|CONVENTIONS|facts|data|peers|peer-data|seed|hooks)")),
