@@ -18,8 +18,8 @@ namespace nines::world::parts {
 // terms, roles, the log's length and the number of the next heartbeat. It guesses the rest, such as the messages in
 // flight. The ordinary event loop then simulates the window, whose messages replace all that was guessed.
 //
-// A group is *asleep* if it has been found steady and has not moved since. Its clock stays where that happened, and it
-// costs nothing until somebody needs its state at a later instant.
+// A group is *asleep* if it has been found steady, with all live members replicating and no lost packets. Its clock
+// stays where that happened, and it costs nothing until somebody needs its state at a later instant.
 class FastForward {
  public:
   explicit FastForward(Fidelity fidelity) : is_on_(fidelity == Fidelity::sleep) {}
