@@ -23,7 +23,7 @@ struct StoreStep {
 constexpr StoreStep steps_of_brokers[] = {
     {StorePart::cluster, "Another Kubernetes cluster", "cluster"},   {StorePart::machines, "Another Kubernetes cluster", "cluster"},
     {StorePart::name_space, "Volumes in another namespace", "name"}, {StorePart::volumes, "Renamed volumes", "names"},
-    {StorePart::storage_class, "Another class of volumes", "class"}, {StorePart::bound_volume, "Claims of other volumes", "volumes"},
+    {StorePart::storage_class, "Another class of volumes", "class"}, {StorePart::bound_volume, "Members on other volumes", "volumes"},
     {StorePart::folder, "Another folder of the data", "folder"},     {StorePart::node_name, "Data under another node name", "name"},
     {StorePart::mode, "Another mode of the servers", "mode"}};
 constexpr StoreStep steps_of_storage[] = {

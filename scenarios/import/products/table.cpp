@@ -48,12 +48,13 @@ KnownProduct row_of_etcd() {
                                      {"snapshot_count", count, "raft.snapshotEntries"},
                                      {"quota_backend_bytes", bytes, "footprint.quota"},
                                      {"max_request_bytes", bytes, "footprint.maxWrite"},
+                                     {"wal_dir"},
                                      {"unsafe_no_fsync"},
                                      {"force_new_cluster"}},
                         .timers = TimerRule::whole_heartbeats},
       .members = {.groups = RaftGroups::one, .votes = votes_in_etcd, .runs_as_static_pod = true},
       .joins = {.peers = {"initial_cluster", "discovery", "discovery_srv", "discovery_endpoints"}, .all_members = "initial_cluster"},
-      .data = {.folder = {"data_dir"}, .mount_endings = {"/etcd"}},
+      .data = {.folder = {"data_dir"}, .mount_endings = {"/etcd"}, .further_folders = {"wal_dir"}},
       .backups = {.commands = {{"etcdctl", "snapshot save"}, {"etcd", "/etcd/snapshot.sh"}}},
       .operated = {.kinds = {"EtcdCluster"}, .add_programs = add_etcd_clusters}};
 }
@@ -79,7 +80,7 @@ KnownProduct row_of_kafka() {
                       .without_voters = "no node of this Kafka is a KRaft controller; only controllers are simulated, and ZooKeeper has no profile",
                       .has_pools = true},
           .joins = {.peers = {"controller_quorum_voters", "controller_quorum_bootstrap_servers"}, .all_members = "controller_quorum_voters"},
-          .data = {.folder = {"log_dirs", "metadata_log_dir"}, .mount_endings = {"/kafka"}},
+          .data = {.folder = {"log_dirs", "metadata_log_dir"}, .mount_endings = {"/kafka"}, .further_folders = {"log_dirs"}},
           .operated = {
               .kinds = {"Kafka", "KafkaNodePool"}, .add_programs = add_strimzi, .cluster_label = "strimzi.io/cluster", .cannot_shrink = static_quorum, .cannot_grow = static_quorum}};
 }

@@ -125,6 +125,7 @@ struct ProductData {
   NameList node_name{};              // If the data are kept under a name NAME@HOST, the settings that give that name.
   std::string_view usual_node{};     // NAME without them.
   bool has_standalone_mode = false;  // A cluster does not take over the data of a single server.
+  NameList further_folders{};        // Settings that put a part of the data, such as the log, into a folder of its own.
 };
 
 struct BackupCommand {

@@ -1,8 +1,11 @@
 // The volumes and folders of the host that the services of a Compose file find. Source: Docker docs, "Specify a project name".
 #include <algorithm>
 #include <filesystem>
+#include <set>
 #include <span>
 #include <system_error>
+
+#include <fmt/format.h>
 
 #include "scenarios/import/products/data_folder.hpp"
 #include "scenarios/import/products/members.hpp"
@@ -48,7 +51,15 @@ void identify_driver(const std::string& key, const Node& project, const Place& p
             device == nullptr ? place : device->place);
 }
 
-void identify_one_service(const SeenProgram& service, const ImportInputs& inputs, StoreIdentity& store) {
+// `members` has the names of all services of the store. It is empty if there is only one.
+void identify_one_service(const SeenProgram& service, const std::string& members, const ImportInputs& inputs, StoreIdentity& store) {
+  // A member's volume holds its identity, so members cannot swap volumes. If services are renamed, it is not known which is which.
+  const auto add_volume = [&](const StoreName& volume) {
+    store.add(StorePart::volumes, volume);
+    const std::string member = service.name + '\n';
+    if (!members.empty())
+      store.add(StorePart::bound_volume, {member + volume.name, volume.place, volume.alias.empty() ? "" : member + volume.alias, members});
+  };
   identify_release(service, store);
   const WritableMount mount = mount_of_data(service, inputs);
   const Node *lenders = service.spec->find("volumes_from"), &project = *service.project;
@@ -58,9 +69,9 @@ void identify_one_service(const SeenProgram& service, const ImportInputs& inputs
   } else if (source.empty()) {
     if (lenders != nullptr) store.add(StorePart::volumes, lenders->flow(), lenders->place);
   } else if (source.starts_with('.') || source.find_first_of("/\\$~") != std::string::npos) {
-    store.add(StorePart::volumes, folder_of_host(source, project, mount.place));
+    add_volume(folder_of_host(source, project, mount.place));
   } else {
-    store.add(StorePart::volumes, named_volume(source, project, mount.place));
+    add_volume(named_volume(source, project, mount.place));
     identify_driver(source, project, mount.place, store);
   }
   if (mount.keeps == MountKeeps::always && !source.empty()) identify_folder(service, mount, inputs, store);
@@ -71,8 +82,11 @@ void identify_one_service(const SeenProgram& service, const ImportInputs& inputs
 void identify_services(const Brokers& brokers, const std::vector<SeenProgram>& programs, const ImportInputs& inputs, Deployment& deployment) {
   const auto identify = [&](const Brokers& services, StoreIdentity& store) {
     store.parts.try_emplace(StorePart::volumes);
-    for (const SeenProgram* service : std::span(services).first(std::min(services.size(), most_compared_members)))
-      identify_one_service(*service, inputs, store);
+    const std::span compared = std::span(services).first(std::min(services.size(), most_compared_members));
+    std::set<std::string> names;
+    for (const SeenProgram* service : compared) names.insert(service->name);
+    const std::string members = names.size() > 1 ? fmt::format("{}", fmt::join(names, " ")) : "";
+    for (const SeenProgram* service : compared) identify_one_service(*service, members, inputs, store);
   };
   identify(holders_of_data(brokers, programs), deployment.stores.brokers);
   identify_mode(brokers, deployment.stores.brokers);

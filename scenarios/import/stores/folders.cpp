@@ -38,6 +38,40 @@ std::string usual_folder_on(const WritableMount& mount, const SeenProgram& progr
   return {};
 }
 
+// What else decides where a program finds its data.
+struct FurtherPlaces {
+  std::string known;    // Other folders of the data, each with its volume.
+  std::string unclear;  // What may move data, or may be harmless. A change of it leaves the gate undecided.
+};
+
+// `folder` is that of the data. It is relative or empty if its place is not known.
+FurtherPlaces further_places_of(const SeenProgram& program, const WritableMount& own, const std::string& folder) {
+  const std::vector<WritableMount> mounts = program.project != nullptr ? mounts_of_service(*program.spec) : mounts_of_pod(program);
+  FurtherPlaces places;
+  for (const std::string_view name : program.runs.product == nullptr ? NameList{} : program.product().data.further_folders) {
+    const std::optional<ProductValue> setting = find_value(program, name);
+    const std::string path = setting ? with_variables(first_path_in(setting->text), program) : folder;
+    if (path == folder) continue;
+    const WritableMount* mount = mount_of_folders(mounts, {as_folder(path)});
+    const bool is_kept = mount != nullptr && mount->keeps == MountKeeps::always;
+    places.known += '\n' + (is_kept ? mount->volume + ':' + path_below(*mount, path) : plain_path(path));
+    places.unclear += '\n' + std::string(name);
+  }
+  if (!folder.starts_with('/')) {
+    const std::string working = text_below(*program.container, {"workingDir"}) + text_below(*program.spec, {"working_dir"});
+    if (!working.empty()) places.unclear += '\n' + plain_path(working);
+    return places;
+  }
+  // A mount inside of the folder hides whatever the volume has there.
+  const std::string outer = as_folder(plain_path(folder));
+  std::vector<std::string> inner;
+  for (const WritableMount& mount : mounts)
+    if (mount.target != own.target && mount.target.starts_with(outer)) inner.push_back(mount.volume + ':' + mount.target.substr(outer.size()));
+  std::ranges::sort(inner);
+  for (const std::string& one : inner) places.unclear += '\n' + one;
+  return places;
+}
+
 // The host of a container is random unless the service names it. Such a node has no data to lose.
 void identify_node(const SeenProgram& program, StoreIdentity& store) {
   if (program.runs.product == nullptr || program.product().data.node_name.empty()) return;
@@ -73,10 +107,12 @@ void identify_folder(const SeenProgram& program, const WritableMount& mount, con
   filled_in.sub_path = plain_path("./" + with_variables(mount.sub_path, program));
   const std::string as_written = fmt::format("{}\n{}\n{}\n{}", filled_in.sub_path, plain_path(mount.target), setting ? folder : "", family);
   const Place place = setting && mount.sub_path.empty() ? setting->place : mount.place;
+  const auto [known, unclear] = further_places_of(program, mount, folder);
+  const std::string further = known + unclear;
   if (folder.starts_with('/'))
-    store.add(StorePart::folder, {path_below(filled_in, folder), place, as_written});
+    store.add(StorePart::folder, {path_below(filled_in, folder) + further, place, as_written + further, unclear});
   else
-    store.add(StorePart::folder, {as_written, place, as_written, family + '/' + image.name});
+    store.add(StorePart::folder, {as_written + further, place, as_written + further, family + '/' + image.name + unclear});
   identify_node(program, store);
 }
 

@@ -81,6 +81,15 @@ void identify_volumes(const SeenProgram& program, const DataVolume& volume, cons
   identify_further_claims(program, volume, store);
 }
 
+// Kubernetes docs, "StatefulSets", PersistentVolumeClaim retention. With Delete, a later change can delete the data.
+void note_deleted_claims(const SeenProgram& program, Deployment& deployment) {
+  for (const char* when : {"whenDeleted", "whenScaled"}) {
+    const Node* policy = program.set == nullptr ? nullptr : below(*program.set, {"spec", "persistentVolumeClaimRetentionPolicy", when});
+    if (policy != nullptr && policy->text == "Delete")
+      deployment.unread.push_back({std::string("persistentVolumeClaimRetentionPolicy.") + when, policy->text, policy->place, {}, Bearing::small});
+  }
+}
+
 int first_ordinal(const SeenProgram& program) {
   const std::string start = program.set == nullptr ? "" : text_below(*program.set, {"spec", "ordinals", "start"});
   return static_cast<int>(std::clamp<std::int64_t>(read_whole(start).value_or(0), 0, 1'000'000));
@@ -137,6 +146,7 @@ void identify_brokers(const Brokers& brokers, const std::vector<SeenProgram>& pr
     if (!is_voter && volume->bytes.is_given)
       deployment.unread.push_back(
           {"the size of the volumes of " + holder->name, std::to_string(volume->bytes.value.value_or(0)), volume->bytes.place, {}, Bearing::small});
+    if (are_few && volume->claim != nullptr) note_deleted_claims(*holder, deployment);
     if (are_few && !volume->name.empty()) identify_mount(*holder, *volume, inputs, store);
     if (Brokers{holder} == brokers && !volume->is_lost.value) deployment.claim_names = {volume->name, {}, holder->replicas.place};
   }

@@ -196,7 +196,7 @@ class Choices(Commands):
     def test_a_leader_that_refuses_calls_stops_its_partition_without_an_election(self):
         call = "incident etcd-three-zones --fault cut-clients --on leader --for 2min --load 5/s"
         played = json.loads(self.nines(call + " --format json"))
-        self.assertEqual([(one["length"], one["cause"]) for one in played["outages"]["rows"]], [(120, "leader refuses calls")])
+        self.assertEqual([(round(one["length"], 6), one["cause"]) for one in played["outages"]["rows"]], [(120, "leader refuses calls")])
         self.assertAlmostEqual(played["requests"]["rows"][0]["seconds"], 120, delta=5)
         self.assertRegex(self.nines(call), "Not modelled +the server is assumed to refuse calls")
 

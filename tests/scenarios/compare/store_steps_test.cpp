@@ -134,6 +134,37 @@ TEST(StoreSteps, TheMountStandsForAFolderThatOnlyTheImageKnows) {
   EXPECT_EQ(steps(set, "--debug", "--data-dir=/store"), "Another folder of the data?");
 }
 
+TEST(StoreSteps, AMountInsideOfTheFolderMayHideTheDataOfAnyProduct) {
+  for (const Server& server : servers) {
+    const std::string set = as_stateful_set(server, {}), service = as_service(server, {});
+    EXPECT_EQ(steps(set, "volumeMounts: [", "volumeMounts: [{name: t, mountPath: /store/log}, "), "Another folder of the data?") << server.image;
+    EXPECT_EQ(steps(set, "volumeMounts: [", "volumeMounts: [{name: t, mountPath: /stores}, "), "") << server.image;
+    EXPECT_EQ(steps(service, "    volumes:", "    tmpfs: [/store/log]\n    volumes:"), "Another folder of the data?") << server.image;
+  }
+}
+
+TEST(StoreSteps, TheFolderOfEtcdsLogAndTheWorkingDirectoryCount) {
+  const std::string set = as_stateful_set({"etcd:v3.6.2", "--data-dir=FOLDER, --wal-dir=FOLDER/wal", "UNUSED"}, {});
+  EXPECT_EQ(steps(set, "/store", "/srv"), "");
+  EXPECT_EQ(steps(set, "/store/wal", "/store/log"), "Another folder of the data");
+  EXPECT_EQ(steps(set, "/store/wal", "/wal"), "Another folder of the data");
+  EXPECT_EQ(steps(set, ", --wal-dir=/store/wal", ""), "Another folder of the data?");
+  EXPECT_EQ(steps(set, "args:", "workingDir: /srv, args:"), "") << "all paths are absolute";
+  EXPECT_EQ(steps(as_stateful_set({"etcd:v3.6.2", "--debug", "UNUSED"}, {}), "args:", "workingDir: /srv, args:"), "Another folder of the data?");
+}
+
+TEST(StoreSteps, MembersCannotSwapTheirVolumes) {
+  const auto file = [](const char* first, const char* second) {
+    const auto member = [](const char* name, const char* volume) {
+      return fmt::format("  {}: {{image: 'etcd:v3.6.2', volumes: ['{}:/data'], command: 'etcd --data-dir /data --initial-cluster {}'}}\n", name,
+                         volume, "a=http://a:2380,b=http://b:2380");
+    };
+    return SourceFile{"shop/a.yaml", "services:\n" + member("a", first) + member("b", second)};
+  };
+  EXPECT_EQ(steps(file("./one", "two"), file("./one/", "two")), "");
+  EXPECT_EQ(steps(file("./one", "two"), file("two", "./one")), "Members on other volumes");
+}
+
 TEST(StoreSteps, EachImageOfCamundaHasItsOwnFolder) {
   const std::string file = "services: {one: {image: 'camunda/zeebe:8.7.1', volumes: ['log:/usr/local/zeebe/data']}}";
   EXPECT_EQ(steps(file, "/zeebe", "/camunda"), "");
@@ -198,7 +229,7 @@ TEST(StoreSteps, AClaimMayBeBoundToAnotherVolume) {
   const std::string files =
       as_stateful_set(servers[1], {}) +
       "---\n{apiVersion: v1, kind: PersistentVolume, metadata: {name: first}, spec: {storageClassName: gp3, local: {path: /mnt/a}}}";
-  EXPECT_EQ(steps(files, "/mnt/a", "/mnt/b"), "Claims of other volumes");
+  EXPECT_EQ(steps(files, "/mnt/a", "/mnt/b"), "Members on other volumes");
   EXPECT_EQ(steps(files, "name: first", "name: second"), "");
 }
 
