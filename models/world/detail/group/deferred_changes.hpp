@@ -30,7 +30,7 @@ namespace nines::world::parts {
 //
 // * A restarted member has a new incarnation, a new phase of its ticks, and the timeout of a restart. Its term, vote and log
 //   were durable, and it never campaigned. So no restart that can lose entries may be deferred.
-// * Clients could not write while the leader or a quorum was paused. The observer is told at the same instants.
+// * A paused leader or quorum causes an outage. The observer records it with its original start and end.
 // * The proposals that came while the leader was paused are not in the log.
 //
 // What the leader knows of a follower is overwritten by its next answers. Under load the follower first catches up,

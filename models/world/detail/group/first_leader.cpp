@@ -27,7 +27,7 @@ raft::Member usual_leader(const Context& c, MemberSet candidates, const Stream& 
   const auto lost_in = [&](std::uint64_t round) { return random_member(candidates, stream.uniform({lost_member_draw, round})); };
   raft::Member leader = highest_priority(c.group, candidates);
   if (!c.profile.priority_election) {
-    // A single partition is balanced whoever leads it.
+    // With a single partition, any leader is a balanced placement.
     const bool starts_balanced = c.plan.options.starts_balanced && c.cluster().partitions.size() > 1;
     const bool is_rebalanced = c.profile.rebalance != raft::Rebalance::none && !has_loss(0);
     return starts_balanced || is_rebalanced ? leader : lost_in(0);
