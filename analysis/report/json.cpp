@@ -74,7 +74,7 @@ Json cluster_json(const Subject::Cluster& cluster) {
 Json check_json(const SelfCheck& check) {
   Json out{{"quorum_p", json_number<Json>(check.quorum)}, {"gaps_p", json_number<Json>(check.gaps)}, {"flagged", check.flagged()}};
   for (const SelfCheck::Mode& mode : check.modes)
-    out["modes"].push_back({{"name", mode.name}, {"losses", mode.seen}, {"expected", mode.expected}, {"p", json_number<Json>(mode.p)}});
+    out["modes"].push_back({{"name", mode.name}, {"losses", mode.seen}, {"expected", mode.expected}, {"p", json_number<Json>(mode.p)}, {"episodes", mode.episodes}});
   return out;
 }
 

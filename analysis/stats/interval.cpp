@@ -93,6 +93,10 @@ Interval student(double mean, double deviation, std::uint64_t n, double level, S
   return {mean - half, mean + half};
 }
 
+double student_p(double errors, std::uint64_t n) {
+  return 2 * boost::math::cdf(boost::math::students_t_distribution<double>(static_cast<double>(n - 1)), -errors);
+}
+
 Ranks quantile_ranks(std::uint64_t n, double p, double level) {
   SIM_CHECK(p > 0 && p < 1, "a quantile lies between 0 and 1");
   Ranks ranks{low_rank(n, p, (1 - level) / 2), high_rank(n, p, (1 - level) / 2)};

@@ -46,6 +46,9 @@ Interval clopper_pearson(std::uint64_t hits, std::uint64_t n, double level);
 // Mean of n values with sample deviation `deviation`; n >= 2.
 Interval student(double mean, double deviation, std::uint64_t n, double level, Sides sides = Sides::both);
 
+// The two-sided p-value of a mean of n >= 2 values that is `errors` >= 0 standard errors from its expectation.
+double student_p(double errors, std::uint64_t n);
+
 // Ranks (from 1) of the order statistics that bound the p-quantile of n independent values, whatever their law. A limit that n is
 // too small for is absent; the one that remains then uses all of 1 - level.
 struct Ranks {

@@ -22,8 +22,9 @@ struct SelfCheck {
     std::string name;
     std::uint64_t seen = 0;
     double expected = 0;
-    std::optional<double> p{};  // Of their number and their lengths. Absent if they are too few to compare.
-    double share = 0;           // Roughly, of the solved time without a quorum.
+    std::optional<double> p{};   // Of their number and their lengths. Absent if they are too few to compare.
+    double share = 0;            // Roughly, of the solved time without a quorum.
+    std::uint64_t episodes = 0;  // Forced faults that `p` also rests on. `seen` and `expected` are of the plain years.
   };
   std::vector<Mode> modes{};  // Those that cost a quorum in the solution or in the simulation, the largest share first.
 

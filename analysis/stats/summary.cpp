@@ -35,10 +35,10 @@ std::optional<double> up(std::optional<double> down) { return down ? std::option
 
 std::optional<double> nines(std::optional<double> down) { return down ? std::optional<double>(nines_of(*down)) : std::nullopt; }
 
-// What a fault of this effect does to those it leaves in office is not in the quorum count: it may last as long as the fault does.
+}  // namespace
+
 bool reaches_beyond_the_quorum(failure::Effect effect) { return !traits(effect).stops && effect != failure::Effect::full_disk; }
 
-// For how long a fault lets commands fail although their quorums are intact, at most on average. By FailedCommands::mode.
 std::vector<double> failure_means_s(const world::Options& options, const RepairTimes& repairs) {
   Duration timers = repairs.recovery();
   for (const services::Clients& clients : options.services.clients) timers = std::max(timers, clients.rules.keep_alive.most);
@@ -55,8 +55,6 @@ std::vector<double> failure_means_s(const world::Options& options, const RepairT
   for (const failure::Mode& mode : options.services.modes) means.push_back(mode.duration.sample_mean_s());
   return means;
 }
-
-}  // namespace
 
 double longest_excess_s(const world::Options& options, const RepairTimes& repairs) {
   Duration longest = repairs.recovery();

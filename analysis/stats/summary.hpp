@@ -23,6 +23,10 @@
 
 namespace nines::analysis {
 
+// Whether a fault of this effect can stop a partition that has a quorum, for as long as the fault lasts.
+bool reaches_beyond_the_quorum(failure::Effect effect);
+// For how long a fault lets commands fail although their quorums are intact, at most on average. By FailedCommands::mode.
+std::vector<double> failure_means_s(const world::Options& options, const RepairTimes& repairs);
 // The largest mean of an excess (see Summary) that may not have been seen yet: of faults that reach beyond the quorum.
 double longest_excess_s(const world::Options& options, const RepairTimes& repairs);
 

@@ -213,6 +213,7 @@ void Timeline::plan_fault(Source& source, Instant from) {
 Element Timeline::hit(const Source& source) const {
   const Mode& mode = modes_[source.mode];
   if (!mode.escalation && mode.effect != Effect::cut_one_way) return source.element;
+  if (const ForcedFault* fault = forced(source)) return struck(mode, source.element, source.whole, fault->effect_draw);
   return struck(mode, source.element, source.whole, streams_.of(source.key, Purpose::effect).uniform({0, source.occurrence}));
 }
 
@@ -242,11 +243,30 @@ void Timeline::end_replaced(const Change& end) {
   schedule(static_cast<std::uint32_t>(source - sources_.begin()));
 }
 
-Change Timeline::next(Instant) {
+std::optional<Element> Timeline::force(const ForcedFault& fault, Instant at) {
+  const auto first = std::partition_point(sources_.begin(), sources_.end(), [&](const Source& one) { return one.mode < fault.mode; });
+  const std::size_t index = static_cast<std::size_t>(first - sources_.begin()) + fault.element;
+  SIM_CHECK(!forced_ && index < sources_.size() && sources_[index].mode == fault.mode, "a fault is forced twice, or on an unknown element");
+  Source& source = sources_[index];
+  if (source.pending.stage != Stage::begin) return std::nullopt;
+  forced_ = Forced{fault, index, source.occurrence + 1};
+  loop_.remove_if([&](sim::Pending<Event> event) { return event.index() == index; });
+  plan_fault(source, at + early_);
+  schedule(static_cast<std::uint32_t>(index));
+  return struck(modes_[fault.mode], source.element, source.whole, fault.effect_draw);
+}
+
+const ForcedFault* Timeline::forced(const Source& source) const {
+  return forced_ && &source == &sources_[forced_->source] && source.occurrence == forced_->occurrence ? &forced_->fault : nullptr;
+}
+
+Change Timeline::next(Instant) { return next_before(never); }
+
+Change Timeline::next_before(Instant limit) {
   while (true) {
-    if (budget_) apply_budget();
+    if (budget_) apply_budget(limit);
     const auto [at, from] = upcoming();
-    if (from == From::nowhere) return {};
+    if (at >= limit) return {};
     if (from == From::starts) return starting_.take();
     if (from == From::controllers) {  // At one instant they act after all changes.
       controllers_.act(script_);
@@ -375,7 +395,8 @@ Instant Timeline::repaired(const Source& source, Instant from) const {
   const Mode& mode = modes_[source.mode];
   const Words words = streams_.of(source.key, Purpose::down_time).words({0, source.occurrence});
   if (mode.repair.people) from = later(from, wait_for(mode.repair.shift, (monday_ + (from - Instant{})) % week));
-  return later(from, mode.duration.sample(to_unit(words[0])));
+  const ForcedFault* fault = forced(source);
+  return later(from, mode.duration.sample(fault != nullptr ? fault->duration_draw : to_unit(words[0])));
 }
 
 Timeline::Crew* Timeline::crew_of(const Source& source) {

@@ -73,6 +73,14 @@ inline constexpr Duration widening = 200ms;
 // How far into the week Instant{} is: uniform, and one for all who keep hours in a run.
 Duration hour_of_start(const Streams& streams);
 
+// A fault whose random numbers the caller chooses. Everything else is as for any fault of its mode: crews, parts, working hours and starts.
+struct ForcedFault {
+  std::uint16_t mode = 0;      // It must be neither planned nor recorded.
+  std::size_t element = 0;     // Into elements_of().
+  double duration_draw = 0.5;  // For Law::sample().
+  double effect_draw = 0.5;    // For struck().
+};
+
 class Timeline {
  public:
   // Starts in the stationary state: what is down at Instant{} is in active(), with residual durations. Where repair couples elements (crews, hours
@@ -82,6 +90,11 @@ class Timeline {
            std::shared_ptr<const Trace> trace = nullptr);
 
   Change next(Instant now);
+  // The same, unless the next change is at or after `limit`. Then `at` is never, and the timeline has not gone beyond the limit.
+  Change next_before(Instant limit);
+  // Moves the element's next fault to `at`, which must be the limit that next_before() has reached. Returns what the fault will hit. Does nothing if
+  // the element has a fault of this mode already. A timeline can be forced only once.
+  std::optional<Element> force(const ForcedFault& fault, Instant at);
   const std::vector<Change>& active() const { return active_; }  // What was going on at the start: begin, and widen of one-way cuts.
   std::uint64_t faults() const { return faults_; }               // Begun so far.
   std::vector<ControllerStep> controller_steps() const { return controllers_.steps(); }
@@ -100,6 +113,11 @@ class Timeline {
   struct Held {  // Planned work that waits for the budget.
     std::uint32_t source = 0;
     std::vector<Change> scripted;  // Its changes, latest first. Empty if the work is that of `source`.
+  };
+  struct Forced {
+    ForcedFault fault;
+    std::size_t source = 0;
+    std::uint64_t occurrence = 0;
   };
   enum class From : std::uint8_t { nowhere, script, trace, modes, starts, controllers };
   struct Crew {
@@ -125,7 +143,8 @@ class Timeline {
   void plan_next_fault(Source& source, Instant ended);
   void set_limits(const std::vector<ScriptedFault>& script, const Site& site);
   bool must_wait(const Change& change) const;
-  void apply_budget();
+  void apply_budget(Instant limit);
+  const ForcedFault* forced(const Source& source) const;  // Null unless its present fault is the forced one.
   void release(Instant at);
   void plan_fault(Source& source, Instant from);
   Element hit(const Source& source) const;  // By the fault that is beginning.
@@ -150,6 +169,7 @@ class Timeline {
   enum class Event : std::uint8_t { change };
   sim::Loop<Event> loop_;  // The pending changes of sources; sources count their time from `early_` before the start.
   std::uint64_t faults_ = 0;
+  std::optional<Forced> forced_;
 };
 
 // All changes of the modes' random faults before `horizon`, beginning with those that go on at the start.

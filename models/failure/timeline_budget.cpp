@@ -24,9 +24,10 @@ bool Timeline::must_wait(const Change& change) const {
 }
 
 // Sets work aside, and releases it, until the next change is one that may happen.
-void Timeline::apply_budget() {
+void Timeline::apply_budget(Instant limit) {
   while (true) {
     const auto [at, from] = upcoming();
+    if (std::min(at, budget_->next_expiry()) >= limit) return;
     // A rolling update stops its next broker in the instant in which the last one is ready, so waiting work does not get in between.
     const bool goes_first =
         from == From::controllers || (from == From::script && script_.back().stage == Stage::announce && limits_[script_.back().mode] == 0);

@@ -72,11 +72,10 @@ std::optional<std::uint16_t> full_disk_mode(const Options& options, std::size_t 
   return found == options.modes.end() ? std::nullopt : std::optional(static_cast<std::uint16_t>(found - options.modes.begin()));
 }
 
-void add_full_disks(const Plan& plan, const Streams& streams, std::vector<failure::Change> changes, Record& record) {
+void add_full_disks(const Plan& plan, const std::vector<failure::Change>& changes, Record& record) {
   const services::Services& services = plan.options.services;
   if (services.exporters.empty()) return;
   const Instant horizon = Instant{} + record.horizon;
-  for (const failure::Change& change : failure::changes_until(horizon, services.exporter_modes, plan.site, streams)) changes.push_back(change);
   for (const services::Exporter& exporter : services.exporters) {
     const std::optional<std::uint16_t> mode = full_disk_mode(plan.options, exporter.cluster);
     if (!mode) continue;

@@ -17,7 +17,7 @@ const services::Exporter* exporter_of(const Options& options, std::size_t cluste
 // The index of the mode that names the cluster's full disks as a cause. Without such a mode, they are neither simulated nor solved.
 std::optional<std::uint16_t> full_disk_mode(const Options& options, std::size_t cluster);
 
-// `changes` are those of the world and of the programs next to the brokers. The faults of the exporters themselves are drawn here.
-void add_full_disks(const Plan& plan, const Streams& streams, std::vector<failure::Change> changes, Record& record);
+// `changes` are those of the world, of the programs next to the brokers, and of the exporters.
+void add_full_disks(const Plan& plan, const std::vector<failure::Change>& changes, Record& record);
 
 }  // namespace nines::world

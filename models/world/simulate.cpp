@@ -26,11 +26,19 @@ std::vector<services::Barrier> add_capability_outages(const Plan& plan, const st
 }  // namespace
 
 void look_at_services(const Plan& plan, const Streams& streams, const std::vector<failure::Change>& changes, Record& record) {
-  const std::vector<failure::Change> own = failure::changes_until(Instant{} + record.horizon, plan.options.services.modes, plan.site, streams);
+  const auto drawn = [&](const std::vector<failure::Mode>& modes) {
+    return failure::changes_until(Instant{} + record.horizon, modes, plan.site, streams);
+  };
+  look_at_services(plan, changes, drawn(plan.options.services.modes), drawn(plan.options.services.exporter_modes), record);
+}
+
+void look_at_services(const Plan& plan, const std::vector<failure::Change>& changes, const std::vector<failure::Change>& of_programs,
+                      const std::vector<failure::Change>& of_exporters, Record& record) {
   if (!plan.options.services.exporters.empty()) {
-    std::vector<failure::Change> both = changes;
-    both.insert(both.end(), own.begin(), own.end());
-    add_full_disks(plan, streams, std::move(both), record);
+    std::vector<failure::Change> joined = changes;
+    joined.insert(joined.end(), of_programs.begin(), of_programs.end());
+    joined.insert(joined.end(), of_exporters.begin(), of_exporters.end());
+    add_full_disks(plan, joined, record);
   }
   if (!needs_changes(plan)) return;
   // A broker that is kept down after a failover is down whatever the faults say.
@@ -38,7 +46,7 @@ void look_at_services(const Plan& plan, const Streams& streams, const std::vecto
   all.insert(all.end(), record.fences.begin(), record.fences.end());
   const auto is_earlier = [](const failure::Change& a, const failure::Change& b) { return a.at < b.at; };
   if (!std::is_sorted(all.begin(), all.end(), is_earlier)) std::stable_sort(all.begin(), all.end(), is_earlier);
-  const std::vector<services::Barrier> barriers = plan.watch ? add_capability_outages(plan, all, own, record) : std::vector<services::Barrier>{};
+  const std::vector<services::Barrier> barriers = plan.watch ? add_capability_outages(plan, all, of_programs, record) : std::vector<services::Barrier>{};
   record.failed_commands = failed_commands(plan, all, record, barriers);
 }
 

@@ -42,6 +42,9 @@ inline bool needs_changes(const Plan& plan) { return plan.watch != nullptr || !p
 // Adds what follows from these faults and from those of the programs next to the brokers: Record::full_disks, Record::capability_outages and
 // Record::failed_commands.
 void look_at_services(const Plan& plan, const Streams& streams, const std::vector<failure::Change>& changes, Record& record);
+// The same if the faults of the programs and of the exporters are drawn already.
+void look_at_services(const Plan& plan, const std::vector<failure::Change>& changes, const std::vector<failure::Change>& of_programs,
+                      const std::vector<failure::Change>& of_exporters, Record& record);
 
 // Replication number `replication` under `seed`: equal arguments and build give an equal record. Throws BrokenInvariant when this program is wrong.
 Record simulate(const std::shared_ptr<const Plan>& plan, std::uint64_t seed, std::uint64_t replication);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <optional>
 #include <utility>
 
@@ -120,10 +121,41 @@ Difference surely(double by, const char* method) { return {by, by, by, method}; 
 
 double width_of(const Difference& difference) { return difference.low && difference.high ? *difference.high - *difference.low : infinity; }
 
+// Whether the answer also rests on episodes of rare faults. It is then not the mean of its replications plus its solved parts.
+bool has_episodes(const Side& side, const Metric& up) {
+  const std::string prefix = metric_prefix(up);
+  const analysis::Series::Cluster* series = series_of(side, prefix);
+  const Metric* quorum = exact_quorum(side, prefix);
+  if (series == nullptr || !up.value || (quorum == nullptr && up.origin != analysis::Origin::simulated)) return false;
+  const std::vector<double>& times_s = quorum != nullptr ? series->beside_s : series->down_s;
+  if (times_s.empty()) return false;
+  const double plain = std::accumulate(times_s.begin(), times_s.end(), 0.0) / static_cast<double>(times_s.size()) / side.horizon_s;
+  const double solved = quorum != nullptr ? *quorum->value + full_disks(side, prefix) : 0;
+  constexpr double rounding = 1e-12;
+  return std::fabs(1 - *up.value - solved - plain) > rounding;
+}
+
+// Both designs have the same episodes, so the difference of their answers is the best estimate. Their errors are not negatively correlated, so adding
+// them as if they were independent is cautious. If the designs suffer almost alike, pairing their plain years gives narrower limits.
+Difference with_episodes(Difference of_years, const Metric& was_up, const Metric& is_up) {
+  if (was_up.bound() != Bound::two_sided || is_up.bound() != Bound::two_sided || !was_up.value || !is_up.value) return of_years;
+  const double more = *was_up.value - *is_up.value;
+  const double below = std::hypot(*was_up.value - *was_up.low, *is_up.high - *is_up.value);
+  const double above = std::hypot(*was_up.high - *was_up.value, *is_up.value - *is_up.low);
+  if (width_of(of_years) > below + above || more < of_years.low || more > of_years.high)
+    return {more, more - below, more + above, "paired years and episodes, with the errors of both answers"};
+  of_years.value = more;
+  of_years.method += "; the value includes the episodes";
+  return of_years;
+}
+
 // The difference in the share of time that is down, if pairing the replications is the better way to estimate it.
 std::optional<Difference> downtime_change(const Side& base, const Side& head, const Metric& was_up, const Metric& is_up, std::string& why_not) {
   auto paired = paired_downtime(base, head, metric_prefix(was_up), metric_prefix(is_up), why_not);
   if (!paired) return std::nullopt;
+  const auto is_approximated = [](const Metric& up) { return up.origin == analysis::Origin::approximated; };
+  if ((has_episodes(base, was_up) || has_episodes(head, is_up)) && !is_approximated(was_up) && !is_approximated(is_up))
+    return with_episodes(std::move(*paired), was_up, is_up);
   const Difference apart = scaled(unpaired(was_up, is_up), -1);
   if (exact_quorum(base, metric_prefix(was_up)) != nullptr && exact_quorum(head, metric_prefix(is_up)) != nullptr) {
     // With too few replications for an estimate, the difference of the two values is a usable one, because most of it is exact.

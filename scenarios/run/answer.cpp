@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <utility>
@@ -12,11 +14,11 @@
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/stopping.hpp"
 #include "analysis/stats/text.hpp"
-#include "models/world/simulate.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/exact_causes.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/gap_lives.hpp"
+#include "scenarios/run/simulator.hpp"
 #include "scenarios/run/tally.hpp"
 
 namespace nines::scenarios {
@@ -60,13 +62,39 @@ std::vector<analysis::Expectation> judge_again(const std::vector<Expectation>& e
   return judge(expected, metrics);
 }
 
+// replicate() passes on only records. This class keeps the episodes of each until the record is merged.
+class WaitingEpisodes {
+ public:
+  world::Record keep(std::uint64_t replication, analysis::SampledReplication sampled) {
+    const std::lock_guard lock(mutex_);
+    waiting_.emplace(replication, std::move(sampled.sums));
+    return std::move(sampled.record);
+  }
+  analysis::EpisodeSums take(std::uint64_t replication) {
+    const std::lock_guard lock(mutex_);
+    const auto found = waiting_.extract(replication);
+    return found.empty() ? analysis::EpisodeSums{} : std::move(found.mapped());
+  }
+
+ private:
+  std::mutex mutex_;
+  std::map<std::uint64_t, analysis::EpisodeSums> waiting_;
+};
+
+Simulate simulation_of(const Question& question, const Work& work, const std::shared_ptr<WaitingEpisodes>& waiting) {
+  const std::uint64_t seed = question.provenance.seed;
+  if (question.simulate)
+    return [seed, options = question.world, by = question.simulate](std::uint64_t replication) { return by(options, seed, replication); };
+  const auto simulator = std::make_shared<const Simulator>(stoppable_plan(question.world, work), seed, question.replications);
+  return [simulator, waiting](std::uint64_t replication) { return waiting->keep(replication, (*simulator)(replication)); };
+}
+
 }  // namespace
 
 Answer answer(const Question& question) {
   Answer answer;
   Tally tally(*question.scenario, question.world, promised_levels(*question.scenario, question.world, question.level));
   const auto start = Clock::now();
-  const std::uint64_t seed = question.provenance.seed;
 
   std::optional<analysis::Stopping> stopping;
   if (question.relative_error) stopping.emplace(*question.relative_error, question.replications);
@@ -74,12 +102,10 @@ Answer answer(const Question& question) {
   Work work = work_for(question, start);
   work.first = question.first;
   work.replications = wanted;
-  const auto plan = question.simulate ? nullptr : stoppable_plan(question.world, work);
-  const Simulate simulate = [seed, plan, options = question.world, by = question.simulate](std::uint64_t replication) {
-    return by ? by(options, seed, replication) : world::simulate(plan, seed, replication);
-  };
+  const auto waiting = std::make_shared<WaitingEpisodes>();
+  const Simulate simulate = simulation_of(question, work, waiting);
   const Merge merge = [&](std::uint64_t replication, const world::Record& record) {
-    tally.add(record);
+    tally.add(record, waiting->take(replication));
     if (question.also) question.also(replication, record);
   };
   const Known known(*question.scenario, question.world, question.simulate ? Known::Solve::nothing : Known::Solve::what_can_be);
@@ -88,7 +114,7 @@ Answer answer(const Question& question) {
       Progress now{.merged = merged + in_step, .of = wanted, .elapsed = Clock::now() - start, .headline = tally.summary().headline(), .answer = tally.headline(known)};
       double more = now.merged > 0 ? static_cast<double>(wanted - now.merged) / static_cast<double>(now.merged) : 0;
       if (stopping) {  // The error falls with the square root of the number of replications.
-        const double error = analysis::relative_error(now.headline).value_or(0) / *question.relative_error;
+        const double error = analysis::relative_error(now.answer).value_or(0) / *question.relative_error;
         more = std::max(0.0, error * error - 1);
       }
       now.left = now.elapsed * more;
@@ -123,7 +149,7 @@ Answer answer(const Question& question) {
     const TimedStep timed(question, "sampling elections for the self-check and the causes");
     GapLives lives(question, start);
     if (lives.run(lives.least())) {
-      answer.report.self_checks = known.solutions->check(tally.summary(), &lives);
+      answer.report.self_checks = tally.check(known, &lives);
       const std::vector<analysis::SelfCheck>& checks = answer.report.self_checks;
       if (std::none_of(checks.begin(), checks.end(), std::mem_fn(&analysis::SelfCheck::flagged)))
         replace_shares(question, lives, answer.report.metrics);

@@ -5,6 +5,7 @@
 #include "analysis/exact/away.hpp"
 #include "analysis/exact/full_disks.hpp"
 #include "analysis/exact/procedures/operations.hpp"
+#include "analysis/rare/episodes/episode_check.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/run/exact_metrics.hpp"
 #include "scenarios/run/figures/parts.hpp"
@@ -65,19 +66,27 @@ std::vector<analysis::SelfCheck> Solutions::check(const analysis::Summary& summa
   return checks;
 }
 
+void Solutions::check(const analysis::EpisodeEstimates& episodes, std::vector<analysis::SelfCheck>& checks) const {
+  for (std::size_t c = 0; c < clusters_.size(); ++c) analysis::check_episodes(clusters_[c].modes, clusters_[c].quorum.some, episodes, c, checks[c]);
+}
+
+void Solutions::Cluster::put_into(analysis::Summary::Excess excess, std::optional<analysis::Estimate> failed, analysis::Metrics& metrics) const {
+  add_solved_full_disks(full_disks.some, excess.all);
+  add_solved_full_disks(full_disks.mean, excess.mean);
+  add_solved_full_disks(full_disks.every, excess.any);
+  analysis::put_solved(quorum, excess, prefix, metrics);
+  if (!failed) return;
+  add_solved_full_disks(full_disks.mean, *failed);
+  analysis::put_solved_requests(quorum, free_share, *failed, prefix, metrics);
+}
+
 void Solutions::put_into(const analysis::Summary& summary, analysis::Metrics& metrics) const {
-  for (std::size_t c = 0; c < clusters_.size(); ++c) {
-    const Cluster& cluster = clusters_[c];
-    analysis::Summary::Excess excess = summary.excess(c);
-    add_solved_full_disks(cluster.full_disks.some, excess.all);
-    add_solved_full_disks(cluster.full_disks.mean, excess.mean);
-    add_solved_full_disks(cluster.full_disks.every, excess.any);
-    analysis::put_solved(cluster.quorum, excess, cluster.prefix, metrics);
-    if (std::optional<analysis::Estimate> failed = summary.excess_of_requests(c)) {
-      add_solved_full_disks(cluster.full_disks.mean, *failed);
-      analysis::put_solved_requests(cluster.quorum, cluster.free_share, *failed, cluster.prefix, metrics);
-    }
-  }
+  for (std::size_t c = 0; c < clusters_.size(); ++c) clusters_[c].put_into(summary.excess(c), summary.excess_of_requests(c), metrics);
+}
+
+void Solutions::put_into(const analysis::EpisodeEstimates& episodes, analysis::Metrics& metrics) const {
+  for (std::size_t c = 0; c < clusters_.size(); ++c)
+    clusters_[c].put_into(episodes.excess(c), episodes.estimate({analysis::Measure::Kind::excess_requests, c}), metrics);
 }
 
 void put_band(const world::Options& options, std::size_t cluster, const std::vector<double>& gaps, std::uint64_t seed, const std::string& prefix,

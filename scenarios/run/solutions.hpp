@@ -13,6 +13,10 @@
 #include "scenarios/run/figures/detail/solved_data_loss.hpp"
 #include "scenarios/run/gap_lives.hpp"
 
+namespace nines::analysis {
+class EpisodeEstimates;
+}
+
 namespace nines::scenarios {
 
 // Replaces `quorum` by the solution of the complete design, which includes its restores. Returns false if analysis::model_of() refuses the design.
@@ -26,6 +30,9 @@ class Solutions {
   // `lives` contains gaps that were measured on single faults. It may be null.
   std::vector<analysis::SelfCheck> check(const analysis::Summary& summary, const GapLives* lives) const;
   void put_into(const analysis::Summary& summary, analysis::Metrics& metrics) const;
+  // Extends the result of check() to the rare faults.
+  void check(const analysis::EpisodeEstimates& episodes, std::vector<analysis::SelfCheck>& checks) const;
+  void put_into(const analysis::EpisodeEstimates& episodes, analysis::Metrics& metrics) const;
 
  private:
   struct Cluster {
@@ -36,6 +43,9 @@ class Solutions {
     analysis::PartitionGaps full_disks{};
     std::vector<analysis::ModeLosses> modes{};
     double free_share = 0;  // As in clients::Rules.
+
+    // Adds the solved parts to the simulated ones. `failed` is absent if failed commands are not counted.
+    void put_into(analysis::Summary::Excess excess, std::optional<analysis::Estimate> failed, analysis::Metrics& metrics) const;
   };
   std::vector<Cluster> clusters_;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "analysis/rare/episodes/episode_metrics.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/legend.hpp"
 #include "analysis/stats/replication.hpp"
@@ -63,14 +64,6 @@ bool flagged(const std::vector<analysis::SelfCheck>& checks) {
   return std::any_of(checks.begin(), checks.end(), [](const analysis::SelfCheck& check) { return check.flagged(); });
 }
 
-// Replaces simulated quorum losses by calculated ones, unless the returned checks show that the two disagree.
-std::vector<analysis::SelfCheck> put_solutions(const Known& known, const analysis::Summary& summary, analysis::Metrics& metrics) {
-  if (!known.solutions) return {};
-  std::vector<analysis::SelfCheck> checks = known.solutions->check(summary, nullptr);
-  if (!flagged(checks)) known.solutions->put_into(summary, metrics);
-  return checks;
-}
-
 }  // namespace
 
 std::vector<double> promised_levels(const Scenario& scenario, const world::Options& world, std::optional<double> level) {
@@ -109,10 +102,16 @@ void Tally::add(const world::Record& record) {
   load_.add(record);
 }
 
+void Tally::add(const world::Record& record, const analysis::EpisodeSums& episodes) {
+  add(record);
+  episodes_.merge(episodes);
+}
+
 void Tally::merge(const Tally& later) {
   SIM_CHECK(of_ == later.of_, "tallies that are merged are of one scenario");
   summary_.merge(later.summary_);
   load_.merge(later.load_);
+  episodes_.merge(later.episodes_);
 }
 
 std::string Tally::bytes() const {
@@ -122,6 +121,7 @@ std::string Tally::bytes() const {
   out.word(of_);
   summary_.write(out);
   load_.write(out);
+  if (episodes_.replications > 0) episodes_.write(out);
   out.word(checksum(out.bytes()));
   return out.take();
 }
@@ -154,19 +154,48 @@ bool Tally::read_of_another_build(std::string_view bytes, const analysis::Legend
   of_ = in.word();
   summary_.read(in, legend);
   load_.read(in);
+  episodes_ = {};
+  if (in.good() && !in.finished()) episodes_.read(in);
   return in.finished();
+}
+
+std::optional<analysis::EpisodeEstimates> Tally::estimates(const Known& known) const {
+  // Episodes name modes and capabilities by their positions, which may differ in the catalogues of another build.
+  if (episodes_.replications == 0 || summary_.legend() != analysis::Summary(known.world).legend()) return std::nullopt;
+  return analysis::EpisodeEstimates::of(known.world, episodes_, summary_.totals().replications);
+}
+
+std::vector<analysis::SelfCheck> Tally::check(const Known& known, const GapLives* lives) const {
+  if (!known.solutions) return {};
+  std::vector<analysis::SelfCheck> checks = known.solutions->check(summary_, lives);
+  if (const auto episodes = estimates(known)) known.solutions->check(*episodes, checks);
+  return checks;
+}
+
+// Replaces the figures of the plain years by those with episodes. Then replaces simulated quorum losses by calculated ones, unless the returned
+// checks show that the two disagree.
+std::vector<analysis::SelfCheck> Tally::improve(const Known& known, analysis::Metrics& metrics) const {
+  const auto episodes = estimates(known);
+  if (episodes) analysis::put_episodes(*episodes, metrics);
+  std::vector<analysis::SelfCheck> checks = check(known, nullptr);
+  if (!known.solutions || flagged(checks)) return checks;
+  if (episodes)
+    known.solutions->put_into(*episodes, metrics);
+  else
+    known.solutions->put_into(summary_, metrics);
+  return checks;
 }
 
 analysis::Metric Tally::headline(const Known& known) const {
   analysis::Metrics metrics{summary_.headline()};
-  put_solutions(known, summary_, metrics);
+  improve(known, metrics);
   return metrics.front();
 }
 
 analysis::Report Tally::look(const Known& known) const {
   analysis::Report report;
   report.metrics = summary_.metrics();
-  report.self_checks = put_solutions(known, summary_, report.metrics);
+  report.self_checks = improve(known, report.metrics);
   summary_.put_promises(report.metrics);
   set_origins(report.metrics, analysis::Origin::simulated);
   put_assumed_shares(known.world, report.metrics);

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "analysis/rare/detail/episode_sums.hpp"
 #include "analysis/report/report.hpp"
 #include "analysis/stats/summary.hpp"
 #include "models/world/options.hpp"
@@ -49,7 +50,9 @@ class Tally {
   Tally(const Scenario& scenario, const world::Options& world, const std::vector<double>& levels);
 
   void add(const world::Record& record);  // Records must be added in order of their replication index.
-  void merge(const Tally& later);         // `later` must hold the replications that follow, of the same scenario.
+  // The same with the episodes of that replication. The figures use episodes only if every replication has them.
+  void add(const world::Record& record, const analysis::EpisodeSums& episodes);
+  void merge(const Tally& later);  // `later` must hold the replications that follow, of the same scenario.
 
   std::string bytes() const;
   // Replaces the content. Returns false if the bytes are damaged, come from another version, or belong to another scenario: one with other clusters,
@@ -69,6 +72,8 @@ class Tally {
   const analysis::Summary& summary() const { return summary_; }
 
   analysis::Metric headline(const Known& known) const;  // Only uptime.all of the first cluster, with the same value as in look().
+  // Compares simulation and solution; empty if nothing is solved. `lives` is as for Solutions::check().
+  std::vector<analysis::SelfCheck> check(const Known& known, const GapLives* lives) const;
   // The metrics, the self-checks of quorum losses, and the verdicts on the `expect:` lines. This is the part of the report that is needed during a
   // run.
   analysis::Report look(const Known& known) const;
@@ -79,7 +84,11 @@ class Tally {
   analysis::Report report(const Known& known, const analysis::Provenance& from) const;
 
  private:
+  std::optional<analysis::EpisodeEstimates> estimates(const Known& known) const;
+  std::vector<analysis::SelfCheck> improve(const Known& known, analysis::Metrics& metrics) const;
+
   analysis::Summary summary_;
+  analysis::EpisodeSums episodes_;
   LoadAnswer load_;
   std::uint64_t of_ = 0;  // A hash of the properties that read() compares.
 };

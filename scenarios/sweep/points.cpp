@@ -10,8 +10,8 @@
 
 #include "analysis/exact/model.hpp"
 #include "analysis/stats/decision.hpp"
-#include "models/world/simulate.hpp"
 #include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/simulator.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/run/translate/unrest.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
@@ -59,8 +59,16 @@ Scenario fitted(Scenario scenario) {
 Point::Point(Scenario read) : scenario(fitted(std::move(read))), world(to_world(scenario)), levels(promised_levels(scenario, world)) {}
 
 const std::shared_ptr<const world::Plan>& Point::plan() const {
-  std::call_once(once_, [&] { plan_ = std::make_shared<const world::Plan>(world); });
+  std::call_once(once_, [&] {
+    plan_ = std::make_shared<const world::Plan>(world);
+    simulator_ = std::make_shared<const Simulator>(plan_, scenario.simulation.seed, static_cast<std::uint64_t>(scenario.simulation.replications));
+  });
   return plan_;
+}
+
+const Simulator& Point::simulator() const {
+  plan();
+  return *simulator_;
 }
 
 struct Points::Kept {
@@ -119,8 +127,10 @@ std::string Points::work_on(const Unit& unit) const {
   const auto point = at(unit.point);
   SIM_CHECK(point != nullptr, "nobody works on a point that is left out");
   Tally tally(point->scenario, point->world, point->levels);
-  for (std::uint64_t replication = unit.first; replication < unit.first + unit.count; ++replication)
-    tally.add(world::simulate(point->plan(), point->scenario.simulation.seed, replication));
+  for (std::uint64_t replication = unit.first; replication < unit.first + unit.count; ++replication) {
+    const analysis::SampledReplication sampled = point->simulator()(replication);
+    tally.add(sampled.record, sampled.sums);
+  }
   {
     const std::lock_guard lock(seen_->mutex);
     Seen::Sums& sums = seen_->points[unit.point];

@@ -24,6 +24,8 @@
 
 namespace nines::scenarios {
 
+class Simulator;
+
 class Point {
  public:
   explicit Point(Scenario read);
@@ -32,10 +34,12 @@ class Point {
   const std::vector<double> levels;  // The uptime levels that the expectations name: see promised_levels.
   // Created by the first call. Can be called on any thread.
   const std::shared_ptr<const world::Plan>& plan() const;
+  const Simulator& simulator() const;
 
  private:
   mutable std::once_flag once_;
   mutable std::shared_ptr<const world::Plan> plan_;
+  mutable std::shared_ptr<const Simulator> simulator_;
 };
 
 // Thrown if a point is no valid scenario or cannot be solved, for example because the values of its axes contradict each other.

@@ -16,11 +16,11 @@ class ScenarioDrawer {
   explicit ScenarioDrawer(std::uint64_t seed) : seed_(seed), dice_(seed, 0) {}
 
   // Each draw has a statement of its own, because the order in which arguments are evaluated is unspecified.
-  std::string text() {
-    std::string text = fmt::format("apiVersion: nines/v1\nkind: Scenario\nmetadata: {{name: drawn-{}}}\ncatalogs: {{faults: none}}\n", seed_);
+  std::string text(const std::string& catalog) {
+    std::string text = fmt::format("apiVersion: nines/v1\nkind: Scenario\nmetadata: {{name: drawn-{}}}\ncatalogs: {{faults: {}}}\n", seed_, catalog);
     text += cluster();
     text += operations();
-    text += faults();
+    if (catalog == "none") text += faults();
     return text;
   }
 
@@ -228,6 +228,7 @@ class ScenarioDrawer {
 
 }  // namespace
 
-std::string drawn_scenario(std::uint64_t seed) { return ScenarioDrawer(seed).text(); }
+std::string drawn_scenario(std::uint64_t seed) { return ScenarioDrawer(seed).text("none"); }
+std::string drawn_with_catalog(std::uint64_t seed) { return ScenarioDrawer(seed).text("public-cloud"); }
 
 }  // namespace nines::reference

@@ -8,5 +8,7 @@ namespace nines::reference {
 
 // The text of a scenario file. It crosses products, layouts, the effects and scopes of faults, and the keys of `operations`.
 std::string drawn_scenario(std::uint64_t seed);
+// The same cluster and operations with the faults of a built-in catalogue, most of which are rare.
+std::string drawn_with_catalog(std::uint64_t seed);
 
 }  // namespace nines::reference

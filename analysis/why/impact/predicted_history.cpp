@@ -76,7 +76,7 @@ PredictedHistory predicted_history(const world::Plan& plan, std::size_t cluster,
   PartitionHistories(plan, cluster, effect, hit, times).add_to(record, succession);
   if (const std::optional<RegionId> region = hit.given_up(); region && times.writable < times.ends)
     record.procedures.push_back({.cluster = static_cast<std::uint16_t>(cluster), .region = *region, .lost = Instant{}, .forced = Instant{times.writable}});
-  world::add_full_disks(plan, Streams(0), history.changes, record);
+  world::add_full_disks(plan, history.changes, record);
   return history;
 }
 

@@ -1,0 +1,13 @@
+// Puts the estimates with episodes in place of those from the plain years.
+#pragma once
+
+#include "analysis/rare/episodes/episode_estimates.hpp"
+#include "analysis/stats/metric.hpp"
+
+namespace nines::analysis {
+
+// Replaces those of `metrics` that are means over time: uptimes, failed requests, quorum losses, lost data and the shares of causes.
+// It keeps downtime.simulated, percentiles, error budgets, failovers and recovery times.
+void put_episodes(const EpisodeEstimates& estimates, Metrics& metrics);
+
+}  // namespace nines::analysis

@@ -1,0 +1,39 @@
+// Chooses which faults get how many episodes, and simulates replications with them.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "analysis/rare/detail/episode_sums.hpp"
+#include "analysis/rare/episodes/strata.hpp"
+#include "analysis/stats/replication.hpp"
+
+namespace nines::analysis {
+
+// Whether a run of so many replications uses episodes. Short runs, scripts and traces do not.
+bool suits_episodes(const world::Options& options, std::uint64_t replications);
+
+struct SampledReplication {
+  world::Record record;  // The same as world::simulate() returns.
+  EpisodeSums sums{};    // Empty if there are no episodes.
+};
+
+class EpisodeSampler {
+ public:
+  // Runs a pilot that costs about five simulated years. The choice depends only on the world, so every shard and every seed make the same one.
+  explicit EpisodeSampler(std::shared_ptr<const world::Plan> plan);
+
+  // Several threads may call it at once.
+  SampledReplication simulate(std::uint64_t seed, std::uint64_t replication) const;
+
+  const std::vector<Stratum>& strata() const { return strata_; }  // Those that get episodes, the rarest first.
+
+ private:
+  std::shared_ptr<const world::Plan> plan_;
+  Reducer reducer_;
+  std::vector<Stratum> strata_;
+  std::vector<double> per_replication_;  // The mean number of episodes of each stratum.
+};
+
+}  // namespace nines::analysis
