@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "analysis/exact/full_disks.hpp"
+#include "analysis/exact/procedures/operations.hpp"
 #include "analysis/exact/quorum.hpp"
 #include "analysis/exact/repairs.hpp"
 #include "analysis/exact/structure.hpp"
@@ -179,7 +180,7 @@ class Builder {
     return std::any_of(all_.crews.begin(), all_.crews.end(), [](const Crew& crew) { return crew.off > 0; });
   }
   double take_margin() {
-    double sum = 0;
+    double sum = std::exchange(unplaced_, 0);
     const std::set<std::uint32_t> used = std::exchange(used_, {});
     for (const std::uint32_t cluster : used)
       for (const std::uint32_t a : model_.clusters[cluster].margins) sum += failed_[first_atom + a];
@@ -324,6 +325,33 @@ class Builder {
     return any(std::move(faults));
   }
 
+  // The members of a metadata group. Recoveries bring back only partitions, so a member is down for the whole of a fault that destroys its disk, and
+  // then for as long as people keep it down.
+  std::vector<Structure> members_down(const services::Component& group, Grace longer) {
+    const std::uint32_t cluster = site_.broker_cluster[group.brokers.front().index()];
+    std::vector<HeldBrokers> all = model_.operations ? model_.operations->held() : std::vector<HeldBrokers>{};
+    std::erase_if(all, [&](const HeldBrokers& held) { return model_.atoms[held.atom].cluster != cluster; });
+    if (!all.empty()) used_.insert(cluster);
+    for (const std::uint32_t a : model_.clusters[cluster].replaced)
+      if (traits(mode(model_.atoms[a].mode).effect).damages_disks()) all.push_back({a, a});
+    std::map<std::uint32_t, std::vector<Structure>> ways;  // By broker.
+    for (const HeldBrokers& held : all) {
+      if (!held.inside) {
+        unplaced_ += failed_[first_atom + held.atom];
+        continue;
+      }
+      const failure::Element& element = model_.atoms[*held.inside].element;
+      for (const std::uint32_t broker : brokers_inside(model_, element.scope, element.a))
+        ways[broker].push_back(fault(first_atom + held.atom, longer));
+    }
+    std::vector<Structure> down;
+    for (const BrokerId broker : group.brokers) {
+      ways[broker.value].push_back(broker_down(broker.value, longer));
+      down.push_back(any(std::move(ways[broker.value])));
+    }
+    return down;
+  }
+
   bool holds(const failure::Element& element, NodeId node) const {
     if (element.scope == Scope::node) return node.value == element.a;
     return failure::encloses(element.scope, Scope::node) && failure::enclosing(site_, {Scope::node, node.value, 0}, element.scope) == element;
@@ -355,7 +383,10 @@ class Builder {
   Structure without(const services::Component& component, std::uint32_t partition, Grace longer) {
     std::vector<Structure> down;
     for (const std::uint32_t p : component.processes) down.push_back(process_down(p, component, longer));
-    for (const BrokerId broker : component.brokers) down.push_back(broker_down(broker.value, longer));
+    if (component.is_group)
+      down = members_down(component, longer);
+    else
+      for (const BrokerId broker : component.brokers) down.push_back(broker_down(broker.value, longer));
     std::vector<Structure> ways{missing(component.needed, std::move(down)), without(component.needs, partition, longer)};
     if (component.is_group)
       for (const std::uint32_t link : cuts_of_group_[component.name]) ways.push_back(fault(link, longer));
@@ -391,6 +422,7 @@ class Builder {
   std::map<std::uint32_t, Structure> nested_;  // What stands for an element that overlaps with those of other clusters.
   std::map<std::uint32_t, double> doubt_;      // Together::doubt
   std::set<std::uint32_t> used_;               // The clusters that were used since take_margin().
+  double unplaced_ = 0;                        // Since take_margin(): the share of time in which people may keep members of a group down.
   bool approximate_ = false;
 };
 

@@ -204,6 +204,8 @@ std::vector<std::string> self_check_lines(const Report& report) {
             "; " + one("quorum", check.quorum, check.quorum_over);
     if (!check.gaps_over.empty()) line += "; " + one("gaps", check.gaps, check.gaps_over);
     lines.push_back(line + ".");
+    const auto forced = std::count_if(check.modes.begin(), check.modes.end(), [](const SelfCheck::Mode& mode) { return mode.episodes > 0; });
+    if (forced > 0) lines.push_back("It includes episodes of " + counted(static_cast<std::uint64_t>(forced), "rare failure modes") + '.');
     if (!names.empty())
       lines.push_back("Not compared, for lack of simulated quorum losses: " + listed(names) + " (about " + significant(100 * share, 2) +
                       " % of the time without a quorum).");

@@ -75,7 +75,7 @@ std::span<const KnownMetric> known_metrics() {
       {"downtime.minutes_per_year", "downtime", minutes_per_year, lower, "some partition is down",
        "Minutes a year in which at least one partition accepts no commands.", In::availability},
       {"downtime.simulated", "downtime", minutes_per_year, neither, "in the simulated years alone",
-       "The downtime that the simulated years hold, without the solver's part. It is less precise, and serves as a check.", In::history},
+       "The downtime that the simulated years hold, without the solver and the episodes. It is less precise, and serves as a check.", In::history},
       {"downtime.p50", "downtime", duration, lower, "median year", "Half of the years have less downtime.", In::history},
       {"downtime.p90", "downtime", duration, lower, "worst year of 10", "Nine of ten years have less downtime.", In::history},
       {"downtime.p99", "downtime", duration, lower, "worst year of 100", "99 of 100 years have less downtime.", In::history},

@@ -76,13 +76,13 @@ double capability_mismatch(const analysis::Metric& uptime, const analysis::Capab
   return std::max(high > 0 ? least / high : 0, low > 0 ? low / most : 0);
 }
 
-std::vector<analysis::PartitionGaps> simulated_gaps(const world::Options& world, const analysis::Summary& summary) {
+std::vector<analysis::PartitionGaps> simulated_gaps(const world::Options& world, const analysis::Summary& summary, const analysis::EpisodeEstimates* episodes) {
   const auto gap = [](const analysis::Estimate& share) {
     return analysis::Gap{share.value.value_or(0), share.low.value_or(0), share.high.value_or(1)};
   };
   std::vector<analysis::PartitionGaps> gaps;
   for (std::size_t c = 0; c < world.clusters.size(); ++c) {
-    const analysis::Summary::Excess excess = summary.excess(c);
+    const analysis::Summary::Excess excess = episodes != nullptr ? episodes->excess(c) : summary.excess(c);
     gaps.push_back({.some = gap(excess.all), .every = gap(excess.any), .mean = gap(excess.mean)});
   }
   return gaps;
@@ -104,12 +104,12 @@ void reconcile(const analysis::Metrics& calculated, double years, analysis::Repo
   }
 }
 
-void check_capabilities(const world::Options& world, const analysis::Summary& summary, analysis::Report& report) {
+void check_capabilities(const world::Options& world, const analysis::Summary& summary, const analysis::EpisodeEstimates* episodes, analysis::Report& report) {
   // A shorter run has little evidence, and for a large cluster the solution would take longer than the run.
   double enough_years = 20;
   for (const world::Cluster& cluster : world.clusters) enough_years = std::max(enough_years, static_cast<double>(cluster.partitions.size()));
   if (world.services.capabilities.empty() || summary.totals().years < enough_years) return;
-  const auto solved = analysis::capabilities_of(analysis::model_of(world).value(), world, simulated_gaps(world, summary));
+  const auto solved = analysis::capabilities_of(analysis::model_of(world).value(), world, simulated_gaps(world, summary, episodes));
   // Capabilities share most of their components, so only the largest difference is reported.
   double largest = 1;
   std::optional<std::pair<analysis::Metric, double>> worst;  // The simulated uptime and the solved one.

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 
+#include "analysis/rare/episodes/episode_estimates.hpp"
 #include "analysis/report/report.hpp"
 #include "analysis/stats/summary.hpp"
 #include "models/world/options.hpp"
@@ -16,8 +17,8 @@ namespace nines::scenarios {
 void reconcile(const analysis::Metrics& calculated, double years, analysis::Report& report);
 
 // Solves the capabilities and raises an alarm if their simulated uptimes in the report contradict the solution. The simulated figures stay. The solver
-// must be able to express the world.
-void check_capabilities(const world::Options& world, const analysis::Summary& summary, analysis::Report& report);
+// must be able to express the world. `episodes` is null if the figures have none.
+void check_capabilities(const world::Options& world, const analysis::Summary& summary, const analysis::EpisodeEstimates* episodes, analysis::Report& report);
 
 // The share of the downtime that random faults caused. A mode that the script uses counts as scripted.
 double random_share(const world::Options& world, const std::string& prefix, const analysis::Metrics& metrics);

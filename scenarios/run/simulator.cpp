@@ -7,16 +7,16 @@
 namespace nines::scenarios {
 
 Simulator::Simulator(std::shared_ptr<const world::Plan> plan, std::uint64_t seed, std::uint64_t replications)
-    : plan_(std::move(plan)), seed_(seed), has_episodes_(analysis::suits_episodes(plan_->options, replications)) {}
+    : plan_(std::move(plan)), seed_(seed), replications_(replications) {}
 
 const analysis::EpisodeSampler& Simulator::sampler() const {
   const std::lock_guard lock(mutex_);
-  if (!sampler_) sampler_.emplace(plan_);
+  if (!sampler_) sampler_.emplace(plan_, replications_);
   return *sampler_;
 }
 
 analysis::SampledReplication Simulator::operator()(std::uint64_t replication) const {
-  if (has_episodes_) return sampler().simulate(seed_, replication);
+  if (analysis::suits_episodes(plan_->options, replications_)) return sampler().simulate(seed_, replication);
   return {world::simulate(plan_, seed_, replication)};
 }
 

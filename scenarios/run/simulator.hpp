@@ -22,8 +22,7 @@ class Simulator {
   const analysis::EpisodeSampler& sampler() const;
 
   std::shared_ptr<const world::Plan> plan_;
-  std::uint64_t seed_;
-  bool has_episodes_;
+  std::uint64_t seed_, replications_;
   mutable std::mutex mutex_;
   mutable std::optional<analysis::EpisodeSampler> sampler_;
 };

@@ -213,7 +213,8 @@ void Tally::conclude(const Known& known, const analysis::Provenance& from, analy
   const analysis::Summary::Totals totals = summary_.totals();
   for (std::size_t c = 0; c < known.world.clusters.size() && totals.replications > 0 && known.solve == Known::Solve::what_can_be; ++c)
     put_range(known.world, c, summary_, from.seed, look.metrics);
-  if (known.solutions) check_capabilities(known.world, summary_, look);
+  const auto episodes = estimates(known);
+  if (known.solutions) check_capabilities(known.world, summary_, episodes ? &*episodes : nullptr, look);
   look.provenance = from;
   look.provenance.fingerprint = analysis::hexadecimal(totals.history);
   if (from.stop_reason.empty()) look.provenance.stop_reason = budget_reached(totals.replications);

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "analysis/exact/model.hpp"
@@ -72,5 +73,11 @@ class Submodel {
 
 // A model whose quorums are lost when a majority is down. An even number of voters gets one more that never fails.
 Submodel majorities_of(Model model, std::size_t cluster, std::vector<std::uint32_t> faults);
+
+// An added atom for a time in which people keep brokers down although their machines run. That also stops whatever else these brokers run.
+struct HeldBrokers {
+  std::uint32_t atom = 0;
+  std::optional<std::uint32_t> inside{};  // The brokers are those that this atom hits. Absent if it is not known which they are.
+};
 
 }  // namespace nines::analysis

@@ -68,6 +68,11 @@ void SolvedLastReplica::add_trigger(Model& model, const world::Options& options,
   trigger.rest.emplace(model, cluster_, std::move(partitions), std::move(tolerated), Submodel::Repairs::begin_at_once);
 }
 
+void SolvedLastReplica::add_held(std::vector<HeldBrokers>& held) const {
+  for (const Trigger& trigger : triggers_) held.push_back({trigger.beyond, trigger.fault});
+  for (const Partial& one : partial_) held.push_back({one.added});
+}
+
 void SolvedLastReplica::add_outages(std::uint16_t mode, double per_s, const Derivation& derivation) const {
   if (derivation.outages == nullptr || per_s <= 0) return;
   for (const double s : steps_) derivation.outages->push_back({mode, s, per_s / static_cast<double>(steps_.size())});

@@ -16,6 +16,7 @@ class SolvedLastReplica {
 
   void derive_single(const Derivation& derivation) const;    // Majorities that one fault destroys.
   void derive_overlaps(const Derivation& derivation) const;  // Faults of the survivors, and majorities that several faults destroy together.
+  void add_held(std::vector<HeldBrokers>& held) const;
 
  private:
   // A fault that destroys a majority by itself.

@@ -136,6 +136,15 @@ std::vector<HandledOutage> SolvedOperations::outages(const Model& model, std::si
   return outages;
 }
 
+std::vector<HeldBrokers> SolvedOperations::held() const {
+  std::vector<HeldBrokers> all;
+  for (const Entry& entry : entries_) {
+    if (const auto* restore = std::get_if<SolvedRestore>(&entry.solved)) restore->add_held(all);
+    if (const auto* forcing = std::get_if<SolvedLastReplica>(&entry.solved)) forcing->add_held(all);
+  }
+  return all;
+}
+
 std::optional<Mechanism> SolvedOperations::too_rough(const Model& model) const {
   for (std::size_t c = 0; c < model.clusters.size(); ++c) {
     double sum = 0, widest = 0;

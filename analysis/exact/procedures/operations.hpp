@@ -35,6 +35,7 @@ class SolvedOperations {
   const std::vector<Law>& durations() const { return durations_; }  // Those that the model was made with.
 
   std::vector<HandledOutage> outages(const Model& model, std::size_t cluster) const;
+  std::vector<HeldBrokers> held() const;  // Of all clusters, by restores and by the forcing of last replicas.
   // If the margins of a cluster are too wide, the mechanism with the widest one. Damaged logs widen the margins but never
   // count here, because earlier releases answered for such designs; see also may_be_too_rough().
   std::optional<Mechanism> too_rough(const Model& model) const;

@@ -51,6 +51,11 @@ SolvedRestore::SolvedRestore(Model& model, const world::Options& options, const 
   if (!partial.empty()) disks_ = majorities_of(model, restore.cluster, std::move(partial));
 }
 
+void SolvedRestore::add_held(std::vector<HeldBrokers>& held) const {
+  for (const std::vector<Cause>* causes : {&single_, &partial_})
+    for (const Cause& cause : *causes) held.push_back({cause.added, cause.added});  // An added atom hits the whole cluster.
+}
+
 void SolvedRestore::put(const Cause& cause, const Losses& losses, const Derivation& derivation) const {
   derivation.laws[cause.added] = {};
   if (cause.loses_backup || losses.per_s <= 0) return;

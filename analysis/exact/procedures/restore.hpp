@@ -17,6 +17,7 @@ class SolvedRestore {
 
   void derive_single(const Derivation& derivation) const;    // Data that one fault destroys.
   void derive_overlaps(const Derivation& derivation) const;  // Data that several faults destroy together.
+  void add_held(std::vector<HeldBrokers>& held) const;
 
  private:
   // Faults of one mode and scope that destroy disks.

@@ -11,14 +11,16 @@
 namespace nines::analysis {
 namespace {
 
-constexpr double fewest_sampled_years = 100;
+constexpr double fewest_sampled_years = 100, usual_sampled_years = 1000;
 constexpr double episode_budget = 0.3;  // Of the effort of the plain years.
 constexpr double rare_per_year = 2;     // More frequent faults are left to the plain years.
 constexpr double least_boost = 2;       // A stratum gets at least so many episodes for each of its faults in the plain years.
-constexpr double least_episodes_a_year = EpisodeSums::series / fewest_sampled_years;
-constexpr double mostly_up = 0.05;             // Rare faults do not matter to a cluster that is down for a larger share of the time without them.
-constexpr double chance_of_an_overlap = 1e-3;  // An assumption: a pilot is too small to see a tolerated fault meet another one.
-constexpr std::uint64_t pilot_episodes = 6, pilot_seed = 0x70696c6f74;
+constexpr double least_episodes_a_year = EpisodeSums::series / fewest_sampled_years;  // Of one stratum.
+constexpr double most_further_episodes_a_year = 4;  // Of all strata. With more, the error of the plain years dominates.
+constexpr double mostly_up = 0.05;                  // Rare faults do not matter to a cluster that is down for a larger share of the time.
+constexpr double chance_of_an_overlap = 1e-3;       // An assumption: a pilot is too small to see a tolerated fault meet another one.
+constexpr std::uint64_t pilot_episodes = 6;
+constexpr Streams pilot_streams(0x70696c6f74);
 
 struct PilotedStratum {
   double faults = 0;    // In one replication.
@@ -46,20 +48,23 @@ void add_variances(const SampledYear& pilot, const std::vector<Stratum>& strata,
   }
 }
 
-std::vector<PilotedStratum> piloted(const SampledYear& pilot, const std::vector<Stratum>& strata, const world::Options& options) {
-  std::vector<PilotedStratum> all;
-  all.reserve(strata.size());
-  for (const Stratum& stratum : strata) all.push_back({.faults = stratum.per_s * seconds(options.horizon)});
-  for (const SampledYear::Forced& episode : pilot.episodes) all[episode.stratum].effort += episode.part.effort / pilot_episodes;
+// Measures the efforts and variances of `all`, which has one element for each stratum.
+void run_pilot(const std::shared_ptr<const world::Plan>& plan, const std::vector<Stratum>& strata, Reducer& reducer, std::vector<PilotedStratum>& all) {
+  std::vector<EpisodeName> names;
+  for (std::size_t s = 0; s < strata.size(); ++s)
+    for (std::uint64_t number = 0; number < pilot_episodes; ++number) names.push_back({s, number});
+  const SampledYear pilot = sample_year(plan, pilot_streams, strata, names, reducer);
+  std::vector<double> efforts(all.size());
+  for (const SampledYear::Forced& episode : pilot.episodes) efforts[episode.stratum] += episode.part.effort / pilot_episodes;
+  for (std::size_t s = 0; s < all.size(); ++s) all[s].effort = std::max({1.0, all[s].effort, efforts[s]});
   // If the quorum losses are solved, only the excess is left to the simulation.
-  for (std::size_t c = 0; c < options.clusters.size(); ++c)
+  for (std::size_t c = 0; c < plan->options.clusters.size(); ++c)
     for (const Measure::Kind kind : {Measure::Kind::down, Measure::Kind::excess, Measure::Kind::failed_requests})
       add_variances(pilot, strata, {kind, c}, all);
-  return all;
 }
 
 // Gives strata their least number of episodes. The rarest always get it, because only episodes let the self-check test them. The others get it
-// while `budget` lasts, those first that remove most variance for their effort. Returns the effort.
+// while `budget` lasts, those first that remove most variance for their effort. A costly stratum gets fewer than `least`. Returns the effort.
 double admit_strata(std::vector<PilotedStratum>& all, double least, double budget) {
   const auto is_very_rare = [&](const PilotedStratum& one) { return least_boost * one.faults <= least; };
   const auto gain = [&](const PilotedStratum* one) { return is_very_rare(*one) ? infinity : one->variance / std::pow(one->faults, 2) / one->effort; };
@@ -68,7 +73,7 @@ double admit_strata(std::vector<PilotedStratum>& all, double least, double budge
   std::stable_sort(order.begin(), order.end(), [&](const auto* a, const auto* b) { return gain(a) > gain(b); });
   double spent = 0;
   for (PilotedStratum* one : order) {
-    const double episodes = std::max(least, least_boost * one->faults);
+    const double episodes = std::max(std::min(least, budget / 6 / one->effort), least_boost * one->faults);
     if (!is_very_rare(*one) && spent + episodes * one->effort > budget) continue;
     one->episodes = episodes;
     spent += episodes * one->effort;
@@ -77,12 +82,16 @@ double admit_strata(std::vector<PilotedStratum>& all, double least, double budge
 }
 
 // Neyman's allocation: in proportion to the standard error, over the root of the effort.
-void spend_on_strata(std::vector<PilotedStratum>& all, double budget) {
-  double sum = 0;
-  for (const PilotedStratum& one : all) sum += one.episodes > 0 ? std::sqrt(one.variance * one.effort) : 0;
-  if (budget <= 0 || sum <= 0) return;
-  for (PilotedStratum& one : all)
-    if (one.episodes > 0) one.episodes += budget * std::sqrt(one.variance / one.effort) / sum;
+void spend_on_strata(std::vector<PilotedStratum>& all, double budget, double most_episodes) {
+  const auto share = [](const PilotedStratum& one) { return one.episodes > 0 ? std::sqrt(one.variance / one.effort) : 0; };
+  double episodes = 0, effort = 0;
+  for (const PilotedStratum& one : all) {
+    episodes += share(one);
+    effort += share(one) * one.effort;
+  }
+  if (budget <= 0 || effort <= 0) return;
+  const double scale = std::min(budget / effort, most_episodes / episodes);
+  for (PilotedStratum& one : all) one.episodes += scale * share(one);
 }
 
 }  // namespace
@@ -93,23 +102,33 @@ bool suits_episodes(const world::Options& options, std::uint64_t replications) {
   return replications >= 3 * EpisodeSums::series && static_cast<double>(replications) * years(options.horizon) >= fewest_sampled_years;
 }
 
-EpisodeSampler::EpisodeSampler(std::shared_ptr<const world::Plan> plan) : plan_(std::move(plan)), reducer_(plan_->options) {
+EpisodeSampler::EpisodeSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t replications)
+    : plan_(std::move(plan)), reducer_(plan_->options) {
   const world::Options& options = plan_->options;
-  std::vector<Stratum> rare = strata_of(options);
-  std::erase_if(rare, [](const Stratum& one) { return !one.can_force || one.per_s * seconds(year) > rare_per_year; });
-  if (rare.empty()) return;
+  const double horizon_years = years(options.horizon);
+  std::vector<Stratum> candidates = strata_of(options);
+  std::erase_if(candidates, [](const Stratum& one) { return !one.can_force || one.per_s * seconds(year) > rare_per_year; });
+  if (candidates.empty()) return;
 
-  std::vector<EpisodeName> names;
-  for (std::size_t s = 0; s < rare.size(); ++s)
-    for (std::uint64_t number = 0; number < pilot_episodes; ++number) names.push_back({s, number});
   Reducer reducer = reducer_;
-  const SampledYear pilot = sample_year(plan_, Streams(pilot_seed), rare, names, reducer);
+  const SampledYear::Part plain = sample_year(plan_, pilot_streams, candidates, {}, reducer).plain;
   for (std::size_t c = 0; c < options.clusters.size(); ++c)
-    if (value_in(pilot.plain.measured, {Measure::Kind::down, c}) > mostly_up * seconds(options.horizon)) return;
+    if (value_in(plain.measured, {Measure::Kind::down, c}) > mostly_up * seconds(options.horizon)) return;
+  const double budget = episode_budget * plain.effort;
 
-  std::vector<PilotedStratum> all = piloted(pilot, rare, options);
-  const double budget = episode_budget * pilot.plain.effort;
-  spend_on_strata(all, budget - admit_strata(all, least_episodes_a_year * years(options.horizon), 2 * budget / 3));
+  // However few episodes a stratum gets, it needs those of the pilot and one in each series.
+  const double budget_of_run = budget * std::min(static_cast<double>(replications), usual_sampled_years / horizon_years);
+  std::vector<Stratum> rare;
+  std::vector<PilotedStratum> all;
+  for (const Stratum& stratum : candidates) {
+    const double effort = effort_while_it_lasts(plan_, pilot_streams, stratum);
+    if (effort * (pilot_episodes + EpisodeSums::series) > budget_of_run) continue;
+    rare.push_back(stratum);
+    all.push_back({.faults = stratum.per_s * seconds(options.horizon), .effort = effort});
+  }
+  run_pilot(plan_, rare, reducer, all);
+  const double spent = admit_strata(all, least_episodes_a_year * horizon_years, 2 * budget / 3);
+  spend_on_strata(all, budget - spent, most_further_episodes_a_year * horizon_years);
   for (std::size_t s = 0; s < all.size(); ++s) {
     if (all[s].episodes <= 0) continue;
     strata_.push_back(rare[s]);

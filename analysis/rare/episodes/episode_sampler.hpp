@@ -21,8 +21,9 @@ struct SampledReplication {
 
 class EpisodeSampler {
  public:
-  // Runs a pilot that costs about five simulated years. The choice depends only on the world, so every shard and every seed make the same one.
-  explicit EpisodeSampler(std::shared_ptr<const world::Plan> plan);
+  // Runs a pilot that costs about five simulated years. The choice depends only on the world and on the `replications` of the whole
+  // run, so every shard and every seed make the same one.
+  EpisodeSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t replications);
 
   // Several threads may call it at once.
   SampledReplication simulate(std::uint64_t seed, std::uint64_t replication) const;

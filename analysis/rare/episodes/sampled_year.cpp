@@ -87,6 +87,32 @@ SampledYear::Part run_episode(const world::Options& options, const world::Histor
 
 }  // namespace
 
+double effort_while_it_lasts(const std::shared_ptr<const world::Plan>& plan, const Streams& streams, const Stratum& stratum) {
+  constexpr int quantiles = 100;
+  constexpr Duration probe = 5min, short_fault = 6h;
+  const Law& duration = stratum.mode_in(plan->options).duration;
+  double length_s = std::max(0.0, stratum.mean_s - duration.sample_mean_s());
+  for (int q = 0; q < quantiles; ++q) length_s += seconds(duration.sample(1 - std::pow((q + 0.5) / quantiles, stratum.tail_power))) / quantiles;
+  if (length_s < seconds(short_fault) || stratum.list != world::ModeList::machines) return 0;
+
+  const std::size_t probes = std::min<std::size_t>(stratum.elements, 3);
+  double events = 0;
+  for (std::size_t p = 0; p < probes; ++p) {
+    world::History history(plan, streams);
+    const auto events_until = [&](Duration time) {
+      history.next_step_after(Instant{} + time);
+      return static_cast<double>(history.events());
+    };
+    history.run_until(Instant{} + probe);
+    const double effect_draw = stratum.escalates.value_or(false) ? 0 : 1;
+    history.force(stratum.list, {stratum.mode, p * stratum.elements / probes, 0.99, effect_draw}, Instant{} + 5 * probe);
+    // Every step wakes the groups. That costs the same in a step of twice the length, so it drops out of the difference.
+    const double first = events_until(2 * probe), second = events_until(3 * probe), third = events_until(5 * probe);
+    if (third - second > 1.5 * (second - first)) events += (third - second) - (second - first);
+  }
+  return events / static_cast<double>(probes) * length_s / seconds(probe);
+}
+
 SampledYear sample_year(const std::shared_ptr<const world::Plan>& plan, const Streams& streams, std::span<const Stratum> strata,
                         std::span<const EpisodeName> episodes, Reducer& reducer) {
   const world::Options& options = plan->options;

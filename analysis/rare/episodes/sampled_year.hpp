@@ -34,6 +34,10 @@ struct SampledYear {
   std::vector<Forced> episodes;
 };
 
+// Some products keep electing while they lack a quorum, so the effort of an episode grows with its fault's length. Estimates that part of the mean
+// effort from the first minutes of a few faults. It is 0 for short faults.
+double effort_while_it_lasts(const std::shared_ptr<const world::Plan>& plan, const Streams& streams, const Stratum& stratum);
+
 // The horizon must be between a week and ten years.
 SampledYear sample_year(const std::shared_ptr<const world::Plan>& plan, const Streams& streams, std::span<const Stratum> strata,
                         std::span<const EpisodeName> episodes, Reducer& reducer);

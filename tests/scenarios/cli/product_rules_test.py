@@ -172,6 +172,15 @@ class ProductRules(unittest.TestCase):
             self.assertIn(f"Functions {words}", self.text("run s.yaml --method exact", faults))
             self.assertIn(capability, self.text("explain s.yaml --full", faults))
 
+    def test_nothing_is_created_while_people_keep_servers_down(self):
+        """Two of three servers lose their disks, or all do. Simulated years have an error of 3 % here."""
+        self.write(THREE % ("rabbitmq-4", 1) + "catalogs: {faults: none}\noperations: {backup: {every: 1h, place: another-region, download: 3h}}\n")
+        for scope, effect, duration in (("zone", "corrupt", "10min"), ("zone", "replace", "10h"), ("region", "replace", "10min")):
+            fault = f"faults.damage={{scope: {scope}, effect: {effect}, rate: 5/year, duration: {duration}}}"
+            solved, simulated = (1 - self.figure("capability.create-queue.uptime", f"run s.yaml {method}", "zones=2", fault)
+                                 for method in ("--method exact", "--replications 200"))
+            self.assertAlmostEqual(solved / simulated, 1, delta=0.15, msg=fault)
+
     def test_a_restarted_vault_waits_for_people(self):
         self.write(THREE % ("vault", 1))
         # The first server is still sealed when the second one stops. If it is empty, it cannot join without that one.
