@@ -133,6 +133,9 @@ class Builder {
     doubt_ = std::move(together.doubt);
   }
 
+  // The next capability needs partitions of these clusters. Their outages contain the times in which people keep brokers down.
+  void expect_partitions_of(std::set<std::uint32_t> clusters) { with_partitions_ = std::move(clusters); }
+
   // True where the expression does not hold. `partition`: the user's own.
   Structure without(const Expression& expression, std::uint32_t partition, Grace longer = {}) {
     longer = std::max(longer, Grace{expression.grace, expression.fades});
@@ -325,15 +328,19 @@ class Builder {
     return any(std::move(faults));
   }
 
-  // The members of a metadata group. Recoveries bring back only partitions, so a member is down for the whole of a fault that destroys its disk, and
-  // then for as long as people keep it down.
-  std::vector<Structure> members_down(const services::Component& group, Grace longer) {
-    const std::uint32_t cluster = site_.broker_cluster[group.brokers.front().index()];
+  // The brokers that run a component, such as a metadata group. Recoveries bring back only partitions, so a broker is down for the whole of a fault
+  // that destroys its disk, and then for as long as people keep it down.
+  std::vector<Structure> brokers_down(const services::Component& component, Grace longer) {
+    const auto is_relevant = [&](std::uint32_t cluster) {
+      const auto is_inside = [&](BrokerId broker) { return site_.broker_cluster[broker.index()] == cluster; };
+      return !with_partitions_.contains(cluster) && std::ranges::any_of(component.brokers, is_inside);
+    };
     std::vector<HeldBrokers> all = model_.operations ? model_.operations->held() : std::vector<HeldBrokers>{};
-    std::erase_if(all, [&](const HeldBrokers& held) { return model_.atoms[held.atom].cluster != cluster; });
-    if (!all.empty()) used_.insert(cluster);
-    for (const std::uint32_t a : model_.clusters[cluster].replaced)
-      if (traits(mode(model_.atoms[a].mode).effect).damages_disks()) all.push_back({a, a});
+    std::erase_if(all, [&](const HeldBrokers& held) { return !is_relevant(model_.atoms[held.atom].cluster); });
+    for (const HeldBrokers& held : all) used_.insert(model_.atoms[held.atom].cluster);
+    for (std::uint32_t cluster = 0; cluster < model_.clusters.size(); ++cluster)
+      for (const std::uint32_t a : model_.clusters[cluster].replaced)
+        if (traits(mode(model_.atoms[a].mode).effect).damages_disks() && is_relevant(cluster)) all.push_back({a, a});
     std::map<std::uint32_t, std::vector<Structure>> ways;  // By broker.
     for (const HeldBrokers& held : all) {
       if (!held.inside) {
@@ -345,7 +352,7 @@ class Builder {
         ways[broker].push_back(fault(first_atom + held.atom, longer));
     }
     std::vector<Structure> down;
-    for (const BrokerId broker : group.brokers) {
+    for (const BrokerId broker : component.brokers) {
       ways[broker.value].push_back(broker_down(broker.value, longer));
       down.push_back(any(std::move(ways[broker.value])));
     }
@@ -383,10 +390,7 @@ class Builder {
   Structure without(const services::Component& component, std::uint32_t partition, Grace longer) {
     std::vector<Structure> down;
     for (const std::uint32_t p : component.processes) down.push_back(process_down(p, component, longer));
-    if (component.is_group)
-      down = members_down(component, longer);
-    else
-      for (const BrokerId broker : component.brokers) down.push_back(broker_down(broker.value, longer));
+    for (Structure& broker : brokers_down(component, longer)) down.push_back(std::move(broker));
     std::vector<Structure> ways{missing(component.needed, std::move(down)), without(component.needs, partition, longer)};
     if (component.is_group)
       for (const std::uint32_t link : cuts_of_group_[component.name]) ways.push_back(fault(link, longer));
@@ -422,7 +426,8 @@ class Builder {
   std::map<std::uint32_t, Structure> nested_;  // What stands for an element that overlaps with those of other clusters.
   std::map<std::uint32_t, double> doubt_;      // Together::doubt
   std::set<std::uint32_t> used_;               // The clusters that were used since take_margin().
-  double unplaced_ = 0;                        // Since take_margin(): the share of time in which people may keep members of a group down.
+  double unplaced_ = 0;                        // Since take_margin(): the share of time in which people keep unknown brokers down.
+  std::set<std::uint32_t> with_partitions_;
   bool approximate_ = false;
 };
 
@@ -468,6 +473,15 @@ bool holds_without(std::uint32_t component, const Expression& expression, const 
   const auto holds = [&](const Expression& part) { return holds_without(component, part, services); };
   return expression.kind != Expression::Kind::at_least ||
          std::cmp_greater_equal(std::count_if(expression.parts.begin(), expression.parts.end(), holds), expression.k);
+}
+
+// The clusters whose partitions the expression names, itself or through a component that it cannot do without.
+std::set<std::uint32_t> clusters_needed_by(const Expression& works, const services::Services& services) {
+  std::set<std::uint32_t> clusters;
+  add_clusters_of(works, clusters);
+  for (std::uint32_t c = 0; c < services.components.size(); ++c)
+    if (!holds_without(c, works, services)) add_clusters_of(services.components[c].needs, clusters);
+  return clusters;
 }
 
 // The share of time in which full disks take the expression, which is part of `works`. A capability that needs the secondary storage is down already
@@ -525,6 +539,7 @@ std::vector<std::optional<CapabilityAnswer>> capabilities_of(const Model& model,
     const std::uint32_t cluster = capability.cluster.value_or(0);
     const auto partitions = static_cast<std::uint32_t>(services::asks_for_a_partition(capability.works) ? model.clusters[cluster].partitions.size() : 1);
     const std::vector<AlikePartitions> groups = by_voters(model, cluster, partitions);
+    builder.expect_partitions_of(clusters_needed_by(capability.works, options.services));
     std::vector<Structure> structures;
     structures.reserve(groups.size());
     for (const AlikePartitions& group : groups) structures.push_back(builder.without(capability.works, group.first));

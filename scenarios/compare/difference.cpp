@@ -122,6 +122,7 @@ Difference surely(double by, const char* method) { return {by, by, by, method}; 
 double width_of(const Difference& difference) { return difference.low && difference.high ? *difference.high - *difference.low : infinity; }
 
 // Whether the answer also rests on episodes of rare faults. It is then not the mean of its replications plus its solved parts.
+// Result files do not store this, so it is computed.
 bool has_episodes(const Side& side, const Metric& up) {
   const std::string prefix = metric_prefix(up);
   const analysis::Series::Cluster* series = series_of(side, prefix);
@@ -143,7 +144,7 @@ Difference with_episodes(Difference of_years, const Metric& was_up, const Metric
   const double below = std::hypot(*was_up.value - *was_up.low, *is_up.high - *is_up.value);
   const double above = std::hypot(*was_up.high - *was_up.value, *is_up.value - *is_up.low);
   if (width_of(of_years) > below + above || more < of_years.low || more > of_years.high)
-    return {more, more - below, more + above, "paired years and episodes, with the errors of both answers"};
+    return {more, more - below, more + above, "the same years and episodes; the limits add the errors of both answers"};
   of_years.value = more;
   of_years.method += "; the value includes the episodes";
   return of_years;

@@ -25,4 +25,4 @@ cluster:
   placement: {zoneAware: [{zone: eu-central-1, replicas: 2, priority: 1000}, {zone: eu-west-1, replicas: 2, priority: 500}, {zone: eu-north-1, replicas: 1, priority: 10}]}
   load: {processInstances: 100/s, payload: 0.5KiB}
 costs: {interconnect: transit-gateway}   # As in Camunda's reference for three regions on EKS.
-simulation: {replications: 60}   # Enough for elections; the quorum is solved.
+simulation: {replications: 100}   # Enough for elections and for episodes of rare faults; the quorum is solved.

@@ -22,4 +22,4 @@ cluster:
   load: {processInstances: 100/s, payload: 0.5KiB}
 operations:
   failover: {}        # The steps and how long each takes: nines validate --explain.
-simulation: {replications: 80}   # Ten seconds on two cores; more tell more of what is rare.
+simulation: {replications: 100}   # Enough for elections and for episodes of rare faults; the quorum is solved.

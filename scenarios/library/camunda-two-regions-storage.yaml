@@ -23,4 +23,4 @@ cluster:
 costs:
   secondaryStorage: {nodes: 3, disk: {type: gp3, size: 256Gi}}   # In each region.
   services: {nat-gateway: 6, load-balancer: 2}
-simulation: {replications: 80}   # Enough for elections; the quorum is solved.
+simulation: {replications: 100}   # Enough for elections and for episodes of rare faults; the quorum is solved.

@@ -19,4 +19,4 @@ cluster:
   partitions: 6
   replication: 4
   load: {processInstances: 100/s, payload: 0.5KiB}
-simulation: {replications: 80}   # Enough for elections; the quorum is solved.
+simulation: {replications: 100}   # Enough for elections and for episodes of rare faults; the quorum is solved.

@@ -15,7 +15,7 @@ namespace nines::analysis {
 
 // One quantity that outages add to, in seconds or as a number.
 struct Measure {
-  // Journals store these values: append, never renumber.
+  // Journals store these values: append, never renumber. key() has room for 32.
   enum class Kind : std::uint8_t {
     down,             // Some partition is not writable.
     down_mean,        // The mean over the partitions.

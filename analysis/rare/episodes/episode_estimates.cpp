@@ -12,7 +12,8 @@ namespace nines::analysis {
 Interval SampledRate::interval() const {
   static_assert(EpisodeSums::series == 10);
   constexpr double student_to_normal = 2.262 / 1.960;  // The variance of the episodes has nine degrees of freedom.
-  return fay_feuer(value, plain_variance + student_to_normal * student_to_normal * episode_variance, unseen, confidence);
+  const Interval limits = fay_feuer(value, plain_variance + student_to_normal * student_to_normal * episode_variance, unseen, confidence);
+  return {limits.low - std::min(overcounted, limits.low / 2), limits.high};
 }
 
 EpisodeEstimates::EpisodeEstimates(const world::Options& options, const EpisodeSums& sums)
@@ -45,22 +46,25 @@ std::uint64_t EpisodeEstimates::episodes_of(const Stratum& stratum) const {
 double EpisodeEstimates::size_of_outage(const Stratum& stratum, const Measure& measure) const {
   using enum Measure::Kind;
   const bool hits_machines = stratum.list == world::ModeList::machines;
+  // A few faults in plain years usually lack the long ones.
+  const bool is_scarce = episodes_of(stratum) == 0 && stratum.per_s * exposure_s_ < enough_events;
+  const double length_s = stratum.mean_s + (is_scarce ? stratum.tail_s : 0);
   switch (measure.kind) {
     case quorum_losses:
     case quorum_losses_mean:
     case data_losses:
     case forced_losses: return hits_machines ? 1 : 0;
     case quorum_time:
-    case quorum_time_mean: return hits_machines ? stratum.mean_s : 0;
-    case forced_lengths: return std::min(stratum.mean_s, seconds(CappedLengths::limit(measure.part)));
+    case quorum_time_mean: return hits_machines ? length_s : 0;
+    case forced_lengths: return std::min(length_s, seconds(CappedLengths::limit(measure.part)));
     case excess:
     case excess_mean:
-    case excess_every: return hits_machines && reaches_beyond_the_quorum(stratum.mode_in(*options_).effect) ? stratum.mean_s : recovery_s_;
+    case excess_every: return hits_machines && reaches_beyond_the_quorum(stratum.mode_in(*options_).effect) ? length_s : recovery_s_;
     case excess_requests:
       if (hits_machines) return failure_means_s_[stratum.mode];
-      return stratum.list == world::ModeList::programs ? stratum.mean_s : 0;
-    case down_by_mode: return hits_machines && layout_.mode(stratum.mode) == measure.part ? stratum.mean_s : 0;
-    default: return stratum.mean_s;
+      return stratum.list == world::ModeList::programs ? length_s : 0;
+    case down_by_mode: return hits_machines && layout_.mode(stratum.mode) == measure.part ? length_s : 0;
+    default: return length_s;
   }
 }
 
@@ -68,13 +72,18 @@ SampledRate EpisodeEstimates::of_strata(const Measure& measure, const std::funct
   constexpr auto series = static_cast<double>(EpisodeSums::series);
   SampledRate rate;
   std::array<double, EpisodeSums::series> by_series{};
+  double busy = 0;  // The share of time in which this stratum or a rarer one has a fault.
   for (const Stratum& stratum : strata_) {
+    busy += stratum.per_s * stratum.mean_s;
     if (!is_wanted(stratum)) continue;
     const auto episodes = static_cast<double>(episodes_of(stratum));
     const double covered_s = episodes > 0 ? episodes / stratum.per_s : exposure_s_;
     rate.unseen = std::max(rate.unseen, size_of_outage(stratum, measure) / covered_s);
-    for (std::size_t s = 0; s < by_series.size() && episodes > 0; ++s)
-      by_series.at(s) += stratum.per_s * sums_->strata.at(stratum.id).at(s).mean(measure);
+    for (std::size_t s = 0; s < by_series.size() && episodes > 0; ++s) {
+      const double part = stratum.per_s * sums_->strata.at(stratum.id).at(s).mean(measure);
+      by_series.at(s) += part;
+      rate.overcounted += part / series * std::min(busy, 3 / episodes);  // The rule of three.
+    }
   }
   for (const double value : by_series) rate.value += value / series;
   for (const double value : by_series) rate.episode_variance += std::pow(value - rate.value, 2) / (series * (series - 1));

@@ -17,7 +17,8 @@ namespace nines::analysis {
 struct SampledRate {
   double value = 0;
   double plain_variance = 0, episode_variance = 0;
-  double unseen = 0;  // The most that one more outage would add on average.
+  double unseen = 0;       // The most that one more outage would add on average.
+  double overcounted = 0;  // The most by which `value` is too high because no episode met an earlier fault, which would own its outage.
 
   double variance() const { return plain_variance + episode_variance; }
   Interval interval() const;  // 95 %

@@ -100,7 +100,6 @@ class EpisodeMetrics {
     metric.low = scaled(estimate.low);
     metric.high = scaled(estimate.high);
     metric.method = estimate.method;
-    metric.detail.clear();
   }
 
   // For a metric that falls when the share of time rises.

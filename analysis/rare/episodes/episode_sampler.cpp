@@ -19,6 +19,8 @@ constexpr double least_episodes_a_year = EpisodeSums::series / fewest_sampled_ye
 constexpr double most_further_episodes_a_year = 4;  // Of all strata. With more, the error of the plain years dominates.
 constexpr double mostly_up = 0.05;                  // Rare faults do not matter to a cluster that is down for a larger share of the time.
 constexpr double chance_of_an_overlap = 1e-3;       // An assumption: a pilot is too small to see a tolerated fault meet another one.
+constexpr double budget_for_the_least = 2.0 / 3;    // This share of the budget may go to the least numbers of episodes.
+constexpr double strata_in_a_budget = 6;            // It must suffice for so many costly strata.
 constexpr std::uint64_t pilot_episodes = 6;
 constexpr Streams pilot_streams(0x70696c6f74);
 
@@ -73,7 +75,7 @@ double admit_strata(std::vector<PilotedStratum>& all, double least, double budge
   std::stable_sort(order.begin(), order.end(), [&](const auto* a, const auto* b) { return gain(a) > gain(b); });
   double spent = 0;
   for (PilotedStratum* one : order) {
-    const double episodes = std::max(std::min(least, budget / 6 / one->effort), least_boost * one->faults);
+    const double episodes = std::max(std::min(least, budget / strata_in_a_budget / one->effort), least_boost * one->faults);
     if (!is_very_rare(*one) && spent + episodes * one->effort > budget) continue;
     one->episodes = episodes;
     spent += episodes * one->effort;
@@ -107,6 +109,7 @@ EpisodeSampler::EpisodeSampler(std::shared_ptr<const world::Plan> plan, std::uin
   const world::Options& options = plan_->options;
   const double horizon_years = years(options.horizon);
   std::vector<Stratum> candidates = strata_of(options);
+  if (std::ranges::any_of(candidates, &Stratum::is_too_long)) return;
   std::erase_if(candidates, [](const Stratum& one) { return !one.can_force || one.per_s * seconds(year) > rare_per_year; });
   if (candidates.empty()) return;
 
@@ -127,7 +130,7 @@ EpisodeSampler::EpisodeSampler(std::shared_ptr<const world::Plan> plan, std::uin
     all.push_back({.faults = stratum.per_s * seconds(options.horizon), .effort = effort});
   }
   run_pilot(plan_, rare, reducer, all);
-  const double spent = admit_strata(all, least_episodes_a_year * horizon_years, 2 * budget / 3);
+  const double spent = admit_strata(all, least_episodes_a_year * horizon_years, budget_for_the_least * budget);
   spend_on_strata(all, budget - spent, most_further_episodes_a_year * horizon_years);
   for (std::size_t s = 0; s < all.size(); ++s) {
     if (all[s].episodes <= 0) continue;

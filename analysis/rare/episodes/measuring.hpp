@@ -1,4 +1,5 @@
-// Adds up some of the outages of a record, as Summary adds up all of them.
+// Adds up some of the outages of a record, as Summary adds up all of them. The type Episode of analysis/stats is such an outage of a
+// cluster; it has nothing to do with forced faults.
 #pragma once
 
 #include <functional>

@@ -89,7 +89,7 @@ SampledYear::Part run_episode(const world::Options& options, const world::Histor
 
 double effort_while_it_lasts(const std::shared_ptr<const world::Plan>& plan, const Streams& streams, const Stratum& stratum) {
   constexpr int quantiles = 100;
-  constexpr Duration probe = 5min, short_fault = 6h;
+  constexpr Duration probe = 1min, short_fault = 6h;
   const Law& duration = stratum.mode_in(plan->options).duration;
   double length_s = std::max(0.0, stratum.mean_s - duration.sample_mean_s());
   for (int q = 0; q < quantiles; ++q) length_s += seconds(duration.sample(1 - std::pow((q + 0.5) / quantiles, stratum.tail_power))) / quantiles;
@@ -100,15 +100,17 @@ double effort_while_it_lasts(const std::shared_ptr<const world::Plan>& plan, con
   for (std::size_t p = 0; p < probes; ++p) {
     world::History history(plan, streams);
     const auto events_until = [&](Duration time) {
+      const std::uint64_t before = history.events();
       history.next_step_after(Instant{} + time);
-      return static_cast<double>(history.events());
+      return static_cast<double>(history.events() - before);
     };
     history.run_until(Instant{} + probe);
     const double effect_draw = stratum.escalates.value_or(false) ? 0 : 1;
-    history.force(stratum.list, {stratum.mode, p * stratum.elements / probes, 0.99, effect_draw}, Instant{} + 5 * probe);
-    // Every step wakes the groups. That costs the same in a step of twice the length, so it drops out of the difference.
-    const double first = events_until(2 * probe), second = events_until(3 * probe), third = events_until(5 * probe);
-    if (third - second > 1.5 * (second - first)) events += (third - second) - (second - first);
+    history.force(stratum.list, {stratum.mode, p * stratum.elements / probes, 0.99, effect_draw}, Instant{} + 10 * probe);
+    events_until(3 * probe);
+    // Each step is twice as long as the one before. Waking the groups costs the same in all, and a single further fault raises only one.
+    const double first = events_until(4 * probe), second = events_until(6 * probe), third = events_until(10 * probe);
+    if (second > 1.3 * first && third > 1.5 * second) events += std::min(second - first, (third - second) / 2);
   }
   return events / static_cast<double>(probes) * length_s / seconds(probe);
 }

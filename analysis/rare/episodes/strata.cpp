@@ -13,18 +13,28 @@ namespace {
 
 double mean_wait_s(const failure::Mode& mode) { return mode.repair.people ? seconds(failure::mean_wait(mode.repair.shift)) : 0; }
 
+// The root of the mean square, or an upper bound of it.
+double root_mean_square_s(const Law& law) { return std::sqrt(std::min(law.mean_square_s2(), law.sample_mean_s() * seconds(law.maximum))); }
+
 // With the power 2, the weighted length of a lognormal fault is almost constant. If faults mostly wait for people, weights would only add noise.
 double tail_power_of(const failure::Mode& mode) {
-  const double mean_s = mode.duration.mean_s();
+  const double mean_s = mode.duration.sample_mean_s();
   if (mode.replacement || !(mean_s > 0)) return 1;
-  const double deviation_s = std::sqrt(std::max(0.0, mode.duration.mean_square_s2() - mean_s * mean_s));
+  const double deviation_s = std::sqrt(std::max(0.0, std::pow(root_mean_square_s(mode.duration), 2) - mean_s * mean_s));
   return 1 + std::min(1.0, 0.7 * deviation_s / (mean_s + mean_wait_s(mode)));
 }
 
-// The plain years cut an outage off at their end, and episodes do not. That makes no difference if outages are much shorter than a replication.
-bool can_force(const failure::Mode& mode, double mean_s, Duration horizon) {
-  const bool is_short = mean_s < seconds(horizon) / 4 && std::isfinite(mode.duration.mean_square_s2());
-  return is_short && !mode.recorded && !traits(mode.effect).planned && mode.up_time.kind != Law::Kind::fixed;
+// The plain years cut an outage off at their end, and episodes after longest_episode. Neither may change the mean.
+bool is_too_long(const Law& duration, double mean_s, Duration horizon) {
+  constexpr double most_cut_off = 0.001;
+  if (!(mean_s < seconds(horizon) / 4)) return true;
+  if (duration.maximum <= longest_episode) return false;
+  const double kept_s = duration.truncated(duration.minimum, longest_episode).sample_mean_s();
+  return !std::isfinite(duration.mean_square_s2()) || kept_s < (1 - most_cut_off) * duration.sample_mean_s();
+}
+
+bool can_force(const failure::Mode& mode) {
+  return !mode.recorded && !traits(mode.effect).planned && mode.up_time.kind != Law::Kind::fixed && mode.duration.sample_mean_s() > 0;
 }
 
 void add_stratum(Stratum stratum, const failure::Mode& mode, std::optional<bool> escalates, double share, std::vector<Stratum>& all) {
@@ -54,7 +64,9 @@ std::vector<Stratum> strata_of(const world::Options& options) {
       whole.per_s = static_cast<double>(elements.size()) / mode.up_time.mean_s();
       whole.mean_s = list == world::ModeList::machines ? seconds(repairs.mean(whole.mode)) : mode.duration.sample_mean_s() + mean_wait_s(mode);
       whole.tail_power = tail_power_of(mode);
-      whole.can_force = can_force(mode, whole.mean_s, options.horizon);
+      whole.can_force = can_force(mode);
+      whole.is_too_long = is_too_long(mode.duration, whole.mean_s, options.horizon);
+      whole.tail_s = std::max(0.0, root_mean_square_s(mode.duration) - mode.duration.sample_mean_s());
       const auto can_grow = [&](const failure::Element& one) { return failure::enclosing(site, one, mode.escalation->to) != one; };
       if (mode.escalation && std::ranges::all_of(elements, can_grow)) {
         add_stratum(whole, mode, true, mode.escalation->probability, all);

@@ -19,12 +19,14 @@ struct Stratum {
   std::uint16_t mode = 0;
   std::optional<bool> escalates{};  // A mode that escalates has two strata. Absent: all faults of the mode.
   std::size_t elements = 0;
-  double per_s = 0;        // The rate of its faults while no element has one.
-  double mean_s = 0;       // An upper bound of their mean length.
-  double tail_power = 1;   // A uniform number to this power is the chance of a longer fault. Above 1, long faults are drawn more often.
-  bool can_force = false;  // Otherwise its faults always stay in the plain years.
-  std::uint64_t key = 0;   // Of its random numbers. It depends only on the mode's name, so all designs get the same episodes.
-  std::uint64_t id = 0;    // In EpisodeSums. It also depends on the rate and on the mode's index.
+  double per_s = 0;          // The rate of its faults while no element has one.
+  double mean_s = 0;         // An upper bound of their mean length.
+  double tail_s = 0;         // By how much the root of their mean square exceeds their mean.
+  double tail_power = 1;     // A uniform number to this power is the chance of a longer fault. Above 1, long faults are drawn more often.
+  bool can_force = false;    // Otherwise its faults always stay in the plain years.
+  bool is_too_long = false;  // Its faults may last for years. The intervals of plain years allow for that, so the world gets no episodes.
+  std::uint64_t key = 0;     // Of its random numbers. It depends only on the mode's name, so all designs get the same episodes.
+  std::uint64_t id = 0;      // In EpisodeSums. It also depends on the rate and on the mode's index.
 
   const failure::Mode& mode_in(const world::Options& options) const { return modes_in(options, list)[mode]; }
 };

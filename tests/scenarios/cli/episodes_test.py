@@ -53,12 +53,23 @@ class Episodes(unittest.TestCase):
         for call in ("base.yaml --replications 99", "base.yaml --replications 30 --years 20", "head.yaml"):
             self.assertNotIn("episodes", self.downtime(call)["method"], call)
 
+    def test_intervals_hold_for_odd_durations(self):
+        """A tail that episodes would cut off, episodes that are all alike, and faults that take no time."""
+        for law, mean_h, is_sampled in (("{lognormal: {median: 10h, sigma: 3}}", 900.2, False), ("80days", 1920, True), ("0s", 0, False)):
+            text = (SCENARIO % ("odd", 0.002)).replace("{lognormal: {median: 100h, sigma: 1}}", law).replace("rate: 1/year", "rate: 1e-5/year")
+            (self.folder / "odd.yaml").write_text(text)
+            truth = 0.002 * mean_h * 60 / (1 + 0.002 * mean_h / 8766)
+            found = self.downtime("odd.yaml")
+            self.assertLessEqual(found.get("low") or 0, truth + 0.001, law)
+            self.assertGreaterEqual(found["high"], truth, law)
+            self.assertTrue(not is_sampled or found["high"] < 1.1 * truth, law)
+
     def test_threads_and_shards_give_the_bytes_and_the_figure_of_one_run(self):
         sweep = "sweep base.yaml --vary faults.fire.rate=0.002/year,0.004/year"
         for jobs in (1, 5):
             self.nines(f"run base.yaml -j{jobs} -o run{jobs}.h5")
             self.nines(f"{sweep} -j{jobs} -o sweep{jobs}.h5")
-        for shard in range(3):
+        for shard in (1, 2, 3):
             self.nines(f"{sweep} --shard {shard}/3 -o shards.h5")
         self.nines("merge -o shards.h5 " + " ".join(path.name for path in self.folder.glob("shards*")))
         self.assert_same_bytes("run1.h5", "run5.h5")

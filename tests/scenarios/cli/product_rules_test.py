@@ -181,6 +181,10 @@ class ProductRules(unittest.TestCase):
                                  for method in ("--method exact", "--replications 200"))
             self.assertAlmostEqual(solved / simulated, 1, delta=0.15, msg=fault)
 
+    def test_a_metadata_group_may_begin_with_a_server_without_replicas(self):
+        self.write((TWO_REGIONS % "rabbitmq-4").replace("zone: east", "zone: west").replace("faults: none", "faults: public-cloud"))
+        self.assertGreater(self.figure("capability.create-queue.uptime", "run s.yaml --method exact"), 0.999)
+
     def test_a_restarted_vault_waits_for_people(self):
         self.write(THREE % ("vault", 1))
         # The first server is still sealed when the second one stops. If it is empty, it cannot join without that one.
