@@ -27,6 +27,8 @@ struct OrderedWork::Shared {
   std::map<std::uint64_t, Finished> finished;
   std::uint64_t running = 0;
   bool stopped = false;
+  // A single worker takes turns with the caller, so that only one thread is busy.
+  bool takes_turns = false, is_workers_turn = false;
 
   void run(std::uint64_t index) {
     {
@@ -43,6 +45,18 @@ struct OrderedWork::Shared {
     const std::lock_guard lock(mutex);
     --running;
     finished.emplace(index, std::move(one));
+    if (!takes_turns || stopped) changed.notify_all();
+  }
+
+  // A turn has several calls if they are short, because changing threads takes time too.
+  void run_turn(Range left) {
+    const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(10);
+    for (std::uint64_t index = left.first; index < left.end && index - left.first < left.ahead; ++index) {
+      run(index);
+      if (std::chrono::steady_clock::now() >= end) break;
+    }
+    const std::lock_guard lock(mutex);
+    is_workers_turn = false;
     changed.notify_all();
   }
 };
@@ -61,6 +75,7 @@ struct OrderedWork::Threads {
 OrderedWork::OrderedWork(Range range, int jobs, std::function<Result(std::uint64_t)> make)
     : shared_(std::make_shared<Shared>()), threads_(std::make_unique<Threads>(jobs)), left_(range), posted_(range.first) {
   shared_->make = std::move(make);
+  shared_->takes_turns = jobs <= 1;
 }
 
 OrderedWork::~OrderedWork() {
@@ -69,10 +84,17 @@ OrderedWork::~OrderedWork() {
 }
 
 OrderedWork::Result OrderedWork::next(std::chrono::milliseconds patience) {
-  for (; posted_ < left_.end && posted_ - left_.first < left_.ahead; ++posted_)
+  for (; !shared_->takes_turns && posted_ < left_.end && posted_ - left_.first < left_.ahead; ++posted_)
     boost::asio::post(threads_->pool, [shared = shared_, index = posted_] { shared->run(index); });
   std::unique_lock lock(shared_->mutex);
-  shared_->changed.wait_for(lock, patience, [&] { return shared_->finished.contains(left_.first); });
+  const auto is_ready = [&] { return shared_->finished.contains(left_.first); };
+  const auto deadline = std::chrono::steady_clock::now() + patience;
+  if (!shared_->takes_turns) shared_->changed.wait_until(lock, deadline, is_ready);
+  while (shared_->takes_turns && left_.first < left_.end && !is_ready()) {
+    if (!std::exchange(shared_->is_workers_turn, true))
+      boost::asio::post(threads_->pool, [shared = shared_, left = left_] { shared->run_turn(left); });
+    if (!shared_->changed.wait_until(lock, deadline, [&] { return !shared_->is_workers_turn; })) break;
+  }
   const auto ready = shared_->finished.extract(left_.first);
   if (ready.empty()) return nullptr;
   ++left_.first;

@@ -25,9 +25,10 @@ double commands_of(const Incident& incident) {
   return highest * seconds(incident.length);
 }
 
-// Plays the incident on another thread.
-std::future<std::optional<Played>> play_meanwhile(const Scenario& scenario, std::optional<Incident> given, std::function<bool()> interrupted) {
-  return std::async(std::launch::async, [&scenario, given = std::move(given), interrupted = std::move(interrupted)]() -> std::optional<Played> {
+// Plays the incident on another thread. With one job, it is played when its result is needed.
+std::future<std::optional<Played>> play_meanwhile(const Scenario& scenario, std::optional<Incident> given, int jobs, std::function<bool()> interrupted) {
+  const std::launch when = jobs > 1 ? std::launch::async : std::launch::deferred;
+  return std::async(when, [&scenario, given = std::move(given), interrupted = std::move(interrupted)]() -> std::optional<Played> {
     const auto shown = given ? given : shown_incident(scenario);
     if (!shown) return std::nullopt;
     auto played = play(scenario, *shown, scenario.simulation.seed, interrupted);
@@ -62,7 +63,8 @@ std::optional<Incident> shown_incident(const Scenario& scenario) {
 }
 
 Findings findings_of(const Source& source, const Evaluation& evaluation, const Request& request, const std::optional<StagedIncident>& given, Outcome& outcome) {
-  auto incident = given ? play_meanwhile(given->scenario, given->incident, request.interrupted) : play_meanwhile(source.scenario(), {}, request.interrupted);
+  auto incident = given ? play_meanwhile(given->scenario, given->incident, request.jobs, request.interrupted)
+                        : play_meanwhile(source.scenario(), {}, request.jobs, request.interrupted);
   Findings found = with_bill(evaluation);
   found.source = std::make_shared<const Source>(source);
   found.report = evaluation.report();
@@ -96,7 +98,7 @@ Answer quick_answer(const Question& question) {
 
 Findings findings_of(const Question& question, const std::function<analysis::Report()>& answer, const Improve& improve, const Protect& protect,
                      const std::optional<Incident>& given) {
-  auto incident = play_meanwhile(*question.scenario, given, question.interrupted);
+  auto incident = play_meanwhile(*question.scenario, given, question.jobs, question.interrupted);
   Findings found = with_bill(Evaluator().evaluate(question, Request::Method::automatic));
   found.report = answer();
   found.causes = explain(question, improve, protect).book;

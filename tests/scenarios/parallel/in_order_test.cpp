@@ -64,6 +64,18 @@ TEST(InOrder, NothingBeyondTheLimitIsComputedBeforeTheCallerTakesAResult) {
   EXPECT_LT(*begun.rbegin(), 15u);
 }
 
+TEST(InOrder, ASingleWorkerRestsWhileTheCallerTakesAResult) {
+  std::atomic<int> busy{0}, overlaps{0};
+  const auto work = [&](std::uint64_t index) {
+    if (++busy > 1) ++overlaps;
+    const std::uint64_t square = slow_square(index);
+    --busy;
+    return square;
+  };
+  in_order<std::uint64_t>(50, 1, work, [&](std::uint64_t index, std::uint64_t&&) { work(index); });
+  EXPECT_EQ(overlaps, 0);
+}
+
 TEST(InOrder, ACallThatDoesNotEndKeepsItsThreadUntilTheCallerDropsIt) {
   std::atomic<bool> begun{false}, may_end{false}, ended{false};
   InOrder<int> work({.first = 0, .end = 1, .ahead = 1}, 1, [&](std::uint64_t) {
