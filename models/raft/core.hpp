@@ -167,6 +167,10 @@ class Core {
   // The same where each wait is drawn anew. Then skip_polls() takes the place of jump_as_outsider(): it counts the polls that are due by `limit`.
   bool polls_at_random() const;
   void skip_polls(Instant limit);
+  // Whether this is a candidate that begins a new term after each election timeout, as long as nobody answers.
+  bool repeats_campaigns() const;
+  // Begins that next term at `now`, without the write and the messages. A real campaign must follow.
+  void skip_campaign(Instant now);
   Instant waits_since() const { return last_contact_; }
   void jump_as_outsider(Duration later, std::uint64_t polls);
   // A group that starts its life in the middle of a calm stretch.

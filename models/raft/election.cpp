@@ -159,6 +159,18 @@ void Core::skip_polls(Instant limit) {
   }
 }
 
+bool Core::repeats_campaigns() const {
+  const bool has_plain_rounds = profile_->pre_vote == PreVote::off && profile_->vote_attempts == 0 && profile_->vote_timeout_max == 0ns;
+  return role_ == Role::candidate && has_plain_rounds && electable() && !votes_alone();
+}
+
+void Core::skip_campaign(Instant now) {
+  ++attempt_;
+  ++votes_tried_;
+  ++term_;
+  wait_for_leader(now, {term_, attempt_, by_campaign});
+}
+
 void Core::start_election(Instant now, bool transfer, Output& out) {
   ++attempt_;
   ++votes_tried_;

@@ -75,8 +75,11 @@ void Group::jump(const Context& c, const parts::SteadyState& state, Instant t) {
   fast_forward_.take_timeout();
   queue_.run_before(jump.to, [&](Pending event) {
     execute(c, event);
+    if (!fast_forward_.take_timeout()) return true;
+    const MemberSet campaigning = state.isolated - environment_.paused;
+    parts::skip_campaigns(c, view(), fast_forward_.bounds(), campaigning, jump.to, cores_, observer_, queue_);
     // Only the member that has timed out skips its next rounds, because the others may already be further.
-    if (fast_forward_.take_timeout()) skip_rounds(only(static_cast<raft::Member>(event.index())));
+    skip_rounds(only(static_cast<raft::Member>(event.index())));
     return true;
   });
   queue_.set_now(jump.to);

@@ -102,6 +102,30 @@ class Campaigner {
   raft::Member self_, leader_;
 };
 
+bool campaigns_alone(const View& view, raft::Member member) {
+  const Environment& environment = view.environment;
+  if (!view.cores[member].repeats_campaigns()) return false;
+  for (raft::Member other = 0; other < view.cores.size(); ++other) {
+    const bool is_linked = has(environment.reaches[member], other) || has(environment.reaches[other], member);
+    if (other != member && has(environment.alive, other) && is_linked) return false;
+  }
+  return !has(environment.hung, member) && !view.gossip.is_pending(environment, view.cores, member);
+}
+
+bool may_skip_campaigns(const Context& c, const View& view, const Quiet& bounds, MemberSet members, Instant to) {
+  // The write of a round must end before the next round.
+  if (members == 0 || bounds.lag >= c.profile.election_timeout - c.profile.tick) return false;
+  for (raft::Member m = 0; m < c.group.members; ++m)
+    if (has(members, m) && !campaigns_alone(view, m)) return false;
+  for (const Pending event : view.queue.loop().pending()) {
+    if (event.kind() == Event::alarm || (event.kind() == Event::proposal && event.at() >= to)) continue;
+    if (event.kind() != Event::durable) return false;
+    const raft::Member writer = view.queue.mail().write(event.index()).writer;
+    if (!has(members, writer) || event.at() >= view.cores[writer].deadline()) return false;
+  }
+  return view.connections.is_settled(c, view.environment, members, view.now());
+}
+
 }  // namespace
 
 bool is_isolated(const Context& c, const View& view, raft::Member member, raft::Member leader) {
@@ -141,6 +165,23 @@ void skip_rounds(const Context& c, const View& view, const Quiet& bounds, Member
       cores[m].jump_as_outsider(count * rounds[m], static_cast<std::uint64_t>(count));
     queue.cancel_alarm(m);
     queue.set_alarm(m, cores[m].deadline());
+  }
+}
+
+void skip_campaigns(const Context& c, const View& view, const Quiet& bounds, MemberSet members, Instant to, std::span<raft::Core> cores,
+                    Observer& observer, EventQueue& queue) {
+  const Duration longest_round = std::max(2 * c.profile.election_timeout, c.profile.election_timeout_max);
+  const Instant limit = to - longest_round - bounds.lag;
+  if (limit <= queue.now() || !may_skip_campaigns(c, view, bounds, members, to)) return;
+  c.plan.throw_if_stopped();
+  for (;;) {
+    raft::Member next = raft::nobody;  // In the order of the queue: by time, then by member.
+    for (raft::Member m = 0; m < c.group.members; ++m)
+      if (has(members, m) && (next == raft::nobody || cores[m].deadline() < cores[next].deadline())) next = m;
+    const Instant at = std::max(queue.now(), cores[next].deadline());
+    if (at >= limit) return;  // The alarms in the queue are too early, and will set themselves again.
+    cores[next].skip_campaign(at);
+    observer.note_role(at, next, cores[next]);
   }
 }
 
