@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <type_traits>
 #include <utility>
 
 #include "analysis/exact/polynomial.hpp"
@@ -56,11 +57,12 @@ Frontier::Broken Frontier::broken(const std::vector<std::vector<std::uint32_t>>&
   Broken all;
   all.of_partition.reserve(partitions.size());
   std::map<std::vector<quorum::MemberSet>, std::uint32_t> known;  // By whom each voter reaches.
+  std::vector<quorum::MemberSet> reached;
   for (const auto& voters : partitions) {
     const auto n = voters.size();
     SIM_CHECK(n <= quorum::max_members, "a partition has at most 16 voters");
     const int needed = quorum::majority(static_cast<int>(n));
-    std::vector<quorum::MemberSet> reached(n, quorum::first_members(static_cast<int>(n)));
+    reached.assign(n, quorum::first_members(static_cast<int>(n)));
     if (connected != nullptr)
       for (std::size_t a = 0; a < n; ++a)
         for (std::size_t b = 0; b < n; ++b)
@@ -78,6 +80,12 @@ Frontier::Broken Frontier::broken(const std::vector<std::vector<std::uint32_t>>&
 
 template <class Number>
 Number Frontier::solve(const Laws<Number>& laws, const Broken& broken, Question question) const {
+  std::vector<Number> mass;
+  return solve(laws, broken, question, mass);
+}
+
+template <class Number>
+Number Frontier::solve(const Laws<Number>& laws, const Broken& broken, Question question, std::vector<Number>& mass) const {
   const Number certain = surely<Number>();
   // With those that are surely down, is the question answered already?
   std::size_t surely_broken = 0;
@@ -85,16 +93,17 @@ Number Frontier::solve(const Laws<Number>& laws, const Broken& broken, Question 
     std::size_t up = 0;
     for (std::size_t i = 0; i < partitions_[p].size(); ++i) up |= static_cast<std::size_t>(laws.surely[partitions_[p][i]] ? 0 : 1) << i;
     surely_broken += broken.of(p)[up];
+    if (question == Question::some_lost ? surely_broken > 0 : surely_broken <= p) break;
   }
   if (question == Question::some_lost ? surely_broken > 0 : surely_broken == partitions_.size()) return certain;
 
-  std::vector<Number> mass(std::size_t{1} << width_);
+  mass.resize(std::size_t{1} << width_);
   std::vector<std::uint32_t> live{0}, next;  // The states that can be, in any order.
   mass[0] = certain;
   Number lost{};
   std::vector<Number> weight;
   std::vector<std::uint32_t> bits;
-  for (std::size_t n = 0; n < steps_.size(); ++n) {
+  for (std::size_t n = 0; n < steps_.size() && !live.empty(); ++n) {
     const Step& step = steps_[n];
     // Every combination of this node's brokers, over every state of those remembered; the slots of the new ones are 0 so far.
     const Number& node = laws.node[n];
@@ -121,6 +130,8 @@ Number Frontier::solve(const Laws<Number>& laws, const Broken& broken, Question 
       if (is_nothing(before)) continue;
       for (std::size_t i = 0; i < weight.size(); ++i) {
         mass[state | bits[i]] = before * weight[i];
+        if constexpr (!std::is_same_v<Number, Polynomial>)
+          if (is_negligible(mass[state | bits[i]], laws.negligible)) mass[state | bits[i]] = {};
         if (!is_nothing(mass[state | bits[i]])) next.push_back(state | bits[i]);
       }
     }
@@ -158,11 +169,14 @@ Number Frontier::solve(const Laws<Number>& laws, const Broken& broken, Question 
   }
   if (question == Question::all_lost)
     for (const std::uint32_t state : live) lost += mass[state];
+  for (const std::uint32_t state : live) mass[state] = {};
   return lost;
 }
 
 template Dual Frontier::solve(const Laws<Dual>&, const Broken&, Question) const;
 template Many Frontier::solve(const Laws<Many>&, const Broken&, Question) const;
+template Dual Frontier::solve(const Laws<Dual>&, const Broken&, Question, std::vector<Dual>&) const;
+template Many Frontier::solve(const Laws<Many>&, const Broken&, Question, std::vector<Many>&) const;
 template Polynomial Frontier::solve(const Laws<Polynomial>&, const Broken&, Question) const;
 
 }  // namespace nines::analysis

@@ -3,6 +3,7 @@
 // twice their number less two).
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -11,6 +12,12 @@
 #include "analysis/exact/dual.hpp"
 
 namespace nines::analysis {
+
+// Whether a probability is below `limit`. A probability of 0 may still have a slope that counts.
+constexpr bool is_negligible(Dual a, double limit) { return a.value < limit && a.value > 0; }
+inline bool is_negligible(const Many& a, double limit) {
+  return limit > 0 && std::all_of(a.value.begin(), a.value.end(), [&](double value) { return value < limit; });
+}
 
 class Frontier {
  public:
@@ -36,10 +43,14 @@ class Frontier {
     std::vector<Number> node;    // Per node: down as a whole.
     std::vector<Number> broker;  // Per broker: down by itself.
     std::vector<bool> surely;    // Per broker: down whatever its own law says.
+    double negligible = 0;       // States that are less likely are left out.
   };
   enum class Question : std::uint8_t { some_lost, all_lost };
   template <class Number>
   Number solve(const Laws<Number>& laws, const Broken& broken, Question question) const;
+  // The same for many calls in a row, which share `mass`. It must be empty before the first one.
+  template <class Number>
+  Number solve(const Laws<Number>& laws, const Broken& broken, Question question, std::vector<Number>& mass) const;
 
   std::size_t width() const { return width_; }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -19,6 +20,20 @@ using failure::Scope;
 
 constexpr std::uint64_t most_states = std::uint64_t{1} << 16;
 constexpr std::size_t most_on_a_node = 6;  // More brokers on one node are taken for one thing that is shared.
+
+// A large part spends nearly all its time on states with many faults at once. It leaves out each state whose probability
+// is less than this share of the time in which some partition has no quorum. Smaller parts leave out nothing.
+constexpr double negligible_share = 1e-12;
+constexpr std::uint64_t least_large_work = 1'000'000;
+// From so many states on, it pays to look for a partition with the same answer.
+constexpr std::uint64_t many_states = 128;
+
+std::vector<double> numbers_of(Dual number) { return {number.value, number.slope}; }
+std::vector<double> numbers_of(const Many& many) { return {many.value.begin(), many.value.end()}; }
+double least_value(Dual number) { return number.value; }
+double least_value(const Many& many) { return *std::min_element(many.value.begin(), many.value.end()); }
+double greatest_value(Dual number) { return number.value; }
+double greatest_value(const Many& many) { return *std::max_element(many.value.begin(), many.value.end()); }
 
 bool local_scope(Scope scope) { return scope == Scope::broker || scope == Scope::node; }
 
@@ -80,6 +95,12 @@ QuorumSolver::QuorumSolver(const Model& model, std::size_t cluster) : model_(&mo
 }
 
 QuorumSolver::Part QuorumSolver::part_of(std::vector<std::vector<std::uint32_t>> partitions) const {
+  Part part = without_variants(std::move(partitions));
+  if (part.frontier) add_variants(part);
+  return part;
+}
+
+QuorumSolver::Part QuorumSolver::without_variants(std::vector<std::vector<std::uint32_t>> partitions) const {
   Part part;
   for (const auto& voters : partitions) part.broker_of.insert(part.broker_of.end(), voters.begin(), voters.end());
   std::sort(part.broker_of.begin(), part.broker_of.end());
@@ -98,7 +119,6 @@ QuorumSolver::Part QuorumSolver::part_of(std::vector<std::vector<std::uint32_t>>
   part.broker_atoms.resize(part.broker_of.size());
   add_switches(part, node_at);
   part.frontier = Frontier::over(part.nodes, part.partitions);
-  if (part.frontier) add_variants(part);
   return part;
 }
 
@@ -213,15 +233,23 @@ void QuorumSolver::add_variants(Part& part) const {
     if (part.shared[s].kind != Switch::Kind::stops) cuts.push_back(s);
   std::vector<std::uint32_t> node_of(part.broker_of.size());
   for (std::uint32_t b = 0; b < node_of.size(); ++b) node_of[b] = model_->brokers[part.broker_of[b]].node;
+  // Per cut and broker: its side. Two brokers are cut off from each other if both have a side, and not the same one.
+  constexpr std::int64_t no_side = -1;
+  std::vector<std::vector<std::int64_t>> sides;
+  for (const std::size_t s : cuts) {
+    const Switch& cut = part.shared[s];
+    std::vector<std::int64_t>& side = sides.emplace_back(node_of.size(), cut.kind == Switch::Kind::island ? 0 : no_side);
+    for (const std::uint32_t b : cut.other) side[b] = 0;
+    for (const std::uint32_t b : cut.inside) side[b] = 1;
+    if (cut.kind != Switch::Kind::regions) continue;
+    for (std::uint32_t b = 0; b < side.size(); ++b) side[b] = model_->brokers[part.broker_of[b]].region;
+  }
   std::vector<std::size_t> on;
   const Frontier::Connected connected = [&](std::uint32_t a, std::uint32_t b) {
     if (node_of[a] == node_of[b]) return true;
     return std::none_of(on.begin(), on.end(), [&](std::size_t i) {
-      const Switch& cut = part.shared[cuts[i]];
-      const auto in = [](const std::vector<std::uint32_t>& list, std::uint32_t x) { return std::binary_search(list.begin(), list.end(), x); };
-      if (cut.kind == Switch::Kind::regions) return model_->brokers[part.broker_of[a]].region != model_->brokers[part.broker_of[b]].region;
-      if (cut.kind == Switch::Kind::island) return in(cut.inside, a) != in(cut.inside, b);
-      return (in(cut.inside, a) && in(cut.other, b)) || (in(cut.inside, b) && in(cut.other, a));
+      const std::vector<std::int64_t>& side = sides[i];
+      return side[a] != side[b] && side[a] != no_side && side[b] != no_side;
     });
   };
   // Every set of at most most_down cuts, each by its cuts in their order.
@@ -252,23 +280,37 @@ QuorumSolver::Taken<Number> QuorumSolver::walk(const Part& part, Frontier::Quest
   taken.total = any_down(part.total_atoms, laws);
 
   std::vector<std::uint8_t> stopped(part.broker_of.size(), 0);
+  std::vector<Number> mass;
+  const bool is_large = (part.states * part.nodes.size() << part.frontier.value().width()) > least_large_work;
+  double negligible = is_large ? negligible_share * least_value(taken.total) : 0;
+  std::uint32_t most_down = 0;
   // Depth first over the switches: each is off, or on while fewer than most_down are.
   const auto step = [&](const auto& self, std::size_t at, std::uint32_t on, const Variant& cuts, std::size_t cut, const Number& weight) -> void {
-    if (is_nothing(weight)) return;
+    if (is_nothing(weight) || is_negligible(weight, negligible)) return;
     if (at == part.shared.size()) {
       for (std::size_t b = 0; b < stopped.size(); ++b) own.surely[b] = stopped[b] > 0;
-      taken.lost += weight * part.frontier->solve(own, cuts.broken, question);
+      own.negligible = greatest_value(weight) > 0 ? negligible / greatest_value(weight) : 0;
+      taken.lost += weight * part.frontier->solve(own, cuts.broken, question, mass);
+      if (is_large) negligible = std::max(negligible, negligible_share * least_value(taken.lost));
       return;
     }
     const bool is_cut = part.shared[at].kind != Switch::Kind::stops;
     self(self, at + 1, on, cuts, cut + (is_cut ? 1 : 0), weight * not_(down[at]));
-    if (on == part.most_down) return;
+    if (on == most_down) return;
     if (!is_cut)
       for (const std::uint32_t b : part.shared[at].inside) ++stopped[b];
     self(self, at + 1, on + 1, is_cut ? part.variants[cuts.with[cut - cuts.next]] : cuts, cut + (is_cut ? 1 : 0), weight * down[at]);
     if (!is_cut)
       for (const std::uint32_t b : part.shared[at].inside) --stopped[b];
   };
+  if (is_large && part.most_down > 1) {  // Single switches soon give a lower limit of the time without some quorum.
+    const Frontier::Question asked = std::exchange(question, Frontier::Question::some_lost);
+    most_down = 1;
+    step(step, 0, 0, part.variants.front(), 0, surely<Number>());
+    taken.lost = {};
+    question = asked;
+  }
+  most_down = part.most_down;
   step(step, 0, 0, part.variants.front(), 0, surely<Number>());
   return taken;
 }
@@ -340,13 +382,63 @@ Recurring QuorumSolver::solve_independent(const Part& part, Frontier::Question q
   return {all.value, all.slope, unexamined};
 }
 
+template <class Number>
+std::vector<std::vector<double>> QuorumSolver::signature_of(const Part& part, std::span<const Number> laws) const {
+  std::vector<std::vector<double>> rows;
+  const auto add = [&](double kind, double first, double second, const std::vector<std::uint32_t>& atoms) {
+    std::vector<double>& row = rows.emplace_back(numbers_of(any_down(atoms, laws)));
+    for (const double number : {kind, first, second}) row.push_back(number);
+  };
+  const auto bits_of = [](const std::vector<std::uint32_t>& brokers) {
+    std::uint32_t bits = 0;
+    for (const std::uint32_t b : brokers) bits |= 1U << b;
+    return bits;
+  };
+  // Other kinds of rows than those of switches.
+  constexpr double of_all = -1, of_node = -2, of_broker = -3, same_node = -4, same_region = -5;
+  add(of_all, 0, 0, part.total_atoms);
+  for (std::size_t n = 0; n < part.nodes.size(); ++n) add(of_node, bits_of(part.nodes[n]), 0, part.node_atoms[n]);
+  for (std::uint32_t b = 0; b < part.broker_of.size(); ++b) {
+    add(of_broker, b, 0, part.broker_atoms[b]);
+    for (std::uint32_t other = 0; other < b; ++other) {
+      const auto &here = model_->brokers[part.broker_of[b]], &there = model_->brokers[part.broker_of[other]];
+      if (here.node == there.node) add(same_node, b, other, {});
+      if (here.region == there.region) add(same_region, b, other, {});
+    }
+  }
+  for (const Switch& each : part.shared) {
+    const std::uint32_t in = bits_of(each.inside), other = bits_of(each.other);
+    add(static_cast<int>(each.kind), std::min(in, other), std::max(in, other), each.atoms);
+  }
+  std::sort(rows.begin(), rows.end());
+  return rows;
+}
+
+// Partitions that span several regions have many states, and most of them differ only in the names of their places.
+std::vector<Recurring> QuorumSolver::each_lost(std::span<const Dual> laws) const {
+  if (unlike_.size() == 1 && all_.frontier) return {solve(all_, Frontier::Question::some_lost, laws)};
+  std::map<std::vector<std::vector<double>>, std::size_t> first_alike;
+  std::vector<Recurring> lost;
+  for (const auto& voters : unlike_) {
+    Part part = without_variants({voters});
+    const bool may_share = part.states >= many_states && model_->crews.empty();
+    const std::size_t first = may_share ? first_alike.try_emplace(signature_of(part, laws), lost.size()).first->second : lost.size();
+    if (first < lost.size()) {
+      lost.push_back(lost[first]);
+      continue;
+    }
+    add_variants(part);
+    lost.push_back(solve(part, Frontier::Question::some_lost, laws));
+  }
+  return lost;
+}
+
 // Without a solution for all of them together: at least the worst partition's, at most all partitions' together.
 Recurring QuorumSolver::some_lost(std::span<const Dual> laws) const {
   if (all_.frontier) return solve(all_, Frontier::Question::some_lost, laws);
   Recurring worst;
   double sum = 0;
-  for (const auto& voters : unlike_) {
-    const Recurring one = solve(part_of({voters}), Frontier::Question::some_lost, laws);
+  for (const Recurring& one : each_lost(laws)) {
     sum += one.fraction + one.unexamined;
     if (one.fraction >= worst.fraction) worst = one;
   }
@@ -371,8 +463,12 @@ Many QuorumSolver::some_lost(std::span<const Many> laws) const {
   };
   if (all_.frontier) return of(all_);
   Many worst;
+  std::set<std::vector<std::vector<double>>> solved;
   for (const auto& voters : unlike_) {
-    const Many one = of(part_of({voters}));
+    Part part = without_variants({voters});
+    if (part.states >= many_states && model_->crews.empty() && !solved.insert(signature_of(part, laws)).second) continue;
+    add_variants(part);
+    const Many one = of(part);
     for (std::size_t i = 0; i < Many::size; ++i) worst.value[i] = std::max(worst.value[i], one.value[i]);
   }
   return worst;
@@ -382,8 +478,7 @@ Many QuorumSolver::some_lost(std::span<const Many> laws) const {
 Recurring QuorumSolver::every_lost(std::span<const Dual> laws) const {
   if (all_.frontier) return solve(all_, Frontier::Question::all_lost, scaled(laws, &Atom::of_every));
   Recurring least{0, 0, 1};
-  for (const auto& voters : unlike_) {
-    const Recurring one = solve(part_of({voters}), Frontier::Question::some_lost, laws);
+  for (const Recurring& one : each_lost(laws)) {
     least.unexamined = std::min(least.unexamined, one.fraction + one.unexamined);
   }
   return least;
@@ -393,9 +488,7 @@ QuorumAnswer QuorumSolver::solve(std::span<const Dual> laws) const {
   QuorumAnswer answer;
   answer.some = some_lost(laws);
   answer.every = every_lost(laws);
-  std::vector<Recurring> unlike;
-  const std::vector<Dual> of_one = scaled(laws, &Atom::of_mean);
-  for (const auto& voters : unlike_) unlike.push_back(solve(part_of({voters}), Frontier::Question::some_lost, of_one));
+  const std::vector<Recurring> unlike = each_lost(scaled(laws, &Atom::of_mean));
   const double share = 1.0 / static_cast<double>(unlike_of_.size());
   for (const std::uint32_t i : unlike_of_) {
     answer.partitions.push_back(unlike[i]);

@@ -88,6 +88,11 @@ class QuorumSolver {
   };
   class Expansion;
   Part part_of(std::vector<std::vector<std::uint32_t>> partitions) const;
+  Part without_variants(std::vector<std::vector<std::uint32_t>> partitions) const;
+  // Equal for single partitions that have the same answer, apart from rounding. Repairs must be independent.
+  template <class Number>
+  std::vector<std::vector<double>> signature_of(const Part& part, std::span<const Number> laws) const;
+  std::vector<Recurring> each_lost(std::span<const Dual> laws) const;  // Per entry of unlike_.
   void add_switches(Part& part, const std::map<std::uint32_t, std::uint32_t>& node_at) const;
   void add_variants(Part& part) const;
   Recurring solve(const Part& part, Frontier::Question question, std::span<const Dual> laws) const;

@@ -1,6 +1,7 @@
 #include "analysis/exact/quorum.hpp"
 
 #include <cmath>
+#include <numeric>
 
 #include <gtest/gtest.h>
 
@@ -54,6 +55,39 @@ TEST(QuorumSolver, KnowsMoreCutsThanAWordHasBits) {
     ways = ways * (15 - down) / (down + 1);
   }
   EXPECT_NEAR(lost(model) / eight_or_more, 1, 1e-5);
+}
+
+// Fourteen voters in seven zones have so many states that the solver leaves out negligible ones.
+TEST(QuorumSolver, KeepsNineDigitsWhereItLeavesOutStates) {
+  for (const double down : {1e-2, 1e-4, 1e-7}) {
+    Model model = test::model_of_places({0, 0, 1, 1, 2, 2, 3, 3, 4, 4, 5, 5, 6, 6}, std::vector<std::uint32_t>(7, 0));
+    for (std::uint32_t z = 0; z < 7; ++z) model.atoms.push_back(atom(Scope::zone, z, down));
+    for (std::uint32_t n = 0; n < 14; ++n) model.atoms.push_back(atom(Scope::node, n, down));
+    // The law of the number of voters that are down, zone by zone.
+    const double up = 1 - down, of_zone[] = {up * up * up, 2 * up * up * down, down + up * down * down};
+    std::vector<double> law{1.0};
+    for (int zone = 0; zone < 7; ++zone) {
+      std::vector<double> next(law.size() + 2);
+      for (std::size_t before = 0; before < law.size(); ++before)
+        for (std::size_t more = 0; more < 3; ++more) next[before + more] += law[before] * of_zone[more];
+      law = next;
+    }
+    EXPECT_NEAR(lost(model) / std::accumulate(law.begin() + 7, law.end(), 0.0), 1, 1e-9) << down;
+  }
+}
+
+TEST(QuorumSolver, PartitionsShareAnAnswerOnlyIfTheirPlacesFailAlike) {
+  Model model = placed({0, 1, 2, 3, 4, 5, 6}, {0, 1, 2, 3, 4, 5, 6});
+  for (std::uint32_t a = 0; a < 7; ++a)
+    for (std::uint32_t b = a + 1; b < 7; ++b) model.atoms.push_back(atom(Scope::region_pair, a, b == 6 ? 0.1 : 0.01, Atom::Effect::cuts, b));
+  model.clusters[0].partitions = {{0, 1, 2, 3, 4}, {1, 2, 3, 4, 5}, {2, 3, 4, 5, 6}};
+  const QuorumAnswer answer = QuorumSolver(model, 0).solve(laws_of(model));
+  for (std::size_t p = 0; p < 3; ++p) {
+    Model alone = model;
+    alone.clusters[0].partitions = {model.clusters[0].partitions[p]};
+    EXPECT_NEAR(answer.partitions[p].fraction / lost(alone), 1, 1e-12) << p;
+  }
+  EXPECT_GT(answer.partitions[2].fraction, 1.1 * answer.partitions[0].fraction);
 }
 
 // Brokers dealt at random over nodes, racks, zones and regions; every kind of stop and cut.
