@@ -58,7 +58,9 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
     return std::any_of(lives.sums().begin(), lives.sums().end(),
                        [&](const analysis::GapSum& sum) { return sum.error_against(GapLives::least(question.world)) > most; });
   };
-  const auto needs_more = [&] { return precision() > aim || have_slices_cost_precision(); };
+  // So many later lives have as many of the whole cluster as the first ones. With more, slices would save little.
+  constexpr std::uint64_t worth_of_first = 6 * analysis::later_whole_lives_apart;
+  const auto needs_more = [&] { return precision() > aim || (lives.lives() < lives.least() + worth_of_first && have_slices_cost_precision()); };
   for (std::uint64_t wanted = lives.least(); lives.run(wanted) && wanted < GapLives::most && needs_more();) {
     if (precision() <= aim) {  // Only the slices need more. A life of the whole cluster is expensive, so they get one at a time.
       wanted += analysis::later_whole_lives_apart;
@@ -73,7 +75,9 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
     const double times = std::max(is_first ? 1.2 : 1.1, std::pow(precision() / asked, 1.5));
     // After the first step the aim is near, so later ones may be smaller. They overshoot it less, so they go on a little longer for the same width.
     if (!is_first) aim = 0.95 * asked;
-    wanted = std::min(GapLives::most, static_cast<std::uint64_t>(std::ceil(times * static_cast<double>(wanted))));
+    // If the error comes from the lives of the whole cluster, only their number must grow by that factor.
+    const std::uint64_t fixed = have_slices_cost_precision() ? lives.least() - worth_of_first : 0;
+    wanted = std::min(GapLives::most, fixed + static_cast<std::uint64_t>(std::ceil(times * static_cast<double>(wanted - fixed))));
     if (!question.progress) continue;
     const double down = solved[0].some.fraction + lives.of(0).some().value;
     const analysis::Metric uptime{.name = analysis::named::uptime_all, .value = 1 - down, .low = {}, .high = {}, .unit = "1", .method = ""};
