@@ -15,6 +15,7 @@
 #include "scenarios/cli/options/arguments.hpp"
 #include "scenarios/cli/options/command_table.hpp"
 #include "scenarios/cli/output.hpp"
+#include "scenarios/cli/request.hpp"
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/sweep/sweep_setup.hpp"
 #include "scenarios/cli/view.hpp"
@@ -55,6 +56,8 @@ Exit dispatch(int argc, char** argv, Ranks* ranks) {
   }
   for (const Error& warning : arguments->warnings) log_warning(warning.what);
   arguments->ranks = ranks;
+  // The server shows progress on its page, and forks its workers, so it must have no other thread.
+  const FallbackProgress progress(arguments->command == Command::serve ? ProgressLine::Kind::silent : progress_kind(*arguments));
   return start_guarded(*arguments, start_command);
 }
 

@@ -6,6 +6,7 @@
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 
+#include "scenarios/run/progress.hpp"
 #include "sim/base/characters.hpp"
 
 namespace nines::scenarios {
@@ -20,17 +21,24 @@ void start_log(Loudness loudness) {
   spdlog::set_default_logger(std::move(logger));
 }
 
-void log_error(const std::string& message) { spdlog::error("{}", safe_line(message)); }
+void log_error(const std::string& message) {
+  const auto hidden = hide_progress();
+  spdlog::error("{}", safe_line(message));
+}
 
 void log_errors(const Errors& errors) {
   for (const Error& error : errors) log_error(error.what);
 }
 
-void log_warning(const std::string& message) { spdlog::warn("{}", safe_line(message)); }
+void log_warning(const std::string& message) {
+  const auto hidden = hide_progress();
+  spdlog::warn("{}", safe_line(message));
+}
 
 void log_plain(const std::string& text) { log_progress(safe_lines(text)); }
 
 void log_progress(const std::string& text) {
+  const auto hidden = hide_progress();
   std::fputs(text.c_str(), stderr);
   std::fflush(stderr);
 }

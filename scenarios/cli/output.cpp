@@ -8,6 +8,8 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "scenarios/run/progress.hpp"
+
 namespace nines::scenarios {
 namespace {
 
@@ -33,6 +35,7 @@ void guard_standard_streams() {
 }
 
 Result<void> write_standard_output(std::string_view text) {
+  const auto hidden = hide_progress();
   std::fflush(stdout);
   if (const int error = write_all(STDOUT_FILENO, text); error != 0)
     return fail(Place{}, "cannot write to standard output: " + std::generic_category().message(error));

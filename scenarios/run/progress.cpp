@@ -1,6 +1,10 @@
 #include "scenarios/run/progress.hpp"
 
 #include <algorithm>
+#include <ctime>
+#include <system_error>
+#include <utility>
+#include <vector>
 
 #include <sys/ioctl.h>
 
@@ -21,6 +25,59 @@ std::size_t room_on(std::FILE* terminal) {
   winsize size{};
   const bool known = ::ioctl(::fileno(terminal), TIOCGWINSZ, &size) == 0 && size.ws_col > 0;
   return (known ? size.ws_col : 80U) - 1;
+}
+
+// Uses no escape sequences. The cursor returns to the first column, so that the next line overwrites the ^C of an
+// interrupted run. `on_screen` is the width of the line, before and after.
+void rewrite_line(std::FILE* to, const std::string& text, std::size_t& on_screen) {
+  const std::size_t columns = analysis::width(text);
+  const std::string blanks(on_screen - std::min(on_screen, columns), ' ');
+  std::fprintf(to, "\r%s%s\r", text.c_str(), blanks.c_str());
+  std::fflush(to);
+  on_screen = columns;
+}
+
+void wipe_line(std::FILE* to, std::size_t& on_screen) {
+  if (on_screen > 0) rewrite_line(to, "", on_screen);
+}
+
+void print_progress(ProgressLine::Kind kind, std::FILE* to, const std::string& text, std::size_t& on_screen) {
+  if (kind == ProgressLine::Kind::rewritten) return rewrite_line(to, cut(text, room_on(to)), on_screen);
+  std::fprintf(to, "%s\n", text.c_str());
+  std::fflush(to);
+}
+
+// The progress line of standard error. The mutex guards all fields.
+struct StatusLine {
+  std::mutex mutex;
+  std::size_t columns = 0;              // The width of what the terminal shows.
+  WallTime last_output{};               // Of anything but the fallback.
+  std::vector<std::string_view> steps;  // Those that are running on any thread, the latest last.
+};
+
+// It is never destroyed, because abandoned threads may end their steps while the process exits.
+StatusLine& status_line() {
+  static auto* const line = new StatusLine;
+  return *line;
+}
+
+void show_fallback(ProgressLine::Kind kind, const std::future<void>& ended) {
+  using namespace std::chrono_literals;
+  const bool is_rewritten = kind == ProgressLine::Kind::rewritten;
+  const auto silence = is_rewritten ? 1500ms : 11s;  // Longer than the pauses of a ProgressLine, which says more.
+  constexpr std::clock_t least_work = CLOCKS_PER_SEC / 200;
+  const WallTime start = WallTime::clock::now();
+  WallTime appended = start;
+  for (std::clock_t used = std::clock(); ended.wait_for(200ms) == std::future_status::timeout;) {
+    const std::clock_t before = std::exchange(used, std::clock());
+    StatusLine& line = status_line();
+    const std::lock_guard lock(line.mutex);
+    const WallTime now = WallTime::clock::now();
+    if (used - before < least_work || now - std::max(appended, line.last_output) < silence) continue;
+    const std::string step(line.steps.empty() ? "working" : line.steps.back());
+    print_progress(kind, stderr, "  " + step + ", " + analysis::human_time(seconds(now - start), 2), line.columns);
+    if (!is_rewritten) appended = now;
+  }
 }
 
 enum class Detail : std::uint8_t { interval, value };
@@ -73,25 +130,49 @@ void ProgressLine::show(std::chrono::duration<double> elapsed, const std::functi
   if (kind_ == Kind::silent) return;
   if (elapsed - shown_ < (kind_ == Kind::rewritten ? 0.1s : 10.0s)) return;
   shown_ = elapsed;
-  if (kind_ == Kind::rewritten) {
-    rewrite(cut(line(), room_on(to_)));
-  } else {
-    std::fprintf(to_, "%s\n", line().c_str());
-    std::fflush(to_);
-  }
+  const std::string text = line();
+  const std::lock_guard lock(status_line().mutex);
+  print_progress(kind_, to_, text, to_ == stderr ? status_line().columns : on_screen_);
+  if (to_ == stderr) status_line().last_output = WallTime::clock::now();
 }
 
 void ProgressLine::clear() {
-  if (on_screen_ > 0) rewrite("");
+  const std::lock_guard lock(status_line().mutex);
+  wipe_line(to_, to_ == stderr ? status_line().columns : on_screen_);
 }
 
-// Uses no escape sequences. The cursor returns to the first column, so that the next line overwrites the ^C of an interrupted run.
-void ProgressLine::rewrite(const std::string& text) {
-  const std::size_t columns = analysis::width(text);
-  const std::string blanks(on_screen_ - std::min(on_screen_, columns), ' ');
-  std::fprintf(to_, "\r%s%s\r", text.c_str(), blanks.c_str());
-  std::fflush(to_);
-  on_screen_ = columns;
+FallbackProgress::FallbackProgress(ProgressLine::Kind kind) {
+  if (kind == ProgressLine::Kind::silent) return;
+  try {
+    thread_ = std::async(std::launch::async, show_fallback, kind, ended_.get_future());
+  } catch (const std::system_error&) {
+    // The system allows no more threads. The command may not need any.
+  }
+}
+
+FallbackProgress::~FallbackProgress() {
+  ended_.set_value();
+  if (thread_.valid()) thread_.wait();
+  hide_progress().unlock();
+}
+
+void note_step_begun(std::string_view what) {
+  const std::lock_guard lock(status_line().mutex);
+  status_line().steps.push_back(what);
+}
+
+void note_step_ended(std::string_view what) {
+  const std::lock_guard lock(status_line().mutex);
+  std::vector<std::string_view>& steps = status_line().steps;
+  const auto is_same = [&](std::string_view step) { return step.data() == what.data(); };
+  if (const auto found = std::find_if(steps.begin(), steps.end(), is_same); found != steps.end()) steps.erase(found);
+}
+
+std::unique_lock<std::mutex> hide_progress() {
+  std::unique_lock lock(status_line().mutex);
+  wipe_line(stderr, status_line().columns);
+  status_line().last_output = WallTime::clock::now();
+  return lock;
 }
 
 }  // namespace nines::scenarios

@@ -6,7 +6,10 @@
 #include <cstdint>
 #include <cstdio>
 #include <functional>
+#include <future>
+#include <mutex>
 #include <string>
+#include <string_view>
 
 #include "scenarios/run/answer.hpp"
 
@@ -30,12 +33,31 @@ class ProgressLine {
   void clear();  // Removes the line. Call it before anything else is written to the same terminal.
 
  private:
-  void rewrite(const std::string& text);
-
   Kind kind_;
   std::FILE* to_;
-  std::size_t on_screen_ = 0;  // The width of the line that is shown, in columns.
+  std::size_t on_screen_ = 0;  // The width of the line in columns. Unused for standard error, whose line is shared.
   std::chrono::duration<double> shown_{0};
 };
+
+// While it exists, a process that computes and prints nothing shows "  finding the causes, 3.1 s": on a terminal within
+// two seconds, elsewhere about every ten seconds. A process that waits, for example for its input, shows nothing.
+class FallbackProgress {
+ public:
+  explicit FallbackProgress(ProgressLine::Kind kind);
+  ~FallbackProgress();
+  FallbackProgress(const FallbackProgress&) = delete;
+  FallbackProgress& operator=(const FallbackProgress&) = delete;
+
+ private:
+  std::promise<void> ended_;
+  std::future<void> thread_;
+};
+
+// The fallback names the latest step that has begun and not ended. The text must stay valid until the step ends.
+void note_step_begun(std::string_view what);
+void note_step_ended(std::string_view what);
+
+// Removes the line from the terminal. Hold the lock while writing to standard output or standard error.
+[[nodiscard]] std::unique_lock<std::mutex> hide_progress();
 
 }  // namespace nines::scenarios

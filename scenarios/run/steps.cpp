@@ -2,6 +2,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include "scenarios/run/progress.hpp"
 #include "sim/base/characters.hpp"
 
 namespace nines::scenarios {
@@ -23,9 +24,12 @@ std::shared_ptr<const world::Plan> stoppable_plan(const world::Options& world, c
   return plan;
 }
 
-TimedStep::TimedStep(const Question& question, std::string_view what) : question_(question), what_(what), start_(WallTime::clock::now()) {}
+TimedStep::TimedStep(const Question& question, std::string_view what) : question_(question), what_(what), start_(WallTime::clock::now()) {
+  note_step_begun(what_);
+}
 
 TimedStep::~TimedStep() {
+  note_step_ended(what_);
   log_decision(question_, fmt::format("{} took {:.3f} s", what_, std::chrono::duration<double>(WallTime::clock::now() - start_).count()));
 }
 

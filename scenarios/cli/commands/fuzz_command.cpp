@@ -3,14 +3,13 @@
 #include <string>
 #include <vector>
 
-#include <unistd.h>
-
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
+#include "scenarios/cli/request.hpp"
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/fuzz/campaign.hpp"
 #include "scenarios/fuzz/faults.hpp"
@@ -102,24 +101,9 @@ std::string as_json(const fuzz::Report& report, const Arguments& arguments) {
   return json.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
 
-class Line {
- public:
-  explicit Line(bool silent) : silent_(silent), terminal_(is_terminal(STDERR_FILENO)) {}
-  void show(const fuzz::Coverage& c, Seconds elapsed) {
-    if (silent_ || elapsed - shown_ < Seconds(terminal_ ? 0.1 : 10)) return;
-    shown_ = elapsed;
-    log_progress(fmt::format("{}  {} seeds, {:.1f} million events, {:.0f} s{}", terminal_ ? "\r\033[K" : "", c.seeds,
-                             static_cast<double>(c.events) / 1e6, elapsed.count(), terminal_ ? "" : "\n"));
-    on_screen_ = terminal_;
-  }
-  void clear() {
-    if (on_screen_) log_progress("\r\033[K");
-  }
-
- private:
-  bool silent_, terminal_, on_screen_ = false;
-  Seconds shown_{0};
-};
+std::string fuzz_progress(const fuzz::Coverage& c, Seconds elapsed) {
+  return fmt::format("  {} seeds, {:.1f} million events, {:.0f} s", c.seeds, static_cast<double>(c.events) / 1e6, elapsed.count());
+}
 
 void print_finding(const fuzz::Report& report, const fuzz::Plan& plan, const Arguments& arguments) {
   log_error("seed " + std::to_string(report.seed) + ": " + report.finding->property + ": " + report.finding->what);
@@ -157,8 +141,10 @@ Exit fuzz(const Arguments& arguments) {
   campaign.jobs = arguments.threads();
   listen_to_signals();
   campaign.interrupted = stop_asked;
-  Line line(arguments.quiet);
-  campaign.progress = [&](const nines::fuzz::Coverage& coverage, Seconds elapsed) { line.show(coverage, elapsed); };
+  ProgressLine line(progress_kind(arguments), stderr);
+  campaign.progress = [&](const nines::fuzz::Coverage& coverage, Seconds elapsed) {
+    line.show(elapsed, [&] { return fuzz_progress(coverage, elapsed); });
+  };
   const nines::fuzz::Report report = nines::fuzz::run(campaign);
   line.clear();
 

@@ -1,11 +1,11 @@
 #include <algorithm>
 #include <chrono>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include "analysis/report/format.hpp"
 #include "analysis/stats/text.hpp"
@@ -13,9 +13,11 @@
 #include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/request.hpp"
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/stoppable.hpp"
 #include "scenarios/cli/sweep/divided_work.hpp"
+#include "scenarios/cli/sweep/solved_rows.hpp"
 #include "scenarios/cli/sweep/sweep_answer.hpp"
 #include "scenarios/cli/sweep/sweep_files.hpp"
 #include "scenarios/cli/sweep/sweep_setup.hpp"
@@ -36,6 +38,17 @@ std::string line_of(const SweepProgress& progress) {
           analysis::significant(progress.points_per_s, 3) + " points/s";
   if (progress.widest) line += ", widest interval +- " + analysis::significant(100 * *progress.widest, 2) + " % of the downtime";
   return line + times_said(progress);
+}
+
+std::string line_of(const SolvedRows& solved, const SweepSetup& setup, const SweepProgress& progress) {
+  return fmt::format("  {} of {}{}", solved.count(), analysis::counted(setup.selected, "points"), times_said(progress));
+}
+
+// Prints the rows of a stopped sweep. It writes no files, because a design that is missing may be the best one.
+void print_solved(Arguments arguments, const SweepSetup& setup, const SolvedRows& solved, Journal& journal, const Course& course) {
+  arguments.write.clear();
+  arguments.helm.clear();
+  conclude_sweep(arguments, setup, journal, course.stop_reason(), "Stopped: some points have no figures.", solved.all());
 }
 
 Exit list_points(const SweepSetup& setup) {
@@ -140,13 +153,16 @@ Exit sweep(const Arguments& arguments) {
   auto journal = open_journal(arguments, *shard, setup->identity, [&](Journal& opened) { adopt(opened, *setup); });
   if (!journal) return journal.error();
 
-  ProgressLine line(arguments.quiet              ? ProgressLine::Kind::silent
-                    : is_terminal(STDERR_FILENO) ? ProgressLine::Kind::rewritten
-                                                 : ProgressLine::Kind::appended,
-                    stderr);
-  Working working = working_of(arguments, *shard, setup->identity, [points = setup->points](const Unit& unit) { return points->work_on(unit); });
+  ProgressLine line(progress_kind(arguments), stderr);
+  // Without a journal, nothing can be resumed. So a small sweep shows the rows that it has when it is stopped.
+  const bool keeps_rows = folder.empty() && ranks == nullptr && setup->method == Sweep::Method::exact && setup->points->space().points() <= SolvedRows::most_points;
+  const auto solved = keeps_rows ? std::make_shared<SolvedRows>(*setup->points) : nullptr;
+  const auto perform = [points = setup->points, solved](const Unit& unit) { return solved ? solved->work_on(unit) : points->work_on(unit); };
+  Working working = working_of(arguments, *shard, setup->identity, perform);
   if (deadline) working.max_time = *deadline - Clock::now();
-  working.progress = [&](const SweepProgress& progress) { line.show(progress.elapsed, [&] { return line_of(progress); }); };
+  working.progress = [&](const SweepProgress& progress) {
+    line.show(progress.elapsed, [&] { return solved ? line_of(*solved, *setup, progress) : line_of(progress); });
+  };
   const Course course = work_through(*setup->points, surveyed, setup->method, *journal, working);
   line.clear();
   const Worked& worked = course.worked;
@@ -158,6 +174,7 @@ Exit sweep(const Arguments& arguments) {
       say_broken(*setup, arguments, worked);
       return Exit::internal_error;
     }
+    if (solved && solved->count() > 0 && !course.complete()) print_solved(arguments, *setup, *solved, *journal, course);
     if (const auto stopped = exit_before_result(arguments, *shard, course, "sweep")) return *stopped;
     auto unfinished = course.complete() ? std::vector<Row>() : unfinished_rows(*setup->points, surveyed, setup->method, *journal);
     if (!unfinished) {
