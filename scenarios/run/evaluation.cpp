@@ -45,17 +45,26 @@ struct ChosenMethod {
   Errors refusal{};
 };
 
+// The sampler of gaps follows a cluster for a quarter of an hour after a repair, and an election may take three timeouts.
+Result<void> has_short_elections(const world::Options& world) {
+  const auto is_long = [](const world::Cluster& cluster) { return cluster.profile.election_timeout > 5min; };
+  if (world.modes.empty() || std::none_of(world.clusters.begin(), world.clusters.end(), is_long)) return {};
+  return fail({}, "with an election timeout above 5 min, elections outlast the sampled faults: give --method simulate");
+}
+
 ChosenMethod choose_method(const Question& question, Request::Method requested) {
   using enum Request::Method;
   if (requested == simulate) return {simulate, "it is the method of this command"};
   Result<void> solvable = analysis::expressible(question.world);
   if (solvable && requested == rare) solvable = suits_rare(question.world);
+  if (solvable) solvable = has_short_elections(question.world);
   if (solvable) solvable = is_at_rest(question.world, question.provenance.seed);
   if (requested != automatic) return {requested, "it was requested", solvable ? Errors{} : solvable.error()};
   if (solvable && analysis::needs_simulated_disks(question.world)) return {simulate, "stops of exports often meet the backlog of earlier ones"};
   if (solvable) return {exact, "the solver expresses every mechanism of this design"};
   for (const analysis::Omitted& omitted : analysis::reduce(question.world).omitted)
     if (omitted.how == analysis::Omitted::How::needs_simulation) return {simulate, omitted.why};
+  if (!has_short_elections(question.world)) return {simulate, "its elections outlast the sampled faults"};
   return {simulate, "timers of this cluster can fire without any fault"};
 }
 
@@ -149,7 +158,7 @@ class Evaluation::State {
       const TimedStep step(question, "the diagnosis");
       if (has_causes) return diagnose(question.world, design().solved(), design().causes());
       if (!is_solved()) return diagnose_places(question.world, "The figures are simulated, because " + chosen().why + '.');
-      return diagnose_places(question.world, outcome.is_whole() ? "No failure mode is on." : "Stopped before elections were sampled: no causes.");
+      return diagnose_places(question.world, outcome.is_whole() ? "No failure mode is on." : "Stopped before the causes were found.");
     });
   }
 

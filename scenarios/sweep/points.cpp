@@ -149,7 +149,8 @@ Row Points::solved(std::uint64_t index, const Point& point) const {
   if (report) return row_of(index, point, std::move(*report));
   if (method_ != Sweep::Method::exact) return row_of(index, point, {});
   if (!can_solve_base_) throw InvalidPoint(std::move(report.error()));
-  const auto kind = analysis::expressible(point.world) ? analysis::Alarm::Kind::unstable : analysis::Alarm::Kind::unsolved;
+  const bool is_restless = analysis::expressible(point.world) && !is_at_rest(point.world, point.scenario.simulation.seed);
+  const auto kind = is_restless ? analysis::Alarm::Kind::unstable : analysis::Alarm::Kind::unsolved;
   return row_without_figures(index, point, {kind, {}, as_sentence(report.error().front().what)});
 }
 
