@@ -110,7 +110,7 @@ std::vector<Dual> laws_without(const Model& model, std::span<const std::uint16_t
 }
 
 Attribution attribute(const Model& model, std::size_t cluster, const world::Options& options, const CutSets& cuts, std::span<const double> gaps,
-                      std::uint64_t seed, std::uint64_t instants) {
+                      std::uint64_t seed, std::uint64_t instants, const std::function<void()>& between_steps) {
   const std::size_t modes = model.modes.size();
   const QuorumSolver solver(model, cluster);
   const std::vector<Dual> laws = laws_of(model);
@@ -128,6 +128,7 @@ Attribution attribute(const Model& model, std::size_t cluster, const world::Opti
     Blame& blame = result.modes[m];
     blame.gaps = blame.but_for = gaps[m];
     if (acts[m] == 0) continue;
+    if (between_steps) between_steps();
     std::vector<Dual> along = laws;
     for (std::size_t a = 0; a < along.size(); ++a)
       if (model.atoms[a].mode != m) along[a].slope = 0;
@@ -161,6 +162,7 @@ Attribution attribute(const Model& model, std::size_t cluster, const world::Opti
     Watch watch(alone);
     double seen = 0;
     for (std::uint64_t i = 0; i < result.drawn; ++i) {
+      if (between_steps && i % 256 == 0) between_steps();
       const Loss loss = sampler.draw(i, result.drawn, seed, watch);
       seen += loss.weight;
       triggers.add_all(loss.weight);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <span>
 #include <vector>
 
@@ -38,8 +39,9 @@ inline constexpr std::uint64_t instants_drawn = 20'000;
 
 // `gaps`: a share of time per mode. The share of the trigger's losses is exact; of its time it is sampled, for how long a loss lasts depends on all of
 // the durations' laws. Of the minimal cuts it is solved by going through the states of up to 20 units, and sampled beyond.
+// `between_steps` is called now and then, and may end the work with an exception.
 Attribution attribute(const Model& model, std::size_t cluster, const world::Options& options, const CutSets& cuts, std::span<const double> gaps,
-                      std::uint64_t seed, std::uint64_t instants = instants_drawn);
+                      std::uint64_t seed, std::uint64_t instants = instants_drawn, const std::function<void()>& between_steps = {});
 
 // The laws of a model in which some modes never happen.
 std::vector<Dual> laws_without(const Model& model, std::span<const std::uint16_t> modes);

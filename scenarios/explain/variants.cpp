@@ -20,7 +20,7 @@ Variants::Variants(Evaluation base, Request request, Reread reread)
 }
 
 std::optional<Evaluation> Variants::with(const std::vector<Setting>& settings, std::size_t cluster) const {
-  if (!reread_) return std::nullopt;
+  if (!reread_ || base_.stop() == Stop::interrupted || outcome_.stop == Stop::interrupted) return std::nullopt;
   auto changed = reread_(settings);
   if (!changed || (changed->trace && !changed->trace->is_read)) return std::nullopt;
   Evaluation variant = of(std::move(*changed));

@@ -33,8 +33,10 @@ double unseen_share_of(const analysis::Attribution& why, const analysis::Blame& 
 }
 
 // The causes, with the sampling error of the gaps. A mode's share changes with its own gaps, and against those of all other modes.
-analysis::Attribution attribute_with_gaps(const Question& question, const analysis::Model& model, const analysis::CutSets& cuts, const analysis::GapSum& gaps) {
-  analysis::Attribution why = analysis::attribute(model, gaps.cluster(), question.world, cuts, gaps_by_mode(gaps, question.world), question.provenance.seed);
+analysis::Attribution attribute_with_gaps(const Question& question, const analysis::Model& model, const analysis::CutSets& cuts,
+                                          const analysis::GapSum& gaps, const std::function<void()>& between_steps = {}) {
+  analysis::Attribution why = analysis::attribute(model, gaps.cluster(), question.world, cuts, gaps_by_mode(gaps, question.world),
+                                                  question.provenance.seed, analysis::instants_drawn, between_steps);
   if (why.fraction() <= 0) return why;
   const auto variance_of = [&](std::size_t mode) { return std::pow(gaps.some_of(mode).error / why.fraction(), 2); };
   double of_all = 0;
@@ -155,7 +157,7 @@ void replace_shares(const Question& question, const GapLives& lives, Metrics& me
   put_assumed_shares(question.world, metrics);
 }
 
-std::vector<Causes> causes_of(const Question& question, const SolvedWorld& solved) {
+std::vector<Causes> causes_of(const Question& question, const SolvedWorld& solved, const std::function<void()>& between_steps) {
   const world::Options& world = question.world;
   if (solved.gaps.empty() || world.modes.empty()) return {};
   const analysis::Model model = analysis::model_of(world).value();
@@ -164,7 +166,7 @@ std::vector<Causes> causes_of(const Question& question, const SolvedWorld& solve
   for (std::size_t c = 0; c < all.size(); ++c) {
     auto& [cuts, why, metrics] = all[c];
     cuts = analysis::cut_sets_of(model, c);
-    why = attribute_with_gaps(question, model, cuts, solved.first_gaps[c]);
+    why = attribute_with_gaps(question, model, cuts, solved.first_gaps[c], between_steps);
     add_shares(metric_prefix(world, c), why, model.modes, solved.first_gaps[c].unseen_per_s() * solved.election_s, metrics);
     analysis::set_cluster(metrics, metric_prefix(world, c));
     put_assumed_shares(world, metrics);

@@ -42,6 +42,7 @@ struct Causes {
   analysis::Metrics metrics;
 };
 // One entry per cluster; none if no gaps are known or nothing fails.
-std::vector<Causes> causes_of(const Question& question, const SolvedWorld& solved);
+// `between_steps` may end the work with an exception.
+std::vector<Causes> causes_of(const Question& question, const SolvedWorld& solved, const std::function<void()>& between_steps = {});
 
 }  // namespace nines::scenarios

@@ -17,6 +17,11 @@ namespace {
 
 constexpr std::uint64_t fewest_for_an_interval = 32;  // Replications.
 
+Stop stop_of(const Work& work) {
+  if (work.interrupted && work.interrupted()) return Stop::interrupted;
+  return work.deadline && WallTime::clock::now() >= *work.deadline ? Stop::max_time : Stop::budget;
+}
+
 // Percentiles of failovers that single faults do not determine, because members are often away.
 bool is_rough_percentile(const analysis::Metric& metric) {
   return metric.origin == analysis::Origin::approximated && analysis::without_cluster(metric).starts_with("failover.");
@@ -50,7 +55,18 @@ SolvedDesign::SolvedDesign(const Question& question, Request::Method method, Req
 const std::vector<Causes>& SolvedDesign::causes() {
   if (!causes_) {
     const TimedStep step(question_, "finding the causes");
-    causes_ = causes_of(question_, solved_);
+    // Most causes take milliseconds, so a run that is stopped still gets them.
+    const WallTime patience_ends = WallTime::clock::now() + 300ms;
+    const Work work = work_for(question_, start_);
+    const auto stop_if_asked = [&] {
+      if (WallTime::clock::now() >= patience_ends && stop_of(work) != Stop::budget) throw world::Stopped{};
+    };
+    try {
+      causes_ = causes_of(question_, solved_, stop_if_asked);
+    } catch (const world::Stopped&) {
+      outcome_.add(stop_of(work), {});
+      causes_.emplace();
+    }
   }
   return *causes_;
 }

@@ -1,0 +1,75 @@
+"""Long work of any command shows progress on a terminal, and a command that is stopped prints what it has."""
+import contextlib
+import os
+import pty
+import re
+import signal
+import subprocess
+import unittest
+from collections.abc import Iterator
+
+NINES = os.environ["NINES"]
+INTERRUPTED = 6
+
+
+class Terminal:
+    """A command with both outputs on a terminal."""
+
+    def __init__(self, command: str) -> None:
+        self.screen, terminal = pty.openpty()
+        self.process = subprocess.Popen([NINES, *command.split(), "-j1"], stdin=subprocess.DEVNULL, stdout=terminal,
+                                        stderr=terminal, env={**os.environ, "TERM": "xterm", "NO_COLOR": "1"})
+        os.close(terminal)
+        self.shown = ""
+
+    def read(self) -> bool:
+        """Whether there was more to read."""
+        try:
+            data = os.read(self.screen, 65536)
+        except OSError:  # The program has closed the terminal.
+            return False
+        self.shown += data.decode(errors="replace")
+        return data != b""
+
+    def interrupt_after(self, pattern: str) -> int:
+        while not re.search(pattern, self.shown):
+            assert self.read(), f"{pattern} was not shown: {self.shown!r}"
+        self.process.send_signal(signal.SIGINT)
+        while self.read():
+            pass
+        return self.process.wait()
+
+
+@contextlib.contextmanager
+def started(command: str) -> Iterator[Terminal]:
+    terminal = Terminal(command)
+    try:
+        yield terminal
+    finally:
+        terminal.process.kill()
+        terminal.process.wait()
+        os.close(terminal.screen)
+
+
+class Waits(unittest.TestCase):
+    def test_work_without_its_own_progress_names_its_step_and_wipes_the_line(self) -> None:
+        with started("explain camunda-bare-metal --set simulation.replications=1000000") as terminal:
+            self.assertEqual(terminal.interrupt_after(r"\r  (?!working)[a-z ,-]+, [\d.]+ s *\r"), INTERRUPTED)
+        self.assertRegex(terminal.shown, r"\r +\r[^\r]+\r\n")
+        self.assertNotRegex(terminal.shown, r"\d s *\r[^\r\n]", "text was written over the progress line")
+
+    def test_a_stopped_sweep_prints_the_rows_that_it_has(self) -> None:
+        with started("sweep etcd-three-zones --vary election-timeout=1s,5min") as terminal:
+            self.assertEqual(terminal.interrupt_after("1 of 2 points"), INTERRUPTED)
+        self.assertRegex(terminal.shown, r"1 ?s .*99\.9")
+        self.assertIn("some points have no figures", terminal.shown)
+
+    def test_a_timeout_that_outlasts_the_sampled_faults_gets_a_reason(self) -> None:
+        words = "sweep etcd-three-zones --vary election-timeout=1s,1h".split()
+        answer = subprocess.run([NINES, *words], capture_output=True, text=True).stdout
+        self.assertRegex(answer, r"1 ?s .*99\.9")
+        self.assertIn("election timeout above 5 min", " ".join(answer.split()))
+
+
+if __name__ == "__main__":
+    unittest.main()
