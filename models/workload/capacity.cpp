@@ -14,16 +14,16 @@ bool by_rate(const Limit& a, const Limit& b) {
 
 // The least of each resource, ascending.
 void keep_least_of_each(std::vector<Limit>& limits) {
-  std::sort(limits.begin(), limits.end(), by_rate);
-  std::size_t kept = 0;
-  std::uint32_t seen = 0;
+  auto kept_end = limits.begin();
   for (const Limit& limit : limits) {
-    const std::uint32_t bit = 1U << static_cast<unsigned>(limit.resource);
-    if (seen & bit) continue;
-    seen |= bit;
-    limits[kept++] = limit;
+    const auto same = std::find_if(limits.begin(), kept_end, [&](const Limit& kept) { return kept.resource == limit.resource; });
+    if (same == kept_end)
+      *kept_end++ = limit;
+    else if (by_rate(limit, *same))
+      *same = limit;
   }
-  limits.resize(kept);
+  limits.erase(kept_end, limits.end());
+  std::sort(limits.begin(), limits.end(), by_rate);
 }
 
 Capacity even(Bottlenecks& law, const State& state) {

@@ -45,7 +45,10 @@ Rows::Rows(const Deployment& deployment)
     : deployment_(&deployment), costs_(deployment), in_window_(deployment.replication.window * costs_.entries / deployment.service.rounds) {
   const std::size_t machines = deployment.machines.size(), partitions = deployment.partitions.size();
   flush_.reserve(machines);
-  for (const Machine& machine : deployment.machines) flush_.push_back(moments(machine.flush));
+  for (std::size_t m = 0; m < machines; ++m) {  // Neighbours mostly have the same disk.
+    const Law& flush = deployment.machines[m].flush;
+    flush_.push_back(m > 0 && flush == deployment.machines[m - 1].flush ? flush_.back() : moments(flush));
+  }
   partitions_at_.resize(machines);
   partitions_of_.resize(deployment.brokers());
   rows_.resize(partitions);

@@ -12,12 +12,14 @@ Storage::Storage(const raft::Profile& profile, std::size_t members) : busy_until
 void Storage::write(const Context& c, const Environment& environment, const Draws& draws, Cores cores, raft::Member member, EventQueue& queue) {
   const raft::Core& core = cores[member];
   const raft::Index last = c.out.persist_to;
-  const Quantiles& law = c.plan.flushes[c.group.flushes[member]];
-  Duration flush = law.least();
-  if (!law.is_fixed()) flush = law.at(draws.flush_times(member).uniform({core.term(), last, static_cast<std::uint32_t>(core.role())}));
-  if (!environment.slow_disks.empty()) flush += environment.slow_disks[member];
+  Duration flush{0};
   // Nobody waits for entries whose flush is delayed. A new term or vote is always flushed at once.
-  if (c.delays_flushes() && core.durable_term() == core.term() && core.durable_vote() == core.voted_for()) flush = 0ns;
+  if (!c.delays_flushes() || core.durable_term() != core.term() || core.durable_vote() != core.voted_for()) {
+    const Quantiles& law = c.plan.flushes[c.group.flushes[member]];
+    const Slot slot{core.term(), last, static_cast<std::uint32_t>(core.role())};
+    flush = law.is_fixed() ? law.least() : law.at(draws.flush_times(member).uniform(slot));
+    if (!environment.slow_disks.empty()) flush += environment.slow_disks[member];
+  }
   Instant& done = busy_until_[member];
   done = std::max(queue.now() + flush, done + least_gap);
   const raft::Durable write{core.term(), core.voted_for(), last, core.log().term_at(last)};
