@@ -4,12 +4,13 @@
 #include <utility>
 
 #include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/text/repeated_yaml.hpp"
 
 namespace nines::scenarios {
 namespace {
 
 Node tree_with(const SourceFile& scenario, const std::vector<Setting>& settings) {
-  Node root = parse_yaml(scenario.text, scenario.name).value_or(Node{});
+  Node root = parse_repeated_yaml(scenario.text, scenario.name).value_or(Node{});
   Context ignored;
   apply_settings(root, settings, ignored);
   return root;

@@ -16,6 +16,7 @@
 #include "scenarios/schema/resolve/sites.hpp"
 #include "scenarios/schema/resolve/storage_size.hpp"
 #include "scenarios/schema/scaling.hpp"
+#include "scenarios/text/repeated_yaml.hpp"
 #include "scenarios/text/shortened.hpp"
 #include "scenarios/text/thousands.hpp"
 
@@ -185,7 +186,7 @@ Result<Scenario> read_root(const Node& root, const std::string& file, const Cata
 }
 
 Result<Scenario> read_scenario(std::string_view text, const std::string& file, const Catalogs& catalogs, const std::vector<Setting>& settings) {
-  auto root = parse_yaml(text, file);
+  auto root = parse_repeated_yaml(std::string(text), file);
   if (!root) return fail(std::move(root.error()));
   Context context;
   apply_settings(*root, settings, context, &catalogs);
