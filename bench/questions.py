@@ -31,6 +31,7 @@ QUESTIONS = 60
 MOST_RATIO = 30
 MOST_SILENCE_S = 2
 ANSWERED = (0, 4, 7)  # Exit codes: expectations hold, fail or are undecided.
+REFUSED = 3  # The design is valid, so the solver has refused it and said why.
 
 # Products with one Raft group, and products with one for each partition.
 SINGLE = ("etcd-three-zones", "kraft-three-zones",
@@ -124,7 +125,7 @@ def measure(command: str, most_cpu_s: float) -> Run:
 def verdicts_of(run: Run, ratio: float) -> list[str]:
     is_killed = run.exit_code == -signal.SIGKILL
     found = {"slow": is_killed or ratio > MOST_RATIO, "silent": run.silence_s > MOST_SILENCE_S,
-             "failed": not is_killed and run.exit_code not in ANSWERED}
+             "refused": run.exit_code == REFUSED, "failed": not is_killed and run.exit_code not in (*ANSWERED, REFUSED)}
     return [verdict for verdict, holds in found.items() if holds]
 
 
