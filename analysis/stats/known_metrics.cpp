@@ -8,6 +8,7 @@ namespace {
 
 // Returns whether `name` matches `pattern`, in which each '*' stands for one or more characters.
 constexpr bool fits(std::string_view pattern, std::string_view name) {
+  if (!pattern.empty() && pattern.front() != '*' && !name.starts_with(pattern.front())) return false;  // Most calls end here.
   const std::size_t star = pattern.find('*');
   if (star == std::string_view::npos) return pattern == name;
   if (!name.starts_with(pattern.substr(0, star))) return false;

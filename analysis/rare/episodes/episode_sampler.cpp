@@ -21,6 +21,7 @@ constexpr double mostly_up = 0.05;                  // Rare faults do not matter
 constexpr double chance_of_an_overlap = 1e-3;       // An assumption: a pilot is too small to see a tolerated fault meet another one.
 constexpr double budget_for_the_least = 2.0 / 3;    // This share of the budget may go to the least numbers of episodes.
 constexpr double strata_in_a_budget = 6;            // It must suffice for so many costly strata.
+constexpr double more_for_the_self_check = 5;       // A factor on the least number, for very rare faults that cost a quorum.
 constexpr std::uint64_t pilot_episodes = 6;
 constexpr Streams pilot_streams(0x70696c6f74);
 
@@ -29,6 +30,7 @@ struct PilotedStratum {
   double effort = 1;    // Of one episode.
   double variance = 0;  // Of its part of the result if it had one episode, relative to the result's square.
   double episodes = 0;  // In one replication.
+  bool costs_a_quorum = false;
 };
 
 double value_in(const Measured& measured, const Measure& measure) {
@@ -59,6 +61,9 @@ void run_pilot(const std::shared_ptr<const world::Plan>& plan, const std::vector
   std::vector<double> efforts(all.size());
   for (const SampledYear::Forced& episode : pilot.episodes) efforts[episode.stratum] += episode.part.effort / pilot_episodes;
   for (std::size_t s = 0; s < all.size(); ++s) all[s].effort = std::max({1.0, all[s].effort, efforts[s]});
+  for (const SampledYear::Forced& episode : pilot.episodes)
+    for (std::size_t c = 0; c < plan->options.clusters.size(); ++c)
+      if (value_in(episode.part.measured, {Measure::Kind::forced_losses, c}) > 0) all[episode.stratum].costs_a_quorum = true;
   // If the quorum losses are solved, only the excess is left to the simulation.
   for (std::size_t c = 0; c < plan->options.clusters.size(); ++c)
     for (const Measure::Kind kind : {Measure::Kind::down, Measure::Kind::excess, Measure::Kind::failed_requests})
@@ -73,12 +78,20 @@ double admit_strata(std::vector<PilotedStratum>& all, double least, double budge
   std::vector<PilotedStratum*> order(all.size());
   std::iota(order.begin(), order.end(), all.data());
   std::stable_sort(order.begin(), order.end(), [&](const auto* a, const auto* b) { return gain(a) > gain(b); });
+  const auto affordable = [&](const PilotedStratum& one, double episodes) { return std::min(episodes, budget / strata_in_a_budget / one.effort); };
   double spent = 0;
   for (PilotedStratum* one : order) {
-    const double episodes = std::max(std::min(least, budget / strata_in_a_budget / one->effort), least_boost * one->faults);
+    const double episodes = std::max(affordable(*one, least), least_boost * one->faults);
     if (!is_very_rare(*one) && spent + episodes * one->effort > budget) continue;
     one->episodes = episodes;
     spent += episodes * one->effort;
+  }
+  // These further episodes come last, so that they take the place of no stratum.
+  for (PilotedStratum& one : all) {
+    if (!is_very_rare(one) || !one.costs_a_quorum) continue;
+    const double more = std::max(0.0, affordable(one, more_for_the_self_check * least) - one.episodes);
+    one.episodes += more;
+    spent += more * one.effort;
   }
   return spent;
 }
