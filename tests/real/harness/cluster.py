@@ -72,17 +72,24 @@ class Cluster:
     def settled(self) -> Placement:
         return wait_for("the leaders", self.placement)
 
+    def launcher(self) -> list[str]:
+        """The command that sets the priority of a starting server."""
+        return ["chrt", "-r", self.starting_priority]
+
+    def raise_priority(self, node: int) -> None:
+        subprocess.run(["chrt", "--all-tasks", "-r", "-p", self.running_priority, str(self.processes[node].pid)], stderr=subprocess.DEVNULL)
+
     def start(self, node: int) -> None:
         self.new_lines(node)
         with open(self.log(node), "ab") as log:
-            command = self.network.inside(node, ["chrt", "-r", self.starting_priority, "env", "TZ=UTC", "GOMAXPROCS=1", *self.command(node)])
+            command = self.network.inside(node, [*self.launcher(), "env", "TZ=UTC", "GOMAXPROCS=1", *self.command(node)])
             self.processes[node] = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, cwd=self.folder)
 
     def started_at(self, node: int) -> float | None:
         """If the log shows that the start has ended, raises the server's priority and returns the time of that line."""
         for line in self.new_lines(node):
             if re.search(self.started, line):
-                subprocess.run(["chrt", "--all-tasks", "-r", "-p", self.running_priority, str(self.processes[node].pid)], stderr=subprocess.DEVNULL)
+                self.raise_priority(node)
                 return logged_at(line)
         return None
 

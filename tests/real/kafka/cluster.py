@@ -12,11 +12,12 @@ from collections.abc import Iterator, Sequence
 from tests.real.harness import network
 from tests.real.harness.cluster import ZONES, Cluster, wait_for
 from tests.real.harness.network import address
+from tests.real.harness.record import PRIORITY
 
 HERE = pathlib.Path(__file__).resolve().parent
 BROKER_PORT, CONTROLLER_PORT = 9092, 9093
 CLUSTER_ID = "bmluZXMtcmVhbC1rYWZrYQ"
-CLIENT_PRIORITY, HARNESS_PRIORITY = 5, 6  # Above those of the servers.
+URGENT = -15  # The nice value of servers and client if times are measured.
 FIRST_USER = 20000
 IMBALANCE_CHECK_S = 2  # The default is 300. It is the only timer that differs.
 ARCHIVE = "kafka.jsa"  # Java's archive of loaded classes. It shortens a start.
@@ -36,13 +37,13 @@ LAYOUTS = {"combined": Layout([0, 1, 2], [0, 1, 2]), "apart": Layout([0, 1, 2], 
 
 
 class Kafka(Cluster):
-    programs = ["java", "setpriv"]
+    programs = ["java", "setpriv", "setsid"]
     orderly_stop = signal.SIGTERM
     started = "Kafka Server started"
 
-    def __init__(self, layout: Layout, jars: str) -> None:
+    def __init__(self, layout: Layout, jars: str, nice: int) -> None:
         super().__init__(network.Loopback(layout.nodes), 0)
-        self.layout, self.jars = layout, jars
+        self.layout, self.jars, self.nice = layout, jars, nice
         self.archive = f"-XX:SharedArchiveFile={jars}/{ARCHIVE}"
         self.own_users = False  # Whether each node runs under its own user id, so that a routing rule can match its packets.
         os.chmod(self.folder, 0o777)
@@ -50,12 +51,21 @@ class Kafka(Cluster):
         roles = [(layout.brokers, BROKER_PORT), (layout.controllers, CONTROLLER_PORT)]
         servers = [",".join(f"{address(node)}:{port}" for node in nodes) for nodes, port in roles]
         with open(f"{self.folder}/client.log", "w") as log:
-            self.client = subprocess.Popen(["chrt", "-r", self.starting_priority, "env", "TZ=UTC", *self.java(), str(HERE / "Client.java"), *servers],
+            self.client = subprocess.Popen([*self.launcher(), "env", "TZ=UTC", *self.java(), str(HERE / "Client.java"), *servers],
                                            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True, bufsize=1, cwd=self.folder)
 
     def java(self) -> list[str]:
         return ["java", "-Xms256m", "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xlog:disable", self.archive,
                 "-Djava.net.preferIPv4Stack=true", f"-Djava.io.tmpdir={self.folder}", "-Dlog4j2.configurationFile=log4j2.properties", "-cp", f"{self.jars}/*"]
+
+    def launcher(self) -> list[str]:
+        """No real-time priority: without an active controller, a broker's Raft thread can spin. It would starve the controllers that start."""
+        # Where Linux groups processes by session, only the nice value of the group counts.
+        group = f'[ ! -e /proc/self/autogroup ] || echo {self.nice} > /proc/self/autogroup; exec "$@"'
+        return ["setsid", "nice", "-n", str(self.nice), "sh", "-c", group, "sh"]
+
+    def raise_priority(self, node: int) -> None:
+        """A server keeps its priority."""
 
     def command(self, node: int) -> list[str]:
         user = ["setpriv", f"--reuid={FIRST_USER + node}"] if self.own_users else []
@@ -102,7 +112,6 @@ class Kafka(Cluster):
             wait_for(f"the start of node {node}", lambda: self.started_at(node) or self.processes[node].poll() is not None)
             if self.processes[node].poll() is not None:
                 raise RuntimeError(f"node {node} has ended:\n" + pathlib.Path(self.log(node)).read_text()[-3000:])
-        subprocess.run(["chrt", "--all-tasks", "-r", "-p", str(CLIENT_PRIORITY), str(self.client.pid)], stderr=subprocess.DEVNULL)
 
     def healthy(self) -> bool:
         """Whether every broker answers, and says that all replicas are in sync."""
@@ -119,9 +128,9 @@ class Kafka(Cluster):
 
 
 @contextlib.contextmanager
-def opened(layout: Layout, jars: str, logs: str | None = None) -> Iterator[Kafka]:
+def opened(layout: Layout, jars: str, logs: str | None = None, nice: int = URGENT) -> Iterator[Kafka]:
     """A cluster that has not started yet. At the end, its logs are copied to the folder `logs`."""
-    with contextlib.closing(Kafka(layout, jars)) as cluster:
+    with contextlib.closing(Kafka(layout, jars, nice)) as cluster:
         try:
             yield cluster
         finally:
@@ -157,6 +166,6 @@ def prepare(parser: argparse.ArgumentParser, arguments: argparse.Namespace, limi
     network.skip_without(Kafka.programs)
     os.makedirs(arguments.out, exist_ok=True)
     network.isolate(limit_s)
-    os.sched_setscheduler(0, os.SCHED_RR, os.sched_param(HARNESS_PRIORITY))
+    os.sched_setscheduler(0, os.SCHED_RR | os.SCHED_RESET_ON_FORK, os.sched_param(PRIORITY))
     if not os.path.exists(f"{arguments.jars}/{ARCHIVE}"):
         archive_classes(arguments.jars)

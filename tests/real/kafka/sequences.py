@@ -1,6 +1,7 @@
 """Stops all replicas of one partition in turn, truncates logs as a power loss does, and starts them again. It needs root. See README.md."""
 import argparse
 import dataclasses
+import itertools
 import os
 import pathlib
 import signal
@@ -18,7 +19,8 @@ LAYOUT = Layout([0, 1, 2], [3])  # The replicas are in this order, so broker 0 l
 RECORDS = 5  # So many writes are tried after each step. Those before the first step count as flushed.
 SETTLE_S = 3  # For a follower to catch up, and for the preferred leader to return.
 LIMIT_S = 300
-COLUMNS = "sequence,min_isr,unclean_election,eligible_replicas,step,action,brokers,leader,isr,eligible,last_known,writable,acknowledged,missing"
+NICE = -3  # No times are measured.
+COLUMNS = "sequence,min_isr,unclean_election,eligible_replicas,step,action,brokers,elected,leader,isr,eligible,last_known,writable,acknowledged,missing"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -86,13 +88,17 @@ def act(kafka: Kafka, action: str, nodes: Sequence[int]) -> None:
     time.sleep({"start": SETTLE_S, "truncate": 0}.get(action, 0.5))
 
 
-def observe(kafka: Kafka) -> Row:
-    """The state of the partition, whether it takes writes with acks=all, and how many acknowledged records exist and are missing."""
-    state = [change for change in changes(kafka) if isinstance(change, metadata.Partition)][-1]
+def states(kafka: Kafka) -> list[metadata.Partition]:
+    return [change for change in changes(kafka) if isinstance(change, metadata.Partition)]
+
+
+def observe(kafka: Kafka, history: Sequence[metadata.Partition]) -> Row:
+    """The columns from `elected` on. `history` holds the state before the step, and all later ones."""
+    elected = [state.leader for before, state in itertools.pairwise(history) if state.leader not in (before.leader, metadata.NO_LEADER)]
     writable = [kafka.ask("write", "all") for _ in range(RECORDS)][-1] == ["true"]
     # Below the minimum, the high watermark may hide records that still exist.
     missing = len(kafka.ask("missing", 0)) if writable else ""
-    return [*state.cells(), "yes" if writable else "no", kafka.ask("acknowledged")[0], missing]
+    return [metadata.words(elected), *history[-1].cells(), "yes" if writable else "no", kafka.ask("acknowledged")[0], missing]
 
 
 def play(kafka: Kafka, plan: Plan) -> Iterator[Row]:
@@ -100,10 +106,11 @@ def play(kafka: Kafka, plan: Plan) -> Iterator[Row]:
     kafka.ask("create", 1, "0,1,2", f"min.insync.replicas={plan.min_isr}", f"unclean.leader.election.enable={plan.unclean_election == 'on'}")
     wait_for("the topic", kafka.healthy)
     time.sleep(1)
-    yield [0, "create", metadata.words(LAYOUT.brokers), *observe(kafka)]
+    yield [0, "create", metadata.words(LAYOUT.brokers), *observe(kafka, states(kafka))]
     for number, (action, *nodes) in enumerate(map(str.split, plan.steps.split(";")), 1):
+        before = len(states(kafka)) - 1
         act(kafka, action, [int(node) for node in nodes])
-        yield [number, action, " ".join(nodes), *observe(kafka)]
+        yield [number, action, " ".join(nodes), *observe(kafka, states(kafka)[before:])]
 
 
 def main() -> None:
@@ -115,7 +122,7 @@ def main() -> None:
     rows: list[Row] = []
     for number, plan in enumerate(PLANS, 1):
         print(f"{number:2}  {plan.steps}", flush=True)
-        with cluster.opened(LAYOUT, arguments.jars, arguments.logs and f"{arguments.logs}/{number}") as kafka:
+        with cluster.opened(LAYOUT, arguments.jars, arguments.logs and f"{arguments.logs}/{number}", NICE) as kafka:
             rows += [[number, plan.min_isr, plan.unclean_election, plan.eligible_replicas, *row] for row in play(kafka, plan)]
             write_table(f"{arguments.out}/sequences.csv", header(kafka.version(), began) + COLUMNS, rows)
 
