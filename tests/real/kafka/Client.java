@@ -184,7 +184,8 @@ public class Client {
     var wanted = new FetchRequestData.FetchPartition().setPartition(partition).setFetchOffset(offset).setPartitionMaxBytes(1 << 28);
     var request = new FetchRequestData().setMaxWaitMs(WAIT_MS).setMinBytes(1)
         .setTopics(List.of(new FetchRequestData.FetchTopic().setTopic(TOPIC).setPartitions(List.of(wanted))));
-    return ((FetchResponseData) connection.call(request, 12)).responses().get(0).partitions().get(0);
+    // From version 11 on, followers answer too.
+    return ((FetchResponseData) connection.call(request, 10)).responses().get(0).partitions().get(0);
   }
 
   /** Succeeds if it reads a record that it has not read before. */

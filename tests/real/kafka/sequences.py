@@ -18,8 +18,9 @@ from tests.real.kafka.record import Row, write_table
 LAYOUT = Layout([0, 1, 2], [3])  # The replicas are in this order, so broker 0 leads first.
 RECORDS = 5  # So many writes are tried after each step. Those before the first step count as flushed.
 SETTLE_S = 3  # For a follower to catch up, and for the preferred leader to return.
+PATIENCE_S = 3  # A change of the leader can stall writes for 1.4 s.
 LIMIT_S = 300
-NICE = -3  # No times are measured.
+NICE = -8  # No times are measured.
 COLUMNS = "sequence,min_isr,unclean_election,eligible_replicas,step,action,brokers,elected,leader,isr,eligible,last_known,writable,acknowledged,missing"
 
 
@@ -92,10 +93,20 @@ def states(kafka: Kafka) -> list[metadata.Partition]:
     return [change for change in changes(kafka) if isinstance(change, metadata.Partition)]
 
 
+def write(kafka: Kafka) -> bool:
+    """Writes RECORDS records with acks=all, or none if the partition refuses them for PATIENCE_S."""
+    for _ in range(RECORDS):
+        try:
+            wait_for("a write", lambda: kafka.ask("write", "all") == ["true"], PATIENCE_S)
+        except TimeoutError:
+            return False
+    return True
+
+
 def observe(kafka: Kafka, history: Sequence[metadata.Partition]) -> Row:
     """The columns from `elected` on. `history` holds the state before the step, and all later ones."""
     elected = [state.leader for before, state in itertools.pairwise(history) if state.leader not in (before.leader, metadata.NO_LEADER)]
-    writable = [kafka.ask("write", "all") for _ in range(RECORDS)][-1] == ["true"]
+    writable = history[-1].leader != metadata.NO_LEADER and write(kafka)
     # Below the minimum, the high watermark may hide records that still exist.
     missing = len(kafka.ask("missing", 0)) if writable else ""
     return [metadata.words(elected), *history[-1].cells(), "yes" if writable else "no", kafka.ask("acknowledged")[0], missing]
@@ -105,7 +116,6 @@ def play(kafka: Kafka, plan: Plan) -> Iterator[Row]:
     kafka.boot(f"eligible.leader.replicas.version={int(plan.eligible_replicas == 'on')}")
     kafka.ask("create", 1, "0,1,2", f"min.insync.replicas={plan.min_isr}", f"unclean.leader.election.enable={plan.unclean_election == 'on'}")
     wait_for("the topic", kafka.healthy)
-    time.sleep(1)
     yield [0, "create", metadata.words(LAYOUT.brokers), *observe(kafka, states(kafka))]
     for number, (action, *nodes) in enumerate(map(str.split, plan.steps.split(";")), 1):
         before = len(states(kafka)) - 1
