@@ -10,6 +10,7 @@ import time
 from collections.abc import Iterator, Sequence
 
 from tests.real.harness.cluster import wait_for
+from tests.real.harness.histories import read_table
 from tests.real.harness.record import header
 from tests.real.kafka import cluster, metadata
 from tests.real.kafka.cluster import Kafka, Layout
@@ -29,7 +30,7 @@ class Plan:
     min_isr: int
     unclean_election: str  # "on" or "off", as the next one.
     eligible_replicas: str
-    steps: str
+    steps: str  # Actions and their brokers. Writes are tried after every step; `write` does nothing else.
 
 
 PLANS = [
@@ -46,9 +47,9 @@ PLANS = [
     Plan(1, "off", "on", "stop 1; stop 2; kill 0; truncate 0; start 1; start 2; start 0"),
     Plan(1, "on", "off", "stop 0; stop 1; stop 2; start 0; start 2; start 1"),
     # With a minimum of 3, every replica is eligible.
-    Plan(3, "off", "on", "stop 1; kill 0; kill 2; truncate 0 2; start 2; start 0; start 1"),
+    Plan(3, "off", "on", "write; stop 1; kill 0; kill 2; truncate 0 2; start 2; start 0; start 1"),
     # All lose power at once.
-    Plan(2, "off", "on", "kill 0 1 2; truncate 0 1 2; start 2; start 1; start 0"),
+    Plan(2, "off", "on", "write; kill 0 1 2; truncate 0 1 2; start 2; start 1; start 0"),
     # The last leader never returns, and another eligible replica is clean. Then the same without eligible replicas.
     Plan(2, "off", "on", "stop 0; stop 1; kill 2; start 0; start 1"),
     Plan(2, "off", "off", "stop 0; stop 1; kill 2; start 0; start 1"),
@@ -125,16 +126,19 @@ def play(kafka: Kafka, plan: Plan) -> Iterator[Row]:
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python3 -m tests.real.kafka.sequences", description=__doc__)
+    parser.add_argument("--only", type=int, nargs="+", choices=range(1, len(PLANS) + 1), help="record only these sequences, and keep the others in the file")
     cluster.add_options(parser)
     arguments = parser.parse_args()
     cluster.prepare(parser, arguments, LIMIT_S * len(PLANS))
-    began = time.time()
-    rows: list[Row] = []
-    for number, plan in enumerate(PLANS, 1):
+    began, path = time.time(), pathlib.Path(arguments.out, "sequences.csv")
+    kept = read_table(path)[1] if arguments.only and path.exists() else []
+    rows: list[Row] = [list(row.values()) for row in kept if int(row["sequence"]) not in arguments.only]
+    for number in arguments.only or range(1, len(PLANS) + 1):
+        plan = PLANS[number - 1]
         print(f"{number:2}  {plan.steps}", flush=True)
         with cluster.opened(LAYOUT, arguments.jars, arguments.logs and f"{arguments.logs}/{number}", NICE) as kafka:
             rows += [[number, plan.min_isr, plan.unclean_election, plan.eligible_replicas, *row] for row in play(kafka, plan)]
-            write_table(f"{arguments.out}/sequences.csv", header(kafka.version(), began) + COLUMNS, rows)
+            write_table(str(path), header(kafka.version(), began) + COLUMNS, sorted(rows, key=lambda row: int(str(row[0]))))
 
 
 if __name__ == "__main__":
