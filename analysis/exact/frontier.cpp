@@ -53,7 +53,7 @@ std::optional<Frontier> Frontier::over(const std::vector<std::vector<std::uint32
   return frontier;
 }
 
-Frontier::Broken Frontier::broken(const std::vector<std::vector<std::uint32_t>>& partitions, const Connected* connected) {
+Frontier::Broken Frontier::broken(const std::vector<std::vector<std::uint32_t>>& partitions, const Connected* connected, quorum::WriteRule writes) {
   Broken all;
   all.of_partition.reserve(partitions.size());
   std::map<std::vector<quorum::MemberSet>, std::uint32_t> known;  // By whom each voter reaches.
@@ -61,7 +61,7 @@ Frontier::Broken Frontier::broken(const std::vector<std::vector<std::uint32_t>>&
   for (const auto& voters : partitions) {
     const auto n = voters.size();
     SIM_CHECK(n <= quorum::max_members, "a partition has at most 16 voters");
-    const int needed = quorum::majority(static_cast<int>(n));
+    const int needed = writes.needed(static_cast<int>(n));
     reached.assign(n, quorum::first_members(static_cast<int>(n)));
     if (connected != nullptr)
       for (std::size_t a = 0; a < n; ++a)

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "analysis/exact/dual.hpp"
+#include "models/quorum/detail/write_rule.hpp"
 
 namespace nines::analysis {
 
@@ -35,7 +36,7 @@ class Frontier {
   };
   // Two brokers reach each other, both ways.
   using Connected = std::function<bool(std::uint32_t, std::uint32_t)>;
-  static Broken broken(const std::vector<std::vector<std::uint32_t>>& partitions, const Connected* connected);
+  static Broken broken(const std::vector<std::vector<std::uint32_t>>& partitions, const Connected* connected, quorum::WriteRule writes = {});
 
   // A Number is a Dual, Many or a Polynomial.
   template <class Number>

@@ -78,12 +78,13 @@ class WorldContent : public Content<WorldContent> {
     add(after_refusal, stale_leader_resets_timer, reconnect_after);
   }
   void put(const world::StartOptions& start) {
-    const auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders] = start;
+    const auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders, scan_s] = start;
     const auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, call_out, sends_missed, connect,
                  transfer_entry] = costs;
     add(is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, sends_missed, connect, transfer_entry);
     if (is_added) add(entry_bytes, cores, write_bytes_per_s, begins_with_snapshot);
     if (costs.is_sealed()) add(unseal, call_out, key_holders);
+    if (scan_s > 0) add(scan_s);
   }
   void put(const world::Membership& members) {
     const auto& [learners, spares, witnesses, healing, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty,
@@ -109,9 +110,17 @@ class WorldContent : public Content<WorldContent> {
     const auto& [cluster, by, shift, takes, copy] = steps;
     add(cluster, by, shift, takes, copy);
   }
+  void put(const world::InSync& in_sync) {
+    const auto& [rules, controllers, retention, refill] = in_sync;
+    const auto& [acks, min_replicas, unclean_election, eligible_leaders, heartbeat, session, lag, balances_every, writeback, handover, admission,
+                 rejoin] = rules;
+    add(acks, min_replicas, unclean_election, eligible_leaders, heartbeat, session, lag, balances_every, writeback, handover, admission, rejoin);
+    add(controllers, retention, refill);
+  }
   void put(const world::Cluster& cluster) {
-    const auto& [name, profile, load, state_bytes, partitions, rebalancing, start, members] = cluster;
+    const auto& [name, profile, load, state_bytes, partitions, rebalancing, start, members, writes, in_sync] = cluster;
     add(name, profile, load, state_bytes, partitions, rebalancing.after_work, rebalancing.every, start, members);
+    if (in_sync || writes != quorum::WriteRule{}) add(writes.least, writes.waits_for_all, in_sync);
   }
   void put(const world::RegionFailover& failover) {
     const auto& [cluster, shift, detection, decision, reroute, removal, redeploy, restore] = failover;
@@ -181,13 +190,13 @@ class WorldContent : public Content<WorldContent> {
     add(name, processes, brokers, needed, needs, region.value_or(RegionId{}), storages, is_group, waits_for_disks);
   }
   void put(const services::Capability& capability) {
-    const auto& [name, cluster, works, load_share] = capability;
-    add(name, cluster.has_value(), cluster.value_or(0), works, load_share);
+    const auto& [name, cluster, works, load_share, reads] = capability;
+    add(name, cluster.has_value(), cluster.value_or(0), works, load_share, reads);
   }
   void put(const services::Clients& clients) {
     const auto& [rules, brokers, has_standalone_gateways, gateways] = clients;
-    const auto& [way, keep_alive, timeout, free_share, resends] = rules;
-    add(way, keep_alive.least, keep_alive.most, timeout, free_share, resends, brokers, has_standalone_gateways, gateways);
+    const auto& [way, keep_alive, timeout, free_share, resends, retries] = rules;
+    add(way, keep_alive.least, keep_alive.most, timeout, free_share, resends, retries, brokers, has_standalone_gateways, gateways);
   }
   void put(const services::Exporter& exporter) {
     const auto& [cluster, storage, fills_after, throttles_after, snapshot_every, spare_share, gives_up_regions] = exporter;

@@ -139,6 +139,7 @@ Result<Model> faults_of(const world::Options& options) {
   for (const world::Cluster& cluster : options.clusters) {
     ModelCluster& to = model.clusters.emplace_back();
     to.name = cluster.name;
+    to.writes = cluster.writes;
     for (const auto& replicas : cluster.partitions) {
       std::vector<std::uint32_t>& voters = to.partitions.emplace_back();
       for (const world::Replica& replica : replicas) voters.push_back(replica.broker.value);
@@ -289,6 +290,7 @@ Watch::Watch(const Model& model) : model_(&model), down_(model.atoms.size()), st
       if (is_new) {
         alike_.push_back({.cluster = c, .first = p});
         for (const std::uint32_t b : at->first) of_broker_[b].push_back(at->second);
+        for (const std::uint32_t b : cluster.controllers) of_broker_[b].push_back(at->second);
       }
       ++alike_[at->second].count;
       alike_of_.back().push_back(at->second);
@@ -361,8 +363,8 @@ bool Watch::connected(std::uint32_t a, std::uint32_t b) const {
   return !cut(from.rack) && !cut(to.rack);
 }
 
-bool Watch::has_quorum(const std::vector<std::uint32_t>& voters) const {
-  const int needed = quorum::majority(static_cast<int>(voters.size()));
+bool Watch::has_quorum(const std::vector<std::uint32_t>& voters, quorum::WriteRule writes) const {
+  const int needed = writes.needed(static_cast<int>(voters.size()));
   for (const std::uint32_t center : voters) {
     if (stopped(center)) continue;
     int reached = 0;
@@ -373,13 +375,20 @@ bool Watch::has_quorum(const std::vector<std::uint32_t>& voters) const {
   return false;
 }
 
+// Without controllers, an in-sync set stays as it is. Any of its replicas may be the leader.
+bool Watch::is_writable(const ModelCluster& cluster, const std::vector<std::uint32_t>& voters) const {
+  if (!has_quorum(voters, cluster.writes)) return false;
+  return cluster.controllers.empty() || has_quorum(cluster.controllers) || has_quorum(voters, {.least = static_cast<int>(voters.size())});
+}
+
 void Watch::review(const std::vector<std::uint32_t>& brokers) {
   ++reviews_;
   for (const std::uint32_t b : brokers) {
     for (const std::uint32_t index : of_broker_[b]) {
       Alike& alike = alike_[index];
       if (std::exchange(alike.reviewed, reviews_) == reviews_) continue;
-      if (alike.is_lost != has_quorum(model_->clusters[alike.cluster].partitions[alike.first])) continue;
+      const ModelCluster& cluster = model_->clusters[alike.cluster];
+      if (alike.is_lost != is_writable(cluster, cluster.partitions[alike.first])) continue;
       alike.is_lost = !alike.is_lost;
       lost_[alike.cluster] = alike.is_lost ? lost_[alike.cluster] + alike.count : lost_[alike.cluster] - alike.count;
     }

@@ -68,6 +68,9 @@ struct ModelCluster {
   std::vector<std::uint32_t> replaced{};               // Ascending: the faults that derived atoms stand for in this cluster.
   std::vector<std::uint32_t> added{}, margins{};       // Its atoms of these roles.
   std::vector<std::uint32_t> waiting{};                // Its faults whose Atom::off is above 0.
+  quorum::WriteRule writes{};
+  // Ascending. If it has any, a partition that misses a replica also needs their majority. Only Watch reads this, and the solver does not.
+  std::vector<std::uint32_t> controllers{};
 };
 
 struct Model {
@@ -126,11 +129,12 @@ class Watch {
   bool lost(std::size_t cluster, std::size_t partition) const { return alike_[alike_of_[cluster][partition]].is_lost; }
   std::size_t lost_of(std::size_t cluster) const { return lost_[cluster]; }  // Partitions without a quorum.
   bool any_lost() const;
-  bool has_quorum(const std::vector<std::uint32_t>& voters) const;
+  bool has_quorum(const std::vector<std::uint32_t>& voters, quorum::WriteRule writes = {}) const;
 
  private:
   bool stopped(std::uint32_t broker) const { return stops_[broker] > 0; }
   bool connected(std::uint32_t a, std::uint32_t b) const;  // Both ways; every cut of the model is one both ways.
+  bool is_writable(const ModelCluster& cluster, const std::vector<std::uint32_t>& voters) const;
   void review(const std::vector<std::uint32_t>& brokers);
 
   const Model* model_;

@@ -169,7 +169,7 @@ void QuorumSolver::add_switches(Part& part, const std::map<std::uint32_t, std::u
       for (const auto& voters : part.partitions) {
         const std::size_t here = inside(voters, in), there = pair ? inside(voters, other) : voters.size() - here;
         felt = felt || (here > 0 && there > 0);
-        majority_inside = majority_inside || here >= static_cast<std::size_t>(quorum::majority(static_cast<int>(voters.size())));
+        majority_inside = majority_inside || here >= static_cast<std::size_t>(cluster_->writes.needed(static_cast<int>(voters.size())));
       }
       if (!felt) continue;
       if (pair) {
@@ -255,7 +255,7 @@ void QuorumSolver::add_variants(Part& part) const {
   // Every set of at most most_down cuts, each by its cuts in their order.
   const auto add = [&](const auto& self, std::size_t next) -> std::uint32_t {
     const std::size_t variant = part.variants.size();
-    part.variants.push_back({Frontier::broken(part.partitions, on.empty() ? nullptr : &connected), next, {}});
+    part.variants.push_back({Frontier::broken(part.partitions, on.empty() ? nullptr : &connected, cluster_->writes), next, {}});
     if (on.size() == part.most_down) return static_cast<std::uint32_t>(variant);
     std::vector<std::uint32_t> with;
     for (std::size_t i = next; i < cuts.size(); ++i) {

@@ -251,7 +251,7 @@ class Paths {
     std::vector<Ack> acks;
     const ReplicaLoad& leader = partition.replicas[0];
     const LeaderFlush how = d_.replication.leader_flush;
-    int needed = d_.partitions[partition.partition].quorum() - 1;
+    int needed = d_.partitions[partition.partition].awaited_followers(static_cast<int>(partition.replicas.size()) - 1);
     double slowest_batches = partition.entries_per_s;
     for (std::size_t r = 1; r < partition.replicas.size(); ++r) {
       const ReplicaLoad& follower = partition.replicas[r];

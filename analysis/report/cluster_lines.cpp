@@ -142,19 +142,21 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
   const auto healthy = figures.value(named::throughput_healthy);
   if (!healthy) return line;
   const double demand = figures.cluster.demand_per_s;
-  line.words = throughput_said(*healthy, figures.cluster.commands);
+  const double bytes = figures.cluster.command_bytes;
+  const auto number_for = [&](double per_s) { return rate_number(bytes > 0 ? per_s * bytes / 1e6 : per_s); };
+  line.words = bytes > 0 ? bytes_rate_said(*healthy * bytes) : throughput_said(*healthy, figures.cluster.commands);
   std::optional<ThroughputLeft> left = throughput_left(figures);
   if (left && !says_all && left->place == figures.places.zone && left->stopped.empty()) left.reset();  // The scorecard has a row for it.
   if (left && left->stopped.empty()) {
-    const std::string number = rate_number(left->per_s);
-    line.words += ", " + (number == rate_number(*healthy) ? "also" : number == "0" ? "none" : number) + " after a " + left->place + " fails";
+    const std::string number = number_for(left->per_s);
+    line.words += ", " + (number == number_for(*healthy) ? "also" : number == "0" ? "none" : number) + " after a " + left->place + " fails";
     if (says_all && number != "0" && figures.cluster.has_fragile_storage)
       line.words += " (if the storage fails with it, only until the disks are full)";
   }
   if (const auto& limit = figures.find(named::throughput_healthy)->binding; says_all && limit && limit->resource == workload::Resource::secondary_storage)
     line.words += "; limited by the secondary storage" + (limit->place.empty() ? "" : " of " + limit->place);
   if (demand > 0)
-    line.words += "; " + rate_number(demand) + " needed" + (figures.cluster.is_load_assumed ? " (assumed)" : "") +
+    line.words += "; " + number_for(demand) + " needed" + (figures.cluster.is_load_assumed ? " (assumed)" : "") +
                   (says_all && figures.cluster.is_task_assumed ? ", assuming one task each" : "");
   if (left && !left->stopped.empty())
     line.words += "; after a " + left->place + " fails, " + left->stopped.substr(0, says_all ? std::string::npos : left->stopped.find(';'));

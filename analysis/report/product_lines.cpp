@@ -47,6 +47,8 @@ std::string groups_said(const Subject::Cluster& cluster) {
   const bool are_alike = cluster.learners == 0 && cluster.witnesses == 0;
   if (is_all && are_alike) return {};
   const std::string groups = is_all ? "" : cluster.words.partitions(cluster.partitions) + ", ";
+  if (const std::optional<InSyncFacts>& facts = cluster.in_sync)
+    return groups + number_of(cluster.copies, "replica", "replicas") + (facts->waits_for_all ? ", min. ISR " + std::to_string(facts->min_replicas) : ", acks=1");
   if (are_alike) return groups + number_of(cluster.copies, "replica", "replicas");
   std::vector<std::string> members{number_of(cluster.copies - cluster.witnesses, "voter", "voters")};
   if (cluster.witnesses > 0) members.push_back(number_of(cluster.witnesses, "witness", "witnesses"));
@@ -74,10 +76,20 @@ AnswerLine power_loss_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Power loss", .words = {}};
   if (!figures.cluster.unsynced) return line;
   const UnsyncedWrites& risk = *figures.cluster.unsynced;
-  line.words = "up to " + exact_time_said(risk.seconds) + " of acknowledged data is lost if most replicas lose power";
+  line.words = "up to " + exact_time_said(risk.seconds) + " of acknowledged data is lost if " + (risk.needs_all ? "all" : "most") + " replicas lose power";
   if (risk.per_year > 0) line.words += ", about " + once_in(risk.per_year);
   line.words += "; to prevent it, " + risk.remedy;
-  line.mark = AnswerLine::Mark::bad;
+  if (!risk.needs_all) line.mark = AnswerLine::Mark::bad;
+  return line;
+}
+
+AnswerLine in_sync_line(const ClusterFigures& figures) {
+  AnswerLine line{.figure = "In-sync set", .words = {}};
+  if (!figures.cluster.in_sync) return line;
+  const InSyncFacts& facts = *figures.cluster.in_sync;
+  line.words = std::string(facts.waits_for_all ? "a crash of any replica" : "a leader's crash") + " stalls writes for " + time_said(facts.stall_s) +
+               "; producers retry for " + exact_time_said(facts.deadline_s) + ", so that is a delay and no error; " +
+               number_of(facts.controllers, "controller", "controllers") + (facts.are_controllers_apart ? " apart from the brokers" : " on the brokers");
   return line;
 }
 

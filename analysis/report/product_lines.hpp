@@ -17,6 +17,7 @@ std::string scope_said(std::span<const ProductWords> products);
 
 AnswerLine evidence_line(const ClusterFigures& figures);    // "elections measured; capacity assumed"
 AnswerLine power_loss_line(const ClusterFigures& figures);  // It has no words if writes are on disk before they are acknowledged.
+AnswerLine in_sync_line(const ClusterFigures& figures);     // What a crash does to writes, and where the controllers are.
 AnswerLine unsealing_line(const ClusterFigures& figures);   // It has no words unless people unseal the processes.
 
 }  // namespace nines::analysis

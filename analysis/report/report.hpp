@@ -75,6 +75,8 @@ struct Subject {
     std::optional<SurvivedFailures> survives{};
     bool is_keep_alive_assumed = false;  // No source says when its clients leave a silent server.
     bool is_load_assumed = false;        // It was imported from files that name none.
+    std::optional<InSyncFacts> in_sync{};
+    double command_bytes = 0;  // Above 0, throughput is said in bytes a second.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

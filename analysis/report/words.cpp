@@ -124,6 +124,8 @@ std::string rate_said(double per_s) {
   return number == "0" ? "nothing" : number + "/s";
 }
 
+std::string bytes_rate_said(double bytes_per_s) { return rate_number(bytes_per_s / 1e6) + " MB/s"; }
+
 std::string throughput_said(double per_s, std::string_view commands) {
   const std::string_view noun = commands.substr(commands.rfind(' ') + 1);
   return rate_number(per_s) + (noun.empty() ? "" : " ") + std::string(noun) + "/s";

@@ -33,6 +33,9 @@ Duration repair_at_most(const world::Options& options, const failure::Mode& mode
   return from_seconds(with_people_s(mode) + queue_s);
 }
 
+// Until a replica that is gone has left the in-sync set.
+Duration longest_stall(const world::InSyncRules& rules) { return std::max(rules.session + rules.session_check(), rules.lag + rules.lag_check()); }
+
 Duration election_allowance(const world::Options& options) {
   Duration longest{0};
   for (const world::Cluster& cluster : options.clusters) {
@@ -40,7 +43,8 @@ Duration election_allowance(const world::Options& options) {
     // A silent group first has to hear that its leader is gone, and a failure detector has to poll.
     const Duration unnoticed =
         profile.quiesce_after > Duration{0} ? profile.leader_gone_after + profile.tick : profile.detector.silence + profile.detector.interval;
-    longest = std::max(longest, unnoticed + 4 * std::max(profile.election_timeout, profile.election_timeout_max) + profile.services_start);
+    const Duration election = unnoticed + 4 * std::max(profile.election_timeout, profile.election_timeout_max) + profile.services_start;
+    longest = std::max(longest, election + (cluster.in_sync ? longest_stall(cluster.in_sync->rules) : 0ns));
   }
   return longest;
 }
@@ -48,8 +52,10 @@ Duration election_allowance(const world::Options& options) {
 // A member that has lost its disk is back in office when it has been sent what the others hold.
 Duration catch_up(const world::Options& options) {
   double longest_s = 0;
-  for (std::size_t c = 0; c < options.clusters.size(); ++c)
-    longest_s = std::max(longest_s, world::reseed_s(options, c) + world::mean_replacement_s(options, c));
+  for (std::size_t c = 0; c < options.clusters.size(); ++c) {
+    const std::optional<world::InSync>& in_sync = options.clusters[c].in_sync;
+    longest_s = std::max(longest_s, world::reseed_s(options, c) + world::mean_replacement_s(options, c) + (in_sync ? seconds(in_sync->refill) : 0));
+  }
   return from_seconds(longest_s);
 }
 
@@ -80,7 +86,7 @@ Layout::Layout(const world::Options& options) : horizon(options.horizon) {
   for (const failure::Mode& mode : options.modes) add(mode.name);
   for (const failure::ScriptedFault& fault : options.script) add(fault.mode);
   modes.emplace_back("unattributed");
-  for (const world::Cluster& cluster : options.clusters) may_lose_data = may_lose_data || cluster.profile.flush.delay > 0ns;
+  for (const world::Cluster& cluster : options.clusters) may_lose_data = may_lose_data || cluster.profile.flush.delay > 0ns || cluster.in_sync;
   for (const world::RegionFailover& failover : options.failovers) may_lose_data = may_lose_data || world::removal_may_lose(options, failover.cluster);
   for (const failure::Mode& mode : options.modes) may_lose_data = may_lose_data || traits(mode.effect).damages_disks();
   for (const failure::ScriptedFault& fault : options.script)

@@ -1,6 +1,7 @@
 #include "analysis/why/cut_sets.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
@@ -15,7 +16,7 @@ bool meets(const std::vector<std::uint32_t>& voters, const std::vector<std::uint
 }
 
 // One partition alone, with one atom for each unit that it may feel: small, however large the cluster is.
-Model alone(const Model& model, const std::vector<std::uint32_t>& voters, const std::vector<Unit>& units, const Set& felt) {
+Model alone(const Model& model, const ModelCluster& whole, const std::vector<std::uint32_t>& voters, const std::vector<Unit>& units, const Set& felt) {
   Model small;
   small.zone_region = model.zone_region;
   small.nodes = model.nodes;
@@ -23,12 +24,15 @@ Model alone(const Model& model, const std::vector<std::uint32_t>& voters, const 
   small.regions = model.regions;
   ModelCluster cluster;
   std::map<std::uint32_t, std::uint32_t> number;
-  for (const std::uint32_t b : voters) {
-    number[b] = static_cast<std::uint32_t>(small.brokers.size());
-    cluster.brokers.push_back(number[b]);
-    small.brokers.push_back(model.brokers[b]);
-  }
-  cluster.partitions = {cluster.brokers};
+  const auto renumbered = [&](std::uint32_t b) {
+    const auto [found, is_new] = number.try_emplace(b, static_cast<std::uint32_t>(small.brokers.size()));
+    if (is_new) cluster.brokers.push_back(found->second);
+    if (is_new) small.brokers.push_back(model.brokers[b]);
+    return found->second;
+  };
+  std::ranges::transform(voters, std::back_inserter(cluster.partitions.emplace_back()), renumbered);
+  std::ranges::transform(whole.controllers, std::back_inserter(cluster.controllers), renumbered);
+  cluster.writes = whole.writes;
   small.clusters = {cluster};
   for (const std::uint32_t u : felt) {
     Atom atom = model.atoms[units[u].atoms.front()];
@@ -111,17 +115,19 @@ CutSets cut_sets_of(const Model& model, std::size_t index, std::size_t most) {
   result.order = result.units.size();
   std::set<Set> all;
   for (const std::vector<std::uint32_t>& voters : unlike) {
+    std::vector<std::uint32_t> needed;
+    std::ranges::set_union(voters, cluster.controllers, std::back_inserter(needed));
     Set felt;
     for (std::uint32_t u = 0; u < result.units.size(); ++u) {
       const Unit& unit = result.units[u];
-      if (meets(voters, unit.brokers) && (unit.kind != Unit::Kind::between || meets(voters, unit.others))) felt.push_back(u);
+      if (meets(needed, unit.brokers) && (unit.kind != Unit::Kind::between || meets(needed, unit.others))) felt.push_back(u);
     }
     const std::size_t order = order_within(felt.size(), most / unlike.size());
     if (order < felt.size()) {
       result.complete = false;
       result.order = std::min(result.order, order);
     }
-    const Model small = alone(model, voters, result.units, felt);
+    const Model small = alone(model, cluster, voters, result.units, felt);
     for (Set set : Search(small, order).found) {
       for (std::uint32_t& u : set) u = felt[u];
       all.insert(std::move(set));

@@ -9,6 +9,7 @@
 
 #include "analysis/why/data_loss.hpp"
 #include "models/topology/delay.hpp"
+#include "models/world/in_sync/stalls.hpp"
 #include "models/world/starts.hpp"
 
 namespace nines::analysis {
@@ -28,6 +29,9 @@ double longest_delay_s(const world::Options& options, std::size_t cluster) {
       longest = std::max(longest, topology::mean_delay_s(options.topology.link(node(from), node(to))));
   return longest;
 }
+
+world::in_sync::Stall stall_of(const TimeRange& time) { return {time.value, time.low, time.high}; }
+TimeRange range_of(const world::in_sync::Stall& stall) { return {stall.mean_s, stall.least_s, stall.most_s}; }
 
 RecoveryTime summary_of_cases(world::Cases cases, const TimeRange& added) {
   const double mean = world::mean_of(cases), off = std::min(cases_error * mean, cases.max() - cases.min());
@@ -92,6 +96,18 @@ TimeRange Recoveries::last_writes() const {
   return {unflushed_s + longest_delay_s(options_, cluster_), 0, unflushed_s + seconds(profile_.heartbeat) + messages_s};
 }
 
+// All replicas lose their page caches, or with acks=1 the next leader lacks one round trip.
+TimeRange Recoveries::lost_in_sync(const failure::Mode& mode, const world::Consequence& hit) const {
+  const world::InSyncRules& rules = options_.clusters[cluster_].in_sync.value().rules;
+  if (hit.partitions.all_inside > 0) {
+    const double unflushed_s = std::max(seconds(rules.writeback), traits(mode.effect).damages_disks() ? messages_s : 0);
+    return {unflushed_s, 0, unflushed_s + messages_s};
+  }
+  // A leader that is cut from its followers, but not from its clients, acknowledges records until it is fenced.
+  if (failure::is_link(mode.scope)) return {world::in_sync::fencing_time(rules).mean_s, 0, seconds(rules.session + rules.session_check())};
+  return {2 * longest_delay_s(options_, cluster_), 0, messages_s};
+}
+
 // From the loss of a leader until its successor serves. With priorities, each missing one costs another timeout.
 TimeRange Recoveries::election(int priorities_lost) const {
   const double shortest = seconds(profile_.election_timeout), gossip = seconds(profile_.leader_gone_after);
@@ -118,6 +134,8 @@ world::Cases Recoveries::until_started(const failure::Mode& mode, const world::C
 
 // From the start of the brokers until writes are accepted.
 TimeRange Recoveries::restart(const failure::Mode& mode, const world::Consequence& hit) const {
+  if (const std::optional<world::InSync>& in_sync = options_.clusters[cluster_].in_sync)
+    return range_of(world::in_sync::restart_after(*in_sync, mode, hit, stall_of(election(0))));
   TimeRange time{election(0).value, 0, election(hit.partitions.priorities_lost).high};
   if (mode.effect == failure::Effect::pause) time.value = 0;
   if (failure::is_cut(mode.effect)) time.high += seconds(profile_.reconnect_after);
@@ -133,6 +151,8 @@ RecoveryTime Recoveries::by_election(const failure::Mode& mode, const world::Con
     time = {start + seconds(wait.min + (wait.max - wait.min) / 3), start + seconds(wait.min), time.high};
   }
   if (mode.effect == failure::Effect::planned_stop && profile_.transfer_on_stop) time = {seconds(profile_.services_start), 0, time.high};
+  if (const std::optional<world::InSync>& in_sync = options_.clusters[cluster_].in_sync)
+    time = range_of(world::in_sync::stall_after(in_sync->rules, mode, hit.partitions, stall_of(election(0))));
   // The leader can stay if it still reaches a quorum, or if the fault ends before anybody times out.
   if (failure::is_link(mode.scope)) time.low = 0;
   const TimeRange tail{time.value, 0, 2 * time.high};
@@ -208,7 +228,7 @@ std::optional<Recovery> Recoveries::after(const failure::Mode& mode, const world
   if (recovery.by == Recovery::By::last_replica && recovery.loss == Recovery::Loss::nothing)
     return Recovery{.by = recovery.by, .time = forcing()->time};
   if (recovery.by == Recovery::By::last_replica) return forcing();
-  if (recovery.loss == Recovery::Loss::last_writes) recovery.lost = last_writes();
+  if (recovery.loss == Recovery::Loss::last_writes) recovery.lost = options_.clusters[cluster_].in_sync ? lost_in_sync(mode, hit) : last_writes();
   if (recovery.by == Recovery::By::election) {
     recovery.time = by_election(mode, hit);
     return recovery;

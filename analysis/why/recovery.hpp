@@ -57,6 +57,7 @@ class Recoveries {
  private:
   TimeRange last_writes() const;
   TimeRange election(int priorities_lost) const;
+  TimeRange lost_in_sync(const failure::Mode& mode, const world::Consequence& hit) const;
   TimeRange restart(const failure::Mode& mode, const world::Consequence& hit) const;
   TimeRange interruptions(double loading_s) const;
   RecoveryTime by_election(const failure::Mode& mode, const world::Consequence& hit) const;

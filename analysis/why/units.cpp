@@ -32,11 +32,13 @@ struct Felt {
 };
 Felt felt(const ModelCluster& cluster, const Brokers& inside, const Brokers* others) {
   Felt felt;
-  for (const Brokers& voters : cluster.partitions) {
+  const auto add = [&](const Brokers& voters, quorum::WriteRule writes) {
     const std::size_t here = count_in(voters, inside), there = others != nullptr ? count_in(voters, *others) : voters.size() - here;
     felt.at_all = felt.at_all || (here > 0 && there > 0);
-    felt.majority_inside = felt.majority_inside || here >= static_cast<std::size_t>(quorum::majority(static_cast<int>(voters.size())));
-  }
+    felt.majority_inside = felt.majority_inside || here >= static_cast<std::size_t>(writes.needed(static_cast<int>(voters.size())));
+  };
+  for (const Brokers& voters : cluster.partitions) add(voters, cluster.writes);
+  if (!cluster.controllers.empty()) add(cluster.controllers, {});
   return felt;
 }
 

@@ -140,18 +140,23 @@ int candidates_of(const Round& round) {
   return candidates;
 }
 
+// The replicas of one partition, and how many of them a zone may hold.
+struct Copies {
+  int all = 0, tolerated = 0;
+};
+
 // Places replica number `replica` of all partitions together. Returns false if the zone then holds too many of its partition.
-bool place_replica(Round& round, std::size_t zone, int replica, int replication) {
+bool place_replica(Round& round, std::size_t zone, int replica, Copies copies) {
   --round[zone].waiting;
-  if (++round[zone].replicas > quorum::tolerated_failures(replication)) return false;
-  if ((replica + 1) % replication == 0)
+  if (++round[zone].replicas > copies.tolerated) return false;
+  if ((replica + 1) % copies.all == 0)
     for (ZoneCounts& each : round) each.replicas = each.excluded = 0;
   if (candidates_of(round) == 0)
     for (ZoneCounts& each : round) each = {.brokers = each.brokers, .waiting = each.brokers, .replicas = each.replicas, .excluded = each.replicas};
   return true;
 }
 
-std::optional<ZoneChance> sum_rounds(const Round& first, int replicas, int replication, std::size_t most_steps) {
+std::optional<ZoneChance> sum_rounds(const Round& first, int replicas, Copies copies, std::size_t most_steps) {
   std::map<Round, double> states{{first, 1.0}};
   std::size_t steps = 0;
   for (int replica = 0; replica < replicas; ++replica) {
@@ -161,7 +166,7 @@ std::optional<ZoneChance> sum_rounds(const Round& first, int replicas, int repli
     for (const auto& [round, chance] : states)
       for (std::size_t zone = 0; zone < round.size(); ++zone) {
         Round after = round;
-        if (round[zone].candidates() == 0 || !place_replica(after, zone, replica, replication)) continue;
+        if (round[zone].candidates() == 0 || !place_replica(after, zone, replica, copies)) continue;
         std::sort(after.begin(), after.end());  // Zones with equal counts are interchangeable.
         next[std::move(after)] += chance * round[zone].candidates() / candidates_of(round);
       }
@@ -170,7 +175,7 @@ std::optional<ZoneChance> sum_rounds(const Round& first, int replicas, int repli
   return sum_of(states);
 }
 
-ZoneChance sample_rounds(const Round& first, int replicas, int replication) {
+ZoneChance sample_rounds(const Round& first, int replicas, Copies copies) {
   constexpr std::size_t most_work = 100'000'000;  // Many zones and many partitions get fewer samples.
   std::uint64_t samples = 0, survivors = 0;
   for (std::size_t work = 0; samples < most_samples && work < most_work; ++samples) {
@@ -183,7 +188,7 @@ ZoneChance sample_rounds(const Round& first, int replicas, int replication) {
       auto pick = static_cast<int>(lot.value() % static_cast<std::uint64_t>(std::max(1, candidates_of(round))));
       std::size_t zone = 0;
       while (pick >= round[zone].candidates()) pick -= round[zone++].candidates();
-      survives = place_replica(round, zone, replica, replication);
+      survives = place_replica(round, zone, replica, copies);
     }
     survivors += survives ? 1 : 0;
   }
@@ -201,15 +206,16 @@ ZoneChance chance_of_draws(const ZoneDraws& draws, const Partitions& partitions,
   return share_of(survivors, most_samples);
 }
 
-ZoneChance chance_at_random(std::span<const ZoneId> zone_of, int partitions, int replication, std::size_t most_steps) {
+ZoneChance chance_at_random(std::span<const ZoneId> zone_of, int partitions, int replication, std::size_t most_steps, quorum::WriteRule writes) {
+  const Copies copies{replication, writes.tolerated(replication)};
   std::map<ZoneId, int> brokers_in;
   for (const ZoneId zone : zone_of) ++brokers_in[zone];
   Round first;
   for (const auto& [zone, brokers] : brokers_in) first.push_back({.brokers = brokers, .waiting = brokers});
-  const auto is_small = [&](const ZoneCounts& zone) { return zone.brokers <= quorum::tolerated_failures(replication); };
+  const auto is_small = [&](const ZoneCounts& zone) { return zone.brokers <= copies.tolerated; };
   if (std::all_of(first.begin(), first.end(), is_small)) return {.value = 1};
-  if (const auto exact = sum_rounds(first, partitions * replication, replication, most_steps)) return *exact;
-  return sample_rounds(first, partitions * replication, replication);
+  if (const auto exact = sum_rounds(first, partitions * replication, copies, most_steps)) return *exact;
+  return sample_rounds(first, partitions * replication, copies);
 }
 
 }  // namespace nines::broker

@@ -4,11 +4,9 @@
 #include <map>
 #include <set>
 
-#include "models/quorum/quorum.hpp"
-
 namespace nines::broker {
 
-int partitions_wasting_zones(const topology::Topology& topology, const Partitions& partitions, const std::vector<NodeId>& where, const std::vector<NodeId>& nodes) {
+int partitions_wasting_zones(const topology::Topology& topology, const Partitions& partitions, const std::vector<NodeId>& where, const std::vector<NodeId>& nodes, quorum::WriteRule writes) {
   const auto zone_of = [&](NodeId node) { return topology.nodes[node.index()].zone; };
   std::map<RegionId, std::set<ZoneId>> zones;
   for (const NodeId node : nodes) zones[topology.zones[zone_of(node).index()].region].insert(zone_of(node));
@@ -27,7 +25,7 @@ int partitions_wasting_zones(const topology::Topology& topology, const Partition
       const int places = static_cast<int>(zones[region].size());
       needed = std::max(needed, (replicas + places - 1) / places);
     }
-    const int spare = quorum::tolerated_failures(static_cast<int>(partition.size()));
+    const int spare = writes.tolerated(static_cast<int>(partition.size()));
     if (most > spare && needed <= spare) ++count;
   }
   return count;

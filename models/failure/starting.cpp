@@ -16,7 +16,8 @@ constexpr std::uint64_t phase_of_snapshots = 0x736e617073686f74;
 
 const StartTable::Entry* StartTable::find(const Element& element, Effect effect) const {
   if (!is_followed_by_start(effect) && !is_followed_by_snapshot(effect) && !(seals && traits(effect).stops)) return nullptr;
-  const Entries& after_stop = !seals ? entries : traits(effect).planned ? seals->planned : traits(effect).damages_disks() ? seals->emptied : entries;
+  const Entries& unsealed = clean && traits(effect).planned ? *clean : entries;
+  const Entries& after_stop = !seals ? unsealed : traits(effect).planned ? seals->planned : traits(effect).damages_disks() ? seals->emptied : entries;
   const Entries& of_kind = traits(effect).stops ? after_stop : behind;
   const std::vector<Entry>& all = of_kind[static_cast<std::size_t>(element.scope)];
   return element.a < all.size() && !all[element.a].brokers.empty() ? &all[element.a] : nullptr;
@@ -67,7 +68,7 @@ std::size_t Starting::fewest_running(const StartTable::Entry& entry) const {
 bool Starting::lacks_quorum(const StartTable::Entry& entry) const {
   for (const std::uint32_t broker : entry.brokers)
     for (const std::uint32_t partition : table_->of_broker[broker])
-      if (2 * running_in(partition) <= table_->partitions[partition].size()) return true;
+      if (running_in(partition) < table_->needed_in(partition)) return true;
   return false;
 }
 

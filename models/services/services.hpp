@@ -68,6 +68,7 @@ struct Capability {
   std::optional<std::uint32_t> cluster{};  // Whose it is; none: of the management cluster.
   Expression works;
   double load_share = 0;  // The share of its cluster's commands that need it.
+  bool reads = false;     // Its partitions need only be readable.
 };
 
 // The clients of one cluster.

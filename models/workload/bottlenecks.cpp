@@ -68,6 +68,9 @@ void Bottlenecks::add_up() {
     const double forwarded = request * (at_leader ? 1 : 1 - gateway_share[row.machine]);  // Or what clients send, and the answer.
     put(leader[use_network_in], row, forwarded);
     put(leader[use_network_out], row, forwarded);
+    const double read = service.readers * bytes / (service.followers_serve ? 1 + row.copies : 1);  // From each replica that serves consumers.
+    if (service.comes_whole) put(leader[use_network_in], row, bytes);
+    if (read > 0) put(leader[use_network_out], row, read);
     for (std::uint32_t c = row.first; c < row.first + row.copies; ++c) {
       const Copy& copy = copies[c];
       const auto put_copy = [&](Sum& sum, double cost) {
@@ -79,6 +82,7 @@ void Bottlenecks::add_up() {
       Sums& follower = sums[copy.machine];
       put_copy(follower[use_cpu], follower_cost_s);
       put_copy(follower[use_disk], bytes);
+      if (service.followers_serve) put_copy(follower[use_network_out], read);
       if (copy.machine == row.machine) continue;
       put_copy(leader[use_network_out], sent);
       put_copy(follower[use_network_in], sent);

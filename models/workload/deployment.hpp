@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "models/quorum/detail/write_rule.hpp"
 #include "models/topology/topology.hpp"
 #include "sim/base/law.hpp"
 #include "sim/base/time.hpp"
@@ -31,6 +32,11 @@ struct Service {
   enum class Variability : std::uint8_t { fixed, exponential } variability = Variability::exponential;  // Of `processing_s`.
   double records{};   // Written to the log by all rounds together; a write limit counts them. 0: one for each round, or `exported` if that is more.
   double linger_s{};  // The first entry of a batch makes the leader gather others for so long before it writes them.
+  // Of a log that consumers read: a client sends the command's bytes along with the request, and so many consumers are sent them.
+  bool comes_whole{};
+  double readers{};
+  bool followers_serve{};  // Consumers read from all running replicas alike. If false, they read from the leader.
+  std::int64_t inbound_bytes() const { return request_bytes + (comes_whole ? bytes : 0); }
   bool operator==(const Service&) const = default;
 };
 
@@ -107,9 +113,12 @@ struct Partition {
   std::vector<std::uint16_t> brokers;   // The primary first, then in the order in which they take over.
   std::size_t witnesses{}, learners{};  // So many of the last of them never lead, and so many after these do not vote either.
   std::vector<std::uint16_t> spares{};  // They hold nothing until a change gives them a replica.
+  quorum::WriteRule writes{};
   std::span<const std::uint16_t> voters() const { return std::span(brokers).first(brokers.size() - learners); }
   std::span<const std::uint16_t> leaders() const { return std::span(brokers).first(brokers.size() - learners - witnesses); }
-  int quorum() const { return static_cast<int>(voters().size()) / 2 + 1; }
+  int quorum() const { return writes.needed(static_cast<int>(voters().size())); }
+  // The followers that a write waits for while so many followers run.
+  int awaited_followers(int running) const { return writes.awaited(static_cast<int>(voters().size()), running + 1) - 1; }
   bool operator==(const Partition&) const = default;
 };
 

@@ -27,6 +27,9 @@ struct Retries {
   Duration longest_backoff = 5s;
   double jitter = 0.2;         // Each pause differs by up to this share, in either direction.
   bool after_timeout = false;  // The client also retries after a timeout, although the earlier attempt may still take effect.
+  // Above 0, it replaces `attempts`: a command is sent again until it is so old. While its partition has no leader, the client keeps it.
+  Duration deadline{0};
+  bool are_made() const { return attempts > 1 || deadline > 0ns; }
   // The pause after `failures` attempts. `u` is uniform in (0, 1).
   Duration pause(int failures, double u) const;
   bool operator==(const Retries&) const = default;

@@ -51,7 +51,7 @@ void Pipeline::Flow::request_is_processed(std::uint32_t index) {
   while (!group.postponed.empty() && group.limit.accepts(group.requests)) take_slot(group.postponed.pop());
 }
 
-// Whether a majority of the voters run, are connected to the broker `from`, and pass the test.
+// Whether enough of the voters run, are connected to the broker `from`, and pass the test.
 template <class Test>
 bool Pipeline::Flow::reaches_quorum(const Group& group, std::uint16_t from, Test is_able) const {
   int voters = 0, able = 0;
@@ -61,7 +61,7 @@ bool Pipeline::Flow::reaches_quorum(const Group& group, std::uint16_t from, Test
     ++voters;
     able += broker.running && !broker.paused && !broker.hung && !cut(from, replicas_[r].broker) && is_able(broker) ? 1 : 0;
   }
-  return 2 * able > voters;
+  return able > 0 && able >= needed_by(group, voters);
 }
 
 bool Pipeline::Flow::has_quorum(const Group& group) const {

@@ -45,11 +45,22 @@ void Pipeline::Flow::end_attempt(std::uint32_t index, Status status) {
   ended(command, status == Status::completed);
 }
 
+// When the partition has a leader again: now if it has one.
+Instant Pipeline::Flow::next_leader(std::uint32_t partition) const {
+  if (groups_[partition].serving) return now();
+  const std::vector<Instant>& all = groups_[partition].takeovers;
+  const auto next = std::lower_bound(all.begin(), all.end(), now());
+  return next == all.end() ? never : *next;
+}
+
 // Plans the next attempt if the client makes one.
 bool Pipeline::Flow::retries(const Command& command, Status status) {
   const Retries& how = options_.load.retries;
   const int attempts = command.retries + 1;
-  if (status == Status::completed || attempts >= how.attempts || (status == Status::timed_out && !how.after_timeout)) return false;
+  if (status == Status::completed || (status == Status::timed_out && !how.after_timeout)) return false;
+  // A client with a deadline tries all the time. Only the attempt that can succeed is simulated.
+  const Instant earliest = how.deadline > 0ns ? next_leader(command.partition) : now();
+  if (how.deadline > 0ns ? earliest >= command.first_issued + how.deadline : attempts >= how.attempts) return false;
   const std::uint32_t index = commands_.take();
   Command& next = commands_[index];
   next = Command{};
@@ -58,7 +69,7 @@ bool Pipeline::Flow::retries(const Command& command, Status status) {
   next.partition = command.partition;
   next.retries = static_cast<std::uint16_t>(attempts);
   const Duration pause = how.pause(attempts, of_command(command).uniform(Slot{.term = pause_draw}));
-  push(now() + pause, Kind::offer, rank_of(command, Kind::offer), first_retry_ + index);
+  push(earliest + pause, Kind::offer, rank_of(command, Kind::offer), first_retry_ + index);
   return true;
 }
 

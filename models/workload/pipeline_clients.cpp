@@ -93,7 +93,7 @@ void Pipeline::Flow::on_gateway(std::uint32_t index, Pending event) {
   const Broker& broker = brokers_[command.gateway];
   if (broker.epoch != command.gateway_epoch) return lost_at(index, false);
   if (parks(command.gateway, event)) return;
-  if (receives_later(command.gateway, deployment_.service.request_bytes, command, event)) return;
+  if (receives_later(command.gateway, deployment_.service.inbound_bytes(), command, event)) return;
   if (deployment_.service.gateway_s <= 0) return route(index);
   // The first attempt pays for all requests of a process instance, a retry only for itself.
   const double work_s = deployment_.service.gateway_s / (command.retries > 0 ? requests_per_command(deployment_.service) : 1);

@@ -178,6 +178,7 @@ class Pipeline::Flow {
     Ring<std::uint32_t> unwritten;       // Those that wait for the leader's next batch.
     std::vector<std::uint32_t> carried;  // Those that go on with the next leader.
     std::vector<std::uint32_t> kept;     // Those that their gateways send when there is a leader again.
+    std::vector<Instant> takeovers;      // When leaders will begin to serve it. Ascending.
     std::int64_t writing = 0;
     std::int64_t lingering = 0;  // The last of `unwritten`. They are not written before `linger_ends`.
     Instant linger_ends{};
@@ -271,6 +272,10 @@ class Pipeline::Flow {
   void request_is_processed(std::uint32_t index);
   Rejected cause_of_backpressure(const Group& group) const;
   bool has_quorum(const Group& group) const;
+  const Partition& partition_of(const Group& group) const;
+  int needed_by(const Group& group, int voters) const;
+  void send_to_readers(const Group& group, std::size_t entries);
+  Instant next_leader(std::uint32_t partition) const;
   template <class Test>
   bool reaches_quorum(const Group& group, std::uint16_t from, Test is_able) const;
 

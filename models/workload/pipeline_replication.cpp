@@ -103,8 +103,28 @@ void Pipeline::Flow::append(std::uint32_t index) {
   }
 }
 
+const Partition& Pipeline::Flow::partition_of(const Group& group) const { return deployment_.partitions[replicas_[group.first].partition]; }
+
+// A majority shrinks with the voters. A minimum of in-sync replicas does not.
+int Pipeline::Flow::needed_by(const Group& group, int voters) const {
+  const Partition& partition = partition_of(group);
+  return partition.writes.least == 0 ? partition.writes.needed(voters) : partition.quorum();
+}
+
+// Consumers fetch committed entries. That takes network bandwidth, and nobody waits for it.
+void Pipeline::Flow::send_to_readers(const Group& group, std::size_t entries) {
+  const Service& service = deployment_.service;
+  const auto serves = [&](std::uint32_t r) { return r == group.lead || (service.followers_serve && replicas_[r].votes); };
+  int serving = 0;
+  for (std::uint32_t r = group.first; r < group.first + group.count; ++r) serving += serves(r) ? 1 : 0;
+  const double bytes = service.readers * static_cast<double>(entries) * static_cast<double>(entry_bytes_) / serving;
+  for (std::uint32_t r = group.first; r < group.first + group.count; ++r)
+    if (serves(r)) node_of(replicas_[r].broker).out.serve(now(), bytes);
+}
+
 // Then no answer of a follower comes that would commit the entries.
 bool Pipeline::Flow::votes_alone(const Group& group) const {
+  if (partition_of(group).writes == quorum::WriteRule{.least = 1}) return true;
   for (std::uint32_t r = group.first; r < group.first + group.count; ++r)
     if (r != group.lead && replicas_[r].votes) return false;
   return true;
@@ -337,7 +357,10 @@ void Pipeline::Flow::advance(Group& group) {
     for (; at > 0 && have[at - 1] < index; --at) have[at] = have[at - 1];
     have[at] = index;
   }
-  const std::int64_t quorum_has = have[n / 2];
+  const auto voters = static_cast<int>(n);
+  const quorum::WriteRule& writes = partition_of(group).writes;
+  if (voters == 0 || voters < needed_by(group, voters)) return;
+  const std::int64_t quorum_has = have[static_cast<std::size_t>(writes.awaited(voters, voters) - 1)];
   if (!after) return commit_to(group, quorum_has);
   Replica& leader = replicas_[group.lead];
   if (quorum_has <= leader.wanted) return;
@@ -358,6 +381,7 @@ void Pipeline::Flow::commit_to(Group& group, std::int64_t index) {
   group.thread.arrive(now(), static_cast<std::int64_t>(count));
   group.commit = index;
   committed_ += count;
+  if (deployment_.service.readers > 0) send_to_readers(group, count);
   process(group);
 }
 

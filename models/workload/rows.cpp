@@ -207,7 +207,7 @@ double Rows::commit_s(const Row& row, std::uint16_t leader) {
   const Deployment& d = *deployment_;
   const Service& service = d.service;
   const double own_flush_s = d.replication.leader_flush == LeaderFlush::none ? 0 : flush_[row.machine].mean_s;
-  const auto needed = static_cast<std::uint32_t>(d.partitions[static_cast<std::size_t>(row.partition)].quorum() - 1);
+  const auto needed = static_cast<std::uint32_t>(d.partitions[static_cast<std::size_t>(row.partition)].awaited_followers(static_cast<int>(row.copies)));
   double quorum_s = 0;
   if (needed > 0 && needed <= row.copies) {
     const Copy& last = copies_[order_[needed - 1]];
@@ -238,7 +238,7 @@ void Rows::work_out(std::size_t partition) {
     copy = {.broker = broker, .machine = d.machine_of[broker]};
     copy.most_per_s = most_per_s(copy, leader);
   }
-  const int needed = d.partitions[partition].quorum() - 1;
+  const int needed = d.partitions[partition].awaited_followers(static_cast<int>(row.copies));
   if (needed > 0 && needed <= static_cast<int>(row.copies)) complete_quorum(row, leader, static_cast<std::uint32_t>(needed));
   if (d.admission.most_requests > 0) row.requests_per_s = admitted_per_s(d.admission, 1 / row.thread_per_s, service.rounds * commit_s(row, leader));
 }

@@ -24,7 +24,8 @@ MachineUsage usage_of(const Service& service, const Replication& replication, co
   };
   const auto network = [&](double led) {  // In the busier direction.
     const double requests = led * (1 - role.gateway) + role.gateway * (2 - led);
-    return per_s * (replication.sent(bytes) * std::max(led * (role.replication - 1), role.held - led) + request * requests);
+    const double read = led * service.readers * bytes;
+    return per_s * (replication.sent(bytes) * std::max(led * (role.replication - 1), role.held - led) + request * requests + read);
   };
   const double written = per_s * role.held * bytes, flushes = replication.follower_flush ? per_s * role.held * service.rounds : 0;
   return {.cpu = {cpu(role.led), std::max(cpu(role.led), cpu(role.held))},

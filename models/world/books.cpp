@@ -16,19 +16,48 @@ Instant client_end(Instant start, Instant end, Duration timeout, bool lost_reque
   return start + std::max<std::int64_t>(1, tries) * timeout;
 }
 
-// `closed`: the times in which the group's leader refused calls.
-void add_client_outages(const Group& group, std::span<const Lockout> closed, PartitionId partition, std::uint32_t zone, Duration timeout,
-                        Instant horizon, std::vector<ClientOutage>& out) {
+// Clients that retry by themselves write again as soon as the partition does. Only a leader that falls silent makes them wait longer.
+class RetryingClients {
+ public:
+  explicit RetryingClients(std::span<const BrokerChange> changes) {
+    for (const BrokerChange& change : changes)
+      if (change.what == BrokerChange::What::paused || (change.what == BrokerChange::What::stopped && !change.closes)) silences_.push_back(change.at);
+  }
+
+  Instant end_of(const Outage& outage, const clients::Rules& rules) const {
+    const bool waits = outage.phase == Phase::election && std::binary_search(silences_.begin(), silences_.end(), outage.start);
+    return waits ? std::max(outage.end, outage.start + rules.keep_alive.most) : outage.end;
+  }
+
+ private:
+  std::vector<Instant> silences_;  // Ascending.
+};
+
+// Null if the world counts no failed commands.
+const clients::Rules* client_rules_in(const Plan& plan, const GroupPlan& group) {
+  const std::vector<services::Clients>& all = plan.options.services.clients;
+  return all.empty() ? nullptr : &all[group.cluster].rules;
+}
+
+// In the following functions, `Books` is a Group or a Ledger. `closed` has the times in which the leader refused calls.
+template <class Books>
+void add_client_outages(const Books& group, std::span<const Lockout> closed, const Plan& plan, PartitionId partition, std::uint32_t zone,
+                        const RetryingClients& retrying, Record& record) {
+  const Instant horizon = Instant{} + record.horizon;
+  const Duration timeout = plan.profile(plan.groups[partition.index()]).client_timeout;
+  const clients::Rules* rules = client_rules_in(plan, plan.groups[partition.index()]);
+  std::vector<ClientOutage>& out = record.client_outages;
   std::vector<ClientOutage> own;
   for (const Lockout& time : closed) own.push_back({ZoneId{zone}, partition, time.start, time.end});
   for (const Outage& outage : group.outages()) {
     // A leader that stood still answers when it moves on; the request was not lost.
     const bool lost = outage.phase != Phase::pause || outage.end - outage.start > timeout;
-    own.push_back({ZoneId{zone}, partition, outage.start, client_end(outage.start, outage.end, timeout, lost)});
+    const Instant end = rules != nullptr && rules->retries ? retrying.end_of(outage, *rules) : client_end(outage.start, outage.end, timeout, lost);
+    own.push_back({ZoneId{zone}, partition, outage.start, end});
   }
   for (const AccessLoss& loss : group.access_losses())
     if (loss.zone == zone) own.push_back({ZoneId{zone}, partition, loss.start, client_end(loss.start, loss.end, timeout, true)});
-  std::sort(own.begin(), own.end(), [](const ClientOutage& a, const ClientOutage& b) { return a.start < b.start; });
+  if (own.size() > group.outages().size()) std::ranges::sort(own, {}, &ClientOutage::start);
   const std::size_t first = out.size();
   for (ClientOutage outage : own) {
     outage.end = std::min(outage.end, horizon);
@@ -42,12 +71,40 @@ void add_client_outages(const Group& group, std::span<const Lockout> closed, Par
 
 Duration delayed_in(const Outage& outage, const Plan& plan, Instant horizon) {
   const GroupPlan& group = plan.groups[outage.partition.index()];
-  const std::vector<services::Clients>& all = plan.options.services.clients;
-  const bool holds = outage.phase == Phase::pause || (outage.phase == Phase::election && !all.empty() && all[group.cluster].rules.resends);
+  const clients::Rules* rules = client_rules_in(plan, group);
+  const bool holds = outage.phase == Phase::pause || (rules != nullptr && (rules->retries || (outage.phase == Phase::election && rules->resends)));
   return clients::Rules{.timeout = plan.profile(group).client_timeout}.delayed({outage.end - outage.start, holds && outage.end < horizon});
 }
 
-void add_member_changes(const Group& group, const GroupPlan& plan, Record& record) {
+// The books may be those of another partition on the same brokers, or have the number of a Raft group.
+template <class Entry>
+void number_from(std::size_t first, PartitionId partition, std::vector<Entry>& entries) {
+  for (Entry& entry : std::span(entries).subspan(first)) entry.partition = partition;
+}
+
+template <class Books>
+void add_partition_outages(const Books& group, const Plan& plan, const GroupPlan& partition, const Entrances& entrances, Record& record) {
+  const Instant horizon = Instant{} + record.horizon;
+  const std::size_t first = record.outages.size();
+  std::vector<Lockout> closed = entrances.closed_leaders(partition, group.tenures(), horizon);
+  if (!closed.empty()) {
+    closed.insert(closed.end(), record.lockouts.begin(), record.lockouts.end());
+    std::ranges::stable_sort(closed, {}, &Lockout::start);
+  }
+  add_outages(partition, group.outages(), closed.empty() ? record.lockouts : closed, record.outages);
+  number_from(first, partition.partition, record.outages);
+  for (Outage& outage : std::span(record.outages).subspan(first)) outage.delayed = delayed_in(outage, plan, horizon);
+  const std::size_t first_loss = record.quorum_losses.size();
+  record.quorum_losses.insert(record.quorum_losses.end(), group.quorum_losses().begin(), group.quorum_losses().end());
+  number_from(first_loss, partition.partition, record.quorum_losses);
+  for (const Outage& outage : group.outages())
+    if (outage.phase == Phase::election && !outage.is_rebalancing && outage.end < horizon)
+      record.failovers.push_back({partition.partition, outage.start, outage.end - outage.start, outage.mode});
+}
+
+template <class Books>
+void add_leaders_and_members(const Books& group, const GroupPlan& plan, Record& record) {
+  for (const Tenure& tenure : group.tenures()) record.leaderships.push_back({plan.partition, tenure.from, plan.brokers[tenure.leader]});
   Voters before{.from = {}, .members = plan.first.voters, .learners = plan.first.members - plan.first.voters};
   for (const Voters& now : group.voters()) {
     for (raft::Member m = 0; m < plan.members; ++m) {
@@ -63,6 +120,7 @@ void add_member_changes(const Group& group, const GroupPlan& plan, Record& recor
 }  // namespace
 
 void World::forget_books() {
+  in_sync_.forget_books(*this);
   groups_.forget_books();
   broker_changes_.clear();
   link_changes_.clear();
@@ -75,24 +133,20 @@ Record World::outages_by(Instant horizon) {
   Record record;
   record.horizon = horizon - Instant{};
   record.lockouts = entrances_.lockouts(horizon);
-  for (std::uint32_t g = 0; g < groups_.size(); ++g) {
+  in_sync_.close_books(*this, horizon);
+  record.read_outages = in_sync_.read_outages();
+  for (std::uint32_t p = 0; p < whole_->groups.size(); ++p) {
+    const std::uint32_t g = whole_->raft_group_of(p);
+    if (g == Plan::no_raft_group) {
+      add_partition_outages(in_sync_.ledger_of(whole_->groups[p]), *whole_, whole_->groups[p], entrances_, record);
+      continue;
+    }
     if (!waiting_.empty()) catch_up(g);
     if (groups_.rests(g) && record.lockouts.empty() && !entrances_.has_closed_brokers()) continue;
     Group& group = groups_.edit(g);
     group.follow(*plan_, horizon, scratch());
     group.close_books(horizon);
-    const std::size_t first = record.outages.size();
-    std::vector<Lockout> closed = entrances_.closed_leaders(plan_->groups[g], group.tenures(), horizon);
-    if (!closed.empty()) {
-      closed.insert(closed.end(), record.lockouts.begin(), record.lockouts.end());
-      std::ranges::stable_sort(closed, {}, &Lockout::start);
-    }
-    add_outages(plan_->groups[g], group.outages(), closed.empty() ? record.lockouts : closed, record.outages);
-    for (Outage& outage : std::span(record.outages).subspan(first)) outage.delayed = delayed_in(outage, *plan_, horizon);
-    record.quorum_losses.insert(record.quorum_losses.end(), group.quorum_losses().begin(), group.quorum_losses().end());
-    for (const Outage& outage : group.outages())
-      if (outage.phase == Phase::election && !outage.is_rebalancing && outage.end < horizon)
-        record.failovers.push_back({outage.partition, outage.start, outage.end - outage.start, outage.mode});
+    add_partition_outages(group, *whole_, whole_->groups[p], entrances_, record);
   }
   return record;
 }
@@ -102,28 +156,38 @@ Record World::finish(Instant horizon, std::uint64_t faults) {
   Record record = outages_by(horizon);
   record.faults = faults;
   Hash history = faults_seen_, trace;
-  for (std::size_t g = 0; g < groups_.size(); ++g) {
-    const Group& group = groups_[g];
-    record.events += group.events();
+  record.events = events();
+  for (const Group& group : groups_) {
     record.wakes += group.wakes();
     record.absorbed += group.absorbed();
     record.group_time = capped_sum(record.group_time, record.horizon);
     record.calm_time = capped_sum(record.calm_time, group.calm_time());
     history.add(group.history());
     trace.add(group.trace());
-    record.data_losses.insert(record.data_losses.end(), group.data_losses().begin(), group.data_losses().end());
-    for (const Group::Tenure& tenure : group.tenures())
-      record.leaderships.push_back({PartitionId{g}, tenure.from, plan_->groups[g].brokers[tenure.leader]});
-    add_member_changes(group, plan_->groups[g], record);
     record.majorities_lost += group.majorities_lost();
   }
-  for (std::uint32_t zone = 0; zone < plan_->options.topology.zones.size(); ++zone)
-    for (const GroupPlan& plan : plan_->groups) {
-      const Group& group = groups_[plan.partition.index()];
-      const std::vector<Lockout> closed = entrances_.closed_leaders(plan, group.tenures(), horizon);
-      add_client_outages(group, closed, plan.partition, zone, plan_->profile(plan).client_timeout, horizon, record.client_outages);
+  for (const GroupPlan& plan : whole_->groups) {
+    if (const std::uint32_t g = whole_->raft_group_of(plan.partition.value); g != Plan::no_raft_group) {
+      const std::size_t first = record.data_losses.size();
+      record.data_losses.insert(record.data_losses.end(), groups_[g].data_losses().begin(), groups_[g].data_losses().end());
+      number_from(first, plan.partition, record.data_losses);
+      add_leaders_and_members(groups_[g], plan, record);
+    } else {
+      history.add(in_sync_.ledger_of(plan).history());
+      in_sync_.add_data_losses(*this, plan, record.data_losses);
+      add_leaders_and_members(in_sync_.ledger_of(plan), plan, record);
     }
-  procedures_.report(Controls(*this), record);
+  }
+  const RetryingClients retrying(whole_->raft ? std::span(broker_changes_) : std::span<BrokerChange>());
+  for (std::uint32_t zone = 0; zone < plan_->options.topology.zones.size(); ++zone)
+    for (const GroupPlan& plan : whole_->groups) {
+      const auto add = [&](const auto& books) {
+        add_client_outages(books, entrances_.closed_leaders(plan, books.tenures(), horizon), *whole_, plan.partition, zone, retrying, record);
+      };
+      const std::uint32_t g = whole_->raft_group_of(plan.partition.value);
+      g == Plan::no_raft_group ? add(in_sync_.ledger_of(plan)) : add(groups_[g]);
+    }
+  procedures_.report(Controls(*this, *whole_), record);
   record.fences = fences_;
   record.broker_changes = broker_changes_;
   record.link_changes = link_changes_;

@@ -41,6 +41,8 @@ Consequences::Consequences(const Options& options, std::size_t cluster)
   const auto& partitions = options.clusters[cluster].partitions;
   for (std::uint32_t p = 0; p < partitions.size(); ++p)
     for (const Replica& replica : partitions[p]) partitions_of_[replica.broker.index()].push_back(p);
+  if (const std::optional<InSync>& in_sync = options.clusters[cluster].in_sync)
+    for (const BrokerId controller : in_sync->controllers) controllers_.push_back({.broker = controller});
   for (std::uint32_t region = 0; region < brokers_of_.region.size(); ++region)
     if (!inside(failure::Scope::region, region).empty()) regions_.emplace_back(region);
 }
@@ -65,26 +67,41 @@ std::vector<std::uint32_t> Consequences::inside(failure::Scope scope, std::uint3
     case failure::Scope::component:
     case failure::Scope::external: break;
   }
-  std::erase_if(brokers, [&](std::uint32_t b) { return partitions_of_[b].empty(); });
+  std::erase_if(brokers, [&](std::uint32_t b) { return partitions_of_[b].empty() && std::ranges::count(controllers_, BrokerId{b}, &Replica::broker) == 0; });
   return brokers;
+}
+
+// Sets only the members that describe the controllers. `reached` is as for count().
+template <class Reached>
+PartitionCounts Consequences::count_controllers(std::span<const std::uint32_t> brokers, const Reached& reached) const {
+  if (controllers_.empty()) return {};
+  const int all = static_cast<int>(controllers_.size()), hit = count_among(brokers, controllers_);
+  const auto has_quorum = [&](const Replica& one) { return reached(controllers_, one, hit) >= quorum::majority(all); };
+  return {.stops_controllers = std::ranges::none_of(controllers_, has_quorum), .controllers_inside = static_cast<double>(hit) / all};
 }
 
 // Counts the partitions that have a replica on `brokers`. `reached(replicas, one, hit)` is the number of replicas that `one` reaches, itself
 // included, if `hit` of them are on these brokers. It is 0 if `one` is down.
 template <class Reached>
 PartitionCounts Consequences::count(std::span<const std::uint32_t> brokers, const Reached& reached) const {
-  PartitionCounts counts;
+  const Cluster& cluster = options_.clusters[cluster_];
+  PartitionCounts counts = count_controllers(brokers, reached);
   for (const std::uint32_t broker : brokers) {
     for (const std::uint32_t p : partitions_of_[broker]) {
-      const Replicas& replicas = options_.clusters[cluster_].partitions[p];
+      const Replicas& replicas = cluster.partitions[p];
       const auto is_earlier = [&](const Replica& one) { return one.broker.value < broker && is_among(brokers, one); };
       if (std::any_of(replicas.begin(), replicas.end(), is_earlier)) continue;  // It has been counted.
-      const int all = static_cast<int>(replicas.size()), majority = quorum::majority(all), hit = count_among(brokers, replicas);
-      counts.majority_inside += hit >= majority ? 1 : 0;
+      const int all = static_cast<int>(replicas.size()), needed = cluster.writes.needed(all), hit = count_among(brokers, replicas);
+      counts.majority_inside += hit >= (cluster.in_sync ? all : needed) ? 1U : 0U;
       counts.all_inside += hit == all ? 1 : 0;
       const int by_primary = reached(replicas, primary_of(replicas), hit);
-      const auto has_quorum = [&](const Replica& one) { return reached(replicas, one, hit) >= majority; };
-      if (by_primary >= majority)
+      const auto has_quorum = [&](const Replica& one) { return reached(replicas, one, hit) >= needed; };
+      // Only the controllers can replace a leader, or remove a follower that writes wait for.
+      const bool needs_controller = by_primary < (cluster.writes.waits_for_all ? all : needed);
+      if (counts.stops_controllers && needs_controller) {
+        ++counts.no_quorum;
+        counts.without_controllers += std::any_of(replicas.begin(), replicas.end(), has_quorum) ? 1U : 0U;
+      } else if (by_primary >= needed)
         counts.degraded += by_primary < all ? 1 : 0;
       else
         ++(std::any_of(replicas.begin(), replicas.end(), has_quorum) ? counts.leader_moves : counts.no_quorum);
@@ -110,9 +127,12 @@ PartitionCounts Consequences::cut_off(const Consequence& fault) const {
     if (!failure::is_pair(scope)) return is_among(fault.brokers, a) != is_among(fault.brokers, b);
     return (is_among(fault.brokers, a) && is_among(second, b)) || (is_among(fault.brokers, b) && is_among(second, a));
   };
-  return count(fault.brokers, [&](const Replicas& replicas, const Replica& one, int /*hit*/) {
+  PartitionCounts counts = count(fault.brokers, [&](const Replicas& replicas, const Replica& one, int /*hit*/) {
+    if (fault.hides_brokers && is_among(fault.brokers, one)) return 0;
     return static_cast<int>(std::count_if(replicas.begin(), replicas.end(), [&](const Replica& other) { return !are_cut(one, other); }));
   });
+  if (!controllers_.empty()) counts.controllers_inside += count_among(second, controllers_) / static_cast<double>(controllers_.size());
+  return counts;
 }
 
 PartitionCounts Consequences::slowed(std::span<const std::uint32_t> brokers) const {
@@ -144,6 +164,7 @@ std::optional<RegionId> Consequences::lost_region(const Consequence& fault, fail
 
 // The procedures get a loss in this order, as in procedures.cpp.
 RecoveryBy Consequences::way_back(const Consequence& fault) const {
+  if (!controllers_.empty()) return way_back_in_sync(fault);
   if (fault.partitions.affected() == 0) return RecoveryBy::nothing;
   if (!fault.loses_quorum()) return RecoveryBy::election;
   if (fault.lost_region && without(inside(failure::Scope::region, fault.lost_region->value)).all_inside == 0) return RecoveryBy::failover;
@@ -152,9 +173,31 @@ RecoveryBy Consequences::way_back(const Consequence& fault) const {
   return fault.from == RestoreFrom::nothing ? RecoveryBy::repair : RecoveryBy::restore;
 }
 
+// People restore or force only the controllers' group. A partition that has lost all of its disks begins anew.
+RecoveryBy Consequences::way_back_in_sync(const Consequence& fault) const {
+  const PartitionCounts& counts = fault.partitions;
+  const bool loses_metadata = fault.empties && counts.controllers_inside >= 1;
+  if (loses_metadata && fault.from != RestoreFrom::nothing) return RecoveryBy::restore;
+  if (!fault.loses_quorum()) return counts.affected() == 0 ? RecoveryBy::nothing : RecoveryBy::election;
+  const bool forces = fault.empties && !loses_metadata && last_replica_of(options_, cluster_) != nullptr;
+  return forces && counts.no_quorum == counts.without_controllers ? RecoveryBy::last_replica : RecoveryBy::repair;
+}
+
+DataLost Consequences::loss_in_sync(const Consequence& fault, failure::Effect effect) const {
+  using enum DataLost;
+  const InSyncRules& rules = options_.clusters[cluster_].in_sync.value().rules;
+  const PartitionCounts& counts = fault.partitions;
+  if (counts.all_inside > 0 && traits(effect).disk == failure::DiskDamage::all) return all;
+  const bool loses_power = failure::stops_machines(fault.element.scope, effect) && rules.writeback > 0ns;
+  if (counts.all_inside > 0 && traits(effect).stops && (loses_power || traits(effect).damages_disks())) return last_writes;
+  const bool replaces_leader = counts.leader_moves > 0 || counts.no_quorum > counts.all_inside;
+  return rules.acks == Acks::leader && replaces_leader && traits(effect).takes_brokers() && !traits(effect).of_disks ? last_writes : nothing;
+}
+
 DataLost Consequences::loss_by(const Consequence& fault, failure::Effect effect) const {
   using enum DataLost;
   if (fault.by == RecoveryBy::restore) return since_copy;
+  if (!controllers_.empty()) return loss_in_sync(fault, effect);
   if (fault.by == RecoveryBy::last_replica) return fault.partitions.majority_inside > 0 ? last_writes : nothing;
   if (fault.by == RecoveryBy::failover) return removal_may_lose(options_, cluster_) ? last_writes : nothing;
   if (fault.partitions.majority_inside == 0 || !traits(effect).stops) return nothing;
@@ -167,9 +210,11 @@ Consequence Consequences::of(const failure::Element& element, failure::Effect ef
   Consequence fault{.element = element};
   if (!traits(effect).hits_brokers()) return fault;
   fault.brokers = inside(element.scope, element.a);
+  const bool is_minority = 2 * fault.brokers.size() < brokers_of_.cluster[cluster_].size();
+  fault.hides_brokers = !controllers_.empty() && traits(effect).cuts && !failure::is_link(element.scope) && is_minority;
   fault.partitions = traits(effect).cuts ? cut_off(fault) : takes_members(effect, profile_) ? without(fault.brokers) : slowed(fault.brokers);
-  fault.empties = empties_disks(effect, profile_);
-  fault.half_is_majority = half_is_majority(options_, cluster_);
+  fault.empties = controllers_.empty() ? empties_disks(effect, profile_) : traits(effect).disk == failure::DiskDamage::all;
+  fault.half_is_majority = controllers_.empty() && half_is_majority(options_, cluster_);
   if (failover_of(options_, cluster_) != nullptr) fault.lost_region = lost_region(fault, effect);
   if (const BackupRestore* restore = restore_of(options_, cluster_)) fault.from = restore_from(options_, *restore, element.scope);
   fault.by = way_back(fault);

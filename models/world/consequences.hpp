@@ -25,6 +25,10 @@ struct PartitionCounts {
   std::uint32_t majority_inside = 0;  // More than half of the replicas are on the brokers that the fault hits.
   std::uint32_t all_inside = 0;
   int priorities_lost = 0;  // The largest distance between a partition's highest priority and that of its best remaining replica.
+  // Only with in-sync replicas. Only the loss of all replicas loses their data, so `majority_inside` equals `all_inside`.
+  std::uint32_t without_controllers = 0;  // Those of `no_quorum` that have enough replicas, but no controller to change their in-sync set.
+  bool stops_controllers = false;         // The controllers lose their quorum.
+  double controllers_inside = 0;          // Their share. It is the chance that the fault hits the active one.
 
   std::uint32_t affected() const { return no_quorum + leader_moves + degraded; }
 };
@@ -42,6 +46,7 @@ struct Consequence {
   RestoreFrom from = RestoreFrom::nothing;
   DataLost lost = DataLost::nothing;
   bool half_is_majority{};  // See half_is_majority().
+  bool hides_brokers{};     // One in-sync replica can be enough for writes, but most clients do not reach these brokers.
 
   bool loses_quorum() const { return partitions.no_quorum > 0; }
   std::uint32_t majorities_emptied() const { return !empties ? 0 : half_is_majority ? partitions.no_quorum : partitions.majority_inside; }
@@ -71,6 +76,10 @@ class Consequences {
  private:
   template <class Reached>
   PartitionCounts count(std::span<const std::uint32_t> brokers, const Reached& reached) const;
+  template <class Reached>
+  PartitionCounts count_controllers(std::span<const std::uint32_t> brokers, const Reached& reached) const;
+  RecoveryBy way_back_in_sync(const Consequence& fault) const;
+  DataLost loss_in_sync(const Consequence& fault, failure::Effect effect) const;
   PartitionCounts cut_off(const Consequence& fault) const;
   PartitionCounts slowed(std::span<const std::uint32_t> brokers) const;
   std::optional<RegionId> lost_region(const Consequence& fault, failure::Effect effect) const;
@@ -84,6 +93,7 @@ class Consequences {
   BrokersOf brokers_of_;
   std::vector<std::vector<std::uint32_t>> partitions_of_;  // Per broker.
   std::vector<RegionId> regions_;                          // Those with replicas, ascending.
+  std::vector<Replica> controllers_;                       // Empty for Raft.
 };
 
 // Whether a broker comes back from such a fault without its data. Only where a leader may lower a follower's match index does a broker keep what

@@ -106,10 +106,6 @@ Record History::finish(Instant horizon) {
   return record;
 }
 
-std::uint64_t History::events() const {
-  std::uint64_t sum = 0;
-  for (std::size_t g = 0; g < world_.groups(); ++g) sum += world_.group(PartitionId{g}).events();
-  return sum;
-}
+std::uint64_t History::events() const { return world_.events(); }
 
 }  // namespace nines::world

@@ -14,6 +14,7 @@
 #include "models/services/services.hpp"
 #include "models/topology/topology.hpp"
 #include "models/world/detail/member_step.hpp"
+#include "models/world/detail/in_sync_rules.hpp"
 #include "sim/base/id.hpp"
 #include "sim/base/law.hpp"
 #include "sim/base/time.hpp"
@@ -52,6 +53,7 @@ struct StartOptions {
   double write_bytes_per_s = 0;       // What the disk and the network of a broker take; 0: no limit.
   bool begins_with_snapshot = false;  // A snapshot is taken at the first instant. If false, each run draws the phase of the snapshots.
   failure::Shift key_holders{};       // When people are there to unseal a process.
+  double scan_s = 0;                  // After a crash, a broker reads the unflushed log of each of its replicas for so long.
 };
 
 // How a server comes back that its cluster has removed, if it cannot do that by itself: somebody deletes its data and joins it again.
@@ -108,6 +110,9 @@ struct Cluster {
   Rebalancing rebalancing{};
   StartOptions start{};
   Membership members{};
+  quorum::WriteRule writes{};
+  // Present if the partitions are no Raft groups. `profile` is then that of the controllers, and `writes` follows from these rules.
+  std::optional<InSync> in_sync{};
 };
 
 // How people bring a cluster back that has lost its quorums with a region, and the region afterwards (models/world/procedures/operators.hpp). Steps come one
@@ -210,6 +215,9 @@ inline std::vector<Replica> seats_of(const Cluster& cluster, std::size_t partiti
   if (const auto& spares = cluster.members.spares; !spares.empty()) seats.insert(seats.end(), spares[partition].begin(), spares[partition].end());
   return seats;
 }
+
+// The brokers that have a seat in a partition of the cluster, and its controllers. Ascending.
+std::vector<BrokerId> brokers_in(const Cluster& cluster);
 
 // Where a broker stands.
 inline RegionId region_of(const Options& options, BrokerId broker) {

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 
+#include "models/world/in_sync/layout.hpp"
 #include "models/world/starts.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
@@ -122,7 +123,33 @@ void plan_lineup(const Cluster& cluster, std::size_t partition, GroupPlan& group
   SIM_CHECK(group.first.voters - group.witnesses != 0, "a partition has only witnesses");
 }
 
+// The plan of the Raft groups keeps the whole plan's clusters, so that a fault of a cluster hits all of its brokers.
+void plan_in_sync_clusters(Plan& plan) {
+  const std::vector<Cluster>& clusters = plan.options.clusters;
+  if (std::ranges::none_of(clusters, [](const Cluster& cluster) { return cluster.in_sync.has_value(); })) return;
+  auto raft = std::make_shared<Plan>(in_sync::with_controllers_only(plan.options));
+  raft->brokers_of = plan.brokers_of;
+  raft->site = plan.site;
+  plan.raft = std::move(raft);
+  std::uint32_t raft_groups = 0;
+  for (std::size_t c = 0; c < clusters.size(); ++c) {
+    const bool is_raft = !clusters[c].in_sync;
+    plan.layouts.push_back(is_raft ? nullptr : std::make_shared<const in_sync::Layout>(plan.options, c));
+    for (std::size_t p = 0; p < clusters[c].partitions.size(); ++p) plan.raft_groups.push_back(is_raft ? raft_groups++ : Plan::no_raft_group);
+    if (!is_raft) ++raft_groups;
+  }
+}
+
 }  // namespace
+
+std::vector<BrokerId> brokers_in(const Cluster& cluster) {
+  std::vector<BrokerId> all = cluster.in_sync ? cluster.in_sync->controllers : std::vector<BrokerId>{};
+  for (std::size_t p = 0; p < cluster.partitions.size(); ++p)
+    for (const Replica& replica : seats_of(cluster, p)) all.push_back(replica.broker);
+  std::sort(all.begin(), all.end());
+  all.erase(std::unique(all.begin(), all.end()), all.end());
+  return all;
+}
 
 BrokersOf::BrokersOf(const Options& options)
     : broker(options.brokers.size()),
@@ -141,12 +168,8 @@ BrokersOf::BrokersOf(const Options& options)
     zone[machine.zone.index()].push_back(b);
     region[options.topology.zones[machine.zone.index()].region.index()].push_back(b);
   }
-  for (std::size_t c = 0; c < options.clusters.size(); ++c) {
-    for (std::size_t p = 0; p < options.clusters[c].partitions.size(); ++p)
-      for (const Replica& replica : seats_of(options.clusters[c], p)) cluster[c].push_back(replica.broker.value);
-    std::sort(cluster[c].begin(), cluster[c].end());
-    cluster[c].erase(std::unique(cluster[c].begin(), cluster[c].end()), cluster[c].end());
-  }
+  for (std::size_t c = 0; c < options.clusters.size(); ++c)
+    for (const BrokerId one : brokers_in(options.clusters[c])) cluster[c].push_back(one.value);
 }
 
 const std::vector<std::uint32_t>& Plan::brokers_at(failure::Scope scope, std::uint32_t index) const {
@@ -234,6 +257,7 @@ Plan::Plan(Options given) : options(std::move(given)), brokers_of(options), site
     }
   }
   plan_drift(*this);
+  plan_in_sync_clusters(*this);
 }
 
 }  // namespace nines::world

@@ -100,6 +100,10 @@ struct Stopped : std::exception {
   const char* what() const noexcept override { return "the simulation was stopped"; }
 };
 
+namespace in_sync {
+struct Layout;
+}
+
 struct Plan {
   explicit Plan(Options options);
 
@@ -114,6 +118,13 @@ struct Plan {
   std::shared_ptr<const services::Watch> watch;                  // Of the services, where there are capabilities.
   // Polled every few thousand events, on each thread that simulates. May be empty.
   std::function<bool()> stopped{};
+  // These three are only set if some cluster has in-sync replicas. Its partitions are among `groups`, but no Group runs them.
+  std::shared_ptr<const Plan> raft{};                             // The same world, in which such a cluster has one partition: its controllers.
+  std::vector<std::uint32_t> raft_groups{};                       // By partition: its index into raft->groups, or no_raft_group.
+  std::vector<std::shared_ptr<const in_sync::Layout>> layouts{};  // By cluster; null for Raft.
+
+  static constexpr std::uint32_t no_raft_group = ~std::uint32_t{0};
+  std::uint32_t raft_group_of(std::uint32_t partition) const { return raft ? raft_groups[partition] : partition; }
 
   void throw_if_stopped() const;
 

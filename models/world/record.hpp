@@ -253,6 +253,7 @@ struct Record {
   std::vector<FailedCommands> failed_commands{};  // By cluster, then by start.
   std::vector<LearnerChange> learner_changes{};   // By partition, then by instant.
   std::vector<StepOutcome> step_outcomes{};       // Of the steps before the horizon; by cluster, then by instant.
+  std::vector<Lockout> read_outages{};            // Consumers of in-sync replicas could not read all acknowledged records. By cluster.
 };
 
 }  // namespace nines::world

@@ -209,8 +209,10 @@ class Ways {
       if (outage.end - outage.delayed > outage.start)
         obstacles_.push_back({Kind::leaderless, outage.start, outage.end - outage.delayed, 1, 1, outage.mode});
       if (outage.phase == Phase::full_disk) obstacles_.push_back({Kind::solved, outage.start, outage.end, 1, 1, outage.mode});
-      if (rules_.way == clients::Way::leader) add_stale_leader(outage, leaders);
+      const bool only_wait = rules_.retries && rules_.keep_alive.most < rules_.timeout;
+      if (rules_.way == clients::Way::leader && !only_wait) add_stale_leader(outage, leaders);
     }
+    if (rules_.retries) return;  // The commands of a short loss succeed, so the solver's losses explain no failures.
     for (const QuorumLoss& loss : of_partition(record_.quorum_losses, partition))
       obstacles_.push_back({Kind::solved, loss.start, loss.end, 1, 1, loss.mode});
   }

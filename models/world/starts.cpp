@@ -64,7 +64,7 @@ failure::StartSteps steps_for(const Cluster& cluster, const HeldReplicas& held) 
   const StartOptions& start = cluster.start;
   const auto time_for = [](double bytes, double bytes_per_s) { return bytes_per_s > 0 ? bytes / bytes_per_s : 0; };
   const double replicas = held.count, state = static_cast<double>(cluster.state_bytes), per_s = cluster.load.appends_per_second;
-  failure::StartSteps steps{.open_s = time_for(replicas * state, start.costs.open_bytes_per_s),
+  failure::StartSteps steps{.open_s = time_for(replicas * state, start.costs.open_bytes_per_s) + replicas * start.scan_s,
                             .sealed_s = seconds(start.costs.sealed_for(failure::Effect::stop)),
                             .connect_s = seconds(start.costs.connect)};
   if (per_s <= 0) return steps;  // Nothing is written, so nothing is missed or replayed.
@@ -72,7 +72,7 @@ failure::StartSteps steps_for(const Cluster& cluster, const HeldReplicas& held) 
   const double most_per_s = start.write_bytes_per_s > 0 ? start.write_bytes_per_s / replicas : infinity;
   steps.log_share = time_for(per_s * start.entry_bytes, std::min(held.rates.log, most_per_s)) + per_s * seconds(start.costs.transfer_entry);
   const raft::Snapshots& snapshots = cluster.profile.snapshots;
-  if (snapshots.period <= 0ns && snapshots.entries == 0) return steps;
+  if (cluster.in_sync || (snapshots.period <= 0ns && snapshots.entries == 0)) return steps;
   steps.period_s = snapshots.period > 0ns ? seconds(snapshots.period)
                                           : std::max(static_cast<double>(snapshots.entries) / per_s, seconds(start.costs.least_interval));
   steps.replay_s = steps.period_s * per_s * seconds(start.costs.replay) * (start.cores > 0 ? std::max(1.0, replicas / start.cores) : 1);
@@ -106,12 +106,14 @@ void add_start_entries(failure::Scope scope, const failure::Site& site, const st
     entries[whole.a].brokers.push_back(b);
     if (starts_faster(entries[whole.a].steps, steps[b])) entries[whole.a].steps = steps[b];
   }
-  for (const std::vector<std::uint32_t>& brokers : table.partitions)
+  for (std::size_t p = 0; p < table.partitions.size(); ++p) {
+    const std::vector<std::uint32_t>& brokers = table.partitions[p];
     for (const std::uint32_t b : brokers) {
       if (place[b] == failure::Site::nowhere) continue;
       const auto inside = std::count_if(brokers.begin(), brokers.end(), [&](std::uint32_t other) { return place[other] == place[b]; });
-      if (2 * inside >= std::ssize(brokers)) entries[place[b]].steps.takes_quorum = true;
+      if (brokers.size() - static_cast<std::size_t>(inside) < table.needed_in(p)) entries[place[b]].steps.takes_quorum = true;
     }
+  }
 }
 
 failure::StartTable::Entries entries_of(const failure::Site& site, const std::vector<failure::StartSteps>& steps, const failure::StartTable& table) {
@@ -155,14 +157,19 @@ std::shared_ptr<const failure::StartTable> start_table_of(const Options& options
   failure::StartTable table;
   table.of_broker.resize(options.brokers.size());
   std::vector<failure::StartSteps> steps(options.brokers.size());
+  std::vector<failure::StartSteps> without_scans = steps;
   for (const Cluster& cluster : options.clusters) {
     if (!cluster.start.costs.is_added) continue;
     table.begins_with_snapshot = table.begins_with_snapshot || cluster.start.begins_with_snapshot;
-    for (const auto& [broker, held] : replicas_by_broker(options, cluster)) steps[broker] = steps_for(cluster, held);
+    for (const auto& [broker, held] : replicas_by_broker(options, cluster)) {
+      steps[broker] = without_scans[broker] = steps_for(cluster, held);
+      without_scans[broker].open_s -= held.count * cluster.start.scan_s;
+    }
     const auto first = static_cast<std::uint32_t>(table.partitions.size());
     for (std::uint32_t p = 0; p < cluster.partitions.size(); ++p) {
       std::vector<std::uint32_t>& voters = table.partitions.emplace_back();
       for (const Replica& replica : cluster.partitions[p]) voters.push_back(replica.broker.value);
+      table.writes.push_back(cluster.writes);
       for (const Replica& replica : holders_of(cluster, p)) table.of_broker[replica.broker.index()].push_back(first + p);
     }
     for (std::uint32_t p = 0; p < cluster.members.spares.size(); ++p)
@@ -171,6 +178,7 @@ std::shared_ptr<const failure::StartTable> start_table_of(const Options& options
   }
   if (table.partitions.empty()) return nullptr;
   table.entries = entries_of(site, steps, table);
+  if (without_scans != steps) table.clean = entries_of(site, without_scans, table);
   table.behind = only_snapshots(table.entries);
   table.seals = seals_of(options, site, std::move(steps), table);
   return std::make_shared<const failure::StartTable>(std::move(table));

@@ -15,8 +15,20 @@ using failure::Element;
 using failure::Scope;
 using failure::Stage;
 
+namespace {
+
+std::shared_ptr<const Plan> plan_of_raft_groups(const std::shared_ptr<const Plan>& whole) {
+  if (!whole->raft) return whole;
+  if (!whole->stopped) return whole->raft;
+  auto stoppable = std::make_shared<Plan>(*whole->raft);
+  stoppable->stopped = whole->stopped;
+  return stoppable;
+}
+
+}  // namespace
+
 World::World(std::shared_ptr<const Plan> plan, const Streams& streams, const std::vector<Change>& active)
-    : plan_(std::move(plan)), streams_(streams), network_(plan_->options.topology.zones.size()), procedures_(plan_->options) {
+    : whole_(std::move(plan)), plan_(plan_of_raft_groups(whole_)), streams_(streams), network_(plan_->options.topology.zones.size()), procedures_(plan_->options) {
   const Options& options = plan_->options;
   rack_cut_in_.resize(options.topology.racks.size());
   rack_cut_out_.resize(options.topology.racks.size());
@@ -50,6 +62,7 @@ World::World(std::shared_ptr<const Plan> plan, const Streams& streams, const std
   for (const Change& change : active)
     if (why.mode == no_mode || change.effect == Effect::replace) why = change;
   why.at = Instant{};
+  in_sync_.start(*this, why.mode);
   Controls controls(*this);
   procedures_.observe(controls, why);
 }
@@ -340,6 +353,12 @@ void World::operate_before(Instant t) {
 }
 
 void World::take_effect(const Change& change) {
+  in_sync_.run_until(*this, change.at);
+  change_groups(change);
+  in_sync_.change(*this, change);
+}
+
+void World::change_groups(const Change& change) {
   faults_seen_.add(change.at);
   faults_seen_.add(static_cast<std::uint64_t>(change.mode) << 32 | static_cast<std::uint64_t>(change.stage) << 24 | change.element.a);
   touched_.clear();
@@ -411,6 +430,7 @@ void World::catch_up(std::uint32_t group) {
 
 void World::advance(Instant t) {
   operate_before(t);
+  in_sync_.run_until(*this, t);
   for (std::uint32_t g = 0; g < groups_.size(); ++g) {
     if (!waiting_.empty()) catch_up(g);
     groups_.edit(g).advance(*plan_, t, scratch());
@@ -419,6 +439,7 @@ void World::advance(Instant t) {
 
 void World::follow(Instant t) {
   operate_before(t);
+  in_sync_.run_until(*this, t);
   for (std::uint32_t g = 0; g < groups_.size(); ++g) {
     if (!waiting_.empty()) catch_up(g);
     if (!groups_.rests(g)) groups_.edit(g).follow(*plan_, t, scratch());
@@ -428,6 +449,12 @@ void World::follow(Instant t) {
 std::size_t World::bytes() const {
   std::size_t sum = sizeof(*this) + brokers_.size() * sizeof(BrokerState) + passing_.size();
   for (const Group& group : groups_) sum += group.bytes();
+  return sum;
+}
+
+std::uint64_t World::events() const {
+  std::uint64_t sum = in_sync_.events();
+  for (const Group& group : groups_) sum += group.events();
   return sum;
 }
 

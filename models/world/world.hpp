@@ -9,6 +9,7 @@
 #include "models/topology/reach.hpp"
 #include "models/world/detail/entrances.hpp"
 #include "models/world/detail/groups.hpp"
+#include "models/world/detail/in_sync_clusters.hpp"
 #include "models/world/detail/procedures.hpp"
 #include "models/world/group.hpp"
 #include "models/world/procedures/operators.hpp"
@@ -59,6 +60,7 @@ class World {
   // Closes the books at the horizon. `faults` is the failure source's count.
   Record finish(Instant horizon, std::uint64_t faults);
 
+  // The Raft groups. If a cluster has in-sync replicas, they are numbered as in Plan::raft.
   Group& group(PartitionId partition) { return groups_.edit(partition.index()); }
   const Group& group(PartitionId partition) const { return groups_[partition.index()]; }
   std::size_t groups() const { return groups_.size(); }
@@ -68,10 +70,12 @@ class World {
   Instant next_procedure() const { return procedures_.recovery_due(); }  // The same without rebalancing, which never ends.
   std::uint64_t digest() const;                                          // Over all groups, after advance().
   std::size_t bytes() const;                                             // Of memory, about.
-  const Plan& plan() const { return *plan_; }
+  std::uint64_t events() const;                                          // Executed so far.
+  const Plan& plan() const { return *whole_; }
 
  private:
   friend class Controls;
+  friend class InSyncClusters;
 
   struct BrokerState {
     NodeId node;
@@ -111,8 +115,10 @@ class World {
   void catch_up(std::uint32_t group);
   void defer_unless(bool groups_are_read);
   void operate_before(Instant t);
+  void change_groups(const failure::Change& change);
 
-  std::shared_ptr<const Plan> plan_;
+  std::shared_ptr<const Plan> whole_;  // With all partitions.
+  std::shared_ptr<const Plan> plan_;   // With the Raft groups: the same, or its Plan::raft.
   Streams streams_;
   std::vector<BrokerState> brokers_;
   topology::Network network_;
@@ -140,6 +146,7 @@ class World {
   Procedures procedures_;
   std::vector<failure::Change> fences_;  // What procedures did to brokers.
   Entrances entrances_;
+  InSyncClusters in_sync_;
   Hash faults_seen_;
   std::vector<BrokerChange> broker_changes_;
   std::vector<LinkChange> link_changes_;

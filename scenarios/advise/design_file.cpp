@@ -140,6 +140,7 @@ std::vector<FileKey> cluster_keys(const Needs& needs, const Design& design, cons
   const Product& product = product_of(needs);
   if (design.partitions > 1 || !product.is_one_group) keys.push_back({"partitions", std::to_string(design.partitions), remarks.partitions});
   keys.push_back({"replication", std::to_string(design.copies), remarks.copies});
+  if (product.in_sync) keys.push_back({"inSync", in_sync_value(design), "min.insync.replicas"});
   if (const std::vector<Site::Region>& sites = design.site.regions; has_leading_region(needs, design.site))
     keys.push_back(
         {"placement",
@@ -283,6 +284,8 @@ std::string broker_zones_value(const Design& design) {
   if (std::cmp_less(design.brokers, site.zones())) return listed_zones_value(occupied_site(design));
   return site.regions.size() == 1 ? site.regions.front().name + "/*" : zones_value(site);
 }
+
+std::string in_sync_value(const Design& design) { return fmt::format("{{minReplicas: {}}}", design.copies > 2 ? 2 : 1); }
 
 std::string load_value(double per_s, double busy_hours) {
   return busy_hours < 24 ? fmt::format("{:.10g}/day", per_s * busy_hours * 3600) : rate_text(per_s);

@@ -34,6 +34,7 @@ std::vector<Setting> all_settings_of(const Needs& needs, const Design& design);
 std::string broker_zones_value(const Design& design);  // "eu-central-1/*"
 std::string listed_zones_value(const Site& site);      // "[eu-central-1/a, eu-west-3/a]"
 // The load of a cluster as the scenario writes it: "10/s", or "300000/day" if it has busy hours.
+std::string in_sync_value(const Design& design);  // A write waits for two replicas if a third one may then stop.
 std::string load_value(double per_s, double busy_hours);
 std::string size_value(std::int64_t bytes);  // "6Gi"
 

@@ -62,7 +62,9 @@ void take_load(const Cluster& cluster, Start& start, Needs& needs) {
   if (!needs.per_s && demand_of(cluster) > 0) needs.per_s = demand_of(cluster);
   if (needs.load() == demand_of(cluster)) return;
   const std::string path = cluster.path + ".load", rate = load_value(needs.load(), cluster.load.busy_hours);
-  if (cluster.load.kind != Load::Kind::none)
+  if (cluster.load.is_stated_in_bytes)
+    start.load = Setting{path + ".throughput", fmt::format("{:.0f}B/s", std::ceil(needs.load() * static_cast<double>(cluster.load.bytes)))};
+  else if (cluster.load.kind != Load::Kind::none)
     start.load = Setting{path + (cluster.load.kind == Load::Kind::appends ? ".appends" : ".processInstances"), rate};
   else
     start.load = Setting{path, product_of(cluster).counts_instances() ? fmt::format("{{processInstances: {}}}", rate)

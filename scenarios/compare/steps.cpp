@@ -55,6 +55,8 @@ void add_changes_of_size(const Scenario& base, std::size_t index, const Cluster&
   const bool follows_members = product.is_one_group && is.replication - was.replication == is.brokers - was.brokers;
   if (is.replication != was.replication && !(follows_members && is.brokers < was.brokers))
     add("replication", "Another replication", &Cluster::replication, "replication", steps.replication);
+  if (is.controllers != was.controllers && std::min(is.controllers, was.controllers) > 0)
+    add("replication", "Other controllers", &Cluster::controllers, "controllers.count", std::nullopt);
   if (is.brokers > was.brokers && !follows_members && steps.more_brokers)
     add("", "More " + brokers, &Cluster::brokers, "brokers", steps.more_brokers);
   if (is.partitions > was.partitions && steps.more_partitions)

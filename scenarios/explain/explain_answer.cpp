@@ -198,6 +198,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     if (auto line = full_disk_line(scenario, evaluation.world(), c)) lines.push_back(std::move(*line));
     if (const auto often = analysis::frequent_losses(figures.cluster, figures.find(analysis::named::data_loss)))
       lines.push_back({"Data loss", analysis::once_in(*often) + ", from all causes"});
+    analysis::add_line(analysis::in_sync_line(figures), lines);
     analysis::add_line(analysis::power_loss_line(figures), lines);
     analysis::add_line(analysis::unsealing_line(figures), lines);
     const Protection* protection = c < protections.size() && protections[c] ? &*protections[c] : nullptr;

@@ -42,6 +42,9 @@ std::vector<std::string> start_notes(const world::Options& world, std::size_t cl
   const auto time = [](double s) { return analysis::human_time(s, 2); };
   std::vector<std::string> notes{fmt::format("Each replica has {} GiB of state ('state'). The costs of each step are in 'start'.",
                                              analysis::significant(static_cast<double>(world.clusters[cluster].state_bytes) / 0x1p30, 3))};
+  if (world.clusters[cluster].in_sync)
+    return {fmt::format("After a crash, a broker reads the last segment of each replica ('inSync.segment'), which takes {} each.",
+                        time(world.clusters[cluster].start.scan_s))};
   if (const world::StartOptions& start = world.clusters[cluster].start; start.costs.is_sealed())
     notes.push_back(fmt::format("Each start includes the time until people have unsealed the process: {}, or {} after a planned stop (assumed).{}",
                                 time(steps.sealed_s), time(seconds(start.costs.unseal)),

@@ -51,7 +51,10 @@ class Changes {
     add_keep_alive();
     add_tokens();
     if (auto step = on_call_proposal(scenario_)) all_.push_back(std::move(*step));
-    add_detection();
+    if (const std::optional<InSyncProduct>& in_sync = product_of(cluster_).in_sync)
+      add_in_sync_rules(in_sync->rules);
+    else
+      add_detection();
     if (!can_propose_changes(cluster_)) return std::move(all_);
     add_copies();
     add_zones();
@@ -95,6 +98,18 @@ class Changes {
     all_.back().kind = Improvement::Kind::timer;
   }
 
+  // Assumption: a shorter session would fence brokers during the usual pauses of a JVM.
+  void add_in_sync_rules(const world::InSyncRules& rules) {
+    constexpr Duration shortest_session = 4s;
+    if (cluster_.replication > 1 && rules.acks == world::Acks::all && rules.min_replicas >= cluster_.replication)
+      add("lower min.insync.replicas, so that a broker can stop", {of_cluster("inSync.minReplicas", std::to_string(cluster_.replication - 1))});
+    if (rules.session / 2 < shortest_session) return;
+    add("fence a silent broker in half the time (test that under load first)",
+        {of_cluster("inSync.session", fmt::format("{}ms", rules.session / 2ms)),
+         of_cluster("inSync.heartbeat", fmt::format("{}ms", std::max<std::int64_t>(1, rules.heartbeat / 2ms)))});
+    all_.back().kind = Improvement::Kind::timer;
+  }
+
   // Ensures that there are at least `brokers` brokers, each on its own node, and that replicas are spread over the zones.
   void spread(int brokers, std::vector<Setting>& settings) const {
     if (cluster_.brokers < brokers) settings.push_back(of_cluster("brokers", std::to_string(brokers)));
@@ -115,11 +130,11 @@ class Changes {
   }
 
   void add_copies() {
-    const int copies = cluster_.replication < 3 ? 3 : 5;
+    const int copies = cluster_.replication < 3 ? 3 : product_of(cluster_).in_sync ? 4 : 5;
     if (cluster_.replication >= copies) return;
     std::vector<Setting> settings{of_cluster("replication", std::to_string(copies))};
     spread(copies, settings);
-    add("keep " + std::string(copies == 3 ? "three" : "five") + (product_of(cluster_).is_one_group ? " replicas" : say(" replicas of each {partition}")),
+    add("keep " + std::string(copies == 3 ? "three" : copies == 4 ? "four" : "five") + (product_of(cluster_).is_one_group ? " replicas" : say(" replicas of each {partition}")),
         std::move(settings));
   }
 

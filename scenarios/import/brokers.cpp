@@ -171,7 +171,7 @@ Result<Brokers> choose_brokers(const std::vector<SeenProgram>& programs, Errors&
   }
   std::erase_if(members, [&](const SeenProgram* program) { return program->runs.product != &product; });
   std::erase_if(others, [&](const SeenProgram* program) { return program->runs.product != &product || !only_stores(*program); });
-  if (!others.empty())
+  if (!others.empty() && !product.members.voters.empty())
     warnings.push_back(
         {others.front()->replicas.place, fmt::format("the {} brokers of {} do not vote, so they are left out: the scenario describes the {}",
                                                      processes_of(others), product.title, product.members.voters)});
@@ -222,7 +222,7 @@ Result<void> finish_brokers(const ImportInputs& inputs, Deployment& deployment) 
   if (deployment.replication.value > deployment.brokers.value)
     return fail(deployment.replication.place, "a replication of " + std::to_string(deployment.replication.value) +
                                                   " needs as many brokers; there are " + std::to_string(deployment.brokers.value));
-  warn_of_replication(deployment, "a replication of");
+  if (deployment.has_raft_groups) warn_of_replication(deployment, "a replication of");
   return {};
 }
 

@@ -140,6 +140,7 @@ struct Deployment {
   std::string chart_version{};                    // Of Camunda's chart, if the files pin it: "14.8.4".
   std::string defaults{};                         // The source of the brokers' resources that have no place in the files; may be empty.
   std::optional<bool> has_own_nodes{};            // Whether a rule forbids two brokers on one node. Absent if that does not apply.
+  bool has_raft_groups = true;                    // If false, the partitions keep in-sync replicas, and majorities do not matter.
 };
 
 // Sets a key of the scenario, such as "cluster.flowControl.writes.limit". It replaces an earlier value.

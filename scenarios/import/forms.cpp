@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "scenarios/import/kubernetes/strimzi_partitions.hpp"
 #include "scenarios/import/products/table.hpp"
 #include "scenarios/import/settings/broker_properties.hpp"
 #include "scenarios/import/helm/chart_values.hpp"
@@ -290,12 +291,17 @@ void drop_partial_backups(Deployment& deployment) {
   deployment.settings.erase(every);
 }
 
+tl::unexpected<Errors> not_of_strimzi(const ImportSettings& settings) {
+  return fail(Place{}, "the profile " + settings.profile + " is imported only from Strimzi's resources; otherwise start from the scenario kafka-three-zones");
+}
+
 Result<Deployment> read_sorted(SortedFiles& sorted, const std::vector<SourceFile>& files, ImportSettings settings, const Catalogs& catalogs,
                                const ReadNeighbour& read_neighbour) {
   const auto lists = sorted_resources(sorted.resources);
   if (!lists) return fail(lists.error());
-  const auto programs = programs_of(*lists, sorted.made);
+  auto programs = programs_of(*lists, sorted.made);
   if (!programs) return fail(programs.error());
+  if (!settings.profile.empty() && !choose_kafka_partitions(*programs)) return not_of_strimzi(settings);
   Errors warnings;
   auto brokers = choose_brokers(*programs, warnings);
   if (!brokers) return fail(brokers.error());
@@ -315,6 +321,8 @@ Result<Deployment> read_sorted(SortedFiles& sorted, const std::vector<SourceFile
                     : !brokers->empty()                               ? read_manifests(*brokers, *programs, *lists, inputs)
                     : !sorted.applications.empty() || sorted.topology ? read_without_places(inputs)
                                                                       : Result<Deployment>(no_brokers(sorted, *lists, *programs));
+  if (deployment && !brokers->empty())
+    if (auto read = finish_kafka(*brokers, *programs, *lists, inputs, *deployment); !read) return fail(std::move(read.error()));
   if (deployment) deployment->warnings.insert(deployment->warnings.begin(), warnings.begin(), warnings.end());
   if (deployment && sorted.cluster_of_nodes) identify_cluster(StorePart::machines, *sorted.cluster_of_nodes, *deployment);
   if (deployment) drop_partial_backups(*deployment);

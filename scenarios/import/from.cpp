@@ -12,6 +12,7 @@
 #include "scenarios/import/documents.hpp"
 #include "scenarios/import/file_settings.hpp"
 #include "scenarios/import/forms.hpp"
+#include "scenarios/import/kubernetes/strimzi_partitions.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
 #include "scenarios/schema/documents/from_document.hpp"
 #include "scenarios/schema/shorthand/shorthand.hpp"
@@ -26,7 +27,8 @@ using FromFiles = tl::expected<std::vector<SourceFile>, LoadFailure>;
 // The import names the options of `nines import`. A scenario has keys for them.
 std::string in_keys_of_a_scenario(std::string text) {
   static constexpr std::pair<const char*, const char*> keys[] = {
-      {"--chart-version", "'chartVersion'"}, {"--zones", "'zones'"}, {"--nodes", "'nodes'"}, {"--region", "'region'"}, {"--machine", "'machine'"}};
+      {"--chart-version", "'chartVersion'"}, {"--zones", "'zones'"}, {"--nodes", "'nodes'"}, {"--region", "'region'"}, {"--machine", "'machine'"},
+      {"--profile kafka-4", "'cluster: {profile: kafka-4}'"}};
   for (const auto& [option, key] : keys) boost::algorithm::replace_all(text, option, key);
   return text;
 }
@@ -115,6 +117,15 @@ bool gives_load(const SourceFile& scenario, const std::vector<Setting>& settings
          (cluster != nullptr && cluster->find("load") != nullptr);
 }
 
+// The profile decides which programs are the brokers, so the import must know it.
+bool asks_for_kafka_partitions(const SourceFile& scenario, const std::vector<Setting>& settings) {
+  const auto root = parse_yaml(scenario.text, scenario.name);
+  std::string profile = root ? text_below(*root, {"cluster", "profile"}) : "";
+  for (const Setting& setting : settings)
+    if (setting.path == "cluster.profile") profile = setting.value;
+  return profile == kafka_partitions_profile;
+}
+
 // `files` also receives the files that they name.
 Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& from, const Inputs& inputs, const std::vector<Setting>& changes,
                            const Catalogs& catalogs, const ListFolder& list_folder) {
@@ -123,6 +134,7 @@ Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& f
   FileAccess access = inputs.reader ? FileAccess{inputs.reader, list_folder} : access_to_disk();
   access.scenario_folder = inputs.folder;
   settings->access = &access;
+  if (asks_for_kafka_partitions(inputs.scenario, changes)) settings->profile = kafka_partitions_profile;
   const std::vector<SourceFile> named = files;
   const auto read_neighbour = [&](const std::string& file, const std::string& path) {
     auto neighbour = neighbour_in(inputs, file, path);

@@ -175,6 +175,7 @@ Errors warnings_of(const Layout& layout, const Deployment& deployment) {
     warnings.push_back({deployment.spread.place, "all brokers stand in the zone " + *used.begin() + ": its loss stops everything"});
     return warnings;
   }
+  if (!deployment.has_raft_groups) return warnings;
   std::string worst;
   int zones_that_do = 0, most = 0;
   for (const auto& zone : used) {

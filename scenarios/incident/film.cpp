@@ -10,6 +10,7 @@
 #include "analysis/report/product_lines.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/incident/film_cut.hpp"
+#include "scenarios/incident/film_of_record.hpp"
 #include "scenarios/incident/incident_outages.hpp"
 #include "scenarios/incident/incident_people.hpp"
 #include "scenarios/incident/incident_starts.hpp"
@@ -71,19 +72,38 @@ class Cutter {
     film_.partition = static_cast<int>(shown_at(Instant{})) + 1;
     add_places();
     film_.subtitle = subtitle();
-    start_ = moment.at;
-    const Instant end = start_ + film_.length;
-    FilmRecorder recorder(moment, end, first_partition_, partitions_, first_broker_);
-    recorder.run();
-    recorder.finish(film_);
+    std::vector<Film::Event> captions = moment.world.plan().raft ? play_unrecorded(moment) : play_recorded(moment);
     add_clients();
-    add_events(recorder);
+    add_events(std::move(captions));
     add_spans();
     thin_messages();
     return std::move(film_);
   }
 
  private:
+  // These two bring the world to the end of the film, add the tables of the replicas, and return the captions of the partitions that are shown.
+  std::vector<Film::Event> play_recorded(Moment& moment) {
+    const Instant start = moment.at;
+    FilmRecorder recorder(moment, start + film_.length, first_partition_, partitions_, first_broker_);
+    recorder.run();
+    recorder.finish(film_);
+    std::vector<Film::Event> captions;
+    for (std::size_t p = 0; p < partitions_; ++p)
+      for (const Film::Event& event : recorder.story(p).events()) {
+        captions.emplace_back(event).at = Instant{} + (event.at - start);
+        if (shown_at(captions.back().at) != p) captions.pop_back();
+      }
+    return captions;
+  }
+
+  std::vector<Film::Event> play_unrecorded(Moment& moment) {
+    for (const Instant end = moment.at + film_.length; moment.upcoming.at < end; moment.upcoming = moment.faults.next(moment.upcoming.at))
+      moment.world.apply(moment.upcoming);
+    std::vector<Film::Event> captions = fill_from_record(played_, first_broker_, film_);
+    std::erase_if(captions, [&](const Film::Event& event) { return static_cast<int>(shown_at(event.at)) + 1 != event.partition; });
+    return captions;
+  }
+
   void add_places() {
     std::map<std::size_t, int> regions, zones;
     for (std::size_t b = 0; b < static_cast<std::size_t>(cluster_.brokers); ++b) {
@@ -225,6 +245,9 @@ class Cutter {
       if (!gone.empty() && !fault.hits_broker) why = gone.with_verb(" stops", " stop") + " with it. ";
       if (lost.empty())
         why += is_down(fault.from - 1ns, fault.from + 1ns) ? "No other partition loses its leader." : "Every partition still has a leader.";
+      else if (world_.clusters[played_.incident.cluster].in_sync)
+        why += lost.with_verb(" takes", " take") + " no writes until " +
+               (all_are_stuck ? "enough replicas and controllers are back." : "the in-sync set has changed. Producers wait and retry.");
       else if (all_are_stuck)
         why += lost.with_verb(" loses", " lose") + " the quorum and cannot be used until a majority of the replicas is back.";
       else
@@ -264,6 +287,7 @@ class Cutter {
          : stay_down                   ? "Operators have to start them again, or another fault still stops them."
          : back.empty()                ? "Messages and disks work as before."
          : is_down(at - 1ns, at + 1ns) ? "Some partitions still need a leader. Their replicas can elect one now."
+         : world_.clusters[played_.incident.cluster].in_sync ? "The replicas there fetch what they missed, and then rejoin the in-sync sets."
                                        : "The replicas there fetch the commands that they missed. The leaders stay where they are."});
   }
 
@@ -322,16 +346,12 @@ class Cutter {
            "Real faults of this kind can do more than the model shows.", effects});
   }
 
-  void add_events(const FilmRecorder& recorder) {
+  void add_events(std::vector<Film::Event> of_partitions) {
     add_faults();
     add_people();
     add_failing_commands();
     const std::size_t faults = film_.events.size();
-    for (std::size_t p = 0; p < partitions_; ++p)
-      for (Film::Event event : recorder.story(p).events()) {
-        event.at = Instant{} + (event.at - start_);
-        if (shown_at(event.at) == p) say(std::move(event));
-      }
+    for (Film::Event& event : of_partitions) say(std::move(event));
     add_recoveries();
     // The page shows one caption for each microsecond. What a partition does at the instant of a fault is a part of the fault's caption.
     std::map<std::int64_t, std::size_t> taken;
@@ -389,7 +409,6 @@ class Cutter {
   const Played& played_;
   const world::Options& world_;
   const Cluster& cluster_;
-  Instant start_{};
   std::size_t first_broker_, first_partition_ = 0, partitions_ = 0;
   std::vector<world::Outage> outages_;  // The outages of this cluster, by start.
   Film film_;

@@ -110,7 +110,7 @@ std::string rejected_words(const Played& played, const Gap& gap) {
 }
 
 void add_retries(const Played& played, analysis::ShortAnswer& answer) {
-  if (played.incident.load.retries.attempts <= 1) return;
+  if (!played.incident.load.retries.are_made()) return;
   const workload::Counts& all = played.timeline.total;
   if (all.client_retries == 0) return answer.lines.push_back({"Retries", "none"});
   const Amplification times = amplification_of(played.timeline);

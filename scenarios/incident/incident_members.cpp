@@ -1,6 +1,7 @@
 #include "scenarios/incident/incident_members.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -64,6 +65,26 @@ std::vector<std::string> vote_events(const std::vector<MembersFrom>& history) {
       for (const std::uint16_t broker : history[from].voters)
         if (!history[to].voters.contains(broker)) events.push_back(fmt::format("broker {} {} vote at {}", broker, verb, clock_text(history[i].at)));
   return events;
+}
+
+// "6 replicas leave the in-sync sets from 3:28 on; all are back at 6:41"
+std::optional<std::string> in_sync_words(const Played& played) {
+  const std::vector<MembersFrom> history = members_of(played.world, played.incident.cluster, played.record);
+  std::size_t left = 0, back = 0;
+  Instant first = never, last{};
+  for (std::size_t i = 1; i < history.size(); ++i) {
+    if (history[i].partition != history[i - 1].partition) continue;
+    const auto new_in = [](const MembersFrom& to, const MembersFrom& from) {
+      return static_cast<std::size_t>(std::ranges::count_if(to.voters, [&](std::uint16_t broker) { return !from.voters.contains(broker); }));
+    };
+    left += new_in(history[i - 1], history[i]);
+    back += new_in(history[i], history[i - 1]);
+    first = std::min(first, history[i].at);
+    last = std::max(last, history[i].at);
+  }
+  if (left == 0) return std::nullopt;
+  return fmt::format("{} the in-sync sets from {} on; {}", analysis::number_of(left, "replica leaves", "replicas leave"), clock_text(first),
+                     back == left ? "all are back at " + clock_text(last) : fmt::format("{} still out at the end", analysis::number_of(left - back, "is", "are")));
 }
 
 // Absent unless the cluster has removed a broker that cannot join by itself. The script's own removals do not count.
@@ -151,6 +172,7 @@ std::optional<std::string> member_words(const Played& played) {
     return step.cluster == played.incident.cluster && step.procedure != world::Step::Of::replacement;
   };
   if (std::any_of(played.record.steps.begin(), played.record.steps.end(), says_it)) return std::nullopt;
+  if (played.world.clusters[played.incident.cluster].in_sync) return in_sync_words(played);
   const std::vector<MembersFrom> all = members_of(played.world, played.incident.cluster, played.record);
   if (played.deployment.partitions.size() == 1) {
     std::vector<std::string> events = vote_events(all);
@@ -177,8 +199,13 @@ std::optional<std::string> empty_start_words(const Played& played) {
   const auto keeps_survivors = [](const world::Step& step) { return step.what == world::Step::What::forced; };
   if (!loses_disks(played.world) || std::any_of(played.record.steps.begin(), played.record.steps.end(), keeps_survivors)) return std::nullopt;
   std::set<PartitionId> partitions;
-  for (const world::DataLoss& loss : played.record.data_losses) partitions.insert(loss.partition);
-  const bool has_learners = !played.world.clusters[played.incident.cluster].members.learners.empty();
+  const world::Cluster& cluster = played.world.clusters[played.incident.cluster];
+  // In-sync replicas can also lose only their last records.
+  const double whole_log = cluster.in_sync ? std::floor(cluster.load.appends_per_second * seconds(cluster.in_sync->retention)) : 0;
+  for (const world::DataLoss& loss : played.record.data_losses)
+    if (static_cast<double>(loss.entries) >= whole_log) partitions.insert(loss.partition);
+  if (cluster.in_sync && partitions.empty()) return std::nullopt;
+  const bool has_learners = !cluster.members.learners.empty();
   return (partitions.size() == played.deployment.partitions.size()
               ? "all data: the cluster starts empty"
               : "all data of " + analysis::number_of(partitions.size(), "partition, which starts", "partitions, which start") + " empty") +
@@ -211,10 +238,11 @@ std::vector<std::string> member_step_lines(const Played& played) {
 }
 
 analysis::Sheet members_sheet(const Played& played, const std::string& method) {
+  const bool is_raft = !played.world.clusters[played.incident.cluster].in_sync;
   analysis::Sheet sheet{.key = "members",
-                        .title = "Who votes",
+                        .title = is_raft ? "Who votes" : "In-sync replicas",
                         .method = method,
-                        .columns = {{"at", "from", "s"}, {"partition", "partition", "1"}, {"voters", "voters", ""}, {"learners", "learners", ""}},
+                        .columns = {{"at", "from", "s"}, {"partition", "partition", "1"}, {"voters", is_raft ? "voters" : "in sync", ""}, {"learners", is_raft ? "learners" : "", ""}},
                         .rows = {},
                         .shown = 20,
                         .notes = {}};

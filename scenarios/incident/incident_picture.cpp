@@ -118,7 +118,7 @@ std::vector<std::string> picture_of(const Played& played) {
   }
   lines.push_back(bars(
       "offered", columns, [](const PictureColumn& c) { return summed(c, [](const auto& n) { return n.offered; }); }, per_s));
-  if (played.incident.load.retries.attempts > 1)
+  if (played.incident.load.retries.are_made())
     lines.push_back(bars(
         "retries", columns, [](const PictureColumn& c) { return summed(c, [](const auto& n) { return n.client_retries; }); }, per_s));
   lines.push_back(bars(

@@ -151,7 +151,7 @@ analysis::Sheet outcome_sheet(const Played& played) {
                                     {"seed", "", ""},
                                     {"fingerprint", "", ""},
                                     {"without_quorum", "", "1"},
-                                    {"client_retries", played.incident.load.retries.attempts > 1 ? "retries" : "", "1"},
+                                    {"client_retries", played.incident.load.retries.are_made() ? "retries" : "", "1"},
                                     {"completed_by_retry", "", "1"},
                                     {"load_amplification", "", "1"}},
                         .rows = {},
@@ -206,7 +206,7 @@ analysis::Sheet phase_sheet(const Played& played) {
                                     {"latency_max", "longest", "s"},
                                     {"in_flight", "in work", "1"},
                                     {"export_backlog", exports ? "not exported" : "", "1"},
-                                    {"client_retries", played.incident.load.retries.attempts > 1 ? "retries /s" : "", "1/s"}},
+                                    {"client_retries", played.incident.load.retries.are_made() ? "retries /s" : "", "1/s"}},
                         .rows = {},
                         .shown = 20,
                         .notes = {exports ? "In work and records not exported: at the phase's end." : "In work: at the phase's end."}};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cmath>
 #include <cstdint>
 #include <limits>
@@ -69,7 +70,8 @@ Json quorums_json(const Findings& found, std::size_t cluster) {
     if (!table.is_null()) continue;
     const quorum::Members all = quorum::first_members(static_cast<int>(partition.size()));
     std::string answers;
-    for (unsigned running = 0; running <= all; ++running) answers += quorum::has_quorum(static_cast<quorum::Members>(running), all) ? '1' : '0';
+    const int needed = found.world.clusters[cluster].writes.needed(static_cast<int>(partition.size()));
+    for (unsigned running = 0; running <= all; ++running) answers += std::popcount(running) >= needed ? '1' : '0';
     table = answers;
   }
   return tables;
@@ -112,8 +114,19 @@ Json capacities_json(const Findings& found, std::size_t cluster) {
   return all;
 }
 
+Json place_json(const world::Options& world, std::size_t broker, const std::string& name) {
+  const topology::Node& node = world.topology.nodes[world.brokers[broker].node.index()];
+  const topology::Zone& zone = world.topology.zones[node.zone.index()];
+  return {{"name", name}, {"region", world.topology.regions[zone.region.index()].name}, {"zone", zone.name}, {"node", node.name}};
+}
+
+Json controllers_json(const world::Options& world, const world::InSync& in_sync) {
+  Json all = Json::array();
+  for (const BrokerId controller : in_sync.controllers) all.push_back(place_json(world, controller.index(), std::to_string(all.size())));
+  return {{"needed", quorum::majority(static_cast<int>(in_sync.controllers.size()))}, {"places", std::move(all)}};
+}
+
 Json places_json(const Findings& found, std::size_t cluster, const workload::Deployment& deployment, PageDetail detail) {
-  const topology::Topology& topology = found.world.topology;
   const std::size_t first = first_broker(*found.scenario, cluster);
   const auto& partitions = found.world.clusters[cluster].partitions;
   std::size_t replicas = 0;
@@ -121,11 +134,7 @@ Json places_json(const Findings& found, std::size_t cluster, const workload::Dep
   if (replicas > most_replicas || deployment.brokers() > most_brokers) return nullptr;
 
   Json brokers = Json::array(), groups = Json::array(), carries = Json::object();
-  for (std::size_t b = 0; b < deployment.brokers(); ++b) {
-    const topology::Node& node = topology.nodes[found.world.brokers[first + b].node.index()];
-    const topology::Zone& zone = topology.zones[node.zone.index()];
-    brokers.push_back({{"name", std::to_string(b)}, {"region", topology.regions[zone.region.index()].name}, {"zone", zone.name}, {"node", node.name}});
-  }
+  for (std::size_t b = 0; b < deployment.brokers(); ++b) brokers.push_back(place_json(found.world, first + b, std::to_string(b)));
   for (const auto& partition : partitions) {
     std::vector<world::Replica> ordered = partition;
     std::stable_sort(ordered.begin(), ordered.end(), [](const auto& a, const auto& b) { return a.priority > b.priority; });
@@ -135,7 +144,7 @@ Json places_json(const Findings& found, std::size_t cluster, const workload::Dep
   }
   if (detail == PageDetail::full)
     for (const auto& [place, per_s] : LoadStudy(*found.scenario, found.world, cluster).without_each_place()) carries[place] = number(per_s);
-  return {{"brokers", std::move(brokers)},
+  Json places = {{"brokers", std::move(brokers)},
           {"partitions", std::move(groups)},
           {"quorums", quorums_json(found, cluster)},
           {"failover", failover_json(found, cluster)},
@@ -144,6 +153,8 @@ Json places_json(const Findings& found, std::size_t cluster, const workload::Dep
            {{"region", outages_json(found, failure::Scope::region)},
             {"zone", outages_json(found, failure::Scope::zone)},
             {"node", outages_json(found, failure::Scope::node)}}}};
+  if (const auto& in_sync = found.world.clusters[cluster].in_sync) places["controllers"] = controllers_json(found.world, *in_sync);
+  return places;
 }
 
 // --- Clusters ---

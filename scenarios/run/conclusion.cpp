@@ -12,6 +12,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "models/world/full_disks.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
+#include "scenarios/run/figures/self_defeating.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/figures/recovery.hpp"
@@ -114,6 +115,7 @@ void set_origins(analysis::Metrics& metrics, analysis::Origin origin) {
 std::vector<Alarm> alarms_of_design(const Scenario& scenario, const world::Options& world) {
   std::vector<Alarm> alarms = obstacles_of(scenario, world);
   for (Alarm& alarm : unpinned_alarms(scenario, world)) alarms.push_back(std::move(alarm));
+  for (Alarm& alarm : self_defeating_alarms(scenario, world)) alarms.push_back(std::move(alarm));
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
     if (auto alarm = unsupported_alarm(scenario, world, c)) alarms.push_back(std::move(*alarm));
   return alarms;

@@ -6,6 +6,17 @@
 #include "analysis/exact/procedures/reduce.hpp"
 
 namespace nines::scenarios {
+namespace {
+
+// The solver leaves controllers out, but they are part of the cut sets.
+void add_controllers(const world::Cluster& cluster, analysis::ModelCluster& model) {
+  if (!cluster.in_sync) return;
+  for (const BrokerId controller : cluster.in_sync->controllers) model.controllers.push_back(controller.value);
+  model.brokers.clear();
+  for (const BrokerId broker : world::brokers_in(cluster)) model.brokers.push_back(broker.value);
+}
+
+}  // namespace
 
 Diagnosis diagnose(const world::Options& world, const SolvedWorld& solved, const std::vector<Causes>& causes) {
   const analysis::Model model = analysis::model_of(world).value();
@@ -26,7 +37,8 @@ Diagnosis diagnose(const world::Options& world, const SolvedWorld& solved, const
 }
 
 Diagnosis diagnose_places(const world::Options& world, std::string why_unsolved) {
-  const analysis::Model model = analysis::model_of(analysis::reduce(world).solvable).value();
+  analysis::Model model = analysis::model_of(analysis::reduce(world).solvable).value();
+  for (std::size_t c = 0; c < world.clusters.size(); ++c) add_controllers(world.clusters[c], model.clusters[c]);
   Diagnosis diagnosis;
   for (std::size_t c = 0; c < world.clusters.size(); ++c)
     diagnosis.clusters.push_back({.places = model, .cuts = analysis::cut_sets_of(model, c), .solved = {}, .data_loss = analysis::data_loss_of(world, c)});

@@ -149,9 +149,9 @@ class LoadContent : public analysis::Content<LoadContent> {
 
   void put(const workload::Service& service) {
     const auto& [rounds, bytes, processing_s, leader_s, leader_batch_s, follower_s, follower_batch_s, gateway_s, exporter_s, exported, idle_cores,
-                 request_bytes, variability, records, linger_s] = service;
+                 request_bytes, variability, records, linger_s, comes_whole, readers, followers_serve] = service;
     add(rounds, bytes, processing_s, leader_s, leader_batch_s, follower_s, follower_batch_s, gateway_s, exporter_s, exported, idle_cores, request_bytes);
-    add(variability, records, linger_s);
+    add(variability, records, linger_s, comes_whole, readers, followers_serve);
   }
   void put(const workload::Replication& replication) {
     const auto& [window, batch_bytes, leader_flush, follower_flush, compression_ratio] = replication;
@@ -167,8 +167,8 @@ class LoadContent : public analysis::Content<LoadContent> {
     for (const auto& [host, zone, region] : nodes) add(host, zone, region);
   }
   void put(const workload::Partition& partition) {
-    const auto& [brokers, witnesses, learners, spares] = partition;
-    add(brokers, witnesses, learners, spares);
+    const auto& [brokers, witnesses, learners, spares, writes] = partition;
+    add(brokers, witnesses, learners, spares, writes.least, writes.waits_for_all);
   }
   void put(const workload::Deployment& deployment) {
     const auto& [service, replication, machines, machine_of, zone_of, region_of, partitions, links, client_link, storage, entrance, workers_per_s,

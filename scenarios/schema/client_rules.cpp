@@ -25,7 +25,8 @@ clients::Rules client_rules_of(const Cluster& cluster) {
           .keep_alive = product.keep_alive.value_or(clients::KeepAlive{timeout, timeout}),
           .timeout = timeout,
           .free_share = share_of_starts(cluster.load),
-          .resends = product.resends && way != clients::Way::leader};
+          .resends = product.resends && way != clients::Way::leader,
+          .retries = product.in_sync.has_value()};
 }
 
 int standalone_gateways(const Cluster& cluster) {

@@ -79,6 +79,22 @@ Scheduled scheduled(const Cluster& cluster, const topology::Topology& places, co
   return made;
 }
 
+// The controllers need a majority whenever a zone with replicas is lost.
+broker::ZoneChance chance_with_controllers(const Cluster& cluster, const topology::Topology& places) {
+  const std::vector<NodeId> where = nodes_of_brokers(cluster, places);
+  const std::vector<ZoneId> zones = zones_of_nodes(places, where);
+  const std::vector<ZoneId> controllers = zones_of_nodes(places, nodes_of_controllers(cluster, places, where));
+  const auto stops_controllers = [&](ZoneId zone) { return std::ranges::count(controllers, zone) > quorum::tolerated_failures(cluster.controllers); };
+  if (std::ranges::any_of(zones, stops_controllers)) return {.value = 0};
+  const quorum::WriteRule writes = write_rule_of(cluster);
+  if (is_placed_at_random(cluster)) return broker::chance_at_random(zones, cluster.partitions, cluster.replication, broker::most_exact_steps, writes);
+  const auto zone_of = [&](const broker::Assignment& replica) { return zones[static_cast<std::size_t>(replica.broker)]; };
+  for (const broker::Partition& partition : placement_of(cluster, places, where))
+    for (const broker::Assignment& replica : partition)
+      if (std::ranges::count(partition, zone_of(replica), zone_of) > writes.tolerated(cluster.replication)) return {.value = 0};
+  return {.value = 1};
+}
+
 }  // namespace
 
 topology::Topology places_of(const Topology& from) {
@@ -120,6 +136,14 @@ std::vector<NodeId> nodes_of_brokers(const Cluster& cluster, const topology::Top
   if (cluster.spread != Spread::scheduler) return broker::spread_brokers(places, nodes, cluster.brokers, cluster.spread);
   const Scheduled choices = scheduled(cluster, places, nodes);
   return broker::nodes_in_zones(places, nodes, broker::median_layout(choices.draws, choices.partitions));
+}
+
+std::vector<NodeId> nodes_of_controllers(const Cluster& cluster, const topology::Topology& places, const std::vector<NodeId>& where) {
+  if (cluster.controller_pool.empty()) return {where.begin(), where.begin() + std::min<std::ptrdiff_t>(cluster.controllers, std::ssize(where))};
+  std::vector<NodeId> nodes;
+  for (std::size_t n = 0; n < places.nodes.size(); ++n)
+    if (places.nodes[n].pool == cluster.controller_pool) nodes.emplace_back(n);
+  return broker::spread_brokers(places, nodes, cluster.controllers, Spread::zone);
 }
 
 void set_rule(Cluster& cluster, PlacementRule rule) {
@@ -178,6 +202,7 @@ broker::Partitions placement_of(const Cluster& cluster, const topology::Topology
 bool is_placed_at_random(const Cluster& cluster) { return has_rule(cluster, PlacementRule::random) && cluster.brokers > cluster.replication; }
 
 broker::ZoneChance chance_of_surviving_zones(const Cluster& cluster, const topology::Topology& places) {
+  if (product_of(cluster).in_sync) return chance_with_controllers(cluster, places);
   if (cluster.spread == Spread::scheduler && !is_placed_at_random(cluster)) {
     const Scheduled choices = scheduled(cluster, places, nodes_of(cluster, places));
     return broker::chance_of_draws(choices.draws, choices.partitions);
@@ -212,7 +237,7 @@ bool lacks_pinning(const Cluster& cluster, const topology::Topology& places) {
   set_rule(apart, PlacementRule::across_zones);
   // The first partition may get any brokers, so it alone shows whether the chance is 1.
   const std::vector<ZoneId> zones = zones_of_nodes(places, nodes_of_brokers(apart, places));
-  return broker::chance_at_random(zones, 1, cluster.replication).value < 1 && chance_of_surviving_zones(apart, places).value >= 1;
+  return broker::chance_at_random(zones, 1, cluster.replication, broker::most_exact_steps, write_rule_of(cluster)).value < 1 && chance_of_surviving_zones(apart, places).value >= 1;
 }
 
 int partitions_wasting_zones(const Scenario& scenario, std::size_t cluster) {
@@ -221,7 +246,7 @@ int partitions_wasting_zones(const Scenario& scenario, std::size_t cluster) {
   const std::vector<NodeId> nodes = nodes_of(of, places);
   if (nodes.empty()) return 0;
   const std::vector<NodeId> where = nodes_of_brokers(of, places);
-  return broker::partitions_wasting_zones(places, placement_of(of, places, where), where, nodes);
+  return broker::partitions_wasting_zones(places, placement_of(of, places, where), where, nodes, write_rule_of(of));
 }
 
 Scenario with_layout(Scenario scenario, std::size_t cluster, const BetterLayout& layout) {

@@ -22,6 +22,11 @@ topology::Topology places_of(const Topology& topology);
 std::vector<NodeId> nodes_of(const Cluster& cluster, const topology::Topology& places);
 // The node of each broker. With `spread: scheduler`, that of the median layout. The cluster must have nodes.
 std::vector<NodeId> nodes_of_brokers(const Cluster& cluster, const topology::Topology& places);
+// The controllers that are processes of their own: their number, and what their names begin with.
+inline int controllers_apart(const Cluster& cluster) { return cluster.controller_pool.empty() ? 0 : cluster.controllers; }
+inline std::string controller_prefix(const Cluster& cluster) { return cluster.name + "/controller-"; }
+// The node of each controller; none for Raft. `where` is the node of each broker.
+std::vector<NodeId> nodes_of_controllers(const Cluster& cluster, const topology::Topology& places, const std::vector<NodeId>& where);
 // The brokers that hold each partition of the cluster. `where` is the node of each broker.
 broker::Partitions placement_of(const Cluster& cluster, const topology::Topology& topology, const std::vector<NodeId>& where);
 // Replaces the product's own rule of placement. It applies if the cluster's `placement` is `round_robin`, which stands for all rules.

@@ -9,6 +9,7 @@
 
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/schema/resolve/in_sync.hpp"
 #include "scenarios/schema/resolve/members.hpp"
 #include "scenarios/schema/resolve/no_effect.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
@@ -116,6 +117,7 @@ void resolve(const Document& document, const Catalogs& catalogs, Scenario& scena
   resolve_costs(document, catalogs, scenario, context);
   resolve_faults(document, catalogs, scenario, context);
   resolve_rest(document, scenario, context);
+  check_operations_of_in_sync(scenario, context);
   resolve_services(document, catalogs, scenario, context);
   resolve_storage(document, catalogs, scenario, context);
   resolve_recovery(document, catalogs, scenario, context);

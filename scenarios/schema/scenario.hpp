@@ -129,6 +129,8 @@ struct Load {
   double busy_hours = 24;              // Of a day. The rates above are those of these hours.
   double working_days = 365.25;        // Of a year.
   bool is_assumed{};                   // The cluster was imported from files that name no load.
+  double consumer_groups{};            // Each reads every append. Only products with in-sync replicas have them.
+  bool is_stated_in_bytes{};           // The scenario has `throughput`.
 };
 
 // How brokers compress what they send to each other.
@@ -230,6 +232,8 @@ struct Cluster {
   int witnesses{};                           // Brokers whose replicas vote and never lead.
   std::optional<History> history{};          // Absent if the scenario does not describe it.
   std::int64_t heap_bytes{};                 // The largest Java heap of each broker; 0: not given.
+  int controllers{};                         // Only with in-sync replicas.
+  std::string controller_pool{};             // Their node pool. Empty: the first brokers are also the controllers.
 
   bool exports() const;  // Whether brokers export records to a secondary storage.
 };

@@ -13,7 +13,7 @@ namespace {
 
 class ScenarioDrawer {
  public:
-  explicit ScenarioDrawer(std::uint64_t seed) : seed_(seed), dice_(seed, 0) {}
+  ScenarioDrawer(std::uint64_t seed, bool is_kafka) : seed_(seed), dice_(seed, 0), is_kafka_(is_kafka) {}
 
   // Each draw has a statement of its own, because the order in which arguments are evaluated is unspecified.
   std::string text(const std::string& catalog) {
@@ -41,11 +41,12 @@ class ScenarioDrawer {
   }
 
   std::string cluster() {
-    const std::string profile = word({"camunda-8.9", "camunda-8.9", "zeebe-8.6", "etcd-3.6", "etcd-3.5", "kafka-kraft-4", "redpanda-24", "nats-2.14",
-                                      "rabbitmq-4", "consul-1", "tikv", "cockroachdb"});
+    const std::string profile = is_kafka_ ? "kafka-4"
+                                          : word({"camunda-8.9", "camunda-8.9", "zeebe-8.6", "etcd-3.6", "etcd-3.5", "kafka-kraft-4", "redpanda-24",
+                                                  "nats-2.14", "rabbitmq-4", "consul-1", "tikv", "cockroachdb"});
     is_zeebe_ = profile.starts_with("camunda") || profile.starts_with("zeebe");
     can_fail_over_ = is_zeebe_ || profile == "tikv" || profile == "cockroachdb" || profile == "redpanda-24";  // The others change one member at a time.
-    const bool is_one_group = profile.starts_with("etcd") || profile.starts_with("kafka") || profile.starts_with("consul");
+    const bool is_one_group = profile.starts_with("etcd") || profile == "kafka-kraft-4" || profile.starts_with("consul");
     regions_ = one_of({1, 1, 1, 2, 2, 3});
     zones_ = one_of({1, 2, 3, 3});
     const int replicas = regions_ == 2 ? one_of({2, 3, 4, 4, 5}) : regions_ == 3 ? one_of({3, 5}) : one_of({1, 2, 3, 3, 3, 3, 4, 5});
@@ -65,7 +66,7 @@ class ScenarioDrawer {
     const char* load = !has_load_ ? "none" : is_zeebe_ ? "{processInstances: 5/s}" : "{appends: 5/s}";
     const std::string state = word({"1MiB", "100MiB", "1GiB"});
     const std::string product = sibling_of(profile);
-    const Members members = members_of(product, replicas);
+    const Members members = is_kafka_ ? in_sync_rules(brokers, replicas) : members_of(product, replicas);
     const int all_brokers = brokers + members.learners;
     return fmt::format(
         "topology:\n  regions: [{}]\n  clients: {}\n  nodePools: {{main: {{zones: [{}], nodes: {}, type: m6i.xlarge, disk: {{type: gp3, size: "
@@ -110,6 +111,21 @@ class ScenarioDrawer {
     const std::string least = removes && dice.chance(0.5) ? fmt::format(", minQuorum: {}", dice.between(1, replicas)) : "";
     members.keys += dice.chance(0.2) ? ", selfHealing: off" : fmt::format(", selfHealing: {{after: {:.0f}s{}}}", after_s, least);
     return members;
+  }
+
+  Members in_sync_rules(int brokers, int replicas) const {
+    fuzz::Dice dice(seed_, 73);
+    std::vector<std::string> rules{fmt::format("minReplicas: {}", dice.chance(0.5) ? replicas / 2 + 1 : dice.between(1, replicas))};
+    for (const char* rule : {"acks: leader", "uncleanElection: true", "eligibleLeaders: false", "preferredLeadersEvery: 0", "writeback: 0",
+                             "followerFetching: true"})
+      if (dice.chance(0.2)) rules.emplace_back(rule);
+    if (dice.chance(0.3)) rules.push_back(fmt::format("session: {:.1f}s", dice.magnitude(3.0, 45.0)));
+    if (dice.chance(0.3)) rules.push_back(fmt::format("lag: {:.1f}s", dice.magnitude(5.0, 60.0)));
+    const bool are_apart = dice.chance(0.5);
+    const int controllers = dice.chance(0.8) && (are_apart || brokers >= 3) ? 3 : 1;
+    const char* placement = dice.chance(0.8) ? "across-zones" : "random";
+    return {.keys = fmt::format(", placement: {}, controllers: {{count: {}{}}}, inSync: {{{}}}", placement, controllers,
+                                are_apart ? ", nodePool: main" : "", fmt::join(rules, ", "))};
   }
 
   std::string member_replacement() const {
@@ -221,6 +237,7 @@ class ScenarioDrawer {
 
   std::uint64_t seed_;
   fuzz::Dice dice_;
+  bool is_kafka_;
   int regions_ = 1, zones_ = 1;
   bool has_programs_ = false;
   bool is_zeebe_ = false, can_fail_over_ = false, has_load_ = false, has_racks_ = false, has_outside_clients_ = false, replaces_nodes_ = false;
@@ -228,7 +245,7 @@ class ScenarioDrawer {
 
 }  // namespace
 
-std::string drawn_scenario(std::uint64_t seed) { return ScenarioDrawer(seed).text("none"); }
-std::string drawn_with_catalog(std::uint64_t seed) { return ScenarioDrawer(seed).text("public-cloud"); }
+std::string drawn_scenario(std::uint64_t seed) { return ScenarioDrawer(seed, seed >= first_kafka_seed).text("none"); }
+std::string drawn_with_catalog(std::uint64_t seed) { return ScenarioDrawer(seed, seed >= first_kafka_seed).text("public-cloud"); }
 
 }  // namespace nines::reference

@@ -6,6 +6,9 @@
 
 namespace nines::reference {
 
+// The seeds from this one on draw Kafka's data partitions, which the solver does not know. All others draw Raft groups.
+inline constexpr int first_kafka_seed = 1'000'000;
+
 // The text of a scenario file. It crosses products, layouts, the effects and scopes of faults, and the keys of `operations`.
 std::string drawn_scenario(std::uint64_t seed);
 // The same cluster and operations with the faults of a built-in catalogue, most of which are rare.

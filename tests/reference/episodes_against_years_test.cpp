@@ -86,6 +86,20 @@ faults:
   flood: {scope: region, effect: stop, rate: 0.02/year, duration: {lognormal: {median: 3days, sigma: 1}}}
   cable: {scope: region-pair, effect: cut, rate: 0.05/year, duration: {exponential: {mean: 5h}}}
 )");
+  if (name == "kafka") return R"(apiVersion: nines/v1
+kind: Scenario
+metadata: {name: small}
+catalogs: {faults: none}
+topology:
+  regions: [{name: eu-west-1, zones: [a, b, c]}]
+  nodePools: {main: {zones: eu-west-1/*, nodes: 4, type: m6i.xlarge, disk: {type: gp3, size: 32Gi}}}
+cluster: {profile: kafka-4, brokers: 4, partitions: 2, replication: 3, inSync: {minReplicas: 2}, load: {appends: 1/s}}
+operations: {backup: {every: 1h, place: another-region, download: 20h}}
+faults:
+  crash: {scope: node, effect: stop, rate: 2/year, duration: 12h}
+  power: {scope: zone, effect: stop, rate: 0.016/year, duration: 5days, escalates: {to: region, probability: 20%}}
+  fire: {scope: region, effect: replace, rate: 0.04/year, duration: {lognormal: {median: 10h, sigma: 1}}}
+)";
   return library_text(name == "bare_metal" ? "camunda-bare-metal" : "camunda-single-node-backups");
 }
 
@@ -141,7 +155,7 @@ TEST_P(EpisodesAgainstYears, HaveTheSameMeanAndTheVarianceThatTheyReport) {
 }
 
 std::vector<std::string> designs() {
-  std::vector<std::string> all{"crews_and_parts", "restores", "failovers"};
+  std::vector<std::string> all{"crews_and_parts", "restores", "failovers", "kafka"};
   if (testing_worlds::takes_whole_samples()) all.insert(all.end(), {"bare_metal", "single_node"});
   return all;
 }

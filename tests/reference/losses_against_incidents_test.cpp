@@ -1,5 +1,5 @@
 // Plays the fault of each row of the table of losses, command by command, and compares what clients see with the row. The table follows from rules;
-// the incident simulates Raft and every command. --all takes the whole library and 30 drawn scenarios. NINES_DRAWN=FIRST-LAST chooses others.
+// the incident simulates Raft and every command. --all takes the whole library and 60 drawn scenarios. NINES_DRAWN=FIRST-LAST chooses others.
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
@@ -253,18 +253,20 @@ TEST(LossesOfOneFault, EmptyMembersThatReturnBeforeTheFailoverGiveALowerBoundIfA
 
 std::vector<std::string> library_sample() {
   return testing_worlds::takes_whole_samples() ? library_names()
-                                               : std::vector<std::string>{"camunda-eks", "camunda-two-regions-failover", "etcd-three-zones"};
+                                               : std::vector<std::string>{"camunda-eks", "camunda-two-regions-failover", "etcd-three-zones", "kafka-three-zones"};
 }
 
 std::vector<int> drawn_sample() {
   int first = 1, last = testing_worlds::takes_whole_samples() ? 30 : 3;
-  if (const char* range = std::getenv("NINES_DRAWN")) {
+  const char* range = std::getenv("NINES_DRAWN");
+  if (range != nullptr) {
     char* rest = nullptr;
     first = static_cast<int>(std::strtol(range, &rest, 10));
     last = *rest == '-' ? static_cast<int>(std::strtol(rest + 1, nullptr, 10)) : first;
   }
   std::vector<int> all(static_cast<std::size_t>(last - first + 1));
   std::iota(all.begin(), all.end(), first);
+  for (int number = first; range == nullptr && number <= last; ++number) all.push_back(reference::first_kafka_seed + number);
   return all;
 }
 

@@ -103,7 +103,7 @@ class Ways {
  private:
   Server server_of(const world::Replica& replica) const { return world::server_of(options_, replica.broker); }
   bool is_inside(const Server& server, const Element& element) const { return world::is_inside(site_, server, element.scope, element.a); }
-  static bool is_majority(std::ptrdiff_t count, std::size_t of) { return count >= quorum::majority(static_cast<int>(of)); }
+  bool are_enough(std::ptrdiff_t count, std::size_t of) const { return count >= cluster_.writes.needed(static_cast<int>(of)); }
 
   // What a place holds of the cluster.
   struct Held {
@@ -123,7 +123,7 @@ class Ways {
     std::size_t lost = 0;
     for (const auto& [p, inside] : replicas) {
       const std::ptrdiff_t all = std::ssize(cluster_.partitions[p]);
-      if (is_majority(all - inside, cluster_.partitions[p].size()))
+      if (are_enough(all - inside, cluster_.partitions[p].size()))
         held.leaders += inside / static_cast<double>(all) / partitions;
       else
         ++lost;
@@ -168,7 +168,7 @@ class Ways {
         const Server server = server_of(replica);
         const auto reaches = [&](const world::Replica& other) { return !world::separates(site_, cut, server, server_of(other)); };
         const std::ptrdiff_t reached = std::count_if(replicas.begin(), replicas.end(), reaches);
-        if (is_majority(reached, replicas.size())) leaders.push_back({server, replicas.size() - static_cast<std::size_t>(reached), without(server)});
+        if (are_enough(reached, replicas.size())) leaders.push_back({server, replicas.size() - static_cast<std::size_t>(reached), without(server)});
       }
       sum.first += mean_over(leaders, [](const Leader&) { return true; }).value_or(0);
       sum.later += after_elections(leaders, cut, effect);

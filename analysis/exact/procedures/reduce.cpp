@@ -18,6 +18,16 @@ bool only_shrinks(const world::Cluster& cluster) {
   return members.healing.rejoining && !members.healing.rejoining->takes && std::ssize(world::holders_of(cluster, 0)) > members.least_voters;
 }
 
+bool has_in_sync_replicas(const world::Cluster& cluster) { return cluster.in_sync.has_value(); }
+
+// The procedures of such a cluster are those of its controllers, so they go with them.
+void remove_controllers(world::Options& world) {
+  const auto is_of_controllers = [&](const auto& procedure) { return has_in_sync_replicas(world.clusters[procedure.cluster]); };
+  std::erase_if(world.last_replicas, is_of_controllers);
+  std::erase_if(world.member_replacements, is_of_controllers);
+  for (world::Cluster& cluster : world.clusters) cluster.in_sync.reset();
+}
+
 void remove_mechanism(Mechanism what, world::Options& world) {
   switch (what) {
     case Mechanism::empty_wait:
@@ -29,6 +39,7 @@ void remove_mechanism(Mechanism what, world::Options& world) {
     case Mechanism::rejoining:
       for (world::Cluster& cluster : world.clusters) cluster.members.healing.rejoining.reset();
       return;
+    case Mechanism::in_sync: return remove_controllers(world);
     case Mechanism::script: world.member_steps.clear(); return world.script.clear();
     case Mechanism::failover: return world.failovers.clear();
     case Mechanism::restore: return world.restores.clear();
@@ -84,6 +95,7 @@ const char* name_of(Mechanism what) {
     case Mechanism::healing: return "changes of members";
     case Mechanism::no_replacement: return "members that nobody replaces";
     case Mechanism::rejoining: return "the wait of removed servers";
+    case Mechanism::in_sync: return "the sets of in-sync replicas";
     case Mechanism::disruption_budget: break;
   }
   return "the disruption budget";
@@ -100,6 +112,8 @@ std::optional<Omitted> first_obstacle(const world::Options& world) {
 
 std::optional<Omitted> obstacle_in_faults(const world::Options& world) {
   const auto because = [](Mechanism what, std::string why) { return Omitted{what, Omitted::How::needs_simulation, std::move(why)}; };
+  if (std::ranges::any_of(world.clusters, has_in_sync_replicas))
+    return because(Mechanism::in_sync, "the in-sync replicas depend on the order of faults, and the exact method only counts the replicas that run");
   if (world::has_script(world))
     return because(Mechanism::script, "scripted faults come at their own times, and the exact method knows only what comes at random");
   if (world.trace) return because(Mechanism::trace, "a recorded trace happens as it happened, and the exact method knows only what comes at random");

@@ -26,7 +26,8 @@ enum class Mechanism : std::uint8_t {
   improvised,  // Forcing the last replica without a prepared procedure.
   healing,
   no_replacement,
-  rejoining  // Healing, if the servers that it has removed wait long for somebody to join them.
+  rejoining,  // Healing, if the servers that it has removed wait long for somebody to join them.
+  in_sync     // Without it, a partition accepts writes whenever enough of its replicas run.
 };
 // Its name in a sentence: "failovers".
 const char* name_of(Mechanism what);

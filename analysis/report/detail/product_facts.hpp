@@ -39,6 +39,17 @@ struct UnsyncedWrites {
   double seconds = 0;   // The most that a power failure of a majority loses.
   double per_year = 0;  // How often a single fault stops the machines of a majority; 0: none does.
   std::string remedy;   // "set 'raft.flushDelay: 0'"
+  bool needs_all{};     // Nothing is lost while one replica keeps its power.
+};
+
+// What an answer says about a cluster with in-sync replicas.
+struct InSyncFacts {
+  int min_replicas = 1;
+  bool waits_for_all = true;  // acks=all
+  std::size_t controllers = 0;
+  bool are_controllers_apart = false;  // They are processes of their own.
+  double stall_s = 0;                  // The mean time without writes after a broker's crash.
+  double deadline_s = 0;               // Producers retry for so long.
 };
 
 // How long a process that starts sealed waits for people.

@@ -22,6 +22,7 @@ struct Alarm {
     cannot_work,       // The design cannot work as described, and the figures leave that out.
     unpinned,          // Chance decides whether the cluster survives a zone, and pinning would make it certain.
     warning,           // A warning of the scenario at a point of a sweep.
+    self_defeating,    // A setting undoes what the replicas are for. The figures include that.
   };
   Kind kind = Kind::too_small;
   std::string cluster;  // Empty if the alarm concerns the whole scenario.

@@ -219,11 +219,22 @@ class ClusterImpacts {
     for (const world::FailedCommands& some : failed) failed_s += some.failed_s;
     Instant end = failed.empty() ? Instant{} : failed.back().end;
     for (const world::Outage& outage : record.outages) end = std::max(end, outage.end);
+    impact.cause = causes.main();
+    if (const Instant left = end_of_waiting(mode, record); left > end) {
+      end = left;
+      impact.cause = FailureCause::keep_alive;
+    }
     const double time_s = seconds(end - Instant{}), share = time_s > 0 ? std::min(1.0, failed_s / time_s) : 0;
     impact.time = {time_s, time_s, time_s};
     impact.share = {share, share, share};
-    impact.cause = causes.main();
     return impact;
+  }
+
+  // Clients that retry fail no request while they wait for a leader that has fallen silent. They leave it at this instant.
+  Instant end_of_waiting(const failure::Mode& mode, const world::Record& record) const {
+    const bool is_silent = world::symptom_of(mode.scope, mode.effect) == world::Symptom::silence;
+    const bool moves = std::ranges::count(record.outages, world::Phase::election, &world::Outage::phase) > 0;
+    return rules().retries && is_silent && moves ? Instant{std::min(rules().keep_alive.most, from_seconds(world::mean_repair_s(mode)))} : Instant{};
   }
 
   void put_limits(const failure::Mode& mode, const Consequence& hit, ClientImpact& impact) {
@@ -267,7 +278,8 @@ class ClusterImpacts {
     if (carried_ <= 0 || (!region && !do_others_take_over)) return std::nullopt;
     std::vector<std::uint16_t> down;
     for (const std::uint32_t broker : region ? consequences_.inside(failure::Scope::region, region->value) : hit.brokers)
-      down.push_back(static_cast<std::uint16_t>(broker - load_.first_broker));
+      if (broker - load_.first_broker < load_.deployment.brokers())  // Controllers of their own carry no load.
+        down.push_back(static_cast<std::uint16_t>(broker - load_.first_broker));
     const auto [left, is_new] = left_.try_emplace({region.has_value(), down});
     const auto left_of = [&](const workload::Deployment& rest) { return workload::capacity(rest, workload::without(rest, down), load_.routing).per_s; };
     if (is_new)

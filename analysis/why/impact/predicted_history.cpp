@@ -21,13 +21,20 @@ class PartitionHistories {
   void add_to(world::Record& record, const Succession& succession) const {
     const Successions successions(plan_, index_, effect_, hit_);
     std::uint32_t partition = world::first_partition_of(plan_.options, index_);
-    for (const std::vector<Replica>& replicas : cluster_.partitions)
-      add(PartitionId{partition++}, Successions::leader_before(replicas, succession), successions.leader_during(replicas, succession), record);
+    for (const std::vector<Replica>& replicas : cluster_.partitions) {
+      const Replica& leader = Successions::leader_before(replicas, succession);
+      const bool stalls = cluster_.writes.waits_for_all && successions.reached(replicas, leader) < std::ssize(replicas);
+      const Replica* next = successions.leader_during(replicas, succession);
+      if (hit_.partitions.stops_controllers && (stalls || next != &leader)) next = nullptr;
+      add(PartitionId{partition++}, leader, next, stalls ? Followers::hold_up_writes : Followers::keep_up, record);
+    }
   }
 
  private:
+  enum class Followers : std::uint8_t { keep_up, hold_up_writes };
+
   // `next` is null if the partition loses its quorum.
-  void add(PartitionId partition, const Replica& leader, const Replica* next, world::Record& record) const {
+  void add(PartitionId partition, const Replica& leader, const Replica* next, Followers followers, world::Record& record) const {
     record.leaderships.push_back({partition, Instant{}, leader.broker});
     const auto stop = [&](Duration from, Duration to, Phase phase, const Replica& after) {
       record.outages.push_back({.partition = partition, .start = Instant{from}, .end = Instant{to}, .phase = phase, .delayed = delayed(to - from, phase)});
@@ -40,7 +47,10 @@ class PartitionHistories {
     if (next == nullptr) return stop(0ns, times_.writable, traits(effect_).pauses ? Phase::pause : Phase::quorum, leader);
     if (next != &leader && times_.elected >= times_.started)
       return stop(0ns, times_.elected, traits(effect_).stops ? Phase::election : Phase::pause, leader);
-    if (next != &leader) stop(0ns, times_.elected, Phase::election, *next);
+    if (next != &leader)
+      stop(0ns, times_.elected, Phase::election, *next);
+    else if (followers == Followers::hold_up_writes)
+      stop(0ns, std::min(times_.elected, times_.started), Phase::pause, leader);
     if (const Duration from = restore_begins(); from > times_.elected) stop(from, times_.writable, Phase::quorum, leader);
   }
 
@@ -51,7 +61,8 @@ class PartitionHistories {
   }
 
   Duration delayed(Duration outage, Phase phase) const {
-    const bool holds = phase == Phase::pause || (phase == Phase::election && plan_.options.services.clients[index_].rules.resends);
+    const clients::Rules& rules = plan_.options.services.clients[index_].rules;
+    const bool holds = phase == Phase::pause || rules.retries || (phase == Phase::election && rules.resends);
     return clients::Rules{.timeout = cluster_.profile.client_timeout}.delayed({outage, holds});
   }
 

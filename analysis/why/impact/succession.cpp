@@ -12,7 +12,7 @@ namespace nines::analysis {
 using world::Replica;
 
 std::vector<BrokerId> possible_leaders(const world::Cluster& cluster) {
-  if (cluster.partitions.size() > 1 || cluster.profile.priority_election || cluster.profile.rebalance != raft::Rebalance::none) return {};
+  if (cluster.partitions.size() > 1 || cluster.in_sync || cluster.profile.priority_election || cluster.profile.rebalance != raft::Rebalance::none) return {};
   std::vector<Replica> voters = cluster.partitions.front();
   std::ranges::stable_sort(voters, std::greater(), &Replica::priority);
   std::vector<BrokerId> leaders;
@@ -56,10 +56,10 @@ bool Successions::are_apart(const Replica& a, const Replica& b) const {
   return world::separates(plan_.site, hit_.element, world::server_of(plan_.options, a.broker), world::server_of(plan_.options, b.broker));
 }
 
-// The number of replicas that one of them reaches, itself included.
 std::ptrdiff_t Successions::reached(const Replicas& replicas, const Replica& one) const {
-  if (traits(effect_).cuts) return std::ranges::count_if(replicas, [&](const Replica& other) { return !are_apart(one, other); });
   const auto runs = [&](const Replica& replica) { return !std::ranges::binary_search(hit_.brokers, replica.broker.value); };
+  if (hit_.hides_brokers && !runs(one)) return 0;
+  if (traits(effect_).cuts) return std::ranges::count_if(replicas, [&](const Replica& other) { return !are_apart(one, other); });
   return runs(one) ? std::ranges::count_if(replicas, runs) : 0;
 }
 
@@ -72,7 +72,7 @@ std::ptrdiff_t Successions::entrances_without(const Replica& one) const {
 
 // Raft paper 5.4.1: under load, a follower that still hears the old leader has a longer log, and does not vote for one that is cut off from it.
 bool Successions::is_outdated(const Replicas& replicas, const Replica& leader, const Replica& one) const {
-  if (!traits(effect_).cuts || cluster_.load.appends_per_second <= 0 || !are_apart(leader, one)) return false;
+  if (!traits(effect_).cuts || cluster_.in_sync || cluster_.load.appends_per_second <= 0 || !are_apart(leader, one)) return false;
   const auto votes = [&](const Replica& other) { return are_apart(leader, other) && !are_apart(one, other); };
   return std::ranges::count_if(replicas, votes) < quorum::majority(static_cast<int>(replicas.size()));
 }
@@ -80,7 +80,7 @@ bool Successions::is_outdated(const Replicas& replicas, const Replica& leader, c
 // The replicas that may lead during the fault. A leader with a quorum stays, unless a replica that misses it can force an election. Such elections
 // end with one of the replicas that reach the most others.
 std::vector<const Replica*> Successions::candidates(const Replicas& replicas, const Replica& leader) const {
-  std::ptrdiff_t needed = quorum::majority(static_cast<int>(replicas.size()));
+  std::ptrdiff_t needed = cluster_.writes.needed(static_cast<int>(replicas.size()));
   const bool is_safe = cluster_.profile.pre_vote != raft::PreVote::off || cluster_.profile.vote_lease != raft::VoteLease::off;
   if (!is_safe)
     for (const Replica& one : replicas) needed = std::max(needed, reached(replicas, one));

@@ -33,10 +33,11 @@ class Successions {
   static const world::Replica& leader_before(const Replicas& replicas, const Succession& succession);
   // Null if no replica has a quorum.
   const world::Replica* leader_during(const Replicas& replicas, const Succession& succession) const;
+  // The number of replicas that one of them reaches, itself included.
+  std::ptrdiff_t reached(const Replicas& replicas, const world::Replica& one) const;
 
  private:
   bool are_apart(const world::Replica& a, const world::Replica& b) const;  // By a cut.
-  std::ptrdiff_t reached(const Replicas& replicas, const world::Replica& one) const;
   std::ptrdiff_t entrances_without(const world::Replica& one) const;
   bool is_outdated(const Replicas& replicas, const world::Replica& leader, const world::Replica& one) const;
   std::vector<const world::Replica*> candidates(const Replicas& replicas, const world::Replica& leader) const;

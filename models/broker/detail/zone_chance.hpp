@@ -7,6 +7,7 @@
 #include <span>
 
 #include "models/broker/detail/scheduler.hpp"
+#include "models/quorum/detail/write_rule.hpp"
 
 namespace nines::broker {
 
@@ -22,6 +23,6 @@ inline constexpr std::size_t most_exact_steps = 400'000;
 ZoneChance chance_of_draws(const ZoneDraws& draws, const Partitions& partitions, std::size_t most_steps = most_exact_steps);
 
 // For the rule of at_random(), over all ways to break its ties. `zone_of` has the zone of each broker.
-ZoneChance chance_at_random(std::span<const ZoneId> zone_of, int partitions, int replication, std::size_t most_steps = most_exact_steps);
+ZoneChance chance_at_random(std::span<const ZoneId> zone_of, int partitions, int replication, std::size_t most_steps = most_exact_steps, quorum::WriteRule writes = {});
 
 }  // namespace nines::broker

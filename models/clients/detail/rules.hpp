@@ -38,6 +38,8 @@ struct Rules {
   double free_share = 0;
   // While a partition elects a leader, the client's server keeps its commands, and then sends them to the new one. They fail only by their timeout.
   bool resends = false;
+  // The client itself sends a command again after any error, until its timeout. An outage is then a delay, as for Kafka's producers.
+  bool retries = false;
 
   // For how long before the end of a silence commands are only delayed, if their client stays to the end.
   Duration delayed(const Silence& silence) const;

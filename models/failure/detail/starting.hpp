@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "models/failure/change.hpp"
+#include "models/quorum/detail/write_rule.hpp"
 #include "sim/base/random.hpp"
 
 namespace nines::failure {
@@ -44,7 +45,14 @@ struct StartTable {
   bool begins_with_snapshot = false;                   // If false, the snapshots of each run have a random phase.
   std::optional<Seals> seals{};
   Entries behind{};  // After a cut or a pause, only a snapshot takes time. An element that takes a quorum has no brokers here.
+  std::optional<Entries> clean{};          // After a planned stop, if brokers scan their logs after other stops.
+  std::vector<quorum::WriteRule> writes{};  // For each of `partitions`. Empty: all need a majority.
 
+  // The brokers that must run for the partition to accept writes.
+  std::size_t needed_in(std::size_t partition) const {
+    const quorum::WriteRule rule = writes.empty() ? quorum::WriteRule{} : writes[partition];
+    return static_cast<std::size_t>(rule.needed(static_cast<int>(partitions[partition].size())));
+  }
   // Null if no start follows a fault with this effect there.
   const Entry* find(const Element& element, Effect effect) const;
 };

@@ -63,6 +63,7 @@ void Controls::force(const GroupPlan& group, Instant at, MemberSet kept, std::ui
 
 void Controls::restore_backup(const GroupPlan& group, Instant at, Duration since_backup, std::uint16_t mode) {
   world_.group(group.partition).restore_backup(plan(), at, since_backup, mode, world_.scratch());
+  world_.in_sync_.restore_backup(world_, group.cluster, at, since_backup, mode);
 }
 
 void Controls::rebalance(const GroupPlan& group, Instant at) {

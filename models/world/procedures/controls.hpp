@@ -14,9 +14,12 @@ namespace nines::world {
 
 class Controls {
  public:
-  explicit Controls(World& world) : world_(world) {}
+  // Procedures act on Raft groups, so a cluster with in-sync replicas appears as the group of its controllers.
+  explicit Controls(World& world) : Controls(world, *world.plan_) {}
+  // For reading a record, whose partitions are those of World::plan().
+  Controls(World& world, const Plan& plan) : world_(world), plan_(plan) {}
 
-  const Plan& plan() const { return world_.plan(); }
+  const Plan& plan() const { return plan_; }
   const Options& options() const { return plan().options; }
   const std::vector<std::uint32_t>& brokers_of(std::uint16_t cluster) const { return plan().brokers_of.cluster[cluster]; }
   std::span<const GroupPlan> groups_of(std::uint16_t cluster) const;
@@ -63,6 +66,7 @@ class Controls {
   void fence(std::uint32_t broker, Instant at, failure::Stage stage, std::uint16_t mode);
 
   World& world_;
+  const Plan& plan_;
 };
 
 // The end of the last outage of the cluster that overlaps the time from `from` to `to`; `from` if there is none.

@@ -11,6 +11,7 @@
 
 #include "analysis/report/detail/product_facts.hpp"
 #include "models/clients/detail/rules.hpp"
+#include "models/world/detail/in_sync_rules.hpp"
 #include "sim/base/time.hpp"
 
 namespace nines::scenarios {
@@ -87,6 +88,16 @@ struct StepProcedures {
   std::vector<std::pair<std::string, std::string>> direct_upgrades{};  // Further upgrades that need no procedure: from "24.3" to "25.1".
 };
 
+// A product whose partitions are no Raft groups. Controllers choose their leaders among the in-sync replicas, as in Kafka.
+struct InSyncProduct {
+  world::InSyncRules rules{};
+  std::int64_t segment_bytes = std::int64_t{1} << 30;  // A segment of the log is flushed when it is full, or `segment_age` old.
+  Duration segment_age = 168h;
+  std::int64_t fetch_bytes = std::int64_t{1} << 20;  // The most that a follower gets of one partition in one round trip.
+  std::int64_t batch_bytes = 16 * std::int64_t{1024};  // The default of load.size.
+  bool followers_serve = false;                        // Consumers read from a replica in their own zone.
+};
+
 struct Product {
   analysis::ProductWords words{};
   analysis::ProductEvidence evidence{};
@@ -133,6 +144,8 @@ struct Product {
   StepProcedures steps{};
 
   bool allows_hard_disks = false;
+
+  std::optional<InSyncProduct> in_sync{};  // In a Cluster, the scenario's choices replace its values.
 
   bool counts_instances() const { return load == LoadUnit::process_instances; }
 };

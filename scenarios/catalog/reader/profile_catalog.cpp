@@ -4,6 +4,7 @@
 #include "scenarios/catalog/reader/catalog_document.hpp"
 #include "scenarios/catalog/reader/catalog_kinds.hpp"
 #include "scenarios/catalog/reader/detail/footprint_document.hpp"
+#include "scenarios/catalog/reader/detail/in_sync_document.hpp"
 #include "scenarios/catalog/reader/detail/start_document.hpp"
 #include "scenarios/catalog/reader/flow_document.hpp"
 #include "scenarios/catalog/reader/product_document.hpp"
@@ -45,6 +46,7 @@ struct ProfileCatalogDocument {
   Cited<bool> flushes_each_append;
   LargestTestsDocument measured;
   std::optional<ProductDocument> product;
+  std::optional<InSyncDocument> in_sync;
 };
 
 // Decodes a value that is written as {value, source}. If the value is a single word such as `aimd`, this source explains the word. The settings that
@@ -129,6 +131,8 @@ struct Table<ProfileCatalogDocument> {
         optional_field<Sourced<Enum<Groups>>, &D::groups>("groups", "one: the product is a single Raft group. many (default): it has partitions."),
         optional_field<Object<ProductDocument>, &D::product>("product", "Its words, placement, limits and rules of sizing."),
         required<SourcedRaft, &D::raft>("raft", "Timers and rules, each {value, source}."),
+        optional_field<SourcedInSync, &D::in_sync>(
+            "inSync", "Only if its partitions keep in-sync replicas, each {value, source}. 'raft' then describes the controllers."),
         required<SourcedService, &D::service>("service", "What an append costs, each {value, source}."),
         required<Object<CitedFlow>, &D::flow>("flowControl", "Who is let in, each {value, source}."),
         optional_field<SourcedStart, &D::start>("start", "What the start of a broker costs, each {value, source}. Default: it takes no time."),
@@ -171,8 +175,10 @@ void add_profile(const Node& root, Catalogs& catalogs, Context& context) {
   lay(document.flushes_each_append, entry.costs.flushes_each_append);
   entry.measured = {*document.measured.total, *document.measured.per_broker, *document.measured.per_broker_without_exporting};
   for (const auto& alias : document.metadata.aliases) entry.aliases.push_back(*alias);
-  entry.product = std::make_shared<const Product>(to_product(document.product, entry, context));
-  for (const char* section : {"raft", "service", "start", "footprint", "product"}) {
+  Product product = to_product(document.product, entry, context);
+  if (document.in_sync) apply(*document.in_sync, product.in_sync.emplace(), context);
+  entry.product = std::make_shared<const Product>(std::move(product));
+  for (const char* section : {"raft", "inSync", "service", "start", "footprint", "product"}) {
     const Node* values = root.find(section);
     if (values == nullptr) continue;
     for (const auto& value : values->entries)

@@ -20,6 +20,7 @@
 #include "scenarios/import/gitops/repository.hpp"
 #include "scenarios/import/kubernetes/kubectl.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
+#include "scenarios/run/figures/self_defeating.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/text/encoding.hpp"
@@ -62,7 +63,7 @@ bool is_unknown_word(const std::string& word) {
 
 Result<Deployment> read_files(const std::string& form, const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs) {
   if (form == "kubectl") return read_kubectl(files, settings, catalogs);
-  if (form == "helm") {
+  if (form == "helm" && settings.profile.empty()) {
     if (Errors errors = other_forms_than_values(files, catalogs); !errors.empty()) return fail(std::move(errors));
     return read_helm(files, settings, catalogs);
   }
@@ -135,6 +136,9 @@ Exit import_deployment(const Arguments& arguments) {
   }
   for (analysis::Alarm& alarm : unpinned_alarms(*scenario, clusters_in_place(*scenario)))
     deployment->warnings.push_back({deployment->spread.place, std::move(alarm.text)});
+  if (!deployment->has_raft_groups)
+    for (analysis::Alarm& alarm : self_defeating_alarms(*scenario, to_world(*scenario)))
+      deployment->warnings.push_back({deployment->replication.place, std::move(alarm.text)});
   warn_of_breaches(*scenario, *imported, deployment->warnings);
   if (!arguments.quiet) tell(deployment->warnings, "warning", log_warning);
   if (const Exit written = write_helm_option(arguments, *scenario, catalogs); written != Exit::fine) return written;

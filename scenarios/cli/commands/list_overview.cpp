@@ -20,7 +20,7 @@ constexpr std::array<Starter, 10> starters{{{"camunda-three-zones", "Camunda 8: 
                                             {"camunda-two-regions-failover", "Camunda 8 in two regions, with a failover"},
                                             {"camunda-bare-metal", "Camunda 8 on three servers of your own"},
                                             {"etcd-three-zones", "etcd: three members in three zones"},
-                                            {"kraft-three-zones", "Kafka: three KRaft controllers"},
+                                            {"kafka-three-zones", "Kafka: three brokers, three replicas"},
                                             {"nats-three-zones", "NATS JetStream: three servers"},
                                             {"rabbitmq-three-zones", "RabbitMQ: quorum queues on three nodes"},
                                             {"redpanda-three-zones", "Redpanda: three brokers"},

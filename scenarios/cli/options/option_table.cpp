@@ -224,7 +224,7 @@ std::vector<Option> options_into(Arguments& a) {
       {"tasks", "N", "the tasks of one process instance", of_changing, setting(a.settings, "tasks"), Option::in_scenario},
       {"set", "PATH=VALUE",
        "change any value, such as cluster.state=4GiB. Short names move what belongs together: members=5, brokers, replicas, partitions, zones, "
-       "regions, election-timeout; may be repeated",
+       "regions, election-timeout. Kafka's own names work too, such as min.insync.replicas=2; may be repeated",
        of_changing, pairs(a.settings, "PATH=VALUE, for example cluster.replication=5"), Option::in_scenario},
       {"method", "KIND", "simulate (default), exact (solve, in a second) or rare (for losses that a simulation hardly ever sees)", of_run,
        choice(a.method, "simulate exact rare"), Option::recorded | Option::in_method},
@@ -232,8 +232,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"method", "KIND", "simulate (default), exact (solve; default with --vary alone) or adaptive (solve all points, simulate the best)", of_space,
        choice(a.method, "simulate exact adaptive"), Option::recorded | Option::in_method},
       {"vary", "NAME=A,B,...",
-       "try each value of members, brokers, replicas, partitions, zones, regions, region, rtt, machine, load, tasks, election-timeout, or of a key's "
-       "path; repeat it for all combinations",
+       "try each value of members, brokers, replicas, partitions, zones, regions, region, rtt, machine, load, tasks, election-timeout, of a setting "
+       "of Kafka such as acks, or of a key's path; repeat it for all combinations",
        of_space, assignments(a.sweep.varied, "NAME=VALUE,VALUE, for example members=3,5"), Option::recorded, "axis"},
       {"only", "POINT", "answer only this point: its number, or AXIS=VALUE; may be repeated", of_space, texts(a.sweep.only), Option::recorded},
       {"list", "", "print the points and stop", of_sweep, flag(a.sweep.list)},
@@ -309,6 +309,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"values,f", "FILE", "helm: a file of values; may be repeated, and later files win", of_import, texts(a.import_options.values)},
       {"chart-version", "VERSION", "the release of Camunda or of its chart (default: the one that the files name, else 8.9 or 8.7)", of_import,
        text(a.import_options.settings.chart_version, "8.5 8.6 8.7 8.8 8.9 8.10")},
+      {"profile", "NAME", "kafka-4 imports Strimzi's Kafka with its data partitions (default: the profile follows from the files)", of_import,
+       text(a.import_options.settings.profile, [](std::string_view name) { return name == "kafka-4"; }, "kafka-4; other profiles follow from the files")},
       {"zones", "N", "how many zones each region has, if the files name no nodes (default: 3)", of_import,
        whole(a.import_options.settings.zones, 1, most_zones_of_a_region)},
       {"nodes", "N", "how many nodes the brokers have in all zones, if the files name none (default on Kubernetes: two for each broker)", of_import,

@@ -27,6 +27,7 @@ struct ImportSettings {
   const KnownNodes* known_nodes = nullptr;  // From eksctl or a list of nodes; null: nodes are assumed.
   const Lists* resources = nullptr;         // Kubernetes resources next to Helm values; may be null.
   const FileAccess* access = nullptr;       // Reads the files that those of Argo CD, Flux and the like refer to; null: none is read.
+  std::string profile{};                    // "kafka-4" asks for Kafka's data partitions. Empty: the profile follows from the files.
 };
 inline constexpr int most_zones_of_a_region = 26;
 

@@ -9,10 +9,6 @@
 namespace nines::scenarios {
 namespace {
 
-bool is_of_strimzi(const Node& resource, std::string_view kind) {
-  return text_below(resource, {"kind"}) == kind && text_below(resource, {"apiVersion"}).starts_with("kafka.strimzi.io/");
-}
-
 std::string cluster_of_pool(const Node& pool) { return text_below(pool, {"metadata", "labels", "strimzi.io/cluster"}); }
 
 // A node pool inherits its resources and each part of its template from the Kafka resource, unless it has them itself (KafkaPool.java in Strimzi).
@@ -92,6 +88,10 @@ Result<SeenProgram> program_of_pool(const KnownProduct& product, const Node& poo
 }
 
 }  // namespace
+
+bool is_of_strimzi(const Node& resource, std::string_view kind) {
+  return text_below(resource, {"kind"}) == kind && text_below(resource, {"apiVersion"}).starts_with("kafka.strimzi.io/");
+}
 
 Result<void> add_strimzi(const KnownProduct& product, const std::vector<const Node*>& resources, MadeNodes& made, std::vector<SeenProgram>& programs) {
   std::vector<const Node*> clusters, pools;

@@ -148,6 +148,12 @@ Result<void> read_product(const SeenProgram& member, std::span<const SourceFile>
     deployment.replication = {members.value, "every member has a replica", members.place, true};
     return {};
   }
+  if (product.members.groups == RaftGroups::none) {
+    deployment.has_raft_groups = false;
+    for (Said<int>* number : {&deployment.partitions, &deployment.replication})
+      if (!number->is_given) *number = {1, title + "'s default"};
+    return {};
+  }
   if (!deployment.partitions.is_given) deployment.partitions = {members.value, assumed("one Raft group for each node")};
   const int usual = members.value >= 3 ? 3 : product.members.replicates_on_two ? members.value : 1;
   if (!deployment.replication.is_given) deployment.replication = {usual, assumed("the usual replication of ") + title};

@@ -1,6 +1,7 @@
 // Sources of the settings and folders: etcd.io/docs, "Configuration options"; kafka.apache.org, "Broker Configs"; docs.redpanda.com, "Cluster
 // Configuration Properties"; developer.hashicorp.com, the configuration of Consul, Vault and Nomad; CockroachDB pkg/base/config.go;
 // docs.pingcap.com, "TiKV Configuration File"; docs.nats.io, "Configuration"; rabbitmq.com, "Configuration". Each row names its further sources.
+#include "scenarios/import/kubernetes/strimzi_partitions.hpp"
 #include "scenarios/import/products/table.hpp"
 
 #include <fmt/format.h>
@@ -83,6 +84,22 @@ KnownProduct row_of_kafka() {
           .data = {.folder = {"log_dirs", "metadata_log_dir"}, .mount_endings = {"/kafka"}, .further_folders = {"log_dirs"}},
           .operated = {
               .kinds = {"Kafka", "KafkaNodePool"}, .add_programs = add_strimzi, .cluster_label = "strimzi.io/cluster", .cannot_shrink = static_quorum, .cannot_grow = static_quorum}};
+}
+
+// Its members are the brokers. ../kubernetes/strimzi_partitions.cpp reads the rest.
+KnownProduct row_of_kafka_partitions() {
+  KnownProduct row = row_of_kafka();
+  row.profile.name = kafka_partitions_profile;
+  std::erase_if(row.configuration.settings, [](const ProductSetting& setting) { return setting.key.starts_with("service."); });
+  row.configuration.settings.push_back({"default_replication_factor", ProductUnit::replication});
+  row.configuration.settings.push_back({"num_partitions", ProductUnit::partitions});
+  row.members = {.groups = RaftGroups::none,
+                 .votes = is_broker_of_kafka,
+                 .only_stores = votes_in_kafka,
+                 .without_voters = "no node pool of this Kafka has the role broker; add its KafkaNodePool",
+                 .has_pools = true};
+  row.operated.cannot_shrink = row.operated.cannot_grow = {};
+  return row;
 }
 
 // docs.redpanda.com, "Broker Configuration Properties".
@@ -264,6 +281,11 @@ std::span<const KnownProduct> known_products() {
 }
 
 const KnownProduct& camunda_product() { return known_products().front(); }
+
+const KnownProduct& kafka_partitions_product() {
+  static const KnownProduct row = row_of_kafka_partitions();
+  return row;
+}
 
 std::string other_products_said() {
   NameList usual, auxiliary;

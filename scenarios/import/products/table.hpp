@@ -71,12 +71,12 @@ struct ProductConfiguration {
   void (*read_more)(const SeenProgram&, std::span<const SourceFile>, Deployment&) = nullptr;
 };
 
-enum class RaftGroups : std::uint8_t { one, many };
+enum class RaftGroups : std::uint8_t { one, many, none };
 struct ProductMembers {
   RaftGroups groups = RaftGroups::many;
   bool (*votes)(const SeenProgram&) = nullptr;        // Null: all programs vote.
   bool (*only_stores)(const SeenProgram&) = nullptr;  // Whether a program that does not vote holds data all the same.
-  std::string_view voters{};                          // Their name, if there are such programs.
+  std::string_view voters{};                          // Their name, if the import leaves such programs out.
   std::string_view without_voters{};                  // The error if no program votes, even next to other files.
   Error (*refusal)(const SeenProgram&) = nullptr;     // Why a program does not vote, if the files have no other cluster.
   bool has_pools = false;                             // Several workloads of one cluster may have several pods each.
@@ -164,6 +164,7 @@ struct KnownProduct {
 
 std::span<const KnownProduct> known_products();
 const KnownProduct& camunda_product();
+const KnownProduct& kafka_partitions_product();  // It is not among the known ones: users ask for it.
 std::string other_products_said();  // "etcd, Kafka, ... or TiKV, or Nomad, ..."
 
 }  // namespace nines::scenarios

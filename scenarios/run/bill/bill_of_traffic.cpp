@@ -74,6 +74,8 @@ bool exports(const Draft& draft) { return draft.costs.traffic.exporter || has_se
 // Bytes per second of some partitions together.
 struct Rates {
   double log = 0, clients = 0, exporter = 0, snapshots = 0;
+  double consumers = 0;
+  bool followers_serve = false;  // Consumers read from a replica in their own zone, if there is one.
 };
 
 Rates rates_of(const Draft& draft, std::size_t cluster, int partitions) {
@@ -86,8 +88,20 @@ Rates rates_of(const Draft& draft, std::size_t cluster, int partitions) {
                   : draft.costs.traffic.log   ? written
                                               : client_bytes_per_s(own.load) * draft.costs.traffic.mean_load * part;
   rates.exporter = !exports(draft) ? 0 : draft.costs.traffic.exporter ? *draft.costs.traffic.exporter * share : written;
+  rates.consumers = written * own.load.consumer_groups;
+  rates.followers_serve = product_of(own).in_sync && product_of(own).in_sync->followers_serve;
   rates.snapshots = draft.costs.traffic.snapshots * share;
   return rates;
+}
+
+// Consumers are spread over the zones of the leader's region. `sites` starts with the leader's site.
+void add_consumers(cost::Traffic& traffic, const Rates& rates, const std::vector<cost::Site>& sites, const std::set<std::string>& zones) {
+  const cost::Site& leader = sites.front();
+  for (const std::string& zone : zones) {
+    const auto is_here = [&](const cost::Site& site) { return site.zone == zone; };
+    if (!rates.followers_serve || std::ranges::none_of(sites, is_here))
+      traffic.send("consumers", leader, {leader.region, zone}, rates.consumers / static_cast<double>(zones.size()));
+  }
 }
 
 // `sites` starts with the leader's site. Exported records go to the secondary storage of every region. Within a region, clients, exporters and
@@ -99,6 +113,7 @@ void add_partitions(const Draft& draft, cost::Traffic& traffic, const Rates& rat
   cost::replicate(traffic, replication_flow, leader, followers, rates.log);
   cost::replicate(traffic, "snapshots", leader, followers, rates.snapshots);
   traffic.send_within("clients", leader.region, zones.at(leader.region).size(), rates.clients);
+  if (rates.consumers > 0) add_consumers(traffic, rates, sites, zones.at(leader.region));
   const int copies = draft.costs.secondary_storage ? draft.costs.secondary_storage->replicas : 1;
   for (const auto& [region, in] : zones) {
     if (region == leader.region)

@@ -7,6 +7,7 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/replication.hpp"
 #include "models/world/consequences.hpp"
+#include "models/world/in_sync/stalls.hpp"
 #include "models/world/recovery_times.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
 #include "scenarios/run/figures/recovery.hpp"
@@ -42,6 +43,8 @@ analysis::UnsyncedWrites unsynced_writes(const Cluster& cluster, const world::Op
   const Product& product = product_of(cluster);
   analysis::UnsyncedWrites risk{.seconds = seconds(cluster.profile.flush.delay), .per_year = 0, .remedy = "write 'raft.flushDelay: 0'"};
   if (!product.sync_setting.empty()) risk.remedy = product.sync_setting + " (in the scenario: 'raft.flushDelay: 0')";
+  if (product.in_sync)
+    risk = {seconds(product.in_sync->rules.writeback), 0, product.sync_setting + " (in the scenario: 'inSync.writeback: 0')", true};
   const world::Consequences consequences(world, index);
   for (const failure::Mode& mode : world.modes) {
     if (mode.effect != failure::Effect::stop || !failure::stops_machines(mode.scope, mode.effect)) continue;
@@ -49,6 +52,15 @@ analysis::UnsyncedWrites unsynced_writes(const Cluster& cluster, const world::Op
       if (hit.partitions.majority_inside > 0) risk.per_year += hit.per_s * seconds(year);
   }
   return risk;
+}
+
+analysis::InSyncFacts in_sync_facts(const Cluster& cluster, const world::InSyncRules& rules) {
+  return {.min_replicas = std::min(rules.min_replicas, cluster.replication),
+          .waits_for_all = rules.acks == world::Acks::all,
+          .controllers = static_cast<std::size_t>(cluster.controllers),
+          .are_controllers_apart = !cluster.controller_pool.empty(),
+          .stall_s = world::in_sync::fencing_time(rules).mean_s,
+          .deadline_s = seconds(cluster.profile.client_timeout)};
 }
 
 void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, const world::Options& world, std::size_t index) {
@@ -62,7 +74,11 @@ void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, co
   cluster.witnesses = static_cast<std::size_t>(written.witnesses);
   if (written.product != nullptr) cluster.evidence = product.evidence;
   if (cluster.evidence && written.calibration) cluster.evidence->capacity = analysis::Grounds::measured;
-  if (written.profile.flush.delay > 0ns) cluster.unsynced = unsynced_writes(written, world, index);
+  if ((product.in_sync ? product.in_sync->rules.writeback : written.profile.flush.delay) > 0ns) cluster.unsynced = unsynced_writes(written, world, index);
+  if (product.in_sync) {
+    cluster.in_sync = in_sync_facts(written, product.in_sync->rules);
+    cluster.command_bytes = static_cast<double>(written.load.bytes);
+  }
   if (const world::StartOptions& start = world.clusters[index].start; start.costs.is_sealed())
     cluster.unsealing = {seconds(start.costs.sealed_for(failure::Effect::planned_stop)), seconds(start.costs.sealed_for(failure::Effect::stop)),
                          seconds(failure::mean_wait(start.key_holders))};

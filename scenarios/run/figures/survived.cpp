@@ -52,6 +52,23 @@ bool survives_each(const world::Consequences& consequences, Scope scope, std::si
   return true;
 }
 
+// How many machines may fail without costing the controllers their quorum and a partition a replica. Absent for Raft.
+std::optional<std::size_t> spare_by_controllers(const world::Options& world, std::size_t cluster, const world::Consequences& consequences) {
+  const std::optional<world::InSync>& in_sync = world.clusters[cluster].in_sync;
+  if (!in_sync) return std::nullopt;
+  std::vector<world::Replica> controllers;
+  for (const BrokerId controller : in_sync->controllers) controllers.push_back({.broker = controller});
+  std::vector<std::uint32_t> gone;
+  std::size_t failed = 0;
+  for (const auto& machine : places_of(world, controllers, Scope::node)) {
+    for (const std::uint32_t broker : consequences.inside(Scope::node, machine.second)) gone.push_back(broker);
+    std::sort(gone.begin(), gone.end());
+    ++failed;
+    if (const world::PartitionCounts counts = consequences.without(gone); counts.stops_controllers) return counts.no_quorum > 0 ? failed - 1 : failed;
+  }
+  return failed;
+}
+
 // Partitions whose machines and zones are equally full survive the same, so only one of each kind is tried.
 void add_machines(const world::Options& world, std::size_t cluster, const world::Consequences& consequences, analysis::SurvivedFailures& survives) {
   const bool is_by_zone = std::any_of(world.modes.begin(), world.modes.end(),
@@ -73,6 +90,10 @@ void add_machines(const world::Options& world, std::size_t cluster, const world:
     survives.machines = is_first ? spare : std::min(survives.machines, spare);
     survives.upgrading = is_first ? upgrading : std::min(survives.upgrading, upgrading);
     survives.shares_machines = survives.shares_machines || machines.front().first > 1;
+  }
+  if (const auto spare = spare_by_controllers(world, cluster, consequences); spare && *spare < survives.machines) {
+    survives.machines = *spare;
+    survives.upgrading = std::min(survives.upgrading, *spare > 0 ? std::optional(*spare - 1) : std::nullopt);
   }
 }
 

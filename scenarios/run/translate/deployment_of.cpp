@@ -25,10 +25,28 @@ workload::Service service_of(const Cluster& cluster) {
     *cost *= cost == &service.leader_batch_s || cost == &service.follower_batch_s ? 1 : appends;
   service.records = cluster.load.kind == Load::Kind::process_instances ? cluster.load.records_per_instance : service.exported;
   if (!cluster.exports()) service.exporter_s = service.exported = 0;
+  if (const std::optional<InSyncProduct>& in_sync = product_of(cluster).in_sync) {
+    constexpr std::int64_t header_bytes = 100;  // Of a request, and of its answer. An assumption.
+    service.request_bytes = header_bytes;
+    service.comes_whole = true;
+    service.readers = cluster.load.consumer_groups;
+    service.followers_serve = in_sync->followers_serve;
+  }
   return service;
 }
 
+// A follower has one fetch under way.
+workload::Replication replication_of(const InSyncProduct& product, double compression_ratio) {
+  const bool flushes = product.rules.writeback == 0ns;
+  return {.window = 1,
+          .batch_bytes = product.fetch_bytes,
+          .leader_flush = flushes ? workload::LeaderFlush::beside : workload::LeaderFlush::none,
+          .follower_flush = flushes,
+          .compression_ratio = compression_ratio};
+}
+
 workload::Replication replication_of(const Cluster& cluster) {
+  if (const std::optional<InSyncProduct>& in_sync = product_of(cluster).in_sync) return replication_of(*in_sync, cluster.compression_ratio);
   const raft::Profile& profile = cluster.profile;
   const bool waits = profile.flush.follower_before_ack && profile.flush.delay == Duration{0};
   return {.window = profile.append_window,
@@ -68,7 +86,7 @@ workload::Partition partition_of(const world::Cluster& cluster, std::size_t numb
   std::stable_sort(seats.begin(), seats.begin() + static_cast<std::ptrdiff_t>(voters),
                    [](const auto& a, const auto& b) { return a.priority > b.priority; });
   const std::vector<BrokerId>& witnesses = cluster.members.witnesses;
-  workload::Partition partition{.brokers = {}, .learners = learners};
+  workload::Partition partition{.brokers = {}, .learners = learners, .writes = cluster.writes};
   for (std::size_t s = 0; s < seats.size(); ++s) {
     (s < voters + learners ? partition.brokers : partition.spares).push_back(static_cast<std::uint16_t>(seats[s].broker.index() - first));
     if (s < voters) partition.witnesses += static_cast<std::size_t>(std::count(witnesses.begin(), witnesses.end(), seats[s].broker));

@@ -174,6 +174,10 @@ world::Healing healing_of(const Scenario& scenario, const Cluster& cluster, cons
 
 }  // namespace
 
+Duration refill_of(const Cluster& cluster, const world::Options& world, std::size_t index) {
+  return log_copy_of(cluster, world, index, most_replicas_on_a_broker(world.clusters[index]));
+}
+
 void put_membership(const Scenario& scenario, std::size_t cluster, const failure::Shift& shift, world::Options& world) {
   const Cluster& from = scenario.clusters[cluster];
   const MemberRules& rules = product_of(from).members;
@@ -181,7 +185,7 @@ void put_membership(const Scenario& scenario, std::size_t cluster, const failure
   world::Membership& members = placed.members;
   members.healing = healing_of(scenario, from, shift);
   members.replaces_empty = replaced_by(scenario, from) != ReplacedBy::nobody;
-  members.log_copy = log_copy_of(from, world, cluster, 1);
+  members.log_copy = product_of(from).in_sync ? 0ns : log_copy_of(from, world, cluster, 1);
   members.least_voters = members.healing.removes_after ? rules.least_voters : 1;
   members.most_learners = std::max(rules.most_learners, from.learners);
   members.joins_as_voter = rules.joins_as_voter;
@@ -229,11 +233,13 @@ void put_member_procedures(const Scenario& scenario, const failure::Shift& shift
     const Cluster& cluster = scenario.clusters[c];
     // Where empty brokers vote, they are filled by themselves, or elect one of them. People who have a backup watch for that, and lose less by forcing.
     const bool refills = cluster.profile.match_may_fall, can_be_forced = cluster.profile.membership != raft::Membership::fixed;
-    if (can_be_forced && cluster.replication > (refills ? 2 : 1) && (is_prepared || !refills || world::restore_of(world, c) != nullptr))
+    const std::optional<world::InSync>& in_sync = world.clusters[c].in_sync;
+    const int voters = in_sync ? cluster.controllers : cluster.replication;
+    if (can_be_forced && voters > (refills ? 2 : 1) && (is_prepared || !refills || world::restore_of(world, c) != nullptr))
       world.last_replicas.push_back({c, shift, steps.detection, steps.decision, steps.force, !is_prepared});
     const ReplacedBy by = replaced_by(scenario, cluster);
-    const Duration copy = log_copy_of(cluster, world, c, most_replicas_on_a_broker(world.clusters[c]));
-    if (by == ReplacedBy::nobody || (by == ReplacedBy::product && copy == 0ns) || cluster.replication < 3) continue;
+    const Duration copy = in_sync ? 0ns : refill_of(cluster, world, c);  // In-sync replicas copy while their broker runs.
+    if (by == ReplacedBy::nobody || (by == ReplacedBy::product && copy == 0ns) || voters < 3) continue;
     using By = world::MemberReplacement::By;
     world.member_replacements.push_back({.cluster = c,
                                          .by = by == ReplacedBy::people    ? By::people

@@ -94,7 +94,7 @@ Breaches heap_above_limit(const Scenario& scenario, std::size_t cluster) {
 
 // With fewer than three voters, no budget keeps the quorum. Each of several budgets is assumed to cover an equal share of the replicas.
 Breaches budget_beyond_quorum(const Scenario& scenario, std::size_t cluster) {
-  const int voters = scenario.clusters[cluster].replication, spare = (voters - 1) / 2;
+  const int voters = scenario.clusters[cluster].replication, spare = write_rule_of(scenario.clusters[cluster]).tolerated(voters);
   if (!scenario.operations || spare == 0) return {};
   const int budgets = scenario.operations->budgets;
   const int stopped = (std::min(scenario.operations->max_unavailable, voters) + budgets - 1) / budgets;

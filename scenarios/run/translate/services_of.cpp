@@ -79,16 +79,24 @@ class Builder {
       made_.capabilities.push_back({capability.name, cluster, expression_of(capability.needs, numbers, cluster.value_or(0))});
   }
 
-  // The group that holds the metadata of a cluster has a member on every broker, also on those without a replica.
+  // The group that holds the metadata of a cluster consists of its controllers, or else of all brokers, also those without a replica.
   void add_metadata_group(const Cluster& cluster, std::uint32_t index, const std::vector<BrokerId>& brokers) {
     const std::string& capability = product_of(cluster).metadata_capability;
     if (capability.empty()) return;
+    const std::optional<world::InSync>& in_sync = world_.clusters[index].in_sync;
+    const std::vector<BrokerId>& members = in_sync ? in_sync->controllers : brokers;
     services::Component group{.name = cluster.name + ".metadata",
-                              .brokers = brokers,
-                              .needed = needed_of(Enough::majority, brokers.size()),
+                              .brokers = members,
+                              .needed = needed_of(Enough::majority, members.size()),
                               .is_group = true,
                               .waits_for_disks = world::takes_members(failure::Effect::hung_disk, cluster.profile)};
     made_.capabilities.push_back({capability, index, append(std::move(group))});
+  }
+
+  void add_consumers(std::uint32_t cluster) {
+    if (!world_.clusters[cluster].in_sync) return;
+    const services::Expression readable{.kind = services::Expression::Kind::every_partition, .index = cluster};
+    made_.capabilities.push_back({.name = "consume", .cluster = cluster, .works = readable, .reads = true});
   }
 
   // Adds the clients of a cluster whose components and capabilities were added last.
@@ -221,6 +229,7 @@ services::Services services_of(const Scenario& scenario, const world::Options& w
     std::vector<BrokerId> brokers;
     for (int b = 0; b < cluster.brokers; ++b) brokers.push_back(BrokerId{first + static_cast<std::size_t>(b)});
     first += brokers.size();
+    builder.add_consumers(c);
     builder.add_metadata_group(cluster, c, brokers);
     if (!cluster.has_services) {
       builder.add_clients(cluster, c, brokers, {});

@@ -13,6 +13,7 @@
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/run/translate/disks.hpp"
+#include "scenarios/run/translate/in_sync_of.hpp"
 #include "scenarios/run/translate/membership_of.hpp"
 #include "scenarios/run/translate/services_of.hpp"
 #include "scenarios/schema/backup.hpp"
@@ -213,6 +214,7 @@ world::Options clusters_in_place(const Scenario& scenario) {
     world::Cluster& target = world.clusters.emplace_back();
     target.name = cluster.name;
     target.profile = cluster.profile;
+    target.writes = write_rule_of(cluster);
     target.load = load_of(cluster);
     target.state_bytes = cluster.state_bytes;
     target.rebalancing = rebalancing_of(scenario.operations ? scenario.operations->rebalance : RebalanceWhen::after_upgrades, cluster);
@@ -224,6 +226,7 @@ world::Options clusters_in_place(const Scenario& scenario) {
     target.start = start_options_of(cluster, target, pools);
     put_membership(scenario, world.clusters.size() - 1, shift_of(scenario), world);
   }
+  put_in_sync_clusters(scenario, world);
   return world;
 }
 

@@ -49,7 +49,8 @@ struct MeasuredUnrest {
 };
 
 MeasuredUnrest unrest_without_faults(const world::Options& calm, std::uint64_t seed) {
-  const world::Plan plan(calm);
+  const world::Plan whole(calm);
+  const world::Plan& plan = whole.raft ? *whole.raft : whole;
   const world::GroupPlan* group = restless_group(plan);
   if (group == nullptr) return {};
   return {measure_unrest(calm, seed, reason(plan, *group))};

@@ -170,7 +170,10 @@ struct Table<LoadDocument> {
         optional_field<Real<0, 1'000'000>, &LoadDocument::tasks>("tasksPerInstance",
                                                                  "Only with processInstances: the number of tasks of one instance. Default: 1."),
         optional_field<LoadRate, &LoadDocument::stated_appends>("appends", "The entries that clients append to the Raft logs of the whole cluster."),
-        optional_field<Bytes, &LoadDocument::size>("size", "Only with appends: the size of one entry. Default: 1KiB."),
+        optional_field<Bandwidth, &LoadDocument::throughput>("throughput", "In place of appends: the bytes that clients write to the whole cluster."),
+        optional_field<Bytes, &LoadDocument::size>(
+            "size", "Only with appends or throughput: the size of one entry. Default: 1KiB, or for Kafka a producer's batch of 16KiB."),
+        optional_field<Real<0, 1'000'000>, &LoadDocument::consumer_groups>("consumerGroups", "Only for Kafka: how often each entry is read. Default: 1."),
         optional_field<LoadRate, &LoadDocument::stated_rate>(
             "rate", "What --load sets if there is no load: processInstances for Camunda, otherwise appends."),
         optional_field<Real<10, 24'000>, &LoadDocument::busy_hours>(
@@ -218,6 +221,15 @@ bool name_rate(LoadDocument& load, Context& context) {
   return load.process_instances.given || load.appends.given;
 }
 
+// The number of appends follows when the product, and so their size, is known.
+bool read_throughput(LoadDocument& load, Context& context) {
+  const bool has_rate = load.process_instances.given || load.appends.given || load.rate.given;
+  if (has_rate || load.payload.given || load.records.given || load.tasks.given || load.appends_each.given)
+    return context.error(load.throughput.place, "'throughput' takes the place of a rate; write {throughput: 10MiB/s, size: 16KiB}");
+  load.kind = Load::Kind::appends;
+  return true;
+}
+
 struct LoadText {
   using Value = LoadDocument;
   static bool read(const Node& node, LoadDocument& out, Context& context) {
@@ -228,6 +240,7 @@ struct LoadText {
       out.appends = busy_rate(out.stated_appends, out);
       out.rate = busy_rate(out.stated_rate, out);
       if (out.stated_appends->counts_tasks) return context.error(out.appends.place, "tasks belong to processInstances");
+      if (out.throughput.given) return read_throughput(out, context);
       if (out.rate.given && !name_rate(out, context)) return true;
       if (out.process_instances.given == out.appends.given) return context.error(node.place, std::string("expected ") + expected);
       const bool is_instances = out.process_instances.given;
@@ -263,6 +276,19 @@ struct LifetimeText {
 };
 
 }  // namespace
+
+template <>
+struct Table<ControllersDocument> {
+  static const char* name() { return "controllers"; }
+  static Fields<ControllersDocument> fields() {
+    static constexpr Field<ControllersDocument> all[]{
+        optional_field<Integer<1, 15>, &ControllersDocument::count>("count", "The voters of their Raft group. Default: 3, or 1 on fewer brokers."),
+        optional_field<Name, &ControllersDocument::node_pool>(
+            "nodePool", "The node pool on which they run as processes of their own. Default: the first brokers are also the controllers."),
+    };
+    return all;
+  }
+};
 
 template <>
 struct Table<ClientDocument> {
@@ -466,6 +492,9 @@ Fields<ClusterDocument> Table<ClusterDocument>::fields() {
           "compressionRatio", "The bytes of log for each byte that is sent. Default, an assumption: 3 for gzip and 2 for snappy."),
       optional_field<Object<ClientDocument>, &ClusterDocument::client>("client", "The behaviour of clients."),
       optional_field<Object<RaftDocument>, &ClusterDocument::raft>("raft", "Timers and rules of Raft that differ from the profile."),
+      optional_field<Object<InSyncDocument>, &ClusterDocument::in_sync>(
+          "inSync", "Only for Kafka: the rules of in-sync replicas that differ from the profile. 'raft' then describes the controllers."),
+      optional_field<Object<ControllersDocument>, &ClusterDocument::controllers>("controllers", "Only for Kafka: its KRaft controllers."),
       optional_field<Object<ServiceDocument>, &ClusterDocument::service>("service", "The costs of one log entry that differ from the profile."),
       optional_field<Object<ResourcesDocument>, &ClusterDocument::resources>("resources", "The resources that each broker may use."),
       optional_field<Object<FootprintDocument>, &ClusterDocument::footprint>("footprint", "Rules on disks and memory that differ from the profile."),

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "models/clients/detail/rules.hpp"
+#include "scenarios/catalog/reader/detail/in_sync_document.hpp"
 #include "scenarios/schema/documents/calibrate_document.hpp"
 #include "scenarios/schema/documents/costs_document.hpp"
 #include "scenarios/schema/documents/faults_document.hpp"
@@ -134,6 +135,12 @@ struct LoadDocument {
   Written<double> rate{};                                                   // If it is the only rate, `kind` is none until the product is known.
   Written<StatedLoad> stated_instances{}, stated_appends{}, stated_rate{};  // The three rates as they are written.
   Written<double> busy_hours{}, working_days{};
+  Written<double> throughput{}, consumer_groups{};
+};
+
+struct ControllersDocument {
+  Written<int> count;
+  Written<std::string> node_pool;
 };
 
 struct HistoryDocument {
@@ -197,6 +204,8 @@ struct ClusterDocument {
   Written<Promotion> promotion{};
   std::optional<SelfHealingDocument> self_healing{};
   std::optional<HistoryDocument> history{};
+  Written<InSyncDocument> in_sync{};
+  Written<ControllersDocument> controllers{};
 };
 template <>
 struct Table<ClusterDocument> {

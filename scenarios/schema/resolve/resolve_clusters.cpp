@@ -8,6 +8,7 @@
 #include "scenarios/catalog/reader/profile_names.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/schema/resolve/in_sync.hpp"
 #include "scenarios/schema/resolve/members.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
 #include "scenarios/schema/writes.hpp"
@@ -63,7 +64,7 @@ void explain_profile(const ProfileEntry& entry, const Cluster& cluster, Context&
   if (context.only != nullptr && context.only->empty()) return;
   std::set<std::string> overridden;
   for (const auto& value : context.explanations) {
-    for (const char* section : {".raft.", ".service.", ".start.", ".footprint."})
+    for (const char* section : {".raft.", ".inSync.", ".service.", ".start.", ".footprint."})
       if (value.path.rfind(cluster.path + section, 0) == 0) overridden.insert(value.path);
     if (value.path.starts_with(cluster.path + ".placement")) overridden.insert(cluster.path + ".placement");
     if (value.path == cluster.path + ".client.timeout") overridden.insert(cluster.path + ".raft.clientTimeout");
@@ -177,6 +178,18 @@ LoadDocument with_unit(LoadDocument load, const Cluster& cluster, Context& conte
   return load;
 }
 
+void resolve_appends(const LoadDocument& load, Cluster& cluster, Context& context) {
+  const std::optional<InSyncProduct>& in_sync = product_of(cluster).in_sync;
+  cluster.load.bytes = load.size.ok ? *load.size : in_sync ? in_sync->batch_bytes : append_bytes;
+  cluster.load.appends_per_s = load.throughput.given ? *load.throughput / std::max(1.0, static_cast<double>(cluster.load.bytes)) : *load.appends;
+  cluster.load.is_stated_in_bytes = load.throughput.given;
+  if (load.size.ok) return;
+  if (in_sync)
+    context.explain_default(cluster.path + ".load.size", std::to_string(cluster.load.bytes) + 'B', "inSync.batch");
+  else
+    context.explain_default(cluster.path + ".load.size", "1KiB", "assumption");
+}
+
 void resolve_load(const ClusterDocument& written, Cluster& cluster, Context& context) {
   if (!written.load.ok) return;
   const LoadDocument load = with_unit(*written.load, cluster, context);
@@ -194,11 +207,7 @@ void resolve_load(const ClusterDocument& written, Cluster& cluster, Context& con
       resolve_instances(load, cluster, context);
       export_all_records(written, cluster, context);
       break;
-    case Load::Kind::appends:
-      cluster.load.appends_per_s = *load.appends;
-      cluster.load.bytes = load.size.ok ? *load.size : append_bytes;
-      if (!load.size.ok) context.explain_default(cluster.path + ".load.size", "1KiB", "assumption");
-      break;
+    case Load::Kind::appends: resolve_appends(load, cluster, context); break;
   }
   if (cluster.load.appends_per_s <= 0) context.error(written.load.place, "a load of nothing: write 'load: none'");
   if (cluster.load.appends_per_s > 1e6 * cluster.partitions)
@@ -302,7 +311,7 @@ void check_replication(const ClusterDocument& written, const Cluster& cluster, c
   if (pool != nullptr)
     for (const auto& zone : pool->zones) regions.insert(zone.substr(0, zone.find('/')));
   const bool is_dual_region = cluster.replication == 4 && regions.size() == 2;  // Camunda recommends four replicas for two regions.
-  if (cluster.replication % 2 == 0 && !is_dual_region && !product_of(cluster).needs_odd_replicas)
+  if (cluster.replication % 2 == 0 && !is_dual_region && !product_of(cluster).needs_odd_replicas && !product_of(cluster).in_sync)
     context.warning(written.replication.place, std::to_string(cluster.replication) + " replicas tolerate no more failures than " +
                                                    std::to_string(cluster.replication - 1) + "; an odd number costs less");
   if (pool != nullptr && pool->nodes > 0 && cluster.brokers > pool->nodes)
@@ -397,6 +406,7 @@ void resolve_cluster(const ClusterDocument& written, const std::string& name, co
   }
   for (const auto& component : *written.components)
     if (*component.name == "secondaryStorage" && !*component.on) cluster.secondary_storage = false;
+  resolve_in_sync(written, scenario, cluster, context);
   resolve_calibration(written, catalogs, scenario, cluster, context);
   scenario.clusters.push_back(std::move(cluster));
 }

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/resolve/data_faults.hpp"
 #include "scenarios/schema/resolve/evictions.hpp"
 #include "scenarios/schema/resolve/platform_procedures.hpp"
@@ -47,7 +48,9 @@ Element find_element(std::string_view name, const Scenario& scenario) {
   for (const auto& cluster : scenario.clusters) {
     if (cluster.name == name) return {cluster.name, failure::Scope::cluster};
     if (number_behind(name, cluster.name + '/', cluster.brokers)) return {std::string(name), broker};
+    if (number_behind(name, controller_prefix(cluster), controllers_apart(cluster))) return {std::string(name), broker};
     if (scenario.clusters.size() > 1) continue;
+    if (number_behind(name, "controller-", controllers_apart(cluster))) return {cluster.name + '/' + std::string(name), broker};
     if (const auto number = number_behind(name, "broker-", cluster.brokers)) return {cluster.name + '/' + std::to_string(*number), broker};
   }
   for (const auto& pool : scenario.topology.pools)

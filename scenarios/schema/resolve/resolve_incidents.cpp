@@ -3,6 +3,7 @@
 #include <map>
 #include <optional>
 
+#include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/resolve/members.hpp"
 #include "scenarios/schema/scaling.hpp"
 #include "scenarios/text/csv.hpp"
@@ -32,7 +33,9 @@ void review_retries(const RetriesDocument& written, const std::string& path, Con
 }
 
 void resolve_retries(const IncidentDocument& written, Incident& incident, Context& context) {
-  if (!written.clients || !written.clients->retries || written.clients->retries->off.given) return;
+  if (!written.clients || !written.clients->retries) return;
+  incident.load.retries = {};
+  if (written.clients->retries->off.given) return;
   const RetriesDocument& retries = *written.clients->retries;
   if (!retries.attempts.ok || !retries.backoff.ok || !retries.max_backoff.ok) return;
   if (*retries.backoff > *retries.max_backoff)
@@ -86,7 +89,9 @@ void explain_defaults(const IncidentDocument& written, const Incident& incident,
                                                                              : "an append belongs where its key is");
   if ((!written.clients || !written.clients->spacing.given) && incident.load.kind == workload::Load::Kind::poisson)
     context.explain_default(path + "clients.spacing", "poisson", "many clients that know nothing of each other");
-  if (!written.clients || !written.clients->retries)
+  if (incident.load.retries.deadline > 0ns)
+    context.explain_default(path + "clients.retries", "until the timeout of the cluster's clients", "Kafka's ProducerConfig, delivery.timeout.ms");
+  else if (!written.clients || !written.clients->retries)
     context.explain_default(path + "clients.retries", "off", "Camunda's Java client retries only with useDefaultRetryPolicy");
 }
 
@@ -113,6 +118,11 @@ workload::Load default_load(const Cluster& cluster) {
   if (cluster.load.kind != Load::Kind::none) load.rates = {{Instant{}, per_s}};
   load.routing = is_instances ? workload::Routing::free : workload::Routing::even;
   if (cluster.profile.client_timeout > 0ns) load.timeout = cluster.profile.client_timeout;
+  if (const clients::Rules rules = client_rules_of(cluster); rules.retries) {
+    // Kafka's ProducerConfig: retry.backoff.ms and retry.backoff.max.ms. Each attempt ends with request.timeout.ms.
+    load.retries = {.backoff = 100ms, .multiplier = 2, .longest_backoff = 1s, .after_timeout = true, .deadline = load.timeout};
+    if (rules.keep_alive.most > 0ns) load.timeout = std::min(load.timeout, rules.keep_alive.most);
+  }
   return load;
 }
 

@@ -8,6 +8,7 @@
 
 #include "analysis/stats/text.hpp"
 #include "scenarios/catalog/reader/mode_document.hpp"
+#include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/logs/incident_log.hpp"
 #include "scenarios/schema/logs/log_cells.hpp"
 #include "scenarios/schema/logs/log_columns.hpp"
@@ -31,6 +32,8 @@ std::vector<std::string> names_of(const Scenario& scenario, failure::Scope scope
   using enum failure::Scope;
   if (scope == broker)
     for (const auto& cluster : scenario.clusters) numbered(cluster.name + '/', cluster.brokers);
+  if (scope == broker)
+    for (const auto& cluster : scenario.clusters) numbered(controller_prefix(cluster), controllers_apart(cluster));
   if (scope == node)
     for (const auto& pool : scenario.topology.pools) numbered(pool.name + '-', pool.nodes);
   if (scope == cluster)

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <iterator>
+#include <span>
 #include <utility>
 
 #include "analysis/report/words.hpp"
 #include "scenarios/catalog/reader/places.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/schema/shorthand/kafka_names.hpp"
 #include "scenarios/schema/shorthand/shape.hpp"
 #include "scenarios/schema/shorthand/tree.hpp"
 
@@ -36,10 +38,15 @@ constexpr ShortName short_name_rows[] = {{"brokers", "cluster*.brokers", &ShapeC
                                          {"load", "cluster*.load.processInstances", nullptr},
                                          {"tasks", "cluster*.load.tasksPerInstance", nullptr},
                                          {"election-timeout", "cluster*.raft.electionTimeout", &ShapeChanges::election_timeout}};
+// Kafka's names for two of them. Its other names are in kafka_names.cpp.
+constexpr ShortName kafka_shape_rows[] = {{"default.replication.factor", "cluster*.replication", &ShapeChanges::replicas},
+                                          {"replication.factor", "cluster*.replication", &ShapeChanges::replicas},
+                                          {"num.partitions", "cluster*.partitions", &ShapeChanges::partitions}};
 
 const ShortName* short_name_row(std::string_view name) {
-  const auto* found = std::find_if(std::begin(short_name_rows), std::end(short_name_rows), [&](const ShortName& row) { return row.name == name; });
-  return found == std::end(short_name_rows) ? nullptr : found;
+  for (const std::span<const ShortName> rows : {std::span<const ShortName>(short_name_rows), std::span<const ShortName>(kafka_shape_rows)})
+    if (const auto found = std::ranges::find(rows, name, &ShortName::name); found != rows.end()) return &*found;
+  return nullptr;
 }
 
 // Whether the values of this key are places. Under such a key, a region's name may occur alone. Elsewhere, it is only replaced in front of a zone:
@@ -115,14 +122,18 @@ void set_load(Node& root, const Node& value, const Place& place, Context& contex
   Node* cluster = only_cluster(root, ".load.processInstances", value, place, context);
   if (cluster == nullptr) return;
   const auto has = [&](const char* key) { return entry(entry(cluster, "load"), key) != nullptr; };
-  lay_over(*cluster, has("appends") ? "load.appends" : has("processInstances") ? "load.processInstances" : "load.rate", value, place, context);
+  const bool is_of_bytes = value.text.ends_with("B/s");
+  const char* key = is_of_bytes ? "load.throughput" : has("appends") || has("throughput") ? "load.appends" : has("processInstances") ? "load.processInstances" : "load.rate";
+  if (is_of_bytes) tree::erase(entry(cluster, "load"), "rate");
+  tree::erase(entry(cluster, "load"), is_of_bytes ? "appends" : "throughput");
+  lay_over(*cluster, key, value, place, context);
 }
 
 void set_tasks(Node& root, const Node& value, const Place& place, Context& context) {
   Node* cluster = only_cluster(root, ".load.tasksPerInstance", value, place, context);
   if (cluster == nullptr) return;
   Node* load = entry(cluster, "load");
-  if (entry(load, "appends") != nullptr) {
+  if (entry(load, "appends") != nullptr || entry(load, "throughput") != nullptr) {
     context.error(place, "only process instances have tasks, and the load of this cluster counts log entries");
     return;
   }
@@ -135,6 +146,9 @@ void apply_alone(Node& root, const ParsedSetting& change, const Catalogs* catalo
   const cost::Region* in_city = cloud == nullptr ? nullptr : region_at(*cloud, change.value.text);
   lay_over(root, change.path, in_city == nullptr ? change.value : tree::scalar(in_city->name, change.value.place), change.place, context);
 }
+
+// Kafka's names are only for settings: a file has the section `inSync`.
+bool is_top_level_name(std::string_view key) { return std::ranges::count(short_name_rows, key, &ShortName::name) > 0; }
 
 bool is_of_shape(const ParsedSetting& change) {
   const ShortName* row = short_name_row(change.path);
@@ -208,20 +222,26 @@ const std::vector<std::string>& short_names() {
   return names;
 }
 
-bool is_short_name(std::string_view path) { return short_name_row(path) != nullptr; }
+bool is_short_name(std::string_view path) { return short_name_row(path) != nullptr || !key_of_kafka_name(path).empty(); }
 
 bool stands_for(std::string_view name, std::string_view path) {
   const ShortName *row = short_name_row(name), *other = short_name_row(path);
+  if (const std::string_view key = key_of_kafka_name(name); !key.empty())
+    return key == key_of_kafka_name(path) || glob("cluster*." + std::string(key), path);
   if (row == nullptr) return false;
   return other != nullptr ? other->path == row->path
-                          : glob(row->path, path) || (name == "load" && (glob("cluster*.load.appends", path) || glob("cluster*.load.rate", path)));
+                          : glob(row->path, path) || (name == "load" && (glob("cluster*.load.appends", path) || glob("cluster*.load.rate", path) || glob("cluster*.load.throughput", path)));
 }
 
 bool lay_shorthand(Node& root, std::string_view path, const Node& value, const Place& place, Context& context) {
-  if (const ShortName* row = short_name_row(path); row == nullptr || row->shape != nullptr) return false;
+  if (const ShortName* row = short_name_row(path); !is_short_name(path) || (row != nullptr && row->shape != nullptr)) return false;
   if (value.kind != Node::Kind::scalar) {
     context.error(place, "expected one value");
     return true;
+  }
+  if (const std::string key(key_of_kafka_name(path)); !key.empty()) {
+    Node* cluster = only_cluster(root, ('.' + key).c_str(), value, place, context);
+    if (const auto ours = cluster != nullptr ? value_of_kafka_name(path, value, context) : std::nullopt) lay_over(*cluster, key, *ours, place, context);
   }
   if (path == "region") set_region(root, value, place, context);
   if (path == "machine") set_machine(root, value, place, context);
@@ -235,13 +255,13 @@ void expand_short_keys(Node& root, const Catalogs& catalogs, Context& context) {
   std::vector<ParsedSetting> changes;
   for (const ClusterNode& cluster : clusters_of(root)) expand_members(*cluster.node, catalogs, changes, context);
   for (const Node::Entry& one : root.entries) {
-    if (!is_short_name(one.key)) continue;
+    if (!is_top_level_name(one.key)) continue;
     const auto is_same = [&](const ParsedSetting& earlier) { return stands_for(one.key, earlier.path); };
     if (const auto earlier = std::find_if(changes.begin(), changes.end(), is_same); earlier != changes.end())
       context.error(one.place, "'" + earlier->path + "' in line " + std::to_string(earlier->place.line) + " sets this value already");
     changes.push_back({one.key, one.value, one.place});
   }
-  std::erase_if(root.entries, [](const Node::Entry& one) { return is_short_name(one.key); });
+  std::erase_if(root.entries, [](const Node::Entry& one) { return is_top_level_name(one.key); });
   apply_in_order(root, changes, &catalogs, context);
 }
 

@@ -58,7 +58,8 @@ const Node& common(const char* section) {
   return at(all, section);
 }
 
-const std::vector<std::string> subjects{"costs", "load", "faults", "operations", "raft", "components", "incidents", "sweeps", "starts", "members"};
+const std::vector<std::string> subjects{"costs",     "load",   "faults", "operations", "raft",   "components",
+                                        "incidents", "sweeps", "starts", "members",    "in_sync"};
 
 // --- The keys of the schema. A key is named after the definition that holds it: "backup.every". ---
 

@@ -2,13 +2,16 @@
 // Where the brokers run, as a picture in which one can take places away.
 
 // What a loss leaves of each partition. The data say which sets of replicas have a quorum.
+// Kafka needs its controllers to go on without a replica.
 function after_loss(lost) {
-  const {brokers, partitions, quorums} = cluster.places;
-  const runs = broker => ![brokers[broker].region, brokers[broker].zone, brokers[broker].node].some(place => lost.has(place));
+  const {brokers, partitions, quorums, controllers} = cluster.places;
+  const remains = at => ![at.region, at.zone, at.node].some(place => lost.has(place));
+  const runs = broker => remains(brokers[broker]);
+  const can_change = !controllers || controllers.places.filter(remains).length >= controllers.needed;
   return partitions.map(replicas => {
     const alive = replicas.filter(runs),
       running = replicas.reduce((set, broker, i) => (runs(broker) ? set | (1 << i) : set), 0),
-      quorum = quorums[replicas.length][running] === '1';
+      quorum = quorums[replicas.length][running] === '1' && (can_change || alive.length === replicas.length);
     return {
       alive,
       quorum,

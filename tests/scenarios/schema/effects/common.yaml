@@ -29,6 +29,9 @@ bases:
   etcd:
     base: plain
     with: {cluster.profile: etcd-3.5, cluster.load: {appends: 5/s}}
+  kafka:
+    base: plain
+    with: {cluster.profile: kafka-4, cluster.partitions: 3, cluster.inSync.minReplicas: 2, cluster.load: {throughput: 100KiB/s}}
   two-regions:
     base: plain
     with:

@@ -1,0 +1,48 @@
+// The settings of a cluster whose partitions keep a set of in-sync replicas, as Kafka's do. in_sync/README.md has the rules.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "models/quorum/detail/write_rule.hpp"
+#include "sim/base/id.hpp"
+#include "sim/base/time.hpp"
+
+namespace nines::world {
+
+// What a producer waits for.
+enum class Acks : std::uint8_t {
+  all,     // Every in-sync replica has the record.
+  leader,  // The leader has it.
+};
+
+// The defaults are those of Kafka 4.1. Comments name its settings.
+struct InSyncRules {
+  Acks acks = Acks::all;
+  int min_replicas = 1;           // min.insync.replicas
+  bool unclean_election = false;  // unclean.leader.election.enable
+  bool eligible_leaders = true;   // eligible.leader.replicas.version
+  Duration heartbeat = 2s;        // broker.heartbeat.interval.ms
+  Duration session = 9s;          // broker.session.timeout.ms
+  Duration lag = 30s;             // replica.lag.time.max.ms
+  Duration balances_every = 300s;  // leader.imbalance.check.interval.seconds; 0: leaders never move back.
+  Duration writeback = 30s;        // A record stays in the page cache for so long; 0: each write is flushed.
+  Duration handover{0};            // From the choice of a new leader until it accepts writes.
+  Duration admission{0};           // From the first heartbeat of a fenced broker until it is unfenced.
+  Duration rejoin{0};              // From the first fetch of a replica that lacks nothing until it is in sync.
+
+  // The controller looks for expired sessions at this interval, and a leader for followers that lag at that one.
+  Duration session_check() const { return session / 8; }
+  Duration lag_check() const { return lag / 2; }
+  quorum::WriteRule write_rule() const { return acks == Acks::all ? quorum::WriteRule{min_replicas, true} : quorum::WriteRule{1, false}; }
+};
+
+struct InSync {
+  InSyncRules rules;
+  // The voters of the Raft group that chooses the leaders. They may be brokers that also hold replicas.
+  std::vector<BrokerId> controllers;
+  Duration retention{0};  // How long the log is kept.
+  Duration refill{0};     // How long a broker with an empty disk needs to copy that log.
+};
+
+}  // namespace nines::world

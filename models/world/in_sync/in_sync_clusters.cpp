@@ -1,0 +1,186 @@
+// Connects each Replication to its world. The controllers do not depend on the partitions, so their Raft group runs first, and
+// the partitions then follow the history of its leaders.
+#include "models/world/detail/in_sync_clusters.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+
+#include "models/world/in_sync/replication.hpp"
+#include "models/world/world.hpp"
+
+namespace nines::world {
+
+struct InSyncClusters::One {
+  std::uint16_t cluster = 0;
+  std::uint32_t first_partition = 0;  // In the whole plan.
+  std::uint32_t controllers = 0;      // The index of their Raft group.
+  in_sync::Replication replication;
+  Instant now{};  // It knows all that the controllers did before.
+
+  const Group& group(const World& world) const { return world.groups_[controllers]; }
+  BrokerId broker_of(const World& world, raft::Member member) const { return world.plan_->groups[controllers].brokers[member]; }
+
+  static bool are_connected(const World& world, BrokerId a, BrokerId b) { return world.passes(a, b) && world.passes(b, a); }
+
+  // Clients are assumed to be spread like the brokers.
+  bool is_hidden(const World& world, BrokerId broker) const {
+    const std::vector<BrokerId>& all = replication.layout().brokers;
+    return world.cuts_ > 0 && 2 * std::ranges::count_if(all, [&](BrokerId other) { return are_connected(world, broker, other); }) < std::ssize(all);
+  }
+
+  in_sync::Condition condition_of(const World& world, BrokerId broker) const {
+    const World::BrokerState& state = world.brokers_[broker.index()];
+    return {.runs = state.stopped == 0,
+            .is_paused = state.stopped == 0 && state.paused > 0,
+            .disk_hangs = state.hung > 0,
+            .has_power = state.dark == 0,
+            .has_lost_disk = state.lost,
+            .has_damaged_log = state.corrupt,
+            .is_hidden = is_hidden(world, broker)};
+  }
+
+  // It refers to `world` and to this.
+  in_sync::Environment environment(const World& world) const {
+    const Around& around = group(world).around();
+    in_sync::Environment made{.condition_of = [this, &world](BrokerId broker) { return condition_of(world, broker); },
+                              .are_connected = {},
+                              .has_controller_quorum = quorum_among(around, around.alive, group(world).configuration())};
+    if (world.cuts_ > 0) made.are_connected = [&world](BrokerId a, BrokerId b) { return are_connected(world, a, b); };
+    return made;
+  }
+
+  void set_controller(Instant at, std::optional<BrokerId> controller, bool is_new, const in_sync::Environment& around) {
+    now = std::max(now, at);
+    replication.run_until(now, around);
+    replication.set_controller(now, controller, is_new, around);
+  }
+
+  void pass_outage(const World& world, const Outage& outage, const in_sync::Environment& around) {
+    if (replication.has_controller()) set_controller(outage.start, std::nullopt, false, around);
+    const std::vector<Tenure>& tenures = group(world).tenures();
+    const auto next = std::ranges::upper_bound(tenures, outage.end, {}, &Tenure::from);
+    set_controller(outage.end, broker_of(world, std::prev(next)->leader), outage.phase != Phase::pause, around);
+  }
+
+  // A group lists an outage only when it has ended, so a copy is closed to read the start of the open one.
+  Instant start_of_open_outage(const World& world, Instant t) const {
+    Group copy = group(world);
+    copy.close_books(t + 1ns);
+    return copy.outages().back().start;
+  }
+
+  void run_until(World& world, Instant t) {
+    if (!world.waiting_.empty()) world.catch_up(controllers);
+    world.groups_.edit(controllers).follow(*world.plan_, t, world.scratch());
+    const in_sync::Environment around = environment(world);
+    const std::vector<Outage>& outages = group(world).outages();
+    for (; seen_outages < outages.size(); ++seen_outages) pass_outage(world, outages[seen_outages], around);
+    if (!group(world).writable() && replication.has_controller()) set_controller(start_of_open_outage(world, t), std::nullopt, false, around);
+    // An outage of no length is not listed.
+    if (group(world).writable() && !replication.has_controller()) set_controller(now, broker_of(world, group(world).writer()), false, around);
+    now = std::max(now, t);
+    replication.run_until(now, around);
+  }
+
+  std::size_t seen_outages = 0;  // Of the controllers' group.
+};
+
+InSyncClusters::InSyncClusters() = default;
+InSyncClusters::InSyncClusters(const InSyncClusters&) = default;
+InSyncClusters::InSyncClusters(InSyncClusters&&) noexcept = default;
+InSyncClusters& InSyncClusters::operator=(const InSyncClusters&) = default;
+InSyncClusters& InSyncClusters::operator=(InSyncClusters&&) noexcept = default;
+InSyncClusters::~InSyncClusters() = default;
+
+void InSyncClusters::start(World& world, std::uint16_t cause) {
+  const Plan& plan = world.plan();
+  using Keep = in_sync::Partition::Keep;
+  const Keep keep = plan.options.keeps_links || has_script(plan.options) ? Keep::in_sync_sets : Keep::outages;
+  std::uint32_t partitions = 0;
+  std::uint32_t raft_groups = 0;
+  for (std::size_t c = 0; c < plan.layouts.size(); ++c) {
+    if (plan.layouts[c]) all_.push_back({static_cast<std::uint16_t>(c), partitions, raft_groups, {plan.layouts[c], world.streams_, keep}});
+    partitions += static_cast<std::uint32_t>(plan.options.clusters[c].partitions.size());
+    raft_groups += static_cast<std::uint32_t>(world.plan_->options.clusters[c].partitions.size());
+  }
+  for (One& one : all_) {
+    const raft::Member writer = one.group(world).writer();
+    one.replication.start(writer == raft::nobody ? std::nullopt : std::optional(one.broker_of(world, writer)), one.environment(world), cause);
+  }
+}
+
+void InSyncClusters::run_until(World& world, Instant t) {
+  for (One& one : all_) one.run_until(world, t);
+}
+
+void InSyncClusters::change(World& world, const failure::Change& change) {
+  if (all_.empty() || traits(change.effect).slows || change.effect == failure::Effect::cut_clients) return;
+  const std::vector<std::uint32_t>& brokers = world.brokers_of(change.element.scope, change.element.a);
+  for (One& one : all_) {
+    if (!world.waiting_.empty()) world.catch_up(one.controllers);
+    if (change.stage == failure::Stage::announce)
+      one.replication.announce_stop(one.now, brokers, one.environment(world), change.mode);
+    else if (failure::is_cut(change.effect))
+      one.replication.change_all(one.now, one.environment(world), change.mode);
+    else
+      one.replication.change(one.now, brokers, one.environment(world), change.mode);
+  }
+}
+
+void InSyncClusters::restore_backup(World& world, std::uint16_t cluster, Instant at, Duration since_backup, std::uint16_t cause) {
+  for (One& one : all_) {
+    if (one.cluster != cluster) continue;
+    one.run_until(world, at);
+    one.replication.restore(one.now, since_backup, one.environment(world), cause);
+  }
+}
+
+void InSyncClusters::forget_books(World& world) {
+  for (One& one : all_) {
+    one.run_until(world, std::max(one.now, one.group(world).now()));
+    one.replication.forget_books();
+    one.seen_outages = 0;
+  }
+}
+
+void InSyncClusters::close_books(World& world, Instant horizon) {
+  run_until(world, horizon);
+  for (One& one : all_) one.replication.close_books(horizon);
+}
+
+const InSyncClusters::One& InSyncClusters::of_cluster(std::uint16_t cluster) const { return *std::ranges::find(all_, cluster, &One::cluster); }
+
+const Ledger& InSyncClusters::ledger_of(const GroupPlan& partition) const {
+  const One& one = of_cluster(partition.cluster);
+  return one.replication.partition(partition.partition.value - one.first_partition).ledger();
+}
+
+// Records arrive at random, so a short time often has none. Without a load, one record stands for a whole log.
+void InSyncClusters::add_data_losses(const World& world, const GroupPlan& partition, std::vector<DataLoss>& losses) const {
+  const One& one = of_cluster(partition.cluster);
+  const double per_s = world.plan().options.clusters[partition.cluster].load.appends_per_second;
+  const Stream arrivals = world.streams_.of(partition.key, Purpose::offer);
+  for (const in_sync::LostRecords& lost : one.replication.partition(partition.partition.value - one.first_partition).losses()) {
+    const double expected = per_s * seconds(lost.of_writes);
+    const bool has_none = arrivals.uniform({.index = static_cast<std::uint64_t>(count_ns(lost.at))}) < std::exp(-expected);
+    if (has_none && lost.of_writes < one.replication.layout().retention) continue;
+    losses.push_back({partition.partition, lost.at, static_cast<std::uint64_t>(std::max(1.0, std::round(expected))), lost.mode});
+  }
+}
+
+std::vector<Lockout> InSyncClusters::read_outages() const {
+  std::vector<Lockout> all;
+  for (const One& one : all_)
+    for (const Lockout& outage : one.replication.read_outages())
+      if (outage.end > outage.start) all.push_back({one.cluster, outage.start, outage.end, outage.mode});
+  return all;
+}
+
+std::uint64_t InSyncClusters::events() const {
+  std::uint64_t sum = 0;
+  for (const One& one : all_) sum += one.replication.events();
+  return sum;
+}
+
+}  // namespace nines::world

@@ -1,0 +1,71 @@
+#include "models/world/in_sync/layout.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <utility>
+
+#include "models/topology/delay.hpp"
+#include "models/world/plan.hpp"
+
+namespace nines::world::in_sync {
+namespace {
+
+Assignment assignment_of(const std::vector<Replica>& replicas, const Layout& layout) {
+  Assignment assignment;
+  for (const Replica& replica : replicas) {
+    assignment.preference.push_back(static_cast<raft::Member>(assignment.brokers.size()));
+    assignment.brokers.push_back(layout.index_of(replica.broker));
+  }
+  std::ranges::stable_sort(assignment.preference, std::greater(), [&](raft::Member member) { return replicas[member].priority; });
+  return assignment;
+}
+
+Duration round_trip_between(const Options& options, BrokerId a, BrokerId b) {
+  const NodeId from = options.brokers[a.index()].node;
+  const NodeId to = options.brokers[b.index()].node;
+  return from_seconds(topology::mean_delay_s(options.topology.link(from, to)) + topology::mean_delay_s(options.topology.link(to, from)));
+}
+
+}  // namespace
+
+Layout::Layout(const Options& options, std::size_t cluster) : brokers(brokers_in(options.clusters[cluster])), of_broker(brokers.size()) {
+  const InSync& given = options.clusters[cluster].in_sync.value();
+  rules = given.rules;
+  retention = std::max<Duration>(given.retention, 1s);
+  copy_share = seconds(given.refill) / seconds(retention);
+  for (const BrokerId broker : brokers) keys.push_back(stream_key("session", options.brokers[broker.index()].name));
+
+  std::map<std::pair<std::vector<std::uint32_t>, std::vector<raft::Member>>, std::uint32_t> known;
+  for (const std::vector<Replica>& replicas : options.clusters[cluster].partitions) {
+    Assignment assignment = assignment_of(replicas, *this);
+    const auto [found, is_new] = known.try_emplace({assignment.brokers, assignment.preference}, static_cast<std::uint32_t>(known.size()));
+    of_partition.push_back(found->second);
+    if (!is_new) continue;
+    for (const std::uint32_t broker : assignment.brokers) of_broker[broker].push_back(found->second);
+    if (replicas.size() > 1)
+      assignment.round_trip = round_trip_between(options, replicas[assignment.preference[0]].broker, replicas[assignment.preference[1]].broker);
+    assignments.push_back(std::move(assignment));
+  }
+}
+
+std::uint32_t Layout::index_of(BrokerId broker) const {
+  const auto found = std::lower_bound(brokers.begin(), brokers.end(), broker);
+  return static_cast<std::uint32_t>((found != brokers.end() && *found == broker ? found : brokers.end()) - brokers.begin());
+}
+
+Options with_controllers_only(Options options) {
+  options.services = {};
+  for (Cluster& cluster : options.clusters) {
+    if (!cluster.in_sync) continue;
+    cluster.partitions.assign(1, {});
+    for (const BrokerId controller : cluster.in_sync->controllers) cluster.partitions.front().push_back({.broker = controller});
+    cluster.load = {};
+    cluster.rebalancing = {};
+    cluster.writes = {};
+    cluster.in_sync.reset();
+  }
+  return options;
+}
+
+}  // namespace nines::world::in_sync

@@ -1,0 +1,273 @@
+// The elections and the eligible replicas follow PartitionChangeBuilder.java of Kafka 4.4, and the commits Partition.scala.
+#include "models/world/in_sync/partition.hpp"
+
+#include <algorithm>
+
+#include "models/failure/standstill.hpp"
+
+namespace nines::world::in_sync {
+namespace {
+
+using Context = Partition::Context;
+using raft::Member;
+using raft::nobody;
+
+template <class Test>
+MemberSet members_where(const Context& c, const Test& holds_for_broker) {
+  MemberSet members;
+  for (const Member member : c.assignment.preference)
+    if (holds_for_broker(c.assignment.brokers[member])) members.insert(member);
+  return members;
+}
+
+// Those that `member` reaches, itself included.
+MemberSet reached_by(const Context& c, Member member) {
+  if (!c.environment.are_connected) return all_of(c.assignment.brokers.size());
+  const BrokerId own = c.layout.brokers[c.assignment.brokers[member]];
+  return members_where(c, [&](std::uint32_t broker) { return c.environment.are_connected(own, c.layout.brokers[broker]); });
+}
+
+// The most preferred of `members` that is not fenced, or nobody.
+Member first_unfenced(const Context& c, MemberSet members) {
+  const auto can_lead = [&](Member member) { return has(members, member) && !c.sessions.is_fenced(c.assignment.brokers[member]); };
+  const auto found = std::ranges::find_if(c.assignment.preference, can_lead);
+  return found == c.assignment.preference.end() ? nobody : *found;
+}
+
+// Kafka lowers the minimum to the number of replicas.
+int least_in_sync(const Context& c) { return std::min(c.layout.rules.min_replicas, static_cast<int>(c.assignment.brokers.size())); }
+
+int needed_for_writes(const Context& c) { return c.layout.rules.write_rule().needed(static_cast<int>(c.assignment.brokers.size())); }
+
+bool are_enough(const Context& c, MemberSet members) {
+  const auto could_lead = [&](Member member) { return has(members, member) && count(members & reached_by(c, member)) >= needed_for_writes(c); };
+  return std::ranges::any_of(c.assignment.preference, could_lead);
+}
+
+Duration copy_time(const Layout& layout, Duration missing) { return from_seconds(layout.copy_share * seconds(std::min(missing, layout.retention))); }
+
+}  // namespace
+
+Partition::Partition(const Layout& layout, const Assignment& assignment, Keep keep)
+    : leader_(assignment.preference.front()),
+      last_leader_(leader_),
+      in_sync_(all_of(assignment.brokers.size())),
+      following_(in_sync_),
+      logs_(assignment.brokers.size(), {.end = layout.retention, .flushed_at = Instant{} + layout.rules.writeback}),
+      acknowledged_(layout.retention),
+      keep_(keep) {}
+
+void Partition::forget_books() {
+  ledger_.forget();
+  losses_.clear();
+}
+
+// Brings the logs to the present instant.
+void Partition::count_writes(const Context& c) {
+  const Duration passed = c.now - counted_;
+  if (passed <= 0ns) return;
+  counted_ = c.now;
+  const Duration written = ledger_.writable() ? passed : 0ns;
+  acknowledged_ += written;
+  for (const Member member : c.assignment.preference) {
+    Log& log = logs_[member];
+    if (has(following_, member)) {
+      log.end = acknowledged_;
+      if (written > 0ns) log.flushed_at = c.now + c.layout.rules.writeback;
+    } else if (has(lagging_, member)) {
+      log.missing = std::min(log.missing + written, c.layout.retention);
+    } else if (log.due != never && !has(in_sync_, member) && c.layout.copy_share > 0) {
+      log.missing -= from_seconds(std::min(seconds(log.missing), seconds(passed) / c.layout.copy_share));
+    }
+  }
+}
+
+void Partition::lose_page_cache(const Context& c, Member member) {
+  count_writes(c);
+  Log& log = logs_[member];
+  log.end -= std::clamp<Duration>(log.flushed_at - c.now, 0ns, log.end);
+  log.flushed_at = c.now;
+  following_.erase(member);
+}
+
+void Partition::lose_end_of_log(const Context& c, Member member) {
+  constexpr Duration damaged = 1s;  // An assumption.
+  count_writes(c);
+  logs_[member].end -= std::min(logs_[member].end, damaged);
+  following_.erase(member);
+}
+
+void Partition::lose_disk(const Context& c, Member member) {
+  count_writes(c);
+  logs_[member].end = 0ns;
+  logs_[member].missing = std::min(acknowledged_, c.layout.retention);
+  following_.erase(member);
+}
+
+void Partition::restore(const Context& c, Duration since_backup) {
+  count_writes(c);
+  losses_.push_back({c.now, std::min(since_backup, c.layout.retention), cause_});
+  acknowledged_ = c.layout.retention;
+  std::ranges::fill(logs_, Log{.end = acknowledged_});
+  leader_ = nobody;
+  in_sync_ = following_ = {};
+  eligible_ = all_of(logs_.size());
+}
+
+void Partition::set_in_sync(const Context& c, MemberSet next) {
+  const bool keeps_eligible = c.layout.rules.eligible_leaders;
+  if (next == 0 && !keeps_eligible) return;  // The last member stays, and leads again whatever it has lost.
+  eligible_ = keeps_eligible && count(next) < least_in_sync(c) ? (eligible_ | in_sync_) - next : MemberSet{};
+  for (const Member member : c.assignment.preference)
+    if (has(next, member) != has(in_sync_, member)) logs_[member].due = never;
+  in_sync_ = next;
+}
+
+void Partition::fence(const Context& c, Member member) {
+  if (!has(in_sync_, member)) return;
+  count_writes(c);
+  set_in_sync(c, in_sync_ - only(member));
+  if (member == leader_) leader_ = nobody;
+  elect(c);
+}
+
+void Partition::admit(const Context& c, Member member, Sessions::Decision decision) {
+  count_writes(c);
+  if (decision == Sessions::Decision::admitted_after_crash) eligible_.erase(member);
+  elect(c);
+}
+
+void Partition::elect(const Context& c) {
+  if (leader_ != nobody) return;
+  const MemberSet safe = in_sync_ != 0 ? in_sync_ : eligible_;
+  Member next = first_unfenced(c, safe != 0 ? safe : only(last_leader_));
+  if (next == nobody && c.layout.rules.unclean_election) next = first_unfenced(c, all_of(logs_.size()));
+  if (next == nobody) return;
+  if (!has(safe, next)) in_sync_ = eligible_ = {};
+  set_in_sync(c, in_sync_ | only(next));
+  hand_over(c, next);
+}
+
+// The other replicas cut their logs to that of the new leader.
+void Partition::hand_over(const Context& c, Member next) {
+  Duration kept = logs_[next].end;
+  // With acks=1, a leader that is replaced while it runs has just acknowledged records that nobody will fetch.
+  if (c.layout.rules.acks == Acks::leader && has(following_, next) && next != last_leader_ && ledger_.writable())
+    kept -= std::min(kept, c.assignment.round_trip);
+  if (kept < acknowledged_) losses_.push_back({c.now, std::min(acknowledged_ - kept, c.layout.retention), cause_});
+  acknowledged_ = kept;
+  for (Log& log : logs_) {
+    log.end = std::min(log.end, kept);
+    log.missing = std::min(log.missing, kept);
+    log.due = never;
+  }
+  following_ = {};
+  leader_ = last_leader_ = next;
+  ++epoch_;
+  serves_from_ = c.now + c.layout.rules.handover;
+}
+
+// The leader and the followers that get its log. Empty unless the leader works.
+MemberSet Partition::fetching(const Context& c) const {
+  if (leader_ == nobody) return {};
+  MemberSet working = members_where(c, [&](std::uint32_t broker) { return c.sessions.works(broker); });
+  // A new process leads nothing before it has registered. With an empty disk, its fetches do not move the high watermark either.
+  for (const Member member : c.assignment.preference)
+    if (!c.sessions.is_registered(c.assignment.brokers[member]) && (member == leader_ || logs_[member].end == 0ns)) working.erase(member);
+  return has(working, leader_) ? working & reached_by(c, leader_) : MemberSet{};
+}
+
+void Partition::set_timer(const Context& c, Member follower, MemberSet fetch) {
+  const InSyncRules& rules = c.layout.rules;
+  Log& log = logs_[follower];
+  const bool falls_behind = has(in_sync_, follower) && fetch != 0 && !has(fetch, follower);
+  const bool catches_up = !has(in_sync_, follower) && has(fetch, follower) && !c.sessions.is_fenced(c.assignment.brokers[follower]);
+  if (!falls_behind && !catches_up) log.due = never;
+  if (log.due != never) return;
+  if (falls_behind) log.due = c.now + rules.lag + from_seconds(seconds(rules.lag_check()) * c.sessions.phase(c.assignment.brokers[leader_], c.now));
+  if (catches_up) log.due = after(c.now + rules.rejoin, copy_time(c.layout, log.missing));
+}
+
+Instant Partition::next_balancing(const Context& c) const {
+  const Member preferred = c.assignment.preference.front();
+  const Duration every = c.layout.rules.balances_every;
+  if (every <= 0ns || !c.sessions.has_controller() || leader_ == preferred || first_unfenced(c, in_sync_) != preferred) return never;
+  return next_tick(c.sessions.elected_at() + every, every, std::max(c.now, c.sessions.elected_at() + every));
+}
+
+// Whether the partition takes no writes until a fault ends, although enough of its replicas run.
+bool Partition::is_stuck(const Context& c, MemberSet running, MemberSet fetch) const {
+  if (!c.environment.has_controller_quorum) return true;
+  if (leader_ == nobody) {
+    const MemberSet safe = in_sync_ != 0 ? in_sync_ : eligible_ != 0 ? eligible_ : only(last_leader_);
+    return (safe & running) == 0 && !c.layout.rules.unclean_election;
+  }
+  const std::uint32_t broker = c.assignment.brokers[leader_];
+  if (fetch == 0 || !c.sessions.is_heard(broker)) return false;
+  return c.sessions.condition(broker).is_hidden || count(running & reached_by(c, leader_)) < needed_for_writes(c);
+}
+
+Ledger::Quorum Partition::quorum(const Context& c, MemberSet fetch) const {
+  using enum Ledger::Quorum;
+  MemberSet running = members_where(c, [&](std::uint32_t broker) { return c.sessions.condition(broker).runs; });
+  for (const Member member : c.assignment.preference)
+    if (fetch != 0 && !has(in_sync_, member) && copy_time(c.layout, logs_[member].missing) > failure::longest_pause) running.erase(member);
+  const MemberSet still = members_where(c, [&](std::uint32_t broker) {
+    return c.sessions.condition(broker).is_paused || c.sessions.condition(broker).disk_hangs;
+  });
+  if (!are_enough(c, running)) return lost;
+  if (!are_enough(c, running - still)) return standstill;
+  if (c.now >= serves_from_ && is_stuck(c, running, fetch)) return in_sync_ - running == 0 && (in_sync_ & still) != 0 ? standstill : lost;
+  // A leader whose disk hangs still sends heartbeats, so nobody replaces it.
+  return leader_ != nobody && c.sessions.condition(c.assignment.brokers[leader_]).disk_hangs ? standstill : complete;
+}
+
+void Partition::review(const Context& c) {
+  count_writes(c);
+  const bool waits_for_all = c.layout.rules.acks == Acks::all;
+  const MemberSet fetch = fetching(c);
+  const MemberSet had_followed = following_;
+  following_ = fetch & in_sync_;
+  lagging_ = members_where(c, [&](std::uint32_t broker) { return c.sessions.condition(broker).runs; }) - fetch;
+  for (const Member member : c.assignment.preference) {
+    Log& log = logs_[member];
+    if (has(following_, member)) {
+      log.end = acknowledged_;
+      log.missing = 0ns;
+    } else if (has(had_followed, member) && member != last_leader_ && !waits_for_all && ledger_.writable()) {
+      log.end -= std::min(log.end, c.assignment.round_trip);  // The leader has acknowledged what this follower was about to fetch.
+    }
+    if (member != leader_) set_timer(c, member, fetch);
+  }
+
+  const bool serves = fetch != 0 && c.now >= serves_from_ && !c.sessions.condition(c.assignment.brokers[leader_]).is_hidden;
+  const bool commits = in_sync_ - fetch == 0 && count(in_sync_) >= least_in_sync(c);
+  const bool is_writable = serves && (commits || !waits_for_all);
+  is_readable_ = serves && (commits || waits_for_all);
+  ledger_.note_quorum(c.now, cause_, is_writable ? Ledger::Quorum::complete : quorum(c, fetch));
+  ledger_.note_writer(c.now, cause_, is_writable ? leader_ : nobody, epoch_);
+  if (keep_ == Keep::in_sync_sets) ledger_.note_voters(c.now, in_sync_);
+
+  balances_at_ = next_balancing(c);
+  due_ = std::min(balances_at_, serves_from_ > c.now ? serves_from_ : never);
+  // The leader needs the controller for each change of the in-sync set.
+  if (fetch == 0 || !c.sessions.is_heard(c.assignment.brokers[leader_])) return;
+  for (const Log& log : logs_) due_ = std::min(due_, std::max(c.now, log.due));
+}
+
+void Partition::act(const Context& c) {
+  count_writes(c);
+  if (balances_at_ == c.now) {
+    ledger_.note_rebalancing(c.now);
+    return hand_over(c, c.assignment.preference.front());
+  }
+  if (leader_ == nobody || !c.sessions.is_heard(c.assignment.brokers[leader_])) return;
+  MemberSet next = in_sync_;
+  for (const Member member : c.assignment.preference) {
+    if (logs_[member].due > c.now) continue;
+    next = has(in_sync_, member) ? next - only(member) : next | only(member);
+  }
+  set_in_sync(c, next);
+}
+
+}  // namespace nines::world::in_sync

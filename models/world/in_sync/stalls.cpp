@@ -1,0 +1,53 @@
+#include "models/world/in_sync/stalls.hpp"
+
+#include <algorithm>
+
+namespace nines::world::in_sync {
+namespace {
+
+Stall uniform_stall(Duration least, Duration most) { return {seconds(least + most) / 2, seconds(least), seconds(most)}; }
+
+Stall fixed_stall(Duration time) { return uniform_stall(time, time); }
+
+Stall operator+(const Stall& a, const Stall& b) { return {a.mean_s + b.mean_s, a.least_s + b.least_s, a.most_s + b.most_s}; }
+
+// `first` with this probability, and otherwise `second`.
+Stall either(double probability, const Stall& first, const Stall& second) {
+  if (probability <= 0) return second;
+  if (probability >= 1) return first;
+  return {probability * first.mean_s + (1 - probability) * second.mean_s, std::min(first.least_s, second.least_s), std::max(first.most_s, second.most_s)};
+}
+
+// A new controller gives the dead broker a whole session.
+Stall after_election(const InSyncRules& rules, const Stall& election) {
+  return election + Stall{seconds(rules.session), seconds(rules.session), seconds(rules.session + rules.session_check())};
+}
+
+}  // namespace
+
+Stall fencing_time(const InSyncRules& rules) {
+  return uniform_stall(rules.session - rules.heartbeat, rules.session) + uniform_stall(0ns, rules.session_check());
+}
+
+Stall stall_after(const InSyncRules& rules, const failure::Mode& mode, const PartitionCounts& hit, const Stall& election) {
+  const Stall handover = fixed_stall(rules.handover);
+  if (traits(mode.effect).planned) return handover;
+  // If the controller is at one end of a cut link, it fences the other end. Otherwise the leader removes the followers that lag.
+  if (failure::is_link(mode.scope))
+    return either(hit.controllers_inside, fencing_time(rules), uniform_stall(rules.lag, rules.lag + rules.lag_check())) + handover;
+  return either(hit.controllers_inside, after_election(rules, election), fencing_time(rules)) + handover;
+}
+
+Stall restart_after(const InSync& cluster, const failure::Mode& mode, const Consequence& hit, const Stall& election) {
+  const InSyncRules& rules = cluster.rules;
+  const bool stops = traits(mode.effect).stops;
+  Stall time = fixed_stall(rules.admission + rules.rejoin + rules.handover);
+  if (hit.partitions.stops_controllers) time = stops ? time + after_election(rules, election) : election;
+  // A fault that ends before its brokers are fenced needs no admission, and a new process waits for the old session.
+  time.least_s = 0;
+  time.most_s += seconds(rules.session + rules.session_check());
+  const bool must_copy = hit.empties && hit.partitions.no_quorum > hit.partitions.all_inside + hit.partitions.without_controllers;
+  return must_copy ? time + fixed_stall(cluster.refill) : time;
+}
+
+}  // namespace nines::world::in_sync

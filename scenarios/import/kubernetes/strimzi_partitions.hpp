@@ -1,0 +1,22 @@
+// Imports Strimzi's Kafka with its data partitions. The scenario's brokers are then the nodes with the role broker, and not the controllers.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "scenarios/import/brokers.hpp"
+#include "scenarios/import/kubernetes/lists.hpp"
+
+namespace nines::scenarios {
+
+inline constexpr std::string_view kafka_partitions_profile = "kafka-4";
+
+// Gives Strimzi's programs the row of that profile. Returns whether there are any.
+bool choose_kafka_partitions(std::vector<SeenProgram>& programs);
+
+// If `brokers` have that row, it adds controllers, racks, topics and the settings of replication to what read_manifests() has read.
+// If they are Strimzi's controllers, it mentions that profile. Otherwise it does nothing.
+Result<void> finish_kafka(const Brokers& brokers, const std::vector<SeenProgram>& programs, const Lists& lists, const ImportInputs& inputs,
+                          Deployment& deployment);
+
+}  // namespace nines::scenarios

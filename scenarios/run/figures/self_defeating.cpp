@@ -1,0 +1,90 @@
+#include "scenarios/run/figures/self_defeating.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string>
+
+#include <fmt/format.h>
+
+#include "analysis/report/layout.hpp"
+#include "models/world/consequences.hpp"
+#include "scenarios/schema/layout.hpp"
+#include "scenarios/schema/product_rules.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+struct InSyncDesign {
+  const Cluster& cluster;
+  const world::InSyncRules& rules;
+  const topology::Topology& places;
+  std::vector<world::PartitionCounts> without_zone{};  // For each zone that holds replicas.
+};
+
+std::optional<std::string> one_replica(const InSyncDesign& design) {
+  if (design.cluster.replication > 1) return std::nullopt;
+  return "With one replica, every restart of a broker stops its partitions, and a lost disk loses them. Use 3 replicas and min.insync.replicas=2.";
+}
+
+std::optional<std::string> minimum_of_all(const InSyncDesign& design) {
+  const int replicas = design.cluster.replication;
+  if (replicas == 1 || design.rules.min_replicas < replicas) return std::nullopt;
+  return fmt::format("min.insync.replicas equals the {} replicas, so every restart of a broker stops the {} of its partitions. {}.", replicas,
+                     design.rules.acks == world::Acks::all ? "producers" : "consumers",
+                     replicas == 2 ? "Use 3 replicas" : fmt::format("Set it to {}", replicas - 1));
+}
+
+std::optional<std::string> too_few_racks(const InSyncDesign& design) {
+  const Cluster& cluster = design.cluster;
+  if (design.without_zone.size() != 2 || is_placed_at_random(cluster) || design.rules.min_replicas >= cluster.replication) return std::nullopt;
+  std::uint32_t stopped = 0;
+  for (const world::PartitionCounts& counts : design.without_zone) stopped = std::max(stopped, counts.no_quorum - counts.without_controllers);
+  if (stopped == 0) return std::nullopt;
+  return fmt::format("Two racks hold {} replicas, so the loss of one takes {} of {} partitions below min.insync.replicas. Use a third zone, or {} replicas.",
+                     cluster.replication, stopped, cluster.partitions, 2 * design.rules.min_replicas);
+}
+
+// If racks alone would let it survive every zone, another alarm says so.
+std::optional<std::string> no_racks(const InSyncDesign& design) {
+  const Cluster& cluster = design.cluster;
+  if (design.without_zone.size() < 2 || cluster.replication == 1 || !is_placed_at_random(cluster) || lacks_pinning(cluster, design.places))
+    return std::nullopt;
+  return "Without broker.rack, replicas are placed without regard to zones. Set it, then write 'placement: across-zones'.";
+}
+
+std::optional<std::string> controllers_in_one_zone(const InSyncDesign& design) {
+  const auto only_lacks_controllers = [](const world::PartitionCounts& counts) { return counts.without_controllers > 0; };
+  if (std::ranges::none_of(design.without_zone, only_lacks_controllers)) return std::nullopt;
+  return "One zone holds the controllers' quorum, so its loss stops partitions that have enough replicas elsewhere. Spread the controllers over three zones.";
+}
+
+struct SelfDefeat {
+  const char* subject;  // Result files store the subjects, so they must not be renamed.
+  std::optional<std::string> (*sentence)(const InSyncDesign&);
+};
+
+constexpr std::array self_defeats{SelfDefeat{"one_replica", one_replica}, SelfDefeat{"minimum", minimum_of_all}, SelfDefeat{"two_racks", too_few_racks},
+                                  SelfDefeat{"no_racks", no_racks}, SelfDefeat{"controllers", controllers_in_one_zone}};
+
+}  // namespace
+
+std::vector<analysis::Alarm> self_defeating_alarms(const Scenario& scenario, const world::Options& world) {
+  std::vector<analysis::Alarm> alarms;
+  for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
+    const std::optional<world::InSync>& in_sync = world.clusters[c].in_sync;
+    if (!in_sync) continue;
+    InSyncDesign design{scenario.clusters[c], in_sync->rules, world.topology};
+    const world::Consequences consequences(world, c);
+    for (std::uint32_t zone = 0; zone < world.topology.zones.size(); ++zone)
+      if (const auto counts = consequences.without(consequences.inside(failure::Scope::zone, zone)); counts.affected() > 0)
+        design.without_zone.push_back(counts);
+    const std::string prefix = scenario.clusters.size() > 1 ? analysis::plain(design.cluster.name) + ": " : "";
+    for (const SelfDefeat& rule : self_defeats)
+      if (const auto sentence = rule.sentence(design))
+        alarms.push_back({analysis::Alarm::Kind::self_defeating, design.cluster.name, prefix + *sentence, {rule.subject}});
+  }
+  return alarms;
+}
+
+}  // namespace nines::scenarios

@@ -1,0 +1,15 @@
+// Alarms for settings of in-sync replicas that undo what the replicas are for. The cluster works, and its figures include the harm.
+#pragma once
+
+#include <vector>
+
+#include "analysis/stats/detail/alarm.hpp"
+#include "models/world/options.hpp"
+#include "scenarios/schema/scenario.hpp"
+
+namespace nines::scenarios {
+
+// Of all clusters.
+std::vector<analysis::Alarm> self_defeating_alarms(const Scenario& scenario, const world::Options& world);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,58 @@
+#include "scenarios/run/translate/in_sync_of.hpp"
+
+#include <algorithm>
+
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/translate/membership_of.hpp"
+#include "scenarios/schema/layout.hpp"
+#include "scenarios/schema/product_rules.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+const NodePool& pool_called(const Scenario& scenario, const std::string& name) { return *std::ranges::find(scenario.topology.pools, name, &NodePool::name); }
+
+std::vector<BrokerId> place_controllers(const Scenario& scenario, std::size_t index, world::Options& world) {
+  const Cluster& cluster = scenario.clusters[index];
+  const std::size_t first = cluster.controller_pool.empty() ? first_broker(scenario, index) : world.brokers.size();
+  if (!cluster.controller_pool.empty())
+    for (const NodeId node : nodes_of_controllers(cluster, world.topology, {}))
+      world.brokers.push_back({.name = controller_prefix(cluster) + std::to_string(world.brokers.size() - first),
+                               .node = node,
+                               .flush = pool_called(scenario, cluster.controller_pool).disk.fsync});
+  std::vector<BrokerId> controllers(static_cast<std::size_t>(cluster.controllers));
+  for (std::size_t c = 0; c < controllers.size(); ++c) controllers[c] = BrokerId{first + c};
+  return controllers;
+}
+
+// Only full segments are flushed, so a broker that has crashed reads the last one of each replica (Kafka's LogLoader). That is half full on
+// average. It is read as fast as the disk allows, and at most at the profile's rate of opening a state.
+double scan_of_a_replica_s(const Scenario& scenario, const Cluster& cluster, const InSyncProduct& product) {
+  if (product.rules.writeback == 0ns) return 0;
+  const double until_closed = log_bytes_per_s(cluster.load) / cluster.partitions * seconds(product.segment_age);
+  double bytes_per_s = cluster.start.costs.open_bytes_per_s;
+  for (const std::string& name : cluster.pools) {
+    const NodePool& pool = pool_called(scenario, name);
+    bytes_per_s = lower_limit(lower_limit(bytes_per_s, pool.disk.bytes_per_s), pool.disk.is_on_network ? pool.machine.disk_bytes_per_s : 0);
+  }
+  return bytes_per_s > 0 ? std::min(until_closed, static_cast<double>(product.segment_bytes)) / 2 / bytes_per_s : 0;
+}
+
+}  // namespace
+
+void put_in_sync_clusters(const Scenario& scenario, world::Options& world) {
+  for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
+    const Cluster& cluster = scenario.clusters[c];
+    const std::optional<InSyncProduct>& product = product_of(cluster).in_sync;
+    if (!product) continue;
+    world::InSync in_sync{.rules = product->rules,
+                          .controllers = place_controllers(scenario, c, world),
+                          .retention = cluster.footprint.retention,
+                          .refill = refill_of(cluster, world, c)};
+    if (scenario.operations && scenario.operations->rebalance == RebalanceWhen::never) in_sync.rules.balances_every = 0ns;
+    world.clusters[c].in_sync = std::move(in_sync);
+    world.clusters[c].start.scan_s = scan_of_a_replica_s(scenario, cluster, *product);
+  }
+}
+
+}  // namespace nines::scenarios

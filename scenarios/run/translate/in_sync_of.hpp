@@ -1,0 +1,12 @@
+// The part of a world that clusters with in-sync replicas add: their controllers, and how long their logs take to scan and to copy.
+#pragma once
+
+#include "models/world/options.hpp"
+#include "scenarios/schema/scenario.hpp"
+
+namespace nines::scenarios {
+
+// The world must have the brokers and partitions of all clusters. Controllers of their own come after those brokers.
+void put_in_sync_clusters(const Scenario& scenario, world::Options& world);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,15 @@
+// The keys of a cluster whose partitions keep in-sync replicas: `inSync`, `controllers` and `load.consumerGroups`.
+#pragma once
+
+#include "scenarios/schema/documents/document.hpp"
+#include "scenarios/schema/scenario.hpp"
+
+namespace nines::scenarios {
+
+// Call it when the cluster's profile, numbers, load and placement are resolved. For other products, these keys are errors.
+void resolve_in_sync(const ClusterDocument& written, const Scenario& scenario, Cluster& cluster, Context& context);
+
+// Refuses the operations that such a cluster does not have.
+void check_operations_of_in_sync(const Scenario& scenario, Context& context);
+
+}  // namespace nines::scenarios

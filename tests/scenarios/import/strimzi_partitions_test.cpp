@@ -1,0 +1,89 @@
+#include <string>
+#include <tuple>
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+
+#include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/schema/product_rules.hpp"
+#include "tests/scenarios/import/imports.hpp"
+
+namespace nines::scenarios {
+namespace strimzi_partitions_test {
+
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+std::string resource(const char* kind, const char* name, const std::string& spec) {
+  return fmt::format("---\napiVersion: kafka.strimzi.io/v1\nkind: {}\nmetadata: {{name: {}, labels: {{strimzi.io/cluster: bus}}}}\nspec: {{{}}}\n", kind,
+                     name, spec);
+}
+
+std::string kafka(const std::string& config, const char* more = "version: 4.1.0, rack: {topologyKey: topology.kubernetes.io/zone}") {
+  return resource("Kafka", "bus", fmt::format("kafka: {{{}, config: {{{}}}}}", more, config));
+}
+
+std::string pool(const char* name, int replicas, const char* roles) {
+  return resource("KafkaNodePool", name, fmt::format("replicas: {}, roles: [{}], storage: {{type: persistent-claim, size: 900Gi}}", replicas, roles));
+}
+
+std::string combined() { return pool("all", 3, "controller, broker"); }
+
+Imported with_partitions(const std::string& text) { return import_files({{"all.yaml", text}}, {.profile = "kafka-4"}); }
+
+world::InSyncRules rules_of(const Imported& imported) { return product_of(imported.scenario.clusters.at(0)).in_sync.value().rules; }
+
+TEST(StrimziPartitions, AreOnTheBrokersAndTheControllersGetAPoolOfTheirOwn) {
+  const Imported imported = with_partitions(kafka("default.replication.factor: 3, min.insync.replicas: 2, broker.session.timeout.ms: 6000") +
+                                            pool("data", 18, "broker") + pool("votes", 5, "controller"));
+  ASSERT_EQ(imported.errors, "");
+  const Cluster& cluster = imported.scenario.clusters.at(0);
+  EXPECT_EQ(std::tuple(cluster.profile_name, cluster.brokers, cluster.replication, cluster.controllers, cluster.controller_pool),
+            std::tuple("kafka-4", 18, 3, 5, "controllers"));
+  EXPECT_EQ(rules_of(imported).min_replicas, 2);
+  EXPECT_EQ(rules_of(imported).session, 6s);
+  EXPECT_THAT(imported.text, HasSubstr("placement: across-zones"));
+  EXPECT_THAT(imported.warnings, AllOf(HasSubstr("no KafkaTopic"), Not(HasSubstr("do not vote")), Not(HasSubstr("rack is not read"))));
+}
+
+TEST(StrimziPartitions, HaveKafkasDefaultsWithoutSettings) {
+  const Imported imported = with_partitions(kafka("", "version: 4.0.0") + combined());
+  const Cluster& cluster = imported.scenario.clusters.at(0);
+  EXPECT_EQ(std::tuple(cluster.replication, cluster.controllers, cluster.controller_pool), std::tuple(1, 3, ""));
+  EXPECT_FALSE(rules_of(imported).eligible_leaders);
+  EXPECT_THAT(imported.text, HasSubstr("placement: random"));
+}
+
+TEST(StrimziPartitions, AreThoseOfTheMostUsualKindOfTopic) {
+  const Imported imported = with_partitions(kafka("default.replication.factor: 3") + combined() +
+                                            resource("KafkaTopic", "logs", "partitions: 10, replicas: 1") +
+                                            resource("KafkaTopic", "orders", "partitions: 6, config: {min.insync.replicas: 2}") +
+                                            resource("KafkaTopic", "bills", "partitions: 6, replicas: 3, config: {min.insync.replicas: 2}"));
+  const Cluster& cluster = imported.scenario.clusters.at(0);
+  EXPECT_EQ(std::tuple(cluster.partitions, cluster.replication, rules_of(imported).min_replicas), std::tuple(12, 3, 2));
+  EXPECT_THAT(imported.warnings, AllOf(HasSubstr("the topic logs is not read"), Not(HasSubstr("the topic bills"))));
+}
+
+TEST(StrimziPartitions, NameEachValueThatAScenarioCannotHave) {
+  for (const std::string setting : {"min.insync.replicas: 99", "log.retention.ms: -1", "broker.session.timeout.ms: 1000", "replica.selector.class: Ours",
+                                    "log.flush.interval.messages: 1000", "replica.fetch.max.bytes: 0", "unclean.leader.election.enable: maybe"}) {
+    const Imported imported = with_partitions(kafka(setting) + combined());
+    EXPECT_EQ(imported.errors, "") << setting;
+    EXPECT_THAT(imported.warnings, HasSubstr(setting.substr(0, setting.find(':')) + " is not read"));
+  }
+}
+
+TEST(StrimziPartitions, NeedBothRolesAndStrimzi) {
+  EXPECT_THAT(with_partitions(kafka("") + pool("data", 3, "broker")).errors, HasSubstr("has the role controller"));
+  EXPECT_THAT(with_partitions(kafka("") + pool("votes", 3, "controller")).errors, HasSubstr("has the role broker"));
+  EXPECT_THAT(with_partitions(kafka("") + combined() + resource("KafkaTopic", "big", "replicas: 4")).errors, HasSubstr("spec.replicas"));
+  EXPECT_THAT(with_partitions("services: {kafka: {image: apache/kafka}}").errors, HasSubstr("only from Strimzi's resources"));
+}
+
+TEST(StrimziPartitions, AreMentionedByTheImportOfTheControllers) {
+  EXPECT_THAT(import_files({{"all.yaml", kafka("") + combined()}}).warnings, HasSubstr("--profile kafka-4"));
+}
+
+}  // namespace strimzi_partitions_test
+}  // namespace nines::scenarios

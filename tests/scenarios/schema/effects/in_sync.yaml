@@ -1,0 +1,58 @@
+- base: kafka
+  figures: run
+  with: {script: [{at: 1h, fault: stop, on: broker-0, for: 10min}]}
+  changes:
+    cluster.inSync.minReplicas: 3
+    cluster.inSync.acks: leader
+    cluster.inSync.heartbeat: 500ms
+    cluster.inSync.session: 4s
+    cluster.inSync.preferredLeadersEvery: 0
+    cluster.inSync.handover: 1s
+- base: kafka
+  figures: run
+  with:   # Writes wait for the broker's return.
+    cluster.inSync.minReplicas: 3
+    script: [{at: 1h, fault: stop, on: broker-0, for: 10min}]
+  changes:
+    cluster.inSync.admission: 1s
+    cluster.inSync.rejoin: 1s
+    cluster.inSync.segment: 1MiB
+    cluster.inSync.segmentAge: 1min
+- base: kafka
+  figures: run
+  with:   # Both brokers still reach the controllers.
+    cluster.controllers.nodePool: pool
+    script: [{at: 1h, fault: cut, on: [broker-0, broker-1], for: 10min}]
+  changes: {cluster.inSync.lag: 10s}
+- base: kafka
+  figures: run
+  with:   # All replicas stop in turn, and the last one stays away.
+    cluster.controllers.nodePool: pool
+    script:
+      - {at: 60min, fault: planned-stop, on: broker-0, for: 30min}
+      - {at: 70min, fault: planned-stop, on: broker-1, for: 1h}
+      - {at: 80min, fault: planned-stop, on: broker-2, for: 5h}
+  changes: {cluster.inSync.uncleanElection: true, cluster.inSync.eligibleLeaders: false}
+- base: kafka
+  figures: run
+  with: {script: [{at: 1h, fault: stop, on: us-east-1, for: 10min}]}
+  changes: {cluster.inSync.writeback: 0}
+- base: kafka
+  figures: run
+  with: {script: [{at: 1h, fault: stop, on: broker-0, for: 1h}]}
+  changes: {cluster.controllers.count: 1}
+- base: kafka
+  figures: run
+  with:   # The controllers lose their quorum if they are the first three brokers.
+    topology.nodePools.pool.nodes: 6
+    cluster.brokers: 6
+    cluster.inSync.minReplicas: 1
+    script: [{at: 1h, fault: stop, on: broker-0, for: 1h}, {at: 70min, fault: stop, on: broker-1, for: 1h}]
+  changes: {cluster.controllers.nodePool: pool}
+- base: kafka
+  figures: formulas
+  with: {catalogs.prices: aws}
+  changes: {cluster.load.throughput: 2MiB/s, cluster.load.consumerGroups: 3, cluster.inSync.followerFetching: true}
+- base: kafka
+  figures: formulas
+  changes: {cluster.inSync.batch: 1KiB, cluster.inSync.fetch: 16KiB}
