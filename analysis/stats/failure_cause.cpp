@@ -20,13 +20,14 @@ CauseWords words_of(FailureCause cause) {
     case full_disks: return {"full disks", "exports have stopped, so the disks are full"};
     case slowness: return {"slowness", "links or disks are too slow for the clients' timeout"};
     case overload: return {"overload", "the brokers cannot carry the load"};
+    case in_sync_set: return {"ISR", "writes wait until a silent replica answers or has left the in-sync set"};
     case none: break;
   }
   return {};
 }
 
 std::string_view meaning_of_cause(std::string_view name) {
-  for (int cause = 0; cause <= static_cast<int>(FailureCause::overload); ++cause)
+  for (int cause = 0; cause <= static_cast<int>(FailureCause::in_sync_set); ++cause)
     if (const CauseWords words = words_of(static_cast<FailureCause>(cause)); words.name == name) return words.meaning;
   return {};
 }

@@ -23,6 +23,7 @@ enum class FailureCause : std::uint8_t {
   full_disks,
   slowness,
   overload,
+  in_sync_set,
 };
 
 struct CauseWords {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <tuple>
+#include <unordered_map>
+#include <utility>
 
 #include "models/world/consequences.hpp"
 #include "models/world/plan.hpp"
@@ -12,6 +14,24 @@
 
 namespace nines::analysis {
 namespace {
+
+// Sorts by start, then by partition. `downs` come by partition. Thousands of partitions share few starts, so it counts those.
+template <class Down>
+void sort_by_start(std::vector<Down>& downs) {
+  constexpr std::size_t many = 50'000;
+  if (downs.size() < many)
+    return std::sort(downs.begin(), downs.end(), [](const Down& x, const Down& y) { return std::tie(x.start, x.partition) < std::tie(y.start, y.partition); });
+  std::unordered_map<std::int64_t, std::size_t> places;
+  std::vector<std::int64_t> starts;
+  for (const Down& down : downs)
+    if (places[count_ns(down.start)]++ == 0) starts.push_back(count_ns(down.start));
+  std::sort(starts.begin(), starts.end());
+  std::size_t before = 0;
+  for (const std::int64_t start : starts) before += std::exchange(places[start], before);
+  std::vector<Down> sorted(downs.size());
+  for (const Down& down : downs) sorted[places[count_ns(down.start)]++] = down;
+  downs.swap(sorted);
+}
 
 // An upper bound of the mean of the truncated law: truncation above lowers the mean, clamping below adds at most the minimum.
 Duration mean_at_most(const Law& law) { return std::min(law.maximum, from_seconds(law.mean_s() + seconds(law.minimum))); }
@@ -179,7 +199,7 @@ Reducer::Down Reducer::of_clients(const world::ClientOutage& outage, const world
 // Intervals that touch are joined: [a, b) and [b, c) are one episode.
 void Reducer::join(std::vector<Down>& downs, std::vector<Episode>& episodes) const {
   episodes.clear();
-  std::sort(downs.begin(), downs.end(), [](const Down& x, const Down& y) { return std::tie(x.start, x.partition) < std::tie(y.start, y.partition); });
+  sort_by_start(downs);
   Instant end = long_ago;
   Duration slowest{0};
   for (const Down& down : downs) {

@@ -48,6 +48,7 @@ void add_client_outages(const Books& group, std::span<const Lockout> closed, con
   const clients::Rules* rules = client_rules_in(plan, plan.groups[partition.index()]);
   std::vector<ClientOutage>& out = record.client_outages;
   std::vector<ClientOutage> own;
+  own.reserve(closed.size() + group.outages().size());
   for (const Lockout& time : closed) own.push_back({ZoneId{zone}, partition, time.start, time.end});
   for (const Outage& outage : group.outages()) {
     // A leader that stood still answers when it moves on; the request was not lost.
@@ -179,6 +180,7 @@ Record World::finish(Instant horizon, std::uint64_t faults) {
     }
   }
   const RetryingClients retrying(whole_->raft ? std::span(broker_changes_) : std::span<BrokerChange>());
+  record.client_outages.reserve(record.outages.size() * plan_->options.topology.zones.size());
   for (std::uint32_t zone = 0; zone < plan_->options.topology.zones.size(); ++zone)
     for (const GroupPlan& plan : whole_->groups) {
       const auto add = [&](const auto& books) {

@@ -7,6 +7,7 @@
 
 #include "scenarios/compare/detail/design_signature.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
+#include "scenarios/run/figures/self_defeating.hpp"
 #include "scenarios/run/translate/brokers_capacity.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/conclusion.hpp"
@@ -39,8 +40,8 @@ Fingerprints fingerprints_of(const Scenario& scenario) {
     prints[group_of(own)] += fmt::format("{} {} {};", metric.name, metric.value.value_or(-1), metric.low.value_or(-1));
   }
   for (const analysis::Alarm& alarm : obstacles_of(scenario, world)) prints[Affected::alarms] += fmt::format("{};", fmt::join(alarm.subjects, " "));
-  for (const analysis::Alarm& alarm : unpinned_alarms(scenario, world))
-    prints[Affected::alarms] += fmt::format("{};", fmt::join(alarm.subjects, " "));
+  for (const auto& alarms : {unpinned_alarms(scenario, world), self_defeating_alarms(scenario, world)})
+    for (const analysis::Alarm& alarm : alarms) prints[Affected::alarms] += fmt::format("{};", fmt::join(alarm.subjects, " "));
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
     prints[Affected::load] += fmt::format("{} {};", signature.load[c].demand_per_s, capacity_without_storage(signature.load[c].deployment));
     if (const auto alarm = unsupported_alarm(scenario, world, c)) prints[Affected::alarms] += fmt::format("{};", fmt::join(alarm->subjects, " "));

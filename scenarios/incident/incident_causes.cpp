@@ -110,6 +110,11 @@ std::optional<FailureCause> outage_cause_at(const Played& played, Instant at) {
   for (const world::Outage& outage : played.record.outages) {
     const std::size_t index = outage.partition.index();
     if (index < first || index >= first + played.deployment.partitions.size() || at < outage.start || at >= outage.end) continue;
+    const bool is_brief = outage.phase == world::Phase::election || outage.phase == world::Phase::pause;
+    if (is_brief && played.world.clusters[played.incident.cluster].in_sync) {
+      cause = FailureCause::in_sync_set;
+      continue;
+    }
     switch (outage.phase) {
       case world::Phase::election: cause = FailureCause::election; break;
       case world::Phase::quorum:

@@ -25,7 +25,7 @@ std::string change_words(const workload::Change& change) {
 analysis::Sheet change_sheet(const Played& played, const std::string& method) {
   analysis::Sheet sheet{.key = "changes",
                         .title = "What happened to the cluster",
-                        .method = method + "; elections are simulated message by message",
+                        .method = played.world.clusters[played.incident.cluster].in_sync ? method : method + "; elections are simulated message by message",
                         .columns = {{"at", "at", "s"}, {"what", "what", ""}, {"broker", "broker", ""}, {"to", "", ""}, {"partition", "partition", ""}},
                         .rows = {},
                         .shown = 12,

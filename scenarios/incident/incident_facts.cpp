@@ -32,12 +32,14 @@ struct Usual {
   Duration latency;
   double answered = 1;
   std::vector<FailingPeriod> unusual{};  // In order of time.
+  Duration unseen{0};                    // Commands can wait for so long without a sign in any interval.
 };
 
 std::optional<Usual> usual_of(const Played& played) {
   const auto latency = usual_latency(played);
   if (!latency) return std::nullopt;
   Usual usual{*latency, answered(played.phases.front().of).value_or(1)};
+  if (played.options.load.retries.deadline > 0ns) usual.unseen = played.options.load.keep_alive.most;
   if (usual.answered >= 0.99) usual.unusual = failing_periods(played.timeline, played.options.load.timeout);
   std::erase_if(usual.unusual, [](const FailingPeriod& period) { return !period.is_notable(); });
   return usual;
@@ -75,7 +77,7 @@ std::optional<Instant> normal_from(const std::vector<workload::Interval>& interv
       continue;
     }
     if (!since) since = interval.from;
-    if (interval.to - *since >= calm) return since;
+    if (interval.to - *since >= calm + usual.unseen) return since;
   }
   if (since && until - *since < least_calm) return std::nullopt;
   return since;

@@ -50,12 +50,12 @@ std::vector<PartitionOutage> partition_outages(const Played& played) {
   return all;
 }
 
-const char* cause_of(world::Phase phase) {
+const char* cause_of(world::Phase phase, const Played& played) {
   switch (phase) {
     case world::Phase::election: return "election";
     case world::Phase::quorum:
     case world::Phase::recovery: return "no quorum";
-    case world::Phase::pause: return "leader stalls";
+    case world::Phase::pause: return played.world.clusters[played.incident.cluster].in_sync ? "replica stalls" : "leader stalls";
     case world::Phase::access: return "leader refuses calls";
     case world::Phase::full_disk: return "disk full";
   }
@@ -105,6 +105,9 @@ std::string stalled_words(const Played& played, const Period& period, const anal
          " nothing" + numbers_words(stalled, completed.size());
 }
 
+// The client library retries until a deadline, so its caller sees only the last attempt.
+bool retries_by_itself(const Played& played) { return played.options.load.retries.deadline > 0ns; }
+
 // From the first fault to the end of the last period that has a notable part of the failures. Failures that only the rules of requests.succeeded count
 // lie in the outages of partitions. While tokens or keep-alives expire, failures may be so sparse that each is a period of its own; all of these count.
 std::optional<Period> time_of_impact(const Played& played) {
@@ -122,6 +125,10 @@ std::optional<Period> time_of_impact(const Played& played) {
     if (static_cast<double>(period.failed) >= notable * all || is_due_to_timers(period)) impact.to = std::max(impact.to, period.to);
   for (const PartitionOutage& outage : partition_outages(played))
     if (outage.from <= impact.to + least_pause) impact.to = std::max(impact.to, outage.to);
+  // Kafka's producers fail nothing while they wait for a silent leader. They are served when they retry.
+  const Instant all_have_left = impact.from + played.options.load.keep_alive.most + least_pause;
+  for (const workload::Interval& interval : played.timeline.intervals)
+    if (retries_by_itself(played) && interval.counts.client_retries > 0 && interval.from < all_have_left) impact.to = std::max(impact.to, interval.to);
   return impact;
 }
 
@@ -251,7 +258,7 @@ analysis::Sheet outage_sheet(const Played& played, const std::string& method) {
   std::stable_sort(outages.begin(), outages.end(), [](const Period& a, const Period& b) { return a.length() > b.length(); });
   for (const PartitionOutage& outage : outages) {
     const std::size_t number = outage.partition + 1;
-    sheet.rows.push_back({{std::to_string(number), static_cast<double>(number)}, clock_cell(outage.from), length_cell(outage), {cause_of(outage.phase), {}}});
+    sheet.rows.push_back({{std::to_string(number), static_cast<double>(number)}, clock_cell(outage.from), length_cell(outage), {cause_of(outage.phase, played), {}}});
   }
   return sheet;
 }
@@ -260,7 +267,7 @@ analysis::Sheet requests_sheet(const Played& played, const Cluster& cluster, con
   const workload::Counts& total = played.timeline.total;
   const std::vector<workload::Interval>& intervals = played.timeline.intervals;
   const auto ended = static_cast<double>(total.offered) - static_cast<double>(played.timeline.in_flight);
-  double failed = ended - static_cast<double>(total.completed - total.completed_by_retry);
+  double failed = ended - static_cast<double>(total.completed - (retries_by_itself(played) ? 0 : total.completed_by_retry));
   if (played.incident.load.routing == workload::Routing::free) {
     const std::vector<FailingPeriod> periods = failing_periods(played.timeline, played.options.load.timeout);
     const double of_one_partition = (1 - client_rules_of(cluster).free_share) / static_cast<double>(played.deployment.partitions.size());

@@ -118,6 +118,7 @@ void resolve(const Document& document, const Catalogs& catalogs, Scenario& scena
   resolve_faults(document, catalogs, scenario, context);
   resolve_rest(document, scenario, context);
   check_operations_of_in_sync(scenario, context);
+  fit_replications_to_in_sync(scenario, context);
   resolve_services(document, catalogs, scenario, context);
   resolve_storage(document, catalogs, scenario, context);
   resolve_recovery(document, catalogs, scenario, context);

@@ -7,6 +7,7 @@
 
 #include "analysis/report/layout.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/schema/shorthand/shorthand.hpp"
 #include "scenarios/text/quantity.hpp"
 #include "scenarios/schema/product_rules.hpp"
 
@@ -29,7 +30,7 @@ std::string last_keys(std::string_view path, std::size_t keys) {
 
 std::string usual_title(const Dimension& axis) {
   const std::string& path = axis.name;
-  if (!axis.also.empty()) return path;
+  if (!axis.also.empty() || (is_short_name(path) && path.find('.') != std::string::npos)) return path;
   std::string key = last_keys(path, 1);
   if (key == "replication") return "replicas";
   if (path.ends_with(".load.processInstances") || path.ends_with(".load.appends")) return "load";

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/fuzz/mixed_rules.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "sim/base/check.hpp"
@@ -16,7 +17,8 @@ const std::vector<raft::Profile>& catalogue_profiles() {
     const auto catalogs = scenarios::read_catalogs(scenarios::embedded_files("catalog"));
     SIM_CHECK(catalogs.has_value(), "the catalogues cannot be read");
     std::vector<raft::Profile> profiles;
-    for (const scenarios::ProfileEntry& entry : catalogs->profiles) profiles.push_back(entry.profile);
+    for (const scenarios::ProfileEntry& entry : catalogs->profiles)
+      if (!scenarios::product_or_default(entry.product).in_sync) profiles.push_back(entry.profile);
     return profiles;
   }();
   return all;

@@ -220,6 +220,8 @@ class ClusterImpacts {
     Instant end = failed.empty() ? Instant{} : failed.back().end;
     for (const world::Outage& outage : record.outages) end = std::max(end, outage.end);
     impact.cause = causes.main();
+    const bool is_brief = impact.cause == FailureCause::stall || (impact.cause == FailureCause::election && !traits(mode.effect).planned);
+    if (rules().retries && is_brief) impact.cause = FailureCause::in_sync_set;
     if (const Instant left = end_of_waiting(mode, record); left > end) {
       end = left;
       impact.cause = FailureCause::keep_alive;

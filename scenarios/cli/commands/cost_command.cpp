@@ -17,6 +17,7 @@
 #include "scenarios/run/bill/bill_metrics.hpp"
 #include "scenarios/run/bill/bill_of.hpp"
 #include "scenarios/run/bill/bill_sheets.hpp"
+#include "scenarios/run/figures/self_defeating.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "analysis/report/sheets.hpp"
@@ -45,6 +46,7 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   const world::Options world = to_world(scenario);
   for (analysis::Alarm& alarm : obstacles_of(scenario, world)) answer.alarms.push_back(std::move(alarm.text));
   for (analysis::Alarm& alarm : unpinned_alarms(scenario, world)) answer.alarms.push_back(std::move(alarm.text));
+  for (analysis::Alarm& alarm : self_defeating_alarms(scenario, world)) answer.alarms.push_back(std::move(alarm.text));
   if (!priced.missing.empty()) answer.alarms.push_back("The total is a lower bound: there is no price for " + listed(priced.missing) + ".");
   struct Part {
     std::int64_t micros = 0;

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
@@ -122,7 +123,7 @@ Exit fuzz(const Arguments& arguments) {
   nines::fuzz::Campaign campaign;
   std::vector<std::string> names;
   for (const ProfileEntry& entry : catalogs.profiles) {
-    campaign.profiles.push_back(entry.profile);
+    if (!product_or_default(entry.product).in_sync) campaign.profiles.push_back(entry.profile);  // Its controllers have a profile too.
     names.push_back(entry.profile.name);
   }
   if (!arguments.profile.empty()) {

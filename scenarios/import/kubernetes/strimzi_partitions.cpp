@@ -155,6 +155,7 @@ void add_pool_of_controllers(const Brokers& controllers, const Lists& lists, Dep
                     .memory_bytes = deployment.pools.front().memory_bytes};
   for (const ImportedRegion& region : deployment.regions) pool.zones.push_back(region.name + "/*");
   if (const auto volume = data_volume_of(first, lists)) pool.disk_bytes = volume->bytes;
+  std::erase_if(deployment.unread, [&](const UnreadSetting& setting) { return setting.name == "the size of the volumes of " + first.name; });
   deployment.pools.push_back(std::move(pool));
   set_key(deployment, "cluster.controllers.nodePool", {"controllers", "read: they are no brokers", first.replicas.place, true});
   Asked spec(*first.spec, {});

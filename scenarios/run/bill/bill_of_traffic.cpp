@@ -75,6 +75,7 @@ bool exports(const Draft& draft) { return draft.costs.traffic.exporter || has_se
 struct Rates {
   double log = 0, clients = 0, exporter = 0, snapshots = 0;
   double consumers = 0;
+  bool has_in_sync_replicas = false;
   bool followers_serve = false;  // Consumers read from a replica in their own zone, if there is one.
 };
 
@@ -89,19 +90,25 @@ Rates rates_of(const Draft& draft, std::size_t cluster, int partitions) {
                                               : client_bytes_per_s(own.load) * draft.costs.traffic.mean_load * part;
   rates.exporter = !exports(draft) ? 0 : draft.costs.traffic.exporter ? *draft.costs.traffic.exporter * share : written;
   rates.consumers = written * own.load.consumer_groups;
-  rates.followers_serve = product_of(own).in_sync && product_of(own).in_sync->followers_serve;
+  const std::optional<InSyncProduct>& in_sync = product_of(own).in_sync;
+  rates.has_in_sync_replicas = in_sync.has_value();
+  rates.followers_serve = in_sync && in_sync->followers_serve;
   rates.snapshots = draft.costs.traffic.snapshots * share;
   return rates;
 }
 
-// Consumers are spread over the zones of the leader's region. `sites` starts with the leader's site.
-void add_consumers(cost::Traffic& traffic, const Rates& rates, const std::vector<cost::Site>& sites, const std::set<std::string>& zones) {
-  const cost::Site& leader = sites.front();
-  for (const std::string& zone : zones) {
-    const auto is_here = [&](const cost::Site& site) { return site.zone == zone; };
-    if (!rates.followers_serve || std::ranges::none_of(sites, is_here))
-      traffic.send("consumers", leader, {leader.region, zone}, rates.consumers / static_cast<double>(zones.size()));
-  }
+// Producers and consumers are spread over all zones of the cluster, and each uses every partition. `sites` starts with the leader's site.
+void add_producers_and_consumers(cost::Traffic& traffic, const Rates& rates, const std::vector<cost::Site>& sites,
+                                 const std::map<std::string, std::set<std::string>>& zones) {
+  double all = 0;
+  for (const auto& [region, in] : zones) all += static_cast<double>(in.size());
+  for (const auto& [region, in] : zones)
+    for (const std::string& zone : in) {
+      const cost::Site here{region, zone};
+      const auto is_here = [&](const cost::Site& site) { return site.region == here.region && site.zone == here.zone; };
+      traffic.send("producers", here, sites.front(), rates.clients / all);
+      if (!rates.followers_serve || std::ranges::none_of(sites, is_here)) traffic.send("consumers", sites.front(), here, rates.consumers / all);
+    }
 }
 
 // `sites` starts with the leader's site. Exported records go to the secondary storage of every region. Within a region, clients, exporters and
@@ -112,8 +119,10 @@ void add_partitions(const Draft& draft, cost::Traffic& traffic, const Rates& rat
   const std::vector<cost::Site> followers(sites.begin() + 1, sites.end());
   cost::replicate(traffic, replication_flow, leader, followers, rates.log);
   cost::replicate(traffic, "snapshots", leader, followers, rates.snapshots);
-  traffic.send_within("clients", leader.region, zones.at(leader.region).size(), rates.clients);
-  if (rates.consumers > 0) add_consumers(traffic, rates, sites, zones.at(leader.region));
+  if (rates.has_in_sync_replicas)
+    add_producers_and_consumers(traffic, rates, sites, zones);
+  else
+    traffic.send_within("clients", leader.region, zones.at(leader.region).size(), rates.clients);
   const int copies = draft.costs.secondary_storage ? draft.costs.secondary_storage->replicas : 1;
   for (const auto& [region, in] : zones) {
     if (region == leader.region)

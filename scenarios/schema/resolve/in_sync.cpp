@@ -91,6 +91,18 @@ void resolve_in_sync(const ClusterDocument& written, const Scenario& scenario, C
   if (!written.load->consumer_groups.given) context.explain_default(cluster.path + ".load.consumerGroups", "1", "assumption");
 }
 
+void fit_replications_to_in_sync(Scenario& scenario, Context& context) {
+  constexpr double most_partition_years = 100'000;
+  constexpr double least_replications = 100;  // The episodes of rare faults need so many years.
+  Simulation& simulation = scenario.simulation;
+  double partitions = 0;
+  for (const Cluster& cluster : scenario.clusters) partitions += product_of(cluster).in_sync ? cluster.partitions : 0;
+  if (simulation.replications_given || partitions * simulation.years * simulation.replications <= most_partition_years) return;
+  simulation.replications = static_cast<int>(std::max(least_replications, most_partition_years / partitions / simulation.years));
+  std::erase_if(context.explanations, [](const Explanation& one) { return one.path == "simulation.replications"; });
+  context.explain_default("simulation.replications", std::to_string(simulation.replications), "fewer for many partitions of Kafka, to limit the time");
+}
+
 void check_operations_of_in_sync(const Scenario& scenario, Context& context) {
   const auto has_in_sync_replicas = [](const Cluster& cluster) { return product_of(cluster).in_sync.has_value(); };
   if (!scenario.operations || !scenario.operations->failover || std::ranges::none_of(scenario.clusters, has_in_sync_replicas)) return;

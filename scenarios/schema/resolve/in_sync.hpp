@@ -12,4 +12,7 @@ void resolve_in_sync(const ClusterDocument& written, const Scenario& scenario, C
 // Refuses the operations that such a cluster does not have.
 void check_operations_of_in_sync(const Scenario& scenario, Context& context);
 
+// These clusters are always simulated, so the default number of replications falls with their partitions.
+void fit_replications_to_in_sync(Scenario& scenario, Context& context);
+
 }  // namespace nines::scenarios

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/schema/shorthand/kafka_names.hpp"
 #include "scenarios/schema/shorthand/shorthand.hpp"
 
 namespace nines::scenarios {
@@ -20,7 +21,8 @@ void add_values_by_path(const Node& node, const std::string& path, ValuesByPath&
 // Whether the setting itself says this value. The names for places give a number or a time, and their keys hold lists.
 bool is_said_by(const Setting& setting, const MovedSetting& moved) {
   const bool is_of_places = setting.path == "zones" || setting.path == "regions" || setting.path == "rtt";
-  return stands_for(setting.path, moved.path) && (is_of_places || value_of({setting.value, {}}).value_or(Node{}).flow() == moved.value);
+  const bool is_translated = !key_of_kafka_name(setting.path).empty();
+  return stands_for(setting.path, moved.path) && (is_of_places || is_translated || value_of({setting.value, {}}).value_or(Node{}).flow() == moved.value);
 }
 
 }  // namespace

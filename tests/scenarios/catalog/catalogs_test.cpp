@@ -23,7 +23,7 @@ TEST(Catalogues, HoldAProfileForEachSystemAndItsOtherName) {
   for (const char* name : {"etcd-3.4", "etcd-3.5", "raft-paper", "redpanda-24", "kafka-kraft-4", "consul-1", "nuraft", "tikv", "cockroachdb",
                            "etcd-3.6", "nats-2.9", "nats-2.14", "rabbitmq-4", "vault", "nomad"})
     EXPECT_NE(catalogs().profile(name), nullptr) << name;
-  EXPECT_EQ(catalogs().profiles.size(), 21u);
+  EXPECT_EQ(catalogs().profiles.size(), 22u);
   EXPECT_EQ(catalogs().profile("zeebe-9"), nullptr);
 }
 

@@ -1,0 +1,92 @@
+"""Kafka's data partitions in the commands: names of settings, alarms, the bill, and the questions of the library."""
+import json
+import os
+import pathlib
+import re
+import subprocess
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(os.environ["NINES_SOURCE_DIR"])
+FEW_YEARS = ["--set", "simulation.replications=2"]
+
+
+def nines(*arguments, code=0):
+    done = subprocess.run([os.environ["NINES"], *arguments], capture_output=True, text=True, check=False)
+    assert done.returncode == code, done.stderr
+    return done
+
+
+def sets(*settings):
+    return [word for setting in settings for word in ("--set", setting)]
+
+
+def answer(name, *settings):
+    return json.loads(nines("run", name, "--format", "json", *FEW_YEARS, *sets(*settings)).stdout)
+
+
+def metric(result, name):
+    return next(one["value"] for one in result["metrics"] if one["name"] == name)
+
+
+def subjects(result):
+    return {subject for alarm in result.get("alarms", []) for subject in alarm.get("subjects", [])}
+
+
+class Kafka(unittest.TestCase):
+    def test_controllers_have_the_raft_of_their_own_profile(self):
+        def raft_of(name):
+            section = re.search(r"^raft:\n((?:  .*\n)+)", (ROOT / f"scenarios/catalog/profiles/{name}.yaml").read_text(), re.MULTILINE)[1]
+            return [line for line in section.splitlines() if "clientTimeout" not in line]
+
+        self.assertEqual(raft_of("kafka-4"), raft_of("kafka-kraft-4"))
+
+    def test_kafkas_names_stand_for_keys(self):
+        for theirs, ours in [("min.insync.replicas=1", "minReplicas=1"), ("acks=1", "acks=leader"), ("broker.session.timeout.ms=4000", "session=4s")]:
+            self.assertEqual(answer("kafka-three-zones", theirs)["metrics"], answer("kafka-three-zones", "cluster.inSync." + ours)["metrics"])
+        self.assertIn("acks can be all or -1 or 1 here", nines("validate", "kafka-three-zones", "--set", "acks=0", code=3).stderr)
+        self.assertIn("profile: kafka-4", nines("validate", "etcd-three-zones", "--set", "acks=1", code=3).stderr)
+
+    def test_a_sweep_has_them_as_headings(self):
+        table = nines("sweep", "kafka-three-zones", "--vary", "min.insync.replicas=2,3", "--vary", "acks=1,all", *FEW_YEARS)
+        self.assertRegex(table.stdout, r"min\.insync\.replicas +acks")
+        self.assertNotIn("also change", table.stderr)
+
+    def test_settings_that_defeat_themselves_raise_an_alarm(self):
+        self.assertEqual(subjects(answer("kafka-three-zones")), set())
+        for setting, subject in [("min.insync.replicas=3", "minimum"), ("replicas=1", "one_replica"), ("zones=2", "two_racks"),
+                                 ("broker.rack=none", "no_racks")]:
+            self.assertIn(subject, subjects(answer("kafka-three-zones", setting)))
+
+    def test_traffic_between_zones_follows_the_arithmetic(self):
+        # Each GB crosses zones 2/3 times from producers, twice to followers, and 2/3 times to each of three consumer groups.
+        usd_of_one_crossing = 100 * 2**20 / 1e9 * 730 * 3600 * 0.02
+        for selector, crossings in [("none", 2 / 3 + 2 + 2), ("RackAwareReplicaSelector", 2 / 3 + 2)]:
+            bill = json.loads(nines("cost", "kafka-follower-fetching", "--format", "json", "--set", "replica.selector.class=" + selector).stdout)
+            self.assertAlmostEqual(metric(bill, "cost.traffic") / (crossings * usd_of_one_crossing), 1, delta=0.01)
+
+    def test_two_sites_survive_one_only_with_a_minimum_of_two(self):
+        self.assertEqual(metric(answer("kafka-two-sites"), "impact.region-outage.share"), 0)
+        self.assertGreater(metric(answer("kafka-two-sites", "min.insync.replicas=3"), "impact.region-outage.share"), 0.9)
+
+    def test_the_exact_method_refuses(self):
+        self.assertIn("simulate instead", nines("run", "kafka-three-zones", "--method", "exact", code=3).stderr)
+
+    def test_an_incident_is_a_delay_and_has_a_film(self):
+        with tempfile.TemporaryDirectory() as folder:
+            film = pathlib.Path(folder, "film.html")
+            told = nines("incident", "kafka-three-zones", "--fault", "stop", "--on", "broker-0", "--for", "1min", "--full", "-o", str(film)).stdout
+            self.assertIn("0 rejected, 0 failed, 0 timed out", told)
+            self.assertIn("6 replicas leave the in-sync sets", told)
+            self.assertIn("in-sync set", film.read_text())
+
+    def test_the_gate_fails_acks_1(self):
+        with tempfile.TemporaryDirectory() as folder:
+            text = (ROOT / "scenarios/library/kafka-three-zones.yaml").read_text()
+            head = pathlib.Path(folder, "head.yaml")
+            head.write_text(text.replace("acks: all", "acks: leader"))
+            self.assertIn("Failed", nines("compare", "kafka-three-zones", str(head), "--policy", "safety", *FEW_YEARS, code=4).stdout)
+
+
+if __name__ == "__main__":
+    unittest.main()
