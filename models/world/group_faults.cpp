@@ -20,7 +20,7 @@ void Group::change(const Plan& plan, Instant t, const Around& next, std::uint16_
     if (!may_join && deferred_.is_latest(*inside, view())) return;
   }
   const Around& of_members = inside ? *inside : next;
-  if (fast_forward_.is_on() && parts::DeferredChanges::are_possible(c, view(), t)) {
+  if (fast_forward_.is_on() && parts::DeferredChanges::are_possible(view(), t)) {
     fold_in_deferred(c, t);
     if (run_until_asleep(c, t) && deferred_.add(c, view(), fast_forward_.bounds(), fast_forward_.sleeping_leader(), t, of_members, cause)) return;
   }

@@ -151,6 +151,18 @@ TEST(Absorb, UnderLoadWhatALeaderMissedWhileItStoodStillIsNotInTheLog) {
   }
 }
 
+TEST(Absorb, WithFetchesOrDelayedFlushesOnlyShortPausesAreDeferred) {
+  raft::Profile fetching = etcd(raft::PreVote::freshness), delaying = fetching;
+  fetching.replication = raft::Replication::pull;
+  delaying.flush.delay = 20s;
+  for (const raft::Profile& profile : {fetching, delaying}) {
+    const Duration brief = profile.election_timeout / 20;
+    Options o = calm_group(profile, 3, {scripted(100s, "pause", {"b0"}, brief), scripted(200s, "pause", {"b1"}, brief), scripted(300s, "stop", {"b1"}, 50s)});
+    o.clusters[0].load = {20, 100};
+    EXPECT_EQ(run_both_ways(o).absorbed, 4u);
+  }
+}
+
 // Its heartbeats wait for the answers to what was sent to it, and its timer may run first.
 TEST(Absorb, UnderLoadAShortLossIsTold) {
   Options o = calm_group(zeebe(), 3, {scripted(100s, "stop", {"b1"}, 1s)});

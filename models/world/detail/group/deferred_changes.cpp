@@ -37,9 +37,7 @@ bool changes_only_processes(const Environment& present, const Environment& next)
 
 }  // namespace
 
-bool DeferredChanges::are_possible(const Context& c, const View& view, Instant t) {
-  if (c.followers_fetch()) return false;            // A fetch that was lost is sent again much later.
-  if (c.delays_flushes()) return false;             // Storage must know when each entry was written.
+bool DeferredChanges::are_possible(const View& view, Instant t) {
   if (view.membership.is_changing()) return false;  // Any change may let a member join or leave.
   return !view.connections.remembers_cuts(t);       // A member that stops resets its stalled channels.
 }
@@ -52,6 +50,8 @@ std::optional<Duration> DeferredChanges::absence_before(const Context& c, const 
   const MemberSet stopped = MemberSet(present.alive) - next.alive;
   const MemberSet started = MemberSet(next.alive) - present.alive;
   if (!changes_only_processes(present, next)) return std::nullopt;
+  // After a restart, a lost fetch is sent again much later. With delayed flushes, the state of a disk depends on its past.
+  if ((c.followers_fetch() || c.delays_flushes()) && (stopped | started) != 0) return std::nullopt;
   // A member that hurries after its start may campaign before it hears the leader.
   if (started != 0 && c.profile.short_wait.after_start) return std::nullopt;
 
@@ -59,7 +59,7 @@ std::optional<Duration> DeferredChanges::absence_before(const Context& c, const 
   if (undoes_last) {
     const Duration absence = t - changes_.back().at;
     if (present.paused != 0) {
-      const bool reads_first = c.profile.after_pause == raft::AfterPause::messages_first && can_write(present);
+      const bool reads_first = c.profile.after_pause == raft::AfterPause::messages_first && !c.followers_fetch() && can_write(present);
       return only_if(absence < bounds.slack || reads_first, absence);
     }
     // Until the leader considers a member gone, appends to it count as in flight, and may delay the first contact.
@@ -81,8 +81,10 @@ bool DeferredChanges::add(const Context& c, const View& view, const Quiet& bound
   if (!to_forget) return false;
   const quorum::Configuration& configuration = view.membership.configuration();
   const bool stays_writable = reaches_quorum(latest(view.environment), configuration, leader) && reaches_quorum(next, configuration, leader);
+  // Storage will not know when the leader missed its proposals. That matters until all entries of that time are flushed.
+  const bool misses_proposals = c.delays_flushes() && c.is_loaded() && has(latest(view.environment).paused, leader);
   changes_.push_back({t, cause, !stays_writable, next});
-  forgotten_at_ = t + *to_forget;
+  forgotten_at_ = t + *to_forget + (misses_proposals ? c.profile.flush.delay + c.group.arrival_interval : 0ns);
   return true;
 }
 

@@ -26,6 +26,8 @@ namespace nines::world::parts {
 // * A follower is paused for longer, if its product reads messages before timers when it resumes.
 // * The end of one of these faults.
 //
+// If followers fetch, only short pauses can be deferred. If flushes are delayed, only pauses can.
+//
 // The lasting effects are:
 //
 // * A restarted member has a new incarnation, a new phase of its ticks, and the timeout of a restart. Its term, vote and log
@@ -44,9 +46,9 @@ class DeferredChanges {
     Environment next;
   };
 
-  // Whether any change at `t` could be deferred, if the group is asleep. None can if followers fetch or flushes are
-  // delayed, while the members change, and shortly after a cut.
-  static bool are_possible(const Context& c, const View& view, Instant t);
+  // Whether any change at `t` could be deferred, if the group is asleep. None can while the members change, and
+  // shortly after a cut.
+  static bool are_possible(const View& view, Instant t);
   // Defers the change to `next` at `t`, if that is safe. Returns whether it did. The group is asleep under `leader`.
   bool add(const Context& c, const View& view, const Quiet& bounds, raft::Member leader, Instant t, const Environment& next, std::uint16_t cause);
 
