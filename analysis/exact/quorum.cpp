@@ -27,6 +27,7 @@ constexpr double negligible_share = 1e-12;
 constexpr std::uint64_t least_large_work = 1'000'000;
 // From so many states on, it pays to look for a partition with the same answer.
 constexpr std::uint64_t many_states = 128;
+constexpr std::size_t most_tabulated_voters = 9;  // With more, leaving out unlikely sets saves more than a table of all.
 
 std::vector<double> numbers_of(Dual number) { return {number.value, number.slope}; }
 std::vector<double> numbers_of(const Many& many) { return {many.value.begin(), many.value.end()}; }
@@ -47,6 +48,37 @@ bool spans_regions(const Model& model, const std::vector<std::vector<std::uint32
   const auto differ = [&](std::uint32_t a, std::uint32_t b) { return model.brokers[broker_of[a]].region != model.brokers[broker_of[b]].region; };
   return std::any_of(partitions.begin(), partitions.end(),
                      [&](const auto& voters) { return std::adjacent_find(voters.begin(), voters.end(), differ) != voters.end(); });
+}
+
+// The probability of each set of voters that are up, apart from shared switches. Bit i of the index stands for broker i.
+template <class Number>
+std::vector<Number> law_of_up_sets(const std::vector<std::vector<std::uint32_t>>& nodes, const Frontier::Laws<Number>& laws) {
+  std::vector<Number> law(std::size_t{1} << laws.broker.size(), surely<Number>());
+  for (std::size_t up = 0; up < law.size(); ++up) {
+    for (std::size_t n = 0; n < nodes.size(); ++n) {
+      Number own = not_(laws.node[n]);
+      bool is_any_up = false;
+      for (const std::uint32_t b : nodes[n]) {
+        const bool is_up = (up >> b & 1) != 0;
+        own = own * (is_up ? not_(laws.broker[b]) : laws.broker[b]);
+        is_any_up = is_any_up || is_up;
+      }
+      law[up] = law[up] * (is_any_up ? own : own + laws.node[n]);
+    }
+  }
+  return law;
+}
+
+// The probability that one partition has no quorum. `broken` is its table, and the `stopped` brokers are surely down.
+template <class Number>
+Number lost_alone(const std::vector<Number>& up_sets, const std::vector<std::uint8_t>& broken, const std::vector<bool>& stopped) {
+  std::size_t may_run = 0;
+  for (std::size_t b = 0; b < stopped.size(); ++b) may_run |= static_cast<std::size_t>(stopped[b] ? 0 : 1) << b;
+  if (broken[may_run] != 0) return surely<Number>();
+  Number lost{};
+  for (std::size_t up = 0; up < up_sets.size(); ++up)
+    if (broken[up & may_run] != 0) lost += up_sets[up];
+  return lost;
 }
 
 }  // namespace
@@ -283,6 +315,10 @@ QuorumSolver::Taken<Number> QuorumSolver::walk(const Part& part, Frontier::Quest
   std::vector<Number> mass;
   const bool is_large = (part.states * part.nodes.size() << part.frontier.value().width()) > least_large_work;
   double negligible = is_large ? negligible_share * least_value(taken.total) : 0;
+  // One partition in many regions has thousands of sets of cuts. They all share the law of its voters, so it is computed once.
+  const bool is_alone =
+      is_large && part.partitions.size() == 1 && part.broker_of.size() <= most_tabulated_voters && std::ranges::is_sorted(part.partitions.front());
+  const std::vector<Number> up_sets = is_alone ? law_of_up_sets(part.nodes, own) : std::vector<Number>();
   std::uint32_t most_down = 0;
   // Depth first over the switches: each is off, or on while fewer than most_down are.
   const auto step = [&](const auto& self, std::size_t at, std::uint32_t on, const Variant& cuts, std::size_t cut, const Number& weight) -> void {
@@ -290,7 +326,7 @@ QuorumSolver::Taken<Number> QuorumSolver::walk(const Part& part, Frontier::Quest
     if (at == part.shared.size()) {
       for (std::size_t b = 0; b < stopped.size(); ++b) own.surely[b] = stopped[b] > 0;
       own.negligible = greatest_value(weight) > 0 ? negligible / greatest_value(weight) : 0;
-      taken.lost += weight * part.frontier->solve(own, cuts.broken, question, mass);
+      taken.lost += weight * (is_alone ? lost_alone(up_sets, cuts.broken.of(0), own.surely) : part.frontier->solve(own, cuts.broken, question, mass));
       if (is_large) negligible = std::max(negligible, negligible_share * least_value(taken.lost));
       return;
     }

@@ -57,6 +57,21 @@ TEST(QuorumSolver, KnowsMoreCutsThanAWordHasBits) {
   EXPECT_NEAR(lost(model) / eight_or_more, 1, 1e-5);
 }
 
+// One partition with many cuts is solved from a table. A second one with the same fate makes the solver pass along the nodes instead.
+TEST(QuorumSolver, GivesOnePartitionWithManyCutsTheAnswerOfTheGeneralMethod) {
+  Model model = test::model_of_places({0, 1, 2, 3, 4, 5, 6, 6}, std::vector<std::uint32_t>(7, 0));
+  for (std::uint32_t a = 0; a < 7; ++a) {
+    model.atoms.push_back(atom(Scope::zone, a, 0.01 * (a + 1)));
+    for (std::uint32_t b = a + 1; b < 7; ++b) model.atoms.push_back(atom(Scope::zone_pair, a, 1e-3, Atom::Effect::cuts, b));
+  }
+  model.clusters[0].partitions = {{0, 1, 2, 3, 4, 5, 6}};
+  const Recurring alone = QuorumSolver(model, 0).some_lost(laws_of(model));
+  model.clusters[0].partitions.push_back({0, 1, 2, 3, 4, 5, 7});
+  const Recurring both = QuorumSolver(model, 0).some_lost(laws_of(model));
+  EXPECT_NEAR(alone.fraction / both.fraction, 1, 1e-7);
+  EXPECT_NEAR(alone.per_s / both.per_s, 1, 1e-7);
+}
+
 // Fourteen voters in seven zones have so many states that the solver leaves out negligible ones.
 TEST(QuorumSolver, KeepsNineDigitsWhereItLeavesOutStates) {
   for (const double down : {1e-2, 1e-4, 1e-7}) {
