@@ -42,11 +42,15 @@ Model alone(const Model& model, const std::vector<std::uint32_t>& voters, const 
 // Depth first: below a set that is a cut nothing is tried, for a set with a cut in it is not minimal.
 class Search {
  public:
-  Search(const Model& model, std::size_t order) : order_(order), watch_(model), units_(static_cast<std::uint32_t>(model.atoms.size())) { extend(0); }
+  Search(const Model& model, std::size_t order, const std::function<void()>& between_steps)
+      : order_(order), watch_(model), units_(static_cast<std::uint32_t>(model.atoms.size())), between_steps_(between_steps) {
+    extend(0);
+  }
   std::vector<Set> found;
 
  private:
   void extend(std::uint32_t first) {
+    if (between_steps_ && extensions_++ % 256 == 0) between_steps_();
     for (std::uint32_t u = first; u < units_; ++u) {
       watch_.set(u, true);
       chosen_.push_back(u);
@@ -71,6 +75,8 @@ class Search {
   std::size_t order_;
   Watch watch_;
   std::uint32_t units_;
+  const std::function<void()>& between_steps_;
+  std::uint64_t extensions_ = 0;
   Set chosen_;
 };
 
@@ -99,7 +105,9 @@ bool holds_another(const Set& set, const std::set<Set>& kept) {
 
 }  // namespace
 
-CutSets cut_sets_of(const Model& model, std::size_t index, std::size_t most) {
+CutSets cut_sets_of(const Model& model, std::size_t index, std::size_t most) { return cut_sets_of(model, index, most, {}); }
+
+CutSets cut_sets_of(const Model& model, std::size_t index, std::size_t most, const std::function<void()>& between_steps) {
   const ModelCluster& cluster = model.clusters[index];
   CutSets result;
   result.units = units_of(model, index);
@@ -122,7 +130,7 @@ CutSets cut_sets_of(const Model& model, std::size_t index, std::size_t most) {
       result.order = std::min(result.order, order);
     }
     const Model small = alone(model, voters, result.units, felt);
-    for (Set set : Search(small, order).found) {
+    for (Set set : Search(small, order, between_steps).found) {
       for (std::uint32_t& u : set) u = felt[u];
       all.insert(std::move(set));
     }
@@ -131,6 +139,7 @@ CutSets cut_sets_of(const Model& model, std::size_t index, std::size_t most) {
   std::stable_sort(result.sets.begin(), result.sets.end(), [](const Set& a, const Set& b) { return a.size() < b.size(); });
   std::set<Set> kept;
   std::erase_if(result.sets, [&](const Set& set) {
+    if (between_steps) between_steps();
     if (holds_another(set, kept)) return true;
     kept.insert(set);
     return false;

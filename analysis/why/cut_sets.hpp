@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <vector>
 
 #include "analysis/why/units.hpp"
@@ -18,6 +19,9 @@ struct CutSets {
 
 // Found partition by partition, among what its own replicas feel, so that the work grows with the number of partitions and not with a power of the
 // number of brokers. About `most` sets are tried; what that leaves out is said by `order`.
-CutSets cut_sets_of(const Model& model, std::size_t cluster, std::size_t most = 4'000'000);
+inline constexpr std::size_t usual_sets_tried = 4'000'000;
+CutSets cut_sets_of(const Model& model, std::size_t cluster, std::size_t most = usual_sets_tried);
+// The same. `between_steps` is called every few milliseconds unless it is empty, and may end the work with an exception.
+CutSets cut_sets_of(const Model& model, std::size_t cluster, std::size_t most, const std::function<void()>& between_steps);
 
 }  // namespace nines::analysis

@@ -165,8 +165,7 @@ std::vector<Causes> causes_of(const Question& question, const SolvedWorld& solve
   std::vector<Causes> all(world.clusters.size());
   for (std::size_t c = 0; c < all.size(); ++c) {
     auto& [cuts, why, metrics] = all[c];
-    if (between_steps) between_steps();
-    cuts = analysis::cut_sets_of(model, c);
+    cuts = analysis::cut_sets_of(model, c, analysis::usual_sets_tried, between_steps);
     if (between_steps) between_steps();
     why = attribute_with_gaps(question, model, cuts, solved.first_gaps[c], between_steps);
     add_shares(metric_prefix(world, c), why, model.modes, solved.first_gaps[c].unseen_per_s() * solved.election_s, metrics);

@@ -111,6 +111,11 @@ TEST(Attribution, SharesCutsAsAllStatesOfRandomModelsDo) {
   EXPECT_GT(lossy, 200);
 }
 
+TEST(Attribution, TheSearchForCutSetsCanBeStopped) {
+  struct Stopped {};
+  EXPECT_THROW(cut_sets_of(RandomModel(0).model, 0, usual_sets_tried, [] { throw Stopped{}; }), Stopped);
+}
+
 // 60 models of 4 modes at 4.5 standard errors: a false alarm in 600 sets of seeds; where everything falls to one mode, no error at all.
 TEST(Attribution, ChargesTheLastStrawAsAllOrdersOfFaultsDo) {
   int checked = 0;
