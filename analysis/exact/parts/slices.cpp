@@ -17,9 +17,9 @@ void keep_positions(std::vector<T>& list, const Keeps& keeps) {
   list = std::move(kept);
 }
 
-// The same world with fewer partitions. Its brokers take as long to start as with all of them.
-template <class Keeps>
-world::Plan with_partitions(world::Plan plan, const Keeps& keeps) {
+}  // namespace
+
+world::Plan with_partitions(world::Plan plan, const std::function<bool(std::size_t)>& keeps) {
   std::size_t first = 0;
   for (world::Cluster& cluster : plan.options.clusters) {
     const std::size_t count = cluster.partitions.size();
@@ -35,8 +35,6 @@ world::Plan with_partitions(world::Plan plan, const Keeps& keeps) {
   }
   return plan;
 }
-
-}  // namespace
 
 std::shared_ptr<const Slices> Slices::of(const world::Plan& whole) {
   // With fewer partitions in a slice, the runs of the whole cluster vary too much. Fewer slices save less than those runs cost.

@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -20,6 +21,9 @@ namespace nines::analysis {
 
 // After the first hundred lives, one of so many is followed by a life of the whole cluster.
 inline constexpr std::uint64_t later_whole_lives_apart = 4;
+
+// The same world with only those partitions for whose number `keeps` is true. Its brokers take as long to start as with all of them.
+world::Plan with_partitions(world::Plan plan, const std::function<bool(std::size_t)>& keeps);
 
 class Slices {
  public:

@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <cmath>
 #include <memory>
+#include <utility>
+#include <vector>
 
 #include "analysis/exact/kind.hpp"
+#include "analysis/exact/parts/slices.hpp"
 #include "analysis/stats/text.hpp"
 #include "models/world/quiet.hpp"
 #include "models/world/simulate.hpp"
@@ -14,11 +17,24 @@
 namespace nines::scenarios {
 namespace {
 
-// The first Raft group that may never become quiet. Null if there is none.
-const world::GroupPlan* restless_group(const world::Plan& plan) {
-  const auto is_restless = [&](const world::GroupPlan& group) { return !quiet_at(pace_of(plan, group), plan.profile(group), group).lasts; };
-  const auto found = std::find_if(plan.groups.begin(), plan.groups.end(), is_restless);
-  return found == plan.groups.end() ? nullptr : &*found;
+// The numbers of the Raft groups that may never become quiet.
+std::vector<std::size_t> restless_groups(const world::Plan& plan) {
+  std::vector<std::size_t> restless;
+  for (const world::GroupPlan& group : plan.groups)
+    if (!quiet_at(pace_of(plan, group), plan.profile(group), group).lasts) restless.push_back(group.partition.index());
+  return restless;
+}
+
+// Groups are independent while nothing fails, so a few of them stand for all. They are spread evenly over the placements.
+world::Plan with_few_of(const world::Plan& plan, std::vector<std::size_t> restless) {
+  constexpr std::size_t few = 12;
+  if (restless.size() <= 2 * few) return plan;
+  std::ranges::stable_sort(restless, [&](std::size_t a, std::size_t b) { return plan.groups[a].brokers < plan.groups[b].brokers; });
+  std::vector<bool> keeps(plan.groups.size());
+  for (std::size_t i = 0; i < few; ++i) keeps[restless[(2 * i + 1) * restless.size() / (2 * few)]] = true;
+  for (std::size_t g = 0; g < keeps.size(); ++g)  // No cluster may be empty.
+    if (g == 0 || plan.groups[g].cluster != plan.groups[g - 1].cluster) keeps[g] = true;
+  return analysis::with_partitions(plan, [&](std::size_t g) { return keeps[g]; });
 }
 
 std::string reason(const world::Plan& plan, const world::GroupPlan& group) {
@@ -29,15 +45,17 @@ std::string reason(const world::Plan& plan, const world::GroupPlan& group) {
 }
 
 // Simulates longer periods without faults until a few failovers are seen or the limit of events is reached. That takes a second or two.
-Unrest measure_unrest(world::Options faultless, std::uint64_t seed, std::string why) {
+// Each group of `faultless` counts so many `times`.
+Unrest measure_unrest(world::Plan faultless, double times, std::uint64_t seed, std::string why) {
   constexpr std::size_t enough_failovers = 5;
   constexpr std::uint64_t most_events = 4'000'000;
-  world::Record record = world::simulate(faultless, seed, 0);
-  while (record.failovers.size() < enough_failovers && record.events < most_events && faultless.horizon < year) {
-    faultless.horizon *= 4;
-    record = world::simulate(faultless, seed, 0);
+  const auto simulate = [&] { return world::simulate(std::make_shared<const world::Plan>(faultless), seed, 0); };
+  world::Record record = simulate();
+  while (record.failovers.size() < enough_failovers && record.events < most_events && faultless.options.horizon < year) {
+    faultless.options.horizon *= 4;
+    record = simulate();
   }
-  const double simulated = years(record.horizon);
+  const double simulated = years(record.horizon) / times;
   return Unrest{.failovers_per_year = static_cast<double>(record.failovers.size()) / simulated,
                 .events_per_year = static_cast<double>(record.events) / simulated,
                 .why = std::move(why)};
@@ -50,9 +68,11 @@ struct MeasuredUnrest {
 
 MeasuredUnrest unrest_without_faults(const world::Options& calm, std::uint64_t seed) {
   const world::Plan plan(calm);
-  const world::GroupPlan* group = restless_group(plan);
-  if (group == nullptr) return {};
-  return {measure_unrest(calm, seed, reason(plan, *group))};
+  const std::vector<std::size_t> restless = restless_groups(plan);
+  if (restless.empty()) return {};
+  world::Plan sample = with_few_of(plan, restless);
+  const double times = static_cast<double>(restless.size()) / static_cast<double>(restless_groups(sample).size());
+  return {measure_unrest(std::move(sample), times, seed, reason(plan, plan.groups[restless.front()]))};
 }
 
 }  // namespace

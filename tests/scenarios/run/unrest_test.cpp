@@ -30,6 +30,17 @@ TEST(Unrest, IsSeenWithoutAFault) {
   EXPECT_FALSE(unrest_of(to_world(disks("1ms")), 1)) << "a write takes 81 ms at most";
 }
 
+TEST(Unrest, OfManyPartitionsIsMeasuredOnAFew) {
+  const auto with = [](std::size_t partitions) {
+    world::Options world = to_world(disks("300ms"));
+    world::Cluster& cluster = world.clusters.front();
+    cluster.partitions.assign(partitions, std::vector(cluster.partitions.front()));
+    cluster.load = {};
+    return unrest_of(world, 1).value().events_per_year;
+  };
+  EXPECT_NEAR(with(2000) / with(20), 100, 20);
+}
+
 TEST(Unrest, ShortensWhatIsSimulatedButNotWhatTheScenarioSays) {
   Scenario slow = disks("300ms"), quick = disks("1ms"), said = disks("300ms", "simulation: {years: 2, replications: 7}\n");
   for (Scenario* each : {&slow, &quick, &said}) fit_to_unrest(*each);
