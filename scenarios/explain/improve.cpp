@@ -69,7 +69,9 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
     if (!variant || loses_its_load(base, *variant, cluster)) continue;
     // The bound spares most evaluations. It leaves out what only a simulation shows, so there a significant saving counts too.
     const double gained = std::max(bound - calculated_failures(*variant, cluster), without_quorum - variant->quorum_bound(cluster));
-    const bool may_help = gained * minutes_a_year >= least / 2 || is_about_programs(one) || one.is_protection ||
+    // A protection changes no election, so the bound shows all that it gains if both designs are solved.
+    const auto are_solved = [&] { return base.method() == Request::Method::exact && variant->method() == Request::Method::exact; };
+    const bool may_help = gained * minutes_a_year >= least / 2 || is_about_programs(one) || (one.is_protection && !are_solved()) ||
                           (one.kind == Improvement::Kind::timer && elections >= 2 * least);
     if (!may_help && base.method() != Request::Method::simulate) continue;
     if (breaks_a_requirement(base, *variant)) continue;
