@@ -15,6 +15,8 @@
 namespace nines::scenarios {
 namespace {
 
+constexpr std::chrono::milliseconds first_appended{2000};  // The time until the first line, if it is not a terminal.
+
 std::string cut(std::string text, std::size_t columns) {
   while (analysis::width(text) > columns) text.pop_back();
   return text;
@@ -50,7 +52,8 @@ void print_progress(ProgressLine::Kind kind, std::FILE* to, const std::string& t
 // The progress line of standard error. The mutex guards all fields.
 struct StatusLine {
   std::mutex mutex;
-  std::size_t columns = 0;              // The width of what the terminal shows.
+  std::size_t columns = 0;  // The width of what the terminal shows.
+  bool has_shown_progress = false;
   WallTime last_output{};               // Of anything but the fallback.
   std::vector<std::string_view> steps;  // Those that are running on any thread, the latest last.
 };
@@ -64,7 +67,8 @@ StatusLine& status_line() {
 void show_fallback(ProgressLine::Kind kind, const std::future<void>& ended) {
   using namespace std::chrono_literals;
   const bool is_rewritten = kind == ProgressLine::Kind::rewritten;
-  const auto silence = is_rewritten ? 1500ms : 11s;  // Longer than the pauses of a ProgressLine, which says more.
+  // These times are longer than the pauses of a ProgressLine, which says more.
+  const auto silence = is_rewritten ? 1500ms : 11s, first_silence = is_rewritten ? silence : first_appended + 200ms;
   constexpr std::clock_t least_work = CLOCKS_PER_SEC / 200;
   const WallTime start = WallTime::clock::now();
   WallTime appended = start;
@@ -73,7 +77,9 @@ void show_fallback(ProgressLine::Kind kind, const std::future<void>& ended) {
     StatusLine& line = status_line();
     const std::lock_guard lock(line.mutex);
     const WallTime now = WallTime::clock::now();
-    if (used - before < least_work || now - std::max(appended, line.last_output) < silence) continue;
+    if (used - before < least_work) continue;
+    if (now - std::max(appended, line.last_output) < (line.has_shown_progress ? silence : first_silence)) continue;
+    line.has_shown_progress = true;
     const std::string step(line.steps.empty() ? "working" : line.steps.back());
     print_progress(kind, stderr, "  " + step + ", " + analysis::human_time(seconds(now - start), 2), line.columns);
     if (!is_rewritten) appended = now;
@@ -128,12 +134,15 @@ void ProgressLine::show(const Progress& progress) {
 void ProgressLine::show(std::chrono::duration<double> elapsed, const std::function<std::string()>& line) {
   using namespace std::chrono_literals;
   if (kind_ == Kind::silent) return;
-  if (elapsed - shown_ < (kind_ == Kind::rewritten ? 0.1s : 10.0s)) return;
+  const std::chrono::milliseconds pause = kind_ == Kind::rewritten ? 100ms : shown_ == 0s ? first_appended : 10s;
+  if (elapsed - shown_ < pause) return;
   shown_ = elapsed;
   const std::string text = line();
   const std::lock_guard lock(status_line().mutex);
   print_progress(kind_, to_, text, to_ == stderr ? status_line().columns : on_screen_);
-  if (to_ == stderr) status_line().last_output = WallTime::clock::now();
+  if (to_ != stderr) return;
+  status_line().last_output = WallTime::clock::now();
+  status_line().has_shown_progress = true;
 }
 
 void ProgressLine::clear() {

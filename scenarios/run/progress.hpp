@@ -1,4 +1,5 @@
-// Shows the progress of a run on standard error: one line that is updated on a terminal, or a new line every ten seconds elsewhere.
+// Shows the progress of a run on standard error: one line that is updated on a terminal. Elsewhere a line comes after two
+// seconds, and then every ten.
 #pragma once
 
 #include <chrono>
@@ -39,8 +40,8 @@ class ProgressLine {
   std::chrono::duration<double> shown_{0};
 };
 
-// While it exists, a process that computes and prints nothing shows "  finding the causes, 3.1 s": on a terminal within
-// two seconds, elsewhere about every ten seconds. A process that waits, for example for its input, shows nothing.
+// While it exists, a process that computes and prints nothing shows "  finding the causes, 3.1 s" after about two
+// seconds, and outside a terminal about every ten from then on. A process that waits, for example for its input, shows nothing.
 class FallbackProgress {
  public:
   explicit FallbackProgress(ProgressLine::Kind kind);

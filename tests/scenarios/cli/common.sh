@@ -17,7 +17,7 @@ fail() {
 expect() {
   code=$1 what=$2
   shift 2
-  got=0
+  got=0 last_call=" $* "
   timeout 240 "$@" >out 2>err </dev/null || got=$?
   [ "$got" = "$code" ] || fail "$what: exit code $got instead of $code"
 }
@@ -28,7 +28,14 @@ nobody=
 can_be_nobody() { chmod 755 "$scratch" && $nobody "$NINES" version >/dev/null 2>&1; }
 
 says() { grep -qF -- "$2" "$1" || fail "'$2' does not stand in $1"; }
-silent() { [ ! -s "$1" ] || fail "$1 is not empty"; }
+# A command that takes more than two seconds shows its progress in `err`, unless it is quiet.
+silent() {
+  case "$1${last_call:-}" in
+    *" -q "* | *" --quiet "*) ;;
+    "err "*) grep -qvE '^  ([a-z ,-]+, [0-9.]+ (s|min)$|[0-9,]+ of [0-9,]+ )' err || return 0 ;;
+  esac
+  [ ! -s "$1" ] || fail "$1 is not empty"
+}
 one_error() { [ "$(grep -c 'error' err)" = 1 ] || fail "not exactly one error"; }
 
 finish() {

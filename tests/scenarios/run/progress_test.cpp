@@ -61,10 +61,9 @@ TEST(Progress, OnATerminalTheLineIsRewrittenAndWipedAtTheEnd) {
   EXPECT_EQ(text, "\r" + line + "\r\r" + line + "\r\r" + std::string(line.size(), ' ') + '\r') << "the second came too soon";
 }
 
-TEST(Progress, ElsewhereItIsOneLineInTenSeconds) {
-  const std::string text = shown(ProgressLine::Kind::appended, {1, 5, 10, 11, 19, 20.5});
-  EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 2);
-  EXPECT_EQ(text.find('\033'), std::string::npos);
+TEST(Progress, ElsewhereALineComesAfterTwoSecondsAndThenEveryTen) {
+  const std::string text = shown(ProgressLine::Kind::appended, {1, 2.5, 10, 13, 19, 20.5});
+  EXPECT_EQ(text, progress_line(at(2.5)) + '\n' + progress_line(at(13)) + '\n');
 }
 
 TEST(Progress, QuietMeansSilent) { EXPECT_EQ(shown(ProgressLine::Kind::silent, {1, 20}), ""); }
