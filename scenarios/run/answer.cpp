@@ -85,9 +85,11 @@ Simulate simulation_of(const Question& question, const Work& work, const std::sh
   const std::uint64_t seed = question.provenance.seed;
   if (question.simulate)
     return [seed, options = question.world, by = question.simulate](std::uint64_t replication) { return by(options, seed, replication); };
-  if (!analysis::suits_episodes(question.world, question.replications))
+  // A single replication repeats one of the scenario's run, with the same episodes, because an invariant may have broken in one of them.
+  const auto whole_run = question.replications == 1 ? static_cast<std::uint64_t>(question.scenario->simulation.replications) : question.replications;
+  if (!analysis::suits_episodes(question.world, whole_run))
     log_decision(question, "no episodes of rare faults: they need 100 years, 30 replications of 0.5 to 10 years, and no script or trace");
-  const auto simulator = std::make_shared<const Simulator>(stoppable_plan(question.world, work), seed, question.replications);
+  const auto simulator = std::make_shared<const Simulator>(stoppable_plan(question.world, work), seed, whole_run);
   return [simulator, waiting](std::uint64_t replication) { return waiting->keep(replication, (*simulator)(replication)); };
 }
 

@@ -53,6 +53,13 @@ class Episodes(unittest.TestCase):
         for call in ("base.yaml --replications 99", "base.yaml --replications 30 --years 20", "head.yaml"):
             self.assertNotIn("episodes", self.downtime(call)["method"], call)
 
+    def test_one_replication_repeats_its_episodes_but_reports_its_plain_year(self):
+        for replications, is_sampled in ((1000, True), (99, False)):
+            call = f"run base.yaml --replications {replications} --only-replication 7 --verbose --format json"
+            done = subprocess.run([os.environ["NINES"], *call.split()], cwd=self.folder, capture_output=True, text=True)
+            self.assertEqual("no episodes" not in done.stderr, is_sampled, done.stderr)
+            self.assertNotIn("episodes", json.loads(done.stdout)["metrics"][DOWNTIME]["method"])
+
     def test_intervals_hold_for_odd_durations(self):
         """A tail that episodes would cut off, episodes that are all alike, and faults that take no time."""
         for law, mean_h, is_sampled in (("{lognormal: {median: 10h, sigma: 3}}", 900.2, False), ("80days", 1920, True), ("0s", 0, False)):
