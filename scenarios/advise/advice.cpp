@@ -455,22 +455,31 @@ Advice Adviser::advise(Detail detail) {
                                         cluster_of(needs_).empty() ? "" : ", for this cluster or for others on its machines"));
   if (found.evaluation.method() == Request::Method::simulate) advice.simulated_years = found.evaluation.report().provenance.years;
   if (detail == Detail::reasons) advice.report = found.evaluation.report();
-  if (detail == Detail::reasons && advice.fits) {
-    advice.reasons = reasons.for_choice(*advice.choice);
-    advice.rankings = reasons.rankings();
-    advice.changes = reasons.changes(*advice.choice);
+  judge_.stop_if_interrupted();  // The choice is only valid if all of its evaluations are complete.
+  try {
+    Advice whole = advice;
+    if (detail == Detail::reasons && advice.fits) {
+      whole.reasons = reasons.for_choice(*advice.choice);
+      whole.rankings = reasons.rankings();
+      whole.changes = reasons.changes(*advice.choice);
+    }
+    if (detail == Detail::reasons) {
+      whole.alternatives = reasons.alternatives(*advice.choice);
+      add_whole(whole);
+      if (hourly_ && advice.fits) whole.break_even = break_even_of(whole);
+      whole.lever = largest_lever(source_of(needs_, offer_, advice.choice->design, *catalogs_), choices_.cluster, advice.report.metrics);
+    }
+    add_warnings(whole);
+    judge_.stop_if_interrupted();
+    advice = std::move(whole);
+  } catch (const SearchInterrupted&) {
+    advice.warnings.emplace_back("The work was stopped after this design was chosen. Alternatives, reasons and some warnings are missing.");
+    if (!needs_.start && advice.choice->design.installation == nullptr)
+      advice.warnings.back() += product_of(needs_).words.say(" The cost is that of the {broker}s alone.");
   }
-  if (detail == Detail::reasons) {
-    advice.alternatives = reasons.alternatives(*advice.choice);
-    add_whole(advice);
-    if (hourly_ && advice.fits) advice.break_even = break_even_of(advice);
-    advice.lever = largest_lever(source_of(needs_, offer_, advice.choice->design, *catalogs_), choices_.cluster, advice.report.metrics);
-  }
-  add_warnings(advice);
   add_recovery_warnings(advice);
   shown_ = advice.choice->index;
   report_ = advice.report;
-  judge_.stop_if_interrupted();
   advice.scenario = recommended_scenario(advice, offer_);
   if (!advice.alternatives.empty()) advice.alternatives.front().scenario = advice.scenario;
   if (advice.whole && advice.choice->design.installation != nullptr) advice.whole_scenario = advice.scenario;

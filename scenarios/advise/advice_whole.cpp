@@ -138,7 +138,7 @@ std::optional<double> Adviser::cost_with_usual_tasks(const Design& choice) const
     });
     choices.disks = {choice.disk};
   };
-  const auto other = of(needs, *catalogs_, {.jobs = jobs_, .narrow = narrow});
+  const auto other = of(needs, *catalogs_, {.jobs = jobs_, .interrupted = judge_.interrupted_, .narrow = narrow});
   if (!other) return std::nullopt;
   Adviser& adviser = **other;
   const Aim aim{.per_s = adviser.needs_.load(), .peak_per_s = adviser.needs_.least_capacity(), .carries = Aim::Carries::always};

@@ -34,6 +34,7 @@ Result<Advised> advice_for(const AdviceRequest& request) {
         Adviser::of(needs, request.start ? request.start->catalogs() : embedded_catalogs(), {.jobs = request.jobs, .interrupted = interrupted});
     if (!adviser) return fail(adviser.error());
     const Advice advice = (*adviser)->advise();
+    if (interrupted()) throw SearchInterrupted{};
     if (!advice.choice) return fail(Place{}, "no cluster carries this load: divide it among several clusters");
     return Advised{.scenario = advice.scenario, .fits = advice.fits, .book = book_of(advice)};
   } catch (const SearchInterrupted&) {

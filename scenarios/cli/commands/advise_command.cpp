@@ -14,6 +14,7 @@
 #include "scenarios/advise/advise.hpp"
 #include "scenarios/advise/answer/advice_brief.hpp"
 #include "scenarios/advise/helm/helm_values.hpp"
+#include "scenarios/advise/reading.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/commands/advise_inputs.hpp"
 #include "scenarios/cli/commands/report_page.hpp"
@@ -24,6 +25,7 @@
 #include "scenarios/cli/options/option_table.hpp"
 #include "scenarios/cli/options/words.hpp"
 #include "scenarios/cli/output.hpp"
+#include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/sweep/sweep_files.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/report/paper.hpp"
@@ -119,11 +121,23 @@ tl::expected<Needs, Exit> needs_of(const AdviceInputs& inputs, const Relocation&
   return tl::unexpected(Exit::usage);
 }
 
+// Adds the short answer to the book, and prints it.
+Exit print_advice(const Advice& advice, analysis::Book& book, const Arguments& arguments) {
+  book.brief = brief_of(advice, book.answer);
+  const Format format = arguments.format.value_or(Format::table);
+  return format == Format::table ? print(book, arguments) : print(advice_text(advice, book, format, arguments));
+}
+
 // Writes the answer, the recommended scenario and all designs.
 Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& scenario_file, const Relocation& relocated) {
   const Arguments& arguments = inputs.arguments;
   const Advice advice = adviser.advise();
   analysis::Book book = book_of(advice);
+  if (stop_asked()) {
+    book.answer.next.emplace_back("No file was written.");
+    const Exit printed = print_advice(advice, book, arguments);
+    return printed == Exit::fine ? Exit::interrupted : printed;
+  }
   if (advice.choice) {
     if (!write_with_trace(scenario_file, advice.scenario, relocated)) return Exit::input_or_output;
     book.answer.next.push_back(fmt::format("Written to {}{}. Next: {}", scenario_file, relocated.copy ? " and " + relocated.copy->name : "",
@@ -141,10 +155,7 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
     const std::string gate = scenario_next_to(arguments.helm);
     book.answer.next.push_back("Helm values: " + arguments.helm + "; follow its first lines." + (gate.empty() ? "" : " For CI: " + gate));
   }
-  book.brief = brief_of(advice, book.answer);
-  const Format format = arguments.format.value_or(Format::table);
-  if (const Exit printed = format == Format::table ? print(book, arguments) : print(advice_text(advice, book, format, arguments)); printed != Exit::fine)
-    return printed;
+  if (const Exit printed = print_advice(advice, book, arguments); printed != Exit::fine) return printed;
   if (!arguments.space.empty()) {
     const Relocation for_space = relocation(inputs, arguments.space);
     if (!write_with_trace(arguments.space, adviser.text_with(for_space.settings), for_space)) return Exit::input_or_output;
@@ -193,12 +204,17 @@ Exit advise(const Arguments& typed) {
   }
   inputs->options.jobs = arguments.threads();
   const SharedCatalogs catalogs = catalogs_with(embedded_catalogs(), relocated.catalogs);
-  auto adviser = Adviser::of(*needs, *catalogs, inputs->options);
-  if (!adviser) {
+  inputs->options.interrupted = stop_asked;
+  listen_to_signals();
+  try {
+    auto adviser = Adviser::of(*needs, *catalogs, inputs->options);
+    if (adviser) return conclude(*inputs, **adviser, scenario_file, relocated);
     log_errors(adviser.error());
     return Exit::usage;
+  } catch (const SearchInterrupted&) {
+    log_error("interrupted before the advice was complete");
+    return Exit::interrupted;
   }
-  return conclude(*inputs, **adviser, scenario_file, relocated);
 }
 
 }  // namespace nines::scenarios

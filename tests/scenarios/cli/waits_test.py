@@ -5,6 +5,7 @@ import pty
 import re
 import signal
 import subprocess
+import tempfile
 import unittest
 from collections.abc import Iterator
 
@@ -63,6 +64,13 @@ class Waits(unittest.TestCase):
             self.assertEqual(terminal.interrupt_after("1 of 2 points"), INTERRUPTED)
         self.assertRegex(terminal.shown, r"1 ?s .*99\.9")
         self.assertIn("some points have no figures", terminal.shown)
+
+    def test_a_stopped_advice_says_so_and_writes_no_file(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            with started(f"advise --region eu-central-1 --load 2000/s --uptime 99.95% --write {folder}/a.yaml") as terminal:
+                self.assertEqual(terminal.interrupt_after(r"\r  [a-z ,-]+, [\d.]+ s *\r"), INTERRUPTED)
+            self.assertRegex(terminal.shown, "interrupted before the advice was complete|No file was written")
+            self.assertEqual(os.listdir(folder), [])
 
     def test_a_timeout_that_outlasts_the_sampled_faults_gets_a_reason(self) -> None:
         words = "sweep etcd-three-zones --vary election-timeout=1s,1h".split()
