@@ -112,8 +112,7 @@ class WorldContent : public Content<WorldContent> {
   }
   void put(const world::InSync& in_sync) {
     const auto& [rules, controllers, retention, refill] = in_sync;
-    const auto& [acks, min_replicas, unclean_election, eligible_leaders, heartbeat, session, lag, balances_every, writeback, handover, admission,
-                 rejoin] = rules;
+    const auto& [acks, min_replicas, unclean_election, eligible_leaders, heartbeat, session, lag, balances_every, writeback, handover, admission, rejoin] = rules;
     add(acks, min_replicas, unclean_election, eligible_leaders, heartbeat, session, lag, balances_every, writeback, handover, admission, rejoin);
     add(controllers, retention, refill);
   }

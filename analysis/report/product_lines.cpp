@@ -76,7 +76,8 @@ AnswerLine power_loss_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Power loss", .words = {}};
   if (!figures.cluster.unsynced) return line;
   const UnsyncedWrites& risk = *figures.cluster.unsynced;
-  line.words = "up to " + exact_time_said(risk.seconds) + " of acknowledged data is lost if " + (risk.needs_all ? "all" : "most") + " replicas lose power";
+  line.words =
+      "up to " + exact_time_said(risk.seconds) + " of acknowledged data is lost if " + (risk.needs_all ? "all" : "most") + " replicas lose power";
   if (risk.per_year > 0) line.words += ", about " + once_in(risk.per_year);
   line.words += "; to prevent it, " + risk.remedy;
   if (!risk.needs_all) line.mark = AnswerLine::Mark::bad;

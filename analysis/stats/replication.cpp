@@ -20,7 +20,8 @@ template <class Down>
 void sort_by_start(std::vector<Down>& downs) {
   constexpr std::size_t many = 50'000;
   if (downs.size() < many)
-    return std::sort(downs.begin(), downs.end(), [](const Down& x, const Down& y) { return std::tie(x.start, x.partition) < std::tie(y.start, y.partition); });
+    return std::sort(downs.begin(), downs.end(),
+                     [](const Down& x, const Down& y) { return std::tie(x.start, x.partition) < std::tie(y.start, y.partition); });
   std::unordered_map<std::int64_t, std::size_t> places;
   std::vector<std::int64_t> starts;
   for (const Down& down : downs)

@@ -6,7 +6,8 @@
 
 namespace nines::broker {
 
-int partitions_wasting_zones(const topology::Topology& topology, const Partitions& partitions, const std::vector<NodeId>& where, const std::vector<NodeId>& nodes, quorum::WriteRule writes) {
+int partitions_wasting_zones(const topology::Topology& topology, const Partitions& partitions, const std::vector<NodeId>& where,
+                             const std::vector<NodeId>& nodes, quorum::WriteRule writes) {
   const auto zone_of = [&](NodeId node) { return topology.nodes[node.index()].zone; };
   std::map<RegionId, std::set<ZoneId>> zones;
   for (const NodeId node : nodes) zones[topology.zones[zone_of(node).index()].region].insert(zone_of(node));

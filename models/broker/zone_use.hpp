@@ -12,6 +12,7 @@ namespace nines::broker {
 
 // How many partitions lose their quorum with a single zone although their replicas, each staying in its region, could be placed so that no zone's
 // loss does that. `where` is the node of each broker; `nodes` are all nodes that the brokers could use.
-int partitions_wasting_zones(const topology::Topology& topology, const Partitions& partitions, const std::vector<NodeId>& where, const std::vector<NodeId>& nodes, quorum::WriteRule writes = {});
+int partitions_wasting_zones(const topology::Topology& topology, const Partitions& partitions, const std::vector<NodeId>& where,
+                             const std::vector<NodeId>& nodes, quorum::WriteRule writes = {});
 
 }  // namespace nines::broker

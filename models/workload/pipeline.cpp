@@ -100,7 +100,8 @@ Pipeline::Flow::Flow(const Deployment& deployment, const PipelineOptions& option
 
   for (std::size_t c = 0; c < options.changes.size(); ++c) {
     push(options.changes[c].at, Kind::change, sim::make_rank(sim::Class::fault, c), static_cast<std::uint32_t>(c));
-    if (const Change& change = options.changes[c]; change.kind == Change::Kind::leader_serves) groups_[change.partition].takeovers.push_back(change.at);
+    if (const Change& change = options.changes[c]; change.kind == Change::Kind::leader_serves)
+      groups_[change.partition].takeovers.push_back(change.at);
   }
   const auto tick = [&](Instant at, std::uint32_t which) { push(at, Kind::tick, sim::make_rank(sim::Class::alarm, which), which); };
   if (options.flow.writes.throttling) {

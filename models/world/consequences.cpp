@@ -67,7 +67,8 @@ std::vector<std::uint32_t> Consequences::inside(failure::Scope scope, std::uint3
     case failure::Scope::component:
     case failure::Scope::external: break;
   }
-  std::erase_if(brokers, [&](std::uint32_t b) { return partitions_of_[b].empty() && std::ranges::count(controllers_, BrokerId{b}, &Replica::broker) == 0; });
+  std::erase_if(brokers,
+                [&](std::uint32_t b) { return partitions_of_[b].empty() && std::ranges::count(controllers_, BrokerId{b}, &Replica::broker) == 0; });
   return brokers;
 }
 

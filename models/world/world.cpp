@@ -28,7 +28,11 @@ std::shared_ptr<const Plan> plan_of_raft_groups(const std::shared_ptr<const Plan
 }  // namespace
 
 World::World(std::shared_ptr<const Plan> plan, const Streams& streams, const std::vector<Change>& active)
-    : whole_(std::move(plan)), plan_(plan_of_raft_groups(whole_)), streams_(streams), network_(plan_->options.topology.zones.size()), procedures_(plan_->options) {
+    : whole_(std::move(plan)),
+      plan_(plan_of_raft_groups(whole_)),
+      streams_(streams),
+      network_(plan_->options.topology.zones.size()),
+      procedures_(plan_->options) {
   const Options& options = plan_->options;
   rack_cut_in_.resize(options.topology.racks.size());
   rack_cut_out_.resize(options.topology.racks.size());

@@ -134,7 +134,11 @@ class Changes {
     if (cluster_.replication >= copies) return;
     std::vector<Setting> settings{of_cluster("replication", std::to_string(copies))};
     spread(copies, settings);
-    add("keep " + std::string(copies == 3 ? "three" : copies == 4 ? "four" : "five") + (product_of(cluster_).is_one_group ? " replicas" : say(" replicas of each {partition}")),
+    add("keep " +
+            std::string(copies == 3   ? "three"
+                        : copies == 4 ? "four"
+                                      : "five") +
+            (product_of(cluster_).is_one_group ? " replicas" : say(" replicas of each {partition}")),
         std::move(settings));
   }
 

@@ -292,7 +292,8 @@ void drop_partial_backups(Deployment& deployment) {
 }
 
 tl::unexpected<Errors> not_of_strimzi(const ImportSettings& settings) {
-  return fail(Place{}, "the profile " + settings.profile + " is imported only from Strimzi's resources; otherwise start from the scenario kafka-three-zones");
+  return fail(Place{},
+              "the profile " + settings.profile + " is imported only from Strimzi's resources; otherwise start from the scenario kafka-three-zones");
 }
 
 Result<Deployment> read_sorted(SortedFiles& sorted, const std::vector<SourceFile>& files, ImportSettings settings, const Catalogs& catalogs,

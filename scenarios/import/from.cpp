@@ -26,9 +26,12 @@ using FromFiles = tl::expected<std::vector<SourceFile>, LoadFailure>;
 
 // The import names the options of `nines import`. A scenario has keys for them.
 std::string in_keys_of_a_scenario(std::string text) {
-  static constexpr std::pair<const char*, const char*> keys[] = {
-      {"--chart-version", "'chartVersion'"}, {"--zones", "'zones'"}, {"--nodes", "'nodes'"}, {"--region", "'region'"}, {"--machine", "'machine'"},
-      {"--profile kafka-4", "'cluster: {profile: kafka-4}'"}};
+  static constexpr std::pair<const char*, const char*> keys[] = {{"--chart-version", "'chartVersion'"},
+                                                                 {"--zones", "'zones'"},
+                                                                 {"--nodes", "'nodes'"},
+                                                                 {"--region", "'region'"},
+                                                                 {"--machine", "'machine'"},
+                                                                 {"--profile kafka-4", "'cluster: {profile: kafka-4}'"}};
   for (const auto& [option, key] : keys) boost::algorithm::replace_all(text, option, key);
   return text;
 }

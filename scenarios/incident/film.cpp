@@ -287,8 +287,9 @@ class Cutter {
          : stay_down                   ? "Operators have to start them again, or another fault still stops them."
          : back.empty()                ? "Messages and disks work as before."
          : is_down(at - 1ns, at + 1ns) ? "Some partitions still need a leader. Their replicas can elect one now."
-         : world_.clusters[played_.incident.cluster].in_sync ? "The replicas there fetch what they missed, and then rejoin the in-sync sets."
-                                       : "The replicas there fetch the commands that they missed. The leaders stay where they are."});
+         : world_.clusters[played_.incident.cluster].in_sync
+             ? "The replicas there fetch what they missed, and then rejoin the in-sync sets."
+             : "The replicas there fetch the commands that they missed. The leaders stay where they are."});
   }
 
   // What people do about a lost region, or about lost data.

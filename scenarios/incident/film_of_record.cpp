@@ -71,8 +71,10 @@ class RecordedPartition {
 
  private:
   static std::string why_one_leaves(const world::InSyncRules& rules) {
-    return fmt::format("The controller removes a broker that asks to stop, or that has sent no heartbeat for {}. A leader removes a follower that has lagged for {}.",
-                       analysis::exact_time_said(seconds(rules.session)), analysis::exact_time_said(seconds(rules.lag)));
+    return fmt::format(
+        "The controller removes a broker that asks to stop, or that has sent no heartbeat for {}. A leader removes a follower that has lagged for "
+        "{}.",
+        analysis::exact_time_said(seconds(rules.session)), analysis::exact_time_said(seconds(rules.lag)));
   }
 
   std::set<Instant> instants_of_change() const {
@@ -121,7 +123,8 @@ class RecordedPartition {
     for (std::size_t i = 0; i < intervals.size(); ++i) {
       answered += intervals[i].partitions[number_].completed;
       const Instant at = intervals[i].to;
-      if (i % every == 0 && is_in_sync(at, broker) && role_at(at, broker) != Film::Role::gone) film.entries.push_back({at, index, answered, answered});
+      if (i % every == 0 && is_in_sync(at, broker) && role_at(at, broker) != Film::Role::gone)
+        film.entries.push_back({at, index, answered, answered});
     }
   }
 

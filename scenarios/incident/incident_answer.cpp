@@ -189,7 +189,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
     const bool has_one = std::ranges::any_of(outages, [](const OutageStatement& outage) { return !outage.why.empty(); });
     answer.lines.push_back({has_one ? "Other causes" : "Cause", std::move(causes)});
   }
-  if (auto members = member_words(played)) 
+  if (auto members = member_words(played))
     answer.lines.push_back({played.world.clusters[played.incident.cluster].in_sync ? "In sync" : "Members", std::move(*members)});
   if (auto start = longest_start_words(played)) answer.lines.push_back({"Start", std::move(*start)});
   add_lost_data(played, answer);

@@ -83,8 +83,9 @@ std::optional<std::string> in_sync_words(const Played& played) {
     last = std::max(last, history[i].at);
   }
   if (left == 0) return std::nullopt;
-  return fmt::format("{} the in-sync sets from {} on; {}", analysis::number_of(left, "replica leaves", "replicas leave"), clock_text(first),
-                     back == left ? "all are back at " + clock_text(last) : fmt::format("{} still out at the end", analysis::number_of(left - back, "is", "are")));
+  return fmt::format(
+      "{} the in-sync sets from {} on; {}", analysis::number_of(left, "replica leaves", "replicas leave"), clock_text(first),
+      back == left ? "all are back at " + clock_text(last) : fmt::format("{} still out at the end", analysis::number_of(left - back, "is", "are")));
 }
 
 // Absent unless the cluster has removed a broker that cannot join by itself. The script's own removals do not count.
@@ -242,7 +243,10 @@ analysis::Sheet members_sheet(const Played& played, const std::string& method) {
   analysis::Sheet sheet{.key = "members",
                         .title = is_raft ? "Who votes" : "In-sync replicas",
                         .method = method,
-                        .columns = {{"at", "from", "s"}, {"partition", "partition", "1"}, {"voters", is_raft ? "voters" : "in sync", ""}, {"learners", is_raft ? "learners" : "", ""}},
+                        .columns = {{"at", "from", "s"},
+                                    {"partition", "partition", "1"},
+                                    {"voters", is_raft ? "voters" : "in sync", ""},
+                                    {"learners", is_raft ? "learners" : "", ""}},
                         .rows = {},
                         .shown = 20,
                         .notes = {}};

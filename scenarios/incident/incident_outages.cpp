@@ -128,7 +128,8 @@ std::optional<Period> time_of_impact(const Played& played) {
   // Kafka's producers fail nothing while they wait for a silent leader. They are served when they retry.
   const Instant all_have_left = impact.from + played.options.load.keep_alive.most + least_pause;
   for (const workload::Interval& interval : played.timeline.intervals)
-    if (retries_by_itself(played) && interval.counts.client_retries > 0 && interval.from < all_have_left) impact.to = std::max(impact.to, interval.to);
+    if (retries_by_itself(played) && interval.counts.client_retries > 0 && interval.from < all_have_left)
+      impact.to = std::max(impact.to, interval.to);
   return impact;
 }
 
@@ -258,7 +259,8 @@ analysis::Sheet outage_sheet(const Played& played, const std::string& method) {
   std::stable_sort(outages.begin(), outages.end(), [](const Period& a, const Period& b) { return a.length() > b.length(); });
   for (const PartitionOutage& outage : outages) {
     const std::size_t number = outage.partition + 1;
-    sheet.rows.push_back({{std::to_string(number), static_cast<double>(number)}, clock_cell(outage.from), length_cell(outage), {cause_of(outage.phase, played), {}}});
+    sheet.rows.push_back(
+        {{std::to_string(number), static_cast<double>(number)}, clock_cell(outage.from), length_cell(outage), {cause_of(outage.phase, played), {}}});
   }
   return sheet;
 }

@@ -145,14 +145,14 @@ Json places_json(const Findings& found, std::size_t cluster, const workload::Dep
   if (detail == PageDetail::full)
     for (const auto& [place, per_s] : LoadStudy(*found.scenario, found.world, cluster).without_each_place()) carries[place] = number(per_s);
   Json places = {{"brokers", std::move(brokers)},
-          {"partitions", std::move(groups)},
-          {"quorums", quorums_json(found, cluster)},
-          {"failover", failover_json(found, cluster)},
-          {"carries_without", std::move(carries)},
-          {"outages",
-           {{"region", outages_json(found, failure::Scope::region)},
-            {"zone", outages_json(found, failure::Scope::zone)},
-            {"node", outages_json(found, failure::Scope::node)}}}};
+                 {"partitions", std::move(groups)},
+                 {"quorums", quorums_json(found, cluster)},
+                 {"failover", failover_json(found, cluster)},
+                 {"carries_without", std::move(carries)},
+                 {"outages",
+                  {{"region", outages_json(found, failure::Scope::region)},
+                   {"zone", outages_json(found, failure::Scope::zone)},
+                   {"node", outages_json(found, failure::Scope::node)}}}};
   if (const auto& in_sync = found.world.clusters[cluster].in_sync) places["controllers"] = controllers_json(found.world, *in_sync);
   return places;
 }

@@ -237,7 +237,8 @@ bool lacks_pinning(const Cluster& cluster, const topology::Topology& places) {
   set_rule(apart, PlacementRule::across_zones);
   // The first partition may get any brokers, so it alone shows whether the chance is 1.
   const std::vector<ZoneId> zones = zones_of_nodes(places, nodes_of_brokers(apart, places));
-  return broker::chance_at_random(zones, 1, cluster.replication, broker::most_exact_steps, write_rule_of(cluster)).value < 1 && chance_of_surviving_zones(apart, places).value >= 1;
+  return broker::chance_at_random(zones, 1, cluster.replication, broker::most_exact_steps, write_rule_of(cluster)).value < 1 &&
+         chance_of_surviving_zones(apart, places).value >= 1;
 }
 
 int partitions_wasting_zones(const Scenario& scenario, std::size_t cluster) {

@@ -116,8 +116,8 @@ class ScenarioDrawer {
   Members in_sync_rules(int brokers, int replicas) const {
     fuzz::Dice dice(seed_, 73);
     std::vector<std::string> rules{fmt::format("minReplicas: {}", dice.chance(0.5) ? replicas / 2 + 1 : dice.between(1, replicas))};
-    for (const char* rule : {"acks: leader", "uncleanElection: true", "eligibleLeaders: false", "preferredLeadersEvery: 0", "writeback: 0",
-                             "followerFetching: true"})
+    for (const char* rule :
+         {"acks: leader", "uncleanElection: true", "eligibleLeaders: false", "preferredLeadersEvery: 0", "writeback: 0", "followerFetching: true"})
       if (dice.chance(0.2)) rules.emplace_back(rule);
     if (dice.chance(0.3)) rules.push_back(fmt::format("session: {:.1f}s", dice.magnitude(3.0, 45.0)));
     if (dice.chance(0.3)) rules.push_back(fmt::format("lag: {:.1f}s", dice.magnitude(5.0, 60.0)));

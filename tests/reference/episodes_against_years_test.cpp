@@ -86,7 +86,8 @@ faults:
   flood: {scope: region, effect: stop, rate: 0.02/year, duration: {lognormal: {median: 3days, sigma: 1}}}
   cable: {scope: region-pair, effect: cut, rate: 0.05/year, duration: {exponential: {mean: 5h}}}
 )");
-  if (name == "kafka") return R"(apiVersion: nines/v1
+  if (name == "kafka")
+    return R"(apiVersion: nines/v1
 kind: Scenario
 metadata: {name: small}
 catalogs: {faults: none}

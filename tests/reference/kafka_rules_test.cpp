@@ -196,8 +196,9 @@ TEST_F(StretchedKafka, LosesNothingWithASiteOnlyIfTheMinimumSpansBoth) {
 // A broker has 1,000 replicas, whose last segments are half full. Its disk reads 125 MiB/s.
 TEST(KafkaRules, ABrokerThatHasCrashedReadsItsLastSegments) {
   const auto away_s = [](const char* fault) {
-    const world::Record record = record_of(fmt::format("{{at: 1h, fault: {}, on: broker-0, for: 1s}}", fault),
-                                           {{"cluster.partitions", "2000"}, {"cluster.load", "{throughput: 10MiB/s}"}, {"cluster.start.addToFaults", "true"}});
+    const world::Record record =
+        record_of(fmt::format("{{at: 1h, fault: {}, on: broker-0, for: 1s}}", fault),
+                  {{"cluster.partitions", "2000"}, {"cluster.load", "{throughput: 10MiB/s}"}, {"cluster.start.addToFaults", "true"}});
     return seconds(record.broker_changes.at(1).at - record.broker_changes.at(0).at);
   };
   EXPECT_NEAR((away_s("stop") - away_s("planned-stop")) / 60, 68, 1);

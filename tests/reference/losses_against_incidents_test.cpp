@@ -252,8 +252,9 @@ TEST(LossesOfOneFault, EmptyMembersThatReturnBeforeTheFailoverGiveALowerBoundIfA
 }
 
 std::vector<std::string> library_sample() {
-  return testing_worlds::takes_whole_samples() ? library_names()
-                                               : std::vector<std::string>{"camunda-eks", "camunda-two-regions-failover", "etcd-three-zones", "kafka-three-zones"};
+  return testing_worlds::takes_whole_samples()
+             ? library_names()
+             : std::vector<std::string>{"camunda-eks", "camunda-two-regions-failover", "etcd-three-zones", "kafka-three-zones"};
 }
 
 std::vector<int> drawn_sample() {

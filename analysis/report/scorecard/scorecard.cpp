@@ -215,7 +215,8 @@ std::string figure_text(const Metric& metric, const Subject::Cluster& cluster) {
   switch (known->quantity) {
     case Quantity::uptime: return availability_said(metric);
     case Quantity::per_year: return bound + frequency_said(value);
-    case Quantity::rate: return bound + (cluster.command_bytes > 0 ? bytes_rate_said(value * cluster.command_bytes) : throughput_said(value, cluster.commands));
+    case Quantity::rate:
+      return bound + (cluster.command_bytes > 0 ? bytes_rate_said(value * cluster.command_bytes) : throughput_said(value, cluster.commands));
     case Quantity::money: return bound + money_said(value, metric.unit.substr(0, metric.unit.find('/')));
     case Quantity::duration: return bound + (value == 0 ? "0 s" : time_said(value));
     default: return cells(metric).value;

@@ -12,7 +12,8 @@ namespace nines::analysis {
 using world::Replica;
 
 std::vector<BrokerId> possible_leaders(const world::Cluster& cluster) {
-  if (cluster.partitions.size() > 1 || cluster.in_sync || cluster.profile.priority_election || cluster.profile.rebalance != raft::Rebalance::none) return {};
+  if (cluster.partitions.size() > 1 || cluster.in_sync || cluster.profile.priority_election || cluster.profile.rebalance != raft::Rebalance::none)
+    return {};
   std::vector<Replica> voters = cluster.partitions.front();
   std::ranges::stable_sort(voters, std::greater(), &Replica::priority);
   std::vector<BrokerId> leaders;

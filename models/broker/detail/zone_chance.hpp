@@ -23,6 +23,7 @@ inline constexpr std::size_t most_exact_steps = 400'000;
 ZoneChance chance_of_draws(const ZoneDraws& draws, const Partitions& partitions, std::size_t most_steps = most_exact_steps);
 
 // For the rule of at_random(), over all ways to break its ties. `zone_of` has the zone of each broker.
-ZoneChance chance_at_random(std::span<const ZoneId> zone_of, int partitions, int replication, std::size_t most_steps = most_exact_steps, quorum::WriteRule writes = {});
+ZoneChance chance_at_random(std::span<const ZoneId> zone_of, int partitions, int replication, std::size_t most_steps = most_exact_steps,
+                            quorum::WriteRule writes = {});
 
 }  // namespace nines::broker

@@ -44,8 +44,8 @@ struct StartTable {
   std::vector<std::vector<std::uint32_t>> of_broker;   // Into `partitions`.
   bool begins_with_snapshot = false;                   // If false, the snapshots of each run have a random phase.
   std::optional<Seals> seals{};
-  Entries behind{};  // After a cut or a pause, only a snapshot takes time. An element that takes a quorum has no brokers here.
-  std::optional<Entries> clean{};          // After a planned stop, if brokers scan their logs after other stops.
+  Entries behind{};                         // After a cut or a pause, only a snapshot takes time. An element that takes a quorum has no brokers here.
+  std::optional<Entries> clean{};           // After a planned stop, if brokers scan their logs after other stops.
   std::vector<quorum::WriteRule> writes{};  // For each of `partitions`. Empty: all need a majority.
 
   // The brokers that must run for the partition to accept writes.

@@ -19,12 +19,12 @@ enum class Acks : std::uint8_t {
 // The defaults are those of Kafka 4.1. Comments name its settings.
 struct InSyncRules {
   Acks acks = Acks::all;
-  int min_replicas = 1;           // min.insync.replicas
-  bool unclean_election = false;  // unclean.leader.election.enable
-  bool eligible_leaders = true;   // eligible.leader.replicas.version
-  Duration heartbeat = 2s;        // broker.heartbeat.interval.ms
-  Duration session = 9s;          // broker.session.timeout.ms
-  Duration lag = 30s;             // replica.lag.time.max.ms
+  int min_replicas = 1;            // min.insync.replicas
+  bool unclean_election = false;   // unclean.leader.election.enable
+  bool eligible_leaders = true;    // eligible.leader.replicas.version
+  Duration heartbeat = 2s;         // broker.heartbeat.interval.ms
+  Duration session = 9s;           // broker.session.timeout.ms
+  Duration lag = 30s;              // replica.lag.time.max.ms
   Duration balances_every = 300s;  // leader.imbalance.check.interval.seconds; 0: leaders never move back.
   Duration writeback = 30s;        // A record stays in the page cache for so long; 0: each write is flushed.
   Duration handover{0};            // From the choice of a new leader until it accepts writes.

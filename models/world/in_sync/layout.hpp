@@ -24,11 +24,11 @@ struct Layout {
   std::uint32_t index_of(BrokerId broker) const;
 
   InSyncRules rules;
-  Duration retention{0};                 // Above 0.
-  double copy_share = 0;                 // The time that a replica needs to copy the log of one second.
-  std::vector<BrokerId> brokers;         // Ascending, with the controllers.
-  std::vector<std::uint64_t> keys;       // By broker: the name of its random numbers.
-  std::vector<Assignment> assignments;   // Each once.
+  Duration retention{0};                              // Above 0.
+  double copy_share = 0;                              // The time that a replica needs to copy the log of one second.
+  std::vector<BrokerId> brokers;                      // Ascending, with the controllers.
+  std::vector<std::uint64_t> keys;                    // By broker: the name of its random numbers.
+  std::vector<Assignment> assignments;                // Each once.
   std::vector<std::uint32_t> of_partition;            // By partition of the cluster: its assignment.
   std::vector<std::vector<std::uint32_t>> of_broker;  // By broker: the assignments that it is part of.
 };

@@ -212,9 +212,8 @@ Ledger::Quorum Partition::quorum(const Context& c, MemberSet fetch) const {
   MemberSet running = members_where(c, [&](std::uint32_t broker) { return c.sessions.condition(broker).runs; });
   for (const Member member : c.assignment.preference)
     if (fetch != 0 && !has(in_sync_, member) && copy_time(c.layout, logs_[member].missing) > failure::longest_pause) running.erase(member);
-  const MemberSet still = members_where(c, [&](std::uint32_t broker) {
-    return c.sessions.condition(broker).is_paused || c.sessions.condition(broker).disk_hangs;
-  });
+  const MemberSet still =
+      members_where(c, [&](std::uint32_t broker) { return c.sessions.condition(broker).is_paused || c.sessions.condition(broker).disk_hangs; });
   if (!are_enough(c, running)) return lost;
   if (!are_enough(c, running - still)) return standstill;
   if (c.now >= serves_from_ && is_stuck(c, running, fetch)) return in_sync_ - running == 0 && (in_sync_ & still) != 0 ? standstill : lost;

@@ -29,10 +29,12 @@ constexpr auto in_sync_fields() {
       optional_field<Timer, &D::heartbeat>("heartbeat", "The interval of a broker's heartbeats to the active controller."),
       optional_field<Timer, &D::session>("session", "Without a heartbeat for so long, a broker is fenced: it leaves every in-sync set."),
       optional_field<Timer, &D::lag>("lag", "A leader removes a follower that has not caught up for so long."),
-      optional_field<Wait, &D::balances_every>("preferredLeadersEvery", "The interval at which preferred replicas get their leadership back. 0: never."),
+      optional_field<Wait, &D::balances_every>("preferredLeadersEvery",
+                                               "The interval at which preferred replicas get their leadership back. 0: never."),
       optional_field<Wrap<Flag>, &D::followers_serve>("followerFetching", "Whether consumers read from a replica in their own zone."),
       optional_field<Wait, &D::writeback>("writeback", "A machine that loses power loses what it wrote in this time. 0: each write is flushed."),
-      optional_field<Wrap<Bytes>, &D::segment_bytes>("segment", "The size of a segment of the log. After a crash, a broker reads the last one of each replica."),
+      optional_field<Wrap<Bytes>, &D::segment_bytes>("segment",
+                                                     "The size of a segment of the log. After a crash, a broker reads the last one of each replica."),
       optional_field<Wrap<PositiveTime>, &D::segment_age>("segmentAge", "A segment that is so old is closed although it is not full."),
       optional_field<Wrap<Bytes>, &D::fetch_bytes>("fetch", "The most that a follower gets of one partition in one round trip."),
       optional_field<Wrap<Bytes>, &D::batch_bytes>("batch", "The default of load.size."),
@@ -54,7 +56,9 @@ Fields<InSyncDocument> Table<InSyncDocument>::fields() {
   return all;
 }
 
-bool SourcedInSync::read(const Node& node, InSyncDocument& out, Context& context) { return read_fields(node, sourced_in_sync_fields(), out, context); }
+bool SourcedInSync::read(const Node& node, InSyncDocument& out, Context& context) {
+  return read_fields(node, sourced_in_sync_fields(), out, context);
+}
 
 std::string SourcedInSync::schema(Definitions& definitions) { return schema_of(sourced_in_sync_fields(), definitions); }
 

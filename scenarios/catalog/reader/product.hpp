@@ -93,7 +93,7 @@ struct InSyncProduct {
   world::InSyncRules rules{};
   std::int64_t segment_bytes = std::int64_t{1} << 30;  // A segment of the log is flushed when it is full, or `segment_age` old.
   Duration segment_age = 168h;
-  std::int64_t fetch_bytes = std::int64_t{1} << 20;  // The most that a follower gets of one partition in one round trip.
+  std::int64_t fetch_bytes = std::int64_t{1} << 20;    // The most that a follower gets of one partition in one round trip.
   std::int64_t batch_bytes = 16 * std::int64_t{1024};  // The default of load.size.
   bool followers_serve = false;                        // Consumers read from a replica in their own zone.
 };

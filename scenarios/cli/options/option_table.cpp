@@ -310,7 +310,9 @@ std::vector<Option> options_into(Arguments& a) {
       {"chart-version", "VERSION", "the release of Camunda or of its chart (default: the one that the files name, else 8.9 or 8.7)", of_import,
        text(a.import_options.settings.chart_version, "8.5 8.6 8.7 8.8 8.9 8.10")},
       {"profile", "NAME", "kafka-4 imports Strimzi's Kafka with its data partitions (default: the profile follows from the files)", of_import,
-       text(a.import_options.settings.profile, [](std::string_view name) { return name == "kafka-4"; }, "kafka-4; other profiles follow from the files")},
+       text(
+           a.import_options.settings.profile, [](std::string_view name) { return name == "kafka-4"; },
+           "kafka-4; other profiles follow from the files")},
       {"zones", "N", "how many zones each region has, if the files name no nodes (default: 3)", of_import,
        whole(a.import_options.settings.zones, 1, most_zones_of_a_region)},
       {"nodes", "N", "how many nodes the brokers have in all zones, if the files name none (default on Kubernetes: two for each broker)", of_import,

@@ -25,13 +25,20 @@ constexpr int most_replicas = 15;
 constexpr int most_partitions = 20'000;
 
 // A later one overrides an earlier one with the same meaning. The session comes before the heartbeat, which must be shorter.
-constexpr std::array broker_settings{"min.insync.replicas",      "unclean.leader.election.enable",
-                                     "broker.session.timeout.ms", "broker.heartbeat.interval.ms",
-                                     "replica.lag.time.max.ms",  "leader.imbalance.check.interval.seconds",
-                                     "auto.leader.rebalance.enable", "replica.selector.class",
-                                     "log.flush.interval.messages", "log.segment.bytes",
-                                     "log.roll.hours",           "replica.fetch.max.bytes",
-                                     "log.retention.hours",      "log.retention.ms",
+constexpr std::array broker_settings{"min.insync.replicas",
+                                     "unclean.leader.election.enable",
+                                     "broker.session.timeout.ms",
+                                     "broker.heartbeat.interval.ms",
+                                     "replica.lag.time.max.ms",
+                                     "leader.imbalance.check.interval.seconds",
+                                     "auto.leader.rebalance.enable",
+                                     "replica.selector.class",
+                                     "log.flush.interval.messages",
+                                     "log.segment.bytes",
+                                     "log.roll.hours",
+                                     "replica.fetch.max.bytes",
+                                     "log.retention.hours",
+                                     "log.retention.ms",
                                      "message.max.bytes"};
 constexpr std::array topic_settings{"min.insync.replicas", "unclean.leader.election.enable", "segment.bytes", "retention.ms"};
 
@@ -55,7 +62,8 @@ void take_setting(const std::string& name, const Node& value, const Catalogs& ca
   const std::vector<ImportedSetting> before = deployment.settings;
   Context ignored;
   const std::optional<Node> ours = value_of_kafka_name(name, value, ignored);
-  const bool is_word = ours && !ours->text.empty() && std::ranges::all_of(ours->text, [](char c) { return is_digit(c) || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); });
+  const bool is_word = ours && !ours->text.empty() &&
+                       std::ranges::all_of(ours->text, [](char c) { return is_digit(c) || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); });
   if (is_word) set_key(deployment, "cluster." + std::string(key_of_kafka_name(name)), {ours->text, origin_of(value, name), value.place, true});
   if (is_word && has_valid_settings(deployment, catalogs)) return;
   deployment.settings = before;
@@ -138,7 +146,8 @@ Result<void> read_topics(const SeenProgram& broker, const Lists& lists, const Ca
   if (!topics) return fail(topics.error());
   if (!topics->empty()) return take_topics(*topics, catalogs, deployment);
   deployment.partitions = {deployment.brokers.value, assumed("one partition for each broker")};
-  deployment.warnings.push_back({broker.replicas.place, "the files have no KafkaTopic; add your topics, or correct cluster.partitions and cluster.replication"});
+  deployment.warnings.push_back(
+      {broker.replicas.place, "the files have no KafkaTopic; add your topics, or correct cluster.partitions and cluster.replication"});
   return {};
 }
 
@@ -161,7 +170,8 @@ void add_pool_of_controllers(const Brokers& controllers, const Lists& lists, Dep
   Asked spec(*first.spec, {});
   Errors ignored;
   if (processes_of(controllers) > 1 && controllers.size() == 1 && read_pod_scheduling(spec, first.labels, ignored).zone.wish != Wish::hard)
-    deployment.warnings.push_back({first.replicas.place, "nothing forces the controllers into different zones, which the scenario assumes (topologySpreadConstraints)"});
+    deployment.warnings.push_back(
+        {first.replicas.place, "nothing forces the controllers into different zones, which the scenario assumes (topologySpreadConstraints)"});
 }
 
 Result<void> read_controllers(const SeenProgram& broker, const std::vector<SeenProgram>& programs, const Lists& lists, Deployment& deployment) {
@@ -195,12 +205,12 @@ bool choose_kafka_partitions(std::vector<SeenProgram>& programs) {
   return has_any;
 }
 
-Result<void> finish_kafka(const Brokers& brokers, const std::vector<SeenProgram>& programs, const Lists& lists, const ImportInputs& inputs,
-                          Deployment& deployment) {
+Result<void> finish_kafka(const Brokers& brokers, const std::vector<SeenProgram>& programs, const Lists& lists, const ImportInputs& inputs, Deployment& deployment) {
   const SeenProgram& first = *brokers.front();
   if (!is_kafka_of_strimzi(first)) return {};
   if (deployment.has_raft_groups) {
-    deployment.warnings.push_back({first.replicas.place, "the scenario has only Kafka's controllers; --profile kafka-4 imports its data partitions too"});
+    deployment.warnings.push_back(
+        {first.replicas.place, "the scenario has only Kafka's controllers; --profile kafka-4 imports its data partitions too"});
     return {};
   }
   if (const std::string& release = deployment.version.value; release.starts_with("3.") || release.starts_with("4.0"))

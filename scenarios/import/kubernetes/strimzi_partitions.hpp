@@ -16,7 +16,6 @@ bool choose_kafka_partitions(std::vector<SeenProgram>& programs);
 
 // If `brokers` have that row, it adds controllers, racks, topics and the settings of replication to what read_manifests() has read.
 // If they are Strimzi's controllers, it mentions that profile. Otherwise it does nothing.
-Result<void> finish_kafka(const Brokers& brokers, const std::vector<SeenProgram>& programs, const Lists& lists, const ImportInputs& inputs,
-                          Deployment& deployment);
+Result<void> finish_kafka(const Brokers& brokers, const std::vector<SeenProgram>& programs, const Lists& lists, const ImportInputs& inputs, Deployment& deployment);
 
 }  // namespace nines::scenarios

@@ -165,6 +165,6 @@ struct KnownProduct {
 std::span<const KnownProduct> known_products();
 const KnownProduct& camunda_product();
 const KnownProduct& kafka_partitions_product();  // It is not among the known ones: users ask for it.
-std::string other_products_said();  // "etcd, Kafka, ... or TiKV, or Nomad, ..."
+std::string other_products_said();               // "etcd, Kafka, ... or TiKV, or Nomad, ..."
 
 }  // namespace nines::scenarios

@@ -41,8 +41,9 @@ std::optional<std::string> too_few_racks(const InSyncDesign& design) {
   std::uint32_t stopped = 0;
   for (const world::PartitionCounts& counts : design.without_zone) stopped = std::max(stopped, counts.no_quorum - counts.without_controllers);
   if (stopped == 0) return std::nullopt;
-  return fmt::format("Two racks hold {} replicas, so the loss of one takes {} of {} partitions below min.insync.replicas. Use a third zone, or {} replicas.",
-                     cluster.replication, stopped, cluster.partitions, 2 * design.rules.min_replicas);
+  return fmt::format(
+      "Two racks hold {} replicas, so the loss of one takes {} of {} partitions below min.insync.replicas. Use a third zone, or {} replicas.",
+      cluster.replication, stopped, cluster.partitions, 2 * design.rules.min_replicas);
 }
 
 // If racks alone would let it survive every zone, another alarm says so.
@@ -56,7 +57,8 @@ std::optional<std::string> no_racks(const InSyncDesign& design) {
 std::optional<std::string> controllers_in_one_zone(const InSyncDesign& design) {
   const auto only_lacks_controllers = [](const world::PartitionCounts& counts) { return counts.without_controllers > 0; };
   if (std::ranges::none_of(design.without_zone, only_lacks_controllers)) return std::nullopt;
-  return "One zone holds the controllers' quorum, so its loss stops partitions that have enough replicas elsewhere. Spread the controllers over three zones.";
+  return "One zone holds the controllers' quorum, so its loss stops partitions that have enough replicas elsewhere. Spread the controllers over "
+         "three zones.";
 }
 
 struct SelfDefeat {

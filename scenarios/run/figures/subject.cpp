@@ -74,7 +74,8 @@ void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, co
   cluster.witnesses = static_cast<std::size_t>(written.witnesses);
   if (written.product != nullptr) cluster.evidence = product.evidence;
   if (cluster.evidence && written.calibration) cluster.evidence->capacity = analysis::Grounds::measured;
-  if ((product.in_sync ? product.in_sync->rules.writeback : written.profile.flush.delay) > 0ns) cluster.unsynced = unsynced_writes(written, world, index);
+  if ((product.in_sync ? product.in_sync->rules.writeback : written.profile.flush.delay) > 0ns)
+    cluster.unsynced = unsynced_writes(written, world, index);
   if (product.in_sync) {
     cluster.in_sync = in_sync_facts(written, product.in_sync->rules);
     cluster.command_bytes = static_cast<double>(written.load.bytes);

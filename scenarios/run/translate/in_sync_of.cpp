@@ -10,7 +10,9 @@
 namespace nines::scenarios {
 namespace {
 
-const NodePool& pool_called(const Scenario& scenario, const std::string& name) { return *std::ranges::find(scenario.topology.pools, name, &NodePool::name); }
+const NodePool& pool_called(const Scenario& scenario, const std::string& name) {
+  return *std::ranges::find(scenario.topology.pools, name, &NodePool::name);
+}
 
 std::vector<BrokerId> place_controllers(const Scenario& scenario, std::size_t index, world::Options& world) {
   const Cluster& cluster = scenario.clusters[index];

@@ -173,7 +173,8 @@ struct Table<LoadDocument> {
         optional_field<Bandwidth, &LoadDocument::throughput>("throughput", "In place of appends: the bytes that clients write to the whole cluster."),
         optional_field<Bytes, &LoadDocument::size>(
             "size", "Only with appends or throughput: the size of one entry. Default: 1KiB, or for Kafka a producer's batch of 16KiB."),
-        optional_field<Real<0, 1'000'000>, &LoadDocument::consumer_groups>("consumerGroups", "Only for Kafka: how often each entry is read. Default: 1."),
+        optional_field<Real<0, 1'000'000>, &LoadDocument::consumer_groups>("consumerGroups",
+                                                                           "Only for Kafka: how often each entry is read. Default: 1."),
         optional_field<LoadRate, &LoadDocument::stated_rate>(
             "rate", "What --load sets if there is no load: processInstances for Camunda, otherwise appends."),
         optional_field<Real<10, 24'000>, &LoadDocument::busy_hours>(

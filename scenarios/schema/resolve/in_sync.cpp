@@ -29,12 +29,14 @@ void refuse_keys_of_in_sync(const ClusterDocument& written, const Cluster& clust
 void refuse_keys_of_raft(const ClusterDocument& written, const Cluster& cluster, Context& context) {
   const std::string& name = product_of(cluster).words.name;
   if (cluster.learners > 0) context.error(written.learners.place, name + "'s partitions have no learners; raise 'replication' instead");
-  if (cluster.witnesses > 0) context.error(written.witnesses.place, name + "'s partitions have no witnesses; put a controller there with 'controllers.nodePool'");
+  if (cluster.witnesses > 0)
+    context.error(written.witnesses.place, name + "'s partitions have no witnesses; put a controller there with 'controllers.nodePool'");
   if (cluster.load.kind == Load::Kind::process_instances)
     context.error(written.load.place, name + " runs no process instances; write {throughput: 10MiB/s}");
   const bool follows_racks = cluster.placement == Placement::round_robin && product_of(cluster).placement != PlacementRule::round_robin;
   if (cluster.spread == Spread::scheduler && !follows_racks)
-    context.error(written.spread.place, name + " places replicas by racks or at random; with 'spread: scheduler', write 'placement: across-zones' or 'random'");
+    context.error(written.spread.place,
+                  name + " places replicas by racks or at random; with 'spread: scheduler', write 'placement: across-zones' or 'random'");
 }
 
 void resolve_controller_pool(const ControllersDocument& written, const Scenario& scenario, Cluster& cluster, Context& context) {
@@ -59,8 +61,9 @@ void resolve_controllers(const ControllersDocument& written, const Scenario& sce
   if (written.node_pool.given)
     resolve_controller_pool(written, scenario, cluster, context);
   else if (cluster.controllers > cluster.brokers && cluster.brokers > 0)
-    context.error(written.count.place, fmt::format("{} controllers need as many brokers, and there are {}; give them their own 'controllers.nodePool'",
-                                                   cluster.controllers, cluster.brokers));
+    context.error(written.count.place,
+                  fmt::format("{} controllers need as many brokers, and there are {}; give them their own 'controllers.nodePool'",
+                              cluster.controllers, cluster.brokers));
   if (cluster.controllers % 2 == 0)
     context.warning(written.count.place, fmt::format("{} controllers tolerate no more failures than {}", cluster.controllers, cluster.controllers - 1));
 }

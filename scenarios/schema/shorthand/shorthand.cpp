@@ -123,7 +123,10 @@ void set_load(Node& root, const Node& value, const Place& place, Context& contex
   if (cluster == nullptr) return;
   const auto has = [&](const char* key) { return entry(entry(cluster, "load"), key) != nullptr; };
   const bool is_of_bytes = value.text.ends_with("B/s");
-  const char* key = is_of_bytes ? "load.throughput" : has("appends") || has("throughput") ? "load.appends" : has("processInstances") ? "load.processInstances" : "load.rate";
+  const char* key = is_of_bytes                           ? "load.throughput"
+                    : has("appends") || has("throughput") ? "load.appends"
+                    : has("processInstances")             ? "load.processInstances"
+                                                          : "load.rate";
   if (is_of_bytes) tree::erase(entry(cluster, "load"), "rate");
   tree::erase(entry(cluster, "load"), is_of_bytes ? "appends" : "throughput");
   lay_over(*cluster, key, value, place, context);
@@ -229,8 +232,10 @@ bool stands_for(std::string_view name, std::string_view path) {
   if (const std::string_view key = key_of_kafka_name(name); !key.empty())
     return key == key_of_kafka_name(path) || glob("cluster*." + std::string(key), path);
   if (row == nullptr) return false;
-  return other != nullptr ? other->path == row->path
-                          : glob(row->path, path) || (name == "load" && (glob("cluster*.load.appends", path) || glob("cluster*.load.rate", path) || glob("cluster*.load.throughput", path)));
+  return other != nullptr
+             ? other->path == row->path
+             : glob(row->path, path) ||
+                   (name == "load" && (glob("cluster*.load.appends", path) || glob("cluster*.load.rate", path) || glob("cluster*.load.throughput", path)));
 }
 
 bool lay_shorthand(Node& root, std::string_view path, const Node& value, const Place& place, Context& context) {
@@ -241,7 +246,8 @@ bool lay_shorthand(Node& root, std::string_view path, const Node& value, const P
   }
   if (const std::string key(key_of_kafka_name(path)); !key.empty()) {
     Node* cluster = only_cluster(root, ('.' + key).c_str(), value, place, context);
-    if (const auto ours = cluster != nullptr ? value_of_kafka_name(path, value, context) : std::nullopt) lay_over(*cluster, key, *ours, place, context);
+    if (const auto ours = cluster != nullptr ? value_of_kafka_name(path, value, context) : std::nullopt)
+      lay_over(*cluster, key, *ours, place, context);
   }
   if (path == "region") set_region(root, value, place, context);
   if (path == "machine") set_machine(root, value, place, context);

@@ -25,8 +25,8 @@ namespace faults_test {
 
 constexpr int runs = 20;
 constexpr int partitions = 6;
-constexpr double lead_s = 30;      // A simulation begins so long before its episode.
-constexpr double tick_s = 0.05;    // Both histories are sampled at this interval.
+constexpr double lead_s = 30;       // A simulation begins so long before its episode.
+constexpr double tick_s = 0.05;     // Both histories are sampled at this interval.
 constexpr double chance_s = 3.125;  // The time until a broker is fenced varies by so much: a heartbeat and a check.
 constexpr std::array probes{"acks=all", "acks=1"};
 
@@ -89,8 +89,8 @@ class Recording {
       if (number(state, "at_s") < episode.from_s || number(state, "at_s") > episode.to_s) continue;
       const PartitionId partition{static_cast<std::uint32_t>(std::stoi(state.at("partition")) - 1)};
       for (const std::uint32_t broker : {0U, 1U, 2U})
-        record.voter_changes.push_back(
-            {episode.simulated(number(state, "committed_s")), partition, BrokerId{broker}, brokers_in(state.at("isr")).contains(static_cast<int>(broker))});
+        record.voter_changes.push_back({episode.simulated(number(state, "committed_s")), partition, BrokerId{broker},
+                                        brokers_in(state.at("isr")).contains(static_cast<int>(broker))});
     }
     return record;
   }

@@ -29,8 +29,9 @@ inline world::Options world_of(const Setup& setup, const std::vector<std::string
   std::vector<std::string> partitions;
   partitions.reserve(setup.replicas.size());
   for (const std::vector<int>& brokers : setup.replicas)
-    partitions.push_back(fmt::format("{{partition: {}, replicas: [{{broker: {}, priority: 3}}, {{broker: {}, priority: 2}}, {{broker: {}, priority: 1}}]}}",
-                                     partitions.size() + 1, brokers.at(0), brokers.at(1), brokers.at(2)));
+    partitions.push_back(
+        fmt::format("{{partition: {}, replicas: [{{broker: {}, priority: 3}}, {{broker: {}, priority: 2}}, {{broker: {}, priority: 1}}]}}",
+                    partitions.size() + 1, brokers.at(0), brokers.at(1), brokers.at(2)));
   const std::string text = fmt::format(R"(apiVersion: nines/v1
 kind: Scenario
 metadata: {{name: real-kafka}}

@@ -16,8 +16,8 @@ using testing::HasSubstr;
 using testing::Not;
 
 std::string resource(const char* kind, const char* name, const std::string& spec) {
-  return fmt::format("---\napiVersion: kafka.strimzi.io/v1\nkind: {}\nmetadata: {{name: {}, labels: {{strimzi.io/cluster: bus}}}}\nspec: {{{}}}\n", kind,
-                     name, spec);
+  return fmt::format("---\napiVersion: kafka.strimzi.io/v1\nkind: {}\nmetadata: {{name: {}, labels: {{strimzi.io/cluster: bus}}}}\nspec: {{{}}}\n",
+                     kind, name, spec);
 }
 
 std::string kafka(const std::string& config, const char* more = "version: 4.1.0, rack: {topologyKey: topology.kubernetes.io/zone}") {
@@ -56,18 +56,19 @@ TEST(StrimziPartitions, HaveKafkasDefaultsWithoutSettings) {
 }
 
 TEST(StrimziPartitions, AreThoseOfTheMostUsualKindOfTopic) {
-  const Imported imported = with_partitions(kafka("default.replication.factor: 3") + combined() +
-                                            resource("KafkaTopic", "logs", "partitions: 10, replicas: 1") +
-                                            resource("KafkaTopic", "orders", "partitions: 6, config: {min.insync.replicas: 2}") +
-                                            resource("KafkaTopic", "bills", "partitions: 6, replicas: 3, config: {min.insync.replicas: 2}"));
+  const Imported imported =
+      with_partitions(kafka("default.replication.factor: 3") + combined() + resource("KafkaTopic", "logs", "partitions: 10, replicas: 1") +
+                      resource("KafkaTopic", "orders", "partitions: 6, config: {min.insync.replicas: 2}") +
+                      resource("KafkaTopic", "bills", "partitions: 6, replicas: 3, config: {min.insync.replicas: 2}"));
   const Cluster& cluster = imported.scenario.clusters.at(0);
   EXPECT_EQ(std::tuple(cluster.partitions, cluster.replication, rules_of(imported).min_replicas), std::tuple(12, 3, 2));
   EXPECT_THAT(imported.warnings, AllOf(HasSubstr("the topic logs is not read"), Not(HasSubstr("the topic bills"))));
 }
 
 TEST(StrimziPartitions, NameEachValueThatAScenarioCannotHave) {
-  for (const std::string setting : {"min.insync.replicas: 99", "log.retention.ms: -1", "broker.session.timeout.ms: 1000", "replica.selector.class: Ours",
-                                    "log.flush.interval.messages: 1000", "replica.fetch.max.bytes: 0", "unclean.leader.election.enable: maybe"}) {
+  for (const std::string setting :
+       {"min.insync.replicas: 99", "log.retention.ms: -1", "broker.session.timeout.ms: 1000", "replica.selector.class: Ours",
+        "log.flush.interval.messages: 1000", "replica.fetch.max.bytes: 0", "unclean.leader.election.enable: maybe"}) {
     const Imported imported = with_partitions(kafka(setting) + combined());
     EXPECT_EQ(imported.errors, "") << setting;
     EXPECT_THAT(imported.warnings, HasSubstr(setting.substr(0, setting.find(':')) + " is not read"));

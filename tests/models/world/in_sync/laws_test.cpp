@@ -45,7 +45,8 @@ Options drawn_world(std::uint64_t seed, Disks disks) {
   Cluster& cluster = options.clusters.front();
   cluster.partitions = testing_worlds::cluster(size(brokers), 1, size(dice.between(1, 6)), size(replicas), cluster.profile).clusters.front().partitions;
   cluster.load = {.appends_per_second = 1000, .bytes = 100};
-  InSync& in_sync = cluster.in_sync.emplace(InSync{.rules = {.handover = 150ms, .admission = 200ms, .rejoin = 100ms}, .controllers = {}, .retention = 1h, .refill = 1min});
+  InSync& in_sync =
+      cluster.in_sync.emplace(InSync{.rules = {.handover = 150ms, .admission = 200ms, .rejoin = 100ms}, .controllers = {}, .retention = 1h, .refill = 1min});
   for (int c = 0; c < controllers; ++c) in_sync.controllers.emplace_back(size(first_controller + c));
   in_sync.rules.acks = dice.chance(0.7) ? Acks::all : Acks::leader;
   in_sync.rules.min_replicas = dice.between(1, replicas);
