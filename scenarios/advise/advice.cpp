@@ -20,6 +20,7 @@
 #include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/advise/reasons.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/catalog/reader/region_trip.hpp"
 #include "scenarios/explain/explain_disks.hpp"
 #include "scenarios/explain/lever.hpp"
