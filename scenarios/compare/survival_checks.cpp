@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
@@ -78,6 +79,22 @@ Check survival_check(const Resilience& was, const Resilience& is, const std::str
   return failed_check(text, cluster + " no longer survives " + lost.front(), because, row);
 }
 
+// The worst RPO does not show these settings, because a destroyed region takes more in any case.
+Check in_sync_check(const world::Cluster& before, const world::Cluster& after, const std::string& of) {
+  const auto risk_of = [](const world::Cluster& cluster) -> std::pair<int, std::string> {
+    const world::InSyncRules& rules = cluster.in_sync.value().rules;
+    if (rules.acks == world::Acks::leader) return {3, "acks=1"};
+    if (rules.unclean_election) return {2, "unclean election"};
+    return rules.write_rule().needed(static_cast<int>(cluster.partitions.front().size())) < 2 ? std::pair{1, "min. ISR 1"} : std::pair{0, "none"};
+  };
+  const auto [was, is] = std::pair{risk_of(before), risk_of(after)};
+  const std::string text = "acknowledged records" + of + " are as safe as they were";
+  const analysis::Gate::Row row{"Risk to records" + of, was.second, is.second};
+  if (is.first <= was.first)
+    return passed_check(text, "HEAD adds no risk", row, is.first < was.first ? Check::Finding::better : Check::Finding::same);
+  return failed_check(text, "acknowledged records" + of + " can be lost more easily", "HEAD has " + is.second, row);
+}
+
 }  // namespace
 
 Checks function_checks(const Side& base, const Side& head) {
@@ -107,6 +124,8 @@ Checks survival_checks(const Side& base, const Side& head) {
   for (const ClusterPair& pair : cluster_pairs(base, head)) {
     checks.push_back(survival_check(resilience_of(base, before, pair.base), resilience_of(head, after, pair.head), pair.of));
     if (!pair.of.empty()) checks.back().cluster = head.scenario->clusters[pair.head].name;
+    if (before.clusters[pair.base].in_sync && after.clusters[pair.head].in_sync)
+      checks.push_back(in_sync_check(before.clusters[pair.base], after.clusters[pair.head], pair.of));
   }
   return checks;
 }

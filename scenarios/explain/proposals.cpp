@@ -101,7 +101,7 @@ class Changes {
   // Assumption: a shorter session would fence brokers during the usual pauses of a JVM.
   void add_in_sync_rules(const world::InSyncRules& rules) {
     constexpr Duration shortest_session = 4s;
-    if (cluster_.replication > 1 && rules.acks == world::Acks::all && rules.min_replicas >= cluster_.replication)
+    if (cluster_.replication > 2 && rules.acks == world::Acks::all && rules.min_replicas >= cluster_.replication)
       add("lower min.insync.replicas, so that a broker can stop", {of_cluster("inSync.minReplicas", std::to_string(cluster_.replication - 1))});
     if (rules.session / 2 < shortest_session) return;
     add("fence a silent broker in half the time (test that under load first)",

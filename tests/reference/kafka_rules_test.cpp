@@ -46,7 +46,7 @@ cluster:
   replication: 3
   controllers: {{nodePool: small}}
   inSync: {{minReplicas: 2}}
-  load: {{appends: 6000/s, size: 100}}
+  load: {{appends: 6000/s, size: 100B}}
   start: {{addToFaults: false}}
 simulation: {{years: 0.001}}
 script: [{}]
@@ -195,13 +195,15 @@ TEST_F(StretchedKafka, LosesNothingWithASiteOnlyIfTheMinimumSpansBoth) {
 
 // A broker has 1,000 replicas, whose last segments are half full. Its disk reads 125 MiB/s.
 TEST(KafkaRules, ABrokerThatHasCrashedReadsItsLastSegments) {
-  const auto away_s = [](const char* fault) {
-    const world::Record record =
-        record_of(fmt::format("{{at: 1h, fault: {}, on: broker-0, for: 1s}}", fault),
-                  {{"cluster.partitions", "2000"}, {"cluster.load", "{throughput: 10MiB/s}"}, {"cluster.start.addToFaults", "true"}});
+  const std::vector<Setting> large{{"cluster.partitions", "2000"}, {"cluster.load", "{throughput: 10MiB/s}"}, {"cluster.start.addToFaults", "true"}};
+  const double scan_s = 1000 * world_with("{at: 1h, fault: stop, on: broker-0}", large).clusters.front().start.scan_s;
+  EXPECT_NEAR(scan_s / 60, 68, 0.5);
+  const auto away_s = [&](const char* fault) {
+    const world::Record record = record_of(fmt::format("{{at: 1h, fault: {}, on: broker-0, for: 1s}}", fault), large);
     return seconds(record.broker_changes.at(1).at - record.broker_changes.at(0).at);
   };
-  EXPECT_NEAR((away_s("stop") - away_s("planned-stop")) / 60, 68, 1);
+  EXPECT_GT(away_s("stop"), scan_s);  // It then copies what it has missed.
+  EXPECT_LT(away_s("planned-stop"), 60);
 }
 
 }  // namespace kafka_rules_test

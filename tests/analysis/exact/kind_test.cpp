@@ -132,7 +132,9 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   fields.each(broker_name, node);
   fields.law(flush);
 
-  auto& [name, profile, load, state_bytes, partitions, rebalancing, start, members] = clusters[0];
+  auto& [name, profile, load, state_bytes, partitions, rebalancing, start, members, writes, in_sync] = clusters[0];
+  fields.each(writes.least, writes.waits_for_all);
+  fields.by(in_sync, [](auto& rules) { rules.emplace(); });
   auto& [learners, spares, witnesses, healing, least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty, log_copy, accepts] = members;
   fields.each(accepts.add_absent, accepts.promote_absent, accepts.remove_needed);
   fields.each(least_voters, most_learners, joins_as_voter, checks_health, keeps_data, replaces_empty, log_copy);
@@ -145,9 +147,9 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   fields.each(name, load.appends_per_second, load.bytes, load.together, state_bytes, partitions[1][0].broker, partitions[1][0].priority);
   fields.each(rebalancing.after_work, rebalancing.every);
   {
-    auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders] = start;
+    auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders, scan_s] = start;
     auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, call_out, sends_missed, connect, transfer_entry] = costs;
-    fields.each(entry_bytes, cores, write_bytes_per_s, begins_with_snapshot);
+    fields.each(entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, scan_s);
     fields.each(is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, sends_missed, connect, transfer_entry);
     static_cast<void>(call_out);  // These two count only where a process is sealed; see the next test.
     static_cast<void>(key_holders);

@@ -26,7 +26,7 @@ def answer(name, *settings):
 
 
 def metric(result, name):
-    return next(one["value"] for one in result["metrics"] if one["name"] == name)
+    return result["metrics"][name]["value"]
 
 
 def subjects(result):
@@ -54,16 +54,17 @@ class Kafka(unittest.TestCase):
 
     def test_settings_that_defeat_themselves_raise_an_alarm(self):
         self.assertEqual(subjects(answer("kafka-three-zones")), set())
-        for setting, subject in [("min.insync.replicas=3", "minimum"), ("replicas=1", "one_replica"), ("zones=2", "two_racks"),
-                                 ("broker.rack=none", "no_racks")]:
-            self.assertIn(subject, subjects(answer("kafka-three-zones", setting)))
+        for settings, subject in [("min.insync.replicas=3", "minimum"), ("replicas=1", "one_replica"), ("zones=2", "two_racks"),
+                                  ("brokers=6 broker.rack=none", "unpinned_replicas"), ("brokers=6 zones=2 broker.rack=none", "no_racks")]:
+            self.assertIn(subject, subjects(answer("kafka-three-zones", *settings.split())))
 
     def test_traffic_between_zones_follows_the_arithmetic(self):
         # Each GB crosses zones 2/3 times from producers, twice to followers, and 2/3 times to each of three consumer groups.
         usd_of_one_crossing = 100 * 2**20 / 1e9 * 730 * 3600 * 0.02
         for selector, crossings in [("none", 2 / 3 + 2 + 2), ("RackAwareReplicaSelector", 2 / 3 + 2)]:
             bill = json.loads(nines("cost", "kafka-follower-fetching", "--format", "json", "--set", "replica.selector.class=" + selector).stdout)
-            self.assertAlmostEqual(metric(bill, "cost.traffic") / (crossings * usd_of_one_crossing), 1, delta=0.01)
+            traffic = next(row["amount"] for row in bill["categories"]["rows"] if row["category"] == "traffic")
+            self.assertAlmostEqual(traffic / (crossings * usd_of_one_crossing), 1, delta=0.01)
 
     def test_two_sites_survive_one_only_with_a_minimum_of_two(self):
         self.assertEqual(metric(answer("kafka-two-sites"), "impact.region-outage.share"), 0)
@@ -80,12 +81,14 @@ class Kafka(unittest.TestCase):
             self.assertIn("6 replicas leave the in-sync sets", told)
             self.assertIn("in-sync set", film.read_text())
 
-    def test_the_gate_fails_acks_1(self):
+    def test_the_gate_fails_settings_that_risk_records(self):
         with tempfile.TemporaryDirectory() as folder:
             text = (ROOT / "scenarios/library/kafka-three-zones.yaml").read_text()
             head = pathlib.Path(folder, "head.yaml")
-            head.write_text(text.replace("acks: all", "acks: leader"))
-            self.assertIn("Failed", nines("compare", "kafka-three-zones", str(head), "--policy", "safety", *FEW_YEARS, code=4).stdout)
+            for old, new in [("acks: all", "acks: leader"), ("acks: all", "uncleanElection: true"), ("minReplicas: 2", "minReplicas: 1")]:
+                head.write_text(text.replace(old, new))
+                gate = nines("compare", "kafka-three-zones", str(head), "--policy", "safety", *FEW_YEARS, code=5)
+                self.assertIn("can be lost more easily", " ".join(gate.stdout.split()))
 
 
 if __name__ == "__main__":
