@@ -123,7 +123,7 @@ Json place_json(const world::Options& world, std::size_t broker, const std::stri
 Json controllers_json(const world::Options& world, const world::InSync& in_sync) {
   Json all = Json::array();
   for (const BrokerId controller : in_sync.controllers) all.push_back(place_json(world, controller.index(), std::to_string(all.size())));
-  return {{"needed", quorum::majority(static_cast<int>(in_sync.controllers.size()))}, {"places", std::move(all)}};
+  return {{"needed", quorum::WriteRule{}.needed(static_cast<int>(in_sync.controllers.size()))}, {"places", std::move(all)}};
 }
 
 Json places_json(const Findings& found, std::size_t cluster, const workload::Deployment& deployment, PageDetail detail) {

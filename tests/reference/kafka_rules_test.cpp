@@ -115,7 +115,8 @@ TEST(KafkaRules, WithoutControllersOnlyPartitionsWithADeadReplicaStop) {
   const std::string lost = "{at: 30min, fault: stop, on: cluster/controller-0, for: 1h}, {at: 30min, fault: stop, on: cluster/controller-1, for: 1h}";
   EXPECT_THAT(record_of(lost).outages, IsEmpty());
   const world::Record record = record_of(lost + ", {at: 1h, fault: stop, on: broker-0, for: 2h}");
-  EXPECT_THAT(stalls_s(record), AllOf(SizeIs(3), Each(AllOf(Ge(1800 + 9), Le(1800 + 20)))));
+  // A leader removes the dead follower as soon as a controller confirms that. A dead leader first gets a new session.
+  EXPECT_THAT(stalls_s(record), AllOf(SizeIs(3), Each(AllOf(Ge(1800), Le(1800 + 20))), testing::Contains(Ge(1800 + 9))));
   EXPECT_THAT(record.quorum_losses, SizeIs(3));
 }
 
@@ -193,11 +194,11 @@ TEST_F(StretchedKafka, LosesNothingWithASiteOnlyIfTheMinimumSpansBoth) {
   EXPECT_THAT(with_minimum("3", apart + fire).data_losses, IsEmpty());
 }
 
-// A broker has 1,000 replicas, whose last segments are half full. Its disk reads 125 MiB/s.
+// A broker has 1,000 replicas, whose last segments are half full. Its disk reads 125 MB/s.
 TEST(KafkaRules, ABrokerThatHasCrashedReadsItsLastSegments) {
   const std::vector<Setting> large{{"cluster.partitions", "2000"}, {"cluster.load", "{throughput: 10MiB/s}"}, {"cluster.start.addToFaults", "true"}};
   const double scan_s = 1000 * world_with("{at: 1h, fault: stop, on: broker-0}", large).clusters.front().start.scan_s;
-  EXPECT_NEAR(scan_s / 60, 68, 0.5);
+  EXPECT_NEAR(scan_s, 1000 * 0.5 * 0x1p30 / 125e6, 1);
   const auto away_s = [&](const char* fault) {
     const world::Record record = record_of(fmt::format("{{at: 1h, fault: {}, on: broker-0, for: 1s}}", fault), large);
     return seconds(record.broker_changes.at(1).at - record.broker_changes.at(0).at);

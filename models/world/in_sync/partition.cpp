@@ -148,23 +148,28 @@ void Partition::elect(const Context& c) {
   hand_over(c, next);
 }
 
-// The other replicas cut their logs to that of the new leader.
 void Partition::hand_over(const Context& c, Member next) {
-  Duration kept = logs_[next].end;
   // With acks=1, a leader that is replaced while it runs has just acknowledged records that nobody will fetch.
   if (c.layout.rules.acks == Acks::leader && has(following_, next) && next != last_leader_ && ledger_.writable())
-    kept -= std::min(kept, c.assignment.round_trip);
+    logs_[next].end -= std::min(logs_[next].end, c.assignment.round_trip);
+  for (Log& log : logs_) log.due = never;
+  following_ = {};
+  leader_ = last_leader_ = next;
+  has_taken_over_ = false;
+  ++epoch_;
+  serves_from_ = c.now + c.layout.rules.handover;
+}
+
+// The other replicas cut their logs to that of the new leader. One that is elected while it is dead never gets this far.
+void Partition::take_over(const Context& c) {
+  has_taken_over_ = true;
+  const Duration kept = logs_[leader_].end;
   if (kept < acknowledged_) losses_.push_back({c.now, std::min(acknowledged_ - kept, c.layout.retention), cause_});
   acknowledged_ = kept;
   for (Log& log : logs_) {
     log.end = std::min(log.end, kept);
     log.missing = std::min(log.missing, kept);
-    log.due = never;
   }
-  following_ = {};
-  leader_ = last_leader_ = next;
-  ++epoch_;
-  serves_from_ = c.now + c.layout.rules.handover;
 }
 
 // The leader and the followers that get its log. Empty unless the leader works.
@@ -225,6 +230,7 @@ void Partition::review(const Context& c) {
   count_writes(c);
   const bool waits_for_all = c.layout.rules.acks == Acks::all;
   const MemberSet fetch = fetching(c);
+  if (fetch != 0 && !has_taken_over_) take_over(c);
   const MemberSet had_followed = following_;
   following_ = fetch & in_sync_;
   lagging_ = members_where(c, [&](std::uint32_t broker) { return c.sessions.condition(broker).runs; }) - fetch;

@@ -80,6 +80,7 @@ class Partition {
   void set_in_sync(const Context& c, MemberSet next);
   void elect(const Context& c);
   void hand_over(const Context& c, raft::Member next);
+  void take_over(const Context& c);
   MemberSet fetching(const Context& c) const;
   void set_timer(const Context& c, raft::Member follower, MemberSet fetch);
   Instant next_balancing(const Context& c) const;
@@ -100,6 +101,7 @@ class Partition {
   Instant balances_at_ = never;
   Instant due_ = never;
   bool is_readable_ = true;
+  bool has_taken_over_ = true;  // The leader has worked since its election.
   Keep keep_;
   std::uint16_t cause_ = no_mode;
   Ledger ledger_{PartitionId{0U}};

@@ -8,6 +8,7 @@
 
 #include "scenarios/cli/options/business_options.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/import/kubernetes/strimzi_partitions.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
@@ -311,7 +312,7 @@ std::vector<Option> options_into(Arguments& a) {
        text(a.import_options.settings.chart_version, "8.5 8.6 8.7 8.8 8.9 8.10")},
       {"profile", "NAME", "kafka-4 imports Strimzi's Kafka with its data partitions (default: the profile follows from the files)", of_import,
        text(
-           a.import_options.settings.profile, [](std::string_view name) { return name == "kafka-4"; },
+           a.import_options.settings.profile, [](std::string_view name) { return name == kafka_partitions_profile; },
            "kafka-4; other profiles follow from the files")},
       {"zones", "N", "how many zones each region has, if the files name no nodes (default: 3)", of_import,
        whole(a.import_options.settings.zones, 1, most_zones_of_a_region)},

@@ -68,21 +68,22 @@ void resolve_controllers(const ControllersDocument& written, const Scenario& sce
     context.warning(written.count.place, fmt::format("{} controllers tolerate no more failures than {}", cluster.controllers, cluster.controllers - 1));
 }
 
-void resolve_rules(const InSyncDocument& written, Cluster& cluster, Context& context) {
-  Product product = product_of(cluster);
-  apply(written, product.in_sync.value(), context);
-  if (const int least = product.in_sync.value().rules.min_replicas; written.min_replicas.given && least > cluster.replication)
-    context.warning(written.min_replicas.place, fmt::format("a minimum of {} counts as {}, the number of replicas", least, cluster.replication));
+}  // namespace
+
+void resolve_in_sync_rules(const ClusterDocument& written, Cluster& cluster, Context& context) {
+  if (cluster.product == nullptr || !cluster.product->in_sync || !written.in_sync.given) return;
+  Product product = *cluster.product;
+  apply(*written.in_sync, product.in_sync.value(), context);
+  const auto& given = written.in_sync->min_replicas;
+  if (const int least = product.in_sync.value().rules.min_replicas; given.given && least > cluster.replication)
+    context.warning(given.place, fmt::format("a minimum of {} counts as {}, the number of replicas", least, cluster.replication));
   cluster.product = std::make_shared<const Product>(std::move(product));
 }
-
-}  // namespace
 
 void resolve_in_sync(const ClusterDocument& written, const Scenario& scenario, Cluster& cluster, Context& context) {
   if (cluster.product == nullptr) return;  // Its profile is not known.
   if (!cluster.product->in_sync) return refuse_keys_of_in_sync(written, cluster, context);
   refuse_keys_of_raft(written, cluster, context);
-  if (written.in_sync.given) resolve_rules(*written.in_sync, cluster, context);
   resolve_controllers(*written.controllers, scenario, cluster, context);
   if (!written.state.given) {
     cluster.state_bytes = metadata_bytes;

@@ -229,7 +229,7 @@ TEST(Products, AnUnknownReleaseLeadsToTheNearestOne) {
                                     {"etcd-3.5.21", "etcd-3.5"},
                                     {"nats-2.10", "nats-2.9"},
                                     {"nats", "nats-2.14"},
-                                    {"kafka", "kafka-kraft-4"},
+                                    {"kafka", "kafka-4"},
                                     {"rabbitmq-4.2", "rabbitmq-4"},
                                     {"camunda-8.11", "camunda-8.10"},
                                     {"redpnda-24", "redpanda-24"}})
