@@ -89,7 +89,7 @@ AnswerLine in_sync_line(const ClusterFigures& figures) {
   if (!figures.cluster.in_sync) return line;
   const InSyncFacts& facts = *figures.cluster.in_sync;
   line.words = std::string(facts.waits_for_all ? "a crash of any replica" : "a leader's crash") + " stalls writes for " + time_said(facts.stall_s) +
-               "; producers retry for " + exact_time_said(facts.deadline_s) + ", so that is a delay and no error; " +
+               "; producers retry for " + exact_time_said(facts.deadline_s) + (facts.deadline_s > facts.stall_s ? ", so that is a delay and no error; " : "; ") +
                number_of(facts.controllers, "controller", "controllers") + (facts.are_controllers_apart ? " apart from the brokers" : " on the brokers");
   return line;
 }

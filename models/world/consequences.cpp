@@ -174,14 +174,13 @@ RecoveryBy Consequences::way_back(const Consequence& fault) const {
   return fault.from == RestoreFrom::nothing ? RecoveryBy::repair : RecoveryBy::restore;
 }
 
-// People restore or force only the controllers' group. A partition that has lost all of its disks begins anew.
+// People restore only if all controllers have lost their disks. A partition that has lost all of its disks begins anew.
 RecoveryBy Consequences::way_back_in_sync(const Consequence& fault) const {
   const PartitionCounts& counts = fault.partitions;
   const bool loses_metadata = fault.empties && counts.controllers_inside >= 1;
   if (loses_metadata && fault.from != RestoreFrom::nothing) return RecoveryBy::restore;
-  if (!fault.loses_quorum()) return counts.affected() == 0 ? RecoveryBy::nothing : RecoveryBy::election;
-  const bool forces = fault.empties && !loses_metadata && last_replica_of(options_, cluster_) != nullptr;
-  return forces && counts.no_quorum == counts.without_controllers ? RecoveryBy::last_replica : RecoveryBy::repair;
+  if (fault.loses_quorum()) return RecoveryBy::repair;
+  return counts.affected() == 0 ? RecoveryBy::nothing : RecoveryBy::election;
 }
 
 DataLost Consequences::loss_in_sync(const Consequence& fault, failure::Effect effect) const {
@@ -219,6 +218,8 @@ Consequence Consequences::of(const failure::Element& element, failure::Effect ef
   if (failover_of(options_, cluster_) != nullptr) fault.lost_region = lost_region(fault, effect);
   if (const BackupRestore* restore = restore_of(options_, cluster_)) fault.from = restore_from(options_, *restore, element.scope);
   fault.by = way_back(fault);
+  const bool leaves_few_controllers = fault.partitions.stops_controllers && fault.partitions.controllers_inside < 1 && empties_disks(effect, profile_);
+  if (leaves_few_controllers && fault.by == RecoveryBy::repair && last_replica_of(options_, cluster_) != nullptr) fault.by = RecoveryBy::last_replica;
   fault.lost = loss_by(fault, effect);
   return fault;
 }

@@ -56,6 +56,18 @@ bool adds_members(const Scenario& scenario, std::size_t cluster) {
          std::any_of(scenario.incidents.begin(), scenario.incidents.end(), [&](const Incident& incident) { return adds(incident.member_steps); });
 }
 
+// Kafka's ProducerConfig requires a delivery.timeout.ms of at least request.timeout.ms.
+void reject_producers(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
+  if (!product.in_sync) return;
+  if (product.client_way != clients::Way::leader)
+    all.push_back({"clients", {"client.way"}, product.words.name + "'s producers write to the leader, so these figures describe no real cluster"});
+  if (const Duration timeout = cluster.profile.client_timeout; product.keep_alive && product.keep_alive->most > timeout)
+    all.push_back({"clients",
+                   {"client.keepAlive", "client.timeout"},
+                   fmt::format("{}'s producers do not start if request.timeout.ms ({}) exceeds delivery.timeout.ms ({})", product.words.name,
+                               timer_said(product.keep_alive->most), timer_said(timeout))});
+}
+
 void reject_timers(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
   const Duration heartbeat = cluster.profile.heartbeat, timeout = cluster.profile.election_timeout;
   const auto add = [&](const std::string& text) {
@@ -115,6 +127,7 @@ std::vector<Rejection> rejections_of(const Cluster& cluster) {
   reject_replicas(cluster, product, all);
   reject_members(cluster, product, all);
   reject_timers(cluster, product, all);
+  reject_producers(cluster, product, all);
   return all;
 }
 

@@ -140,6 +140,7 @@ class ScenarioDrawer {
   // These have dice of their own, so that the cluster and its faults do not depend on them.
   std::string clients() {
     fuzz::Dice dice(seed_, 1);
+    if (is_kafka_) return fmt::format("client: {{keepAlive: {:.0f}s}}", dice.magnitude(5.0, 100.0));  // Its producers accept no more.
     std::vector<std::string> keys;
     if (dice.chance(0.3)) keys.emplace_back(dice.chance(0.5) ? "way: leader" : dice.chance(0.5) ? "way: any-member" : "way: gateway");
     const double wait_s = dice.magnitude(5.0, 1200.0);

@@ -55,7 +55,8 @@ class Kafka(unittest.TestCase):
     def test_settings_that_defeat_themselves_raise_an_alarm(self):
         self.assertEqual(subjects(answer("kafka-three-zones")), set())
         for settings, subject in [("min.insync.replicas=3", "minimum"), ("replicas=1", "one_replica"), ("zones=2", "two_racks"),
-                                  ("brokers=6 broker.rack=none", "unpinned_replicas"), ("brokers=6 zones=2 broker.rack=none", "no_racks")]:
+                                  ("brokers=6 broker.rack=none", "unpinned_replicas"), ("brokers=6 zones=2 broker.rack=none", "no_racks"),
+                                  ("request.timeout.ms=200000", "clients")]:
             self.assertIn(subject, subjects(answer("kafka-three-zones", *settings.split())))
 
     def test_traffic_between_zones_follows_the_arithmetic(self):

@@ -274,7 +274,7 @@ class Options(InFolder):
             self.assertNotIn("takes no", errors)
 
     def test_an_unknown_name_gets_the_nearest_three(self) -> None:
-        for word, first in (("kafka", "kraft-three-zones"), ("etcd", "etcd-five-nodes")):
+        for word, first in (("kraft", "kraft-three-zones"), ("etcd", "etcd-five-nodes")):
             self.assertRegex(self.nines("run", word, code=8).stderr, rf"the nearest of \d+ are {first}, [\w-]+ and [\w-]+\. 'nines list'")
 
 
