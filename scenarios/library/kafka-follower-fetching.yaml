@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# At 100 MiB/s, traffic between zones is most of the bill. Here consumers read from the replica in their own zone. To see what that saves:
+# At 100 MiB/s, traffic between zones is most of the bill. Here consumers read from the replica in their own zone. What does that save?
 # nines sweep kafka-follower-fetching --vary cluster.inSync.followerFetching=false,true
 apiVersion: nines/v1
 kind: Scenario

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A stretched cluster: two replicas at each of two sites, and a third site that has only a controller. With a minimum of 2 it survives
+# What does a stretched cluster survive? Each of two sites has two replicas, and a third has only a controller. A minimum of 2 survives
 # a site. With --set min.insync.replicas=3 every record is at both sites, but the loss of one stops all writes.
 apiVersion: nines/v1
 kind: Scenario
