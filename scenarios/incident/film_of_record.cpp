@@ -20,8 +20,8 @@ using BrokerTurn = world::BrokerChange::What;
 // The entries of one partition in a list that is sorted by partition.
 template <class Entry>
 std::span<const Entry> entries_of(const std::vector<Entry>& all, PartitionId partition) {
-  const auto found = std::ranges::equal_range(all, partition.value, {}, [](const Entry& entry) { return entry.partition.value; });
-  return {found.begin(), found.end()};
+  const auto number = [](const Entry& entry) { return entry.partition.value; };
+  return {std::ranges::lower_bound(all, partition.value, {}, number), std::ranges::upper_bound(all, partition.value, {}, number)};
 }
 
 // Follows one partition through the record.
