@@ -112,8 +112,10 @@ class WorldContent : public Content<WorldContent> {
   }
   void put(const world::InSync& in_sync) {
     const auto& [rules, controllers, retention, refill] = in_sync;
-    const auto& [acks, min_replicas, unclean_election, eligible_leaders, heartbeat, session, lag, balances_every, writeback, handover, admission, rejoin] = rules;
-    add(acks, min_replicas, unclean_election, eligible_leaders, heartbeat, session, lag, balances_every, writeback, handover, admission, rejoin);
+    const auto& [acks, min_replicas, unclean_election, eligible_leaders, heartbeat, session, lag, balances_every, writeback, handover, admission,
+                 rejoin, fetch_backoff, stop_timeout] = rules;
+    add(acks, min_replicas, unclean_election, eligible_leaders, heartbeat, session, lag, balances_every, writeback, handover, admission, rejoin,
+        fetch_backoff, stop_timeout);
     add(controllers, retention, refill);
   }
   void put(const world::Cluster& cluster) {

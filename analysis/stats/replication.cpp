@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "models/world/consequences.hpp"
+#include "models/world/in_sync/layout.hpp"
 #include "models/world/plan.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
@@ -88,6 +89,24 @@ Duration start_at_most(const std::vector<failure::StartSteps>& slowest, Duration
   return from_seconds(std::min(longest_s, seconds(year)));
 }
 
+// Raft groups draw their own timeouts, so only partitions with in-sync replicas can be alike.
+std::vector<std::uint32_t> copies_by_partition(const world::Options& options) {
+  std::vector<std::uint32_t> copies;
+  for (std::size_t c = 0; c < options.clusters.size(); ++c) {
+    if (!options.clusters[c].in_sync) {
+      copies.insert(copies.end(), options.clusters[c].partitions.size(), 1);
+      continue;
+    }
+    const world::in_sync::Layout layout(options, c);
+    std::vector<std::uint32_t> counts(layout.assignments.size());
+    for (const std::uint32_t assignment : layout.of_partition) ++counts[assignment];
+    for (const std::uint32_t assignment : layout.of_partition) copies.push_back(std::exchange(counts[assignment], 0));
+  }
+  return copies;
+}
+
+Duration capped(LongDuration time) { return Duration{static_cast<Duration::rep>(std::min<LongDuration>(time, Duration::max()).count())}; }
+
 }  // namespace
 
 bool removal_may_lose(const world::Options& options, std::size_t cluster) { return world::removal_may_lose(options, cluster); }
@@ -162,7 +181,8 @@ RepairTimes::RepairTimes(const world::Options& options) : election_(election_all
 
 Duration RepairTimes::mean(std::uint16_t mode) const { return mode < means_.size() ? means_[mode] : longest_; }
 
-Reducer::Reducer(const world::Options& options) : layout_(options), repairs_(options), clusters_(layout_.clusters.size()) {
+Reducer::Reducer(const world::Options& options)
+    : layout_(options), repairs_(options), copies_(copies_by_partition(options)), clusters_(layout_.clusters.size()) {
   downs_.resize(layout_.clusters.size());
   for (ClusterEpisodes& cluster : clusters_) cluster.clients.resize(layout_.zones.size());
 }
@@ -212,9 +232,9 @@ void Reducer::join(std::vector<Down>& downs, std::vector<Episode>& episodes) con
     Episode& episode = episodes.back();
     end = std::max(end, down.end);
     episode.length = end - episode.start;
-    episode.summed = capped_sum(episode.summed, down.end - down.start);
-    episode.total += down.end - down.start;
-    ++episode.parts;
+    episode.total += LongDuration{down.end - down.start} * down.copies;
+    episode.summed = capped(episode.total);
+    episode.parts += down.copies;
     episode.repair |= down.repair;
     if (down.repair) slowest = std::max(slowest, repairs_.mean(down.mode));
     episode.cautious = std::max(episode.length, slowest);
@@ -223,22 +243,21 @@ void Reducer::join(std::vector<Down>& downs, std::vector<Episode>& episodes) con
 
 // Appends the intervals of one episode in which all partitions were down at once. `downs` are sorted by start.
 void Reducer::intersect(std::span<const Down> downs, std::uint32_t partitions, const Episode& episode, std::vector<Episode>& out) {
-  if (downs.size() < partitions) return;
-  ends_.clear();
-  for (const Down& down : downs) ends_.push_back(down.end);
-  std::sort(ends_.begin(), ends_.end());
+  if (episode.parts < partitions) return;
+  by_end_.assign(downs.begin(), downs.end());
+  std::ranges::sort(by_end_, {}, &Down::end);
   const Duration slack = episode.cautious - episode.length;  // What caution added to the whole may have been due to this part.
-  std::size_t started = 0, ended = 0;
+  std::size_t started = 0, ended = 0, down_now = 0;
   while (started < downs.size()) {
-    if (ends_[ended] <= downs[started].start) {
-      ++ended;
+    if (by_end_[ended].end <= downs[started].start) {
+      down_now -= by_end_[ended++].copies;
       continue;
     }
-    ++started;
-    SIM_CHECK(started - ended <= partitions, "outages of one partition do not overlap");
-    if (started - ended < partitions) continue;
+    down_now += downs[started++].copies;
+    SIM_CHECK(down_now <= partitions, "outages of one partition do not overlap");
+    if (down_now < partitions) continue;
     const Instant from = downs[started - 1].start;
-    const Duration length = ends_[ended] - from;
+    const Duration length = by_end_[ended].end - from;
     const Duration cautious = episode.repair ? length + slack : length;
     out.push_back(
         {.start = from, .length = length, .summed = length, .total = length, .cautious = cautious, .parts = 1, .mode = episode.mode, .repair = episode.repair});
@@ -248,10 +267,11 @@ void Reducer::intersect(std::span<const Down> downs, std::uint32_t partitions, c
 // In which all partitions of the cluster are down, from `downs_` and the episodes it was joined to.
 void Reducer::intersect_all(std::size_t cluster, const std::vector<Episode>& episodes, std::vector<Episode>& out) {
   out.clear();
-  std::size_t first = 0;
+  auto next = downs_[cluster].cbegin();
   for (const Episode& episode : episodes) {
-    intersect(std::span<const Down>(downs_[cluster].data() + first, episode.parts), layout_.clusters[cluster].partitions, episode, out);
-    first += episode.parts;
+    const auto first = next;
+    for (std::size_t parts = 0; parts < episode.parts; ++next) parts += next->copies;
+    intersect({first, next}, layout_.clusters[cluster].partitions, episode, out);
   }
 }
 
@@ -265,16 +285,16 @@ void Reducer::subtract_quorum_losses(std::size_t cluster) {
       while (first < episodes.size() && episodes[first].start + episodes[first].length <= interval.start) ++first;
       for (std::size_t e = first; e < episodes.size() && episodes[e].start < end_of(interval); ++e) {
         const Instant end = std::min(end_of(interval), episodes[e].start + episodes[e].length);
-        part(episodes[e], end - std::max(interval.start, episodes[e].start));
+        part(episodes[e], interval, end - std::max(interval.start, episodes[e].start));
       }
     }
   };
   const auto end_of_episode = [](const Episode& e) { return e.start + e.length; };
   const auto end_of_down = [](const Down& d) { return d.end; };
-  const auto length = [](Episode& e, Duration more) { e.without_quorum += more; };
-  const auto summed = [](Episode& e, Duration more) {
-    e.summed_without_quorum = capped_sum(e.summed_without_quorum, more);
-    e.total_without_quorum += more;
+  const auto length = [](Episode& e, const Episode&, Duration more) { e.without_quorum += more; };
+  const auto summed = [](Episode& e, const Down& down, Duration more) {
+    e.total_without_quorum += LongDuration{more} * down.copies;
+    e.summed_without_quorum = capped(e.total_without_quorum);
   };
   within(of.down, of.quorum_loss, end_of_episode, length);
   within(of.down, downs_[cluster], end_of_down, summed);
@@ -300,7 +320,10 @@ std::span<const ClusterEpisodes> Reducer::reduce(const world::Record& record) {
   const auto sort_out = [&](const auto& list, const auto& to_down) {
     for (auto& downs : downs_) downs.clear();
     for (const auto& item : list) {
-      const Down down = to_down(item);
+      SIM_CHECK(item.partition.value < copies_.size(), "a record names a partition that its world does not have");
+      if (copies_[item.partition.value] == 0) continue;
+      Down down = to_down(item);
+      down.copies = copies_[down.partition];
       SIM_CHECK(down.start >= Instant{} && down.start <= down.end && down.end <= horizon, "an outage lies within its run");
       if (down.start < down.end) downs_[layout_.cluster_of(down.partition)].push_back(down);
     }

@@ -106,6 +106,7 @@ class Reducer {
     std::uint32_t partition = 0;
     std::uint16_t mode = world::no_mode;
     bool repair = false;
+    std::uint32_t copies = 1;  // The number of partitions that it stands for.
   };
   void join(std::vector<Down>& downs, std::vector<Episode>& episodes) const;
   void intersect(std::span<const Down> downs, std::uint32_t partitions, const Episode& episode, std::vector<Episode>& out);
@@ -117,9 +118,11 @@ class Reducer {
 
   Layout layout_;
   RepairTimes repairs_;
+  // By partition. If several have the same outages at all times, the first has their number and the others 0.
+  std::vector<std::uint32_t> copies_;
   std::vector<ClusterEpisodes> clusters_;
   std::vector<std::vector<Down>> downs_;  // By cluster; scratch.
-  std::vector<Instant> ends_;             // Scratch.
+  std::vector<Down> by_end_;              // Scratch.
   std::vector<Episode> all_lost_;         // Scratch.
 };
 

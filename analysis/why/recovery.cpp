@@ -134,8 +134,7 @@ world::Cases Recoveries::until_started(const failure::Mode& mode, const world::C
 
 // From the start of the brokers until writes are accepted.
 TimeRange Recoveries::restart(const failure::Mode& mode, const world::Consequence& hit) const {
-  if (const std::optional<world::InSync>& in_sync = options_.clusters[cluster_].in_sync)
-    return range_of(world::in_sync::restart_after(*in_sync, mode, hit, stall_of(election(0))));
+  if (options_.clusters[cluster_].in_sync) return range_of(world::in_sync::restart_after(options_, cluster_, mode, hit, stall_of(election(0))));
   TimeRange time{election(0).value, 0, election(hit.partitions.priorities_lost).high};
   if (mode.effect == failure::Effect::pause) time.value = 0;
   if (failure::is_cut(mode.effect)) time.high += seconds(profile_.reconnect_after);
@@ -303,7 +302,7 @@ std::optional<RecoveryTime> Recoveries::restore() const {
   const bool needs_all = world::last_replica_of(options_, cluster_) != nullptr;  // Only the loss of all replicas causes a restore.
   double coinciding_per_s = std::max(needs_all ? 0 : loss->majority_per_s, loss->lost.per_s), partial_per_s = 0, partial_share = 0;
   for (const failure::Mode& mode : options_.modes) {
-    if (!world::empties_disks(mode.effect, profile_)) continue;
+    if (!world::empties_disks(mode.effect, options_.clusters[cluster_])) continue;
     if (waits_for_others(mode)) return std::nullopt;
     std::map<world::RestoreFrom, double> alone;
     double per_s = 0;

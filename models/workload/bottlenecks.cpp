@@ -68,7 +68,7 @@ void Bottlenecks::add_up() {
     const double forwarded = request * (at_leader ? 1 : 1 - gateway_share[row.machine]);  // Or what clients send, and the answer.
     put(leader[use_network_in], row, forwarded);
     put(leader[use_network_out], row, forwarded);
-    const double read = service.readers * bytes / (service.followers_serve ? 1 + row.copies : 1);  // From each replica that serves consumers.
+    const double read = service.read_bytes(row.copies);
     if (service.comes_whole) put(leader[use_network_in], row, bytes);
     if (read > 0) put(leader[use_network_out], row, read);
     for (std::uint32_t c = row.first; c < row.first + row.copies; ++c) {

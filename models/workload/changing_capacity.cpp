@@ -22,7 +22,8 @@ ChangingCapacity::ChangingCapacity(std::shared_ptr<const Deployment> deployment)
 }
 
 void ChangingCapacity::add_up(std::size_t machine) {
-  const auto bytes = static_cast<double>(deployment_->service.bytes), sent = deployment_->replication.sent(bytes);
+  const Service& service = deployment_->service;
+  const auto bytes = static_cast<double>(service.bytes), sent = deployment_->replication.sent(bytes);
   Asked asked;
   for (const std::uint32_t partition : rows_.partitions_at(machine)) {
     const Row& row = rows_.row(partition);
@@ -31,12 +32,15 @@ void ChangingCapacity::add_up(std::size_t machine) {
       ++asked.led;
       asked.cpu_s += rows_.costs().leader_s;
       asked.disk_bytes += bytes;
+      if (service.comes_whole) asked.bytes_in += bytes;
+      asked.bytes_out += service.read_bytes(row.copies);
     }
     for (std::uint32_t c = 0; c < row.copies; ++c) {
       const bool here = rows_.copies(row)[c].machine == machine;
       if (here) {
         asked.cpu_s += rows_.costs().follower_s;
         asked.disk_bytes += bytes;
+        if (service.followers_serve) asked.bytes_out += service.read_bytes(row.copies);
       }
       if (here && !leads) asked.bytes_in += sent;
       if (!here && leads) asked.bytes_out += sent;

@@ -37,6 +37,8 @@ struct Service {
   double readers{};
   bool followers_serve{};  // Consumers read from all running replicas alike. If false, they read from the leader.
   std::int64_t inbound_bytes() const { return request_bytes + (comes_whole ? bytes : 0); }
+  // What consumers read of one command from each replica that serves them, while so many followers run.
+  double read_bytes(std::uint32_t followers) const { return readers * static_cast<double>(bytes) / (followers_serve ? 1 + followers : 1); }
   bool operator==(const Service&) const = default;
 };
 

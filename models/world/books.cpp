@@ -136,6 +136,7 @@ Record World::outages_by(Instant horizon) {
   record.lockouts = entrances_.lockouts(horizon);
   in_sync_.close_books(*this, horizon);
   record.read_outages = in_sync_.read_outages();
+  in_sync_.reserve_in(record);
   for (std::uint32_t p = 0; p < whole_->groups.size(); ++p) {
     const std::uint32_t g = whole_->raft_group_of(p);
     if (g == Plan::no_raft_group) {

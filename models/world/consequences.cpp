@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "models/quorum/quorum.hpp"
+#include "models/world/in_sync/link_cut.hpp"
 #include "models/world/ways.hpp"
 
 namespace nines::world {
@@ -132,7 +133,20 @@ PartitionCounts Consequences::cut_off(const Consequence& fault) const {
     if (fault.hides_brokers && is_among(fault.brokers, one)) return 0;
     return static_cast<int>(std::count_if(replicas.begin(), replicas.end(), [&](const Replica& other) { return !are_cut(one, other); }));
   });
-  if (!controllers_.empty()) counts.controllers_inside += count_among(second, controllers_) / static_cast<double>(controllers_.size());
+  if (controllers_.empty() || !failure::is_link(scope)) return counts;
+  counts.controllers_inside += count_among(second, controllers_) / static_cast<double>(controllers_.size());
+  // No replica is elected just because it reaches more of the others.
+  const in_sync::LinkCut cut(options_, site_, cluster_, fault.element);
+  counts.no_quorum = counts.leader_moves = counts.degraded = 0;
+  for (const Replicas& replicas : options_.clusters[cluster_].partitions) {
+    const in_sync::LinkCut::Outcome outcome = cut.of(replicas);
+    if (outcome.leader == nullptr)
+      ++counts.no_quorum;
+    else if (outcome.leader != &primary_of(replicas))
+      ++counts.leader_moves;
+    else if (outcome.loses_replicas)
+      ++counts.degraded;
+  }
   return counts;
 }
 
@@ -213,12 +227,12 @@ Consequence Consequences::of(const failure::Element& element, failure::Effect ef
   const bool is_minority = 2 * fault.brokers.size() < brokers_of_.cluster[cluster_].size();
   fault.hides_brokers = !controllers_.empty() && traits(effect).cuts && !failure::is_link(element.scope) && is_minority;
   fault.partitions = traits(effect).cuts ? cut_off(fault) : takes_members(effect, profile_) ? without(fault.brokers) : slowed(fault.brokers);
-  fault.empties = controllers_.empty() ? empties_disks(effect, profile_) : traits(effect).disk == failure::DiskDamage::all;
+  fault.empties = empties_disks(effect, options_.clusters[cluster_]);
   fault.half_is_majority = controllers_.empty() && half_is_majority(options_, cluster_);
   if (failover_of(options_, cluster_) != nullptr) fault.lost_region = lost_region(fault, effect);
   if (const BackupRestore* restore = restore_of(options_, cluster_)) fault.from = restore_from(options_, *restore, element.scope);
   fault.by = way_back(fault);
-  const bool leaves_few_controllers = fault.partitions.stops_controllers && fault.partitions.controllers_inside < 1 && empties_disks(effect, profile_);
+  const bool leaves_few_controllers = fault.partitions.stops_controllers && fault.partitions.controllers_inside < 1 && fault.empties;
   if (leaves_few_controllers && fault.by == RecoveryBy::repair && last_replica_of(options_, cluster_) != nullptr) fault.by = RecoveryBy::last_replica;
   fault.lost = loss_by(fault, effect);
   return fault;

@@ -101,6 +101,10 @@ class Consequences {
 inline bool empties_disks(failure::Effect effect, const raft::Profile& profile) {
   return traits(effect).disk == failure::DiskDamage::all || (traits(effect).damages_disks() && !profile.match_may_fall);
 }
+// In-sync replicas cut off a damaged end, and their controllers have none.
+inline bool empties_disks(failure::Effect effect, const Cluster& cluster) {
+  return cluster.in_sync ? traits(effect).disk == failure::DiskDamage::all : empties_disks(effect, cluster.profile);
+}
 
 // Whether people force the survivors when half of the disks are empty. A new member is added by a quorum, and the other half is none.
 inline bool half_is_majority(const Options& options, std::size_t cluster) {

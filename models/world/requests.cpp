@@ -1,6 +1,7 @@
 #include "models/world/requests.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <utility>
 
@@ -156,20 +157,40 @@ class Ways {
         const auto [share, is_new] = known.try_emplace({plan_.site.node_zone[node], is_fine ? lead->leader.value : plan_.site.node_rack[node]});
         if (is_new) share->second = share_without(lead->leader) / partitions_;
         const Instant end = lead + 1 == leaders.end() ? until : std::min(until, (lead + 1)->from);
-        if (share->second > 0) add_while_writable(p, {Kind::unreached, std::max(now_, lead->from), end, share->second, share->second, mode_});
+        if (share->second <= 0) continue;
+        const Obstacle unreached{Kind::unreached, std::max(now_, lead->from), end, share->second, share->second, mode_};
+        add_while_writable(p, unreached, rules_.retries ? retried_[p] : obstacles_);
       }
     }
   }
 
-  void add_while_writable(std::uint32_t partition, Obstacle obstacle) {
+  void add_while_writable(std::uint32_t partition, Obstacle obstacle, std::vector<Obstacle>& out) const {
     const std::span<const Outage> outages = of_partition(record_.outages, partition);
     auto outage = std::partition_point(outages.begin(), outages.end(), [&](const Outage& one) { return one.end <= obstacle.start; });
     for (; outage != outages.end() && outage->start < obstacle.end; ++outage) {
-      obstacles_.push_back(obstacle);
-      obstacles_.back().end = outage->start;
+      out.push_back(obstacle);
+      out.back().end = outage->start;
       obstacle.start = outage->end;
     }
-    obstacles_.push_back(obstacle);
+    out.push_back(obstacle);
+  }
+
+  // A client that retries succeeds if the partition answers it again within its timeout, whatever was in the way until then.
+  // The obstacles of such commands have a share of 0.
+  void add_retried(std::uint32_t partition, std::vector<Obstacle> all) {
+    for (const Outage& outage : of_partition(record_.outages, partition))
+      all.push_back({Kind::leaderless, outage.start, outage.end, 1, 1, outage.mode});
+    std::erase_if(all, [](const Obstacle& one) { return one.end <= one.start; });
+    std::ranges::sort(all, std::greater(), &Obstacle::start);
+    Instant next_start{record_.horizon};
+    Instant succeed_from = next_start;
+    for (const Obstacle& one : all) {
+      if (one.end < next_start) succeed_from = one.end - rules_.timeout;
+      next_start = one.start;
+      const Instant middle = std::clamp(succeed_from, one.start, one.end);
+      if (middle > one.start) obstacles_.push_back({one.kind, one.start, middle, one.first, one.last, one.mode});
+      if (middle < one.end && one.kind == Kind::unreached) obstacles_.push_back({one.kind, middle, one.end, 0, 0, one.mode});
+    }
   }
 
   // Adds the clients that still wait between `from` and `to`, as a part of `share`. The commands of the share `saved` are only delayed.
@@ -205,8 +226,10 @@ class Ways {
 
   void add_outages(std::uint32_t partition) {
     const std::span<const Leadership> leaders = of_partition(record_.leaderships, partition);
+    const auto unreached = retried_.extract(partition);
+    if (unreached) add_retried(partition, std::move(unreached.mapped()));
     for (const Outage& outage : of_partition(record_.outages, partition)) {
-      if (outage.end - outage.delayed > outage.start)
+      if (!unreached && outage.end - outage.delayed > outage.start)
         obstacles_.push_back({Kind::leaderless, outage.start, outage.end - outage.delayed, 1, 1, outage.mode});
       if (outage.phase == Phase::full_disk) obstacles_.push_back({Kind::solved, outage.start, outage.end, 1, 1, outage.mode});
       const bool only_wait = rules_.retries && rules_.keep_alive.most < rules_.timeout;
@@ -233,6 +256,7 @@ class Ways {
   std::vector<Silent> silences_;
   std::vector<std::size_t> recent_;  // The silences that may still have clients.
   std::vector<Obstacle> obstacles_;
+  std::map<std::uint32_t, std::vector<Obstacle>> retried_;  // By partition: when clients that retry do not reach its leader.
 };
 
 }  // namespace

@@ -71,6 +71,7 @@ failure::StartSteps steps_for(const Cluster& cluster, const HeldReplicas& held) 
   // The replicas receive at the same time, and share the disk and the network.
   const double most_per_s = start.write_bytes_per_s > 0 ? start.write_bytes_per_s / replicas : infinity;
   steps.log_share = time_for(per_s * start.entry_bytes, std::min(held.rates.log, most_per_s)) + per_s * seconds(start.costs.transfer_entry);
+  if (cluster.in_sync) steps.log_share = catch_up_share(steps.log_share);
   const raft::Snapshots& snapshots = cluster.profile.snapshots;
   if (cluster.in_sync || (snapshots.period <= 0ns && snapshots.entries == 0)) return steps;
   steps.period_s = snapshots.period > 0ns ? seconds(snapshots.period)

@@ -153,7 +153,8 @@ void World::disks_around(const GroupPlan& group, Around& around) const {
   for (raft::Member m = 0; m < group.members; ++m) {
     const BrokerState& broker = brokers_[group.brokers[m].index()];
     if (broker.lost) around.lost = around.lost | only(m);
-    if (broker.corrupt) around.corrupt = around.corrupt | only(m);
+    // The controllers' log is flushed and nearly idle, so a crash damages only the logs of in-sync replicas.
+    if (broker.corrupt && !whole_->options.clusters[group.cluster].in_sync) around.corrupt = around.corrupt | only(m);
     if (delayed && broker.dark > 0) around.dark = around.dark | only(m);
     if (broker.hung > 0) around.hung = around.hung | only(m);
   }
@@ -255,6 +256,7 @@ void World::stop(const Change& change, int sign) {
   const bool machine = failure::stops_machines(change.element.scope, change.effect);
   const failure::DiskDamage damage = traits(change.effect).disk;
   for (const std::uint32_t b : brokers_of(change.element.scope, change.element.a)) {
+    if (sign > 0 && traits(change.effect).planned && in_sync_.postpone_stop(b, change.at)) continue;
     BrokerState& broker = brokers_[b];
     broker.stopped = static_cast<std::uint16_t>(broker.stopped + sign);
     if (broker.stopped == (sign > 0 ? 1 : 0))
@@ -345,15 +347,23 @@ void World::apply(const Change& change) {
   if (change.effect == Effect::export_stop) return;
   operate_before(change.at);
   if (may_defer_) defer_unless(traits(change.effect).damages_disks() || procedures_.has_recoveries());
+  if (change.stage == Stage::end && traits(change.effect).planned) in_sync_.cut_stops_short(*this, change);
   take_effect(change);
   if (change.stage == Stage::announce || change.effect == Effect::cut_clients) return;
   Controls controls(*this);
   procedures_.observe(controls, change);
 }
 
+Instant World::next_action() const { return std::min(procedures_.due(), in_sync_.stop_due()); }
+
 void World::operate_before(Instant t) {
   Controls controls(*this);
-  for (Instant at = next_action(); at < t; at = next_action()) procedures_.act(controls, at);
+  for (Instant at = next_action(); at < t; at = next_action()) {
+    if (at == in_sync_.stop_due())
+      in_sync_.step_stop(*this);
+    else
+      procedures_.act(controls, at);
+  }
 }
 
 void World::take_effect(const Change& change) {

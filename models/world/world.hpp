@@ -65,9 +65,9 @@ class World {
   const Group& group(PartitionId partition) const { return groups_[partition.index()]; }
   std::size_t groups() const { return groups_.size(); }
   raft::Output& scratch() { return scratch_.output(); }
-  // When a procedure acts next; never if all wait for something to happen.
-  Instant next_action() const { return procedures_.due(); }
-  Instant next_procedure() const { return procedures_.recovery_due(); }  // The same without rebalancing, which never ends.
+  // When a procedure or a postponed stop acts next; never if all wait for something to happen.
+  Instant next_action() const;
+  Instant next_procedure() const { return procedures_.recovery_due(); }  // Only procedures, and no rebalancing, which never ends.
   std::uint64_t digest() const;                                          // Over all groups, after advance().
   std::size_t bytes() const;                                             // Of memory, about.
   std::uint64_t events() const;                                          // Executed so far.

@@ -138,6 +138,34 @@ TEST(KafkaRules, WithAMinimumOfAllReplicasEveryRestartIsAnOutage) {
   for (const world::QuorumLoss& loss : record.quorum_losses) EXPECT_NEAR(seconds(loss.end - loss.start), 600, 15);
 }
 
+// The only controller is down from 1 h on for that long, and broker 0 is told to stop 5 s later.
+world::Record stop_without_controller(const char* controller_down, const char* broker_down) {
+  return record_of(fmt::format("{{at: 1h, fault: stop, on: controller-0, for: {}}}, {{at: 3605s, fault: planned-stop, on: broker-0, for: {}}}",
+                               controller_down, broker_down),
+                   {{"cluster.controllers.count", "1"}});
+}
+
+TEST(KafkaRules, AnOrderlyStopWaitsForAControllerUntilTheBrokerIsKilled) {
+  const world::Record in_time = stop_without_controller("20s", "1h");
+  EXPECT_THAT(in_time.quorum_losses, IsEmpty());
+  EXPECT_GT(in_time.outages.at(0).start, Instant{1h + 20s});
+  EXPECT_EQ(in_time.outages.at(0).end - in_time.outages.at(0).start, from_seconds(handover_s));
+  EXPECT_THAT(stalls_s(stop_without_controller("10min", "1h"), 1h + 35s), AllOf(SizeIs(3), Each(Ge(565))));
+  // The restart ends the wait. The new process knows no leader.
+  EXPECT_THAT(stalls_s(stop_without_controller("10min", "10s"), 1h + 15s), AllOf(SizeIs(3), Each(Ge(584))));
+}
+
+// Each of three brokers writes the whole load to a disk of 125 MB/s.
+TEST(KafkaRules, AFollowerCatchesUpOnlyWithTheRateThatTheLoadLeaves) {
+  for (const double mb_per_s : {10.0, 60.0, 110.0}) {
+    const world::Record record = record_of(
+        "{at: 1h, fault: planned-stop, on: broker-0, for: 10min}",
+        {{"cluster.brokers", "3"}, {"cluster.load", fmt::format("{{throughput: {}MB/s}}", mb_per_s)}, {"cluster.start.addToFaults", "true"}});
+    const double expected_s = 600 * mb_per_s / (125 - mb_per_s);
+    EXPECT_NEAR(seconds(record.voter_changes.back().at - Instant{70min}), expected_s, 0.05 * expected_s) << mb_per_s;
+  }
+}
+
 // Each partition gets 1,000 records a second, and Linux writes them to the disk after 30 s.
 TEST(KafkaRules, TheUnflushedRecordsAreLostIfAllReplicasLosePower) {
   const std::string blackout = "{at: 1h, fault: stop, on: us-east-1, for: 10min}";

@@ -16,9 +16,11 @@
 
 #include "analysis/report/scorecard/rows.hpp"
 #include "analysis/stats/replication.hpp"
+#include "models/world/in_sync/link_cut.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/requests.hpp"
 #include "models/world/simulate.hpp"
+#include "models/world/site.hpp"
 #include "scenarios/incident/incident_outages.hpp"
 #include "scenarios/run/figures/impact_metrics.hpp"
 #include "scenarios/run/figures/parts.hpp"
@@ -26,6 +28,7 @@
 #include "tests/reference/drawn_scenario.hpp"
 #include "tests/scenarios/run/library.hpp"
 #include "tests/support/seeds.hpp"
+#include "tests/support/worlds.hpp"
 
 namespace nines::scenarios {
 namespace losses_against_incidents_test {
@@ -51,17 +54,30 @@ bool has_succession(const world::Record& record, PartitionId partition, const an
   return (!wanted.leader.exists() || leader == wanted.leader) && (!wanted.successor.exists() || successor == wanted.successor);
 }
 
+// Whether a cut link stops in-sync replicas depends on the active controller. The row is about the worst one.
+BrokerId worst_controller(const world::Options& world, std::size_t cluster, const analysis::ClientImpact& impact) {
+  if (!world.clusters[cluster].in_sync || !failure::is_link(impact.place.scope) || impact.cause != analysis::FailureCause::no_quorum) return {};
+  return world::in_sync::LinkCut(world, world::site_of(world), cluster, impact.place).controller();
+}
+
+// The world must have only one cluster.
+BrokerId first_controller(const world::Options& world, std::uint64_t seed) {
+  return world.clusters.front().in_sync.value().controllers.at(testing_worlds::Stage(world, seed, 0).world.group(PartitionId{0U}).writer());
+}
+
 // People and elections take random times, and the table has their means. So the history is the one whose outages are nearest to the mean of many.
 // A single partition may have its leader anywhere. The row names the worst case, so only histories with its leaders count.
-std::uint64_t typical_seed(const Scenario& scenario, const Incident& incident, const analysis::Succession& succession) {
+std::uint64_t typical_seed(const Scenario& scenario, const Incident& incident, const analysis::ClientImpact& impact) {
   constexpr std::size_t histories = 24, most_tries = 1000;
   const world::Options world = world_of(scenario, incident);
   const std::uint64_t first = histories * testing_worlds::test_seed();
   std::vector<std::pair<std::uint64_t, double>> down_s;  // By seed.
   double sum_s = 0;
+  const BrokerId controller = worst_controller(world, incident.cluster, impact);
   for (std::uint64_t seed = first; down_s.size() < histories && seed < first + most_tries; ++seed) {
+    if (controller.exists() && first_controller(world, seed) != controller) continue;
     const world::Record record = world::simulate(world, seed, 0);
-    if (!has_succession(record, PartitionId{world::first_partition_of(world, incident.cluster)}, succession)) continue;
+    if (!has_succession(record, PartitionId{world::first_partition_of(world, incident.cluster)}, impact.succession)) continue;
     double one_s = 0;
     for (const world::Outage& outage : record.outages) one_s += seconds(outage.end - outage.start);
     down_s.emplace_back(seed, one_s);
@@ -97,7 +113,7 @@ Incident incident_of(const Scenario& scenario, const Case& row) {
 
 void expect_as_in_incident(const Scenario& scenario, const Case& row, double election_s) {
   const Incident incident = incident_of(scenario, row);
-  const auto played = play(scenario, incident, typical_seed(scenario, incident, row.of->impacts.front().succession));
+  const auto played = play(scenario, incident, typical_seed(scenario, incident, row.of->impacts.front()));
   ASSERT_TRUE(played) << played.error().why;
   const std::vector<analysis::Cell> seen = requests_sheet(*played, scenario.clusters[row.cluster], "").rows.at(0);
   const analysis::ClientImpact& impact = row.of->impacts.front();
@@ -249,6 +265,19 @@ TEST(LossesOfOneFault, EmptyMembersThatReturnBeforeTheFailoverGiveALowerBoundIfA
                                                .operations = "failover: {decision: 1h}"});
   EXPECT_TRUE(row.impacts.front().may_last_longer);
   EXPECT_NEAR(row.impacts.front().time.value, 120, 30);
+}
+
+// A Raft group would elect the replica that reaches the others. Kafka keeps a leader that the controller hears.
+TEST(LossesOfOneFault, ACutLinkStopsInSyncReplicasThatNeedBothEnds) {
+  for (const int replicas : {2, 3, 4})
+    for (int minimum = 1; minimum <= replicas; ++minimum) {
+      const std::string cluster =
+          fmt::format("profile: kafka-4, brokers: 6, partitions: 6, spread: zone, replication: {}, inSync: {{minReplicas: {}}}", replicas, minimum);
+      SCOPED_TRACE(cluster);
+      const FaultImpacts::OfMode row = played_row({.nodes = 6, .cluster = cluster, .fault = "scope: zone-pair, effect: cut, duration: 10min"});
+      const int in_one_zone = (replicas + 2) / 3;
+      EXPECT_EQ(row.impacts.front().cause == analysis::FailureCause::no_quorum, replicas - in_one_zone < minimum);
+    }
 }
 
 std::vector<std::string> library_sample() {

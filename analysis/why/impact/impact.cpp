@@ -219,6 +219,8 @@ class ClusterImpacts {
     for (const world::FailedCommands& some : failed) failed_s += some.failed_s;
     Instant end = failed.empty() ? Instant{} : failed.back().end;
     for (const world::Outage& outage : record.outages) end = std::max(end, outage.end);
+    for (const Obstacle& one : obstacles)
+      if (rules().retries && one.kind == Obstacle::Kind::unreached) end = std::max(end, one.end);  // Also while commands only wait.
     impact.cause = causes.main();
     const bool is_brief = impact.cause == FailureCause::stall || (impact.cause == FailureCause::election && !traits(mode.effect).planned);
     if (rules().retries && is_brief) impact.cause = FailureCause::in_sync_set;
@@ -235,12 +237,16 @@ class ClusterImpacts {
   // Clients that retry fail no request while they wait for a leader that has fallen silent. They leave it at this instant.
   Instant end_of_waiting(const failure::Mode& mode, const world::Record& record) const {
     const bool is_silent = world::symptom_of(mode.scope, mode.effect) == world::Symptom::silence;
-    const bool moves = std::ranges::count(record.outages, world::Phase::election, &world::Outage::phase) > 0;
-    return rules().retries && is_silent && moves ? Instant{std::min(rules().keep_alive.most, from_seconds(world::mean_repair_s(mode)))} : Instant{};
+    const auto loses_leader = [](const world::Outage& outage) { return outage.phase != world::Phase::pause; };
+    if (!rules().retries || !is_silent || std::ranges::none_of(record.outages, loses_leader)) return {};
+    // A link that heals delivers the waiting requests. A machine that returns has lost them.
+    const Duration patience = rules().keep_alive.most;
+    return Instant{traits(mode.effect).stops ? patience : std::min(patience, from_seconds(world::mean_repair_s(mode)))};
   }
 
   void put_limits(const failure::Mode& mode, const Consequence& hit, ClientImpact& impact) {
-    if (hit.partitions.no_quorum + hit.partitions.leader_moves == 0 && !impact.succession.leader.exists()) return;
+    const bool stalls = hit.partitions.degraded > 0 && plan_.options.clusters[cluster_].writes.waits_for_all;
+    if (hit.partitions.no_quorum + hit.partitions.leader_moves == 0 && !stalls && !impact.succession.leader.exists()) return;
     for (const auto limit : {&TimeRange::low, &TimeRange::high}) {
       const ClientImpact other = at(mode, hit, impact.recovery, times_of(mode, hit, impact.recovery, limit), impact.succession);
       for (const auto figure : {&ClientImpact::time, &ClientImpact::share}) {
@@ -267,7 +273,7 @@ class ClusterImpacts {
       if (one.kind == Obstacle::Kind::barrier) causes.add(expire ? tokens : program, one);
       if (one.kind == Obstacle::Kind::waiting) causes.add(keep_alive, one);
       if (one.kind == Obstacle::Kind::unreached)
-        causes.add(traits(mode.effect).cuts && rules().way != clients::Way::leader ? cut_link : keep_alive, one);
+        causes.add(traits(mode.effect).cuts && (rules().way != clients::Way::leader || rules().retries) ? cut_link : keep_alive, one);
     }
     return causes;
   }

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "models/world/full_disks.hpp"
+#include "models/world/in_sync/link_cut.hpp"
 #include "models/world/requests.hpp"
 
 namespace nines::analysis {
@@ -21,10 +22,13 @@ class PartitionHistories {
   void add_to(world::Record& record, const Succession& succession) const {
     const Successions successions(plan_, index_, effect_, hit_);
     std::uint32_t partition = world::first_partition_of(plan_.options, index_);
+    std::optional<world::in_sync::LinkCut> cut;
+    if (cluster_.in_sync && traits(effect_).cuts && failure::is_link(hit_.element.scope))
+      cut.emplace(plan_.options, plan_.site, index_, hit_.element);
     for (const std::vector<Replica>& replicas : cluster_.partitions) {
       const Replica& leader = Successions::leader_before(replicas, succession);
       const bool stalls = cluster_.writes.waits_for_all && successions.reached(replicas, leader) < std::ssize(replicas);
-      const Replica* next = successions.leader_during(replicas, succession);
+      const Replica* next = cut ? cut->of(replicas).leader : successions.leader_during(replicas, succession);
       if (hit_.partitions.stops_controllers && (stalls || next != &leader)) next = nullptr;
       add(PartitionId{partition++}, leader, next, stalls ? Followers::hold_up_writes : Followers::keep_up, record);
     }

@@ -1,6 +1,7 @@
 // The settings of a cluster whose partitions keep a set of in-sync replicas, as Kafka's do. in_sync/README.md has the rules.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -30,6 +31,8 @@ struct InSyncRules {
   Duration handover{0};            // From the choice of a new leader until it accepts writes.
   Duration admission{0};           // From the first heartbeat of a fenced broker until it is unfenced.
   Duration rejoin{0};              // From the first fetch of a replica that lacks nothing until it is in sync.
+  Duration fetch_backoff = 1s;     // replica.fetch.backoff.ms
+  Duration stop_timeout = 30s;     // An orderly stop waits so long for a controller. Then the broker is killed.
 
   // The controller looks for expired sessions at this interval, and a leader for followers that lag at that one.
   Duration session_check() const { return session / 8; }
@@ -37,12 +40,16 @@ struct InSyncRules {
   quorum::WriteRule write_rule() const { return acks == Acks::all ? quorum::WriteRule{min_replicas, true} : quorum::WriteRule{1, false}; }
 };
 
+// The time to catch up on one second of the log, if `share` of a second is needed to copy it. Producers go on writing meanwhile.
+// Assumption: a follower always has 5 % of its rate left for that.
+constexpr double catch_up_share(double share) { return share / std::max(1 - share, 0.05); }
+
 struct InSync {
   InSyncRules rules;
   // The voters of the Raft group that chooses the leaders. They may be brokers that also hold replicas.
   std::vector<BrokerId> controllers;
   Duration retention{0};  // How long the log is kept.
-  Duration refill{0};     // How long a broker with an empty disk needs to copy that log.
+  Duration refill{0};     // How long a broker with an empty disk needs to catch up on that log.
 };
 
 }  // namespace nines::world

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "models/world/in_sync/replication.hpp"
+#include "models/world/in_sync/waiting_stops.hpp"
 #include "models/world/world.hpp"
 
 namespace nines::world {
@@ -16,7 +17,9 @@ struct InSyncClusters::One {
   std::uint32_t first_partition = 0;  // In the whole plan.
   std::uint32_t controllers = 0;      // The index of their Raft group.
   in_sync::Replication replication;
-  Instant now{};  // It knows all that the controllers did before.
+  Instant now{};                 // It knows all that the controllers did before.
+  std::size_t seen_outages = 0;  // Of the controllers' group.
+  in_sync::WaitingStops stops{};
 
   const Group& group(const World& world) const { return world.groups_[controllers]; }
   BrokerId broker_of(const World& world, raft::Member member) const { return world.plan_->groups[controllers].brokers[member]; }
@@ -83,7 +86,16 @@ struct InSyncClusters::One {
     replication.run_until(now, around);
   }
 
-  std::size_t seen_outages = 0;  // Of the controllers' group.
+  void announce_stop(const World& world, const std::vector<std::uint32_t>& brokers, std::uint16_t mode) {
+    std::vector<std::uint32_t> at_once;
+    for (const std::uint32_t broker : brokers) {
+      if (replication.needs_controller_to_stop(BrokerId{broker}))
+        stops.announce(broker, mode, now + replication.layout().rules.stop_timeout);
+      else
+        at_once.push_back(broker);
+    }
+    replication.announce_stop(now, at_once, environment(world), mode);
+  }
 };
 
 InSyncClusters::InSyncClusters() = default;
@@ -120,12 +132,34 @@ void InSyncClusters::change(World& world, const failure::Change& change) {
   for (One& one : all_) {
     if (!world.waiting_.empty()) world.catch_up(one.controllers);
     if (change.stage == failure::Stage::announce)
-      one.replication.announce_stop(one.now, brokers, one.environment(world), change.mode);
+      one.announce_stop(world, brokers, change.mode);
     else if (failure::is_cut(change.effect))
       one.replication.change_all(one.now, one.environment(world), change.mode);
     else
       one.replication.change(one.now, brokers, one.environment(world), change.mode);
   }
+}
+
+bool InSyncClusters::postpone_stop(std::uint32_t broker, Instant now) {
+  return std::ranges::any_of(all_, [&](One& one) { return one.stops.postpone(broker, now); });
+}
+
+Instant InSyncClusters::stop_due() const {
+  Instant first = never;
+  for (const One& one : all_) first = std::min(first, one.stops.due());
+  return first;
+}
+
+void InSyncClusters::step_stop(World& world) {
+  One& first = *std::ranges::min_element(all_, {}, [](const One& one) { return one.stops.due(); });
+  first.run_until(world, first.stops.due());
+  const auto needs_controller = [&](std::uint32_t broker) { return first.replication.needs_controller_to_stop(BrokerId{broker}); };
+  if (const std::optional<failure::Change> next = first.stops.step(needs_controller)) world.take_effect(*next);
+}
+
+void InSyncClusters::cut_stops_short(World& world, const failure::Change& end) {
+  for (One& one : all_)
+    while (const auto begin = one.stops.cut_short(world.brokers_of(end.element.scope, end.element.a), end.at)) world.take_effect(*begin);
 }
 
 void InSyncClusters::restore_backup(World& world, std::uint16_t cluster, Instant at, Duration since_backup, std::uint16_t cause) {
@@ -154,6 +188,20 @@ const InSyncClusters::One& InSyncClusters::of_cluster(std::uint16_t cluster) con
 const Ledger& InSyncClusters::ledger_of(const GroupPlan& partition) const {
   const One& one = of_cluster(partition.cluster);
   return one.replication.partition(partition.partition.value - one.first_partition).ledger();
+}
+
+void InSyncClusters::reserve_in(Record& record) const {
+  std::size_t outages = 0;
+  std::size_t tenures = 0;
+  for (const One& one : all_)
+    for (std::size_t p = 0; p < one.replication.layout().of_partition.size(); ++p) {
+      const Ledger& ledger = one.replication.partition(p).ledger();
+      outages += ledger.outages().size() + record.lockouts.size();
+      tenures += ledger.tenures().size();
+    }
+  record.outages.reserve(outages);
+  record.failovers.reserve(outages);
+  record.leaderships.reserve(tenures);
 }
 
 // Records arrive at random, so a short time often has none. Without a load, one record stands for a whole log.

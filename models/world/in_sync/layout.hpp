@@ -25,7 +25,7 @@ struct Layout {
 
   InSyncRules rules;
   Duration retention{0};                              // Above 0.
-  double copy_share = 0;                              // The time that a replica needs to copy the log of one second.
+  double copy_share = 0;                              // The time that a replica needs to catch up on the log of one second.
   std::vector<BrokerId> brokers;                      // Ascending, with the controllers.
   std::vector<std::uint64_t> keys;                    // By broker: the name of its random numbers.
   std::vector<Assignment> assignments;                // Each once.

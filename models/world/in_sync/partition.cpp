@@ -157,7 +157,16 @@ void Partition::hand_over(const Context& c, Member next) {
   leader_ = last_leader_ = next;
   has_taken_over_ = false;
   ++epoch_;
-  serves_from_ = c.now + c.layout.rules.handover;
+  serves_from_ = commits_from_ = c.now + c.layout.rules.handover;
+}
+
+// A follower that fetches before the new leader is ready gets an error, and pauses.
+void Partition::return_leadership(const Context& c) {
+  constexpr double too_early = 0.6;  // In 61 of the 98 returns in the fitted recordings of tests/real/kafka.
+  const Member preferred = c.assignment.preference.front();
+  ledger_.note_rebalancing(c.now);
+  hand_over(c, preferred);
+  if (c.sessions.phase(c.assignment.brokers[preferred], c.now) < too_early) commits_from_ += c.layout.rules.fetch_backoff;
 }
 
 // The other replicas cut their logs to that of the new leader. One that is elected while it is dead never gets this far.
@@ -221,7 +230,7 @@ Ledger::Quorum Partition::quorum(const Context& c, MemberSet fetch) const {
       members_where(c, [&](std::uint32_t broker) { return c.sessions.condition(broker).is_paused || c.sessions.condition(broker).disk_hangs; });
   if (!are_enough(c, running)) return lost;
   if (!are_enough(c, running - still)) return standstill;
-  if (c.now >= serves_from_ && is_stuck(c, running, fetch)) return in_sync_ - running == 0 && (in_sync_ & still) != 0 ? standstill : lost;
+  if (c.now >= commits_from_ && is_stuck(c, running, fetch)) return in_sync_ - running == 0 && (in_sync_ & still) != 0 ? standstill : lost;
   // A leader whose disk hangs still sends heartbeats, so nobody replaces it.
   return leader_ != nobody && c.sessions.condition(c.assignment.brokers[leader_]).disk_hangs ? standstill : complete;
 }
@@ -246,7 +255,7 @@ void Partition::review(const Context& c) {
   }
 
   const bool serves = fetch != 0 && c.now >= serves_from_ && !c.sessions.condition(c.assignment.brokers[leader_]).is_hidden;
-  const bool commits = in_sync_ - fetch == 0 && count(in_sync_) >= least_in_sync(c);
+  const bool commits = c.now >= commits_from_ && in_sync_ - fetch == 0 && count(in_sync_) >= least_in_sync(c);
   const bool is_writable = serves && (commits || !waits_for_all);
   is_readable_ = serves && (commits || waits_for_all);
   ledger_.note_quorum(c.now, cause_, is_writable ? Ledger::Quorum::complete : quorum(c, fetch));
@@ -254,7 +263,9 @@ void Partition::review(const Context& c) {
   if (keep_ == Keep::in_sync_sets) ledger_.note_voters(c.now, in_sync_);
 
   balances_at_ = next_balancing(c);
-  due_ = std::min(balances_at_, serves_from_ > c.now ? serves_from_ : never);
+  due_ = balances_at_;
+  for (const Instant at : {serves_from_, commits_from_})
+    if (at > c.now) due_ = std::min(due_, at);
   // The leader needs the controller for each change of the in-sync set.
   if (fetch == 0 || !c.sessions.is_heard(c.assignment.brokers[leader_])) return;
   for (const Log& log : logs_) due_ = std::min(due_, std::max(c.now, log.due));
@@ -262,10 +273,7 @@ void Partition::review(const Context& c) {
 
 void Partition::act(const Context& c) {
   count_writes(c);
-  if (balances_at_ == c.now) {
-    ledger_.note_rebalancing(c.now);
-    return hand_over(c, c.assignment.preference.front());
-  }
+  if (balances_at_ == c.now) return return_leadership(c);
   if (leader_ == nobody || !c.sessions.is_heard(c.assignment.brokers[leader_])) return;
   MemberSet next = in_sync_;
   for (const Member member : c.assignment.preference) {

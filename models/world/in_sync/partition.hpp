@@ -48,7 +48,7 @@ class Partition {
   void fence(const Context& c, raft::Member member);
   void admit(const Context& c, raft::Member member, Sessions::Decision decision);
   // The fault that has moved the leader began before the run, so the new leader serves already.
-  void skip_handover() { serves_from_ = Instant{}; }
+  void skip_handover() { serves_from_ = commits_from_ = Instant{}; }
 
   // --- Time ---
 
@@ -80,6 +80,7 @@ class Partition {
   void set_in_sync(const Context& c, MemberSet next);
   void elect(const Context& c);
   void hand_over(const Context& c, raft::Member next);
+  void return_leadership(const Context& c);
   void take_over(const Context& c);
   MemberSet fetching(const Context& c) const;
   void set_timer(const Context& c, raft::Member follower, MemberSet fetch);
@@ -98,6 +99,7 @@ class Partition {
   Duration acknowledged_{0};  // The end of what producers were told is stored.
   Instant counted_{};         // The logs are up to date until then.
   Instant serves_from_{};     // The leader has learned of its role then.
+  Instant commits_from_{};    // Its followers fetch from then on. Never before `serves_from_`.
   Instant balances_at_ = never;
   Instant due_ = never;
   bool is_readable_ = true;

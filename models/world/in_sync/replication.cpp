@@ -111,6 +111,14 @@ void Replication::announce_stop(Instant now, std::span<const std::uint32_t> brok
   review_touched(step);
 }
 
+bool Replication::needs_controller_to_stop(BrokerId id) const {
+  const std::uint32_t broker = layout_->index_of(id);
+  if (broker == layout_->brokers.size() || layout_->of_broker[broker].empty()) return false;
+  const Condition& condition = sessions_.condition(broker);
+  const bool serves = condition.runs && !condition.is_paused && sessions_.is_registered(broker) && !sessions_.is_fenced(broker);
+  return serves && !sessions_.is_heard(broker);
+}
+
 void Replication::set_controller(Instant now, std::optional<BrokerId> controller, bool is_new, const Environment& environment) {
   sessions_.set_controller(now, controller, is_new);
   touch_all();

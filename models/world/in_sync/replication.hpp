@@ -35,6 +35,8 @@ class Replication {
   void restore(Instant now, Duration since_backup, const Environment& environment, std::uint16_t cause);
 
   bool has_controller() const { return sessions_.has_controller(); }
+  // Whether the broker has replicas to hand over, and no controller hears it. False for those of other clusters.
+  bool needs_controller_to_stop(BrokerId id) const;
   const Layout& layout() const { return *layout_; }
   const Partition& partition(std::size_t number) const { return partitions_[layout_->of_partition[number]]; }
   // The times in which some partition was not readable. The last one may end at `never`.

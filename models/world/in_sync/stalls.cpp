@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "models/world/recovery_times.hpp"
+
 namespace nines::world::in_sync {
 namespace {
 
@@ -23,6 +25,14 @@ Stall after_election(const InSyncRules& rules, const Stall& election) {
   return election + Stall{seconds(rules.session), seconds(rules.session), seconds(rules.session + rules.session_check())};
 }
 
+// Whether one of `brokers` is a controller that also holds replicas. With an empty disk, it stays down until it is replaced.
+bool has_combined_node(const Cluster& cluster, const std::vector<std::uint32_t>& brokers) {
+  return std::ranges::any_of(cluster.in_sync.value().controllers, [&](BrokerId controller) {
+    const auto is_on_it = [&](const std::vector<Replica>& replicas) { return std::ranges::count(replicas, controller, &Replica::broker) > 0; };
+    return std::ranges::binary_search(brokers, controller.value) && std::ranges::any_of(cluster.partitions, is_on_it);
+  });
+}
+
 }  // namespace
 
 Stall fencing_time(const InSyncRules& rules) {
@@ -38,8 +48,9 @@ Stall stall_after(const InSyncRules& rules, const failure::Mode& mode, const Par
   return either(hit.controllers_inside, after_election(rules, election), fencing_time(rules)) + handover;
 }
 
-Stall restart_after(const InSync& cluster, const failure::Mode& mode, const Consequence& hit, const Stall& election) {
-  const InSyncRules& rules = cluster.rules;
+Stall restart_after(const Options& options, std::size_t cluster, const failure::Mode& mode, const Consequence& hit, const Stall& election) {
+  const InSync& in_sync = options.clusters[cluster].in_sync.value();
+  const InSyncRules& rules = in_sync.rules;
   const bool stops = traits(mode.effect).stops;
   Stall time = fixed_stall(rules.admission + rules.rejoin + rules.handover);
   if (hit.partitions.stops_controllers) time = stops ? time + after_election(rules, election) : election;
@@ -47,7 +58,9 @@ Stall restart_after(const InSync& cluster, const failure::Mode& mode, const Cons
   time.least_s = 0;
   time.most_s += seconds(rules.session + rules.session_check());
   const bool must_copy = hit.empties && hit.partitions.no_quorum > hit.partitions.all_inside + hit.partitions.without_controllers;
-  return must_copy ? time + fixed_stall(cluster.refill) : time;
+  if (hit.empties && !hit.partitions.stops_controllers && has_combined_node(options.clusters[cluster], hit.brokers))
+    time = time + fixed_stall(from_seconds(mean_replacement_s(options, cluster)));
+  return must_copy ? time + fixed_stall(in_sync.refill) : time;
 }
 
 }  // namespace nines::world::in_sync

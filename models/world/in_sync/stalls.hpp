@@ -18,6 +18,6 @@ Stall fencing_time(const InSyncRules& rules);
 Stall stall_after(const InSyncRules& rules, const failure::Mode& mode, const PartitionCounts& hit, const Stall& election);
 
 // For any other fault: from the return of its brokers.
-Stall restart_after(const InSync& cluster, const failure::Mode& mode, const Consequence& hit, const Stall& election);
+Stall restart_after(const Options& options, std::size_t cluster, const failure::Mode& mode, const Consequence& hit, const Stall& election);
 
 }  // namespace nines::world::in_sync

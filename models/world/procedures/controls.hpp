@@ -21,6 +21,7 @@ class Controls {
 
   const Plan& plan() const { return plan_; }
   const Options& options() const { return plan().options; }
+  const Cluster& whole_cluster(std::uint16_t cluster) const { return world_.plan().options.clusters[cluster]; }  // With its in-sync replicas.
   const std::vector<std::uint32_t>& brokers_of(std::uint16_t cluster) const { return plan().brokers_of.cluster[cluster]; }
   std::span<const GroupPlan> groups_of(std::uint16_t cluster) const;
 

@@ -50,7 +50,7 @@ Instant ReplaceMemberProcedure::due() const {
 }
 
 void ReplaceMemberProcedure::observe(Controls& world, const failure::Change& change) {
-  const bool empties = change.stage == failure::Stage::begin && empties_disks(change.effect, world.options().clusters[cluster_].profile);
+  const bool empties = change.stage == failure::Stage::begin && empties_disks(change.effect, world.whole_cluster(cluster_));
   if (open_.empty() && !empties) return;
   std::vector<std::uint32_t> emptied;
   if (empties) emptied = world.plan().brokers_at(change.element.scope, change.element.a);

@@ -49,6 +49,8 @@ inSync:
   handover: {value: 150ms, source: "tests/real/kafka: fitted to the first recordings"}
   admission: {value: 200ms, source: "tests/real/kafka: fitted to the first recordings"}
   rejoin: {value: 100ms, source: "tests/real/kafka: fitted to the first recordings"}
+  fetchBackoff: {value: 1s, source: "Kafka ReplicationConfigs, replica.fetch.backoff.ms"}
+  stopTimeout: {value: 30s, source: "Strimzi, terminationGracePeriodSeconds; Kafka's BrokerServer itself gives up after 5 min"}
 raft:
   heartbeat: {value: 500ms, source: "Kafka raft/KafkaRaftClient.java, MAX_FETCH_WAIT_MS"}
   heartbeatOnlyWhenIdle: {value: true, source: "Kafka raft/KafkaRaftClient.java: a fetch is answered when there is something, or after the wait"}

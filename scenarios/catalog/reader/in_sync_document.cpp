@@ -41,6 +41,8 @@ constexpr auto in_sync_fields() {
       optional_field<Wait, &D::handover>("handover", "From the choice of a new leader until it accepts writes."),
       optional_field<Wait, &D::admission>("admission", "From the first heartbeat of a fenced broker until it is unfenced."),
       optional_field<Wait, &D::rejoin>("rejoin", "From then until a replica that lacks nothing is in sync again."),
+      optional_field<Wait, &D::fetch_backoff>("fetchBackoff", "The pause of a follower that has fetched before its preferred leader was ready."),
+      optional_field<Wait, &D::stop_timeout>("stopTimeout", "How long an orderly stop waits for a controller before the broker is killed."),
   };
 }
 
@@ -76,6 +78,8 @@ void apply(const InSyncDocument& document, InSyncProduct& product, Context& cont
   lay(document.handover, rules.handover);
   lay(document.admission, rules.admission);
   lay(document.rejoin, rules.rejoin);
+  lay(document.fetch_backoff, rules.fetch_backoff);
+  lay(document.stop_timeout, rules.stop_timeout);
   lay(document.followers_serve, product.followers_serve);
   lay(document.segment_bytes, product.segment_bytes);
   lay(document.segment_age, product.segment_age);

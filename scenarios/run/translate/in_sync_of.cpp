@@ -40,6 +40,12 @@ double scan_of_a_replica_s(const Scenario& scenario, const Cluster& cluster, con
   return bytes_per_s > 0 ? std::min(until_closed, static_cast<double>(product.segment_bytes)) / 2 / bytes_per_s : 0;
 }
 
+// `copy` is the time to copy that much of the log.
+Duration catch_up_on(Duration log, Duration copy) {
+  if (log <= 0ns) return copy;
+  return std::min<Duration>(year, from_seconds(seconds(log) * world::catch_up_share(seconds(copy) / seconds(log))));
+}
+
 }  // namespace
 
 void put_in_sync_clusters(const Scenario& scenario, world::Options& world) {
@@ -50,7 +56,7 @@ void put_in_sync_clusters(const Scenario& scenario, world::Options& world) {
     world::InSync in_sync{.rules = product->rules,
                           .controllers = place_controllers(scenario, c, world),
                           .retention = cluster.footprint.retention,
-                          .refill = refill_of(cluster, world, c)};
+                          .refill = catch_up_on(cluster.footprint.retention, refill_of(cluster, world, c))};
     if (scenario.operations && scenario.operations->rebalance == RebalanceWhen::never) in_sync.rules.balances_every = 0ns;
     world.clusters[c].in_sync = std::move(in_sync);
     world.clusters[c].start.scan_s = scan_of_a_replica_s(scenario, cluster, *product);

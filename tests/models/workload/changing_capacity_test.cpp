@@ -24,12 +24,18 @@ void change(State& state, const Deployment& d, Dice& dice) {
   state.leader[p] = dice.happens(0.05) ? std::int16_t{-1} : static_cast<std::int16_t>(members[pick(members)]);
 }
 
-// Some followers are far away and lag behind, some links are narrow.
+// Some followers are far away and lag behind, some links are narrow, and some logs have consumers.
 Deployment any(Dice& dice) {
   Deployment d = random_deployment(dice);
   for (topology::LinkLaw& link : d.links) {
     if (dice.happens(0.1)) link.minimum = link.maximum = 100ms;
     if (dice.happens(0.1)) link.bandwidth_bytes_per_s = 1e6;
+  }
+  if (dice.happens(0.3)) {
+    d.service.comes_whole = true;
+    d.service.readers = dice.between(0, 4);
+    d.service.followers_serve = dice.happens(0.5);
+    for (Machine& machine : d.machines) machine.network_bytes_per_s = 1e6;
   }
   return d;
 }

@@ -19,7 +19,7 @@ struct InSyncDocument {
   Cited<world::Acks> acks;
   Cited<int> min_replicas;
   Cited<bool> unclean_election, eligible_leaders, followers_serve;
-  Cited<Duration> heartbeat, session, lag, balances_every, writeback, handover, admission, rejoin, segment_age;
+  Cited<Duration> heartbeat, session, lag, balances_every, writeback, handover, admission, rejoin, fetch_backoff, stop_timeout, segment_age;
   Cited<std::int64_t> segment_bytes, fetch_bytes, batch_bytes;
 };
 

@@ -43,6 +43,21 @@
   changes: {cluster.controllers.count: 1}
 - base: kafka
   figures: run
+  with:   # The only controller is down.
+    cluster.controllers: {count: 1, nodePool: pool}
+    script: [{at: 1h, fault: stop, on: controller-0, for: 1h}, {at: 70min, fault: planned-stop, on: broker-0, for: 10min}]
+  changes: {cluster.inSync.stopTimeout: 5min}
+- base: kafka
+  figures: run
+  with:   # Not every return of a leader makes its followers pause.
+    script:
+      - {at: 1h, fault: stop, on: broker-0, for: 10min}
+      - {at: 2h, fault: stop, on: broker-1, for: 10min}
+      - {at: 3h, fault: stop, on: broker-2, for: 10min}
+      - {at: 4h, fault: stop, on: broker-0, for: 10min}
+  changes: {cluster.inSync.fetchBackoff: 5s}
+- base: kafka
+  figures: run
   with:   # The controllers lose their quorum if they are the first three brokers.
     topology.nodePools.pool.nodes: 6
     cluster.brokers: 6
