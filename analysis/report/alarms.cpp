@@ -31,10 +31,10 @@ std::vector<Alarm> load_alarms(const Report& report) {
     const std::string of = several ? plain(cluster.name) + ": " : std::string();
     const Metric *carried = metric(named::throughput_healthy), *met = metric(named::demand_met);
     if (carried != nullptr && carried->value && *carried->value < cluster.demand_per_s)
-      alarms.push_back({Alarm::Kind::too_small, cluster.name, of + too_small(*carried->value, cluster.demand_per_s)});
+      alarms.push_back({Alarm::Kind::too_small, cluster.name, of + too_small(*carried->value, cluster.demand_per_s, cluster.command_bytes)});
     else if (is_often_overloaded(metric(named::uptime_all), met))
       alarms.push_back({Alarm::Kind::often_overloaded, cluster.name,
-                        of + "The cluster carries its load of " + rate_said(cluster.demand_per_s) + " only " + percent_up(*met->value) +
+                        of + "The cluster carries its load of " + carried_said(cluster.demand_per_s, cluster.command_bytes) + " only " + percent_up(*met->value) +
                             cluster.words.say(" of the time: it is too small when {broker}s are down or slow, or leaders have moved.")});
   }
   return alarms;

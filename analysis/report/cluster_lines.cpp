@@ -144,7 +144,7 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
   const double demand = figures.cluster.demand_per_s;
   const double bytes = figures.cluster.command_bytes;
   const auto number_for = [&](double per_s) { return rate_number(bytes > 0 ? per_s * bytes / 1e6 : per_s); };
-  line.words = bytes > 0 ? bytes_rate_said(*healthy * bytes) : throughput_said(*healthy, figures.cluster.commands);
+  line.words = load_said(*healthy, bytes, figures.cluster.commands);
   std::optional<ThroughputLeft> left = throughput_left(figures);
   if (left && !says_all && left->place == figures.places.zone && left->stopped.empty()) left.reset();  // The scorecard has a row for it.
   if (left && left->stopped.empty()) {

@@ -265,9 +265,9 @@ void add_clients(const Subject& subject, ShortAnswer& answer) {
   answer.lines.push_back({"Clients", clients_place(subject) + (is_inside ? "; if not, set 'topology.clients: outside'" : "")});
 }
 
-std::string too_small(double carried_per_s, double needed_per_s) {
-  return "The cluster is too small for its load: it carries " + rate_said(carried_per_s) + " when everything runs, and " + rate_said(needed_per_s) +
-         " are needed.";
+std::string too_small(double carried_per_s, double needed_per_s, double command_bytes) {
+  return "The cluster is too small for its load: it carries " + carried_said(carried_per_s, command_bytes) + " when everything runs, and " +
+         carried_said(needed_per_s, command_bytes) + " are needed.";
 }
 
 std::string title_of(const std::string& scenario, const Subject& subject) {

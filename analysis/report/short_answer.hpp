@@ -54,7 +54,7 @@ std::string availability_said(const Metric& up);  // "99.98 %" or "at least 99.9
 std::string ranges_said(const Metric& down);
 // "Assumed  failure rates behind 62 % of the downtime, ...", from the metric downtime.assumed. Absent if that is null or below half a percent.
 std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string& cluster = {});
-void add_clients(const Subject& subject, ShortAnswer& answer);     // Says where they are, if that makes a difference.
-std::string too_small(double carried_per_s, double needed_per_s);  // A cluster, for its load: a sentence.
+void add_clients(const Subject& subject, ShortAnswer& answer);                               // Says where they are, if that makes a difference.
+std::string too_small(double carried_per_s, double needed_per_s, double command_bytes = 0);  // A cluster, for its load: a sentence.
 
 }  // namespace nines::analysis

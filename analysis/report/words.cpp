@@ -124,7 +124,11 @@ std::string rate_said(double per_s) {
   return number == "0" ? "nothing" : number + "/s";
 }
 
-std::string bytes_rate_said(double bytes_per_s) { return rate_number(bytes_per_s / 1e6) + " MB/s"; }
+std::string load_said(double per_s, double command_bytes, std::string_view commands) {
+  return command_bytes > 0 ? rate_number(per_s * command_bytes / 1e6) + " MB/s" : throughput_said(per_s, commands);
+}
+
+std::string carried_said(double per_s, double command_bytes) { return command_bytes > 0 ? load_said(per_s, command_bytes, {}) : rate_said(per_s); }
 
 std::string throughput_said(double per_s, std::string_view commands) {
   const std::string_view noun = commands.substr(commands.rfind(' ') + 1);

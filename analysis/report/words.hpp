@@ -28,8 +28,10 @@ std::string listed(const std::vector<std::string>& words);                     /
 std::string exact_time_said(double seconds);                           // For a time that the user chose: "3 min 20 s", "4 h".
 std::string rate_number(double per_s);                                 // "292", "31,952"
 std::string throughput_said(double per_s, std::string_view commands);  // "292 instances/s" for "process instances"; "292/s" if `commands` is empty.
-std::string bytes_rate_said(double bytes_per_s);                       // "131 MB/s"
-std::string one_in(double chance);                                     // "1 in 1.4 million"
+// "131 MB/s" if the size of a command is above 0, and otherwise the same as throughput_said().
+std::string load_said(double per_s, double command_bytes, std::string_view commands);
+std::string carried_said(double per_s, double command_bytes);  // Likewise, with rate_said().
+std::string one_in(double chance);                             // "1 in 1.4 million"
 // For layout.survives_zone: "only 1 in 6 installations survives", "67 % of installations survive".
 std::string installations_said(const Metric& chance);
 std::string capitalized(std::string words);

@@ -173,7 +173,7 @@ Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& given, const Catalogs&
   auto prices = is_known ? std::make_shared<PriceList>(*choices, *space, known.figures)
                          : std::make_shared<PriceList>(*choices, *space, options.jobs, options.interrupted);
   if (!prices->cheapest_valid())
-    return fail(Place{}, "no cluster carries " + analysis::rate_said(needs.load()) + ": divide the load among several clusters");
+    return fail(Place{}, "no cluster carries " + load_amount(needs.load(), needs) + ": divide the load among several clusters");
   std::unique_ptr<Adviser> adviser(new Adviser(catalogs, std::move(needs), std::move(*offer), std::move(*choices), std::move(text), std::move(*space),
                                                std::move(prices), std::move(known.solutions), options));
   if (options.narrow) return adviser;
@@ -395,11 +395,11 @@ std::vector<std::string> Adviser::missed_by(const Confirmation& found) const {
   const Aim aim = this->aim();
   const auto allowed = [&](std::uint64_t design) { return is_allowed(design); };
   if (choice.figures.healthy < aim.peak_per_s && prices_->find({.per_s = aim.peak_per_s}, allowed, allowed))
-    missed.push_back(fmt::format("This design carries {}, and the load needs {} with its margin.", analysis::rate_said(choice.figures.healthy),
-                                 analysis::rate_said(aim.peak_per_s)));
+    missed.push_back(fmt::format("This design carries {}, and the load needs {} with its margin.", load_amount(choice.figures.healthy, needs_),
+                                 load_amount(aim.peak_per_s, needs_)));
   else if (choice.figures.healthy < aim.peak_per_s)
     missed.push_back("No design on offer carries " + (aim.peak_per_s > needs_.peak() ? "the load with its margin, " : std::string("peaks of ")) +
-                     analysis::rate_said(aim.peak_per_s) + ". This one comes closest, with " + analysis::rate_said(choice.figures.healthy) +
+                     load_amount(aim.peak_per_s, needs_) + ". This one comes closest, with " + load_amount(choice.figures.healthy, needs_) +
                      ": divide the load among several clusters" +
                      (needs_.start && !needs_.only.empty() ? ", or leave out --only."
                       : needs_.machine.empty()             ? "."

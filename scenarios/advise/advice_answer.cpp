@@ -89,7 +89,8 @@ void add_scorecard(const Advice& advice, analysis::ClusterFigures figures, analy
     if (!score.is_known) continue;
     if (metric == named::cost_month && std::isfinite(advice.choice.value().figures.cost)) score.words = cost_words(advice);
     if (metric == named::throughput_healthy)
-      score.words = analysis::throughput_line(figures).words + ", " + analysis::rate_number(needs.peak()) + " at peaks";
+      score.words = analysis::throughput_line(figures).words + ", " +
+                    (command_bytes_of(needs) > 0 ? load_amount(needs.peak(), needs) : analysis::rate_number(needs.peak())) + " at peaks";
     if (metric == named::latency_p99 && needs.business.latency)
       score.words += "; " + analysis::time_said(seconds(*needs.business.latency)) + " allowed";
   }
@@ -100,7 +101,7 @@ void add_scorecard(const Advice& advice, analysis::ClusterFigures figures, analy
   answer.lines.push_back({"Target", uptime_words(advice)});
   const analysis::Metric* healthy = figures.find(named::throughput_healthy);
   if (healthy != nullptr && healthy->band_low && *healthy->band_low < healthy->value)
-    answer.lines.push_back({"Margin", analysis::rate_said(*healthy->band_low) + " at the low end of the throughput's range"});
+    answer.lines.push_back({"Margin", load_amount(*healthy->band_low, needs) + " at the low end of the throughput's range"});
 }
 
 // What keeps the other sites from meeting the requirements, if they would otherwise.

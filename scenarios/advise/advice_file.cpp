@@ -35,11 +35,12 @@ std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
   for (const Reason& line : business_lines(advice.needs)) lines.push_back(line.subject + ": " + line.words);
   lines.insert(lines.end(),
                {"", "Available: " + (std::isfinite(choice.down_minutes) ? analysis::percent_up(1 - choice.down_minutes / minutes_a_year) + " of the time" : "not known"),
-                "Carried:   " + analysis::rate_said(choice.figures.healthy) + words.say(" when all {broker}s run"),
-                "           " + analysis::rate_said(choice.always_carried) +
+                "Carried:   " + load_amount(choice.figures.healthy, advice.needs) + words.say(" when all {broker}s run"),
+                "           " + load_amount(choice.always_carried, advice.needs) +
                     words.say(product_of(advice.needs).is_one_group ? " at least, whichever {broker} leads"
                                                                     : " if one {broker} also leads every {partition} that it has a replica of")});
-  if (choice.left.per_s > 0) lines.insert(lines.end() - 1, "           " + analysis::rate_said(choice.left.per_s) + " without a " + choice.left.lost);
+  if (choice.left.per_s > 0)
+    lines.insert(lines.end() - 1, "           " + load_amount(choice.left.per_s, advice.needs) + " without a " + choice.left.lost);
   if (std::isfinite(choice.figures.cost)) lines.push_back("Cost:      " + analysis::money_said(choice.figures.cost, advice.currency) + " a month");
   lines.insert(lines.end(),
                {"Not included: " + left_out(advice), "", advice.simulated_years > 0 ? "Answer: nines run THIS-FILE" : "Answer: nines run THIS-FILE --method exact",

@@ -175,8 +175,8 @@ void Adviser::add_warnings(Advice& advice) {
   const double low = capacity ? capacity->band_low.value_or(choice.figures.healthy) : choice.figures.healthy;
   const double needed = needs_.peak_per_s ? needs_.peak() : needs_.load();
   if (advice.fits && low < needed * (1 - 1e-9))
-    advice.warnings.push_back(fmt::format("This design has no margin: at the low end of its range it carries {} of the {}.{}", analysis::rate_said(low),
-                                          analysis::rate_said(needed), needs_.no_margin ? "" : " No design on offer has one."));
+    advice.warnings.push_back(fmt::format("This design has no margin: at the low end of its range it carries {} of the {}.{}", load_amount(low, needs_),
+                                          load_amount(needed, needs_), needs_.no_margin ? "" : " No design on offer has one."));
   for (const Error& warning : design_warnings(choice.evaluation->scenario())) advice.warnings.push_back(analysis::capitalized(warning.what) + '.');
 }
 

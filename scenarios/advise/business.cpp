@@ -12,6 +12,7 @@ constexpr double seconds_a_day = 86'400;
 bool Business::has(std::string_view component) const { return std::find(with.begin(), with.end(), component) != with.end(); }
 
 double instances_per_s(const StatedLoad& load, const Business& business) {
+  if (load.counts_bytes) return load.count / load.unit_s / static_cast<double>(business.payload_bytes.value_or(business.entry_bytes));
   return load.count / load.unit_s / (load.counts_tasks ? std::max(1.0, business.tasks_each()) : 1);
 }
 

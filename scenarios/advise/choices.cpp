@@ -261,7 +261,7 @@ Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalo
   auto machines = machines_for(needs, offer, catalogs);
   if (!machines) return fail(std::move(machines.error()));
   if (needs.peak() > needs.peak_per_s.value_or(needs.peak()))
-    return fail(Place{}, "the peak of " + analysis::rate_said(*needs.peak_per_s) + " must be at least the load of " + analysis::rate_said(needs.load()));
+    return fail(Place{}, "the peak of " + load_amount(*needs.peak_per_s, needs) + " must be at least the load of " + load_amount(needs.load(), needs));
   Choices choices{.sites = sites_for(needs, offer, catalogs), .layouts = {}, .machines = std::move(*machines), .cores = {}, .disks = offer.disks};
   std::vector<MachineType> types;
   for (const std::string& machine : choices.machines) choices.cores.push_back(types.emplace_back(machine_named(machine, offer, catalogs)).cores);

@@ -109,7 +109,7 @@ void write_topology(const Needs& needs, const Offer& offer, const Design& design
 
 std::vector<FileKey> load_keys(const Needs& needs, const Remarks& remarks) {
   const Business& business = needs.business;
-  const auto size = [&](const char* usual) { return business.payload_bytes ? size_value(*business.payload_bytes) : usual; };
+  const auto size = [&](const std::string& usual) { return business.payload_bytes ? size_value(*business.payload_bytes) : usual; };
   const LoadProfile profile = profile_of(needs);
   const bool counts_instances = product_of(needs).counts_instances();
   std::vector<FileKey> keys{{counts_instances ? "processInstances" : "appends", load_value(needs.load(), profile.hours),
@@ -117,7 +117,7 @@ std::vector<FileKey> load_keys(const Needs& needs, const Remarks& remarks) {
   if (profile.hours < 24) keys.push_back({"busyHours", analysis::shortest(profile.hours), "The load arrives in these hours of a day."});
   if (profile.days < 365) keys.push_back({"workingDays", analysis::shortest(profile.days)});
   if (!counts_instances) {
-    keys.push_back({"size", size("1KiB"), business.payload_bytes ? "" : remarks.load});
+    keys.push_back({"size", size(fmt::format("{}KiB", static_cast<double>(business.entry_bytes) / 1024)), business.payload_bytes ? "" : remarks.load});
     return keys;
   }
   const auto rounded = [](double number) { return analysis::shortest(std::round(number * 100) / 100); };

@@ -128,6 +128,8 @@ Result<void> check_business(const Needs& needs, const Offer& offer, const Profil
   const bool counts_tasks = (business.load && business.load->counts_tasks) || (business.peak && business.peak->counts_tasks);
   if (profile.support.storages.empty() && (business.covers_whole() || business.runs_for || business.running || counts_tasks))
     return fail(Place{}, "tasks, running instances, history and the whole installation are sized only for Camunda, not for " + needs.profile);
+  if (is_camunda(needs) && ((business.load && business.load->counts_bytes) || (business.peak && business.peak->counts_bytes)))
+    return fail(Place{}, "the load of " + needs.profile + " counts process instances, not bytes; give it as in 200/s");
   if (business.tasks && business.process) return fail(Place{}, "--bpmn counts the tasks: leave out --tasks");
   if (business.runs_for && business.running) return fail(Place{}, "--running follows from --duration: give only one of them");
   if (business.optimize_retention && !business.has("optimize")) return fail(Place{}, "--optimize-retention needs --with optimize");

@@ -14,6 +14,7 @@ namespace nines::scenarios {
 void settle_product(Needs& needs, const Catalogs& catalogs) {
   const ProfileEntry* entry = catalogs.profile(needs.profile);
   needs.product = entry != nullptr ? entry->product : nullptr;
+  if (const auto& in_sync = product_of(needs).in_sync; in_sync && !needs.start) needs.business.entry_bytes = in_sync->batch_bytes;
   if (entry != nullptr && entry->footprint.retention > 0ns && entry->support.storages.empty() && needs.business.retention)
     needs.log_retention = std::exchange(needs.business.retention, std::nullopt);
 }
@@ -22,6 +23,12 @@ const Product& product_of(const Needs& needs) {
   const ProfileEntry* built_in = needs.product == nullptr ? embedded_catalogs().profile(needs.profile) : nullptr;
   return product_or_default(built_in != nullptr ? built_in->product : needs.product);
 }
+
+double command_bytes_of(const Needs& needs) {
+  return product_of(needs).in_sync ? static_cast<double>(needs.business.payload_bytes.value_or(needs.business.entry_bytes)) : 0;
+}
+
+std::string load_amount(double per_s, const Needs& needs) { return analysis::carried_said(per_s, command_bytes_of(needs)); }
 
 bool is_camunda(const Needs& needs) { return product_of(needs).counts_instances(); }
 
@@ -77,7 +84,7 @@ void add_assumed_process(const Needs& needs, std::vector<std::string>& all) {
 
 std::vector<std::string> assumptions_of(const Needs& needs) {
   std::vector<std::string> all;
-  if (!needs.per_s && !needs.peak_per_s) all.push_back(analysis::rate_said(Needs::usual_load) + " of load");
+  if (!needs.per_s && !needs.peak_per_s) all.push_back(load_amount(Needs::usual_load, needs) + " of load");
   if (!needs.uptime && !needs.promise) all.push_back(analysis::shortest(100 * Needs::usual_uptime) + " % availability");
   const Product& product = product_of(needs);
   if (!needs.zones && !needs.has_own_sites())
@@ -90,7 +97,7 @@ std::vector<std::string> assumptions_of(const Needs& needs) {
   if (product.counts_instances())
     add_assumed_process(needs, all);
   else if (!needs.business.payload_bytes)
-    all.push_back(product.words.appends + " of 1 KiB");
+    all.push_back(product.words.appends + " of " + analysis::shortest(static_cast<double>(needs.business.entry_bytes) / 1024) + " KiB");
   return all;
 }
 

@@ -91,7 +91,9 @@ const Product& product_of(const Needs& needs);
 
 // What the product counts: "process instances", "messages".
 const char* load_words(const Needs& needs);
-bool is_camunda(const Needs& needs);  // Whether it counts process instances.
+double command_bytes_of(const Needs& needs);                // As for a cluster: 0 unless its load is said in bytes.
+std::string load_amount(double per_s, const Needs& needs);  // "292/s" or "131 MB/s"
+bool is_camunda(const Needs& needs);                        // Whether it counts process instances.
 
 // The values that the user did not give, as short phrases: "Kubernetes", "people on call around the clock".
 std::vector<std::string> assumptions_of(const Needs& needs);

@@ -26,8 +26,8 @@ std::optional<Reason> vendor_line(const Candidate& choice, const Cluster& cluste
   const Product& product = product_of(needs);
   const bool could_be_smaller = needs.machine.empty() && choice.figures.healthy >= needs.least_capacity();
   const char* remark = !is_met ? "; these have less" : could_be_smaller ? "; to try a smaller type, name it with --machine" : "";
-  return Reason{"Machines", fmt::format("{}'s guide asks for {}{}{}", product.words.name, analysis::listed(parts),
-                                        product.sizes.size() > 1 ? " at this load" : "", remark)};
+  return Reason{"Machines", fmt::format("{}{} {}{}{}", product.words.name, product.are_sizes_assumed ? " is assumed to need" : "'s guide asks for",
+                                        analysis::listed(parts), product.sizes.size() > 1 ? " at this load" : "", remark)};
 }
 
 std::optional<Reason> retention_line(const Design& design, const Cluster& cluster, const Needs& needs) {

@@ -33,9 +33,10 @@ constexpr double any_price = std::numeric_limits<double>::infinity();
 std::string minutes_said(double minutes) { return analysis::time_said(60 * minutes); }
 
 // Rounded down, so that the text never promises too much.
-std::string rate_below(double per_s) {
-  const double digit = std::pow(10, std::floor(std::log10(std::max(1e-9, per_s))) - 1);
-  return analysis::rate_said(digit * std::floor(per_s / digit));
+std::string rate_below(double per_s, const Needs& needs) {
+  const double unit = std::max(1.0, command_bytes_of(needs));
+  const double digit = std::pow(10, std::floor(std::log10(std::max(1e-9, per_s * unit))) - 1);
+  return load_amount(digit * std::floor(per_s * unit / digit) / unit, needs);
 }
 
 Reasons::Number number_of(const Candidate& candidate) { return candidate.design.brokers == 1 ? Reasons::Number::one : Reasons::Number::many; }
@@ -432,9 +433,9 @@ void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons
   if ((has_loss ? other->left.per_s : other->figures.healthy) < noticeable * (has_loss ? choice.left.per_s : choice.figures.healthy)) return;
   std::string words = changed_parts(choice.design, other->design, product_of(adviser_.needs_)) + " costs " +
                       money(other->figures.cost - choice.figures.cost) + " a month more and carries ";
-  words += other->left.per_s > 0
-               ? analysis::rate_said(other->left.per_s) + " after a " + other->left.lost + " fails, not " + analysis::rate_said(choice.left.per_s)
-               : analysis::rate_said(other->figures.healthy) + ", not " + analysis::rate_said(choice.figures.healthy);
+  words += other->left.per_s > 0 ? load_amount(other->left.per_s, adviser_.needs_) + " after a " + other->left.lost + " fails, not " +
+                                       load_amount(choice.left.per_s, adviser_.needs_)
+                                 : load_amount(other->figures.healthy, adviser_.needs_) + ", not " + load_amount(choice.figures.healthy, adviser_.needs_);
   reasons.push_back({"Larger machines?", words + '.'});
 }
 
@@ -495,7 +496,7 @@ std::vector<std::string> Reasons::changes(const Candidate& choice) {
   for (std::size_t i = 0; i < std::min(shown, found.size()); ++i) changes.push_back(found[i].second);
   double load = adviser_.judge_.highest_load(choice.index, adviser_.aim());
   if (!adviser_.needs_.peak_per_s) load = std::min(load, choice.figures.healthy * adviser_.needs_.load() / adviser_.needs_.least_capacity());
-  if (std::isfinite(load)) changes.push_back("the load passes " + rate_below(load));
+  if (std::isfinite(load)) changes.push_back("the load passes " + rate_below(load, adviser_.needs_));
   return changes;
 }
 

@@ -31,6 +31,7 @@ std::string payload_said(std::int64_t bytes) {
 std::string gib_said(double gib) { return analysis::size_said(gib * 0x1p30); }
 
 std::string stated_said(const StatedLoad& load, const Needs& needs) {
+  if (load.counts_bytes) return analysis::carried_said(load.count, 1);
   const char* what = load.counts_tasks ? "tasks" : product_of(needs).counts_instances() ? "instances" : load_words(needs);
   constexpr std::array<std::pair<double, const char*>, 4> units{
       {{360 * 86'400, " a year"}, {28 * 86'400, " a month"}, {7 * 86'400, " a week"}, {86'400, " a day"}}};
@@ -136,7 +137,8 @@ const char* billed_part(const cost::Item& item, const Installation& installation
 
 std::string load_said(const Needs& needs) {
   const auto& load = needs.business.load;
-  return load && (load->unit_s > 1 || load->counts_tasks) ? stated_said(*load, needs) : analysis::throughput_said(needs.load(), load_words(needs));
+  if (load && (load->unit_s > 1 || load->counts_tasks || load->counts_bytes)) return stated_said(*load, needs);
+  return analysis::load_said(needs.load(), command_bytes_of(needs), load_words(needs));
 }
 
 std::vector<Reason> business_lines(const Needs& needs) {

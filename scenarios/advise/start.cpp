@@ -58,6 +58,7 @@ void take_expectations(const Scenario& scenario, Start& start, Needs& needs) {
 void take_load(const Cluster& cluster, Start& start, Needs& needs) {
   if (cluster.load.busy_hours < 24 && !needs.business.busy_hours) needs.business.busy_hours = cluster.load.busy_hours;
   if (cluster.load.working_days < 365 && !needs.business.working_days) needs.business.working_days = cluster.load.working_days;
+  if (cluster.load.kind == Load::Kind::appends) needs.business.entry_bytes = std::max<std::int64_t>(1, cluster.load.bytes);
   settle_load(needs);
   if (!needs.per_s && demand_of(cluster) > 0) needs.per_s = demand_of(cluster);
   if (needs.load() == demand_of(cluster)) return;

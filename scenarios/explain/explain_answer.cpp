@@ -213,7 +213,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     analysis::add_line(analysis::evidence_line(figures), lines);
     if (auto untested = analysis::extrapolation_line(figures); !untested.words.empty() && figures.cluster.demand_per_s > 0) {
       const double healthy = figures.value(analysis::named::throughput_healthy).value_or(0);
-      lines.push_back({untested.figure, analysis::throughput_said(healthy, figures.cluster.commands) + "; " + untested.words});
+      lines.push_back({untested.figure, analysis::load_said(healthy, figures.cluster.command_bytes, figures.cluster.commands) + "; " + untested.words});
     }
     for (analysis::AnswerLine& line : lines) {
       if (clusters > 1 && line.topic != analysis::AnswerLine::Topic::setting) line.words = analysis::plain(figures.cluster.name) + ": " + line.words;

@@ -22,11 +22,12 @@ std::vector<PlayedStart> played_starts(const Played& played, Duration least) {
   failure::Site site = world::site_of(world);
   site.starts = world::start_table_of(world, site);
   failure::Timeline timeline(world.modes, world.script, site, Streams(played.seed));
+  const bool scans = world.clusters[played.incident.cluster].in_sync.has_value();
   std::vector<PlayedStart> starts;
   for (failure::Change change = timeline.next(Instant{}); change.at != never; change = timeline.next(change.at)) {
     const Instant from = change.at - change.start.counts();
     if (change.start.counts() >= least && from < Instant{} + played.incident.length)
-      starts.push_back({failure::names_of(site, change.element.scope)[change.element.a], from, change.start});
+      starts.push_back({failure::names_of(site, change.element.scope)[change.element.a], from, change.start, scans});
   }
   std::stable_sort(starts.begin(), starts.end(), [](const PlayedStart& a, const PlayedStart& b) { return a.from < b.from; });
   return starts;
@@ -39,7 +40,7 @@ std::string start_words(const PlayedStart& one) {
     if (time >= least_told_step) steps += (steps.empty() ? ": " : ", ") + analysis::time_said(seconds(time)) + what;
   };
   add(start.sealed, " until people have unsealed it (assumed)");
-  add(start.open, " to open the state");
+  add(start.open, one.scans ? " to scan the log" : " to open the state");
   if (start.replay > start.catch_up)
     add(start.replay, " to replay the log");
   else

@@ -14,6 +14,7 @@ struct PlayedStart {
   std::string where;  // The name of what was stopped.
   Instant from;       // The end of the scripted stop.
   failure::Start start;
+  bool scans = false;  // The broker has no state to open, and checks its log instead.
 };
 // Those that begin before the end and take at least `least`, in order of time. Empty for the replay of a run: its faults contain their starts.
 std::vector<PlayedStart> played_starts(const Played& played, Duration least);

@@ -67,7 +67,7 @@ std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
   std::vector<Paper::Line> lines;
   for (const Reason& line : business_lines(needs)) lines.push_back({line.subject, without_instructions(line.words)});
   if (lines.empty() || lines.front().label != "Load") lines.insert(lines.begin(), {"Load", load_said(needs)});
-  lines.front().words += "; " + analysis::rate_said(needs.peak()) + " at peaks" + (load.is_task_assumed ? "; one task in each process is assumed" : "");
+  lines.front().words += "; " + load_amount(needs.peak(), needs) + " at peaks" + (load.is_task_assumed ? "; one task in each process is assumed" : "");
   if (needs.asked_uptime() > 0) lines.push_back({"Availability", analysis::level_text(needs.asked_uptime()) + (needs.uptime ? "" : " (assumed)")});
   if (needs.promise) lines.push_back({"Service level", analysis::level_text(*needs.promise) + " in 95 of 100 months"});
   if (needs.least_zones() > 1)

@@ -150,7 +150,7 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
   if (const Scenario* scenario = options.front().scenario;
       scenario != nullptr && decision.has_one_load && demand_of(scenario->clusters[options.front().cluster]) > 0) {
     const Cluster& cluster = scenario->clusters[options.front().cluster];
-    paper.requirements.push_back({"Load", analysis::throughput_said(demand_of(cluster), command_words(cluster)) +
+    paper.requirements.push_back({"Load", analysis::load_said(demand_of(cluster), command_bytes_of(cluster), command_words(cluster)) +
                                               (cluster.load.is_task_assumed ? ", assuming one task each" : "")});
   }
   add_requirements(decision, paper);

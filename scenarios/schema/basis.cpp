@@ -50,7 +50,7 @@ void merge_own_keys(Node& under, const Node& own) {
       under.entries.push_back(entry);
     } else if (entry.value.kind == Node::Kind::missing) {
       under.entries.erase(old);
-    } else if (entry.key == "load" && entry.value.find("appends") != nullptr) {
+    } else if (entry.key == "load" && (entry.value.find("appends") != nullptr || entry.value.find("throughput") != nullptr)) {
       *old = entry;
     } else {
       old->place = entry.place;

@@ -166,6 +166,8 @@ analysis::ProductWords table_words_of(const Scenario& scenario) {
   return words;
 }
 
+double command_bytes_of(const Cluster& cluster) { return product_of(cluster).in_sync ? static_cast<double>(cluster.load.bytes) : 0; }
+
 std::string release_said(const Cluster& cluster) {
   const Product& product = product_of(cluster);
   return product.words.name.empty() || product.chart.empty() ? cluster.profile_name : product.words.name + ' ' + product.chart;

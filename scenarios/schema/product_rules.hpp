@@ -41,6 +41,8 @@ std::string scope_of(const Scenario& scenario);
 
 // The nouns for the scenario's tables; see analysis::table_words().
 analysis::ProductWords table_words_of(const Scenario& scenario);
+// The size of a command if people measure the product's load in bytes, as for Kafka. Otherwise 0.
+double command_bytes_of(const Cluster& cluster);
 
 std::string release_said(const Cluster& cluster);  // "Camunda 8.9"
 

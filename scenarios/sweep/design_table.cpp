@@ -17,6 +17,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/figures/expect.hpp"
+#include "scenarios/schema/product_rules.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
@@ -82,6 +83,12 @@ bool is_lost_with_its_place(const Row& row, std::string_view name) {
     return std::count_if(row.metrics.begin(), row.metrics.end(), [&](const Metric& metric) { return metric.name.ends_with(own); });
   };
   return count(name) < count(analysis::named::throughput_healthy);
+}
+
+// 0 for several clusters, because a row shows the worst of them.
+double command_bytes_at(const Space& space, std::uint64_t point) {
+  const auto read = space.without_trace(point);
+  return read && *read && (*read)->clusters.size() == 1 ? command_bytes_of((*read)->clusters.front()) : 0;
 }
 
 class DesignTable {
@@ -213,9 +220,14 @@ class DesignTable {
       line.errors.push_back(widest_side(metric));
       has_clusters_ = has_clusters_ || (metric != nullptr && metric->name != column.name);
     }
-    if (!product_) product_ = product_words(space_, row.point);
-    analysis::Scorecard card =
-        analysis::scorecard_of({.metrics = &row.metrics, .verdict = analysis::verdict_of(row.expectations, row.alarms), .words = *product_});
+    if (!product_) {
+      product_ = product_words(space_, row.point);
+      counts_bytes_ = command_bytes_at(space_, row.point) > 0;
+    }
+    analysis::Scorecard card = analysis::scorecard_of({.metrics = &row.metrics,
+                                                       .verdict = analysis::verdict_of(row.expectations, row.alarms),
+                                                       .words = *product_,
+                                                       .command_bytes = counts_bytes_ ? command_bytes_at(space_, row.point) : 0});
     std::vector<std::ptrdiff_t> kind;
     for (analysis::Score& score : card) {
       if (score.row->is_verdict()) score.text += alarm_suffix(row);
@@ -350,6 +362,7 @@ class DesignTable {
   std::optional<analysis::ProductWords> product_;
   std::string cluster_;
   bool shows_all_, hides_equal_columns_ = false, has_clusters_ = false;
+  bool counts_bytes_ = false;  // As the first design does. Only then is the scenario of each row read.
   std::optional<SortOrder> order_;
   std::vector<MetricColumn> columns_;
   std::vector<std::string> sections_, missing_, equal_, uncertain_;

@@ -103,6 +103,10 @@ std::vector<analysis::AnswerLine> Overview::extremes() const {
   if (price(cheapest) == price(*all.back())) {
     const auto alike = static_cast<std::size_t>(std::ranges::count_if(all, [&](const Figures* other) { return !is_down_less(cheapest, *other); }));
     const std::string others = alike > 1 ? fmt::format(" ({} of the {} designs are down about as long)", alike, all.size()) : "";
+    const Figures& most = **std::ranges::max_element(all, {}, &Figures::downtime);
+    if (alike == all.size() && most.downtime > 2 * cheapest.downtime + 1)
+      return {{"Cost", money(cheapest.cost) + " for each design"},
+              {"Least downtime", fmt::format("too uncertain to tell, at {} to {} a year; simulate more replications", down(cheapest), down(most))}};
     return {{"Cost", money(cheapest.cost) + " for each design"},
             {"Least downtime", alike == all.size()
                                    ? fmt::format("all have about {} a year", down(cheapest))

@@ -41,7 +41,7 @@ std::optional<std::string> without_separators(std::string_view text) {
 
 }  // namespace
 
-std::string StatedLoad::text() const { return fmt::format("{}{}/{}", count, counts_tasks ? " tasks" : "", unit); }
+std::string StatedLoad::text() const { return fmt::format("{}{}/{}", count, counts_tasks ? " tasks" : counts_bytes ? "B" : "", unit); }
 
 std::optional<double> read_count(std::string_view text) {
   constexpr std::array<std::pair<std::string_view, double>, 5> factors{{{"million", 1e6}, {"billion", 1e9}, {"k", 1e3}, {"K", 1e3}, {"M", 1e6}}};

@@ -77,6 +77,7 @@ class Scorer {
     if (found != subject_.clusters.end()) return *found;
     Subject::Cluster unknown{};
     unknown.words = design_.words;
+    unknown.command_bytes = design_.command_bytes;
     return unknown;
   }
 
@@ -141,7 +142,7 @@ class Scorer {
 std::string failing_said(const LossOutcome& loss, std::string_view verb) {
   constexpr double all = 0.995, hardly_any = 0.005;
   const std::string time = (loss.is_lower_bound ? "over " : "") + time_said(loss.seconds);
-  if (loss.share <= 0) return "none" + std::string(verb) + (loss.seconds > 0 ? ", but wait " + time : "");
+  if (loss.share <= 0) return "none" + std::string(verb) + (loss.seconds > 0 ? "; wait " + time : "");
   return (loss.share >= all ? "all" : loss.share < hardly_any ? "< 1 %" : fixed(100 * loss.share, 0) + " %") + std::string(verb) + " for " + time;
 }
 
@@ -215,8 +216,7 @@ std::string figure_text(const Metric& metric, const Subject::Cluster& cluster) {
   switch (known->quantity) {
     case Quantity::uptime: return availability_said(metric);
     case Quantity::per_year: return bound + frequency_said(value);
-    case Quantity::rate:
-      return bound + (cluster.command_bytes > 0 ? bytes_rate_said(value * cluster.command_bytes) : throughput_said(value, cluster.commands));
+    case Quantity::rate: return bound + load_said(value, cluster.command_bytes, cluster.commands);
     case Quantity::money: return bound + money_said(value, metric.unit.substr(0, metric.unit.find('/')));
     case Quantity::duration: return bound + (value == 0 ? "0 s" : time_said(value));
     default: return cells(metric).value;

@@ -48,7 +48,8 @@ struct ScoredDesign {
   const Subject* subject = nullptr;  // Without it, the lines are shorter.
   std::string cluster{};             // Empty: each row shows the cluster that is worst in it.
   PlaceWords places{};
-  ProductWords words{};  // They apply without a subject.
+  ProductWords words{};      // They apply without a subject.
+  double command_bytes = 0;  // The same. See Subject::Cluster.
 };
 Scorecard scorecard_of(const ScoredDesign& design);
 

@@ -45,7 +45,7 @@ std::string brief_cost_words(const Advice& advice) {
 std::vector<std::string> all_assumptions(const Advice& advice, analysis::ClusterFigures figures) {
   const Needs& needs = advice.needs;
   std::vector<std::string> all;
-  if (!needs.per_s && !needs.peak_per_s && !needs.start) all.push_back(analysis::rate_said(Needs::usual_load) + " of load");
+  if (!needs.per_s && !needs.peak_per_s && !needs.start) all.push_back(load_amount(Needs::usual_load, needs) + " of load");
   if (!needs.uptime && !needs.promise) all.push_back(analysis::level_text(needs.asked_uptime()) + " is enough");
   figures.cluster.is_task_assumed = figures.cluster.is_task_assumed && needs.start;  // Otherwise a warning says it.
   for (std::string& one : analysis::assumptions_of(figures, advice.report.subject)) all.push_back(std::move(one));

@@ -65,6 +65,7 @@ struct Business {
   std::optional<cost::Money> downtime_cost{};  // Of an hour. Without a currency, it is in that of the bill.
   std::string business_hours{};
   bool has_maintenance_window = false;
+  std::int64_t entry_bytes = 1024;  // The size of a log entry without `payload_bytes`. The adviser sets it.
 
   // Source: camunda-docs, sizing-your-environment.md@01130ec.
   static constexpr double usual_tasks = 10, usual_busy_hours = 8, usual_working_days = 250;

@@ -135,6 +135,7 @@ struct Product {
   clients::Way client_way = clients::Way::gateway;
   std::optional<clients::KeepAlive> keep_alive{};  // Absent: as long as the timeout of a command.
   bool is_keep_alive_assumed = true;
+  bool are_sizes_assumed = false;
   bool resends = false;            // See clients::Rules.
   Duration token_lifetime = 300s;  // Keycloak's DEFAULT_ACCESS_TOKEN_LIFESPAN. 0: commands carry no token.
 

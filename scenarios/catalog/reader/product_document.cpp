@@ -272,6 +272,7 @@ void lay_members(const MemberRulesDocument& document, MemberRules& rules) {
 }
 
 void lay_sizes(const Cited<std::vector<RecommendedSizeDocument>>& sizes, Product& product, Context& context) {
+  product.are_sizes_assumed = sizes.source.starts_with("assumption");
   for (const RecommendedSizeDocument& size : *sizes) {
     const std::optional<double> up_to = size.up_to.given ? std::optional(*size.up_to) : std::nullopt;
     if (!product.sizes.empty() && (!product.sizes.back().up_to_per_s || (up_to && up_to <= product.sizes.back().up_to_per_s)))

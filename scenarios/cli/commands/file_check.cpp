@@ -28,6 +28,7 @@
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/logs/incident_log.hpp"
+#include "scenarios/schema/product_rules.hpp"
 #include "scenarios/sweep/journal.hpp"
 #include "scenarios/text/csv.hpp"
 #include "scenarios/text/encoding.hpp"
@@ -240,10 +241,11 @@ CheckedDesign check_design(const Scenario& scenario) {
   without_trace.trace.reset();
   const Evaluation evaluation = Evaluator().evaluate(std::move(without_trace));
   std::vector<analysis::Alarm> alarms = alarms_of_design(scenario, evaluation.world());
+  const auto said = [&](double per_s, std::size_t c) { return analysis::carried_said(per_s, command_bytes_of(scenario.clusters[c])); };
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
     if (const double load = demand_of(scenario.clusters[c]); load > 0 && evaluation.capacity(c) < load)
       alarms.push_back({analysis::Alarm::Kind::too_small, scenario.clusters[c].name,
-                        fmt::format("The cluster is too small: it carries {} of {}.", analysis::rate_said(evaluation.capacity(c)), analysis::rate_said(load))});
+                        fmt::format("The cluster is too small: it carries {} of {}.", said(evaluation.capacity(c), c), said(load, c))});
   std::vector<analysis::Expectation> judged = evaluation.check(lines);
   std::erase_if(judged, [](const analysis::Expectation& line) { return line.verdict == analysis::Verdict::undecided; });
   const analysis::DesignVerdict verdict = analysis::verdict_of(judged, alarms);

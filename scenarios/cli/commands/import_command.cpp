@@ -78,6 +78,11 @@ Result<void> set_load(Deployment& deployment, const ImportOptions& options) {
   if (counts_appends && (options.tasks || (load && load->counts_tasks)))
     return fail(Place{}, "only process instances have tasks, and the load of this cluster counts log entries");
   if (!load) return {};
+  if (load->counts_bytes) {
+    if (!counts_appends) return fail(Place{}, "the load of this cluster counts process instances, not bytes; give it as in 200/s");
+    set_key(deployment, "cluster.load", {fmt::format("{{throughput: {}}}", load->text()), "--load"});
+    return {};
+  }
   const std::string rate = number_text(load->count / load->unit_s) + (load->counts_tasks ? " tasks/s" : "/s");
   const std::string tasks = options.tasks ? ", tasksPerInstance: " + number_text(*options.tasks) : "";
   set_key(deployment, "cluster.load",

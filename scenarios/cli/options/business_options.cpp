@@ -29,11 +29,17 @@ OptionValue with_yaml_reader(OptionValue value, Premises& out, Errors (*read)(co
 
 OptionValue stated_load(std::optional<StatedLoad>& out, std::uint64_t most_per_s) {
   const auto read = [&out, most_per_s](const std::string& text) {
+    if (const std::optional<double> bytes = text.ends_with("B/s") ? read_byte_rate(text) : std::nullopt) {
+      constexpr double most_bytes = 1e10;
+      out = StatedLoad{.count = *bytes, .counts_bytes = true};
+      return *bytes >= 1 && *bytes <= most_bytes;
+    }
     out = read_load(text);
     return out && out->count / out->unit_s > 0 && out->count / out->unit_s <= static_cast<double>(most_per_s);
   };
   return {.read = read,
-          .expected = "up to " + analysis::grouped(most_per_s) + " process instances a second, such as 200/s, 20k/day, 5M/year or '100 tasks/s'",
+          .expected = "up to " + analysis::grouped(most_per_s) +
+                      " process instances a second, such as 200/s, 20k/day, 5M/year or '100 tasks/s'; for a log also up to 10GB/s",
           .stored = if_given(out, [](const StatedLoad& load) { return load.text(); })};
 }
 

@@ -111,7 +111,7 @@ std::vector<Option> options_into(Arguments& a) {
            a.needs.regions, [](std::string_view name) { return !name.empty(); }, "names of regions or cities, such as eu-west-1,paris"),
        shaping | Option::in_designs},
       {"data-in", "AREA", "data and backups must stay in the eu or in a country, such as germany", of_advise, text(business.data_in), requirement},
-      {"load", "RATE", "process instances (Camunda) or log entries: 200/s, 20k/day, 5M/year or '100 tasks/s' (default: 100/s)", of_needs,
+      {"load", "RATE", "process instances (Camunda) or log entries: 200/s, 20k/day, 5M/year, '100 tasks/s' or 20MB/s (default: 100/s)", of_needs,
        stated_load(business.load), requirement},
       {"peak", "RATE", "the highest load that the cluster must carry (default: a quarter more than --load)", of_needs, stated_load(business.peak), requirement},
       {"busiest-day", "N", "the instances of the busiest day, such as 150k", of_advise,

@@ -36,11 +36,36 @@ constexpr std::array broker_settings{"min.insync.replicas",
                                      "log.flush.interval.messages",
                                      "log.segment.bytes",
                                      "log.roll.hours",
+                                     "log.roll.ms",
                                      "replica.fetch.max.bytes",
+                                     "replica.fetch.backoff.ms",
                                      "log.retention.hours",
+                                     "log.retention.minutes",
                                      "log.retention.ms",
                                      "message.max.bytes"};
-constexpr std::array topic_settings{"min.insync.replicas", "unclean.leader.election.enable", "segment.bytes", "retention.ms"};
+constexpr std::array topic_settings{
+    "min.insync.replicas", "unclean.leader.election.enable", "segment.bytes", "segment.ms", "retention.ms", "flush.messages", "max.message.bytes"};
+
+// A setting that changes the answer, and that a scenario does not have.
+struct OmittedSetting {
+  const char *of_broker, *of_topic;  // The second may be empty.
+  std::string_view usual;            // This value changes nothing.
+  const char* why;
+};
+
+constexpr std::array omitted_settings{
+    OmittedSetting{"log.retention.bytes", "retention.bytes", "-1", "a scenario limits the log only by cluster.footprint.retention"},
+    OmittedSetting{"log.cleanup.policy", "cleanup.policy", "delete", "compaction is not modelled, so the log may have another size"},
+    OmittedSetting{"log.flush.interval.ms", "flush.ms", "", "set cluster.inSync.writeback if it is below 30 s"},
+    OmittedSetting{"remote.log.storage.system.enable", "remote.storage.enable", "false", "tiered storage is not modelled"},
+    OmittedSetting{"offsets.topic.replication.factor", "", "3", "consumer groups stop if that topic is down, which is not modelled"},
+    OmittedSetting{"transaction.state.log.replication.factor", "", "3", "transactions are not modelled"},
+};
+
+void note_omitted(const OmittedSetting& setting, const char* name, const Node& value, Deployment& deployment) {
+  const bool is_noted = std::ranges::count(deployment.unread, name, &UnreadSetting::name) > 0;
+  if (value.text != setting.usual && !is_noted) deployment.unread.push_back({name, value.text, value.place, setting.why});
+}
 
 bool is_kafka_of_strimzi(const SeenProgram& program) {
   return program.runs.product != nullptr && program.product().title == kafka_partitions_product().title && !operated_cluster_of(program).empty();
@@ -106,6 +131,16 @@ struct Topic {
   std::string kind;  // Equal for topics that a scenario cannot tell apart.
 };
 
+// Empty if the topic lacks the setting, or repeats the value of the brokers.
+std::string own_setting(const Node& topic, const char* name, const Deployment& deployment) {
+  const Node* value = below(topic, {"spec", "config", name});
+  if (value == nullptr) return {};
+  Context ignored;
+  const std::optional<Node> ours = value_of_kafka_name(name, *value, ignored);
+  const auto of_brokers = std::ranges::find(deployment.settings, "cluster." + std::string(key_of_kafka_name(name)), &ImportedSetting::key);
+  return ours && of_brokers != deployment.settings.end() && of_brokers->value.value == ours->text ? "" : value->text;
+}
+
 Result<std::vector<Topic>> topics_of(const SeenProgram& broker, const Lists& lists, const Deployment& deployment) {
   std::vector<Topic> topics;
   for (const Node* resource : resources_of(broker, lists, "KafkaTopic")) {
@@ -115,7 +150,7 @@ Result<std::vector<Topic>> topics_of(const SeenProgram& broker, const Lists& lis
     asked.whole("spec.replicas", 1, std::min(most_replicas, deployment.brokers.value), topic.replicas);
     if (!asked.errors().empty()) return fail(std::move(asked.errors()));
     topic.kind = std::to_string(topic.replicas.value);
-    for (const char* name : topic_settings) topic.kind += ' ' + text_below(*resource, {"spec", "config", name});
+    for (const char* name : topic_settings) topic.kind += ' ' + own_setting(*resource, name, deployment);
     topics.push_back(std::move(topic));
   }
   return topics;
@@ -135,6 +170,10 @@ Result<void> take_topics(const std::vector<Topic>& topics, const Catalogs& catal
   for (const char* name : topic_settings)
     if (const Node* value = below(*usual.resource, {"spec", "config", name})) take_setting(name, *value, catalogs, deployment);
   for (const Topic& topic : topics)
+    for (const OmittedSetting& setting : omitted_settings)
+      if (const Node* value = below(*topic.resource, {"spec", "config", setting.of_topic}))
+        note_omitted(setting, setting.of_topic, *value, deployment);
+  for (const Topic& topic : topics)
     if (topic.kind != usual.kind && std::exchange(partitions.at(topic.kind), 0) > 0)
       deployment.unread.push_back({"the topic " + text_below(*topic.resource, {"metadata", "name"}), topic.kind, topic.resource->place,
                                    "its replicas or settings differ from those of most partitions; import such topics separately"});
@@ -151,6 +190,19 @@ Result<void> read_topics(const SeenProgram& broker, const Lists& lists, const Ca
   return {};
 }
 
+// Kafka spreads its replicas over all volumes of a broker (JBOD), and a scenario has one disk for each node.
+void join_volumes(const SeenProgram& broker, const Lists& lists, Deployment& deployment) {
+  if (broker.set == nullptr) return;
+  const std::vector<Node>& claims = items_below(*broker.set, {"spec", "volumeClaimTemplates"});
+  double bytes = 0;
+  for (const Node& claim : claims)
+    if (const auto volume = named_volume_of(broker, text_below(claim, {"metadata", "name"}), lists)) bytes += volume->bytes.value.value_or(0);
+  if (claims.size() < 2 || bytes <= 0) return;
+  deployment.disk_bytes.value = bytes;
+  deployment.disk_bytes.how += fmt::format("; the sum of {} volumes", claims.size());
+  deployment.warnings.push_back({claims[1].place, fmt::format("the {} volumes of a broker become one disk; set its throughput to their sum", claims.size())});
+}
+
 void add_pool_of_controllers(const Brokers& controllers, const Lists& lists, Deployment& deployment) {
   const SeenProgram& first = *controllers.front();
   ImportedPool pool{.use = PoolUse::others,
@@ -163,7 +215,12 @@ void add_pool_of_controllers(const Brokers& controllers, const Lists& lists, Dep
                     .cores = deployment.pools.front().cores,
                     .memory_bytes = deployment.pools.front().memory_bytes};
   for (const ImportedRegion& region : deployment.regions) pool.zones.push_back(region.name + "/*");
-  if (const auto volume = data_volume_of(first, lists)) pool.disk_bytes = volume->bytes;
+  const DataVolume volume = data_volume_of(first, lists).value_or(DataVolume{});
+  pool.disk_bytes = volume.bytes;
+  if (volume.is_lost.value && !deployment.loses_disk.value)
+    deployment.warnings.push_back({volume.is_lost.place,
+                                   "the controllers have no persistent volume, which the scenario assumes: if most of their pods are deleted, the "
+                                   "cluster can lose its topics"});
   std::erase_if(deployment.unread, [&](const UnreadSetting& setting) { return setting.name == "the size of the volumes of " + first.name; });
   deployment.pools.push_back(std::move(pool));
   set_key(deployment, "cluster.controllers.nodePool", {"controllers", "read: they are no brokers", first.replicas.place, true});
@@ -217,6 +274,10 @@ Result<void> finish_kafka(const Brokers& brokers, const std::vector<SeenProgram>
     set_key(deployment, "cluster.inSync.eligibleLeaders", {"false", "Kafka's default before 4.1", deployment.version.place});
   for (const char* name : broker_settings)
     if (const std::optional<Node> value = value_of_broker(first, name, inputs)) take_setting(name, *value, inputs.catalogs, deployment);
+  for (const OmittedSetting& setting : omitted_settings)
+    if (const std::optional<Node> value = value_of_broker(first, setting.of_broker, inputs))
+      note_omitted(setting, setting.of_broker, *value, deployment);
+  join_volumes(first, lists, deployment);
   read_racks(first, lists, inputs, deployment);
   return read_topics(first, lists, inputs.catalogs, deployment).and_then([&] { return read_controllers(first, programs, lists, deployment); });
 }

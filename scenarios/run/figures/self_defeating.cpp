@@ -9,6 +9,7 @@
 
 #include "analysis/report/layout.hpp"
 #include "models/world/consequences.hpp"
+#include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
 
@@ -40,7 +41,7 @@ std::optional<std::string> too_few_racks(const InSyncDesign& design) {
   if (design.without_zone.size() != 2 || is_placed_at_random(cluster) || design.rules.min_replicas >= cluster.replication) return std::nullopt;
   std::uint32_t stopped = 0;
   for (const world::PartitionCounts& counts : design.without_zone) stopped = std::max(stopped, counts.no_quorum - counts.without_controllers);
-  if (stopped == 0) return std::nullopt;
+  if (stopped == 0 || lacks_pinning(cluster, design.places)) return std::nullopt;  // Another alarm is about pinning.
   return fmt::format(
       "Two racks hold {} replicas, so the loss of one takes {} of {} partitions below min.insync.replicas. Use a third zone, or {} replicas.",
       cluster.replication, stopped, cluster.partitions, 2 * design.rules.min_replicas);
@@ -61,13 +62,31 @@ std::optional<std::string> controllers_in_one_zone(const InSyncDesign& design) {
          "three zones.";
 }
 
+// The simulation has no late heartbeat, fetch or answer, so it shows only what such timers gain.
+std::optional<std::string> short_timers(const InSyncDesign& design) {
+  constexpr Duration fetch_wait = 500ms;  // Kafka's ReplicationConfigs, replica.fetch.wait.max.ms.
+  constexpr Duration usual_pause = 1s;    // An assumption.
+  if (design.rules.lag < fetch_wait)
+    return "Kafka does not start if replica.lag.time.max.ms is below replica.fetch.wait.max.ms, which is 500 by default.";
+  if (design.rules.session < 2 * design.rules.heartbeat)
+    return "One lost heartbeat fences a healthy broker, which the figures leave out. Make broker.session.timeout.ms at least twice "
+           "broker.heartbeat.interval.ms.";
+  if (client_rules_of(design.cluster).keep_alive.most < usual_pause)
+    return "With a request.timeout.ms below 1000, producers also give up on healthy brokers, which the figures leave out.";
+  return std::nullopt;
+}
+
 struct SelfDefeat {
   const char* subject;  // Result files store the subjects, so they must not be renamed.
   std::optional<std::string> (*sentence)(const InSyncDesign&);
 };
 
-constexpr std::array self_defeats{SelfDefeat{"one_replica", one_replica}, SelfDefeat{"minimum", minimum_of_all}, SelfDefeat{"two_racks", too_few_racks},
-                                  SelfDefeat{"no_racks", no_racks}, SelfDefeat{"controllers", controllers_in_one_zone}};
+constexpr std::array self_defeats{SelfDefeat{"one_replica", one_replica},
+                                  SelfDefeat{"minimum", minimum_of_all},
+                                  SelfDefeat{"two_racks", too_few_racks},
+                                  SelfDefeat{"no_racks", no_racks},
+                                  SelfDefeat{"controllers", controllers_in_one_zone},
+                                  SelfDefeat{"timers", short_timers}};
 
 }  // namespace
 

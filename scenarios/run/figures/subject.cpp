@@ -76,10 +76,8 @@ void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, co
   if (cluster.evidence && written.calibration) cluster.evidence->capacity = analysis::Grounds::measured;
   if ((product.in_sync ? product.in_sync->rules.writeback : written.profile.flush.delay) > 0ns)
     cluster.unsynced = unsynced_writes(written, world, index);
-  if (product.in_sync) {
-    cluster.in_sync = in_sync_facts(written, product.in_sync->rules);
-    cluster.command_bytes = static_cast<double>(written.load.bytes);
-  }
+  if (product.in_sync) cluster.in_sync = in_sync_facts(written, product.in_sync->rules);
+  cluster.command_bytes = command_bytes_of(written);
   if (const world::StartOptions& start = world.clusters[index].start; start.costs.is_sealed())
     cluster.unsealing = {seconds(start.costs.sealed_for(failure::Effect::planned_stop)), seconds(start.costs.sealed_for(failure::Effect::stop)),
                          seconds(failure::mean_wait(start.key_holders))};

@@ -226,7 +226,8 @@ bool name_rate(LoadDocument& load, Context& context) {
 bool read_throughput(LoadDocument& load, Context& context) {
   const bool has_rate = load.process_instances.given || load.appends.given || load.rate.given;
   if (has_rate || load.payload.given || load.records.given || load.tasks.given || load.appends_each.given)
-    return context.error(load.throughput.place, "'throughput' takes the place of a rate; write {throughput: 10MiB/s, size: 16KiB}");
+    return context.error(load.throughput.place,
+                         "'throughput' takes the place of a rate; write only {throughput: 10MiB/s, size: 16KiB}, or use --set load=10MiB/s");
   load.kind = Load::Kind::appends;
   return true;
 }

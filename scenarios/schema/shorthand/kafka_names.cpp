@@ -30,15 +30,21 @@ constexpr std::array kafka_names{
     KafkaName{"leader.imbalance.check.interval.seconds", "inSync.preferredLeadersEvery", "s"},
     KafkaName{"replica.selector.class", "inSync.followerFetching"},
     KafkaName{"log.flush.interval.messages", "inSync.writeback"},
+    KafkaName{"flush.messages", "inSync.writeback"},
     KafkaName{"log.segment.bytes", "inSync.segment", "B"},
     KafkaName{"segment.bytes", "inSync.segment", "B"},
     KafkaName{"log.roll.hours", "inSync.segmentAge", "h"},
+    KafkaName{"log.roll.ms", "inSync.segmentAge", "ms"},
+    KafkaName{"segment.ms", "inSync.segmentAge", "ms"},
     KafkaName{"replica.fetch.max.bytes", "inSync.fetch", "B"},
+    KafkaName{"replica.fetch.backoff.ms", "inSync.fetchBackoff", "ms"},
     KafkaName{"batch.size", "load.size", "B"},
     KafkaName{"log.retention.hours", "footprint.retention", "h"},
+    KafkaName{"log.retention.minutes", "footprint.retention", "min"},
     KafkaName{"log.retention.ms", "footprint.retention", "ms"},
     KafkaName{"retention.ms", "footprint.retention", "ms"},
     KafkaName{"message.max.bytes", "footprint.maxWrite", "B"},
+    KafkaName{"max.message.bytes", "footprint.maxWrite", "B"},
     KafkaName{"broker.rack", "placement"},
     KafkaName{"delivery.timeout.ms", "client.timeout", "ms"},
     KafkaName{"request.timeout.ms", "client.keepAlive", "ms"},
@@ -62,6 +68,8 @@ constexpr std::array kafka_words{
     KafkaWord{"replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector", "true"},
     KafkaWord{"log.flush.interval.messages", "1", "0s"},
     KafkaWord{"log.flush.interval.messages", "never", "30s"},
+    KafkaWord{"flush.messages", "1", "0s"},
+    KafkaWord{"flush.messages", "never", "30s"},
     KafkaWord{"broker.rack", "zone", "across-zones"},
     KafkaWord{"broker.rack", "none", "random"},
 };
@@ -84,6 +92,10 @@ std::optional<Node> value_of_kafka_name(std::string_view name, Node value, Conte
   }
   if (!allowed.empty()) {
     context.error(value.place, fmt::format("{} can be {} here, not '{}'", name, fmt::join(allowed, " or "), shortened(value.text)));
+    return std::nullopt;
+  }
+  if (value.text == "-1" && key_of_kafka_name(name) == "footprint.retention") {
+    context.error(value.place, "a log without a limit has no size; give the time for which you plan, such as 365days");
     return std::nullopt;
   }
   if (read_whole(value.text)) value.text += std::ranges::find(kafka_names, name, &KafkaName::name)->unit;

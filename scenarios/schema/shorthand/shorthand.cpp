@@ -191,7 +191,19 @@ void expand_members(Node& cluster, const Catalogs& catalogs, std::vector<ParsedS
   if (cluster.find("replication") == nullptr) tree::put(cluster, "replication", count);
 }
 
+// In Kafka, one of two such settings wins whatever their order is.
+void refuse_rival_names(const std::vector<ParsedSetting>& changes, Context& context) {
+  for (auto change = changes.begin(); change != changes.end(); ++change) {
+    const std::string_view key = key_of_kafka_name(change->path);
+    if (key.empty()) continue;
+    const auto is_rival = [&](const ParsedSetting& other) { return other.path != change->path && key_of_kafka_name(other.path) == key; };
+    if (const auto rival = std::find_if(changes.begin(), change, is_rival); rival != change)
+      context.error(change->place, rival->path + " also sets cluster." + std::string(key) + "; give only one of them");
+  }
+}
+
 Combination apply_in_order(Node& root, const std::vector<ParsedSetting>& changes, const Catalogs* catalogs, Context& context) {
+  refuse_rival_names(changes, context);
   const auto first = std::find_if(changes.begin(), changes.end(), is_of_shape);
   ShapeChanges shape;
   std::vector<const ParsedSetting*> later;

@@ -13,8 +13,9 @@ struct StatedLoad {
   std::string unit = "s";  // As a scenario writes it: "day".
   double unit_s = 1;
   bool counts_tasks = false;
+  bool counts_bytes = false;  // Only options have such loads.
 
-  std::string text() const;  // As read_load() reads it: "20000/day", "100 tasks/s".
+  std::string text() const;  // As it is read: "20000/day", "100 tasks/s", "1000B/s".
 };
 std::optional<double> read_count(std::string_view text);     // "150000", "150,000", "150k" or "1.5M"
 std::optional<StatedLoad> read_load(std::string_view text);  // "200/s", "20k/day", "5M a year" or "100 tasks/s"
