@@ -15,6 +15,9 @@ struct StagedIncident {
   Incident incident;
 };
 
+// Only the scenario, its world and its bill. The evaluation must outlive the findings.
+Findings with_bill(const Evaluation& evaluation);
+
 // `evaluation` is that of `source`, which must outlive the findings. Without `incident`, shown_incident() chooses one.
 Findings findings_of(const Source& source, const Evaluation& evaluation, const Request& request, const std::optional<StagedIncident>& incident, Outcome& outcome);
 

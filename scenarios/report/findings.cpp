@@ -36,6 +36,8 @@ std::future<std::optional<Played>> play_meanwhile(const Scenario& scenario, std:
   });
 }
 
+}  // namespace
+
 Findings with_bill(const Evaluation& evaluation) {
   Findings found;
   found.scenario = &evaluation.scenario();
@@ -46,8 +48,6 @@ Findings with_bill(const Evaluation& evaluation) {
   }
   return found;
 }
-
-}  // namespace
 
 std::optional<Incident> shown_incident(const Scenario& scenario) {
   if (!scenario.incidents.empty()) {
