@@ -197,12 +197,13 @@ function read_colours() {
   state.size = parseFloat(getComputedStyle(by_id('legend')).fontSize);
   layout = undefined;
 }
-let width = 0;
+let reserved_for = ''; // The width and the size of the type.
 function redraw() {
   read_colours();
   view.changed = true;
-  if (width !== innerWidth) {
-    width = innerWidth;
+  const sizes = `${innerWidth} ${state.size}`;
+  if (reserved_for !== sizes) {
+    reserved_for = sizes;
     reserve_room();
   }
   show();

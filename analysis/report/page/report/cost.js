@@ -1,13 +1,14 @@
 'use strict';
 // The bill of a month.
+const category_word = name => found.words[name] ?? name;
+const bill_categories = () => found.bill.categories.rows.filter(row => row.category !== 'total').sort((a, b) => b.amount - a.amount);
+
 function cost_section() {
   if (!found.bill) return false;
-  const category = name => found.words[name] ?? name,
-    items = [...found.bill.items.rows].sort((a, b) => b.amount - a.amount).filter(item => item.amount > 0);
-  const sums = found.bill.categories.rows,
-    total = sums.find(row => row.category === 'total').amount;
+  const items = [...found.bill.items.rows].sort((a, b) => b.amount - a.amount).filter(item => item.amount > 0);
+  const total = found.bill.categories.rows.find(row => row.category === 'total').amount;
   if (items.length === 0) return false;
-  const [first] = sums.filter(row => row.category !== 'total').sort((a, b) => b.amount - a.amount),
+  const [first] = bill_categories(),
     shown = items.slice(0, 10),
     rest = items.slice(10).reduce((sum, item) => sum + item.amount, 0);
   const is_bound = found.run.metrics['cost.month'] && found.run.metrics['cost.month'].value === null;
@@ -17,12 +18,12 @@ function cost_section() {
     el(
       'h2',
       null,
-      `Cost: ${is_bound ? 'at least ' : ''}${money(total, currency())} a month, ${percent(first.share)} of it for ${category(first.category)}`,
+      `Cost: ${is_bound ? 'at least ' : ''}${money(total, currency())} a month, ${percent(first.share)} of it for ${category_word(first.category)}`,
     ),
     found.not_billed.length > 0 && el('p', null, `Not on this bill: ${listed(found.not_billed)}.`),
     bars(
       [
-        ...shown.map(item => ({name: capital(category(item.category)), note: item.what, to: item.amount, value: money(item.amount, currency())})),
+        ...shown.map(item => ({name: capital(category_word(item.category)), note: item.what, to: item.amount, value: money(item.amount, currency())})),
         rest > 0 && {name: counted(items.length - shown.length, 'more item', 'more items'), to: rest, value: money(rest, currency()), tone: 'other'},
       ].filter(Boolean),
     ),

@@ -1,12 +1,33 @@
 'use strict';
 // Where the downtime comes from, and what would help at what price.
-function downtime_section() {
+
+// The share of each kind of fault: {mode, value, low, high}.
+function downtime_shares() {
   const counted_shares = Object.entries(found.run.metrics)
     .filter(([name, share]) => name.startsWith(cluster.prefix + 'downtime.share.') && (share.value ?? share.high) > 0)
     .map(([name, share]) => ({mode: name.slice((cluster.prefix + 'downtime.share.').length), ...share}));
   // The result of a sweep has no causes. They are calculated for the page.
   const solved_shares = rows_of('attribution').map(row => ({mode: row.mode, value: row.trigger}));
-  const shares = counted_shares.length > 0 ? counted_shares : solved_shares;
+  return counted_shares.length > 0 ? counted_shares : solved_shares;
+}
+const largest_first = shares => shares.filter(share => is_number(share.value)).sort((a, b) => b.value - a.value);
+
+// The first `most` causes in minutes a year, and one bar for the others. If the downtime is not known, the bars show shares.
+function cause_bars(known, most) {
+  const down = value_of('downtime.minutes_per_year');
+  if (!is_number(down))
+    return bars(known.slice(0, most + 1).map(row => ({name: capital(faults(row.mode)), to: row.value, value: percent(row.value), tone: 'lost'})));
+  const minutes = rows => rows.reduce((sum, row) => sum + row.value * down, 0),
+    bar = (name, rows, tone) => ({name, to: minutes(rows), value: `${rounded(minutes(rows))}\u00a0min`, tone}),
+    rest = known.slice(most);
+  return bars([
+    ...known.slice(0, most).map(row => bar(capital(faults(row.mode)), [row], 'lost')),
+    ...(rest.length > 0 ? [bar(counted(rest.length, 'other cause', 'other causes'), rest, 'other')] : []),
+  ]);
+}
+
+function downtime_section() {
+  const shares = downtime_shares();
   const causes = rows_of('attribution')
     .map(row => ({...row, share: shares.find(one => one.mode === row.mode)?.value ?? null}))
     .sort((a, b) => (b.share ?? b.trigger) - (a.share ?? a.trigger));
@@ -16,7 +37,7 @@ function downtime_section() {
 }
 
 function causes_part(causes, shares) {
-  const known = shares.filter(share => is_number(share.value)).sort((a, b) => b.value - a.value);
+  const known = largest_first(shares);
   if (known.length === 0) return [];
   const title = el('h2', null, `Main cause of downtime: ${faults(known[0].mode)} (${percent(known[0].value)})`);
   const by_share = behind(
@@ -28,24 +49,12 @@ function causes_part(causes, shares) {
     ],
     known,
   );
-  const down = value_of('downtime.minutes_per_year');
-  if (!is_number(down))
-    return [
-      title,
-      bars(known.slice(0, 8).map(row => ({name: capital(faults(row.mode)), to: row.value, value: percent(row.value), tone: 'lost'}))),
-      by_share,
-    ];
-  const minutes = rows => rows.reduce((sum, row) => sum + row.value * down, 0),
-    bar = (name, rows, tone) => ({name, to: minutes(rows), value: `${rounded(minutes(rows))}\u00a0min`, tone}),
-    rest = known.slice(7),
-    solved = causes.filter(row => is_number(row.but_for));
+  if (!is_number(value_of('downtime.minutes_per_year'))) return [title, cause_bars(known, 7), by_share];
+  const solved = causes.filter(row => is_number(row.but_for));
   return [
     title,
     el('p', null, 'Minutes a year. Each outage counts for the fault that began it.'),
-    bars([
-      ...known.slice(0, 7).map(row => bar(capital(faults(row.mode)), [row], 'lost')),
-      ...(rest.length > 0 ? [bar(counted(rest.length, 'other cause', 'other causes'), rest, 'other')] : []),
-    ]),
+    cause_bars(known, 7),
     other_basis(),
     solved.length === 0 && by_share,
     behind(

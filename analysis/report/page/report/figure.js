@@ -114,9 +114,9 @@ function wrapped_lines(text, width) {
   return lines;
 }
 
-// `room` is the height that the figure should not exceed. The panels shrink to meet it, but stay readable.
-function figure(scene, {width, room = Infinity, paint, on_point}) {
-  const key = figure_key(scene, width, paint),
+// `room` is the height that the figure should not exceed. The panels shrink to meet it, but stay readable. The key lists `named`.
+function figure(scene, {width, room = Infinity, paint, on_point, named = scene.named}) {
+  const key = figure_key({...scene, named}, width, paint),
     boxes = panel_boxes(scene.view.panels.length, width, 0, Math.max(320, Math.min(490, room - key.height - 8)));
   const bottom = Math.max(...boxes.map(box => box.y + box.height)) + 8,
     height = Math.ceil(bottom + key.height);

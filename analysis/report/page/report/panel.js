@@ -193,6 +193,18 @@ function marks_along({corners, weight}) {
   });
 }
 
+// The named designs in sets whose points touch. The set with the chosen design comes first.
+function touching_designs(scene, frame) {
+  const sets = [],
+    distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
+  for (const row of scene.named.map(group => group.rows[0]).filter(one => frame.rows.includes(one))) {
+    const near = sets.find(([first]) => distance(frame.point(first), frame.point(row)) < 11);
+    if (near) near.push(row);
+    else sets.push([row]);
+  }
+  return sets.sort((a, b) => b.includes(chosen_row) - a.includes(chosen_row));
+}
+
 // Letters for the named designs and lines. The main panel also says in words which design is chosen, and names the steps where there is room.
 function panel_labels(scene, frame, placer, paint, is_main) {
   const nodes = [];
@@ -222,6 +234,12 @@ function panel_labels(scene, frame, placer, paint, is_main) {
     has_lines = scene.series.length > 0,
     room = 0.7 * (frame.area.right - frame.area.left),
     steps = is_main ? steps_of(frame.rows, frame.across, frame.up) : [];
+  // Designs with letters of their own often lie close together. They share a label, and a label that would cover a point is left out.
+  if (designs.letters && !has_lines) {
+    for (const rows of touching_designs(scene, frame))
+      label(rows.find(is_ringed) ?? rows[0], fitted(rows.map(row => designs.letters[row.index]).join(', '), room, 600), {most: 11});
+    return nodes;
+  }
   let waiting = scene.named;
   if (is_main && shown.has(chosen_row)) {
     const own = has_lines ? null : scene.group_of.get(chosen_row),
@@ -282,8 +300,8 @@ function panel(scene, up, box, paint, on_point) {
     limits.strokes,
     paths.map(path_shape),
     points,
-    limits.labels,
     panel_labels(scene, frame, placer, paint, is_main),
+    limits.labels,
     empty,
   );
 }

@@ -110,7 +110,8 @@ function series_of(view, rows) {
   return [...series.values()].sort((a, b) => rank(a) - rank(b));
 }
 
-// Everything that the chart and the table show. `named` has the designs or lines with a letter.
+// Everything that the chart and the table show. `named` has the designs or lines with a letter. The letters follow the horizontal axis,
+// unless `designs.letters` gives each row its own.
 function scene_of(view) {
   const rows = rows_in(view),
     limit = cost_limit(view, rows),
@@ -118,11 +119,14 @@ function scene_of(view) {
   const inside = rows.filter(row => !(view.across.of(row) > end)),
     plotted = inside.filter(row => view.across.of(row) !== null && view.panels.some(up => up.of(row) !== null));
   const series = own_axes.includes(view.across) ? series_of(view, plotted) : [],
-    has_long_names = plotted.some(row => name_of(row).length > 56);
-  const named = series.length === 0 ? lettered_designs(view, plotted, has_long_names ? 8 : 12) : series.length > 1 ? series.slice(0, 6) : [];
+    has_long_names = plotted.some(row => name_of(row).length > 56),
+    most_letters = designs.letters ? 26 : has_long_names ? 8 : 12;
+  const named = series.length === 0 ? lettered_designs(view, plotted, most_letters) : series.length > 1 ? series.slice(0, 6) : [];
+  if (designs.letters) named.sort((a, b) => a.rows[0].index - b.rows[0].index);
   const group_of = new Map();
   named.forEach((group, i) => {
-    Object.assign(group, {letter: String.fromCharCode(65 + i), tone: series.length > 0 ? `series-${i + 1}` : null});
+    const letter = designs.letters?.[group.rows[0].index] ?? String.fromCharCode(65 + i);
+    Object.assign(group, {letter, tone: series.length > 0 ? `series-${i + 1}` : null});
     for (const row of group.rows) group_of.set(row, group);
   });
   return {
