@@ -42,7 +42,7 @@ nines_library(scenarios/api scenarios_advise scenarios_import)
 
 # The program contains the page of `nines serve`, which uses the scripts of the report.
 set(report_pages ${PROJECT_SOURCE_DIR}/analysis/report/page)
-file(GLOB served_parts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/serve/page/* ${report_pages}/*/*.html ${report_pages}/*/*.css ${report_pages}/*/*.js)
+file(GLOB served_parts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/serve/*page/* ${report_pages}/*/*.html ${report_pages}/*/*.css ${report_pages}/*/*.js)
 set(served_code ${CMAKE_CURRENT_BINARY_DIR}/served_page.cpp)
 add_custom_command(
   OUTPUT ${served_code}
