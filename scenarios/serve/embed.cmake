@@ -1,6 +1,10 @@
-# Joins page/ into one text, and writes it and its content security policy as a .cpp file.
+# Joins page/ and token_page/ into one text each, and writes them and their content security policies as a .cpp file.
 # cmake -D ROOT=<the source tree> -D OUT=<file.cpp> -P embed.cmake
 include(${ROOT}/analysis/report/page/join.cmake)
+
+join_page(${ROOT}/scenarios/serve/token_page)
+set(token_html "${html}")
+set(token_sources "script-src '${script_hash}'; style-src '${style_hash}'")
 
 # The film and the report are shown in frames, which inherit the policy. The page itself comes last, so that `html` is its text.
 set(scripts "")
@@ -23,6 +27,10 @@ std::string_view page_html() { return R\"page--(${html})page--\"; }
 std::string_view page_policy() {
   return \"default-src 'none'; script-src${scripts}; style-src${styles}; connect-src 'self'; frame-src blob:; img-src data:; base-uri 'none'; form-action 'none'\";
 }
+
+std::string_view token_page_html() { return R\"page--(${token_html})page--\"; }
+
+std::string_view token_page_policy() { return \"default-src 'none'; ${token_sources}; img-src data:; base-uri 'none'; form-action 'none'\"; }
 
 }  // namespace nines::scenarios::serve
 ")

@@ -1,10 +1,12 @@
 // What people can break on the page, and the film of it.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "analysis/report/short_answer.hpp"
+#include "analysis/stats/loss_kinds.hpp"
 #include "models/world/options.hpp"
 #include "scenarios/run/source/source.hpp"
 #include "sim/base/result.hpp"
@@ -15,6 +17,7 @@ namespace nines::scenarios::serve {
 struct Breakable {
   std::string group, label;  // "Zone", "a"
   std::string effect, on;    // As --fault and --on take them. `on` identifies the fault.
+  analysis::LossKind kind = analysis::LossKind::broker;
 };
 
 // The places of the first cluster, and the links between them. Of a large cluster, each group has only its first ones.
@@ -24,9 +27,12 @@ struct Breakage {
   std::string film;  // A page.
   analysis::ShortAnswer answer;
   std::string command;
+  Duration fault_at{0};
+  std::vector<std::string> story{};  // Sentences: how many commands fail, and why.
 };
 
-// The fault begins after a minute, and the film ends a minute after it is over.
-Result<Breakage> breakage_of(const Source& source, const std::string& on, Duration lasts);
+// Without `lasts`, the fault lasts until the cluster has recovered from it, such as by a failover. The film ends when the fault is over and commands
+// succeed again, at most an hour after the fault.
+Result<Breakage> breakage_of(const Source& source, const std::string& on, std::optional<Duration> lasts);
 
 }  // namespace nines::scenarios::serve

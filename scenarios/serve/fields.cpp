@@ -1,6 +1,7 @@
 #include "scenarios/serve/fields.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 #include <iterator>
 #include <set>
@@ -11,11 +12,15 @@
 #include <nlohmann/json.hpp>
 
 #include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/import/helm/helm.hpp"
+#include "scenarios/run/figures/subject.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/rewrite.hpp"
 #include "scenarios/schema/shorthand/shorthand.hpp"
 #include "scenarios/schema/shorthand/tree.hpp"
+#include "scenarios/serve/proposed_settings.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios::serve {
@@ -33,6 +38,8 @@ constexpr FieldRow field_rows[] = {
     {"region", "Region", FormField::Kind::choice, "region", "name"},
     {"regions", "Regions", FormField::Kind::count, "topology", "regions", 15},
     {"zones", "Zones in each", FormField::Kind::count, "nodePool", "zones", most_zones_of_a_region},
+    {"region2", "Second region", FormField::Kind::choice, "region", "name"},
+    {"region3", "Third region", FormField::Kind::choice, "region", "name"},
     {"brokers", "Brokers", FormField::Kind::count, "cluster", "brokers"},
     {"replicas", "Replicas", FormField::Kind::count, "cluster", "replication"},
     {"partitions", "Partitions", FormField::Kind::count, "cluster", "partitions"},
@@ -40,8 +47,11 @@ constexpr FieldRow field_rows[] = {
     {"load", "Load", FormField::Kind::text, "loadByRate", "processInstances", 0, "200/s"},
     {"tasks", "Tasks per instance", FormField::Kind::text, "loadByRate", "tasksPerInstance", 0, "1"},
     {"backups", "Backups", FormField::Kind::choice, "backup", "every"},
+    {"recovery", "Recovery plan", FormField::Kind::choice, "standby", "kind"},
+    {"target", "Availability target", FormField::Kind::choice, "scenario", "expect"},
 };
-constexpr const char* no_backups = "none";
+constexpr std::array region_fields{"region", "region2", "region3"};
+constexpr const char* no_choice = "none";
 
 Node tree_of(const Source& source) {
   Node root = parse_yaml(source.inputs().scenario.text, design_file).value_or(Node{});
@@ -84,8 +94,56 @@ std::vector<Choice> machine_choices(const Source& source, const std::string& reg
 
 FieldValue backup_value(Node& root) {
   const std::string every = tree::text_at(tree::entry(tree::entry(&root, "operations"), "backup"), "every");
-  std::vector<Choice> choices{{no_backups, "None"}, {"24h", "Every 24 h"}, {"6h", "Every 6 h"}, {"1h", "Every hour"}, {"15min", "Every 15 min"}};
-  return chosen_value("backups", every.empty() ? no_backups : every, std::move(choices), every.empty() ? "no backups" : "backups every " + every);
+  std::vector<Choice> choices{{no_choice, "None"}, {"24h", "Every 24 h"}, {"6h", "Every 6 h"}, {"1h", "Every hour"}, {"15min", "Every 15 min"}};
+  return chosen_value("backups", every.empty() ? no_choice : every, std::move(choices), every.empty() ? "no backups" : "backups every " + every);
+}
+
+FieldValue recovery_value(Node& root) {
+  Node* operations = tree::entry(&root, "operations");
+  Node *standby = tree::entry(operations, "standby"), *failover = tree::entry(operations, "failover");
+  std::string kind = standby == nullptr ? no_choice : tree::text_at(standby, "kind");
+  if (kind.empty()) kind = "cold";
+  const bool fails_over = failover != nullptr && failover->kind == Node::Kind::map;
+  std::vector<Choice> choices{
+      {no_choice, fails_over ? "Failover only" : "None"}, {"cold", "Cold standby"}, {"warm", "Warm standby"}, {"hot", "Hot standby"}};
+  return chosen_value("recovery", kind, std::move(choices), standby == nullptr ? "no standby" : kind + " standby");
+}
+
+// A cold or warm standby starts from a backup, so it gets a daily one if there is none.
+std::vector<Setting> recovery_settings(Node& root, const std::string& kind) {
+  Node* operations = tree::entry(&root, "operations");
+  std::vector<Setting> settings{{"operations.standby.kind", tree::scalar(kind, {}).written()}};
+  if (kind == "hot") return settings;
+  tree::erase(tree::entry(operations, "standby"), "behind");
+  if (tree::entry(operations, "backup") == nullptr) settings.push_back({"operations.backup.every", "24h"});
+  return settings;
+}
+
+bool is_target(const Expectation& line) {
+  using enum Expectation::Comparison;
+  return line.metric == analysis::named::uptime_all && (line.comparison == at_least || line.comparison == greater);
+}
+
+FieldValue target_value(const Scenario& scenario) {
+  std::vector<Choice> choices{{no_choice, "None"}};
+  for (const std::string level : {"99", "99.5", "99.9", "99.95", "99.99", "99.995", "99.999"}) choices.push_back({level + '%', level + " %"});
+  double highest = 0;
+  for (const Expectation& line : scenario.expect)
+    if (is_target(line)) highest = std::max(highest, line.value);
+  if (highest <= 0) return chosen_value("target", no_choice, std::move(choices), no_target_said);
+  const std::string level = fmt::format("{:.10g}", 100 * highest);
+  return chosen_value("target", level + '%', std::move(choices), "target " + level + " %");
+}
+
+// The other lines of `expect:` stay, in their order.
+void set_target(Node& root, const Scenario& scenario, const std::string& level) {
+  std::vector<std::string> lines;
+  for (const Expectation& line : scenario.expect)
+    if (!is_target(line)) lines.push_back(line.text);
+  const auto before = std::ranges::find_if(scenario.expect, is_target) - scenario.expect.begin();
+  if (level != no_choice) lines.insert(lines.begin() + before, fmt::format("{} >= {}", analysis::named::uptime_all, level));
+  if (lines.empty()) return tree::erase(&root, "expect");
+  tree::put(root, "expect", tree::list(lines, {}));
 }
 
 std::string rate_in(Node* load) { return tree::text_at(load, "processInstances") + tree::text_at(load, "appends") + tree::text_at(load, "rate"); }
@@ -105,6 +163,24 @@ void swap_recovery_region(Node& root, const std::string& from, const std::string
   if (recovery == nullptr || recovery->text != to || from == to) return;
   recovery->text = from;
   notes.push_back("The cluster has moved to its recovery region, so " + from + " is the recovery region now.");
+}
+
+// The short name `region` needs a scenario with one region, so the others are set aside meanwhile.
+void replace_region(Node& root, const std::string& from, const std::string& to, const Catalogs& catalogs, Context& context) {
+  Node* topology = tree::entry(&root, "topology");
+  Node* regions = tree::entry(topology, "regions");
+  if (regions == nullptr || from == to) return;
+  std::vector<Node> all = std::exchange(regions->items, {});
+  for (Node& region : all) {
+    if (tree::text_at(&region, "name") == to) context.error({}, "the design already has the region " + to);
+    if (tree::text_at(&region, "name") != from) continue;
+    regions->items = {region};
+    apply_changes(root, parsed_settings({{"region", tree::scalar(to, {}).written()}}, context), &catalogs, context);
+    region = regions->items.front();
+  }
+  if (all.size() > 1 && tree::entry(topology, "distances") != nullptr)
+    context.warning({}, "the round trips of " + from + " in 'topology.distances' now apply to " + to + ". Check them in the scenario's text");
+  regions->items = std::move(all);
 }
 
 // Another release of the same product keeps all keys. Another product keeps the size of the cluster, and the rate in its own unit.
@@ -130,7 +206,7 @@ void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std:
     put(cluster, "partitions", std::to_string(old.brokers));
   }
   if (Node* load = tree::entry(&cluster, "load"); load != nullptr && !load->entries.empty() && was.load != is.load) {
-    const std::string rate = rate_in(load);
+    const std::string rate = old.load.is_stated_in_bytes ? fmt::format("{:g}/s", old.load.appends_per_s) : rate_in(load);
     for (const Node::Entry& one : load->entries)
       if (one.key != "processInstances" && one.key != "appends" && one.key != "rate") removed.push_back(old.path + ".load." + one.key);
     load->entries.clear();
@@ -178,7 +254,48 @@ std::string text_of(const Node& root) {
   return text;
 }
 
+// Edits the tree for a field of the only cluster, and returns the settings that remain to be applied.
+std::vector<Setting> edit_cluster(Node& root, const Source& source, const std::string& field, const std::string& value,
+                                  std::vector<std::string>& notes, Context& context) {
+  const Scenario& scenario = source.scenario();
+  Node& cluster = *tree::clusters_of(root).front().node;
+  if (field == "product") {
+    if (const ProfileEntry* entry = source.catalogs().profile(value))
+      set_product(root, scenario.clusters.front(), *entry, notes);
+    else
+      context.error({}, "there is no such product");
+  } else if (const auto index = region_index_of(field)) {
+    const std::vector<std::string> regions = subject_of(scenario.clusters.front(), to_world(scenario), 0).regions;
+    if (*index >= regions.size()) {
+      context.error({}, "the design has only " + analysis::number_of(regions.size(), "region", "regions"));
+      return {};
+    }
+    replace_region(root, regions[*index], value, source.catalogs(), context);
+    swap_recovery_region(root, regions[*index], value, notes);
+  } else if (field == "tasks" && value.empty()) {
+    tree::erase(tree::entry(&cluster, "load"), "tasksPerInstance");
+  } else if (field == "tasks" && !read_number(value)) {
+    context.error({}, fmt::format("expected a number such as 10, not '{:.60}'", value));
+  } else if (field == "load" && (value.empty() || value == "none" || read_rate(value) == 0.0)) {
+    tree::put(cluster, "load", tree::scalar("none", {}));
+  } else {
+    const std::string spread = field == "zones" && value != "1" ? tree::text_at(&cluster, "spread") : "";
+    if (spread == "node" || spread == "none") {
+      tree::put(cluster, "spread", tree::scalar("zone", {}));
+      notes.push_back("The brokers are now spread over the zones: 'spread: zone' has replaced 'spread: " + spread + "'.");
+    }
+    return {{field, tree::scalar(value, {}).written()}};
+  }
+  return {};
+}
+
 }  // namespace
+
+std::optional<std::size_t> region_index_of(const std::string& field) {
+  for (std::size_t i = 0; i < region_fields.size(); ++i)
+    if (field == region_fields.at(i)) return i;
+  return std::nullopt;
+}
 
 std::vector<FormField> design_fields() {
   const auto schema = nlohmann::ordered_json::parse(json_schema());
@@ -202,7 +319,7 @@ std::vector<Choice> product_choices(const Catalogs& catalogs) {
 std::vector<FieldValue> field_values(const Source& source, const analysis::Subject& subject) {
   const Scenario& scenario = source.scenario();
   Node root = tree_of(source);
-  if (scenario.clusters.size() != 1) return {backup_value(root)};
+  if (scenario.clusters.size() != 1) return {backup_value(root), recovery_value(root), target_value(scenario)};
   const Cluster& cluster = scenario.clusters.front();
   const analysis::Subject::Cluster& placed = subject.clusters.at(0);
   const Product& product = product_or_default(cluster.product);
@@ -215,8 +332,9 @@ std::vector<FieldValue> field_values(const Source& source, const analysis::Subje
   const ProfileEntry* entry = source.catalogs().profile(cluster.profile_name);
   const std::string profile = entry != nullptr ? usual_name(*entry) : cluster.profile_name;
   all.push_back(chosen_value("product", profile, product_choices(source.catalogs()), profile));
-  if (const cost::PriceBook* cloud = tree::cloud_of(root, source.catalogs()); cloud != nullptr && scenario.topology.regions.size() == 1)
-    all.push_back(chosen_value("region", region, region_choices(*cloud), region));
+  if (const cost::PriceBook* cloud = tree::cloud_of(root, source.catalogs()))
+    for (std::size_t r = 0; r < std::min(placed.regions.size(), region_fields.size()); ++r)
+      all.push_back(chosen_value(region_fields.at(r), placed.regions[r], region_choices(*cloud), placed.regions[r]));
   add_count("regions", placed.regions.size(), "region");
   add_count("zones", (placed.zones + placed.regions.size() - 1) / placed.regions.size(), "zone");
   if (placed.regions.size() > 1) all.back().said = analysis::number_of(placed.zones, "zone", "zones");
@@ -226,50 +344,42 @@ std::vector<FieldValue> field_values(const Source& source, const analysis::Subje
   for (const NodePool& pool : scenario.topology.pools)
     if (pool.name == cluster.pools.front()) all.push_back(chosen_value("machine", pool.type, machine_choices(source, region), pool.type));
   Node* load = tree::entry(tree::clusters_of(root).front().node, "load");
-  all.push_back({"load", rate_in(load), {}, load == nullptr || load->text == "none" ? "no load" : rate_in(load)});
+  const std::string rate = rate_in(load) + tree::text_at(load, "throughput");
+  all.push_back({"load", rate, {}, load == nullptr || load->text == "none" ? "no load" : rate});
   if (cluster.load.kind == Load::Kind::process_instances) {
     const std::string tasks = tree::text_at(load, "tasksPerInstance");
     all.push_back({"tasks", tasks, {}, tasks.empty() || tasks == "1" ? "1 task" : tasks + " tasks"});
   }
-  all.push_back(backup_value(root));
+  all.insert(all.end(), {backup_value(root), recovery_value(root), target_value(scenario)});
   return all;
 }
 
 Result<OpenDesign> with_change(const OpenDesign& design, const std::string& field, const std::string& value, const Source& start) {
   const Source& source = design.source;
-  if (std::none_of(std::begin(field_rows), std::end(field_rows), [&](const FieldRow& row) { return field == row.name; }))
+  if (field != settings_field && std::none_of(std::begin(field_rows), std::end(field_rows), [&](const FieldRow& row) { return field == row.name; }))
     return fail(Place{}, "the design has no such field");
   Node root = tree_of(source);
   std::vector<Setting> settings;
   std::vector<std::string> notes;
-  const std::vector<tree::ClusterNode> clusters = tree::clusters_of(root);
-  if (field != "backups" && clusters.size() != 1) return fail(Place{}, "this field needs a scenario with one cluster");
-  if (field == "product") {
-    const ProfileEntry* entry = source.catalogs().profile(value);
-    if (entry == nullptr) return fail(Place{}, "there is no such product");
-    set_product(root, source.scenario().clusters.front(), *entry, notes);
-  } else if (field == "backups" && value == no_backups) {
-    tree::erase(tree::entry(&root, "operations"), "backup");
-  } else if (field == "tasks" && value.empty()) {
-    tree::erase(tree::entry(clusters.front().node, "load"), "tasksPerInstance");
-  } else if (field == "tasks" && !read_number(value)) {
-    return fail(Place{}, fmt::format("expected a number such as 10, not '{:.60}'", value));
-  } else if (field == "load" && (value.empty() || value == "none" || read_rate(value) == 0.0)) {
-    tree::put(*clusters.front().node, "load", tree::scalar("none", {}));
-  } else {
-    const std::string spread = field == "zones" && value != "1" ? tree::text_at(clusters.front().node, "spread") : "";
-    if (spread == "node" || spread == "none") {
-      tree::put(*clusters.front().node, "spread", tree::scalar("zone", {}));
-      notes.push_back("The brokers are now spread over the zones: 'spread: zone' has replaced 'spread: " + spread + "'.");
-    }
-    settings.push_back({is_short_name(field) ? field : "operations.backup.every", tree::scalar(value, {}).written()});
-  }
   Context context;
+  if (field == settings_field)
+    settings = settings_in(value);
+  else if (field == "target")
+    set_target(root, source.scenario(), value);
+  else if ((field == "backups" || field == "recovery") && value == no_choice)
+    tree::erase(tree::entry(&root, "operations"), field == "backups" ? "backup" : "standby");
+  else if (field == "backups")
+    settings = {{"operations.backup.every", tree::scalar(value, {}).written()}};
+  else if (field == "recovery")
+    settings = recovery_settings(root, value);
+  else if (tree::clusters_of(root).size() == 1)
+    settings = edit_cluster(root, source, field, value, notes, context);
+  else
+    return fail(Place{}, "this field needs a scenario with one cluster");
   apply_changes(root, parsed_settings(settings, context), &source.catalogs(), context);
   if (context.error_count() > 0) return fail(context.finish());
   for (const Error& warning : context.warnings) notes.push_back(warning.what);
-  if (field == "region") swap_recovery_region(root, source.scenario().topology.regions.front().name, value, notes);
-  if (field == "regions" || field == "backups" || field == "product") remove_leftovers(root);
+  if (field == "regions" || field == "backups" || field == "recovery" || field == "product") remove_leftovers(root);
   const bool stays_assumed = design.has_assumed_load() && field != "load";
   const auto text = rewritten(text_of(root), design_file, {}, stays_assumed ? fmt::format("# The load is {}.\n", assumed_load_comment) : "");
   auto changed = text ? open_design(*text, start) : fail(text.error());

@@ -1,7 +1,9 @@
 // The fields of the page's forms. Those of a design stand for keys of the scenario, or for the short names of `--set`.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,6 +29,7 @@ struct FieldValue {
   std::vector<Choice> choices{};
   std::string said{};  // In the name of a design: "5 brokers".
 };
+inline constexpr const char* no_target_said = "no target";
 
 std::vector<FormField> design_fields();  // With the descriptions and limits of the scenario's schema.
 
@@ -35,7 +38,10 @@ std::vector<FieldValue> field_values(const Source& source, const analysis::Subje
 
 std::vector<Choice> product_choices(const Catalogs& catalogs);
 
-// Keys that belong together move together, as with `--set`. The comments of the text are lost.
+// Which of the cluster's regions a field names, counted from 0. Absent for all other fields.
+std::optional<std::size_t> region_index_of(const std::string& field);
+
+// Keys that belong together move together, as with `--set`. The comments of the text are lost. The field may also be `settings_field`.
 Result<OpenDesign> with_change(const OpenDesign& design, const std::string& field, const std::string& value, const Source& start);
 
 }  // namespace nines::scenarios::serve

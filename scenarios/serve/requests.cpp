@@ -13,13 +13,16 @@
 #include "analysis/report/scorecard/scorecard.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/helm/helm_values.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/report/answer_parts.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
 #include "scenarios/run/source/resources.hpp"
+#include "scenarios/serve/examples.hpp"
 #include "scenarios/serve/faults.hpp"
 #include "scenarios/serve/limits.hpp"
+#include "scenarios/serve/next_steps.hpp"
+#include "scenarios/serve/proposed_settings.hpp"
 #include "scenarios/serve/tried.hpp"
-#include "scenarios/text/node.hpp"
 #include "scenarios/text/thousands.hpp"
 
 namespace nines::scenarios::serve {
@@ -40,6 +43,8 @@ Json sentence_json(const std::string& text) { return text; }
 Json choice_json(const Choice& choice) { return {{"value", choice.value}, {"text", choice.text}}; }
 Json value_json(const FieldValue& one) { return {{"name", one.name}, {"value", one.value}, {"choices", list_of(one.choices, choice_json)}}; }
 Json breakable_json(const Breakable& one) { return {{"group", one.group}, {"label", one.label}, {"on", one.on}}; }
+Json change_json(const FieldChange& one) { return {{"field", one.field}, {"value", one.value}}; }
+Json example_json(const LibraryExample& one) { return {{"group", one.group}, {"name", one.name}, {"title", one.title}, {"question", one.question}}; }
 Json error_json(const Error& error) { return {{"what", error.what}, {"source", error.place.file}, {"line", error.place.line}}; }
 
 Json field_json(const FormField& field) {
@@ -48,15 +53,21 @@ Json field_json(const FormField& field) {
   return {{"name", field.name}, {"label", field.label}, {"help", field.help}, {"kind", kind}, {"most", field.most}, {"example", field.example}};
 }
 
-std::vector<Choice> library_choices() {
-  std::vector<Choice> all;
-  for (const std::string& name : library_names()) {
-    const Node root = parse_yaml(library_file(name).value().text, name).value_or(Node{});
-    const Node* metadata = root.find("metadata");
-    const Node* question = metadata == nullptr ? nullptr : metadata->find("question");
-    all.push_back({name, question == nullptr ? "" : question->text});
-  }
-  return all;
+Json step_json(const NextStep& step) {
+  return {{"what", step.what}, {"gains", list_of(step.gains, sentence_json)}, {"price", step.price}, {"doubt", step.doubt}, {"change", change_json(step.change)}};
+}
+
+Json idle_json(const std::optional<IdleBrokers>& idle) {
+  return idle ? Json{{"note", idle->note}, {"partitions", idle->partitions ? Json(*idle->partitions) : Json()}} : Json();
+}
+
+std::vector<NamePart> name_parts(const std::vector<FieldValue>& values, const std::vector<FieldChange>& changes) {
+  std::vector<NamePart> parts;
+  parts.reserve(values.size() + changes.size());
+  for (const FieldValue& value : values) parts.push_back({value.name, value.said});
+  for (const FieldChange& change : changes)
+    if (change.field == settings_field) parts.push_back({change.value, settings_said(change.value)});
+  return parts;
 }
 
 // The first half of the scorecard. Of several clusters, each figure is that of the worst one.
@@ -80,50 +91,64 @@ class Exchange {
                 {"version", site_.version},
                 {"file", std::string(design_file)},
                 {"most_tried", static_cast<int>(most_tried)},
-                {"library", list_of(library_choices(), choice_json)},
+                {"example", library_name_of(inputs.scenario.text)},
+                {"library", list_of(library_examples(), example_json)},
                 {"design_fields", list_of(design_fields(), field_json)},
                 {"advice_fields", list_of(site_.advice_fields, field_json)},
                 {"advice_values", list_of(site_.advice_values, value_json)}};
   }
 
   Result<Json> design() {
-    const auto opened = changed_design();
-    if (!opened) return fail(opened.error());
-    const Source& source = opened->source;
+    const auto base = base_design();
+    const auto changed = base ? with_changes(*base, changes(), site_.start) : fail(base.error());
+    if (!changed) return fail(changed.error());
+    const OpenDesign& opened = changed->design;
+    const Source& source = opened.source;
     const Scenario& scenario = source.scenario();
     const Evaluation evaluation = Evaluator().evaluate(source, maker().request);
     if (evaluation.method() == Request::Method::exact) step("Solving");
     analysis::Report report = evaluation.report();
-    if (opened->has_assumed_load()) report.subject.clusters.front().is_load_assumed = true;
+    if (opened.has_assumed_load()) report.subject.clusters.front().is_load_assumed = true;
     if (!evaluation.broken().empty()) return fail(Place{}, "this is a bug of nines, please report it: " + evaluation.broken().front().what);
 
     const std::vector<FieldValue> values = field_values(source, report.subject);
-    std::vector<NamePart> parts;
-    parts.reserve(values.size());
-    for (const FieldValue& value : values) parts.push_back({value.name, value.said});
-    std::vector<std::string> notes = opened->notes;
+    std::vector<std::string> notes = opened.notes;
     for (const FieldValue& value : values)
       if ((value.name == "zones" || value.name == "regions") && is_not_as_asked(value))
         notes.push_back("Only the " + value.name + " that hold a replica count. For more of them, add replicas or partitions.");
     const bool are_about_change = has_changes() && (!notes.empty() || is_last_change_questioned());
     for (const Error& warning : scenario.warnings) notes.push_back(warning.what);
     // The terminal's last line takes room from the others. With it, the page has the same lines.
-    const analysis::ShortAnswer brief = analysis::brief_answer(report, {std::string("Why: nines explain ") + design_file, "All figures: --full"});
+    analysis::ShortAnswer brief = analysis::brief_answer(report, {std::string("Why: nines explain ") + design_file, "All figures: --full"});
+    // The verdict names a single missed requirement already.
+    if (const auto verdict = analysis::verdict_of(report); verdict.kind == analysis::DesignVerdict::Kind::missed && verdict.missed.size() == 1)
+      std::erase(brief.alarms, analysis::miss_said(verdict.missed.front()));
     const auto has_chart = check_helm_product(scenario);
-    return Json{{"text", opened->text()},
+    return Json{{"text", opened.text()},
+                {"base", base->text()},
+                {"changes", list_of(changed->changes, change_json)},
                 {"id", identity_of(source)},
                 {"title", analysis::title_of(scenario.clusters.size() == 1 ? values.front().said : scenario.metadata.name, report.subject)},
+                {"product", product_or_default(scenario.clusters.front().product).words.name},
                 {"values", list_of(values, value_json)},
                 {"tiles", tiles_json(report)},
                 {"brief", Json::parse(answer_json(brief))},
                 {"notes", list_of(notes, sentence_json)},
+                {"idle", idle_json(idle_brokers_of(source, evaluation.world()))},
                 {"shows_notes", are_about_change},
                 {"breakables", list_of(breakables_of(scenario, evaluation.world()), breakable_json)},
-                {"point", tried_point(scenario, report, parts)},
+                {"point", tried_point(scenario, report, name_parts(values, changed->changes))},
                 {"command", run_command_of(evaluation, design_file)},
                 {"files", list_of(files_named_by(source), sentence_json)},
                 {"without_helm", has_chart ? "" : has_chart.error().front().what},
                 {"report", quick_page_data(evaluation)}};
+  }
+
+  Result<Json> explain() {
+    const auto opened = open_design(text_at("text"), site_.start);
+    const auto found = opened ? next_steps_of(opened->source, {.jobs = site_.jobs}) : fail(opened.error());
+    if (!found) return fail(found.error());
+    return Json{{"steps", list_of(found->steps, step_json)}, {"lacks_remedy", found->lacks_remedy}, {"answer", Json::parse(answer_json(found->explanation))}};
   }
 
   Result<Json> compare() {
@@ -132,15 +157,24 @@ class Exchange {
     if (points.size() > most_tried) return fail(Place{}, "the chart takes up to " + std::to_string(most_tried) + " designs");
     const auto compared = compare_tried(points, asked_.at("shown").get<std::size_t>(), asked_.at("pinned").get<std::size_t>());
     if (!compared) return fail(Place{}, "these are not the points of designs");
-    return Json{{"differences", Json::parse(answer_json(compared->differences))}, {"designs", Json::parse(compared->designs)}};
+    return Json{{"differences", Json::parse(answer_json(compared->differences))},
+                {"names", list_of(compared->names, sentence_json)},
+                {"apart", list_of(compared->apart, sentence_json)},
+                {"designs", Json::parse(compared->designs)}};
   }
 
   Result<Json> film() {
     const auto opened = open_design(text_at("text"), site_.start);
     if (!opened) return fail(opened.error());
-    const auto broken = breakage_of(opened->source, text_at("fault"), std::chrono::seconds(asked_.at("seconds").get<int>()));
+    std::optional<Duration> lasts;
+    if (asked_.contains("seconds")) lasts = std::chrono::seconds(asked_.at("seconds").get<int>());
+    const auto broken = breakage_of(opened->source, text_at("fault"), lasts);
     if (!broken) return fail(broken.error());
-    return Json{{"page", broken->film}, {"answer", Json::parse(answer_json(broken->answer))}, {"command", broken->command}};
+    return Json{{"page", broken->film},
+                {"answer", Json::parse(answer_json(broken->answer))},
+                {"command", broken->command},
+                {"fault_s", seconds(broken->fault_at)},
+                {"story", list_of(broken->story, sentence_json)}};
   }
 
   Result<Json> advice() {
@@ -182,14 +216,17 @@ class Exchange {
     return last.at("field").get<std::string>() == field.name && last.at("value").get<std::string>() != field.value;
   }
 
-  Result<OpenDesign> changed_design() const {
+  Result<OpenDesign> base_design() const {
     const auto known = asked_.contains("library") ? library_file(text_at("library")) : SourceFile{{}, text_at("text")};
     if (!known) return fail(Place{}, "no scenario of that name is built in");
-    auto opened = open_design(known->text, site_.start);
-    if (!asked_.contains("changes")) return opened;
-    for (const Json& change : asked_.at("changes"))
-      if (opened) opened = with_change(*opened, change.at("field").get<std::string>(), change.at("value").get<std::string>(), site_.start);
-    return opened;
+    return open_design(known->text, site_.start);
+  }
+
+  std::vector<FieldChange> changes() const {
+    std::vector<FieldChange> all;
+    if (!has_changes()) return all;
+    for (const Json& change : asked_.at("changes")) all.push_back({change.at("field").get<std::string>(), change.at("value").get<std::string>()});
+    return all;
   }
 
   // `share` is the part of this step that is done; negative if that is not known.
@@ -214,7 +251,7 @@ class Exchange {
 
 constexpr std::pair<const char*, Result<Json> (Exchange::*)()> request_rows[] = {
     {"start", &Exchange::start},   {"design", &Exchange::design}, {"compare", &Exchange::compare}, {"film", &Exchange::film},
-    {"advice", &Exchange::advice}, {"helm", &Exchange::helm},     {"page", &Exchange::page}};
+    {"advice", &Exchange::advice}, {"helm", &Exchange::helm},     {"page", &Exchange::page},       {"explain", &Exchange::explain}};
 
 }  // namespace
 

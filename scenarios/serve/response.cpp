@@ -33,11 +33,14 @@ std::string head_of(Status status, const std::string& type, const std::string& p
 
 std::string page_response() { return head_of(Status::ok, "text/html", std::string(page_policy())).append(page_html()); }
 
-// Browsers show plain text, so somebody who opens an address without the token can read the reason.
+// Browsers show plain text, so somebody who opens a wrong address can read the reason.
 std::string lines_head(Status status) { return head_of(status, "text/plain", "default-src 'none'"); }
 
 std::string error_line(std::string_view why) { return R"({"errors": [{"what": ")" + std::string(why) + "\"}]}\n"; }
 
-std::string response_to(const Rejection& rejection) { return lines_head(rejection.status) + error_line(rejection.why); }
+std::string response_to(const Rejection& rejection) {
+  if (rejection.asks_for_token) return head_of(rejection.status, "text/html", std::string(token_page_policy())).append(token_page_html());
+  return lines_head(rejection.status) + error_line(rejection.why);
+}
 
 }  // namespace nines::scenarios::serve

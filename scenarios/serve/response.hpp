@@ -20,7 +20,8 @@ enum class Status : std::uint16_t {
 
 struct Rejection {
   Status status = Status::bad_request;
-  std::string why;  // A sentence of the program. It never quotes the request.
+  std::string why;              // A sentence of the program. It never quotes the request.
+  bool asks_for_token = false;  // A person has opened the page without its token, and gets a page that says what to do.
 };
 
 std::string page_response();
@@ -28,8 +29,10 @@ std::string lines_head(Status status);         // Lines of JSON follow it.
 std::string error_line(std::string_view why);  // For a sentence without quotation marks and backslashes.
 std::string response_to(const Rejection& rejection);
 
-// embed.cmake generates these two.
+// embed.cmake generates these.
 std::string_view page_html();
 std::string_view page_policy();
+std::string_view token_page_html();
+std::string_view token_page_policy();
 
 }  // namespace nines::scenarios::serve

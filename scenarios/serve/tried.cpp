@@ -2,14 +2,19 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <utility>
+
+#include <fmt/format.h>
 
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/report/designs_json.hpp"
 #include "scenarios/report/sweep_designs.hpp"
+#include "scenarios/serve/fields.hpp"
 #include "scenarios/serve/tried_text.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "analysis/report/scorecard/standing.hpp"
@@ -23,13 +28,13 @@ using analysis::AnswerLine;
 using analysis::Metric;
 
 // "310 USD more", "12 min less downtime", "was 1 failed broker". `was` and `is` differ.
-std::string change_said(const analysis::Score& was, const analysis::Score& is) {
+std::string change_said(const analysis::Score& was, const analysis::Score& is, const std::string& commands) {
   if (!was.value || !is.value) return "was " + was.text;
   const double by = *is.value - *was.value;
   const char *more = by > 0 ? " more" : " less", *less = by > 0 ? " less" : " more";
   if (is.row->metric == named::cost_month) return analysis::money_said(std::abs(by), is.unit.substr(0, is.unit.find('/'))) + more;
   if (is.row->metric == named::uptime_all) return analysis::time_said(std::abs(by) * seconds(year)) + less + " downtime";
-  return is.unit == "1/s" ? analysis::rate_said(std::abs(by)) + more : "was " + was.text;
+  return is.unit == "1/s" ? analysis::throughput_said(std::abs(by), commands) + more : "was " + was.text;
 }
 
 std::string said_in(const TriedDesign& point, const std::string& field) {
@@ -37,17 +42,24 @@ std::string said_in(const TriedDesign& point, const std::string& field) {
   return found == point.parts.end() ? "" : found->words;
 }
 
-// The name of the first design also says what the others change.
 std::string tried_name(const TriedDesign& point, const std::vector<TriedDesign>& points) {
-  const TriedDesign& first = points.front();
+  const TriedDesign& first = *std::ranges::find(points, point.scenario, &TriedDesign::scenario);
   std::string changes;
-  for (const NamePart& part : point.parts) {
-    const auto differs = [&](const TriedDesign& other) { return said_in(other, part.field) != part.words; };
-    const bool is_telling = &point == &first ? part.field == "brokers" && std::any_of(points.begin(), points.end(), differs) : differs(first);
-    if (is_telling && !part.words.empty()) changes += (changes.empty() ? "" : ", ") + part.words;
-  }
+  for (const NamePart& part : point.parts)
+    if (!part.words.empty() && said_in(first, part.field) != part.words) changes += (changes.empty() ? "" : ", ") + part.words;
   if (changes.empty()) return point.scenario;
-  return &point != &first && point.scenario == first.scenario ? changes : point.scenario + ": " + changes;
+  return &first == &points.front() ? changes : point.scenario + ": " + changes;
+}
+
+std::string why_apart(const TriedDesign& one, const TriedDesign& shown) {
+  if (one.product != shown.product) return "another product";
+  if (one.load != shown.load) return "another load";
+  // Their verdicts would mean different things.
+  const std::string target = said_in(one, "target"), shown_target = said_in(shown, "target");
+  if (target != shown_target && target != serve::no_target_said && shown_target != serve::no_target_said) return "another target";
+  const Metric *cost = find(one.row.metrics, named::cost_month), *shown_cost = find(shown.row.metrics, named::cost_month);
+  if (cost != nullptr && shown_cost != nullptr && cost->unit != shown_cost->unit) return "another currency";
+  return one.bill_lacks != shown.bill_lacks ? "a bill with other parts" : "";
 }
 
 analysis::ProductWords words_of_tried(const TriedDesign& design) {
@@ -66,7 +78,7 @@ analysis::ShortAnswer tried_differences(const TriedDesign& pinned, const TriedDe
     if (was[r].is_known && is[r].is_known && was[r].unit != is[r].unit) return {"", "cannot be compared with " + was[r].text};
     if (is[r].unit == "1/s" && pinned.commands != shown.commands) return {"", "cannot be compared with " + pinned.commands};
     if (was[r].text == is[r].text) return {"", "the same"};
-    const std::string words = change_said(was[r], is[r]);
+    const std::string words = change_said(was[r], is[r], shown.commands);
     if (is_cost && pinned.bill_lacks != shown.bill_lacks) return {"", words + ", but the bills cover different parts"};
     const analysis::Ahead who = ahead_in(r, after, before);
     if (who == analysis::Ahead::neither) return {"", was[r].is_known && is[r].is_known ? words + ": about the same" : words};
@@ -82,18 +94,11 @@ analysis::ShortAnswer tried_differences(const TriedDesign& pinned, const TriedDe
   return answer;
 }
 
-Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown) {
-  Designs designs{.name = "designs", .question = "The designs that were tried", .answer = {}, .axes = {"design"}, .all = {}, .chosen = shown};
-  std::vector<std::string> names;
-  for (const TriedDesign& point : points) {
-    const std::string& name = names.emplace_back(tried_name(point, points));
-    const auto number = std::count(names.begin(), names.end(), name);  // Texts may differ in keys that have no field.
-    designs.all.emplace_back(point.row).values = {number == 1 ? name : name + " (" + std::to_string(number) + ')'};
-    std::erase_if(designs.all.back().metrics, [&](const Metric& metric) {  // One axis has one unit.
-      if (metric.name == named::throughput_healthy) return point.commands != points[shown].commands;
-      const Metric* leading = find(points[shown].row.metrics, metric.name);
-      return leading != nullptr && leading->unit != metric.unit;
-    });
+Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown, const TriedComparison& comparison) {
+  Designs designs{.name = "designs", .question = "The designs that were tried", .answer = {}, .axes = {"design"}, .all = {}, .chosen = 0};
+  for (std::size_t i = 0; i < points.size(); ++i) {
+    if (i == shown) designs.chosen = designs.all.size();
+    if (comparison.apart[i].empty()) designs.all.emplace_back(points[i].row).values = {comparison.names[i]};
   }
   designs.words = words_of_tried(points[shown]);
   mark_beaten(designs);
@@ -105,6 +110,14 @@ Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown)
 std::string tried_point(const Scenario& scenario, const analysis::Report& report, const std::vector<NamePart>& parts) {
   TriedDesign point{
       .scenario = scenario.metadata.name, .parts = parts, .row = {}, .bill_lacks = report.subject.price_lacks, .broker = table_words(report.subject).broker};
+  for (const Cluster& cluster : scenario.clusters) {
+    const Load& load = cluster.load;
+    point.product += product_or_default(cluster.product).words.name + ';';
+    // The appends of a process instance differ between releases, so its tasks are compared instead.
+    point.load += load.kind == Load::Kind::process_instances
+                      ? fmt::format("{:.4g} {} {};", load.process_instances_per_s, load.payload_bytes, said_in(point, "tasks"))
+                      : fmt::format("{:.4g} {};", load.appends_per_s, load.bytes);
+  }
   const Metric* slowest = worst_of(report.metrics, named::throughput_healthy);
   for (const analysis::Subject::Cluster& cluster : report.subject.clusters)
     if (slowest != nullptr && (slowest->cluster.empty() || slowest->cluster == cluster.name)) point.commands = cluster.commands;
@@ -135,7 +148,16 @@ std::optional<TriedComparison> compare_tried(const std::vector<std::string>& poi
   for (const std::string& text : points)
     if (auto read = read_tried(text)) all.push_back(std::move(*read));
   if (all.size() != points.size() || shown >= all.size() || pinned >= all.size()) return std::nullopt;
-  return TriedComparison{tried_differences(all[pinned], all[shown]), designs_json(tried_designs(all, shown))};
+  TriedComparison comparison{.differences = tried_differences(all[pinned], all[shown]), .names = {}, .apart = {}, .designs = {}};
+  std::map<std::string, int> uses;  // Texts may differ in keys that have no field.
+  for (const TriedDesign& point : all) {
+    const std::string name = tried_name(point, all);
+    const int number = ++uses[name];
+    comparison.names.push_back(number == 1 ? name : fmt::format("{} ({})", name, number));
+    comparison.apart.push_back(why_apart(point, all[shown]));
+  }
+  comparison.designs = designs_json(tried_designs(all, shown, comparison));
+  return comparison;
 }
 
 }  // namespace nines::scenarios

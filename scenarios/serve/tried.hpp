@@ -28,7 +28,10 @@ struct TriedComparison {
   // Of the shown design to the pinned one. Each tile has a line with words such as "310 USD more", and a mark. The alarms say in what the shown design
   // is less safe, and the sentences in what it is safer.
   analysis::ShortAnswer differences;
-  std::string designs;  // See designs_json(). Each design is named by the fields in which it differs from the first one.
+  // For each point. A design is named by the fields in which it differs from the first one of its scenario.
+  std::vector<std::string> names;
+  std::vector<std::string> apart;  // For each point, why it does not compete with the shown one: "another load". Empty if it does.
+  std::string designs;             // Of those that compete. See designs_json().
 };
 
 // Absent if a text is not a point, or an index is not that of a point.

@@ -42,6 +42,8 @@ void add_loss_metrics(const Json& losses, analysis::Metrics& metrics) {
 
 TriedDesign tried_from(const Json& all) {
   TriedDesign point{.scenario = text_at(all, 0), .parts = {}, .row = {}, .commands = text_at(all, 6), .bill_lacks = text_at(all, 7), .broker = text_at(all, 9)};
+  point.product = text_at(all, 10);
+  point.load = text_at(all, 11);
   point.row.expectations = enum_at(all, 1, analysis::SweepVerdict::undecided);
   for (const Json& part : all.at(2)) point.parts.push_back({text_at(part, 0), text_at(part, 1)});
   for (const Json& one : all.at(3))
@@ -77,7 +79,7 @@ std::string tried_text(const TriedDesign& point) {
   for (const std::optional<analysis::LossOutcome>& one : point.losses)  // JSON has null for an infinite number.
     losses.push_back(one ? Json::array({one->seconds, one->share, one->lost_s, one->is_lower_bound, one->reason}) : Json());
   const Json all = Json::array({point.scenario, static_cast<int>(point.row.expectations), parts, metrics, alarms, limits, point.commands,
-                                point.bill_lacks, losses, point.broker});
+                                point.bill_lacks, losses, point.broker, point.product, point.load});
   return all.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

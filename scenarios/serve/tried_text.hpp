@@ -14,10 +14,11 @@ namespace nines::scenarios {
 struct TriedDesign {
   std::string scenario;  // Its name.
   std::vector<NamePart> parts;
-  DesignRow row;             // Without `values`.
-  std::string commands{};    // What its throughput counts: "process instances".
-  std::string bill_lacks{};  // ", without licence"
-  std::string broker{};      // What its product calls one.
+  DesignRow row;                  // Without `values`.
+  std::string commands{};         // What its throughput counts: "process instances".
+  std::string bill_lacks{};       // ", without licence"
+  std::string broker{};           // What its product calls one.
+  std::string product{}, load{};  // They are only compared, never shown.
   // For each loss of the scorecard. They take less room than metrics, and read_tried() turns them into those of `row`.
   std::vector<std::optional<analysis::LossOutcome>> losses{};
 };

@@ -47,10 +47,8 @@ std::string run_command_of(const Evaluation& evaluation, const std::string& file
 }
 
 std::string quick_page_data(const Evaluation& evaluation) {
-  Findings found;
+  Findings found = with_bill(evaluation);
   found.report = evaluation.report();
-  found.scenario = &evaluation.scenario();
-  found.world = evaluation.world();
   return page_data({found}, nullptr, PageDetail::quick);
 }
 

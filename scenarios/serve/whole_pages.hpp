@@ -21,7 +21,7 @@ struct PageMaker {
 
 std::string run_command_of(const Evaluation& evaluation, const std::string& file);  // It gives the figures of the evaluation.
 
-// The data of a report's page that take no time once the answer is known: without causes, bill, incident and latency curve.
+// The data of a report's page that take no time once the answer is known: without the tables of causes, incident and latency curve.
 std::string quick_page_data(const Evaluation& evaluation);
 
 Result<std::string> report_page_of(const Source& source, const PageMaker& maker);

@@ -1,6 +1,6 @@
 // Takes the pictures of the manual: node pictures.mjs FOLDER. pictures.sh writes the pages into that folder, and takes the pictures from it.
 import {finish, launch, open} from './browser.mjs';
-import {open_served, settled, start_server} from './served.mjs';
+import {open_served, proposed, settled, start_server} from './served.mjs';
 
 const folder = process.argv[2],
   browser = await launch();
@@ -32,8 +32,9 @@ for (const [name, value] of [['Brokers', '5'], ['Replicas', '5'], ['Partitions',
   await served.getByRole('spinbutton', {name}).blur();
   await settled(served);
 }
-const bottom = await served.locator('.tried .figure').evaluate(figure => figure.getBoundingClientRect().bottom + scrollY);
-await served.screenshot({path: `${folder}/serve.png`, fullPage: true, clip: {x: 0, y: 0, width: 1360, height: bottom + 8}});
+await proposed(served);
+const bottom = await served.locator('.tried .scores').evaluate(table => table.getBoundingClientRect().bottom + scrollY);
+await served.screenshot({path: `${folder}/serve.png`, fullPage: true, clip: {x: 0, y: 0, width: 1360, height: bottom}});
 
 await browser.close();
 finish();

@@ -2,7 +2,7 @@
 import {spawnSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_keyboard, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
-import {loss_rows, open_served, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
+import {loss_rows, open_served, proposed, reloaded, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
 
 const folder = process.argv[2],
   url = await start_server(),
@@ -78,8 +78,9 @@ async function meeting(page, user) {
   await film.locator('#what').filter({hasText: /\w/}).waitFor();
   await shows(page, '#break .verdict', /zone us-east-1\/b is lost/);
   await shows(film, '#subtitle', /5 brokers/);
+  await shows(film, '#what', /Zone b/); // The film begins at the fault.
+  await shows(page, '.story p', /Cause: .*keep-alive/);
   await button(film, 'Play').press('Enter');
-  await film.locator('#what').filter({hasText: /Zone b/}).waitFor();
   await check_saved_scenario(page, user);
 
   await user.open_view('Advise');
@@ -102,7 +103,7 @@ async function meeting(page, user) {
 async function check_all_views(page) {
   for (const name of ['Design', 'Break it', 'Advise', 'Take it away']) {
     await view_tab(page, name).click();
-    await settled(page);
+    await (name === 'Design' ? proposed(page) : settled(page));
     // A theme changes only colours, so each width needs only one.
     for (const [width, theme] of [[400, 'dark'], [1360, 'light']]) {
       page.title_of_test = `${name} at ${width} pixels, ${theme}`;
@@ -112,7 +113,7 @@ async function check_all_views(page) {
       await check_layout(page);
       await check_accessibility(page);
     }
-    if (name === 'Design' || name === 'Take it away') await check_keyboard(page, '[role=tab][aria-selected=false], .stepper button');
+    if (name === 'Design' || name === 'Take it away') await check_keyboard(page, '[role=tab][aria-selected=false], .stepper button, :disabled');
   }
 }
 
@@ -128,8 +129,7 @@ check(/nines-report/.test(readFileSync(await saved_file(wide, folder, () => butt
 // A reload keeps the designs, the pin, the fault, the requirements and the paper.
 const design_texts = () => texts(wide, '#design :is(h1, .tiles, .pinning, .tried table)'),
   before = await design_texts();
-await wide.reload();
-await settled(wide);
+await reloaded(wide);
 is(wide, await design_texts(), before, 'the design after a reload');
 is(wide, await texts(wide, '[role=tab][aria-selected=true]'), ['Take it away'], 'the view after a reload');
 await view_tab(wide, 'Advise').click();
@@ -138,13 +138,18 @@ const outdated = wide.getByText('This advice is for earlier requirements');
 is(wide, await outdated.isVisible(), false, 'the warning at a current advice');
 await wide.getByLabel('Budget a month').fill('100EUR');
 is(wide, await outdated.isVisible(), true, 'the warning after a new budget');
+await wide.frameLocator('#advise iframe').locator('.first-sheet').waitFor();
+await settled(wide);
+check((await wide.evaluate(() => document.body.offsetHeight)) < 3200, 'the advice shows more than its first page');
+await button(wide, 'Show the details').click();
+await settled(wide);
 await wide.frameLocator('#advise iframe').getByRole('link', {name: 'Go to the details'}).click();
 await settled(wide);
 check((await wide.evaluate(() => scrollY)) > 2000, 'the link in the paper does not lead to the details');
 await view_tab(wide, 'Design').click();
 await wide.locator('.picture').getByRole('button', {name: 'Zone a'}).click();
 await wide.locator('#break iframe').waitFor();
-await wide.reload();
+await reloaded(wide);
 await wide.locator('#break .verdict', {hasText: 'eu-central-1/a is lost'}).waitFor();
 await check_all_views(wide);
 

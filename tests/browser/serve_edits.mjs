@@ -1,7 +1,7 @@
 // Texts, mistakes and cancelled requests on the page of `nines serve`: node serve_edits.mjs FOLDER.
 import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
-import {loss_rows, open_served, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
+import {loss_rows, open_served, reloaded, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
 
 const browser = await launch(),
   page = await open_served(browser, await start_server(), {motion: 'no-preference'}),
@@ -96,8 +96,7 @@ cluster: {profile: etcd-3.6, brokers: 3, replication: 3}
 ${more}`;
 await view_tab(page, 'Take it away').click();
 await editor.fill(scenario(`"${markup}": 1`));
-await page.reload();
-await settled(page);
+await reloaded(page);
 await done(button('Apply').click());
 is(page, await page.locator('#take .gutter div').evaluateAll(all => all.flatMap((line, i) => (line.className === 'wrong' ? [i + 1] : []))), [8], 'marked lines');
 await shows(page, '#take .errors p', /Unknown key '<img src=x/);

@@ -5,3 +5,4 @@ saved=$(mktemp -d)
 trap 'rm -rf "$saved"' EXIT
 node "$NINES_SOURCE_DIR/tests/browser/serve.mjs" "$saved"
 node "$NINES_SOURCE_DIR/tests/browser/serve_edits.mjs" "$saved"
+node "$NINES_SOURCE_DIR/tests/browser/serve_steps.mjs"

@@ -12,12 +12,12 @@ export async function start_server(...options) {
   return url;
 }
 
-// Errors on the console are failures, except that about a refused design. So are requests to any other server.
+// Errors on the console are failures, except those about a refused design or a missing token. So are requests to any other server.
 export async function open_served(browser, url, {width = 1360, height = 900, theme = 'light', motion = 'reduce'} = {}) {
   const context = await browser.newContext({viewport: {width, height}, colorScheme: theme, reducedMotion: motion}),
     page = Object.assign(await context.newPage(), {title_of_test: `nines serve at ${width} pixels, ${theme}`}),
     {origin} = new URL(url);
-  page.on('console', message => check(!['error', 'warning'].includes(message.type()) || /status of 422/.test(message.text()), message.text()));
+  page.on('console', message => check(!['error', 'warning'].includes(message.type()) || /status of (403|422)/.test(message.text()), message.text()));
   page.on('pageerror', error => check(false, error.stack));
   page.on('request', request => check(new URL(request.url()).origin === origin, `the page requests ${request.url()}`));
   page.setDefaultTimeout(240_000); // Other tests run next to this one.
@@ -26,11 +26,16 @@ export async function open_served(browser, url, {width = 1360, height = 900, the
   return page;
 }
 
-// Waits until the page has all its answers.
+export const reloaded = page => page.reload({waitUntil: 'commit'}).then(() => settled(page));
+
+// Waits until the page has all its answers, except the best changes.
 export async function settled(page) {
-  while (!(await page.evaluate(() => Boolean(setup && !running && !kept.wanted)))) await page.waitForTimeout(30);
+  await page.locator('#tabs button').first().waitFor(); // A reload passes through the page that finds the token.
+  while (!(await page.evaluate(() => (!running || running.name === 'explain') && !kept.wanted))) await page.waitForTimeout(30);
   await page.evaluate(() => new Promise(done => after_paint(() => after_paint(done))));
 }
+
+export const proposed = page => settled(page).then(() => page.locator('.steps .searching').waitFor({state: 'detached'}));
 
 export const view_tab = (page, name) => page.getByRole('tab', {name, exact: true});
 export const tiles = page => texts(page, '.tiles .value');

@@ -18,10 +18,18 @@ function advise_view() {
     mark_outdated();
   }
   async function change_further() {
-    if (await open_design({text: kept.advice.scenario}, 'advice')) show_view('design', 'with focus');
+    if (await open_design({text: kept.advice.scenario}, 'advice')) open_view('design', 'with focus');
   }
   function show_paper() {
-    const {page, command, notes = []} = kept.advice;
+    const {page, command, notes = []} = kept.advice,
+      frame = framed_page('Decision paper', page, paper => paper.body.classList.add('first-sheet')),
+      more = action('Show the details', toggle_details, {'aria-expanded': 'false'});
+    function toggle_details() {
+      const is_short = frame.contentDocument.body.classList.toggle('first-sheet');
+      more.textContent = is_short ? 'Show the details' : 'Hide the details';
+      more.setAttribute('aria-expanded', String(!is_short));
+      if (!is_short) after_paint(() => after_paint(() => frame.contentDocument.querySelector('.sheet + .sheet')?.scrollIntoView()));
+    }
     refill(
       result,
       el(
@@ -29,11 +37,13 @@ function advise_view() {
         {class: 'heading'},
         el('div', null, el('h2', {tabindex: -1}, 'The advice')),
         action('Change this design further', change_further, {class: 'action main'}),
+        more,
+        action('Print', () => frame.contentWindow.print()),
         action('Save the paper', () => save_file('decision.html', 'text/html', page)),
       ),
       ...notes.map(note => verbatim('p', {class: 'errors', role: 'status'}, sentence(note))),
+      frame,
       command_box('Command for this advice', command),
-      framed_page('Decision paper', page),
     );
   }
   async function search(event) {

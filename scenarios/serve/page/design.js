@@ -1,5 +1,5 @@
 'use strict';
-// The view "Design": the fields, the figures with their differences, the picture, and the designs that were tried.
+// The view "Design": the fields, the figures with their differences, their reasons, the best changes, the picture, and the designs that were tried.
 
 function paste_dialog() {
   const apply = async () => (await open_design({text: editor.text()}, 'paste')) && dialog.close(),
@@ -16,14 +16,31 @@ function paste_dialog() {
   return dialog;
 }
 
+// Its first entry stands for a design that is not in the library, so that the unchanged scenario can be chosen again.
+function library_menu() {
+  const other = el('option', {value: ''}, 'Library…'),
+    option = ({name, title, question}) => verbatim('option', {value: name, title: question}, title),
+    group = label => el('optgroup', {label}, setup.library.filter(one => one.group === label).map(option));
+  const select = el(
+    'select',
+    {id: 'library', onchange: () => select.value && open_design({library: select.value}, 'library')},
+    other,
+    [...new Set(setup.library.map(one => one.group))].map(group),
+  );
+  function show() {
+    if (kept.wanted || !kept.shown) return;
+    const {library = '', changes} = kept.shown.recipe,
+      example = setup.library.find(one => one.name === library);
+    other.textContent = example && changes.length > 0 ? `${example.title}, changed` : 'Library…';
+    select.value = example && changes.length === 0 ? library : '';
+  }
+  when('shown', show);
+  when('answered', show);
+  return select;
+}
+
 function design_sidebar() {
-  const {library: examples} = setup;
-  const library = el(
-      'select',
-      {id: 'library', onchange: () => library.value && open_design({library: library.value}, 'library')},
-      el('option', {value: ''}, 'Library…'),
-      examples.map(({value, text}) => verbatim('option', {value, title: text}, value)),
-    ),
+  const library = library_menu(),
     dialog = paste_dialog(),
     form = form_of('design', setup.design_fields, 'hint', change_design),
     several = el('p', {class: 'hint', hidden: true}, 'This scenario has several clusters. Change them in its text, under "Take it away".'),
@@ -34,10 +51,9 @@ function design_sidebar() {
     several.hidden = found.clusters.length === 1;
   });
   when('answered', ({origin, changes, errors: all = []}) => {
-    if (origin !== 'library') library.value = '';
     if (!kept.wanted) form.show(kept.shown?.values ?? []);
     const at_field = origin === 'fields' ? all.map(error => ({...error, source: changes.at(-1).field})) : all;
-    show_errors(errors, form.mark(['paste', 'editor', 'advice'].includes(origin) ? [] : at_field));
+    show_errors(errors, form.mark(['paste', 'editor', 'advice', 'address'].includes(origin) ? [] : at_field));
   });
   return el(
     'div',
@@ -68,36 +84,50 @@ function design_verdict() {
   return [verdict, others];
 }
 
-function design_summary() {
+function idle_note({note, partitions}) {
+  const use_them = partitions && action(`Use ${partitions} partitions`, () => change_design('partitions', String(partitions)));
+  return el('p', {class: 'idle'}, verbatim('span', null, note), use_them);
+}
+
+function design_heading() {
   const [verdict, other_alarms] = design_verdict(),
-    [title, tiles, against, notes] = [el('h1'), el('dl', {class: 'tiles', 'aria-live': 'polite'}), el('span'), el('div', {class: 'remarks'})],
+    [letter, title, against, notes] = [el('span', {class: 'letter'}), el('h1'), el('span'), el('div', {class: 'remarks'})],
     safety = el('div', {class: 'safety', 'aria-live': 'polite'}),
-    pin = action('Pin this design', () => kept.shown && change_tried({pinned: kept.shown.id}));
+    pin = action('Pin this design', () => kept.shown && pin_design(kept.shown.id));
   when('shown', () => {
-    const {shown} = kept,
-      tile = ({label, figure, note}) =>
-        el('div', null, el('dt', null, label), el('dd', {class: 'value'}, with_small_unit(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
+    const {shown} = kept;
+    letter.textContent = tried_letter(shown.id);
     title.textContent = shown.title;
-    refill(tiles, shown.tiles.map(tile));
     refill(
       notes,
+      shown.idle && idle_note(shown.idle),
       shown.notes.length > 0 &&
         el('details', {open: shown.shows_notes}, el('summary', null, counted(shown.notes.length, 'note', 'notes') + ' on the scenario'), shown.notes.map(note => verbatim('p', null, sentence(note)))),
     );
   });
   when('compared', () => {
-    const is_pinned = kept.pinned === kept.shown.id;
-    against.textContent = is_pinned ? 'This design is pinned. Change it to see the differences.' : `Compared with the pinned design (${tried_name(kept.pinned)})`;
-    const {alarms: worse, sentences: better} = comparison.differences;
+    const is_pinned = kept.pinned === kept.shown.id,
+      {alarms: worse, sentences: better} = comparison.differences;
+    against.textContent = is_pinned ? 'Pinned: changes are compared with it' : `Compared with ${tried_letter(kept.pinned)}: ${shortened(tried_name(kept.pinned), 40)}`;
     refill(safety, worse.map(text => el('p', {class: 'bad'}, tight(text))), better.map(text => el('p', {class: 'good'}, tight(text))));
     pin.setAttribute('aria-disabled', String(is_pinned));
+  });
+  return [el('div', {class: 'titled'}, letter, title), el('div', {class: 'judged'}, verdict, el('p', {class: 'pinning'}, against, pin)), safety, other_alarms, notes];
+}
+
+function design_tiles() {
+  const tiles = el('dl', {class: 'tiles', 'aria-live': 'polite'}),
+    tile = ({label, figure, note}) =>
+      el('div', null, el('dt', null, label), el('dd', {class: 'value'}, with_small_unit(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
+  when('shown', () => refill(tiles, kept.shown.tiles.map(tile)));
+  when('compared', () =>
     tiles.querySelectorAll('.change').forEach((node, i) => {
       const {words, mark} = comparison.differences.lines[i];
       node.className = `change ${mark}`;
-      node.textContent = is_pinned ? '' : tight(words);
-    });
-  });
-  return el('div', {class: 'summary'}, title, verdict, safety, tiles, el('p', {class: 'pinning'}, against, pin), other_alarms, notes);
+      node.textContent = kept.pinned === kept.shown.id ? '' : tight(words);
+    }),
+  );
+  return tiles;
 }
 
 // The report's map. It shows one cluster, and too many brokers do not fit on it.
@@ -121,15 +151,24 @@ function design_picture() {
 function design_view() {
   const losses = el('div'),
     picture = el('div', {class: 'picture'}),
-    whole_answer = el('div', {class: 'whole-answer'}),
-    results = el('div', {class: 'results'}, losses, picture, tried_part(), whole_answer),
-    summary = design_summary();
-  summary.hidden = results.hidden = true;
+    details = details_part(),
+    steps = steps_part(),
+    parts = [
+      el('div', {class: 'summary'}, design_heading()),
+      el('div', {class: 'scorecard'}, design_tiles()),
+      el('div', {class: 'reasons'}, reasons_part(), steps.node),
+      el('div', {class: 'failures'}, losses),
+      el('div', {class: 'results'}, picture, tried_part(), details),
+    ];
+  for (const part of parts) part.hidden = true;
   when('shown', () => {
-    summary.hidden = results.hidden = false;
+    for (const part of parts) part.hidden = false;
     refill(losses, losses_table(kept.shown.brief.losses));
     refill(picture, design_picture());
-    refill(whole_answer, el('h2', null, 'The answer in words'), found.question && verbatim('p', {class: 'hint'}, `${found.name}: ${found.question}`), lines(kept.shown.brief.lines));
   });
-  return {node: el('div', {class: 'with-sidebar design'}, summary, design_sidebar(), results), enter: settle};
+  function enter() {
+    settle();
+    steps.update();
+  }
+  return {node: el('div', {class: 'with-sidebar design'}, parts.slice(0, 2), design_sidebar(), parts.slice(2)), enter};
 }

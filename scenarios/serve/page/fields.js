@@ -34,7 +34,7 @@ function form_field(prefix, field, help, commit) {
   input.addEventListener('change', changed);
   const node = el(
     'div',
-    {class: `field ${field.kind}`},
+    {class: `field ${field.kind}`, 'data-name': field.name},
     label,
     field.kind === 'count' ? stepper(field, input, changed) : input,
     el('div', {id: `${id}-about`}, errors, moved, help === 'shown' && verbatim('small', null, field.help)),

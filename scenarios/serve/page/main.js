@@ -3,7 +3,10 @@
 const views = new Map();
 
 function show_view(name, focus) {
-  views.get(kept.view).leave?.();
+  if (name !== kept.view) {
+    views.get(kept.view).leave?.();
+    scrollTo(0, 0);
+  }
   keep({view: name});
   for (const [one, {tab, panel}] of views) {
     panel.hidden = one !== name;
@@ -11,21 +14,52 @@ function show_view(name, focus) {
     tab.setAttribute('aria-selected', String(one === name));
   }
   if (focus) views.get(name).tab.focus();
-  scrollTo(0, 0);
   views.get(name).enter();
+}
+
+function open_view(name, focus) {
+  show_view(name, focus);
+  write_address('pushState');
 }
 
 function add_view(name, title, view) {
   function step(event) {
     const names = [...views.keys()],
       by = {ArrowRight: 1, ArrowLeft: names.length - 1}[event.key];
-    if (by) show_view(names[(names.indexOf(name) + by) % names.length], 'with focus');
+    if (by) open_view(names[(names.indexOf(name) + by) % names.length], 'with focus');
   }
-  const tab = el('button', {type: 'button', role: 'tab', id: `tab-${name}`, 'aria-controls': name, onclick: () => show_view(name), onkeydown: step}, title),
+  const tab = el('button', {type: 'button', role: 'tab', id: `tab-${name}`, 'aria-controls': name, onclick: () => open_view(name), onkeydown: step}, title),
     panel = el('div', {role: 'tabpanel', id: name, 'aria-labelledby': tab.id, hidden: true}, view.node);
   views.set(name, {...view, tab, panel});
   document.getElementById('tabs').append(tab);
   document.getElementById('views').append(panel);
+}
+
+const first_recipe = () => ({...(setup.example ? {library: setup.example} : {text: setup.text}), changes: []});
+
+// Shows what the address names, now and after Back or Forward. `notice` says why a design cannot be shown.
+function follow_address(notice) {
+  function follow() {
+    const {view, recipe, is_foreign} = read_address(),
+      foreign = {what: 'This link does not contain its design, which came from a file, a text or an advice. Ask for the saved scenario, and paste it here.'};
+    show_errors(notice, is_foreign ? [foreign] : []);
+    const is_shown = recipe && kept.shown && !kept.wanted && recipe_key(recipe) === recipe_key(kept.shown.recipe);
+    if (recipe && !is_shown) keep({wanted: {...recipe, origin: 'address'}});
+    else if (!kept.shown) keep({wanted: {...first_recipe(), origin: 'start'}});
+    show_view(views.has(view) ? view : 'design');
+    if (kept.wanted) settle();
+    else write_address('replaceState');
+  }
+  when('answered', ({origin, errors, cancelled}) => {
+    if (origin === 'start') return;
+    const reasons = origin === 'address' ? errors : [];
+    show_errors(notice, reasons?.map(({what}) => ({what: `The design of this link cannot be opened: ${what}`})));
+    if (origin !== 'address' || !(errors || cancelled)) return;
+    if (kept.shown) write_address('replaceState');
+    else open_design(first_recipe(), 'start');
+  });
+  addEventListener('popstate', follow);
+  follow();
 }
 
 async function start_page() {
@@ -35,12 +69,12 @@ async function start_page() {
   setup = answer;
   recall(setup.key);
   main.append(el('p', {id: 'forgetful', class: 'errors', hidden: true}, 'The browser does not store this page, so a reload loses your changes.'));
+  const notice = main.appendChild(Object.assign(error_box(), {id: 'notice'}));
   add_view('design', 'Design', design_view());
   add_view('break', 'Break it', break_view());
   add_view('advise', 'Advise', advise_view());
   add_view('take', 'Take it away', take_view());
   if (kept.shown) show_design();
-  else if (!kept.wanted) keep({wanted: {text: setup.text, changes: [], origin: 'start'}});
-  show_view(kept.view);
+  follow_address(notice);
 }
 start_page();

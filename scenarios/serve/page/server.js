@@ -1,7 +1,24 @@
 'use strict';
 // Requests to the server, one at a time, and their progress.
-const token = new URLSearchParams(location.search).get('token');
-let running = null; // The AbortController of the request that is under way.
+const token = take_token();
+let running = null; // The AbortController of the request that is under way, with its `name`.
+
+// Moves the token from the address, which people share, into the storage of this tab. After a reload, ../token_page/token.js finds it there.
+function take_token() {
+  const address = new URL(location),
+    given = address.searchParams.get('token');
+  if (given === null) return null;
+  address.searchParams.delete('token');
+  history.replaceState(null, '', address);
+  try {
+    sessionStorage.setItem('token', given);
+  } catch {
+    // The browser forbids storage, so a reload asks for the token.
+  }
+  return given;
+}
+
+const cancel_request = () => running?.abort('by another request');
 
 // Calls `take` with each line of the response. The line that a killed worker has left unfinished is skipped.
 async function read_lines(response, take) {
@@ -38,8 +55,8 @@ function progress_display(words, cancel) {
 
 // Cancels the previous request. Gives {answer}, {errors}, or {cancelled}, which is 'by the user' or 'by another request'.
 async function ask(name, body, words) {
-  running?.abort('by another request');
-  const own = (running = new AbortController()),
+  cancel_request();
+  const own = (running = Object.assign(new AbortController(), {name})),
     display = progress_display(words, () => own.abort('by the user'));
   let result = {errors: [{what: 'The server ended the response early.'}]};
   try {

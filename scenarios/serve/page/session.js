@@ -3,12 +3,30 @@
 //   shown      kept.shown is new.
 //   compared   `comparison` is new.
 //   answered   The request {origin, changes} has ended, with `errors` if it failed.
+//   explained  The answer to `explain` for the shown design is known.
+// A recipe says how a design is made: {library or text, changes}.
 const session = new EventTarget(),
   announce = (type, detail) => session.dispatchEvent(new CustomEvent(type, {detail})),
   when = (type, listen) => session.addEventListener(type, event => listen(event.detail));
 let setup = null, // The server's answer to `start`.
   comparison = null, // Its answer to `compare`. Null if that is out of date.
   under_way = null; // {wanted, done}
+
+const recipe_key = ({library, text, changes}) => JSON.stringify([library, text, changes]);
+
+// A map that keeps only its latest entries.
+function recent_answers(most = 50) {
+  const all = new Map();
+  function set(key, value) {
+    all.set(key, value);
+    if (all.size > most) all.delete(all.keys().next().value);
+  }
+  return {get: key => all.get(key), set};
+}
+const known_designs = recent_answers(); // By their recipes. Going back needs no second simulation.
+
+// A to Z, then AA.
+const letter_at = index => (index < 26 ? '' : letter_at(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
 
 // Gives the report's scripts their data.
 function show_design() {
@@ -20,30 +38,46 @@ function show_design() {
   announce('shown');
 }
 
-async function accept_design(shown) {
-  const {id, text, point} = shown,
-    tried = kept.tried.some(one => one.id === id) ? kept.tried.map(one => (one.id === id ? {id, text, point} : one)) : [...kept.tried, {id, text, point}];
+async function accept_design(shown, origin) {
+  const {id, recipe, point, product} = shown,
+    is_new = kept.tried.every(one => one.id !== id),
+    tried = is_new ? [...kept.tried, {id, recipe, point, product, letter: letter_at(kept.letters)}] : kept.tried.map(one => (one.id === id ? {...one, recipe} : one));
   if (tried.length > setup.most_tried) tried.splice(tried.findIndex(one => one.id !== kept.pinned), 1);
-  keep({shown, tried, pinned: kept.pinned ?? id});
+  const pinned = kept.is_pin_chosen ? kept.pinned : tried.find(one => one.product === product).id;
+  keep({shown, tried, pinned, letters: kept.letters + Number(is_new)});
+  write_address(['start', 'address'].includes(origin) ? 'replaceState' : 'pushState');
   comparison = null;
   await fetch_comparison(show_design);
 }
 
 // The values of the answer. One that has moved along with the changed fields gets its earlier value as `was`.
-function with_earlier_values(values, changes) {
-  const earlier = name => (changes.length > 0 && changes.every(one => one.field !== name) ? kept.shown.values.find(one => one.name === name) : null);
+function with_earlier_values(values, fields = []) {
+  const earlier = name => (fields.length > 0 && !fields.includes(name) ? kept.shown.values.find(one => one.name === name) : null);
   return values.map(one => ({...one, was: earlier(one.name)?.value !== one.value && earlier(one.name)?.value}));
+}
+
+// As ask(). The answer gets its `recipe`, whose text is the imported scenario, never a pasted file with its secrets.
+async function ask_design({library, text, changes}) {
+  cancel_request();
+  const known = known_designs.get(recipe_key({library, text, changes}));
+  if (known) return {answer: known};
+  const result = await ask('design', {library, text, changes}, 'Reading the design'),
+    {answer} = result;
+  if (!answer) return result;
+  answer.recipe = {...(library ? {library} : {text: answer.base}), changes: answer.changes};
+  known_designs.set(recipe_key(answer.recipe), answer);
+  return result;
 }
 
 // Returns whether the page now shows that design.
 async function fetch_design(wanted) {
   document.body.classList.add('solving');
-  const {answer, errors, cancelled} = await ask('design', wanted, 'Reading the design');
+  const {answer, errors, cancelled} = await ask_design(wanted);
   if (kept.wanted !== wanted) return false;
   document.body.classList.remove('solving');
   if (cancelled === 'by another request') return false; // settle() asks again.
   keep({wanted: null});
-  if (answer) await accept_design({...answer, values: with_earlier_values(answer.values, wanted.changes), request: wanted.origin === 'fields' ? wanted : null});
+  if (answer) await accept_design({...answer, values: with_earlier_values(answer.values, wanted.fields)}, wanted.origin);
   announce('answered', {...wanted, errors, cancelled});
   return Boolean(answer);
 }
@@ -74,21 +108,20 @@ async function settle() {
   return Boolean(kept.shown);
 }
 
-// `what` is {text} or {library}. `origin` names the part of the page that shows the errors.
+// `what` is a recipe, which may lack its changes. `origin` names the part of the page that shows the errors.
 function open_design(what, origin) {
-  keep({wanted: {...what, changes: [], origin}});
+  keep({wanted: {changes: [], ...what, origin}});
   return settle();
 }
 
-// Changes that are not answered yet are sent again with this one. A second change of the same field replaces the first, so that going back also
-// restores the values that moved with it.
+// Changes that are not answered yet are sent again with this one. `fields` names them.
 function change_design(field, value) {
-  const {text, request} = kept.shown,
-    {changes, ...from} = kept.wanted ?? (request?.changes.at(-1).field === field ? request : {text, changes: []}),
-    earlier = changes.at(-1)?.field === field ? changes.slice(0, -1) : changes;
-  keep({wanted: {...from, changes: [...earlier, {field, value}], origin: 'fields'}});
+  const {changes, fields = [], ...from} = kept.wanted ?? kept.shown.recipe;
+  keep({wanted: {...from, changes: [...changes, {field, value}], fields: [...fields, field], origin: 'fields'}});
   return settle();
 }
+
+const pin_design = id => change_tried({pinned: id, is_pin_chosen: true});
 
 function change_tried(changes) {
   keep(changes);

@@ -1,5 +1,24 @@
 'use strict';
-// The view "Take it away": the files of the design, its command, and its text.
+// The view "Take it away": the files of the design, its link, its command, and its text.
+
+// The words and the button with which a link is copied.
+function link_offer() {
+  const words = el('span', {role: 'status'}),
+    button = action('Copy the link', copy);
+  async function copy() {
+    try {
+      await navigator.clipboard.writeText(link_to(kept.shown.recipe));
+      words.textContent = 'The link is copied.';
+    } catch {
+      words.textContent = 'The browser does not allow that. Copy the address of this tab instead.';
+    }
+  }
+  when('shown', () => {
+    button.disabled = !kept.shown.recipe.library;
+    words.textContent = button.disabled ? 'Only for designs that start from the library. Your own texts never go into a link.' : 'It opens this design for others who have nines.';
+  });
+  return [words, button];
+}
 
 function take_view() {
   const [title, command, files, errors] = [el('h1'), el('div'), el('p', {class: 'hint'}), error_box()];
@@ -20,6 +39,7 @@ function take_view() {
     offer('Scenario', 'The design as a file for nines, to keep in git and to check in CI.', action('Save the scenario', saver(setup.file, 'text/yaml'), {class: 'action main'})),
     offer('Helm values', helm_words, helm),
     offer('Page', 'The answer with its causes and its bill, as one file that opens offline.', action('Save the page', saver('report.html', 'text/html', 'page'))),
+    offer('Link', ...link_offer()),
   );
 
   const apply = () => open_design({text: editor.text()}, 'editor'),

@@ -21,10 +21,10 @@ const show_errors = (box, errors = []) => refill(box, errors.slice(0, 20).map(er
 
 const command_box = (label, text) => verbatim('pre', {tabindex: 0, role: 'region', 'aria-label': label}, text);
 
-// Shows a page of the server at its full height. `prepare` gets its document.
-function framed_page(title, html, prepare) {
+// Shows a page of the server at its full height. `prepare` gets its document. `hash` is appended to its address.
+function framed_page(title, html, prepare, hash = '') {
   const url = URL.createObjectURL(new Blob([html], {type: 'text/html'})),
-    frame = el('iframe', {title, src: url});
+    frame = el('iframe', {title, src: url + hash});
   frame.addEventListener('load', () => {
     URL.revokeObjectURL(url);
     const root = frame.contentDocument.documentElement;

@@ -85,8 +85,8 @@ class Served(unittest.TestCase):
 
     def test_every_field_changes_the_design_and_the_saved_text_gives_its_figures(self):
         wanted = {"product": "camunda-8.8", "region": "eu-central-1", "regions": "1", "zones": "2", "brokers": "5", "replicas": "5", "partitions": "2",
-                  "machine": "m6i.large", "load": "20,000/day", "tasks": "10", "backups": "1h"}
-        self.assertEqual(list(wanted), [field["name"] for field in self.start["design_fields"]])
+                  "machine": "m6i.large", "load": "20,000/day", "tasks": "10", "backups": "1h", "recovery": "warm", "target": "99.9%"}
+        self.assertEqual(list(wanted), [field["name"] for field in self.start["design_fields"] if field["name"] not in ("region2", "region3")])
         design = self.changed(**wanted)
         self.assertEqual(values_of(design), wanted)
         self.assertEqual(design["title"], "camunda-8.8: 5 brokers in 2 zones of eu-central-1, 2 partitions, 5 replicas")
@@ -108,7 +108,7 @@ class Served(unittest.TestCase):
         two = self.changed(regions=2)
         self.assertIn("us-east-1 and us-east-2", two["title"])
         self.assertEqual([one["on"] for one in two["breakables"] if one["group"] == "Link"], ["us-east-1,us-east-2"])
-        self.assertNotIn("region", values_of(two))
+        self.assertEqual(values_of(two)["region2"], "us-east-2")
         one = self.changed(two, regions=1)
         self.assertEqual(values_of(one)["region"], "us-east-1")
         self.assertNotIn("us-east-2", one["text"])
@@ -148,7 +148,7 @@ class Served(unittest.TestCase):
         points = [one["point"] for one in (self.first, *others)]
         without_load, whole = (self.server.ask("compare", points=points, shown=shown, pinned=0) for shown in (1, 2))
         self.assertEqual(change_of(without_load, self.first, "Throughput")["words"], "cannot be compared with process instances")
-        self.assertEqual(without_load["designs"]["dimensions"][0]["labels"][1], "no load")
+        self.assertEqual(without_load["names"][1], "no load")
         self.assertRegex(change_of(whole, self.first, "Cost")["words"], "USD more, but the bills cover different parts")
 
     def test_the_chart_has_the_currency_of_the_design_that_is_shown(self):
@@ -211,9 +211,9 @@ class Served(unittest.TestCase):
         answer = self.server.ask("compare", points=[one["point"] for one in (self.first, five, costly)], shown=1, pinned=0)
         more = {name: metrics_of(five)[name]["value"] - metrics_of(self.first)[name]["value"] for name in ("throughput.healthy", "cost.month")}
         throughput, cost = (change_of(answer, five, label) for label in ("Throughput", "Cost"))
-        self.assertAlmostEqual(float(throughput["words"].removesuffix("/s more")), more["throughput.healthy"], delta=0.5)
+        self.assertAlmostEqual(float(throughput["words"].removesuffix(" instances/s more")), more["throughput.healthy"], delta=0.5)
         self.assertEqual((cost["words"], cost["mark"], throughput["mark"]), (f"{more['cost.month']:.0f} USD more", "bad", "good"))
-        self.assertEqual(answer["designs"]["dimensions"][0]["labels"], ["camunda-three-zones: 3 brokers", "5 brokers", "sa-east-1"])
+        self.assertEqual(answer["designs"]["dimensions"][0]["labels"], ["camunda-three-zones", "5 brokers", "sa-east-1"])
         for mark in ("frontier", "shortlist"):
             self.assertEqual([row[mark] for row in answer["designs"]["rows"]], [True, True, False], mark)
 

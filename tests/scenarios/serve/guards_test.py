@@ -54,8 +54,13 @@ class Access(Guarded):
         token = self.server.token
         for given in (None, "", "Bearer ", "Bearer " + token[:-1], "Bearer " + token + "0", "Bearer " + token[::-1], token):
             self.is_refused(403, "token", Authorization=given)
-        for path in ("/", "/?token=", "/?token=" + token[:-1], "/?other=" + token, "/api/start"):
-            self.is_refused(403, "token", "GET", path, Authorization=None)
+        for path in ("/", "/?token=", "/?token=" + token[:-1], "/?other=" + token):
+            response = self.server.request("GET", path, headers={"Authorization": None})
+            self.assertEqual((response.status, response.getheader("Content-Type")), (403, "text/html; charset=utf-8"))
+            self.assertIn("copy the address that it printed", response.text)
+            self.assertNotIn(token[:-1], response.text)
+            self.assertRegex(response.getheader("Content-Security-Policy"), "^default-src 'none'; script-src 'sha256-[^ ]+'; .*frame-ancestors 'none'")
+        self.is_refused(403, "token", "GET", "/api/start", Authorization=None)
         self.assertEqual(self.server.request("GET", "/?theme=dark&token=" + token, headers={"Authorization": None}).status, 200)
 
     def test_each_start_has_another_token_and_listens_on_loopback(self):

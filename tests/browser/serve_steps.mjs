@@ -1,0 +1,96 @@
+// The first screen of `nines serve`, its proposals, its letters and its address: node serve_steps.mjs.
+import {check, check_accessibility, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
+import {open_served, proposed, reloaded, settled, start_server, tiles, view_tab} from './served.mjs';
+
+const browser = await launch(),
+  url = await start_server(),
+  {origin} = new URL(url),
+  page = await open_served(browser, url, {width: 1366, height: 768}),
+  button = name => page.getByRole('button', {name, exact: true}),
+  field = name => page.locator('#design').getByLabel(name, {exact: true}),
+  done = async action => action.then(() => settled(page)),
+  set = (name, value) => done(field(name).fill(value).then(() => field(name).press('Enter')));
+const letters = () => page.locator('.tried .scores tbody tr').evaluateAll(rows => rows.map(row => `${row.cells[0].textContent} ${row.cells[1].textContent}`));
+
+// The answer, its reasons and the best changes are on the first screen of a laptop.
+await proposed(page);
+for (const part of ['.tiles', '.failures', '.causes', '.costs', '.steps', '#design-target'])
+  check((await page.locator(part).evaluate(node => node.getBoundingClientRect().bottom)) <= 768, `${part} is not on the first screen`);
+await shows(page, '.causes li', /operator errors[\d.]+ min/);
+const first = await tiles(page),
+  billed = (await texts(page, '.costs .value')).reduce((sum, text) => sum + parseInt(text), 0);
+check(Math.abs(billed - parseInt(first[0])) <= 2, `the bill has ${billed} USD, and the scorecard ${first[0]}`);
+is(page, await page.locator('#library optgroup[label="Camunda: platforms"] [value=camunda-eks]').textContent(), 'Amazon EKS', 'a title in its group');
+
+// A click applies a change. Back undoes it, also after a reload.
+is(page, page.url(), `${origin}/#from=camunda-three-zones`, 'the address');
+await done(page.getByRole('button', {name: /^Apply: copy the data/}).click());
+is(page, await field('Recovery plan').inputValue(), 'cold', 'the proposed plan');
+await shows(page, '.tiles .good', /less downtime/);
+const [link, improved] = [page.url(), await tiles(page)];
+await done(page.goBack());
+is(page, await tiles(page), first, 'the design after Back');
+await done(page.goForward());
+await reloaded(page);
+is(page, [page.url(), await tiles(page)], [link, improved], 'the design after Forward and a reload');
+await done(view_tab(page, 'Break it').click());
+await done(page.goBack());
+is(page, await texts(page, '[role=tab][aria-selected=true]'), ['Design'], 'the view after Back');
+await done(page.goBack({waitUntil: 'commit'}));
+is(page, await tiles(page), first, 'the design from before the reload');
+
+// A design keeps its letter, although a cheaper one is added. Those with another load do not compete.
+await set('Zones in each', '1');
+await set('Zones in each', '3');
+await set('Load', '50/s');
+await set('Load', '100/s');
+await set('Brokers', '6');
+await shows(page, '.idle', /1 of the 6 brokers holds no replica/);
+await done(button('Use 6 partitions').click());
+is(page, await page.locator('.idle').count(), 0, 'notes on idle brokers');
+is(page, await letters(), ['A camunda-three-zones', 'B backups every 24h, cold standby', 'C 1 zone', 'E 6 brokers', 'F 6 brokers, 6 partitions'], 'letters');
+is(page, (await texts(page.locator('.tried .panel').first(), '.label')).flatMap(text => text.split(', ')).sort(), [...'ABCEF'], 'letters in the chart');
+await shows(page, '.apart li', /^D50\/s has another load$/);
+await page.evaluate(() => scrollTo(0, 0));
+await check_layout(page);
+await done(button('Forget the others').click());
+is(page, await letters(), ['A camunda-three-zones', 'F 6 brokers, 6 partitions'], 'letters of the designs that are kept');
+
+// Another product is compared with its own first design.
+await done(field('Start from').selectOption('etcd-three-zones'));
+await shows(page, '.pinning', /^Pinned/);
+
+// Nothing of a pasted file is in the address, and Back still works.
+await button('Paste…').click();
+await page.locator('dialog textarea').fill('orchestration:\n  clusterSize: "3"\n  env: [{name: PASSWORD, value: hunter2}]\n');
+await done(button('Open').click());
+await set('Partitions', '2');
+const own = page.url();
+check(/^\/#own=\w{1,7}$/.test(own.slice(origin.length)), `the address of pasted values is ${own}`);
+check(!(await page.evaluate(() => JSON.stringify(sessionStorage))).includes('hunter2'), 'the browser keeps a secret');
+await done(page.goBack());
+is(page, await field('Partitions').inputValue(), '3', 'the pasted design after Back');
+
+// Somebody else opens the link, and is asked for the token.
+const guest = Object.assign(await browser.newPage({viewport: {width: 400, height: 768}}), {title_of_test: 'a link without the token'}),
+  enter = address => guest.getByLabel('Address from the terminal').fill(address).then(() => guest.keyboard.press('Enter'));
+guest.setDefaultTimeout(240_000);
+is(guest, (await guest.goto(link)).status(), 403, 'the status');
+await check_layout(guest);
+await check_accessibility(guest);
+await enter(`${origin}/?token=0123`);
+await guest.getByText('That token is wrong').waitFor();
+await enter(url);
+await settled(guest);
+is(guest, [guest.url(), await tiles(guest)], [link, improved], 'the shared design');
+
+// A link that cannot be opened says so, as text, and the design stays.
+for (const [address, words] of [[own, /does not contain its design/], [`${origin}/#from=etcd-three-zones&brokers=<img src=x>`, /cannot be opened.*<img src=x>/]]) {
+  await guest.goto(address);
+  await settled(guest);
+  await shows(guest, '#notice p', words);
+  is(guest, [guest.url(), await guest.locator('img').count()], [link, 0], 'the address and the images after a wrong link');
+}
+
+await browser.close();
+finish();
