@@ -43,6 +43,8 @@ constexpr FieldRow field_rows[] = {
     {"brokers", "Brokers", FormField::Kind::count, "cluster", "brokers"},
     {"replicas", "Replicas", FormField::Kind::count, "cluster", "replication"},
     {"partitions", "Partitions", FormField::Kind::count, "cluster", "partitions"},
+    {"min.insync.replicas", "Minimum in sync", FormField::Kind::count, "inSync", "minReplicas"},
+    {"acks", "Producers wait for", FormField::Kind::choice, "inSync", "acks"},
     {"machine", "Machine", FormField::Kind::choice, "nodePool", "type"},
     {"load", "Load", FormField::Kind::text, "loadByRate", "processInstances", 0, "200/s"},
     {"tasks", "Tasks per instance", FormField::Kind::text, "loadByRate", "tasksPerInstance", 0, "1"},
@@ -117,6 +119,13 @@ std::vector<Setting> recovery_settings(Node& root, const std::string& kind) {
   tree::erase(tree::entry(operations, "standby"), "behind");
   if (tree::entry(operations, "backup") == nullptr) settings.push_back({"operations.backup.every", "24h"});
   return settings;
+}
+
+void add_in_sync_values(const world::InSyncRules& rules, std::vector<FieldValue>& all) {
+  const std::string minimum = std::to_string(rules.min_replicas);
+  all.push_back({"min.insync.replicas", minimum, {}, "min. ISR " + minimum});
+  const std::string acks = rules.acks == world::Acks::all ? "all" : "1";
+  all.push_back({"acks", acks, {{"all", "All in sync (acks=all)"}, {"1", "The leader (acks=1)"}}, "acks=" + acks});
 }
 
 bool is_target(const Expectation& line) {
@@ -211,6 +220,10 @@ void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std:
       if (one.key != "processInstances" && one.key != "appends" && one.key != "rate") removed.push_back(old.path + ".load." + one.key);
     load->entries.clear();
     put(*load, is.counts_instances() ? "processInstances" : "appends", rate);
+  }
+  if (Node* load = tree::entry(&cluster, "load"); !is.in_sync && tree::entry(load, "consumerGroups") != nullptr) {
+    removed.push_back(old.path + ".load.consumerGroups");
+    tree::erase(load, "consumerGroups");
   }
   const auto remove = [&](const std::string& section, const char* key) {
     Node* map = tree::entry(&root, section);
@@ -341,6 +354,7 @@ std::vector<FieldValue> field_values(const Source& source, const analysis::Subje
   add_count("brokers", placed.brokers, product.words.broker);
   add_count("replicas", static_cast<std::size_t>(cluster.replication), "replica");
   if (!product.is_one_group || cluster.partitions > 1) add_count("partitions", placed.partitions, product.words.partition);
+  if (product.in_sync) add_in_sync_values(product.in_sync->rules, all);
   for (const NodePool& pool : scenario.topology.pools)
     if (pool.name == cluster.pools.front()) all.push_back(chosen_value("machine", pool.type, machine_choices(source, region), pool.type));
   Node* load = tree::entry(tree::clusters_of(root).front().node, "load");

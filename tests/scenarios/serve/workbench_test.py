@@ -44,6 +44,14 @@ class Workbench(unittest.TestCase):
             self.assertAlmostEqual(-down, row["minutes_per_year"], delta=1)
             self.assertAlmostEqual(cost, row["per_month"], delta=0.01)
 
+    def test_kafka_has_fields_of_its_own_and_can_become_another_product(self):
+        risky = self.design("min.insync.replicas=1 acks=1", KAFKA)
+        self.assertRegex(risky["text"], r"(?s)minReplicas: 1.*acks: leader")
+        self.assertEqual([value_of(risky, name) for name in ("min.insync.replicas", "acks")], ["1", "1"])
+        other = self.design("product=redpanda-24", KAFKA)
+        self.assertEqual(value_of(other, "load"), "2MiB/s")
+        self.assertNotIn("acks", [one["name"] for one in other["values"]])
+
     def test_the_first_proposal_meets_a_missed_target(self):
         missing = self.design("zones=1 target=99.985%")
         self.assertEqual(run_of(missing)["design_verdict"]["kind"], "missed")
