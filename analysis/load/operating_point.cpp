@@ -91,8 +91,12 @@ class Solver {
     const double per_s = commands_ * static_cast<double>(d_.service.bytes);
     const auto add = [](double& used, double bytes_per_s, double most) { used += most > 0 ? bytes_per_s / most : 0; };
     add(point.machines[m].disk_used, per_s, d_.machines[m].writes_bytes_per_s());
+    const double network = d_.machines[m].network_bytes_per_s;
+    const auto followers = static_cast<std::uint32_t>(partition.replicas.size() - 1);
+    if (replica == 0 && d_.service.comes_whole) add(point.machines[m].receiving_used, per_s, network);
+    if (replica == 0 || d_.service.followers_serve) add(point.machines[m].sending_used, commands_ * d_.service.read_bytes(followers), network);
     if (m == leader) return;
-    add(point.machines[m].receiving_used, d_.replication.sent(per_s), d_.machines[m].network_bytes_per_s);
+    add(point.machines[m].receiving_used, d_.replication.sent(per_s), network);
     add(point.machines[leader].sending_used, d_.replication.sent(per_s), d_.machines[leader].network_bytes_per_s);
   }
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "models/quorum/quorum.hpp"
-#include "models/world/in_sync/link_cut.hpp"
+#include "models/world/in_sync/network_cut.hpp"
 #include "models/world/ways.hpp"
 
 namespace nines::world {
@@ -133,13 +133,13 @@ PartitionCounts Consequences::cut_off(const Consequence& fault) const {
     if (fault.hides_brokers && is_among(fault.brokers, one)) return 0;
     return static_cast<int>(std::count_if(replicas.begin(), replicas.end(), [&](const Replica& other) { return !are_cut(one, other); }));
   });
-  if (controllers_.empty() || !failure::is_link(scope)) return counts;
+  if (controllers_.empty() || in_sync::isolates_one_node(options_, cluster_, fault)) return counts;
   counts.controllers_inside += count_among(second, controllers_) / static_cast<double>(controllers_.size());
   // No replica is elected just because it reaches more of the others.
-  const in_sync::LinkCut cut(options_, site_, cluster_, fault.element);
+  const in_sync::NetworkCut cut(options_, site_, cluster_, fault.element);
   counts.no_quorum = counts.leader_moves = counts.degraded = 0;
   for (const Replicas& replicas : options_.clusters[cluster_].partitions) {
-    const in_sync::LinkCut::Outcome outcome = cut.of(replicas);
+    const in_sync::NetworkCut::Outcome outcome = cut.of(replicas);
     if (outcome.leader == nullptr)
       ++counts.no_quorum;
     else if (outcome.leader != &primary_of(replicas))

@@ -125,10 +125,11 @@ std::optional<Period> time_of_impact(const Played& played) {
     if (static_cast<double>(period.failed) >= notable * all || is_due_to_timers(period)) impact.to = std::max(impact.to, period.to);
   for (const PartitionOutage& outage : partition_outages(played))
     if (outage.from <= impact.to + least_pause) impact.to = std::max(impact.to, outage.to);
-  // Kafka's producers fail nothing while they wait for a silent leader. They are served when they retry.
-  const Instant all_have_left = impact.from + played.options.load.keep_alive.most + least_pause;
+  // Kafka's producers fail nothing while they wait for a silent leader. They are served when they retry, or wait again if it still leads.
+  const Duration patience = played.options.load.keep_alive.most + least_pause;
+  const auto all_have_left = [&] { return std::max(impact.from + patience, std::min(impact.to + patience, played.faults.front().to)); };
   for (const workload::Interval& interval : played.timeline.intervals)
-    if (retries_by_itself(played) && interval.counts.client_retries > 0 && interval.from < all_have_left)
+    if (retries_by_itself(played) && interval.counts.client_retries > 0 && interval.from < all_have_left())
       impact.to = std::max(impact.to, interval.to);
   return impact;
 }

@@ -15,6 +15,7 @@
 #include "scenarios/run/source/source.hpp"
 #include "scenarios/run/tally.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "tests/reference/drawn_scenario.hpp"
 #include "tests/support/seeds.hpp"
 
 namespace nines::analysis {
@@ -86,6 +87,7 @@ faults:
   flood: {scope: region, effect: stop, rate: 0.02/year, duration: {lognormal: {median: 3days, sigma: 1}}}
   cable: {scope: region-pair, effect: cut, rate: 0.05/year, duration: {exponential: {mean: 5h}}}
 )");
+  if (name.starts_with("drawn_")) return reference::drawn_with_catalog(std::stoull(name.substr(name.find('_') + 1)));
   if (name == "kafka")
     return R"(apiVersion: nines/v1
 kind: Scenario
@@ -131,7 +133,7 @@ class EpisodesAgainstYears : public testing::TestWithParam<std::string> {};
 TEST_P(EpisodesAgainstYears, HaveTheSameMeanAndTheVarianceThatTheyReport) {
   const bool is_whole = testing_worlds::takes_whole_samples();
   const std::uint64_t seeds = 30, replications = is_whole ? 500 : 100;
-  const std::uint64_t plain_years = !is_whole ? 5000 : GetParam() == "bare_metal" ? 30'000 : 200'000;
+  const std::uint64_t plain_years = !is_whole ? 5000 : GetParam() == "bare_metal" || GetParam().starts_with("drawn_") ? 30'000 : 200'000;
   const Design design(text_of(GetParam()));
   const EpisodeSampler sampler(design.plan, replications);
   Spreads estimated;
@@ -158,6 +160,8 @@ TEST_P(EpisodesAgainstYears, HaveTheSameMeanAndTheVarianceThatTheyReport) {
 std::vector<std::string> designs() {
   std::vector<std::string> all{"crews_and_parts", "restores", "failovers", "kafka"};
   if (testing_worlds::takes_whole_samples()) all.insert(all.end(), {"bare_metal", "single_node"});
+  for (int number = 1; number <= 3 && testing_worlds::takes_whole_samples(); ++number)
+    all.push_back(fmt::format("drawn_{}", reference::first_kafka_seed + number));
   return all;
 }
 INSTANTIATE_TEST_SUITE_P(Designs, EpisodesAgainstYears, testing::ValuesIn(designs()), [](const auto& one) { return one.param; });

@@ -101,8 +101,10 @@ TEST(KafkaRules, AFollowerThatLagsButSendsHeartbeatsStallsWritesFor30To45Seconds
 
 TEST(KafkaRules, AnOrderlyStopOnlyMovesTheLeaders) {
   const world::Record record = record_of("{at: 1h, fault: planned-stop, on: broker-0, for: 10min}");
-  EXPECT_THAT(record.outages, SizeIs(2));  // Away and back.
-  for (const world::Outage& outage : record.outages) EXPECT_DOUBLE_EQ(seconds(outage.end - outage.start), handover_s);
+  ASSERT_THAT(record.outages, SizeIs(2));
+  const world::Outage &away = record.outages.front(), &back = record.outages.back();
+  EXPECT_EQ(away.end - away.start, from_seconds(handover_s));
+  EXPECT_THAT(back.end - back.start - from_seconds(handover_s), testing::AnyOf(0s, 1s));  // The followers may pause.
 }
 
 TEST(KafkaRules, DefaultProducersSeeAFailoverAsADelay) {

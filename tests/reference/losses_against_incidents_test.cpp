@@ -16,7 +16,7 @@
 
 #include "analysis/report/scorecard/rows.hpp"
 #include "analysis/stats/replication.hpp"
-#include "models/world/in_sync/link_cut.hpp"
+#include "models/world/in_sync/network_cut.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/requests.hpp"
 #include "models/world/simulate.hpp"
@@ -54,10 +54,11 @@ bool has_succession(const world::Record& record, PartitionId partition, const an
   return (!wanted.leader.exists() || leader == wanted.leader) && (!wanted.successor.exists() || successor == wanted.successor);
 }
 
-// Whether a cut link stops in-sync replicas depends on the active controller. The row is about the worst one.
+// Whether a cut stops in-sync replicas depends on the active controller. The row is about the worst one.
 BrokerId worst_controller(const world::Options& world, std::size_t cluster, const analysis::ClientImpact& impact) {
-  if (!world.clusters[cluster].in_sync || !failure::is_link(impact.place.scope) || impact.cause != analysis::FailureCause::no_quorum) return {};
-  return world::in_sync::LinkCut(world, world::site_of(world), cluster, impact.place).controller();
+  const bool cuts = failure::is_cut(failure::effect_of(world.script.front(), world.modes));
+  if (!world.clusters[cluster].in_sync || !cuts || impact.cause != analysis::FailureCause::no_quorum) return {};
+  return world::in_sync::NetworkCut(world, world::site_of(world), cluster, impact.place).controller();
 }
 
 // The world must have only one cluster.

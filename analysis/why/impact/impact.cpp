@@ -281,8 +281,10 @@ class ClusterImpacts {
   // The requests that the remaining brokers reject, from when all partitions have a leader until the lost brokers are back.
   std::optional<Obstacle> overload_by(const failure::Mode& mode, const Consequence& hit, const Recovery& recovery, const FaultTimes& times) {
     const std::optional<RegionId> region = times.writable < times.ends ? hit.given_up() : std::nullopt;
-    const bool do_others_take_over =
-        !hit.loses_quorum() && hit.partitions.majority_inside == 0 && !hit.brokers.empty() && !failure::is_link(hit.element.scope);
+    // Controllers that keep their quorum behind a cut fence the brokers outside it.
+    const bool leads_from_inside = traits(mode.effect).cuts && hit.partitions.controllers_inside > 0.5;
+    const bool do_others_take_over = !leads_from_inside && !hit.loses_quorum() && hit.partitions.majority_inside == 0 && !hit.brokers.empty() &&
+                                     !failure::is_link(hit.element.scope);
     if (carried_ <= 0 || (!region && !do_others_take_over)) return std::nullopt;
     std::vector<std::uint16_t> down;
     for (const std::uint32_t broker : region ? consequences_.inside(failure::Scope::region, region->value) : hit.brokers)

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "models/world/full_disks.hpp"
-#include "models/world/in_sync/link_cut.hpp"
+#include "models/world/in_sync/network_cut.hpp"
 #include "models/world/requests.hpp"
 
 namespace nines::analysis {
@@ -22,8 +22,8 @@ class PartitionHistories {
   void add_to(world::Record& record, const Succession& succession) const {
     const Successions successions(plan_, index_, effect_, hit_);
     std::uint32_t partition = world::first_partition_of(plan_.options, index_);
-    std::optional<world::in_sync::LinkCut> cut;
-    if (cluster_.in_sync && traits(effect_).cuts && failure::is_link(hit_.element.scope))
+    std::optional<world::in_sync::NetworkCut> cut;
+    if (cluster_.in_sync && traits(effect_).cuts && !world::in_sync::isolates_one_node(plan_.options, index_, hit_))
       cut.emplace(plan_.options, plan_.site, index_, hit_.element);
     for (const std::vector<Replica>& replicas : cluster_.partitions) {
       const Replica& leader = Successions::leader_before(replicas, succession);

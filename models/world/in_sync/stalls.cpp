@@ -25,11 +25,13 @@ Stall after_election(const InSyncRules& rules, const Stall& election) {
   return election + Stall{seconds(rules.session), seconds(rules.session), seconds(rules.session + rules.session_check())};
 }
 
-// Whether one of `brokers` is a controller that also holds replicas. With an empty disk, it stays down until it is replaced.
-bool has_combined_node(const Cluster& cluster, const std::vector<std::uint32_t>& brokers) {
-  return std::ranges::any_of(cluster.in_sync.value().controllers, [&](BrokerId controller) {
-    const auto is_on_it = [&](const std::vector<Replica>& replicas) { return std::ranges::count(replicas, controller, &Replica::broker) > 0; };
-    return std::ranges::binary_search(brokers, controller.value) && std::ranges::any_of(cluster.partitions, is_on_it);
+// Whether some partition needs a replica on one of the `lost` controllers. With an empty disk, such a node stays down until it is replaced.
+bool needs_combined_node(const Cluster& cluster, const std::vector<std::uint32_t>& lost) {
+  const auto returns_early = [&](const Replica& one) {
+    return !std::ranges::binary_search(lost, one.broker.value) || std::ranges::count(cluster.in_sync.value().controllers, one.broker) == 0;
+  };
+  return std::ranges::any_of(cluster.partitions, [&](const std::vector<Replica>& replicas) {
+    return std::ranges::count_if(replicas, returns_early) < cluster.writes.needed(static_cast<int>(replicas.size()));
   });
 }
 
@@ -58,7 +60,7 @@ Stall restart_after(const Options& options, std::size_t cluster, const failure::
   time.least_s = 0;
   time.most_s += seconds(rules.session + rules.session_check());
   const bool must_copy = hit.empties && hit.partitions.no_quorum > hit.partitions.all_inside + hit.partitions.without_controllers;
-  if (hit.empties && !hit.partitions.stops_controllers && has_combined_node(options.clusters[cluster], hit.brokers))
+  if (hit.empties && !hit.partitions.stops_controllers && needs_combined_node(options.clusters[cluster], hit.brokers))
     time = time + fixed_stall(from_seconds(mean_replacement_s(options, cluster)));
   return must_copy ? time + fixed_stall(in_sync.refill) : time;
 }

@@ -51,12 +51,39 @@ class Kafka(unittest.TestCase):
         table = nines("sweep", "kafka-three-zones", "--vary", "min.insync.replicas=2,3", "--vary", "acks=1,all", *FEW_YEARS)
         self.assertRegex(table.stdout, r"min\.insync\.replicas +acks")
         self.assertNotIn("also change", table.stderr)
+        self.assertIn("125 MB/s", " ".join(table.stdout.split()))
+        self.assertNotIn("all have about", table.stdout)  # A minimum of 3 is down a hundred times as long.
+
+    def test_two_names_for_one_key_are_refused(self):
+        both = nines("validate", "kafka-three-zones", *sets("retention.ms=3600000", "log.retention.hours=168"), code=3)
+        self.assertIn("give only one of them", both.stderr)
+
+    def test_an_advice_takes_bytes_and_knows_the_losses_of_its_alternatives(self):
+        with tempfile.TemporaryDirectory() as folder:
+            scenario, paper = pathlib.Path(folder, "advice.yaml"), pathlib.Path(folder, "paper.md")
+            asked = ["advise", "--region", "frankfurt", "--load", "2MB/s", "--write", str(scenario)]
+            self.assertIn("not bytes", nines(*asked, code=2).stderr)
+            told = nines(*asked, "--profile", "kafka-4", "--retention", "1day", "--only", "brokers=3", "-o", str(paper)).stdout
+            self.assertIn("Advice for 2 MB/s", told)
+            self.assertIn("size: 16KiB", scenario.read_text())
+            self.assertNotIn("none in the model", paper.read_text())
+
+    def test_an_imported_cluster_takes_a_throughput(self):
+        with tempfile.TemporaryDirectory() as folder:
+            head = "---\napiVersion: kafka.strimzi.io/v1\nmetadata: {name: bus, labels: {strimzi.io/cluster: bus}}\n"
+            pool = "{replicas: 3, roles: [controller, broker], storage: {type: persistent-claim, size: 900Gi}}"
+            pathlib.Path(folder, "bus.yaml").write_text(f"{head}kind: Kafka\nspec: {{kafka: {{}}}}\n{head}kind: KafkaNodePool\nspec: {pool}\n")
+            mine = pathlib.Path(folder, "mine.yaml")
+            for own in ["cluster: {profile: kafka-4, load: {throughput: 1MB/s}}", "load: 1MB/s\ncluster: {profile: kafka-4}"]:
+                mine.write_text(f"apiVersion: nines/v1\nkind: Scenario\nfrom: [bus.yaml]\n{own}\n")
+                self.assertIn("1 needed", " ".join(nines("run", str(mine), "--full", *FEW_YEARS).stdout.split()))
 
     def test_settings_that_defeat_themselves_raise_an_alarm(self):
         self.assertEqual(subjects(answer("kafka-three-zones")), set())
         for settings, subject in [("min.insync.replicas=3", "minimum"), ("replicas=1", "one_replica"), ("zones=2", "two_racks"),
                                   ("brokers=6 broker.rack=none", "unpinned_replicas"), ("brokers=6 zones=2 broker.rack=none", "no_racks"),
-                                  ("request.timeout.ms=200000", "clients")]:
+                                  ("request.timeout.ms=200000", "clients"), ("request.timeout.ms=1", "timers"),
+                                  ("replica.lag.time.max.ms=1", "timers"), ("broker.session.timeout.ms=2001", "timers")]:
             self.assertIn(subject, subjects(answer("kafka-three-zones", *settings.split())))
 
     def test_traffic_between_zones_follows_the_arithmetic(self):

@@ -68,11 +68,30 @@ TEST(StrimziPartitions, AreThoseOfTheMostUsualKindOfTopic) {
 TEST(StrimziPartitions, NameEachValueThatAScenarioCannotHave) {
   for (const std::string setting :
        {"min.insync.replicas: 99", "log.retention.ms: -1", "broker.session.timeout.ms: 1000", "replica.selector.class: Ours",
-        "log.flush.interval.messages: 1000", "replica.fetch.max.bytes: 0", "unclean.leader.election.enable: maybe"}) {
+        "log.flush.interval.messages: 1000", "replica.fetch.max.bytes: 0", "unclean.leader.election.enable: maybe", "log.retention.bytes: 1000000",
+        "log.cleanup.policy: compact", "offsets.topic.replication.factor: 1"}) {
     const Imported imported = with_partitions(kafka(setting) + combined());
     EXPECT_EQ(imported.errors, "") << setting;
     EXPECT_THAT(imported.warnings, HasSubstr(setting.substr(0, setting.find(':')) + " is not read"));
   }
+}
+
+TEST(StrimziPartitions, IncludeTopicsThatRepeatASettingOfTheBrokers) {
+  const Imported imported = with_partitions(kafka("min.insync.replicas: 2, default.replication.factor: 3, log.retention.minutes: 30") + combined() +
+                                            resource("KafkaTopic", "a", "partitions: 12, config: {cleanup.policy: compact}") +
+                                            resource("KafkaTopic", "b", "partitions: 10, config: {min.insync.replicas: 2}"));
+  EXPECT_EQ(imported.scenario.clusters.at(0).partitions, 22);
+  EXPECT_EQ(imported.scenario.clusters.at(0).footprint.retention, 30min);
+  EXPECT_THAT(imported.warnings, HasSubstr("cleanup.policy is not read"));
+}
+
+TEST(StrimziPartitions, HaveAllVolumesOfABrokerAndWarnOfControllersWithoutOne) {
+  const std::string volumes = "[{id: 0, type: persistent-claim, size: 100Gi}, {id: 1, type: persistent-claim, size: 150Gi}]";
+  const Imported imported =
+      with_partitions(kafka("") + resource("KafkaNodePool", "data", "replicas: 3, roles: [broker], storage: {type: jbod, volumes: " + volumes + '}') +
+                      resource("KafkaNodePool", "votes", "replicas: 3, roles: [controller], storage: {type: ephemeral}"));
+  EXPECT_THAT(imported.text, HasSubstr("size: 250Gi"));
+  EXPECT_THAT(imported.warnings, AllOf(HasSubstr("2 volumes of a broker become one disk"), HasSubstr("the controllers have no persistent volume")));
 }
 
 TEST(StrimziPartitions, NeedBothRolesAndStrimzi) {

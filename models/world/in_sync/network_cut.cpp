@@ -1,4 +1,4 @@
-#include "models/world/in_sync/link_cut.hpp"
+#include "models/world/in_sync/network_cut.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -8,9 +8,17 @@
 
 namespace nines::world::in_sync {
 
-LinkCut::LinkCut(const Options& options, const failure::Site& site, std::size_t cluster, const failure::Element& link)
-    : options_(options), site_(site), cluster_(options.clusters[cluster]), link_(link) {
-  if (link.scope != failure::Scope::broker_pair) {  // That hides no broker, and there are many such links.
+bool isolates_one_node(const Options& options, std::size_t cluster, const Consequence& cut) {
+  const failure::Scope scope = cut.element.scope;
+  if (!cut.hides_brokers || (scope != failure::Scope::broker && scope != failure::Scope::node)) return false;
+  const NodeId node = scope == failure::Scope::node ? NodeId{cut.element.a} : options.brokers[cut.element.a].node;
+  const auto still_hears_it = [&](BrokerId controller) { return options.brokers[controller.index()].node == node; };
+  return std::ranges::none_of(options.clusters[cluster].in_sync.value().controllers, still_hears_it);
+}
+
+NetworkCut::NetworkCut(const Options& options, const failure::Site& site, std::size_t cluster, const failure::Element& element)
+    : options_(options), site_(site), cluster_(options.clusters[cluster]), element_(element) {
+  if (element.scope != failure::Scope::broker_pair) {  // That hides no broker, and there are many such links.
     const std::vector<BrokerId> brokers = brokers_in(cluster_);
     for (const BrokerId broker : brokers)
       if (2 * reached_by(broker, brokers) < std::ssize(brokers)) hidden_.push_back(broker);
@@ -27,13 +35,13 @@ LinkCut::LinkCut(const Options& options, const failure::Site& site, std::size_t 
   }
 }
 
-bool LinkCut::are_apart(BrokerId a, BrokerId b) const { return separates(site_, link_, server_of(options_, a), server_of(options_, b)); }
+bool NetworkCut::are_apart(BrokerId a, BrokerId b) const { return separates(site_, element_, server_of(options_, a), server_of(options_, b)); }
 
-int LinkCut::reached_by(BrokerId broker, std::span<const BrokerId> others) const {
+int NetworkCut::reached_by(BrokerId broker, std::span<const BrokerId> others) const {
   return static_cast<int>(std::ranges::count_if(others, [&](BrokerId other) { return !are_apart(broker, other); }));
 }
 
-LinkCut::Outcome LinkCut::with(BrokerId controller, std::span<const Replica> replicas) const {
+NetworkCut::Outcome NetworkCut::with(BrokerId controller, std::span<const Replica> replicas) const {
   const auto is_unfenced = [&](const Replica& one) { return !controller.exists() || !are_apart(controller, one.broker); };
   const auto rank = [&](const Replica& one) { return std::pair(is_unfenced(one), one.priority); };
   const Replica& leader = *std::ranges::max_element(replicas, {}, rank);
