@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "scenarios/catalog/reader/hardware.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/membership_of.hpp"
 #include "scenarios/schema/layout.hpp"
