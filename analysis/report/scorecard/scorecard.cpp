@@ -7,6 +7,7 @@
 #include "analysis/report/format.hpp"
 #include "analysis/report/rewording.hpp"
 #include "analysis/report/words.hpp"
+#include "analysis/stats/failure_cause.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 
@@ -142,7 +143,9 @@ class Scorer {
 std::string failing_said(const LossOutcome& loss, std::string_view verb) {
   constexpr double all = 0.995, hardly_any = 0.005;
   const std::string time = (loss.is_lower_bound ? "over " : "") + time_said(loss.seconds);
-  if (loss.share <= 0) return "none" + std::string(verb) + (loss.seconds > 0 ? "; wait " + time : "");
+  // Clients that retry wait in most rows of a table. With these causes, the longer words would wrap them.
+  const bool is_retried = loss.cause == words_of(FailureCause::keep_alive).name || loss.cause == words_of(FailureCause::in_sync_set).name;
+  if (loss.share <= 0) return "none" + std::string(verb) + (loss.seconds > 0 ? (is_retried ? "; wait " : ", but wait ") + time : "");
   return (loss.share >= all ? "all" : loss.share < hardly_any ? "< 1 %" : fixed(100 * loss.share, 0) + " %") + std::string(verb) + " for " + time;
 }
 
