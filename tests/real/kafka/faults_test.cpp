@@ -235,23 +235,27 @@ Comparison comparison_of(std::initializer_list<const char*> recordings) {
 }
 
 TEST(RealKafka, AgreesInTheSchedulesThatTheModelWasFittedTo) {
-  reference::expect_recorded("tests/real/kafka/README.md", "<!-- fitted -->\n", comparison_of({"apart-1", "combined-2"}).table(), "<!-- end -->");
+  reference::expect_recorded("tests/real/kafka/README.md", "<!-- fitted -->\n", comparison_of({"apart-1", "combined-2", "apart-101"}).table(),
+                             "<!-- end -->");
 }
 
-TEST(RealKafka, DiffersOnlyAsKnownInAScheduleThatWasDrawnLater) {
-  const Comparison blind = comparison_of({"apart-101"});
-  ASSERT_GE(blind.faults, 100);
-  reference::expect_recorded("tests/real/kafka/README.md", "<!-- blind -->\n", blind.table(), "<!-- end -->");
+TEST(RealKafka, AgreesInTheSchedulesThatWereDrawnLater) {
   reference::Worst times("time without writes"), sets("faults with other in-sync sets");
-  for (const char* probe : probes) {
-    times.see(blind.simulated.at(probe).some_s / blind.real.at(probe).some_s - 1, 0.15, probe);
-    times.see(blind.simulated.at(probe).sum_s / blind.real.at(probe).sum_s - 1, 0.15, std::string(probe) + ", summed");
+  std::size_t faults = 0;
+  for (const char* name : {"apart-203", "combined-202"}) {
+    const Comparison blind = comparison_of({name});
+    ASSERT_GE(blind.faults, 100);
+    faults += static_cast<std::size_t>(blind.faults);
+    reference::expect_recorded("tests/real/kafka/README.md", fmt::format("<!-- {} -->\n", name), blind.table(), "<!-- end -->");
+    for (const char* probe : probes) {
+      times.see(blind.simulated.at(probe).some_s / blind.real.at(probe).some_s - 1, 0.15, fmt::format("{}, {}", name, probe));
+      times.see(blind.simulated.at(probe).sum_s / blind.real.at(probe).sum_s - 1, 0.15, fmt::format("{}, {}, summed", name, probe));
+    }
+    sets.see(static_cast<double>(blind.other_sets.size()) / blind.faults, 0.05, name);
   }
-  sets.see(static_cast<double>(blind.other_sets.size()) / blind.faults, 0.05, "all");
   EXPECT_EQ(sets.beyond(), "");
-  EXPECT_EQ(times.beyond(), "time without writes at acks=1, acks=1, summed") << "README.md explains this difference";
-  reference::record_trust({"The same faults on a live cluster of Kafka 4.4", "`tests/real/kafka`"},
-                          reference::counted(static_cast<std::size_t>(blind.faults), "faults"), {times, sets});
+  EXPECT_EQ(times.beyond(), "");
+  reference::record_trust({"The same faults on a live cluster of Kafka 4.4", "`tests/real/kafka`"}, reference::counted(faults, "faults"), {times, sets});
 }
 
 }  // namespace faults_test
