@@ -91,6 +91,9 @@ AnswerLine in_sync_line(const ClusterFigures& figures) {
   line.words = std::string(facts.waits_for_all ? "a crash of any replica" : "a leader's crash") + " stalls writes for " + time_said(facts.stall_s) +
                "; producers retry for " + exact_time_said(facts.deadline_s) + (facts.deadline_s > facts.stall_s ? ", so that is a delay and no error; " : "; ") +
                number_of(facts.controllers, "controller", "controllers") + (facts.are_controllers_apart ? " apart from the brokers" : " on the brokers");
+  constexpr double buffer_bytes = 32 * 0x1p20;  // Kafka's ProducerConfig, buffer.memory.
+  if (figures.cluster.demand_per_s * figures.cluster.command_bytes * facts.stall_s > buffer_bytes)
+    line.words += "; a Java producer above " + carried_said(1 / facts.stall_s, buffer_bytes) + " fills its buffer in a stall, and blocks";
   return line;
 }
 
