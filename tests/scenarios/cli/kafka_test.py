@@ -99,7 +99,7 @@ class Kafka(unittest.TestCase):
         self.assertGreater(metric(answer("kafka-two-sites", "min.insync.replicas=3"), "impact.region-outage.share"), 0.9)
 
     def test_the_limits_of_producers_are_in_the_answer(self):
-        self.assertEqual(metric(answer("kafka-three-zones", "request.timeout.ms=60000"), "loss.node.seconds"), 60)  # As in librdkafka.
+        self.assertAlmostEqual(metric(answer("kafka-three-zones", "request.timeout.ms=60000"), "loss.node.seconds"), 60)  # As in librdkafka.
         for load, blocks in [("3MiB/s", False), ("4MiB/s", True)]:  # 32 MiB last for a stall of 8.56 s at 3.74 MiB/s.
             told = nines("run", "kafka-three-zones", "--full", *FEW_YEARS, *sets("load=" + load)).stdout
             self.assertEqual("above 3.92 MB/s fills its buffer" in " ".join(told.split()), blocks)
