@@ -16,6 +16,7 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/rewording.hpp"
 #include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/explain/improve.hpp"
 #include "scenarios/run/figures/subject.hpp"
@@ -104,7 +105,8 @@ std::vector<analysis::AnswerLine> Overview::extremes() const {
     const auto alike = static_cast<std::size_t>(std::ranges::count_if(all, [&](const Figures* other) { return !is_down_less(cheapest, *other); }));
     const std::string others = alike > 1 ? fmt::format(" ({} of the {} designs are down about as long)", alike, all.size()) : "";
     const Figures& most = **std::ranges::max_element(all, {}, &Figures::downtime);
-    if (alike == all.size() && most.downtime > 2 * cheapest.downtime + 1)
+    const bool are_far_apart = most.downtime > 2 * cheapest.downtime + 1;  // In minutes a year.
+    if (alike == all.size() && are_far_apart)
       return {{"Cost", money(cheapest.cost) + " for each design"},
               {"Least downtime", fmt::format("too uncertain to tell, at {} to {} a year; simulate more replications", down(cheapest), down(most))}};
     return {{"Cost", money(cheapest.cost) + " for each design"},

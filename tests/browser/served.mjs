@@ -17,7 +17,9 @@ export async function open_served(browser, url, {width = 1360, height = 900, the
   const context = await browser.newContext({viewport: {width, height}, colorScheme: theme, reducedMotion: motion}),
     page = Object.assign(await context.newPage(), {title_of_test: `nines serve at ${width} pixels, ${theme}`}),
     {origin} = new URL(url);
-  page.on('console', message => check(!['error', 'warning'].includes(message.type()) || /status of (403|422)/.test(message.text()), message.text()));
+  const is_token_page = message => /status of 403/.test(message.text()) && new URL(message.location().url).pathname === '/',
+    is_expected = message => /status of 422/.test(message.text()) || is_token_page(message);
+  page.on('console', message => check(!['error', 'warning'].includes(message.type()) || is_expected(message), message.text()));
   page.on('pageerror', error => check(false, error.stack));
   page.on('request', request => check(new URL(request.url()).origin === origin, `the page requests ${request.url()}`));
   page.setDefaultTimeout(240_000); // Other tests run next to this one.

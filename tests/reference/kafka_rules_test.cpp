@@ -140,7 +140,7 @@ TEST(KafkaRules, WithAMinimumOfAllReplicasEveryRestartIsAnOutage) {
   for (const world::QuorumLoss& loss : record.quorum_losses) EXPECT_NEAR(seconds(loss.end - loss.start), 600, 15);
 }
 
-// The only controller is down from 1 h on for that long, and broker 0 is told to stop 5 s later.
+// The only controller crashes at 1 h. Five seconds later, broker 0 begins an orderly stop.
 world::Record stop_without_controller(const char* controller_down, const char* broker_down) {
   return record_of(fmt::format("{{at: 1h, fault: stop, on: controller-0, for: {}}}, {{at: 3605s, fault: planned-stop, on: broker-0, for: {}}}",
                                controller_down, broker_down),

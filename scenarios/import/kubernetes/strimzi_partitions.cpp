@@ -218,9 +218,10 @@ void add_pool_of_controllers(const Brokers& controllers, const Lists& lists, Dep
   const DataVolume volume = data_volume_of(first, lists).value_or(DataVolume{});
   pool.disk_bytes = volume.bytes;
   if (volume.is_lost.value && !deployment.loses_disk.value)
-    deployment.warnings.push_back({volume.is_lost.place,
-                                   "the controllers have no persistent volume, which the scenario assumes: if most of their pods are deleted, the "
-                                   "cluster can lose its topics"});
+    deployment.warnings.push_back(
+        {volume.is_lost.place,
+         "the controllers have no persistent volume, and the figures leave that out: if most of their pods are deleted, the "
+         "cluster can lose its topics"});
   std::erase_if(deployment.unread, [&](const UnreadSetting& setting) { return setting.name == "the size of the volumes of " + first.name; });
   deployment.pools.push_back(std::move(pool));
   set_key(deployment, "cluster.controllers.nodePool", {"controllers", "read: they are no brokers", first.replicas.place, true});
