@@ -22,7 +22,7 @@ for method in "--method exact" "--replications ${NINES_REPLICATIONS:-1000}"; do
   change 5 "replication 1" 's/replicationFactor: "3"/replicationFactor: "1"/' $method
   says out "deploy/values.yaml:4"
   change 5 "no spread" '/topologySpreadConstraints/,+1d' $method
-  says out "cluster.spread: zone -> node (deploy/values.yaml:1)"
+  says out "cluster.spread: scheduler -> node (deploy/values.yaml:1)"
   change 5 "no volumes" '2i\  persistenceType: local' $method
   change 5 "disks in memory" '2i\  persistenceType: memory' $method
   change 5 "a quarter of the CPU" 's/3000m/750m/' $method

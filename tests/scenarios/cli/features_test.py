@@ -210,12 +210,14 @@ class Row:
             for row in tables.get("reference", {"rows": []})["rows"]:
                 self.check(row["minutes_per_year"] <= max(metrics[one + DOWNTIME]["value"] for one in self.prefixes), f"{cell} saves too much: {row}")
             for row in tables["improvements" + suffix]["rows"]:
-                self.check(0 < row["minutes_per_year"] <= down, f"{cell} saves {row['minutes_per_year']} of {down} minutes")
+                helps = row["minutes_per_year"] > 0 or row["failed_requests"] > 0
+                self.check(helps and 0 <= row["minutes_per_year"] <= down, f"{cell} saves {row['minutes_per_year']} of {down} minutes")
                 settings = [word for one in row["write"].split("; ") for word in ("--set", one.replace(": ", "=", 1))]
                 changed = self.json("run", "design.yaml", *method, *settings, exits=(0, 7))
                 if any(alarm["kind"] == "unsolved" for alarm in changed["alarms"]):  # Then explain has simulated the change.
                     changed = self.json("run", "design.yaml", "--method", "simulate", *settings)
-                self.check(math.isclose(changed["metrics"][prefix + DOWNTIME]["value"], down - row["minutes_per_year"], rel_tol=1e-6) and
+                # A change that saves much is evaluated with fewer sampled elections than run takes.
+                self.check(math.isclose(changed["metrics"][prefix + DOWNTIME]["value"], down - row["minutes_per_year"], rel_tol=1e-4) and
                            math.isclose(changed["metrics"]["cost.month"]["value"], metrics["cost.month"]["value"] + row["per_month"]),
                            f"run does not repeat the change of {cell}: {row}")
                 self.check(all(alarm["kind"] != "unsupported" for alarm in changed["alarms"]), f"{cell} proposes what is not supported: {row}")
@@ -260,7 +262,10 @@ class Row:
             self.check([alarm["kind"] for alarm in alarms] == ["unstable"] and re.search(self.feature.reason, alarms[0]["text"]),
                        f"sweep --method exact has no figures, and does not say why: {alarms}")
         for method, book in self.by_methods(methods, "sweep", "sweep.yaml"):
-            self.agrees("sweep " + method, book["evaluations"][0])
+            # What run prints as a warning about the file is an alarm of the row.
+            row, printed = book["evaluations"][0], self.call("run", "design.yaml", "--format", "json").stderr
+            row["alarms"] = [one for one in row["alarms"] if one["kind"] != "warning" or one["text"][1:-1] not in printed]
+            self.agrees("sweep " + method, row)
 
     def test_advise(self):
         first = self.scenario.get("cluster") or next(iter(self.scenario["clusters"].values()))

@@ -5,6 +5,8 @@ here=$(cd "$(dirname "$0")" && pwd)
 . "$here/team.sh"
 scenario=team/ci/cluster.yaml values=team/deploy/values.yaml
 small="--replications 20 --jobs 1"
+# The chart's own volumes are too small for the history of this load, so no advice would fit.
+sed -i 's/replicaCount: 3/&, persistence: {size: 512Gi}/' $values
 
 expect 0 "the import" "$NINES" import helm -f $values -f team/deploy/values-prod.yaml --region eu-central-1 --machine m6i.xlarge --load 100/s -o imported.yaml
 for file in imported.yaml $scenario; do
