@@ -53,10 +53,14 @@ class InOrder : public OrderedWork {
 };
 
 // Calls `take` on the caller's thread with the results of `make` for 0, 1, ..., count - 1. An exception of either ends the work and is thrown here; if several
-// calls of `make` fail, the exception of the lowest index.
+// calls of `make` fail, the exception of the lowest index. One job starts no thread.
 template <class T>
 void in_order(std::uint64_t count, int jobs, const std::function<T(std::uint64_t)>& make, const std::function<void(std::uint64_t, T&&)>& take) {
-  InOrder<T> work({.first = 0, .end = count, .ahead = 8 * static_cast<std::uint64_t>(jobs < 1 ? 1 : jobs)}, jobs, make);
+  if (jobs <= 1) {
+    for (std::uint64_t index = 0; index < count; ++index) take(index, make(index));
+    return;
+  }
+  InOrder<T> work({.first = 0, .end = count, .ahead = 8 * static_cast<std::uint64_t>(jobs)}, jobs, make);
   for (std::uint64_t index = 0; index < count;)
     if (std::optional<T> result = work.next(std::chrono::hours(1))) take(index++, std::move(*result));
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <exception>
+#include <optional>
 #include <utility>
 #include <variant>
 
@@ -47,11 +48,14 @@ Done replicate(const Simulate& simulate, const Merge& merge, const Work& work) {
 
   const int jobs = std::max(1, work.jobs);
   const std::uint64_t ahead = 4 * static_cast<std::uint64_t>(jobs) + 8;  // Limits how many records wait in memory for a slow predecessor.
-  InOrder<Simulated> results({.first = work.first, .end = work.first + work.replications, .ahead = ahead}, jobs,
-                             [simulate](std::uint64_t replication) { return simulated(simulate, replication); });
+  const auto make = [simulate](std::uint64_t replication) { return simulated(simulate, replication); };
+  // One job needs a thread only if the caller must be able to leave in the middle of a replication.
+  std::optional<InOrder<Simulated>> threads;
+  if (jobs > 1 || work.interrupted || work.deadline)
+    threads.emplace(OrderedWork::Range{.first = work.first, .end = work.first + work.replications, .ahead = ahead}, jobs, make);
   auto reported = std::chrono::steady_clock::now();
   while (done.merged < work.replications && !stopped()) {
-    if (const auto result = results.next(tick)) {
+    if (const auto result = threads ? threads->next(tick) : make(work.first + done.merged)) {
       const std::uint64_t replication = work.first + done.merged++;
       if (const auto* record = std::get_if<world::Record>(&*result))
         merge(replication, *record);
@@ -65,7 +69,7 @@ Done replicate(const Simulate& simulate, const Merge& merge, const Work& work) {
     }
   }
   if (work.abandoned && done.stop != Stop::budget) *work.abandoned = true;
-  done.under_way = results.stop(work.patience);
+  if (threads) done.under_way = threads->stop(work.patience);
   return done;
 }
 
