@@ -12,11 +12,7 @@ nines_library(analysis/choose sim_base)
 add_library(analysis_chain STATIC exact/chain.cpp)
 target_link_libraries(analysis_chain PUBLIC sim_base Eigen3::Eigen PRIVATE $<BUILD_INTERFACE:nines_options>)
 nines_export(analysis_chain analysis/exact)
-if(PROJECT_IS_TOP_LEVEL)
-  target_link_libraries(analysis_exact INTERFACE $<INSTALL_INTERFACE:nines::analysis_chain>)
-else()
-  target_link_libraries(analysis_exact INTERFACE analysis_chain)
-endif()
+nines_link_for_users(analysis_exact analysis_chain)
 
 # The program contains the pages that show answers in a browser.
 set(pages ${CMAKE_CURRENT_SOURCE_DIR}/report/page)

@@ -24,8 +24,8 @@ add_custom_command(
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/catalog
   COMMENT "Parsing the catalogues"
   VERBATIM)
-nines_library(scenarios/run scenarios_schema analysis_choose analysis_load analysis_report analysis_export analysis_why analysis_rare scenarios_parallel
-              spdlog::spdlog)
+nines_library(scenarios/run scenarios_schema analysis_choose analysis_load analysis_report analysis_why analysis_rare scenarios_parallel spdlog::spdlog)
+nines_link_for_users(scenarios_run analysis_export)   # Evaluating a design needs no HDF5, but users of nines::run write their results with it.
 nines_generated(scenarios_run ${embedded_code} ${packed_code})
 
 # Random tests of the Raft core: `nines fuzz`.
@@ -35,19 +35,35 @@ nines_library(scenarios/explain scenarios_run)
 nines_library(scenarios/incident scenarios_run)
 nines_library(scenarios/import scenarios_run pugixml::pugixml)
 nines_library(scenarios/compare scenarios_run)
-nines_library(scenarios/sweep scenarios_compare scenarios_explain)
+nines_library(scenarios/sweep scenarios_compare scenarios_explain analysis_export)
 nines_library(scenarios/advise scenarios_sweep)
 nines_library(scenarios/report scenarios_advise scenarios_incident)
 nines_library(scenarios/api scenarios_advise scenarios_import)
+nines_quick(-O1 scenarios_text scenarios_catalog scenarios_schema scenarios_run)
+nines_quick(-Og scenarios_explain scenarios_incident scenarios_import scenarios_compare scenarios_sweep scenarios_advise scenarios_report)
+
+file(GLOB_RECURSE all_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/*.[ch]pp ${PROJECT_SOURCE_DIR}/models/*.[ch]pp ${PROJECT_SOURCE_DIR}/analysis/*.[ch]pp
+     ${PROJECT_SOURCE_DIR}/scenarios/*.[ch]pp)
+set(digest_code ${CMAKE_CURRENT_BINARY_DIR}/digest.cpp)
+add_custom_command(
+  OUTPUT ${digest_code}
+  COMMAND ${CMAKE_COMMAND} -D ROOT=${PROJECT_SOURCE_DIR} -D VERSION=${PROJECT_VERSION} -D OUT=${digest_code} -P ${CMAKE_CURRENT_SOURCE_DIR}/cli/digest.cmake
+  DEPENDS ${all_sources} ${embedded} ${CMAKE_CURRENT_SOURCE_DIR}/cli/digest.cmake
+  COMMENT "Digesting the sources"
+  VERBATIM)
 
 # The program contains the page of `nines serve`, which uses the scripts of the report.
 set(report_pages ${PROJECT_SOURCE_DIR}/analysis/report/page)
 file(GLOB served_parts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/serve/*page/* ${report_pages}/*/*.html ${report_pages}/*/*.css ${report_pages}/*/*.js)
+if(EMSCRIPTEN)
+  include(web/page.cmake)
+  return()
+endif()
 set(served_code ${CMAKE_CURRENT_BINARY_DIR}/served_page.cpp)
 add_custom_command(
   OUTPUT ${served_code}
   COMMAND ${CMAKE_COMMAND} -D ROOT=${PROJECT_SOURCE_DIR} -D OUT=${served_code} -P ${CMAKE_CURRENT_SOURCE_DIR}/serve/embed.cmake
-  DEPENDS ${served_parts} ${CMAKE_CURRENT_SOURCE_DIR}/serve/embed.cmake ${report_pages}/join.cmake
+  DEPENDS ${served_parts} ${CMAKE_CURRENT_SOURCE_DIR}/serve/embed.cmake serve/join.cmake ${report_pages}/join.cmake
   COMMENT "Embedding the page of nines serve"
   VERBATIM)
 
@@ -55,22 +71,10 @@ add_custom_command(
 # both read the same headers: that halves what it adds to the build.
 file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/serve/*.cpp)
 list(FILTER cli_sources EXCLUDE REGEX "/cli/main\\.cpp$")
-file(GLOB_RECURSE all_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/*.[ch]pp ${PROJECT_SOURCE_DIR}/models/*.[ch]pp ${PROJECT_SOURCE_DIR}/analysis/*.[ch]pp
-     ${PROJECT_SOURCE_DIR}/scenarios/*.[ch]pp)
-set(digest_code ${CMAKE_CURRENT_BINARY_DIR}/digest.cpp)
-add_custom_command(
-  OUTPUT ${digest_code}
-  COMMAND ${CMAKE_COMMAND} -D ROOT=${PROJECT_SOURCE_DIR} -D OUT=${digest_code} -P ${CMAKE_CURRENT_SOURCE_DIR}/cli/digest.cmake
-  DEPENDS ${all_sources} ${embedded} ${CMAKE_CURRENT_SOURCE_DIR}/cli/digest.cmake
-  COMMENT "Digesting the sources"
-  VERBATIM)
 add_library(scenarios_cli STATIC)
 nines_generated(scenarios_cli ${digest_code} ${served_code})
 nines_sources(scenarios_cli BATCH 96 ${cli_sources})
 target_link_libraries(scenarios_cli PUBLIC scenarios_report scenarios_advise scenarios_incident scenarios_import scenarios_fuzz Boost::program_options spdlog::spdlog PRIVATE nines_options)
-target_compile_definitions(scenarios_cli PRIVATE NINES_VERSION="${PROJECT_VERSION}")
-nines_quick(-O1 scenarios_text scenarios_catalog scenarios_schema scenarios_run)
-nines_quick(-Og scenarios_explain scenarios_incident scenarios_import scenarios_compare scenarios_sweep scenarios_advise scenarios_report)
 nines_quick(${least_optimized} scenarios_api scenarios_cli nines_pack_catalogs)
 
 add_executable(nines ${CMAKE_CURRENT_SOURCE_DIR}/cli/main.cpp)

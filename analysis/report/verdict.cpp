@@ -59,8 +59,8 @@ const Measure* measure_of(const std::string& metric) {
                                                 {named::zones, "a number of zones", "zones"},
                                                 {named::regions_outside, "a number of regions abroad", "data residency"},
                                                 {named::recommended_size, "a share of the vendor's machine size", "machine size"}}};
-  const auto* found = std::find_if(all.begin(), all.end(), [&](const Measure& one) { return one.metric == metric; });
-  return found != all.end() ? found : nullptr;
+  const auto found = std::find_if(all.begin(), all.end(), [&](const Measure& one) { return one.metric == metric; });
+  return found != all.end() ? &*found : nullptr;
 }
 
 std::string measure_called(const std::string& metric) {
@@ -148,7 +148,7 @@ bool follows_from_another(const Expectation& line, const std::vector<Expectation
                                                                                         {"loss.zone.seconds", named::zones},
                                                                                         {"loss.zone_destroyed.seconds", named::rto},
                                                                                         {"loss.region_destroyed.seconds", named::rto}}};
-  const auto* cause = std::ranges::find(causes, line.metric, &std::pair<std::string_view, std::string_view>::first);
+  const auto cause = std::ranges::find(causes, line.metric, &std::pair<std::string_view, std::string_view>::first);
   return cause != causes.end() &&
          std::ranges::any_of(missed, [&](const Expectation& other) { return other.metric == cause->second && other.verdict == line.verdict; });
 }

@@ -222,7 +222,7 @@ const char* remark_on(const Expectation& line, const Remarks& remarks) {
                                                                       {zone_outage_metric, "Until clients are served again. Assumed."},
                                                                       {named::rpo, "The most that such a loss takes."},
                                                                       {named::backup_interval, "Replicas do not undo a mistake."}}};
-  const auto* found = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.first == line.metric; });
+  const auto found = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.first == line.metric; });
   return found == all.end() ? "" : found->second;
 }
 

@@ -64,7 +64,7 @@ std::vector<Figures> figures_of(const Space& space, const std::vector<std::uint6
   const auto some = [&](std::uint64_t index) {
     if (interrupted && interrupted()) throw SearchInterrupted{};
     std::vector<Figures> figures;
-    for (std::size_t i = index * block; i < std::min(points.size(), (index + 1) * block); ++i)
+    for (std::size_t i = index * block; i < std::min<std::size_t>(points.size(), (index + 1) * block); ++i)
       figures.push_back(figures_of(space, points[i], cluster));
     return figures;
   };

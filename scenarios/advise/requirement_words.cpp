@@ -35,7 +35,7 @@ std::string stated_said(const StatedLoad& load, const Needs& needs) {
   const char* what = load.counts_tasks ? "tasks" : product_of(needs).counts_instances() ? "instances" : load_words(needs);
   constexpr std::array<std::pair<double, const char*>, 4> units{
       {{360 * 86'400, " a year"}, {28 * 86'400, " a month"}, {7 * 86'400, " a week"}, {86'400, " a day"}}};
-  const auto* unit = std::find_if(units.begin(), units.end(), [&](const auto& one) { return load.unit_s >= one.first; });
+  const auto unit = std::find_if(units.begin(), units.end(), [&](const auto& one) { return load.unit_s >= one.first; });
   return count_said(load.count) + ' ' + what + (unit == units.end() ? '/' + load.unit : unit->second);
 }
 

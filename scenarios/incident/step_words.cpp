@@ -98,7 +98,7 @@ const StepWords& words_of(const world::Step& step) {
       StepWords{scale, whole, "{moves} have moved", "Scaling to {size} begins at {begun} and takes {taken}, for {moves}, one at a time.",
                 "All replicas have moved.", "The cluster has {size}.", "scaled", true},
   };
-  const auto* found =
+  const auto found =
       std::find_if(table.begin(), table.end(), [&](const StepWords& row) { return row.procedure == step.procedure && row.what == step.what; });
   SIM_CHECK(found != table.end(), "a step of a procedure has no words");
   return *found;

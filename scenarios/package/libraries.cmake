@@ -89,11 +89,21 @@ function(nines_export name folder)
   endif()
 endfunction()
 
+# Other projects get `library` with `target`, although nines itself does not need it there.
+function(nines_link_for_users target library)
+  if(PROJECT_IS_TOP_LEVEL)
+    target_link_libraries(${target} INTERFACE $<INSTALL_INTERFACE:nines::${library}>)
+  else()
+    target_link_libraries(${target} INTERFACE ${library})
+  endif()
+endfunction()
+
 # nines_library(models/raft models_quorum) builds the library models_raft from the files below models/raft and links it to models_quorum.
 function(nines_library folder)
   string(REPLACE "/" "_" name ${folder})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.cpp)
   list(FILTER sources EXCLUDE REGEX "/(main|mpi_crew|exact/chain)\\.cpp$")   # These files belong to other targets.
+  list(REMOVE_ITEM sources ${nines_unavailable_sources})
   if(sources)
     add_library(${name} STATIC)
     nines_sources(${name} ${sources})

@@ -35,7 +35,7 @@ std::optional<failure::Shift> read_hours(std::string_view text) {
   if (plain == "24x7") return failure::Shift{};
   if (!plain.starts_with(first_day)) return std::nullopt;
   std::string_view rest = std::string_view(plain).substr(first_day.size());
-  const auto* last_day = std::ranges::find(weekdays, rest.substr(0, 3));
+  const auto last_day = std::ranges::find(weekdays, rest.substr(0, 3));
   if (last_day == weekdays.end()) return std::nullopt;
   rest.remove_prefix(last_day->size());
   const std::size_t until = rest.find('-');

@@ -1,19 +1,12 @@
 # Joins page/ and token_page/ into one text each, and writes them and their content security policies as a .cpp file.
 # cmake -D ROOT=<the source tree> -D OUT=<file.cpp> -P embed.cmake
-include(${ROOT}/analysis/report/page/join.cmake)
+include(${ROOT}/scenarios/serve/join.cmake)
 
 join_page(${ROOT}/scenarios/serve/token_page)
 set(token_html "${html}")
 set(token_sources "script-src '${script_hash}'; style-src '${style_hash}'")
 
-# The film and the report are shown in frames, which inherit the policy. The page itself comes last, so that `html` is its text.
-set(scripts "")
-set(styles "")
-foreach(folder analysis/report/page/film analysis/report/page/report scenarios/serve/page)
-  join_page(${ROOT}/${folder})
-  string(APPEND scripts " '${script_hash}'")
-  string(APPEND styles " '${style_hash}'")
-endforeach()
+join_workbench(server.js)
 file(WRITE ${OUT} "// Written by scenarios/serve/embed.cmake.
 #include \"scenarios/serve/response.hpp\"
 
@@ -24,9 +17,7 @@ namespace nines::scenarios::serve {
 
 std::string_view page_html() { return R\"page--(${html})page--\"; }
 
-std::string_view page_policy() {
-  return \"default-src 'none'; script-src${scripts}; style-src${styles}; connect-src 'self'; frame-src blob:; img-src data:; base-uri 'none'; form-action 'none'\";
-}
+std::string_view page_policy() { return \"${policy}; script-src${scripts}; connect-src 'self'\"; }
 
 std::string_view token_page_html() { return R\"page--(${token_html})page--\"; }
 

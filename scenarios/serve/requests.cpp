@@ -230,7 +230,7 @@ class Exchange {
   }
 
   // `share` is the part of this step that is done; negative if that is not known.
-  void step(const std::string& words, double share = -1) { reply_.send(json_line({{"progress", words}, {"share", share}})); }
+  void step(const std::string& words, double share = -1) { reply_.send(json_line({{"progress", words}, {"share", share}}), Status::ok); }
 
   PageMaker maker() {
     PageMaker made{site_.version, site_.build, design_file, {.jobs = site_.jobs}, [this](const std::string& words) { step(words); }};
@@ -263,7 +263,7 @@ void answer_request(const Site& site, const std::string& name, const std::string
       const Json asked = Json::parse(body);
       Exchange exchange(site, asked, reply);
       Result<Json> answered = (exchange.*answer)();
-      return answered ? reply.send(json_line({{"answer", std::move(*answered)}})) : refuse(Status::invalid, answered.error());
+      return answered ? reply.send(json_line({{"answer", std::move(*answered)}}), Status::ok) : refuse(Status::invalid, answered.error());
     }
     refuse(Status::not_found, {{{}, "there is no such request"}});
   } catch (const Json::exception&) {

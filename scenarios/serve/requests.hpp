@@ -8,7 +8,7 @@
 #include "scenarios/serve/whole_pages.hpp"
 #include "scenarios/run/source/source.hpp"
 #include "scenarios/serve/fields.hpp"
-#include "scenarios/serve/worker.hpp"
+#include "scenarios/serve/reply.hpp"
 
 namespace nines::scenarios::serve {
 

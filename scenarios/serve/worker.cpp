@@ -4,6 +4,8 @@
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
+#include <mutex>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -46,13 +48,20 @@ void confine(int pipe, pid_t server, [[maybe_unused]] int threads) {
 #endif
 }
 
-}  // namespace
+class PipedReply final : public Reply {
+ public:
+  void send(const std::string& line, Status status) override {
+    const std::scoped_lock lock(mutex_);
+    if (!std::exchange(has_head_, true)) write_all(STDOUT_FILENO, lines_head(status));
+    write_all(STDOUT_FILENO, line + '\n');
+  }
 
-void Reply::send(const std::string& line, Status status) {
-  const std::scoped_lock lock(mutex_);
-  if (!std::exchange(has_head_, true)) write_all(pipe_, lines_head(status));
-  write_all(pipe_, line + '\n');
-}
+ private:
+  bool has_head_ = false;
+  std::mutex mutex_;
+};
+
+}  // namespace
 
 Worker::Worker(const std::function<void(Reply&)>& work, int threads) {
   std::array<int, 2> ends{};
@@ -61,7 +70,7 @@ Worker::Worker(const std::function<void(Reply&)>& work, int threads) {
   process_ = ::fork();
   if (process_ == 0) {
     confine(ends[1], server, threads);
-    Reply reply(STDOUT_FILENO);
+    PipedReply reply;
     try {
       work(reply);
     } catch (...) {  // The callers above belong to the server.

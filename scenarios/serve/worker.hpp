@@ -2,27 +2,12 @@
 #pragma once
 
 #include <functional>
-#include <mutex>
-#include <string>
 
-#include "scenarios/serve/response.hpp"
+#include "scenarios/serve/reply.hpp"
 
 namespace nines::scenarios::serve {
 
-// The worker's side: it writes the response into a pipe.
-class Reply {
- public:
-  explicit Reply(int pipe) : pipe_(pipe) {}
-  // Sends one line of JSON. Only the first line decides the status. Can be called on any thread.
-  void send(const std::string& line, Status status = Status::ok);
-
- private:
-  int pipe_;
-  bool has_head_ = false;
-  std::mutex mutex_;
-};
-
-// The server's side. The calling process must have only one thread.
+// The calling process must have only one thread.
 class Worker {
  public:
   Worker(const std::function<void(Reply&)>& work, int threads);

@@ -159,7 +159,7 @@ class Scan {
     buffer_.erase(0, used_);
     used_ = 0;
     const std::size_t had = buffer_.size();
-    buffer_.resize(std::max(bytes, std::min<std::uint64_t>(piece, size_ - at_)));
+    buffer_.resize(std::max(bytes, std::min<std::size_t>(piece, size_ - at_)));
     const ssize_t got = read_some(file_, std::span(buffer_).subspan(had), at_ + had);
     if (got < 0) error_ = static_cast<int>(-got);
     buffer_.resize(had + static_cast<std::size_t>(std::max<ssize_t>(0, got)));

@@ -60,7 +60,7 @@ analysis::AnswerTable::Heading column_heading(std::string_view name, std::string
                                                                                          {named::latency_p99, "Latency p99"},
                                                                                          {"rto.site-loss", "Location lost: RTO"},
                                                                                          {"rpo.site-loss", "Location lost: mean RPO"}}};
-  const auto* const known = std::find_if(titles.begin(), titles.end(), [&](const auto& one) { return one.first == name; });
+  const auto known = std::find_if(titles.begin(), titles.end(), [&](const auto& one) { return one.first == name; });
   analysis::AnswerTable::Heading heading{std::string(known == titles.end() ? name : known->second), {}, analysis::AnswerTable::Align::right};
   switch (column_quantity(name)) {
     case analysis::Quantity::uptime: heading.unit = "%"; break;

@@ -46,7 +46,7 @@ std::string StatedLoad::text() const { return fmt::format("{}{}/{}", count, coun
 std::optional<double> read_count(std::string_view text) {
   constexpr std::array<std::pair<std::string_view, double>, 5> factors{{{"million", 1e6}, {"billion", 1e9}, {"k", 1e3}, {"K", 1e3}, {"M", 1e6}}};
   text = without_outer_blanks(text);
-  const auto* factor = std::find_if(factors.begin(), factors.end(), [&](const auto& one) { return cut_suffix(text, one.first); });
+  const auto factor = std::find_if(factors.begin(), factors.end(), [&](const auto& one) { return cut_suffix(text, one.first); });
   const auto digits = without_separators(text);
   const auto number = digits ? read_number(*digits) : std::nullopt;
   if (!number || !std::isfinite(*number)) return std::nullopt;
@@ -63,7 +63,7 @@ std::optional<StatedLoad> read_load(std::string_view text) {
     load.counts_tasks = cut_suffix(amount, "tasks");
     if (!load.counts_tasks && cut_suffix(amount, "instances")) cut_suffix(amount, "process");
     const auto count = read_count(amount), one = read_rate("1/" + load.unit);
-    const auto* other = std::find_if(more_units.begin(), more_units.end(), [&](const auto& unit) { return unit.first == load.unit; });
+    const auto other = std::find_if(more_units.begin(), more_units.end(), [&](const auto& unit) { return unit.first == load.unit; });
     if (!count || (!one && other == more_units.end())) return std::nullopt;
     load.count = *count;
     load.unit_s = one ? std::round(1e9 / *one) / 1e9 : other->second;

@@ -4,7 +4,7 @@ import {readFileSync, writeFileSync} from 'node:fs';
 import {pathToFileURL} from 'node:url';
 
 const require = createRequire(process.env.MODULES + '/');
-const {chromium} = require('playwright-core');
+const {chromium, firefox} = require('playwright-core');
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 
 const failures = [];
@@ -19,6 +19,7 @@ export function finish() {
 }
 
 export const launch = () => chromium.launch({executablePath: process.env.CHROMIUM});
+export const launch_firefox = () => firefox.launch({channel: 'moz-firefox', executablePath: process.env.FIREFOX});
 
 // Opens a page from the disk. Errors on its console and requests are failures, also later ones.
 export async function open(browser, path, {width = 1280, theme = 'light'} = {}) {

@@ -1,7 +1,7 @@
 // Texts, mistakes and cancelled requests on the page of `nines serve`: node serve_edits.mjs FOLDER.
 import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
-import {loss_rows, open_served, reloaded, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
+import {loss_rows, open_served, reloaded, saved_file, settled, start_server, tiles, view_tab, work_stopped} from './served.mjs';
 
 const browser = await launch(),
   page = await open_served(browser, await start_server(), {motion: 'no-preference'}),
@@ -31,7 +31,7 @@ await done(set('Zones in each', '3'));
 // A new request cancels the previous one, and so does the button.
 await set('Partitions', '20000');
 await button('Cancel').waitFor();
-await Promise.all([page.waitForEvent('requestfailed'), set('Partitions', '2')]);
+await Promise.all([work_stopped(page), set('Partitions', '2')]);
 await settled(page);
 await shows(page, '#design h1', /2 partitions/);
 await set('Partitions', '20000');

@@ -1,10 +1,10 @@
 // The first screen of `nines serve`, its proposals, its letters and its address: node serve_steps.mjs.
 import {check, check_accessibility, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
-import {open_served, proposed, reloaded, settled, start_server, tiles, view_tab} from './served.mjs';
+import {is_file, open_served, proposed, reloaded, settled, start_server, tiles, view_tab} from './served.mjs';
 
 const browser = await launch(),
   url = await start_server(),
-  {origin} = new URL(url),
+  [home] = url.split('?'),
   page = await open_served(browser, url, {width: 1366, height: 768}),
   button = name => page.getByRole('button', {name, exact: true}),
   field = name => page.locator('#design').getByLabel(name, {exact: true}),
@@ -23,7 +23,7 @@ check(Math.abs(billed - parseInt(first[0])) <= 2, `the bill has ${billed} USD, a
 is(page, await page.locator('#library optgroup[label="Camunda: platforms"] [value=camunda-eks]').textContent(), 'Amazon EKS', 'a title in its group');
 
 // A click applies a change. Back undoes it, also after a reload.
-is(page, page.url(), `${origin}/#from=camunda-three-zones`, 'the address');
+is(page, page.url(), `${home}#from=camunda-three-zones`, 'the address');
 await done(page.getByRole('button', {name: /^Apply: copy the data/}).click());
 is(page, await field('Recovery plan').inputValue(), 'cold', 'the proposed plan');
 await shows(page, '.tiles .good', /less downtime/);
@@ -66,26 +66,29 @@ await page.locator('dialog textarea').fill('orchestration:\n  clusterSize: "3"\n
 await done(button('Open').click());
 await set('Partitions', '2');
 const own = page.url();
-check(/^\/#own=\w{1,7}$/.test(own.slice(origin.length)), `the address of pasted values is ${own}`);
+check(/^#own=\w{1,7}$/.test(own.slice(home.length)), `the address of pasted values is ${own}`);
 check(!(await page.evaluate(() => JSON.stringify(sessionStorage))).includes('hunter2'), 'the browser keeps a secret');
 await done(page.goBack());
 is(page, await field('Partitions').inputValue(), '3', 'the pasted design after Back');
 
-// Somebody else opens the link, and is asked for the token.
+// Somebody else opens the link. A server asks for the token.
 const guest = Object.assign(await browser.newPage({viewport: {width: 400, height: 768}}), {title_of_test: 'a link without the token'}),
   enter = address => guest.getByLabel('Address from the terminal').fill(address).then(() => guest.keyboard.press('Enter'));
 guest.setDefaultTimeout(240_000);
-is(guest, (await guest.goto(link)).status(), 403, 'the status');
-await check_layout(guest);
-await check_accessibility(guest);
-await enter(`${origin}/?token=0123`);
-await guest.getByText('That token is wrong').waitFor();
-await enter(url);
+const response = await guest.goto(link);
+if (!is_file) {
+  is(guest, response.status(), 403, 'the status');
+  await check_layout(guest);
+  await check_accessibility(guest);
+  await enter(`${home}?token=0123`);
+  await guest.getByText('That token is wrong').waitFor();
+  await enter(url);
+}
 await settled(guest);
 is(guest, [guest.url(), await tiles(guest)], [link, improved], 'the shared design');
 
 // A link that cannot be opened says so, as text, and the design stays.
-for (const [address, words] of [[own, /does not contain its design/], [`${origin}/#from=etcd-three-zones&brokers=<img src=x>`, /cannot be opened.*<img src=x>/]]) {
+for (const [address, words] of [[own, /does not contain its design/], [`${home}#from=etcd-three-zones&brokers=<img src=x>`, /cannot be opened.*<img src=x>/]]) {
   await guest.goto(address);
   await settled(guest);
   await shows(guest, '#notice p', words);

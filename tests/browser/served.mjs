@@ -1,18 +1,22 @@
-// Starts `nines serve` on the loopback interface, and opens its page.
+// Starts `nines serve` on the loopback interface, and opens its page. If NINES_PAGE names a nines.html, it opens that file instead.
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {createInterface} from 'node:readline';
+import {pathToFileURL} from 'node:url';
 import {check, texts} from './browser.mjs';
+
+export const is_file = Boolean(process.env.NINES_PAGE);
 
 // The server ends with this process.
 export async function start_server(...options) {
+  if (is_file) return pathToFileURL(process.env.NINES_PAGE).href;
   const server = spawn(process.env.NINES, ['serve', '--port', '0', '--quiet', ...options], {stdio: ['ignore', 'pipe', 'inherit']});
   process.on('exit', () => server.kill());
   const [url] = await once(createInterface({input: server.stdout}), 'line');
   return url;
 }
 
-// Errors on the console are failures, except those about a refused design or a missing token. So are requests to any other server.
+// Errors on the console are failures, except those about a refused design or a missing token. So are requests to any other server or file.
 export async function open_served(browser, url, {width = 1360, height = 900, theme = 'light', motion = 'reduce'} = {}) {
   const context = await browser.newContext({viewport: {width, height}, colorScheme: theme, reducedMotion: motion}),
     page = Object.assign(await context.newPage(), {title_of_test: `nines serve at ${width} pixels, ${theme}`}),
@@ -21,12 +25,16 @@ export async function open_served(browser, url, {width = 1360, height = 900, the
     is_expected = message => /status of 422/.test(message.text()) || is_token_page(message);
   page.on('console', message => check(!['error', 'warning'].includes(message.type()) || is_expected(message), message.text()));
   page.on('pageerror', error => check(false, error.stack));
-  page.on('request', request => check(new URL(request.url()).origin === origin, `the page requests ${request.url()}`));
+  const is_own = address => (is_file ? /^(blob|data):/.test(address) || address.split('#')[0] === url.split('#')[0] : new URL(address).origin === origin);
+  page.on('request', request => check(is_own(request.url()), `the page requests ${request.url()}`));
   page.setDefaultTimeout(240_000); // Other tests run next to this one.
   await page.goto(url);
   await settled(page);
   return page;
 }
+
+// Resolves when the running request is stopped: its connection is closed, or its worker has ended.
+export const work_stopped = page => (is_file ? page.workers().at(-1).waitForEvent('close') : page.waitForEvent('requestfailed'));
 
 export const reloaded = page => page.reload({waitUntil: 'commit'}).then(() => settled(page));
 

@@ -34,6 +34,7 @@ const std::vector<std::vector<std::string>> layers = {
     {"scenarios/report"},
     {"scenarios/serve"},
     {"scenarios/cli", "scenarios/api"},
+    {"scenarios/web"},
 };
 
 // Subfolders that are layers too, each with the others of its parent that it may include. It includes no file of the parent itself. Other subfolders

@@ -30,7 +30,7 @@ BATCH = 12  # Most of the time goes into headers, so files share them; more file
 CPP = ("*.cpp", "*.hpp", ":!bench", ":!tests/released/*/consumer/*")
 # clang-tidy needs no build tree: our includes start at the source tree, Debian's libraries are below /usr/include.
 FLAGS = ["-std=c++20", "-ferror-limit=0", f"-I{SOURCE}", f"-I{SOURCE}/scenarios/package/released"]
-FLAGS += [f'-DNINES_SOURCE_DIR="{SOURCE}"', f'-DNINES_BINARY_DIR="{BINARY}"', '-DNINES_VERSION="0"']
+FLAGS += [f'-DNINES_SOURCE_DIR="{SOURCE}"', f'-DNINES_BINARY_DIR="{BINARY}"']
 DEBIAN_HEADERS = ("/usr/include/eigen3", "/usr/include/hdf5/serial")
 FLAGS += [f"-isystem{folder}" for folder in (*DEBIAN_HEADERS, *pathlib.Path("/usr/lib").glob("*/openmpi/include"))]
 # How many states of a function the static analyzer visits, in each test run and with --deep. Its own default, 225,000, takes four times as long.

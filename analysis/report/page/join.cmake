@@ -34,9 +34,12 @@ macro(take pattern)
   endforeach()
 endmacro()
 
-# Sets `html`, `style_hash` and `script_hash`.
+# Sets `html`, `style_hash` and `script_hash`. Two more arguments name a file of the page, and another one to use instead.
 function(join_page folder)
   file(READ ${folder}/index.html html)
+  if(ARGC EQUAL 3)
+    string(REPLACE "\"${ARGV1}\"" "\"${ARGV2}\"" html "${html}")
+  endif()
   take("<link rel=\"stylesheet\" href=\"[^\"]+\">\n")
   set(style "${joined}")
   take("<script src=\"[^\"]+\"></script>\n")

@@ -58,7 +58,7 @@ std::string as_typed_place(std::string_view text) {
   constexpr std::array<std::pair<std::string_view, char>, 6> accents{{{"ü", 'u'}, {"ä", 'a'}, {"ã", 'a'}, {"é", 'e'}, {"ó", 'o'}, {"ö", 'o'}}};
   std::string plain;
   while (!text.empty()) {
-    const auto* accent = std::find_if(accents.begin(), accents.end(), [&](const auto& one) { return text.starts_with(one.first); });
+    const auto accent = std::find_if(accents.begin(), accents.end(), [&](const auto& one) { return text.starts_with(one.first); });
     const char c = accent == accents.end() ? text.front() : accent->second;
     text.remove_prefix(accent == accents.end() ? 1 : accent->first.size());
     if (c != '.') plain += c == ' ' || c == '_' ? '-' : c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;

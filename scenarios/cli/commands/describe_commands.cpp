@@ -109,8 +109,6 @@ std::string with_json_escapes(const std::string& text) {
 
 }  // namespace
 
-const char* program_version() { return NINES_VERSION; }
-
 Exit print(const std::string& text) {
   const auto written = write_standard_output(with_json_escapes(text));
   if (written) return Exit::fine;

@@ -27,7 +27,7 @@ constexpr std::array<Starter, 10> starters{{{"camunda-three-zones", "Camunda 8: 
                                             {"consul-redundancy-zones", "Consul: three voters and three standbys"}}};
 
 std::size_t starter_rank(const std::vector<std::string>& row) {
-  const auto* found = std::find_if(starters.begin(), starters.end(), [&](const Starter& one) { return one.name == row[1]; });
+  const auto found = std::find_if(starters.begin(), starters.end(), [&](const Starter& one) { return one.name == row[1]; });
   return static_cast<std::size_t>(found - starters.begin());
 }
 

@@ -173,13 +173,7 @@ std::vector<std::string> Arguments::canonical_words() const {
         std::any_of(&setting + 1, settings.data() + settings.size(), [&](const Setting& later) { return later.path == setting.path; });
     if (!is_replaced) words.insert(words.end(), {"--" + std::string(long_name(*brief)), setting.value});
   }
-  for (const Option& option : table) {
-    if ((option.commands & bit(command)) == 0 || (option.traits & Option::recorded) == 0) continue;
-    for (std::string& value : option.value.stored()) {
-      words.push_back("--" + std::string(long_name(option)));
-      if (option.placeholder[0] != '\0') words.push_back(std::move(value));
-    }
-  }
+  for (std::string& one : recorded_options(table, command)) words.push_back(std::move(one));
   return words;
 }
 

@@ -384,4 +384,16 @@ const Option* option_named(std::string_view name, unsigned of, const std::vector
   return found == among.end() ? nullptr : &*found;
 }
 
+std::vector<std::string> recorded_options(const std::vector<Option>& table, Command command) {
+  std::vector<std::string> words;
+  for (const Option& option : table) {
+    if ((option.commands & bit(command)) == 0 || (option.traits & Option::recorded) == 0) continue;
+    for (std::string& value : option.value.stored()) {
+      words.push_back("--" + std::string(long_name(option)));
+      if (option.placeholder[0] != '\0') words.push_back(std::move(value));
+    }
+  }
+  return words;
+}
+
 }  // namespace nines::scenarios

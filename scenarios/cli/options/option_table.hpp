@@ -1,6 +1,7 @@
 // The table of all options. The command line is read with it, and help, completions and manual pages are printed from it.
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -42,5 +43,8 @@ std::string_view short_name(const Option& option);  // "o", or empty.
 
 // Finds an option of one of these commands by one of its long names. Null if there is none.
 const Option* option_named(std::string_view name, unsigned of = all_commands, const std::vector<Option>& among = options());
+
+// The recorded options that are set, as the words of a command line. `table` comes from options_into().
+std::vector<std::string> recorded_options(const std::vector<Option>& table, Command command);
 
 }  // namespace nines::scenarios

@@ -53,7 +53,7 @@ std::vector<std::string_view> cron_parts(std::string_view text, char separator) 
 
 std::optional<std::int64_t> cron_number(std::string_view text) {
   constexpr std::array<std::string_view, 7> days{"mon", "tue", "wed", "thu", "fri", "sat", "sun"};
-  if (const auto* day = std::find(days.begin(), days.end(), text); day != days.end()) return day - days.begin() + 1;
+  if (const auto day = std::find(days.begin(), days.end(), text); day != days.end()) return day - days.begin() + 1;
   return read_whole(text.size() == 2 && text.front() == '0' ? text.substr(1) : text);
 }
 

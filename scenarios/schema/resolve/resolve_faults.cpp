@@ -69,7 +69,7 @@ Element leader_element(const std::string& fault, const std::vector<failure::Mode
   for (const auto* known : {catalog == nullptr ? &modes : &catalog->modes, &modes})
     for (const failure::Mode& mode : *known)
       if (mode.name == fault) scope = mode.scope;
-  const auto* place = std::find_if(leader_places.begin(), leader_places.end(), [&](const LeaderPlace& one) { return one.scope == scope; });
+  auto place = std::find_if(leader_places.begin(), leader_places.end(), [&](const LeaderPlace& one) { return one.scope == scope; });
   if (place == leader_places.end()) place = leader_places.begin();
   return {std::string(place->name), place->scope};
 }

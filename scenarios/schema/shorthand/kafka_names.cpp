@@ -77,7 +77,7 @@ constexpr std::array kafka_words{
 }  // namespace
 
 std::string_view key_of_kafka_name(std::string_view name) {
-  const auto* found = std::ranges::find(kafka_names, name, &KafkaName::name);
+  const auto found = std::ranges::find(kafka_names, name, &KafkaName::name);
   return found == kafka_names.end() ? std::string_view{} : found->key;
 }
 

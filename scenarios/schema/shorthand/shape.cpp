@@ -231,7 +231,7 @@ Combination reshape_cluster(Node& root, const ShapeChanges& changes, const Parse
 
 Combination reshape(Node& root, const ShapeChanges& changes, const Catalogs& catalogs, Context& context) {
   const auto of_cluster = {changes.brokers, changes.replicas, changes.regions, changes.zones, changes.partitions, changes.election_timeout};
-  const auto* first = std::find_if(of_cluster.begin(), of_cluster.end(), [](const ParsedSetting* change) { return change != nullptr; });
+  const auto first = std::find_if(of_cluster.begin(), of_cluster.end(), [](const ParsedSetting* change) { return change != nullptr; });
   const Combination combination = first == of_cluster.end() ? Combination::possible : reshape_cluster(root, changes, **first, catalogs, context);
   if (changes.rtt != nullptr) set_round_trip(root, changes, catalogs, context);
   return combination;

@@ -1,7 +1,7 @@
 'use strict';
-// Requests to the server, one at a time, and their progress.
-const token = take_token();
-let running = null; // The AbortController of the request that is under way, with its `name`.
+// Carries requests to the server of `nines serve`.
+const token = take_token(),
+  link_words = 'It opens this design for others who have nines.';
 
 // Moves the token from the address, which people share, into the storage of this tab. After a reload, ../token_page/token.js finds it there.
 function take_token() {
@@ -18,8 +18,6 @@ function take_token() {
   return given;
 }
 
-const cancel_request = () => running?.abort('by another request');
-
 // Calls `take` with each line of the response. The line that a killed worker has left unfinished is skipped.
 async function read_lines(response, take) {
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
@@ -30,42 +28,11 @@ async function read_lines(response, take) {
   }
 }
 
-// Shows what the server does, after a second. Returns the functions to update and to remove that.
-function progress_display(words, cancel) {
-  const box = document.getElementById('work'),
-    [text, clock, bar] = [el('span', null, words), el('span', {class: 'clock', 'aria-hidden': 'true'}), el('progress', {'aria-label': 'Progress'})],
-    start = performance.now();
-  const timer = setInterval(() => {
-    if (!text.isConnected) box.replaceChildren(bar, text, clock, action('Cancel', cancel));
-    const seconds = Math.floor((performance.now() - start) / 1000);
-    clock.textContent = `${seconds}\u00a0s${seconds >= 10 ? '; this can take minutes' : ''}`;
-  }, 1000);
-  return {
-    update({progress, share}) {
-      text.textContent = progress;
-      if (share >= 0) bar.value = share;
-      else bar.removeAttribute('value');
-    },
-    remove() {
-      clearInterval(timer);
-      if (text.isConnected) box.replaceChildren();
-    },
-  };
-}
-
-// Cancels the previous request. Gives {answer}, {errors}, or {cancelled}, which is 'by the user' or 'by another request'.
-async function ask(name, body, words) {
-  cancel_request();
-  const own = (running = Object.assign(new AbortController(), {name})),
-    display = progress_display(words, () => own.abort('by the user'));
-  let result = {errors: [{what: 'The server ended the response early.'}]};
+// Calls `take` with each line of the response. It ends after the last one, or when `signal` aborts.
+async function send_request(name, body, signal, take) {
   try {
-    const options = {method: 'POST', headers: {Authorization: `Bearer ${token}`}, body: JSON.stringify(body), signal: own.signal};
-    await read_lines(await fetch(`/api/${name}`, options), line => (line.progress ? display.update(line) : (result = line)));
+    await read_lines(await fetch(`/api/${name}`, {method: 'POST', headers: {Authorization: `Bearer ${token}`}, body, signal}), take);
   } catch {
-    result = {errors: [{what: 'The server does not answer. Start nines serve again, and open its new address in this tab.'}]};
+    take({errors: [{what: 'The server does not answer. Start nines serve again, and open its new address in this tab.'}]});
   }
-  display.remove();
-  if (running === own) running = null;
-  return own.signal.aborted ? {cancelled: own.signal.reason} : result;
 }

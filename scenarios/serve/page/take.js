@@ -15,7 +15,7 @@ function link_offer() {
   }
   when('shown', () => {
     button.disabled = !kept.shown.recipe.library;
-    words.textContent = button.disabled ? 'Only for designs that start from the library. Your own texts never go into a link.' : 'It opens this design for others who have nines.';
+    words.textContent = button.disabled ? 'Only for designs that start from the library. Your own texts never go into a link.' : link_words;
   });
   return [words, button];
 }

@@ -1,0 +1,66 @@
+// A first visit to nines.html in Chromium and in Firefox: node file.mjs FOLDER. The folder takes the saved files.
+import {spawnSync} from 'node:child_process';
+import {check, finish, is, launch, launch_firefox, shows} from './browser.mjs';
+import {open_served, proposed, reloaded, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
+
+const url = await start_server();
+
+async function visit(browser) {
+  const page = Object.assign(await open_served(browser, url), {title_of_test: browser.browserType().name()}),
+    button = name => page.getByRole('button', {name, exact: true}),
+    done = action => action.then(() => settled(page));
+  async function paste(text) {
+    await page.locator('dialog textarea').evaluate((area, value) => void (area.value = value), text);
+    await done(button('Open').click());
+  }
+  await shows(page, '#design h1', /3 brokers in 3 zones/);
+  await proposed(page);
+  await shows(page, '.steps li', /Copy the data/);
+  await done(button('More brokers').click());
+  await reloaded(page);
+  await shows(page, '#design h1', /4 brokers in 3 zones/);
+
+  // Texts that are too large or too deep get an error, and the page goes on working.
+  await button('Paste…').click();
+  await paste('# a comment\n'.repeat(100_000));
+  await shows(page, 'dialog .errors p', /up to 1 MiB/);
+  await paste(`a: ${'[\n '.repeat(5000)}`);
+  await shows(page, 'dialog .errors p', /nested|deep/);
+  await paste('# Zürich ☃\norchestration:\n  clusterSize: "6"\n  partitionCount: "6"\n');
+  await shows(page, '#design h1', /6 brokers.*6 partitions/);
+
+  await view_tab(page, 'Break it').click();
+  await page.locator('#break').getByRole('button', {name: 'Zone b'}).click();
+  await page.frameLocator('#break iframe').locator('#what', {hasText: 'Zone b'}).waitFor();
+  await shows(page, '#break .verdict', /zone .*b is lost/);
+
+  await view_tab(page, 'Advise').click();
+  await button('Get advice').click();
+  await page.locator('#work', {hasText: /Searching|Writing|Finding/}).waitFor();
+  await page.frameLocator('#advise iframe').locator('#paper h1', {hasText: /^Recommended/}).waitFor();
+  await done(button('Change this design further').click());
+
+  await view_tab(page, 'Take it away').click();
+  const saved = await saved_file(page, process.argv[2], () => button('Save the scenario').click()),
+    printed = spawnSync(process.env.NINES, ['run', saved, '--method', 'exact'], {encoding: 'utf8'}).stdout,
+    [cost, availability] = await tiles(page);
+  check(printed.includes(cost) && printed.includes(availability), `nines run does not print ${cost} and ${availability}: ${printed}`);
+  return page.locator('meta[http-equiv]').getAttribute('content');
+}
+
+async function visit_without_webassembly(browser) {
+  const page = Object.assign(await browser.newPage(), {title_of_test: 'without WebAssembly'});
+  await page.addInitScript(() => delete window.WebAssembly);
+  await page.goto(url);
+  await page.locator('.errors p').waitFor();
+  await shows(page, '.errors p', /cannot start.*allows WebAssembly/);
+}
+
+for (const start of [launch, launch_firefox]) {
+  const browser = await start(),
+    sources = (await visit(browser)).split(';').flatMap(rule => rule.trim().split(' ').slice(1));
+  is({title_of_test: 'the policy'}, sources.filter(one => !/^('none'|'sha256-.*|'wasm-unsafe-eval'|blob:|data:)$/.test(one)), [], 'sources outside the file');
+  await visit_without_webassembly(browser);
+  await browser.close();
+}
+finish();

@@ -1,0 +1,25 @@
+# nines.html from the disk and without a network: a first visit in Chromium and Firefox, the library's figures, and the tests of `nines serve`.
+# NINES_PAGE names the file. Without it, the file is built, if scenarios/package/page.sh has installed Emscripten before.
+if [ -z "${NINES_PAGE:-}" ] && [ ! -x "$NINES_SOURCE_DIR/build/emscripten/bin/emcmake" ]; then
+  echo "skipped: Emscripten is missing; sh scenarios/package/page.sh installs it"
+  exit 77
+fi
+FIREFOX=$(command -v firefox-esr) || { echo "skipped: firefox-esr is missing"; exit 77; }
+. "$NINES_SOURCE_DIR/tests/browser/prepare.sh"
+set -eu
+saved=$(mktemp -d)
+trap 'rm -rf "$saved"' EXIT
+NINES_PAGE=${NINES_PAGE:-$(sh "$NINES_SOURCE_DIR/scenarios/package/page.sh")}
+export NINES_PAGE FIREFOX
+[ "$(wc -c <"$NINES_PAGE")" -le 20000000 ] || { echo "FAILED: the file has more than 20 MB"; exit 1; }
+
+# offline COMMAND...: runs it with no interface but a loopback of its own, through which Firefox is controlled. That needs root.
+if unshare --net ip link set lo up 2>/dev/null; then
+  offline() { unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$@"; }
+else
+  echo "The network stays on. Requests are still failures."
+  offline() { "$@"; }
+fi
+offline node "$here/file.mjs" "$saved"
+offline node "$here/file_figures.mjs"
+offline sh "$here/serve_test.sh"
