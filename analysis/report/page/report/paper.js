@@ -147,7 +147,7 @@ function paper_section(program) {
     el('p', {class: 'lead'}, paper_words(paper.sentences.join(' '), 800)),
     paper.answers?.length > 0 && el('div', {class: 'answers'}, paper_facts(paper.answers)),
     paper_alarms(),
-    paper.requirements.length > 0 && [el('h2', null, 'Requirements'), paper_requirements()],
+    paper.requirements.length > 0 && el('div', {class: 'required'}, el('h2', null, 'Requirements'), paper_requirements()),
     el('h2', null, paper.options.length > 1 ? 'Options' : 'The design'),
     options_table(),
     paper.ways_out?.length > 0 && [el('h2', null, 'Ways out'), paper_facts(paper.ways_out.slice(0, 4))],
@@ -177,11 +177,20 @@ function paper_section(program) {
 // Finds the largest type with which each sheet fits on A4. The class `measured` gives the sheets their printed width, see paper.css.
 function fit_to_a4(node) {
   const most_px = (264 * 96) / 25.4; // Of 273 mm between the margins. Printers break lines a little differently.
-  node.classList.add('measured');
-  for (const sheet of node.querySelectorAll('.sheet'))
-    for (let points = 9.5; points >= 4; points -= 0.25) {
+  const readable_points = 8,
+    [first, second] = node.querySelectorAll('.sheet');
+  function fit(sheet) {
+    for (let points = 9.5; ; points -= 0.25) {
       sheet.style.setProperty('--printed', points + 'pt');
-      if (sheet.offsetHeight <= most_px) break;
+      if (points <= 4 || sheet.offsetHeight <= most_px) return points;
     }
+  }
+  node.classList.add('measured');
+  // If the options crowd the first sheet, the second takes the requirements and the signature.
+  if (fit(first) < readable_points && fit(second) > readable_points) {
+    second.prepend(...first.querySelectorAll('.required'));
+    second.querySelector('.foot').before(...first.querySelectorAll('.signature'));
+  }
+  [first, second].forEach(fit);
   node.classList.remove('measured');
 }
