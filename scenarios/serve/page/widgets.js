@@ -21,18 +21,31 @@ const show_errors = (box, errors = []) => refill(box, errors.slice(0, 20).map(er
 
 const command_box = (label, text) => verbatim('pre', {tabindex: 0, role: 'region', 'aria-label': label}, text);
 
-// Shows a page of the server at its full height. `prepare` gets its document. `hash` is appended to its address.
-function framed_page(title, html, prepare, hash = '') {
-  const url = URL.createObjectURL(new Blob([html], {type: 'text/html'})),
-    frame = el('iframe', {title, src: url + hash});
-  frame.addEventListener('load', () => {
-    URL.revokeObjectURL(url);
-    const root = frame.contentDocument.documentElement;
+// Shows a whole page at its full height, at the place that `hash` names. `prepare` then gets its document.
+// The frame has no address, because Chromium lets a page from the disk look only into such frames.
+function framed_page(title, html, prepare, hash) {
+  const frame = Object.assign(el('iframe', {title}), {srcdoc: html});
+  // Left alone, a link to a place would load the outer page into the frame.
+  function follow_link(event) {
+    const link = event.target.closest('a[href^="#"]');
+    if (!link) return;
+    event.preventDefault();
+    frame.contentWindow.location.replace('about:srcdoc' + link.getAttribute('href'));
+  }
+  function start() {
+    const {contentDocument: page, contentWindow: view} = frame,
+      root = page.documentElement,
+      fit = () => (frame.style.height = Math.ceil(root.getBoundingClientRect().height) + 'px');
     if (theme) root.dataset.theme = theme;
-    prepare?.(frame.contentDocument);
-    const fit = () => (frame.style.height = Math.ceil(root.getBoundingClientRect().height) + 'px');
-    new frame.contentWindow.ResizeObserver(() => requestAnimationFrame(fit)).observe(root);
+    page.addEventListener('click', follow_link);
+    if (hash) {
+      view.history.replaceState(null, '', 'about:srcdoc' + hash);
+      view.dispatchEvent(new Event('hashchange'));
+    }
+    prepare(page);
+    new view.ResizeObserver(() => requestAnimationFrame(fit)).observe(root);
     fit();
-  });
+  }
+  frame.addEventListener('load', start, {once: true});
   return frame;
 }

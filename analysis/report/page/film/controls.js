@@ -62,7 +62,9 @@ let linking;
 function link() {
   clearTimeout(linking);
   const before = location.hash; // A link that is followed meanwhile must stay: its event may come after the timer.
-  linking = setTimeout(() => location.hash === before && history.replaceState(null, '', '#t=' + (state.now / SECOND).toFixed(6).replace(/\.?0+$/, '')), 200);
+  // In a frame of the workbench, a relative address would refer to the outer page.
+  const address = () => `${location.href.split('#')[0]}#t=${(state.now / SECOND).toFixed(6).replace(/\.?0+$/, '')}`;
+  linking = setTimeout(() => location.hash === before && history.replaceState(null, '', address()), 200);
 }
 function go(time) {
   state.now = Math.max(0, Math.min(data.length, time));
