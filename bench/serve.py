@@ -1,10 +1,12 @@
 """Times new figures on the page of `nines serve` against `nines run --method exact` of the same scenario, for 3 to 12 brokers.
 
-    python3 bench/serve.py [--rounds N] [--browser]
+    python3 bench/serve.py [--rounds N] [--browser | --file build/nines.html]
 
 Without --browser, the time is that of the two requests that a change causes. With it, the time runs in Chromium from the change of the field until
 the new figures and their differences are drawn. The two sides take turns, and the table has the medians of times and ratios. The exit
 code is 1 if a ratio exceeds 1.5. NINES is the program; build/release/nines by default.
+
+With --file, Chromium opens that file and the bound is 4. The file has one thread, so the command gets one job.
 """
 import argparse
 import json
@@ -21,7 +23,7 @@ from typing import Any, Callable
 
 SOURCE = Path(__file__).resolve().parent.parent
 NINES = Path(os.environ.get("NINES", SOURCE / "build/release/nines")).resolve()
-BOUND = 1.5
+BOUND, FILE_BOUND = 1.5, 4
 SIZES = ((3, 3), (5, 3), (6, 6), (9, 9), (12, 3), (12, 12))  # Brokers and partitions.
 
 Change = Callable[[int, int], tuple[float, str]]  # Makes the design of this size. Returns the seconds and the scenario.
@@ -57,43 +59,51 @@ def by_browser(browser: "subprocess.Popen[str]") -> Change:
     return change
 
 
-def run_seconds(file: Path) -> float:
+def run_seconds(file: Path, *options: str) -> float:
     start = time.perf_counter()
-    done = subprocess.run([NINES, "run", file, "--method", "exact", "--quiet"], stdout=subprocess.DEVNULL)
+    done = subprocess.run([NINES, "run", file, "--method", "exact", "--quiet", *options], stdout=subprocess.DEVNULL)
     assert done.returncode in (0, 4), done.returncode
     return time.perf_counter() - start
 
 
-def worst_ratio(change: Change, rounds: int, file: Path) -> float:
+def worst_ratio(change: Change, rounds: int, *options: str) -> float:
     print("brokers  partitions  page (s)  run (s)  ratio")
     ratios = []
     for brokers, partitions in SIZES:
         times = []
         for _ in range(rounds):
             seconds, text = change(brokers, partitions)
-            file.write_text(text)
-            times.append((seconds, run_seconds(file)))
+            with tempfile.TemporaryDirectory() as folder:
+                file = Path(folder, "design.yaml")
+                file.write_text(text)
+                times.append((seconds, run_seconds(file, *options)))
         page, run = (statistics.median(side) for side in zip(*times))
         ratios.append(statistics.median(one / other for one, other in times))
         print(f"{brokers:7}  {partitions:10}  {page:8.3f}  {run:7.3f}  {ratios[-1]:5.2f}", flush=True)
     return max(ratios)
 
 
+def worst_ratio_in_browser(url: str, rounds: int, *options: str) -> float:
+    script = '. "$NINES_SOURCE_DIR/tests/browser/prepare.sh"; exec node "$NINES_SOURCE_DIR/tests/browser/serve_times.mjs" "$0"'
+    environment = {**os.environ, "NINES_SOURCE_DIR": str(SOURCE), "NINES_BINARY_DIR": str(NINES.parent)}
+    with subprocess.Popen(["sh", "-c", script, url], env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as browser:
+        return worst_ratio(by_browser(browser), rounds, *options)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--rounds", type=int, default=9)
     parser.add_argument("--browser", action="store_true", help="needs what the tests in tests/browser need")
+    parser.add_argument("--file", type=Path, help="a nines.html; needs the same")
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as folder, subprocess.Popen([NINES, "serve", "--port", "0", "--quiet"], stdout=subprocess.PIPE, text=True) as server:
+    if options.file:
+        return int(worst_ratio_in_browser(options.file.resolve().as_uri(), options.rounds, "--jobs", "1") > FILE_BOUND)
+    with subprocess.Popen([NINES, "serve", "--port", "0", "--quiet"], stdout=subprocess.PIPE, text=True) as server:
         try:
             assert server.stdout
-            url, file = server.stdout.readline().strip(), Path(folder, "design.yaml")
-            if not options.browser:
-                return int(worst_ratio(by_requests(url), options.rounds, file) > BOUND)
-            script = '. "$NINES_SOURCE_DIR/tests/browser/prepare.sh"; exec node "$NINES_SOURCE_DIR/tests/browser/serve_times.mjs" "$0"'
-            environment = {**os.environ, "NINES_SOURCE_DIR": str(SOURCE), "NINES_BINARY_DIR": str(NINES.parent)}
-            with subprocess.Popen(["sh", "-c", script, url], env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as browser:
-                return int(worst_ratio(by_browser(browser), options.rounds, file) > BOUND)
+            url = server.stdout.readline().strip()
+            ratio = worst_ratio_in_browser(url, options.rounds) if options.browser else worst_ratio(by_requests(url), options.rounds)
+            return int(ratio > BOUND)
         finally:
             server.terminate()
 

@@ -18,8 +18,8 @@ export function finish() {
   process.exit(failures.length === 0 ? 0 : 1);
 }
 
-export const launch = () => chromium.launch({executablePath: process.env.CHROMIUM});
-export const launch_firefox = () => firefox.launch({channel: 'moz-firefox', executablePath: process.env.FIREFOX});
+export const launch = options => chromium.launch({executablePath: process.env.CHROMIUM, ...options});
+export const launch_firefox = options => firefox.launch({channel: 'moz-firefox', executablePath: process.env.FIREFOX, ...options});
 
 // Opens a page from the disk. Errors on its console and requests are failures, also later ones.
 export async function open(browser, path, {width = 1280, theme = 'light'} = {}) {

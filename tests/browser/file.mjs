@@ -1,11 +1,23 @@
 // A first visit to nines.html in Chromium and in Firefox: node file.mjs FOLDER. The folder takes the saved files.
 import {spawnSync} from 'node:child_process';
+import {mkdtempSync, readdirSync, statSync} from 'node:fs';
+import {setTimeout as sleep} from 'node:timers/promises';
 import {check, finish, is, launch, launch_firefox, shows} from './browser.mjs';
-import {open_served, proposed, reloaded, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
+import {open_served, proposed, reloaded, settled, start_server, tiles, view_tab} from './served.mjs';
 
 const url = await start_server();
 
-async function visit(browser) {
+// Playwright gets no event for a download of Firefox.
+async function first_file_in(folder) {
+  for (let waited = 0; waited < 120; ++waited) {
+    await sleep(1000);
+    const [name] = readdirSync(folder).filter(one => !/\.(part|crdownload)$/.test(one));
+    if (name && statSync(`${folder}/${name}`).size > 0) return `${folder}/${name}`;
+  }
+  throw new Error('nothing was saved');
+}
+
+async function visit(browser, downloads) {
   const page = Object.assign(await open_served(browser, url), {title_of_test: browser.browserType().name()}),
     button = name => page.getByRole('button', {name, exact: true}),
     done = action => action.then(() => settled(page));
@@ -41,11 +53,16 @@ async function visit(browser) {
   await done(button('Change this design further').click());
 
   await view_tab(page, 'Take it away').click();
-  const saved = await saved_file(page, process.argv[2], () => button('Save the scenario').click()),
+  await button('Save the scenario').click();
+  const saved = await first_file_in(downloads),
     printed = spawnSync(process.env.NINES, ['run', saved, '--method', 'exact'], {encoding: 'utf8'}).stdout,
     [cost, availability] = await tiles(page);
   check(printed.includes(cost) && printed.includes(availability), `nines run does not print ${cost} and ${availability}: ${printed}`);
-  return page.locator('meta[http-equiv]').getAttribute('content');
+
+  const policy = await page.locator('meta[http-equiv]').getAttribute('content'),
+    sources = policy.split(';').flatMap(rule => rule.trim().split(' ').slice(1));
+  check(policy.startsWith("default-src 'none'"), `the policy is ${policy}`);
+  is(page, sources.filter(one => !/^('none'|'sha256-.*|'wasm-unsafe-eval'|blob:|data:)$/.test(one)), [], 'sources outside the file');
 }
 
 async function visit_without_webassembly(browser) {
@@ -57,9 +74,9 @@ async function visit_without_webassembly(browser) {
 }
 
 for (const start of [launch, launch_firefox]) {
-  const browser = await start(),
-    sources = (await visit(browser)).split(';').flatMap(rule => rule.trim().split(' ').slice(1));
-  is({title_of_test: 'the policy'}, sources.filter(one => !/^('none'|'sha256-.*|'wasm-unsafe-eval'|blob:|data:)$/.test(one)), [], 'sources outside the file');
+  const downloadsPath = mkdtempSync(`${process.argv[2]}/downloads`),
+    browser = await start({downloadsPath});
+  await visit(browser, downloadsPath);
   await visit_without_webassembly(browser);
   await browser.close();
 }

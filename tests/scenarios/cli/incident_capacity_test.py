@@ -55,7 +55,10 @@ def failure_of(name, cluster, state, metric):
     if cluster:
         incident["cluster"] = cluster
     settings = FAST_FAILOVER if "after a failover" in metric["method"] else []
-    settings = [*settings, "--set", f"{'clusters.' + cluster if cluster else 'cluster'}.client.keepAlive=5s"]  # Clients have left the lost place.
+    client = f"clusters.{cluster}.client" if cluster else "cluster.client"
+    settings = [*settings, "--set", f"{client}.keepAlive=5s"]  # Clients have left the lost place.
+    if name.startswith("camunda"):  # The identity provider may be lost too. That is in the table of losses, and no limit of the capacity.
+        settings += ["--set", f"{client}.tokenLifetime=1day"]
     rows = list(csv.DictReader(nines("incident", name, *settings, "--set", "incidents=" + json.dumps({"x": incident}), "--format", "csv").splitlines()))
     below = rate_of(rows, "completed", rises - measured, rises) / rate_of(rows, "offered", rises - measured, rises)
     above = rate_of(rows, "completed", length - measured, length) / capacity

@@ -72,8 +72,19 @@ TEST(InOrder, ASingleWorkerRestsWhileTheCallerTakesAResult) {
     --busy;
     return square;
   };
-  in_order<std::uint64_t>(50, 1, work, [&](std::uint64_t index, std::uint64_t&&) { work(index); });
+  InOrder<std::uint64_t> squares({.first = 0, .end = 50, .ahead = 8}, 1, work);
+  for (std::uint64_t index = 0; index < 50; ++index) {
+    const auto square = squares.next(1h);
+    EXPECT_EQ(square, work(index));
+  }
   EXPECT_EQ(overlaps, 0);
+}
+
+TEST(InOrder, OneJobRunsOnTheCallersThread) {
+  std::vector<std::thread::id> threads;
+  const auto make = [](std::uint64_t) { return std::this_thread::get_id(); };
+  in_order<std::thread::id>(3, 1, make, [&](std::uint64_t, std::thread::id&& id) { threads.push_back(id); });
+  EXPECT_EQ(threads, std::vector(3, std::this_thread::get_id()));
 }
 
 TEST(InOrder, ACallThatDoesNotEndKeepsItsThreadUntilTheCallerDropsIt) {

@@ -6,6 +6,7 @@
 #include <memory>
 #include <mutex>
 #include <new>
+#include <thread>
 #include <vector>
 
 #include <gtest/gtest.h>
@@ -147,6 +148,19 @@ TEST(Replicate, ProgressCountsUpToTheEnd) {
                                                                    last = merged;
                                                                  }});
   EXPECT_EQ(last, 50u);
+}
+
+TEST(Replicate, OneJobThatNothingStopsRunsOnTheCallersThread) {
+  const Simulate simulate = [caller = std::this_thread::get_id()](std::uint64_t replication) {
+    EXPECT_EQ(std::this_thread::get_id(), caller);
+    SIM_CHECK(replication != 8, "planted");
+    return numbered(replication);
+  };
+  std::vector<std::uint64_t> merged;
+  const Merge merge = [&](std::uint64_t, const world::Record& record) { merged.push_back(record.events); };
+  const Done done = replicate(simulate, merge, {.first = 7, .replications = 3, .jobs = 1});
+  EXPECT_EQ(merged, (std::vector<std::uint64_t>{7, 9}));
+  EXPECT_EQ(done.broken.size(), 1u);
 }
 
 }  // namespace replicate_test
