@@ -86,10 +86,10 @@ export async function check_layout(page) {
   for (const overlap of found.overlaps.slice(0, 5)) check(false, `${page.title_of_test}: ${overlap} overlap`);
 }
 
-// Names, roles and contrast.
+// Names, roles and contrast. The pages in frames have their own tests.
 export async function check_accessibility(page) {
   await page.evaluate(axe);
-  const {violations} = await page.evaluate(() => window.axe.run(document, {resultTypes: ['violations']}));
+  const {violations} = await page.evaluate(() => window.axe.run(document, {resultTypes: ['violations'], iframes: false}));
   for (const {id, help, nodes} of violations)
     check(false, `${page.title_of_test}: ${id}: ${help}: ${nodes[0].html.slice(0, 200)} (${nodes.length} times)`);
 }
