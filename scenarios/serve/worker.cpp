@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include <dirent.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -33,11 +34,28 @@ void lower_limit(int resource, rlim_t most) {
   if (::setrlimit(resource, &limit) != 0) std::_Exit(EXIT_FAILURE);
 }
 
+// Closes all descriptors from `first` on. glibc has closefrom() only since 2.34, and the released archive runs with 2.28.
+void close_from(int first) {
+  constexpr long close_range_call = 436;  // Since Linux 5.9. Older headers lack its name.
+  if (::syscall(close_range_call, first, ~0U, 0) == 0) return;
+  DIR* const listing = ::opendir("/proc/self/fd");
+  if (listing == nullptr) {  // Without /proc, try every number. That is slow where the limit is high.
+    const long limit = ::sysconf(_SC_OPEN_MAX);
+    for (int descriptor = first; descriptor < limit; ++descriptor) ::close(descriptor);
+    return;
+  }
+  while (const dirent* const entry = ::readdir(listing)) {
+    const auto descriptor = static_cast<int>(std::strtol(entry->d_name, nullptr, 10));  // 0 for "." and "..".
+    if (descriptor >= first && descriptor != ::dirfd(listing)) ::close(descriptor);
+  }
+  ::closedir(listing);
+}
+
 // Leaves the process with the pipe as its standard output, with its standard error, and without a way to get another descriptor.
 void confine(int pipe, pid_t server, [[maybe_unused]] int threads) {
   if (::prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || ::getppid() != server || ::dup2(pipe, STDOUT_FILENO) < 0) std::_Exit(EXIT_FAILURE);
   ::close(STDIN_FILENO);
-  ::closefrom(STDERR_FILENO + 1);
+  close_from(STDERR_FILENO + 1);
   lower_limit(RLIMIT_NOFILE, 0);
   lower_limit(RLIMIT_CORE, 0);
 #ifndef NINES_SANITIZED                         // Sanitizers reserve terabytes.
