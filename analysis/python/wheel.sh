@@ -24,7 +24,8 @@ mv "$scratch"/nines/lib/*.so* "$portable/lib"
 mv "$scratch"/nines/share/doc/nines/copyright* "$portable/licences"
 
 # The program needs this processor and at least this C library (PEP 600).
-platform=manylinux_$(getconf GNU_LIBC_VERSION | sed 's/.* //; s/\./_/')_$(uname -m)
+glibc=$(sh "$source/scenarios/package/glibc.sh" "$portable/libexec/nines" "$portable"/lib/*)
+platform=manylinux_$(echo "$glibc" | tr . _)_$(uname -m)
 printf '[bdist_wheel]\nplat_name = %s\n' "$platform" >"$project/setup.cfg"
 "$python" -m pip wheel --quiet --no-index --no-deps --no-build-isolation --wheel-dir "$scratch/made" "$project"
 mkdir -p "$folder"
