@@ -1,5 +1,6 @@
 #!/bin/sh
 # Builds the two Debian packages, checks their contents, unpacks them and uses them. Nothing is installed on the system.
+# NINES_PACKAGES names a folder that gets a copy of the packages.
 set -eu
 : "${NINES_BINARY_DIR:?the folder of the build}" "${NINES_SOURCE_DIR:?the source tree}"
 for program in cpack dpkg-deb dpkg-shlibdeps file; do
@@ -84,4 +85,5 @@ fi
 mkdir consumer
 cp dev/usr/share/doc/libnines-dev/examples/* consumer
 cmake -S consumer -B consumer/build -G Ninja -DCMAKE_PREFIX_PATH="$scratch/dev/usr" >log 2>&1 || { tail -n 20 log; fail "the packaged libraries are not found"; }
+[ -z "${NINES_PACKAGES:-}" ] || cp "$cli" "$dev" "$NINES_PACKAGES"
 exit $((failures > 0))
