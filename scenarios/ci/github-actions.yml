@@ -1,5 +1,5 @@
 # Stops a pull request that harms the deployment in architecture/cluster.yaml. Copy it to .github/workflows/nines.yml.
-# Put the archive that scenarios/package/portable.sh makes into tools/nines.tar.gz. It runs on every current Linux.
+# Put the archive of a release into tools/nines.tar.gz. It needs Linux x86-64 with glibc 2.28 or later; see guide/install.md.
 name: architecture
 on:
   pull_request:

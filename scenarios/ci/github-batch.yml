@@ -1,5 +1,6 @@
 # Answers every scenario in the folder architecture on every pull request, and puts their table into the summary of the job.
-# Copy it to .github/workflows/nines-batch.yml. Put the archive that scenarios/package/portable.sh makes into tools/nines.tar.gz.
+# Copy it to .github/workflows/nines-batch.yml.
+# Put the archive of a release into tools/nines.tar.gz. It needs Linux x86-64 with glibc 2.28 or later; see guide/install.md.
 name: clusters
 on:
   pull_request:

@@ -1,5 +1,6 @@
 # Runs the sweep in architecture/designs.yaml on every pull request, and puts its table into the summary of the job.
-# Copy it to .github/workflows/nines-sweep.yml. Put the archive that scenarios/package/portable.sh makes into tools/nines.tar.gz.
+# Copy it to .github/workflows/nines-sweep.yml.
+# Put the archive of a release into tools/nines.tar.gz. It needs Linux x86-64 with glibc 2.28 or later; see guide/install.md.
 name: designs
 on:
   pull_request:

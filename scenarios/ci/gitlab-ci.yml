@@ -6,7 +6,7 @@
 # This job creates a merge request pipeline, and "Pipelines must succeed" then ignores the branch pipeline. If your other jobs run only in
 # branch pipelines, their failures no longer block a merge. Make them run for merge requests first, with `rules` or `workflow: rules`.
 #
-# Put the archive that scenarios/package/portable.sh makes into tools/nines.tar.gz. It runs on every current Linux.
+# Put the archive of a release into tools/nines.tar.gz. It needs Linux x86-64 with glibc 2.28 or later; see guide/install.md.
 nines:
   image: debian:stable
   needs: []
