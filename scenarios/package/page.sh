@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds nines.html: the workbench and the whole engine in one file. It needs Debian and micromamba, and installs Emscripten below build/ (2 GB).
+# Builds nines.html: the workbench and the whole engine in one file. It needs Debian 12 and micromamba, and installs Emscripten below build/ (2 GB).
 #   sh scenarios/package/page.sh [FILE]      default: build/nines.html
 set -eu
 source=$(cd "$(dirname "$0")/../.." && pwd)
@@ -7,15 +7,8 @@ case ${1:-} in -*) sed -n '2,3s/^# *//p' "$0" >&2; exit 2 ;; esac
 page=$(realpath -m "${1:-$source/build/nines.html}")
 cd "$source"
 . scenarios/prepare.sh
+. scenarios/package/conda.sh
 is_debian || { say "This needs Debian, whose libraries it compiles."; exit 1; }
-
-# install_tool NAME VERSION PROGRAM: installs a package of conda-forge into build/NAME, unless its program is there.
-install_tool() {
-  [ ! -x "build/$1/bin/$3" ] || return 0
-  has micromamba || { say "This needs micromamba, to install $1 from conda-forge."; exit 1; }
-  say "Installing $1 $2"
-  quietly "build/$1.log" micromamba create --yes --prefix "$source/build/$1" --override-channels --channel conda-forge "$1=$2"
-}
 
 # fetch_sources FOLDER PACKAGE...: unpacks Debian's sources from this machine's mirror. apt-get checks their signatures, and keeps its own lists.
 fetch_sources() {
@@ -38,8 +31,8 @@ fetch_sources() {
 }
 
 install_packages demo
-install_tool emscripten 4.0.9 emcmake
-install_tool binaryen 121 wasm-opt   # The version that comes with Emscripten is too old for it.
+environment "$source/build/emscripten" emscripten=4.0.9
+environment "$source/build/binaryen" binaryen=121   # The version that comes with Emscripten is too old for it.
 sources=$source/build/web-sources
 [ -d "$sources" ] || quietly build/web-sources.log fetch_sources "$sources" yaml-cpp pugixml
 

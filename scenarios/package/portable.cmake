@@ -3,20 +3,13 @@
 # All C++ code is linked statically, because manylinux_2_28 allows no symbol of a libstdc++ after GCC 8, not even of a packed one. The libraries are
 # Debian's, with which nines is tested. Only HDF5 and yaml-cpp come from conda-forge: Debian's builds of them need a newer glibc.
 
-# The compiler must not see the rest of /usr/include, which describes the C library of this machine.
-set(debian_headers ${CMAKE_BINARY_DIR}/debian)
-file(MAKE_DIRECTORY ${debian_headers})
-foreach(header boost eigen3/Eigen eigen3/unsupported fmt nlohmann pugiconfig.hpp pugixml.hpp Random123 spdlog tl)
-  cmake_path(GET header FILENAME name)
-  file(CREATE_LINK /usr/include/${header} ${debian_headers}/${name} SYMBOLIC)
-endforeach()
-set(RANDOM123_INCLUDE_DIR ${debian_headers} CACHE PATH "")
-include_directories(SYSTEM ${debian_headers} ${NINES_TOOLCHAIN}/include)
-add_compile_definitions(FMT_HEADER_ONLY SPDLOG_FMT_EXTERNAL)
+include(${CMAKE_CURRENT_LIST_DIR}/debian_headers.cmake)
+nines_debian_headers(${CMAKE_BINARY_DIR}/debian pugiconfig.hpp pugixml.hpp Random123)
+set(RANDOM123_INCLUDE_DIR ${CMAKE_BINARY_DIR}/debian CACHE PATH "")
+include_directories(SYSTEM ${NINES_TOOLCHAIN}/include)
 add_link_options(-static-libstdc++ -static-libgcc -pthread)
 
-foreach(target Boost::headers Boost::program_options Eigen3::Eigen fmt::fmt nlohmann_json::nlohmann_json pugixml::pugixml spdlog::spdlog
-        tl::expected yaml-cpp)
+foreach(target Boost::program_options pugixml::pugixml yaml-cpp)
   add_library(${target} INTERFACE IMPORTED)
 endforeach()
 target_link_libraries(Boost::program_options INTERFACE /usr/lib/x86_64-linux-gnu/libboost_program_options.a)

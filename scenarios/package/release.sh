@@ -17,6 +17,7 @@ source=$(cd "$(dirname "$0")/../.." && pwd)
 dist=$(realpath -m "${NINES_DIST:-$source/build/dist}")
 cd "$source"
 . scenarios/prepare.sh
+. scenarios/package/conda.sh
 
 glibc=2.28
 version=$(sed -n 's/^project(nines VERSION \([0-9.]*\).*/\1/p' CMakeLists.txt)
@@ -30,17 +31,6 @@ trap 'rm -rf "$scratch"' EXIT
 fail() {
   say "$*"
   exit 1
-}
-
-# environment FOLDER PACKAGE...: installs packages of conda-forge, unless the folder has exactly these.
-environment() {
-  folder=$1; shift
-  [ "$(cat "$folder/requested" 2>/dev/null)" != "$*" ] || return 0
-  has micromamba || fail "This step needs micromamba, to install from conda-forge: $*"
-  say "Installing $*"
-  rm -rf "$folder"
-  quietly "$folder.log" micromamba create --yes --prefix "$folder" --override-channels --channel conda-forge "$@"
-  echo "$*" >"$folder/requested"
 }
 
 # check BUILD [NAME=VALUE...] COMMAND...: runs a test with the program of a build. In a release, a skipped test is a failure.

@@ -20,6 +20,6 @@ else
   echo "The network stays on. Requests are still failures."
   offline() { "$@"; }
 fi
-offline node "$here/file.mjs" "$saved"
+offline env HOME="$saved" node "$here/file.mjs" "$saved"   # Firefox refuses a home folder of another user, as in containers.
 offline node "$here/file_figures.mjs"
 offline sh "$here/serve_test.sh"

@@ -94,6 +94,10 @@ int main() {
   return chain.stationary()[1] == 0.25 ? 0 : 1;
 }
 CPP
+cat >"$scratch/today/results.cpp" <<'CPP'
+#include "analysis/export/run_reading.hpp"
+int main(int, char** argv) { return nines::analysis::is_hdf5(argv[0]) ? 1 : 0; }
+CPP
 sed 's/.*/#include "&"/' "$scratch/installed" >"$scratch/today/headers.cpp"
 # Two released headers had a type Layout. Each works alone; together, in either order, the name is that of import/layout.hpp.
 cat >"$scratch/today/advise_first.cpp" <<'CPP'
@@ -122,6 +126,8 @@ add_executable(analysis analysis.cpp)
 target_link_libraries(analysis PRIVATE nines::analysis)
 add_executable(chain chain.cpp)
 target_link_libraries(chain PRIVATE nines::analysis_exact)
+add_executable(results results.cpp)
+target_link_libraries(results PRIVATE nines::run)
 add_library(headers OBJECT headers.cpp advise_first.cpp import_first.cpp)
 target_link_libraries(headers PRIVATE nines::run nines::analysis)
 CMAKE
@@ -134,6 +140,7 @@ build "$scratch/today" "the consumer"
 [ "$(grep -cFf "$scratch/figures" "$scratch/log")" = 4 ] || fail "the example prints other figures than nines run"
 "$scratch/today/build/world" >"$scratch/log" 2>&1 || fail "a world of nothing has outages"
 "$scratch/today/build/analysis" >"$scratch/log" 2>&1 || fail "a number is not printed as it is"
+"$scratch/today/build/results" >"$scratch/log" 2>&1 || fail "the export does not work through nines::run"
 "$scratch/today/build/chain" >"$scratch/log" 2>&1 || fail "a Markov chain of two states has another stationary law"
 for folder in "$scratch"/released-*; do
   [ ! -d "$folder" ] || build "$folder" "the consumer of release ${folder##*/released-}"
