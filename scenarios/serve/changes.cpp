@@ -34,7 +34,10 @@ Result<ChangedDesign> applied_in_order(const OpenDesign& base, const std::vector
   ChangedDesign result{base, {}};
   for (const FieldChange& change : changes) {
     auto next = with_change(result.design, change.field, change.value, start);
-    if (!next) return fail(next.error());
+    if (!next) {
+      for (Error& error : next.error()) error.place = {change.field, 0, 0};
+      return fail(next.error());
+    }
     if (identity_of(next->source) == identity_of(result.design.source) && next->has_assumed_load() == result.design.has_assumed_load()) {
       result.design.notes = std::move(next->notes);
       continue;

@@ -19,7 +19,7 @@ struct ChangedDesign {
 };
 
 // A change replaces the earlier ones of its field, so setting a field back also restores the values that moved with it. If another change needs one of
-// the replaced ones, all are applied in their order.
+// the replaced ones, all are applied in their order. An error's file is the name of its field.
 Result<ChangedDesign> with_changes(const OpenDesign& base, const std::vector<FieldChange>& changes, const Source& start);
 
 }  // namespace nines::scenarios::serve

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/stats/text.hpp"
 #include "scenarios/import/forms.hpp"
 #include "scenarios/import/from.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
@@ -14,7 +15,7 @@
 namespace nines::scenarios::serve {
 namespace {
 
-constexpr const char* file_refused = "the page cannot open files. Start 'nines serve FILE' with a scenario that names this file";
+constexpr const char* file_refused = "the page cannot open files. On the command line, start 'nines serve FILE' with a scenario that names this file";
 
 // The reader takes the place of the disk. Catalogues that the start has are found by their paths before it is asked.
 Source::Loaded source_of(const SourceFile& file, const Source& start, SharedBasis basis) {
@@ -34,6 +35,20 @@ std::string import_keys_of(const SourceFile& scenario) {
   return keys;
 }
 
+// The load is not among them: the scorecard marks it.
+std::vector<AssumedValue> assumed_values_of(const Deployment& deployment) {
+  std::vector<AssumedValue> all;
+  if (deployment.profile.how.is_assumed()) all.push_back({"product", deployment.profile.value});
+  if (deployment.regions_how.is_assumed() && deployment.regions_place.line == 0)
+    for (const ImportedRegion& region : deployment.regions) all.push_back({"region", "the region " + region.name});
+  for (const ImportedPool& pool : deployment.pools) {
+    if (pool.use != PoolUse::brokers) continue;
+    if (pool.nodes_how.is_assumed()) all.push_back({"brokers", analysis::counted(static_cast<std::uint64_t>(pool.nodes), "nodes")});
+    if (pool.type.how.is_assumed() && !pool.type.value.empty()) all.push_back({"machine", "the machine " + pool.type.value});
+  }
+  return all;
+}
+
 // Without ImportSettings::access and a reader of neighbours, the import follows no reference.
 Result<OpenDesign> imported_design(const SourceFile& file, const Source& start) {
   auto deployment = read_deployment({file}, {}, start.catalogs());
@@ -43,6 +58,7 @@ Result<OpenDesign> imported_design(const SourceFile& file, const Source& start) 
   if (!design) return design;
   for (const Error& warning : deployment->warnings) design->notes.push_back(warning.what);
   design->notes.emplace_back("The comments in the scenario's text say which values were imported and which are assumed.");
+  design->assumed = assumed_values_of(*deployment);
   return design;
 }
 
@@ -74,6 +90,10 @@ Result<OpenDesign> open_design(const std::string& text, const Source& start) {
   const auto root = parse_yaml(text, design_file);
   if (!root) return fail(root.error());
   if (const Node* from = root->find("from")) return design_with_basis(file, *from, start);
+  if (root->find("apiVersion") == nullptr && root->find("kind") == nullptr && root->find("topology") == nullptr)
+    return fail(root->place,
+                "this is neither a scenario, which begins with 'apiVersion: nines/v1', nor Helm values, manifests or a Compose file of a product "
+                "that nines knows");
 
   auto source = source_of(file, start, nullptr);
   if (!source) {

@@ -15,9 +15,15 @@ inline constexpr const char* design_file = "design.yaml";  // The name in messag
 // An import writes this next to a load that it has made up.
 inline constexpr const char* assumed_load_comment = "assumed: nothing that was read says what clients do";
 
+// A value that an import has made up.
+struct AssumedValue {
+  std::string field, words;  // The field that replaces it, and "3 zones".
+};
+
 struct OpenDesign {
   Source source;
   std::vector<std::string> notes{};  // What was assumed or left out to get it.
+  std::vector<AssumedValue> assumed{};
 
   const std::string& text() const { return source.inputs().scenario.text; }
   bool has_assumed_load() const;  // It still has the load that an import wrote, with its comment.

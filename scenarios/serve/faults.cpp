@@ -23,6 +23,8 @@ namespace {
 
 constexpr std::size_t most_of_a_group = 40;
 constexpr Duration longest_fault = 1h;
+constexpr int assumed_per_s = 10;  // For a design without a load.
+constexpr const char* assumed_rate_option = " --rate 10/s";
 
 void add_breakable(Breakable one, std::vector<Breakable>& group) {
   const auto is_it = [&](const Breakable& other) { return other.on == one.on; };
@@ -47,13 +49,17 @@ Duration time_to_recover(const Evaluation& design, analysis::LossKind kind) {
   return needed_s <= seconds(longest_fault) ? std::chrono::ceil<std::chrono::minutes>(from_seconds(needed_s)) : 1min;
 }
 
-// Whether an outage that began with the fault, or later, is still going on at this instant. An overloaded cluster has one from the start.
-bool has_outage_at(const Played& played, const Cluster& cluster, Instant at) {
+Duration first_fault_of(const Incident& incident) {
+  return incident.script.empty() ? Duration{0} : std::ranges::min(incident.script, {}, &failure::ScriptedFault::at).at;
+}
+
+// The outage that began with the fault, or later, and is still going on at this instant. An overloaded cluster has one from the start.
+std::optional<OutageStatement> outage_at(const Played& played, const Cluster& cluster, Instant at) {
   const Duration blur = played.options.load.timeout + 1s;  // The last commands have not timed out yet.
-  const Instant fault = Instant{} + played.incident.script.front().at;
-  return std::ranges::any_of(outage_statements(played, cluster), [&](const OutageStatement& outage) {
-    return outage.from + 10s > fault && outage.from < at && outage.to + std::min<Duration>(blur, 30s) > at;
-  });
+  const Instant fault = Instant{} + first_fault_of(played.incident);
+  for (const OutageStatement& outage : outage_statements(played, cluster))
+    if (outage.from + 10s > fault && outage.from < at && outage.to + std::min<Duration>(blur, 30s) > at) return outage;
+  return std::nullopt;
 }
 
 // Plays the incident again with more time while its outage is not over.
@@ -61,13 +67,23 @@ Result<Played> played_to_recovery(const Scenario& scenario, Incident incident) {
   auto played = play(scenario, incident, scenario.simulation.seed);
   if (!played) return fail(Place{}, played.error().why);
   for (const Duration more : {9min, 49min}) {
-    if (!has_outage_at(*played, scenario.clusters.front(), Instant{} + incident.length)) break;
+    if (!outage_at(*played, scenario.clusters.front(), Instant{} + incident.length)) break;
     incident.length += more;
     auto longer = play(scenario, incident, scenario.simulation.seed);
     if (!longer) break;
     played = std::move(longer);
   }
   return std::move(*played);
+}
+
+Result<Played> played_fault(const Source& source, const Breakable& place, Duration lasts) {
+  const Duration length = std::max<Duration>(3min, lasts + 2min);
+  Errors warnings;
+  auto incident = incident_of({.mode = place.effect, .on = place.on, .lasts = lasts}, length, source.scenario(), source.catalogs(), warnings);
+  if (!incident) return fail(incident.error());
+  incident->length = length;
+  if (incident->load.rates.empty()) incident->load.rates = {{Instant{}, assumed_per_s}};
+  return played_to_recovery(source.scenario(), *incident);
 }
 
 std::vector<std::string> breakage_story(const Played& played, const Cluster& cluster) {
@@ -80,6 +96,25 @@ std::vector<std::string> breakage_story(const Played& played, const Cluster& clu
     story.push_back(fmt::format("{}. Cause: {}.", analysis::capitalized(outage.words), why));
   }
   return story;
+}
+
+// `options` are those with which `nines incident` plays the same.
+Breakage filmed(const Scenario& scenario, const Played& played, const std::string& options) {
+  return {.film = html(film_of(scenario, played)),
+          .answer = answer_of(played, scenario),
+          .command = fmt::format("nines incident {} {} -o film.html", design_file, options),
+          .fault_at = first_fault_of(played.incident),
+          .story = breakage_story(played, scenario.clusters[played.incident.cluster])};
+}
+
+std::string incident_key(const Incident& incident) { return "incident " + incident.name; }  // No place has a blank in its name.
+
+Result<Breakage> own_breakage(const Scenario& scenario, Incident incident) {
+  const bool lacks_load = incident.load.rates.empty() && incident.load.kind != workload::Load::Kind::closed;
+  if (lacks_load) incident.load.rates = {{Instant{}, assumed_per_s}};
+  const auto played = play(scenario, incident, scenario.simulation.seed);
+  if (!played) return fail(Place{}, played.error().why);
+  return filmed(scenario, *played, "--incident " + incident.name + (lacks_load ? assumed_rate_option : ""));
 }
 
 }  // namespace
@@ -99,8 +134,11 @@ std::vector<Breakable> breakables_of(const Scenario& scenario, const world::Opti
   if (regions.size() == 1)
     for (Breakable& zone : zones) zone.label = zone.label.substr(zone.label.rfind('/') + 1);
   add_links(regions.size() > 1 ? regions : zones.size() > 1 ? zones : brokers, links);
-  for (const auto* group : {&regions, &nodes, &brokers, &links}) zones.insert(zones.end(), group->begin(), group->end());
-  return zones;
+  std::vector<Breakable> all;
+  for (const Incident& own : scenario.incidents)
+    if (own.arrivals.empty()) add_breakable({"Incident", own.name, "", incident_key(own)}, all);
+  for (const auto* group : {&zones, &regions, &nodes, &brokers, &links}) all.insert(all.end(), group->begin(), group->end());
+  return all;
 }
 
 Result<Breakage> breakage_of(const Source& source, const std::string& on, std::optional<Duration> lasts) {
@@ -109,27 +147,22 @@ Result<Breakage> breakage_of(const Source& source, const std::string& on, std::o
   const std::vector<Breakable> all = breakables_of(scenario, design.world());
   const auto chosen = std::find_if(all.begin(), all.end(), [&](const Breakable& one) { return one.on == on; });
   if (chosen == all.end()) return fail(Place{}, "this design has no such place");
-  const Duration fault = lasts ? *lasts : time_to_recover(design, chosen->kind), length = std::max<Duration>(3min, fault + 2min);
+  for (const Incident& own : scenario.incidents)
+    if (on == incident_key(own)) return own_breakage(scenario, own);
+
+  Duration fault = lasts ? *lasts : time_to_recover(design, chosen->kind);
   if (fault < 1s || fault > longest_fault) return fail(Place{}, "a fault lasts from a second to an hour");
-  Errors warnings;
-  auto incident = incident_of({.mode = chosen->effect, .on = on, .lasts = fault}, length, scenario, source.catalogs(), warnings);
-  if (!incident) return fail(incident.error());
-  incident->length = length;
-  std::string rate;
-  if (incident->load.rates.empty()) {
-    constexpr int assumed_per_s = 10;
-    incident->load.rates = {{Instant{}, assumed_per_s}};
-    rate = fmt::format(" --rate {}/s", assumed_per_s);
+  auto played = played_fault(source, *chosen, fault);
+  const auto outage_at_end = [&] { return outage_at(*played, scenario.clusters.front(), Instant{} + first_fault_of(played->incident) + fault); };
+  // The scorecard has the worst place of a kind. At this one, clients may only need the time to leave a silent node.
+  if (const auto outage = played && !lasts ? outage_at_end() : std::nullopt; outage && cause_in(*played, *outage) == analysis::FailureCause::keep_alive) {
+    fault = std::max<Duration>({fault, 2min, time_to_recover(design, analysis::LossKind::node)});
+    played = played_fault(source, *chosen, fault);
   }
-  const auto played = played_to_recovery(scenario, *incident);
   if (!played) return fail(played.error());
-  Breakage broken{.film = html(film_of(scenario, *played)),
-                  .answer = answer_of(*played, scenario),
-                  .command = fmt::format("nines incident {} --fault {} --on {} --for {}s --length {}s{} -o film.html", design_file, chosen->effect,
-                                         on, fault / 1s, played->incident.length / 1s, rate),
-                  .fault_at = incident->script.front().at,
-                  .story = breakage_story(*played, scenario.clusters.front())};
-  if (!lasts && has_outage_at(*played, scenario.clusters.front(), Instant{} + broken.fault_at + fault))
+  const std::string options = fmt::format("--fault {} --on {} --for {}s --length {}s", chosen->effect, on, fault / 1s, played->incident.length / 1s);
+  Breakage broken = filmed(scenario, *played, options + (demand_of(scenario.clusters.front()) > 0 ? "" : assumed_rate_option));
+  if (!lasts && outage_at_end())
     broken.story.emplace_back("The cluster does not recover before the film ends the fault. A real fault can last much longer.");
   return broken;
 }

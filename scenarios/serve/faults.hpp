@@ -20,7 +20,7 @@ struct Breakable {
   analysis::LossKind kind = analysis::LossKind::broker;
 };
 
-// The places of the first cluster, and the links between them. Of a large cluster, each group has only its first ones.
+// The scenario's own incidents, the places of the first cluster, and the links between them. Of a large cluster, each group has only its first ones.
 std::vector<Breakable> breakables_of(const Scenario& scenario, const world::Options& world);
 
 struct Breakage {
@@ -32,7 +32,7 @@ struct Breakage {
 };
 
 // Without `lasts`, the fault lasts until the cluster has recovered from it, such as by a failover. The film ends when the fault is over and commands
-// succeed again, at most an hour after the fault.
+// succeed again, at most an hour after the fault. An incident of the scenario has its own times.
 Result<Breakage> breakage_of(const Source& source, const std::string& on, std::optional<Duration> lasts);
 
 }  // namespace nines::scenarios::serve

@@ -44,6 +44,7 @@ Json choice_json(const Choice& choice) { return {{"value", choice.value}, {"text
 Json value_json(const FieldValue& one) { return {{"name", one.name}, {"value", one.value}, {"choices", list_of(one.choices, choice_json)}}; }
 Json breakable_json(const Breakable& one) { return {{"group", one.group}, {"label", one.label}, {"on", one.on}}; }
 Json change_json(const FieldChange& one) { return {{"field", one.field}, {"value", one.value}}; }
+Json assumed_json(const AssumedValue& one) { return {{"field", one.field}, {"words", one.words}}; }
 Json example_json(const LibraryExample& one) { return {{"group", one.group}, {"name", one.name}, {"title", one.title}, {"question", one.question}}; }
 Json error_json(const Error& error) { return {{"what", error.what}, {"source", error.place.file}, {"line", error.place.line}}; }
 
@@ -55,6 +56,11 @@ Json field_json(const FormField& field) {
 
 Json step_json(const NextStep& step) {
   return {{"what", step.what}, {"gains", list_of(step.gains, sentence_json)}, {"price", step.price}, {"doubt", step.doubt}, {"change", change_json(step.change)}};
+}
+
+// Null for a design that was not imported.
+Json import_json(const OpenDesign& base) {
+  return base.notes.empty() ? Json() : Json{{"notes", list_of(base.notes, sentence_json)}, {"assumed", list_of(base.assumed, assumed_json)}};
 }
 
 Json idle_json(const std::optional<IdleBrokers>& idle) {
@@ -126,6 +132,7 @@ class Exchange {
     const auto has_chart = check_helm_product(scenario);
     return Json{{"text", opened.text()},
                 {"base", base->text()},
+                {"imported", import_json(*base)},
                 {"changes", list_of(changed->changes, change_json)},
                 {"id", identity_of(source)},
                 {"title", analysis::title_of(scenario.clusters.size() == 1 ? values.front().said : scenario.metadata.name, report.subject)},

@@ -1,7 +1,6 @@
 'use strict';
 // Carries the requests of nines.html to a Web Worker. It takes the place of ../serve/page/server.js.
-const link_words =
-  location.protocol === 'file:' ? 'Others open their own nines.html, and append the link from # on to its address.' : 'It opens this design for others.';
+const link_words = location.protocol === 'file:' ? 'Others open it with "Paste…" in their own nines.html.' : 'It opens this design for others.';
 const most_body_bytes = 1 << 20, // As in ../serve/limits.hpp.
   most_idle_bytes = 256 << 20; // A worker frees its memory only when it ends.
 let unpacked = null, // A promise of {module, script_url}. All workers share the compiled module, so a new one starts in milliseconds.

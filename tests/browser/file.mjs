@@ -1,7 +1,8 @@
 // A first visit to nines.html in Chromium and in Firefox: node file.mjs FOLDER. The folder takes the saved files.
 import {spawnSync} from 'node:child_process';
-import {mkdtempSync, readdirSync, statSync} from 'node:fs';
+import {mkdtempSync, readdirSync, statSync, writeFileSync} from 'node:fs';
 import {setTimeout as sleep} from 'node:timers/promises';
+import {pathToFileURL} from 'node:url';
 import {check, finish, is, launch, launch_firefox, shows} from './browser.mjs';
 import {open_served, proposed, reloaded, settled, start_server, tiles, view_tab} from './served.mjs';
 
@@ -50,6 +51,9 @@ async function visit(browser, downloads) {
   await button('Get advice').click();
   await page.locator('#work', {hasText: /Searching|Writing|Finding/}).waitFor();
   await page.frameLocator('#advise iframe').locator('#paper h1', {hasText: /^Recommended/}).waitFor();
+  await done(button('Show the details').click());
+  await page.evaluate(() => document.querySelector('#advise iframe').contentDocument.querySelector('nav a:last-child').click());
+  check((await page.evaluate(() => scrollY)) > 5000, `${page.title_of_test}: a link in the paper does not scroll`);
   await done(button('Change this design further').click());
 
   await view_tab(page, 'Take it away').click();
@@ -63,6 +67,15 @@ async function visit(browser, downloads) {
     sources = policy.split(';').flatMap(rule => rule.trim().split(' ').slice(1));
   check(policy.startsWith("default-src 'none'"), `the policy is ${policy}`);
   is(page, sources.filter(one => !/^('none'|'sha256-.*|'wasm-unsafe-eval'|blob:|data:)$/.test(one)), [], 'sources outside the file');
+
+  // The browser's "Save page" stores the elements as they are now.
+  writeFileSync(`${downloads}/my nines (1).html`, await page.content());
+  const copy = await open_served(browser, pathToFileURL(`${downloads}/my nines (1).html`).href);
+  is(copy, await copy.getByRole('tab').count(), 4, 'tabs of a saved copy');
+
+  // Kafka is simulated, which must work without a thread too.
+  const {answer, errors} = await copy.evaluate(() => ask('design', {library: 'kafka-three-zones', changes: [{field: 'set', value: 'simulation.replications=10'}]}));
+  check(answer?.command.endsWith('simulate'), `Kafka has no answer: ${JSON.stringify(errors)}`);
 }
 
 async function visit_without_webassembly(browser) {

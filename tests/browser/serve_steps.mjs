@@ -64,12 +64,24 @@ await shows(page, '.pinning', /^Pinned/);
 await button('Paste…').click();
 await page.locator('dialog textarea').fill('orchestration:\n  clusterSize: "3"\n  env: [{name: PASSWORD, value: hunter2}]\n');
 await done(button('Open').click());
+await shows(page, '.remarks details[open] p', /no spread over zones/);
 await set('Partitions', '2');
+await shows(page, '.remarks details p', /no spread over zones/);
+await shows(page, '.remarks .assumed', /us-east-1, 6 nodes and the machine m6i/);
 const own = page.url();
 check(/^#own=\w{1,7}$/.test(own.slice(home.length)), `the address of pasted values is ${own}`);
 check(!(await page.evaluate(() => JSON.stringify(sessionStorage))).includes('hunter2'), 'the browser keeps a secret');
 await done(page.goBack());
 is(page, await field('Partitions').inputValue(), '3', 'the pasted design after Back');
+
+// A link can be pasted too. A reload keeps a change that is not answered yet.
+await button('Paste…').click();
+await page.locator('dialog textarea').fill(await page.evaluate(hash => link_to(read_address(hash).recipe), new URL(link).hash));
+await done(button('Open').click());
+is(page, [page.url(), await tiles(page)], [link, improved], 'the design of a pasted link');
+await Promise.all([page.waitForEvent('framenavigated'), page.evaluate(() => void (change_design('brokers', '9'), location.reload()))]);
+await settled(page);
+is(page, await field('Brokers').inputValue(), '9', 'the change during a reload');
 
 // Somebody else opens the link. A server asks for the token.
 const guest = Object.assign(await browser.newPage({viewport: {width: 400, height: 768}}), {title_of_test: 'a link without the token'}),

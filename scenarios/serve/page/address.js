@@ -17,7 +17,8 @@ function hash_of(recipe, view) {
   return '#' + String(new URLSearchParams(pairs)).replaceAll('%2F', '/');
 }
 
-const link_to = recipe => Object.assign(new URL(location), {search: '', hash: hash_of(recipe, 'design')}).href;
+// The path of a file would help nobody else, and may contain the user's name.
+const link_to = recipe => (location.protocol === 'file:' ? 'nines.html' : location.origin + location.pathname) + hash_of(recipe, 'design');
 
 // `how` is 'pushState' for a step that Back undoes, or 'replaceState'.
 function write_address(how) {
@@ -26,8 +27,8 @@ function write_address(how) {
 }
 
 // Gives {view, recipe}. The recipe is missing if the address names no design, or one of another tab: then `is_foreign` is true.
-function read_address() {
-  const pairs = new URLSearchParams(location.hash.slice(1)),
+function read_address(hash = location.hash) {
+  const pairs = new URLSearchParams(hash.slice(1)),
     view = pairs.get('view') ?? 'design';
   if (pairs.get('from')) {
     const changes = [...pairs].filter(([name]) => !['from', 'view'].includes(name)).map(([field, value]) => ({field, value}));

@@ -7,8 +7,9 @@ const fault_times = [
   {text: '5 min', value: 300},
 ];
 
-// Why a node can fail far more requests than its broker.
+// Notes below the groups. Two say why a node can fail far more requests than its broker.
 const fault_kinds = {
+  Incident: 'Part of this scenario, with its own faults and times.',
   Broker: 'Only the process stops. Its connections close, so clients notice at once.',
   Node: 'The machine goes silent. Its connections stay open until clients give up.',
 };

@@ -2,13 +2,18 @@
 // The view "Design": the fields, the figures with their differences, their reasons, the best changes, the picture, and the designs that were tried.
 
 function paste_dialog() {
-  const apply = async () => (await open_design({text: editor.text()}, 'paste')) && dialog.close(),
-    editor = text_editor('paste', 'A scenario or Helm values', apply);
+  async function apply() {
+    const [, link] = editor.text().match(/^\s*\S*(#from=\S+)\s*$/) ?? [];
+    if (!(await open_design((link && read_address(link).recipe) || {text: editor.text()}, 'paste'))) return;
+    if (link) editor.discard();
+    dialog.close();
+  }
+  const editor = text_editor('paste', 'A scenario or Helm values', apply);
   const dialog = el(
     'dialog',
     {'aria-labelledby': 'paste-title'},
     el('h2', {id: 'paste-title'}, 'Paste a scenario or Helm values'),
-    el('p', {class: 'hint'}, 'Manifests and Compose files work too. Only the values that bear on the answer are kept.'),
+    el('p', {class: 'hint'}, 'Manifests, Compose files and links to designs work too. Only the values that bear on the answer are kept.'),
     editor.node,
     el('div', {class: 'buttons'}, action('Open', apply, {class: 'action main'}), action('Close', () => dialog.close())),
   );
@@ -50,10 +55,9 @@ function design_sidebar() {
     if (!kept.wanted) form.show(kept.shown.values);
     several.hidden = found.clusters.length === 1;
   });
-  when('answered', ({origin, changes, errors: all = []}) => {
+  when('answered', ({origin, errors: all = []}) => {
     if (!kept.wanted) form.show(kept.shown?.values ?? []);
-    const at_field = origin === 'fields' ? all.map(error => ({...error, source: changes.at(-1).field})) : all;
-    show_errors(errors, form.mark(['paste', 'editor', 'advice', 'address'].includes(origin) ? [] : at_field));
+    show_errors(errors, form.mark(['paste', 'editor', 'advice', 'address'].includes(origin) ? [] : all));
   });
   return el(
     'div',
@@ -89,6 +93,22 @@ function idle_note({note, partitions}) {
   return el('p', {class: 'idle'}, verbatim('span', null, note), use_them);
 }
 
+const folded_notes = (notes, subject, open) =>
+  notes.length > 0 && el('details', {open}, el('summary', null, `${counted(notes.length, 'note', 'notes')} on ${subject}`), notes.map(note => verbatim('p', null, sentence(note))));
+
+function import_notes({imported, changes}) {
+  const assumed = imported.assumed.filter(one => changes.every(change => change.field !== one.field)).map(one => one.words);
+  return [
+    assumed.length > 0 && verbatim('p', {class: 'assumed'}, `Assumed, because your text does not say it: ${listed(assumed)}.`),
+    folded_notes(imported.notes, 'the imported text', changes.length === 0),
+  ];
+}
+
+function incident_note({breakables}) {
+  const first = breakables.find(one => one.group === 'Incident');
+  return first && el('p', {class: 'assumed'}, 'These figures are for an average year. ', action("Play this scenario's incident", () => break_place(first.on), {class: 'link'}));
+}
+
 function design_heading() {
   const [verdict, other_alarms] = design_verdict(),
     [letter, title, against, notes] = [el('span', {class: 'letter'}), el('h1'), el('span'), el('div', {class: 'remarks'})],
@@ -101,8 +121,9 @@ function design_heading() {
     refill(
       notes,
       shown.idle && idle_note(shown.idle),
-      shown.notes.length > 0 &&
-        el('details', {open: shown.shows_notes}, el('summary', null, counted(shown.notes.length, 'note', 'notes') + ' on the scenario'), shown.notes.map(note => verbatim('p', null, sentence(note)))),
+      incident_note(shown),
+      shown.recipe.imported && import_notes(shown.recipe),
+      folded_notes(shown.notes.filter(note => !shown.recipe.imported?.notes.includes(note)), 'the scenario', shown.shows_notes),
     );
   });
   when('compared', () => {

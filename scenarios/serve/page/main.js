@@ -39,11 +39,12 @@ const first_recipe = () => ({...(setup.example ? {library: setup.example} : {tex
 
 // Shows what the address names, now and after Back or Forward. `notice` says why a design cannot be shown.
 function follow_address(notice) {
-  function follow() {
+  // After a reload, there is no `event`, and a change that was not answered yet is asked for again.
+  function follow(event) {
     const {view, recipe, is_foreign} = read_address(),
       foreign = {what: 'This link does not contain its design, which came from a file, a text or an advice. Ask for the saved scenario, and paste it here.'};
     show_errors(notice, is_foreign ? [foreign] : []);
-    const is_shown = recipe && kept.shown && !kept.wanted && recipe_key(recipe) === recipe_key(kept.shown.recipe);
+    const is_shown = recipe && kept.shown && !(event && kept.wanted) && recipe_key(recipe) === recipe_key(kept.shown.recipe);
     if (recipe && !is_shown) keep({wanted: {...recipe, origin: 'address'}});
     else if (!kept.shown) keep({wanted: {...first_recipe(), origin: 'start'}});
     show_view(views.has(view) ? view : 'design');
@@ -63,6 +64,8 @@ function follow_address(notice) {
 }
 
 async function start_page() {
+  // A copy that the browser has saved contains the elements of that moment.
+  for (const id of ['tabs', 'work', 'views']) refill(document.getElementById(id));
   const main = document.getElementById('views'),
     {answer, errors} = await ask('start', {}, 'Starting');
   if (!answer) return main.append(show_errors(error_box(), errors));

@@ -3,6 +3,7 @@
 let running = null; // The AbortController of the request that is under way, with its `name`.
 
 const cancel_request = () => running?.abort('by another request');
+addEventListener('beforeunload', cancel_request); // Otherwise a reload would break the connection, and the change would count as failed.
 
 // Shows what is being worked on, after a second. Returns the functions to update and to remove that.
 function progress_display(words, cancel) {

@@ -4,7 +4,7 @@
 //   compared   `comparison` is new.
 //   answered   The request {origin, changes} has ended, with `errors` if it failed.
 //   explained  The answer to `explain` for the shown design is known.
-// A recipe says how a design is made: {library or text, changes}.
+// A recipe says how a design is made: {library or text, changes}. If the text came from an import, `imported` has its notes and assumptions.
 const session = new EventTarget(),
   announce = (type, detail) => session.dispatchEvent(new CustomEvent(type, {detail})),
   when = (type, listen) => session.addEventListener(type, event => listen(event.detail));
@@ -12,7 +12,7 @@ let setup = null, // The server's answer to `start`.
   comparison = null, // Its answer to `compare`. Null if that is out of date.
   under_way = null; // {wanted, done}
 
-const recipe_key = ({library, text, changes}) => JSON.stringify([library, text, changes]);
+const recipe_key = ({library, text, changes, imported}) => JSON.stringify([library, text, changes, imported]);
 
 // A map that keeps only its latest entries.
 function recent_answers(most = 50) {
@@ -57,14 +57,14 @@ function with_earlier_values(values, fields = []) {
 }
 
 // As ask(). The answer gets its `recipe`, whose text is the imported scenario, never a pasted file with its secrets.
-async function ask_design({library, text, changes}) {
+async function ask_design({library, text, changes, imported}) {
   cancel_request();
-  const known = known_designs.get(recipe_key({library, text, changes}));
+  const known = known_designs.get(recipe_key({library, text, changes, imported}));
   if (known) return {answer: known};
   const result = await ask('design', {library, text, changes}, 'Reading the design'),
     {answer} = result;
   if (!answer) return result;
-  answer.recipe = {...(library ? {library} : {text: answer.base}), changes: answer.changes};
+  answer.recipe = {...(library ? {library} : {text: answer.base, imported: imported ?? answer.imported}), changes: answer.changes};
   known_designs.set(recipe_key(answer.recipe), answer);
   return result;
 }

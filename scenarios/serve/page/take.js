@@ -75,6 +75,7 @@ function take_view() {
     el('p', {class: 'hint'}, "It can say more than the fields do. A changed field writes it anew, without its comments."),
     editor.node,
     el('div', {class: 'buttons'}, action('Apply', apply, {class: 'action main', title: 'Ctrl+Enter'}), action('Discard edits', editor.discard), state),
+    verbatim('p', {class: 'hint'}, `Calculated by nines ${setup.version}.`),
   );
   return {node, enter: settle};
 }

@@ -11,7 +11,8 @@ function refill(node, ...children) {
 const verbatim = (tag, attributes, text) => Object.assign(el(tag, attributes), {textContent: text});
 
 const action = (text, onclick, attributes) => el('button', {type: 'button', class: 'action', onclick, ...attributes}, text);
-const sentence = text => capital(text) + (/[.?!]$/.test(text) ? '' : '.');
+// A key such as zeebe.clusterSize keeps its case.
+const sentence = text => (/^\w+\.\w/.test(text) ? text : capital(text)) + (/[.?!]$/.test(text) ? '' : '.');
 
 // Lets the browser paint the figures before slower parts are drawn.
 const after_paint = draw => requestAnimationFrame(() => setTimeout(draw));
@@ -30,7 +31,8 @@ function framed_page(title, html, prepare, hash) {
     const link = event.target.closest('a[href^="#"]');
     if (!link) return;
     event.preventDefault();
-    frame.contentWindow.location.replace('about:srcdoc' + link.getAttribute('href'));
+    frame.contentWindow.location.replace('about:srcdoc' + link.hash);
+    frame.contentDocument.getElementById(link.hash.slice(1))?.scrollIntoView(); // Firefox does not scroll the outer page by itself.
   }
   function start() {
     const {contentDocument: page, contentWindow: view} = frame,

@@ -129,6 +129,23 @@ class Workbench(unittest.TestCase):
         for fault, cause in (("cluster/0", "elect a new leader"), ("brokers-0", "keep-alive"), ("us-east-1", "too few replicas.*does not recover")):
             self.assertRegex(" ".join(self.server.ask("film", text=self.first["text"], fault=fault)["story"]), "Cause: .*" + cause)
 
+    def test_a_place_that_is_not_the_worst_is_filmed_to_its_recovery(self):
+        text = self.design("brokers=4 load=20/s")["text"]  # Zone a has two replicas of a partition.
+        stories = [self.server.ask("film", text=text, fault="us-east-1/" + zone)["story"][-1] for zone in "ab"]
+        self.assertEqual(["does not recover" in one for one in stories], [True, False], stories)
+
+    def test_an_incident_of_the_scenario_is_played_from_its_first_fault(self):
+        design = self.design(library="camunda-march-2026")
+        film = self.server.ask("film", text=design["text"], fault=design["breakables"][0]["on"], seconds=10)
+        self.assertEqual((film["command"], film["fault_s"]), ("nines incident design.yaml --incident two-zones-lost -o film.html", 3600))
+
+    def test_an_error_names_the_field_that_is_wrong(self):
+        errors = self.server.refusal("design", library=CAMUNDA, changes=changes_of("load=plenty brokers=4"))
+        self.assertEqual({error["source"] for error in errors}, {"load"})
+
+    def test_the_values_of_an_unknown_chart_are_refused_with_what_would_work(self):
+        self.assertIn("neither a scenario", self.server.refusal("design", text="replicaCount: 5\n")[0]["what"])
+
     def test_every_scenario_of_the_library_has_a_title(self):
         start = self.server.ask("start")
         self.assertEqual(start["example"], CAMUNDA)
