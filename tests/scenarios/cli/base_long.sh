@@ -39,6 +39,10 @@ for method in "--method exact" "--replications ${NINES_REPLICATIONS:-1000}"; do
   change 0 "reordered keys" '3{h;d};5G' $method --strict
   change 0 "a new patch release" 's/8\.9\.3/8.9.4/' $method --strict
 done
+change 5 "six brokers in any order" 's/clusterSize: "3"/clusterSize: "6"/' --method exact
+says out "Only 1 in 6 installations"
+# Six brokers that are pinned to their zones only cost more.
+git checkout -q main && echo 'cluster: {spread: zone}' >>ci/cluster.yaml && git commit -q -a -m pinned
 change 5 "six brokers" 's/clusterSize: "3"/clusterSize: "6"/' --method exact
 accepted=$(tr -s ' \n' ' ' <out | grep -o -e '--tolerance [^ ]*')
 says out "To accept the larger cluster"
