@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "analysis/exact/detail/moves.hpp"
 #include "analysis/exact/full_disks.hpp"
 #include "analysis/exact/procedures/operations.hpp"
 #include "analysis/exact/quorum.hpp"
@@ -364,6 +365,55 @@ class Builder {
     return failure::encloses(element.scope, Scope::node) && failure::enclosing(site_, {Scope::node, node.value, 0}, element.scope) == element;
   }
 
+  const failure::Element& element_of(std::uint32_t atom) const { return model_.atoms[atom - first_atom].element; }
+
+  // The first node to which the process can move during this fault.
+  std::optional<NodeId> refuge_from(std::uint32_t atom, const services::Process& process) const {
+    const auto found = std::ranges::find_if(process.others, [&](NodeId other) { return !holds(element_of(atom), other); });
+    return found == process.others.end() ? std::nullopt : std::optional(*found);
+  }
+
+  Structure machines_down(std::uint32_t atom, Grace longer) {
+    if (model_.atoms[atom - first_atom].start_s <= 0) return fault(atom, longer);
+    return Structure::all_of({fault(atom, longer), before_start(atom)});
+  }
+
+  Structure until_moved(std::uint32_t atom, const services::Process& process, Grace longer) {
+    approximate_ = true;
+    return Structure::all_of({machines_down(atom, {}), share(atom, longer, process.moves_after(traits(mode(mode_of_[atom]).effect).planned))});
+  }
+
+  // Regular faults that hit a single process again on the node to which it has moved.
+  void add_extra_hits(const services::Process& process, Grace longer, std::vector<Structure>& faults) {
+    const std::vector<std::uint32_t>& at_home = at_node_[process.node.index()];
+    std::vector<const failure::Mode*> modes;
+    for (const std::uint32_t atom : at_home)
+      if (const failure::Mode* of = &mode(mode_of_[atom]); refuge_from(atom, process) && std::ranges::count(modes, of) == 0) modes.push_back(of);
+    for (const std::uint32_t first : at_home) {
+      const std::optional<NodeId> refuge = refuge_from(first, process);
+      if (!refuge) continue;
+      const auto [extra, is_new] = extra_hits_.try_emplace({process.name, first});
+      if (is_new) extra->second = extra_hits(mode(mode_of_[first]), modes, process);
+      if (extra->second <= 0) continue;
+      for (const std::uint32_t second : at_node_[refuge->index()])
+        if (mode_of_[second] == mode_of_[first] && !holds(element_of(second), process.node))
+          faults.push_back(Structure::all_of({until_moved(second, process, longer), Structure::element(multiple(always_fails, extra->second))}));
+    }
+  }
+
+  // Several faults together can leave no node to move to. In a larger pool that is too rare to count.
+  void add_lost_pool(const services::Process& process, Grace longer, std::vector<Structure>& faults) {
+    constexpr std::size_t most_nodes = 3;
+    if (process.others.size() < 2 || process.others.size() > most_nodes) return;
+    std::vector<Structure> nodes;
+    for (const NodeId node : process.others) {
+      std::vector<Structure> ways;
+      for (const std::uint32_t atom : at_node_[node.index()]) ways.push_back(machines_down(atom, longer));
+      nodes.push_back(any(std::move(ways)));
+    }
+    faults.push_back(Structure::all_of(std::move(nodes)));
+  }
+
   Structure process_down(std::uint32_t p, const services::Component& component, Grace longer) {
     const services::Process& process = options_.services.processes[p];
     const Scope scope = process.node.exists() ? Scope::component : Scope::external;
@@ -372,18 +422,11 @@ class Builder {
       if (element.scope == scope && element.a == number_[p]) faults.push_back(fault(index, longer));
     if (!process.node.exists()) return any(std::move(faults));
     for (const std::uint32_t atom : at_node_[process.node.index()]) {
-      const failure::Element& element = model_.atoms[atom - first_atom].element;
-      if (component.region && element.scope == Scope::region) continue;
-      const bool moves = std::any_of(process.others.begin(), process.others.end(), [&](NodeId other) { return !holds(element, other); });
-      Structure down = fault(atom, moves ? Grace{} : longer);
-      if (model_.atoms[atom - first_atom].start_s > 0) down = Structure::all_of({std::move(down), before_start(atom)});
-      if (moves) {
-        const Duration after = mode(mode_of_[atom]).effect == failure::Effect::planned_stop ? process.after_drain : process.after_loss;
-        down = Structure::all_of({std::move(down), share(atom, longer, after)});
-        approximate_ = true;
-      }
-      faults.push_back(std::move(down));
+      if (component.region && element_of(atom).scope == Scope::region) continue;
+      faults.push_back(refuge_from(atom, process) ? until_moved(atom, process, longer) : machines_down(atom, longer));
     }
+    if (component.processes.size() == 1) add_extra_hits(process, longer, faults);
+    if (!component.region) add_lost_pool(process, longer, faults);
     return any(std::move(faults));
   }
 
@@ -421,6 +464,7 @@ class Builder {
   std::map<std::tuple<std::size_t, Spot, Grace, Duration>, std::uint32_t> shares_;
   std::map<std::tuple<std::size_t, Grace, Duration>, double> counted_;  // By mode.
   std::map<std::pair<std::uint32_t, double>, std::uint32_t> multiples_;
+  std::map<std::pair<std::string, std::uint32_t>, double> extra_hits_;                       // By the name of a process and the element of an atom.
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::vector<std::uint32_t>> cut_links_;  // By cluster and partition.
   std::map<std::string, std::vector<std::uint32_t>> cuts_of_group_;                          // By the name of a component.
   std::map<std::uint32_t, Structure> nested_;  // What stands for an element that overlaps with those of other clusters.

@@ -95,6 +95,7 @@ std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Sub
   if (const auto& retention = cluster.disasters.retention; retention && !retention->kept_s)
     all.push_back("backups kept over " + time_said(retention->needed_s));
   if (cluster.layout == Subject::Cluster::Layout::pinned) all.push_back(cluster.words.say("pinned {broker}s"));
+  if (subject.keeps_programs_apart) all.emplace_back("pods kept apart");
   if (!subject.on_call.empty() && !subject.nothing_fails) all.push_back("people on call " + plain(subject.on_call));
   if (subject.clients != Subject::Clients::anywhere)
     all.emplace_back(subject.clients == Subject::Clients::inside ? "local clients" : "remote clients");

@@ -43,6 +43,14 @@ std::optional<ThroughputLeft> throughput_left(const ClusterFigures& figures) {
   return least;
 }
 
+// Lists `all` and the capabilities. Of more than two it names the first.
+std::string with_functions(std::vector<std::string> all, const std::vector<std::string>& capabilities) {
+  if (!capabilities.empty()) all.push_back(function_called(capabilities.front()));
+  if (capabilities.size() == 2) all.push_back(function_called(capabilities.back()));
+  if (capabilities.size() > 2) all.push_back(grouped(capabilities.size() - 1) + " other functions");
+  return listed(all);
+}
+
 }  // namespace
 
 std::string frequency_said(double per_year) { return per_year < 0.25 ? once_in(per_year) : said(per_year) + " a year"; }
@@ -208,10 +216,13 @@ AnswerLine zone_takes_line(const ClusterFigures& figures) {
   if (!survives || !survives->zone) return {};
   std::vector<std::string> all;
   if (figures.cluster.has_fragile_storage) all.emplace_back("the secondary storage");
-  const std::vector<std::string>& functions = survives->zone_takes;
-  if (!functions.empty()) all.push_back(function_called(functions.front()));
-  if (functions.size() > 1) all.push_back(number_of(functions.size() - 1, "other function", "other functions"));
-  return {capitalized(figures.places.zone) + " stops", listed(all)};
+  return {capitalized(figures.places.zone) + " stops", with_functions(std::move(all), survives->zone_takes)};
+}
+
+AnswerLine region_takes_line(const ClusterFigures& figures) {
+  const std::optional<SurvivedFailures>& survives = figures.cluster.survives;
+  if (!survives) return {};
+  return {capitalized(figures.places.region) + " stops", with_functions({}, survives->region_takes)};
 }
 
 AnswerLine recovery_line(const ClusterFigures& figures) {
@@ -230,7 +241,10 @@ AnswerLine recovery_line(const ClusterFigures& figures) {
   if (deletion && deletion->takes_s)
     others.push_back("data destroyed by mistake take " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s) +
                      (retention && retention->is_enough ? ", plus the work since" : ""));
-  if (figures.cluster.has_lone_optimize) others.push_back(std::string("Optimize, which runs in one ") + region);
+  if (const std::string stopped = region_takes_line(figures).words; !stopped.empty())
+    others.push_back(stopped + ", whose programs run in one " + region);
+  else if (figures.cluster.has_lone_optimize)
+    others.push_back(std::string("Optimize, which runs in one ") + region);
   for (const std::string& other : others) words += (&other == &others.front() ? "; not covered: " : "; ") + other;
   if (figures.cluster.is_history_unknown) words += "; the size of the history is not known, and a large one takes longer";
   return {.figure = "Recovery", .words = words};

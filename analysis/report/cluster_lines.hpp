@@ -43,6 +43,7 @@ enum class Limits : std::uint8_t { said, unsaid };                         // Wh
 AnswerLine throughput_line(const ClusterFigures& figures, Limits limits = Limits::said);
 // What stops with a zone although the quorums remain: "the secondary storage and login".
 AnswerLine zone_takes_line(const ClusterFigures& figures);
+AnswerLine region_takes_line(const ClusterFigures& figures);
 AnswerLine extrapolation_line(const ClusterFigures& figures);
 AnswerLine site_loss_line(const ClusterFigures& figures);  // "once in 500 years: all data lost (no backup), 4 days to recover"
 // "RTO 38 min and RPO 5 min if a region is destroyed; not covered: ...".

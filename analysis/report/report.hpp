@@ -84,9 +84,10 @@ struct Subject {
   std::optional<double> asked_level;  // The service level that was asked about.
   // Where the clients are. `anywhere`: no failure mode makes a difference between them.
   enum class Clients : std::uint8_t { anywhere, inside, outside } clients = Clients::anywhere;
-  bool nothing_fails = false;  // Simulated bounds then only tell how long it was simulated.
-  std::string on_call{};       // When people repair: "24x7". Empty if it is not known.
-  std::string price_lacks{};   // The part of `price_of` that names what is not on the bill: ", without licence".
+  bool nothing_fails = false;         // Simulated bounds then only tell how long it was simulated.
+  std::string on_call{};              // When people repair: "24x7". Empty if it is not known.
+  std::string price_lacks{};          // The part of `price_of` that names what is not on the bill: ", without licence".
+  bool keeps_programs_apart = false;  // Replicas of a program have only two nodes. Without a rule, the first drain leaves them on one.
 };
 
 struct Report {

@@ -49,7 +49,7 @@ class Writer {
     add_each([&](const ClusterFigures& figures) { return asked_level(figures); });
     add_each([&](const ClusterFigures& figures) { return promised_level(figures); });
     if (requires_recovery(report_.expectations)) add_each(recovery_line);
-    for (const auto line : {retention_line, in_sync_line, power_loss_line, zone_takes_line}) add_each(line);
+    for (const auto line : {retention_line, in_sync_line, power_loss_line, zone_takes_line, region_takes_line}) add_each(line);
     add_weakest_function();
     const std::size_t before_design = answer_.lines.size();
     for (const auto line : {layout_line, unsealing_line}) add_each(line);
@@ -79,7 +79,7 @@ class Writer {
       return line.mark == AnswerLine::Mark::bad ? line : AnswerLine{};
     });
     // Such a line that is marked as bad is always kept.
-    for (const auto line : {power_loss_line, zone_takes_line, unsealing_line}) add_each(line);
+    for (const auto line : {power_loss_line, zone_takes_line, region_takes_line, unsealing_line}) add_each(line);
     keep(important);
     if (requires_recovery(report_.expectations)) add_each(recovery_line);
     add_weakest_function();

@@ -21,8 +21,11 @@ struct Process {
   std::string component;  // "elasticsearch"
   NodeId node;            // Where it starts; does not exist: somebody else's.
   // What has no data serves again on another node of `others` when its own has been down for so long, lost or taken out for planned work.
+  // One of several replicas returns to `node` as soon as that is up, which keeps them apart. A single one stays where it is.
   std::vector<NodeId> others{};  // Of several that are up, the one with the fewest of its component. Empty: it waits for its node.
   Duration after_loss{0}, after_drain{0};
+
+  Duration moves_after(bool is_planned) const { return is_planned ? after_drain : after_loss; }
 };
 
 // What must hold, over components and partitions.

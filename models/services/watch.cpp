@@ -169,8 +169,15 @@ struct Watch::Run {
     for (std::uint32_t p = 0; p < node_of.size(); ++p) {
       const Process& process = watch.services_.processes[p];
       if (node_of[p].value != node || process.others.empty()) continue;
-      moves_at[p] = instant + (planned ? process.after_drain : process.after_loss);
+      moves_at[p] = instant + process.moves_after(planned);
       due.push(moves_at[p]);
+    }
+  }
+  void return_replicas() {
+    for (const Component& component : watch.services_.components) {
+      if (component.processes.size() < 2) continue;
+      for (const std::uint32_t p : component.processes)
+        if (const NodeId home = watch.services_.processes[p].node; node_of[p] != home && node_away[home.index()] == 0) node_of[p] = home;
     }
   }
   // Starts elsewhere what was to be by now: where no node is up, it waits for the first that is.
@@ -244,6 +251,7 @@ struct Watch::Run {
 
   // After everything that happens at `now`. When a grace that runs now will be over joins `patience`.
   void settle(std::vector<Instant>& patience) {
+    return_replicas();
     move();
     for (const std::uint32_t c : watch.order_) {
       const Component& component = watch.services_.components[c];

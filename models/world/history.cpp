@@ -68,7 +68,7 @@ void History::run_until(Instant t) {
 History History::branch() const {
   History copy = *this;
   copy.world_.forget_books();
-  // A program that has moved to another node stays there, so its place depends on all earlier faults of nodes.
+  // A single program that has moved to another node stays there, so its place depends on all earlier faults of nodes.
   const bool programs_move = std::ranges::any_of(world_.plan().options.services.processes, [](const auto& one) { return !one.others.empty(); });
   const auto is_needless = [&](const failure::Change& change) { return !programs_move || !takes_nodes(change); };
   for (Track& one : copy.tracks_) {

@@ -215,6 +215,7 @@ void add_figures(const Advice& advice, analysis::ShortAnswer& answer) {
   analysis::add_line(backup_line(advice), lines);
   analysis::add_line(keep_alive_line(needs), lines);
   analysis::add_line(analysis::zone_takes_line(figures), lines);
+  analysis::add_line(analysis::region_takes_line(figures), lines);
   analysis::add_line(analysis::in_sync_line(figures), lines);
   analysis::add_line(analysis::power_loss_line(figures), lines);
   analysis::add_line(analysis::unsealing_line(figures), lines);

@@ -67,7 +67,7 @@ double unseen_share(const world::Options& world, const analysis::CapabilityAnswe
 // By which factor the solved downtime lies outside of what the simulated uptime allows. At most 1 if the two agree.
 double capability_mismatch(const analysis::Metric& uptime, const analysis::CapabilityAnswer& solved, double unseen) {
   if (!uptime.low) return 0;
-  // The solver treats processes that move to other machines fault by fault. That is about 15 % too low in the library's scenarios.
+  // The solver treats processes that move to other machines, and needs with a grace, fault by fault.
   const double margin = solved.off + (solved.approximate ? 0.25 * solved.without : 0);
   const double least = solved.without - margin - unseen + solved.gaps.low, most = solved.without + margin + solved.gaps.high;
   const double seen = 1 - uptime.value.value_or(1);

@@ -32,6 +32,7 @@ void set_replicas(const HelmDesign& design, const std::string& section, const Co
               {{"weight", "100"},
                {"podAffinityTerm",
                 fmt::format("{{topologyKey: topology.kubernetes.io/zone, labelSelector: {{matchLabels: {{app.kubernetes.io/component: {}}}}}}}", label)}});
+  file.ask(fmt::format("After a node or a zone was away, restart {} or let a descheduler spread its pods. Kubernetes does not move them back.", section));
 }
 
 // A program runs in as many regions as it has replicas, if its pool has nodes there.

@@ -12,15 +12,15 @@ profiles: [zeebe-8.8, zeebe-8.9]
 brokerRequests: {cpu: 1, memory: 1500Mi}
 components:
   gateway:
-    {runs: brokers, requests: {cpu: 0.4, memory: 800Mi}, loss: "At once: clients reach no broker. Any broker is a gateway.", source: "camunda-docs reference-architecture.md: the orchestration cluster is one program"}
+    {runs: brokers, stateless: true, requests: {cpu: 0.4, memory: 800Mi}, loss: "At once: clients reach no broker. Any broker is a gateway.", source: "camunda-docs reference-architecture.md: the orchestration cluster is one program"}
   secondaryStorage:
     {runs: process, replicas: 3, needed: majority, requests: {cpu: 1, memory: 2048Mi}, loss: "Reads and REST queries fail at once. Brokers keep running and store unexported records until their disks are full. A new cluster does not start.", source: "camunda-platform-helm 8.9: three Elasticsearch nodes; camunda-docs data-flow.md"}
   operate:
-    {runs: brokers, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody sees or mends process instances.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
+    {runs: brokers, stateless: true, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody sees or mends process instances.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
   tasklist:
-    {runs: brokers, needs: [secondaryStorage], requests: {cpu: 0.4, memory: 1024Mi}, loss: "At once: nobody works on user tasks.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
+    {runs: brokers, stateless: true, needs: [secondaryStorage], requests: {cpu: 0.4, memory: 1024Mi}, loss: "At once: nobody works on user tasks.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
   identity:
-    {runs: brokers, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody changes users and rights.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster"}
+    {runs: brokers, stateless: true, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody changes users and rights.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster"}
   identityProvider:
     {runs: brokers, stateless: true, managedAs: managementProvider, needs: [secondaryStorage], requests: {cpu: 1, memory: 1024Mi}, loss: "At once: nobody logs in. Who holds a token, or a session, goes on until it expires.", source: "camunda-docs: users and sessions of basic authentication lie in the secondary storage; with OIDC say where it runs"}
   optimize:

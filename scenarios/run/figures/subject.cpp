@@ -94,6 +94,15 @@ std::string exclusions(const Scenario& scenario, const Priced& priced) {
   return (items.empty() ? "" : ", without " + analysis::listed(items)) + (priced.bill.gaps.empty() ? "" : "; " + no_price_for(priced.bill.gaps));
 }
 
+bool has_replicas_on_two_nodes(const services::Services& services) {
+  for (const services::Component& component : services.components) {
+    std::set<NodeId> pairs;  // The first node of each.
+    for (const std::uint32_t p : component.processes)
+      if (const std::vector<NodeId>& nodes = services.processes[p].others; nodes.size() == 2 && !pairs.insert(nodes.front()).second) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 analysis::Subject::Cluster subject_of(const Cluster& written, const world::Options& world, std::size_t index) {
@@ -156,6 +165,7 @@ analysis::Subject subject_of(const Scenario& scenario, const world::Options& wor
     subject.price_of = "a month" + subject.price_lacks + (price->parts.empty() ? "" : "; " + price->parts);
   }
   subject.on_call = scenario.operations.value_or(Operations{}).coverage;
+  subject.keeps_programs_apart = has_replicas_on_two_nodes(world.services);
   const auto spares_local_clients = [](const failure::Mode& mode) {
     return mode.effect == failure::Effect::cut_clients && mode.scope != failure::Scope::broker;
   };

@@ -97,14 +97,14 @@ void add_machines(const world::Options& world, std::size_t cluster, const world:
   }
 }
 
-std::vector<std::string> capabilities_lost_with_a_zone(const world::Options& world, std::size_t cluster) {
+std::vector<std::string> capabilities_lost_with(Scope place, const world::Options& world, std::size_t cluster) {
   const std::vector<services::Capability>& all = world.services.capabilities;
-  const failure::Mode* mode = all.empty() ? nullptr : usual_fault(world, cluster, Scope::zone, failure::DiskDamage::none);
+  const failure::Mode* mode = all.empty() ? nullptr : usual_fault(world, cluster, place, failure::DiskDamage::none);
   if (mode == nullptr) return {};
   const std::vector<ZoneEffect> effects = zone_effects(world, *mode);
   std::vector<std::string> lost;
   for (std::size_t i = 0; i < all.size(); ++i)
-    if (effects[i].is_final && all[i].cluster == cluster) lost.push_back(all[i].name);
+    if (effects[i].is_final && (all[i].cluster ? all[i].cluster == cluster : place == Scope::region)) lost.push_back(all[i].name);
   return lost;
 }
 
@@ -117,7 +117,8 @@ analysis::SurvivedFailures survived_failures(const world::Options& world, std::s
   survives.region = survives_each(consequences, Scope::region, world.topology.regions.size());
   survives.region_by_failover = world::failover_of(world, cluster) != nullptr;
   add_machines(world, cluster, consequences, survives);
-  if (survives.zone) survives.zone_takes = capabilities_lost_with_a_zone(world, cluster);
+  if (survives.zone) survives.zone_takes = capabilities_lost_with(Scope::zone, world, cluster);
+  if (survives.region || survives.region_by_failover) survives.region_takes = capabilities_lost_with(Scope::region, world, cluster);
   return survives;
 }
 

@@ -17,7 +17,7 @@ struct ZoneEffect {
   Duration longest{0};    // The longest outage of the capability.
   bool is_final = false;  // It lasts until the zone is back.
 };
-// By capability of the world, for faults of `mode`, which must hit zones. The world must have capabilities.
+// By capability of the world, for faults of `mode`, which must hit zones or regions. The world must have capabilities.
 std::vector<ZoneEffect> zone_effects(const world::Options& world, const failure::Mode& mode);
 
 // The most frequent crash of this kind that hits the cluster. Null if there is none.

@@ -169,6 +169,12 @@ class Builder {
     return where;
   }
 
+  // Each region is a Kubernetes cluster of its own, which its pods cannot leave.
+  std::vector<NodeId> in_region_of(NodeId node, std::vector<NodeId> pool) const {
+    std::erase_if(pool, [&](NodeId other) { return world_.topology.region_of(other) != world_.topology.region_of(node); });
+    return pool;
+  }
+
   services::Component instances_of(const Component& component, const std::string& prefix, const std::vector<BrokerId>& brokers, broker::Spread spread) {
     services::Component made{.name = prefix + component.spec.name};
     if (component.spec.runs == Runs::brokers) {
@@ -186,11 +192,12 @@ class Builder {
     }
     const bool moves = !external && component.spec.stateless && moves_;
     for (int r = 0; r < replicas; ++r) {
+      const NodeId node = external ? NodeId{} : where[static_cast<std::size_t>(r)];
       made.processes.push_back(static_cast<std::uint32_t>(made_.processes.size()));
       made_.processes.push_back({.name = made.name + (external ? "" : '/' + std::to_string(r)),
                                  .component = component.spec.name,
-                                 .node = external ? NodeId{} : where[static_cast<std::size_t>(r)],
-                                 .others = moves ? nodes_.at(component.node_pool) : std::vector<NodeId>{},
+                                 .node = node,
+                                 .others = moves ? in_region_of(node, nodes_.at(component.node_pool)) : std::vector<NodeId>{},
                                  .after_loss = moves ? moves_->after_loss : Duration{0},
                                  .after_drain = moves ? moves_->after_drain : Duration{0}});
     }

@@ -120,6 +120,18 @@ TEST_F(Watching, WhatHasNoDataIsStartedOnAnotherMachine) {
   EXPECT_EQ(outages[1].end, at(320s));
 }
 
+TEST_F(Watching, ReplicasReturnToTheirNodesAndASingleProcessStays) {
+  for (const std::size_t p : {0U, 1U, 3U}) {
+    options.services.processes[p].others = {NodeId{0U}, NodeId{1U}};
+    options.services.processes[p].after_loss = 20s;
+  }
+  options.services.components[0] = {.name = "storage", .processes = {0, 1}};
+  std::vector<Change> in_turn = down(Scope::node, 0, 100s, 200s);
+  for (const Change& more : down(Scope::node, 1, 300s, 400s)) in_turn.push_back(more);
+  EXPECT_TRUE(seen(component(0), in_turn).empty());
+  EXPECT_EQ(seen(component(1), in_turn).size(), 2U);
+}
+
 TEST_F(Watching, AUsersOwnPartitionCountsByItsShare) {
   const Expression own{.kind = Expression::Kind::partition, .index = 0}, some{.kind = Expression::Kind::some_partition, .index = 0},
       every{.kind = Expression::Kind::every_partition, .index = 0};

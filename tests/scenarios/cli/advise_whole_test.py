@@ -68,8 +68,13 @@ def each(part, column):
     return lambda parts: parts[part][column]
 
 
-def total(column, *without):
-    return lambda parts: sum(one["count"] * one[column] for name, one in parts.items() if name not in without)
+def total(column):
+    return lambda parts: sum(one["count"] * one[column] for one in parts.values())
+
+
+def program_vcpus(parts):
+    """Of one pod each, as in Camunda's load test. The advice has a second Keycloak for a lost zone."""
+    return sum(one["vcpus"] for name, one in parts.items() if name not in ("Brokers", "Elasticsearch"))
 
 
 TESTED_BROKERS = [(each("Brokers", "count"), 3, WITHIN), (each("Brokers", "vcpus"), 3, WITHIN), (each("Brokers", "memory"), 2, WITHIN),
@@ -77,7 +82,7 @@ TESTED_BROKERS = [(each("Brokers", "count"), 3, WITHIN), (each("Brokers", "vcpus
 REFERENCES = {
     "load-test": (LOAD_TEST, [*TESTED_BROKERS, (each("Elasticsearch", "count"), 3, WITHIN), (each("Elasticsearch", "vcpus"), 7, GENEROUS),
                               (each("Elasticsearch", "memory"), 8, WITHIN), (each("Elasticsearch", "disk"), 256, WITHIN),
-                              (total("vcpus", "Brokers", "Elasticsearch"), 2.4, WITHIN), (total("vcpus"), 32.4, GENEROUS)]),
+                              (program_vcpus, 2.4, WITHIN), (total("vcpus"), 32.4, GENEROUS)]),
     "load-test-rdbms": (f"{LOAD_TEST} --storage rdbms", [*TESTED_BROKERS, (each("PostgreSQL", "vcpus"), 3, WITHIN),
                                                          (each("PostgreSQL", "memory"), 12, WITHIN), (each("PostgreSQL", "disk"), 256, WITHIN)]),
     "saas-1x": (f"{SAAS} --load 5/s", [(total("vcpus"), 11, WITHIN), (total("memory"), 22, WITHIN), (total("disk"), 192, WITHIN)]),

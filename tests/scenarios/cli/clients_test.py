@@ -151,13 +151,34 @@ class Clients(unittest.TestCase):
                 self.assertNotRegex(said, r"Better\? Yes: [^.]*one zone")
                 self.assertRegex(said, r"One zone\? [^?]*(adds [^?]* of downtime|(more|times as many) requests fail)")
 
+    def test_replicas_on_two_nodes_are_assumed_to_stay_apart(self):
+        self.write(CAMUNDA + ", nodePool: nodes, components: {connectors: {replicas: 2, nodePool: programs}}")
+        for nodes in (2, 3):
+            pool = f"topology.nodePools.programs={{zones: us-east-1/*, nodes: {nodes}, type: m6i.xlarge}}"
+            for option in ("", "--full", "--format markdown"):
+                self.assertEqual("kept apart" in self.text(f"run c.yaml --method exact {option}", pool), nodes == 2, option)
+
+    def test_a_separate_gateway_moves_in_every_release(self):
+        for release in ("8.7", "8.9", "8.10"):
+            self.write(CAMUNDA.replace("8.9", release) + ", components: {gateway: {runs: process, replicas: 1}, identityProvider: {runs: external}}")
+            self.assertLess(self.figure("loss.zone.seconds", "run c.yaml --method exact"), 600, release)
+
+    def test_a_program_in_one_of_two_regions_is_named(self):
+        components = "cluster.components={secondaryStorage: {runs: external}, optimize: off, connectors: {replicas: %d}}"
+        run = "run camunda-two-regions --method exact --full"
+        text = self.text(run, components % 1, "operations.failover={}", "expect=[rto <= 1day]")
+        self.assertIn("Region stops outbound connectors and inbound connectors", text)
+        self.assertIn("inbound connectors, whose programs run in one region", text)
+        self.assertNotIn("Region stops", self.text(run, components % 2, "operations.failover={}"))
+
     def test_an_advice_names_weak_functions_and_doubles_programs(self):
         small = "advise --region frankfurt --load 20,000/day --tasks 10 --write advice.yaml "
         self.assertRegex(self.text(small + "--storage rdbms --uptime 99.99%"), r"these functions do not: .*login 99\.9")
         self.assertNotIn("these functions do not", self.text(small + "--uptime 99.9%"))
         self.assertEqual(re.findall(r"(\w+): .*replicas: 2", (self.folder / "advice.yaml").read_text()), ["managementProvider"])
-        self.assertNotIn("connectors 99", self.text(small + "--storage rdbms --uptime 99.981%"))  # One replica reaches 99.979 %.
+        self.assertNotIn("connectors 99", self.text(small + "--storage rdbms --uptime 99.981% --helm v.yaml"))  # One replica stays below.
         self.assertRegex((self.folder / "advice.yaml").read_text(), r"connectors: .*replicas: 2")
+        self.assertIn("descheduler", (self.folder / "v.yaml").read_text())
 
 
 if __name__ == "__main__":
