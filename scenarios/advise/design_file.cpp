@@ -201,7 +201,7 @@ Duration backup_interval_of(const Needs& needs, const Design& design) {
 std::int64_t backups_to_keep(Duration every) {
   constexpr Duration long_weekend = 72h;
   constexpr std::int64_t fewest = 7, most = 10'000;  // The second is the limit of the key.
-  return std::clamp((long_weekend + every - 1ns) / every + 1, fewest, most);
+  return std::clamp<std::int64_t>((long_weekend + every - 1ns) / every + 1, fewest, most);
 }
 
 std::string backup_value(const Needs& needs, const Design& design) {

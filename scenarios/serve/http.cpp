@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+// Boost 1.74 would use std::result_of, which C++20 has removed and libc++ lacks.
+#define BOOST_ASIO_HAS_STD_INVOKE_RESULT 1
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
