@@ -36,9 +36,7 @@ void FailoverTimes::add(std::span<const Sample> samples, double times, std::uint
   }
 }
 
-std::optional<FailoverTimes::Percentile> FailoverTimes::percentile(double share, double level) const {
-  std::vector<double> weights(bins_.size());
-  std::transform(bins_.begin(), bins_.end(), weights.begin(), [](const Bin& bin) { return std::accumulate(bin.begin(), bin.end(), 0.0); });
+double FailoverTimes::margin_of(double share, double level, const std::vector<double>& weights) const {
   const double position = position_of(share, weights);
   std::array<double, batches> surplus{};  // The weight of shorter failovers in each batch, beyond what `share` leads to expect.
   double total = 0;
@@ -51,11 +49,32 @@ std::optional<FailoverTimes::Percentile> FailoverTimes::percentile(double share,
       total += weight;
     }
   }
-  if (total <= 0) return std::nullopt;
   const double squares = std::inner_product(surplus.begin(), surplus.end(), surplus.begin(), 0.0);
-  const Interval shares = student(share, std::sqrt(squares / (batches - 1)) * batches / total, batches, level);
-  return Percentile{seconds_at_bin(position), seconds_at_bin(std::floor(position_of(shares.low, weights))),
-                    seconds_at_bin(std::ceil(position_of(shares.high, weights)))};
+  return student(share, std::sqrt(squares / (batches - 1)) * batches / total, batches, level).high - share;
+}
+
+// One or two samples in the tail say little about its spread or its slope. So both come from a tail that is ten times as large.
+double FailoverTimes::limit_beyond_samples(double share, double level, const std::vector<double>& weights) const {
+  constexpr double times = 10;
+  const double tail = 1 - share, inner = 1 - times * tail;
+  if (tail <= 0 || inner <= 0) return 0;
+  const double margin = std::max(margin_of(share, level, weights), margin_of(inner, level, weights) / std::sqrt(times));
+  const double in_last_bin = weights.back() / std::accumulate(weights.begin(), weights.end(), 0.0);
+  if (margin <= tail || in_last_bin > tail + margin) return 0;
+  const double value_s = seconds_at_bin(position_of(share, weights));
+  return value_s + (value_s - seconds_at_bin(position_of(inner, weights))) / std::log(times) * margin / tail;
+}
+
+std::optional<FailoverTimes::Percentile> FailoverTimes::percentile(double share, double level) const {
+  std::vector<double> weights(bins_.size());
+  std::transform(bins_.begin(), bins_.end(), weights.begin(), [](const Bin& bin) { return std::accumulate(bin.begin(), bin.end(), 0.0); });
+  if (std::accumulate(weights.begin(), weights.end(), 0.0) <= 0) return std::nullopt;
+  const double margin = margin_of(share, level, weights), top = std::ceil(position_of(share + margin, weights));
+  const double beyond_s = top < static_cast<double>(weights.size()) ? 0 : limit_beyond_samples(share, level, weights);
+  return Percentile{.value = seconds_at_bin(position_of(share, weights)),
+                    .low = seconds_at_bin(std::floor(position_of(share - margin, weights))),
+                    .high = std::max(seconds_at_bin(top), beyond_s),
+                    .is_extrapolated = beyond_s > seconds_at_bin(top)};
 }
 
 }  // namespace nines::analysis

@@ -214,6 +214,7 @@ void add_failover_percentiles(const std::string& at, const GapSum& sum, const an
       metric.low = found->low;
       metric.high = found->high;
       metric.method = "Woodruff interval over " + analysis::counted(sum.faults(), "single faults");
+      if (found->is_extrapolated) metric.method += "; its upper limit is extrapolated from few elections";
       allow_for_absences(sum.failover_times(), share, away, metric);
     }
     out.push_back(std::move(metric));

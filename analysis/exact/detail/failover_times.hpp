@@ -26,9 +26,11 @@ class FailoverTimes {
   void add(std::span<const Sample> samples, double times, std::uint64_t run);
 
   // Seconds, with an interval of this level by the method of Woodruff (1952, Journal of the American Statistical Association 47, 635): an interval for the
-  // share of longer failovers, from the spread between batches of runs, is mapped through the distribution. Absent without any failover.
+  // share of longer failovers, from the spread between batches of runs, is mapped through the distribution. Beyond the longest sample, the
+  // tail is taken to be exponential. Absent without any failover.
   struct Percentile {
     double value = 0, low = 0, high = 0;
+    bool is_extrapolated = false;  // `high` lies beyond the longest sample.
   };
   std::optional<Percentile> percentile(double share, double level = confidence) const;
   static constexpr std::size_t batches = 8;
@@ -37,6 +39,11 @@ class FailoverTimes {
 
  private:
   using Bin = std::array<float, batches>;
+
+  // Half the width of the interval for the share of shorter failovers. `weights` has the sum of each bin.
+  double margin_of(double share, double level, const std::vector<double>& weights) const;
+  // The upper limit in seconds for an exponential tail, or 0 if there are enough samples.
+  double limit_beyond_samples(double share, double level, const std::vector<double>& weights) const;
 
   std::vector<Bin> bins_;
 };

@@ -41,4 +41,18 @@ TEST(FailoverTimes, TheIntervalCoversThePercentileOfAnExponentialLaw) {
   EXPECT_LT(widths, 0.4);
 }
 
+// The longest of 64 samples is below the p99 in half of the trials. The extrapolated limit is approximate, so one in eight may miss.
+TEST(FailoverTimes, TheUpperLimitOfFewSamplesLiesBeyondTheLongest) {
+  for (const std::uint64_t samples : {64U, 128U, 256U}) {
+    int missed = 0;
+    for (std::uint64_t trial = 0; trial < 400; ++trial) {
+      const Stream stream = Streams(1, trial).of(0, Purpose::injection);
+      FailoverTimes times;
+      for (std::uint64_t i = 0; i < samples; ++i) times.add(Samples{{10 - 2 * std::log(stream.uniform({i})), 1}}, 1, i);
+      missed += times.percentile(0.99).value().high < 10 - 2 * std::log(0.01) ? 1 : 0;
+    }
+    EXPECT_LE(missed, 50) << samples;
+  }
+}
+
 }  // namespace nines::analysis::failover_times_test
