@@ -134,9 +134,8 @@ void conclude_report(const Scenario& scenario, const world::Options& world, cons
   report.subject = subject_of(scenario, world, costs);
   if (report.subject.keeps_programs_apart)
     report.warnings.emplace_back(
-        "The replicas of a program are assumed to be kept apart. Their pool has two nodes: without a required anti-affinity, a spread constraint or "
-        "a "
-        "descheduler, a drain leaves them on one.");
+        "The replicas of a program are assumed to be kept apart. Their pool has two nodes: without a required anti-affinity, a spread constraint "
+        "or a descheduler, a drain leaves them on one.");
   note_guesses(scenario.expect, report.metrics, report.expectations, highest_load(report.subject));
   for (Alarm& alarm : alarms_of_design(scenario, world)) raise_alarm(std::move(alarm), report);
   raise_disagreements(report);
