@@ -27,7 +27,7 @@ def summary_of(text):
     why = next((block.split("\n") for block in blocks if block.startswith("Why: downtime")), [])
     causes = [re.sub(" +[█▏▎▍▌▋▊▉]+ +", "  ", line) for line in why[1:4] if not line.startswith("  without")]
     expectations = [block for block in blocks if block.startswith("Expectations")]
-    last = re.sub(r" in [\d.]+ m?s;", ";", text.rstrip().split("\n")[-1])
+    last = re.sub(r" in [\d.,]+ (ms|s|min);", ";", text.rstrip().split("\n")[-1])
     headline = next((block for block in blocks if "uptime.all " in block), "")
     return "\n".join([blocks[0], blocks[1], headline, *([why[0], *causes] if why else []), *expectations, last])
 

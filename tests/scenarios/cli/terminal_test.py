@@ -86,7 +86,7 @@ def test_quiet_shows_nothing():
 
 
 def timeless(out):
-    return re.sub(rb"cluster-years in [\d.]+ m?s", b"", out)
+    return re.sub(rb"cluster-years in [\d.,]+ (ms|s|min)", b"", out)
 
 
 def test_output_does_not_depend_on_the_terminal():
