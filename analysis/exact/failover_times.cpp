@@ -54,11 +54,11 @@ double FailoverTimes::margin_of(double share, double level, const std::vector<do
 }
 
 // One or two samples in the tail say little about its spread or its slope. So both come from a tail that is ten times as large.
-double FailoverTimes::limit_beyond_samples(double share, double level, const std::vector<double>& weights) const {
+double FailoverTimes::limit_beyond_samples(double share, double own_margin, double level, const std::vector<double>& weights) const {
   constexpr double times = 10;
   const double tail = 1 - share, inner = 1 - times * tail;
   if (tail <= 0 || inner <= 0) return 0;
-  const double margin = std::max(margin_of(share, level, weights), margin_of(inner, level, weights) / std::sqrt(times));
+  const double margin = std::max(own_margin, margin_of(inner, level, weights) / std::sqrt(times));
   const double in_last_bin = weights.back() / std::accumulate(weights.begin(), weights.end(), 0.0);
   if (margin <= tail || in_last_bin > tail + margin) return 0;
   const double value_s = seconds_at_bin(position_of(share, weights));
@@ -70,7 +70,7 @@ std::optional<FailoverTimes::Percentile> FailoverTimes::percentile(double share,
   std::transform(bins_.begin(), bins_.end(), weights.begin(), [](const Bin& bin) { return std::accumulate(bin.begin(), bin.end(), 0.0); });
   if (std::accumulate(weights.begin(), weights.end(), 0.0) <= 0) return std::nullopt;
   const double margin = margin_of(share, level, weights), top = std::ceil(position_of(share + margin, weights));
-  const double beyond_s = top < static_cast<double>(weights.size()) ? 0 : limit_beyond_samples(share, level, weights);
+  const double beyond_s = top < static_cast<double>(weights.size()) ? 0 : limit_beyond_samples(share, margin, level, weights);
   return Percentile{.value = seconds_at_bin(position_of(share, weights)),
                     .low = seconds_at_bin(std::floor(position_of(share - margin, weights))),
                     .high = std::max(seconds_at_bin(top), beyond_s),

@@ -43,7 +43,7 @@ class FailoverTimes {
   // Half the width of the interval for the share of shorter failovers. `weights` has the sum of each bin.
   double margin_of(double share, double level, const std::vector<double>& weights) const;
   // The upper limit in seconds for an exponential tail, or 0 if there are enough samples.
-  double limit_beyond_samples(double share, double level, const std::vector<double>& weights) const;
+  double limit_beyond_samples(double share, double own_margin, double level, const std::vector<double>& weights) const;
 
   std::vector<Bin> bins_;
 };
