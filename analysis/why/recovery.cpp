@@ -35,12 +35,14 @@ TimeRange range_of(const world::in_sync::Stall& stall) { return {stall.mean_s, s
 
 RecoveryTime summary_of_cases(world::Cases cases, const TimeRange& added) {
   const double mean = world::mean_of(cases), off = std::min(cases_error * mean, cases.max() - cases.min());
-  const auto at = [&](double p) {
+  double* found = std::begin(cases);
+  const auto next_quantile = [&](double p) {
     double* nth = std::begin(cases) + static_cast<std::ptrdiff_t>(p * static_cast<double>(cases.size()));
-    std::nth_element(std::begin(cases), nth, std::end(cases));
+    std::nth_element(std::exchange(found, nth), nth, std::end(cases));
     return *nth;
   };
-  return {TimeRange{mean, mean - off, mean + off} + added, TimeRange{at(0.95), at(0.94), at(0.96)} + added};
+  const double low = next_quantile(0.94), p95 = next_quantile(0.95), high = next_quantile(0.96);
+  return {TimeRange{mean, mean - off, mean + off} + added, TimeRange{p95, low, high} + added};
 }
 
 // Restores after several causes, each with its rate.

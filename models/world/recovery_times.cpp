@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "models/world/starts.hpp"
+#include "sim/base/law_grid.hpp"
 
 namespace nines::world {
 namespace {
@@ -21,11 +22,17 @@ Cases cases_of(const Law& law, Axis axis) {
   const double mean = law.sample_mean_s();
   Cases cases(mean, case_count);
   if (law.kind == Law::Kind::fixed) return cases;
-  for (std::size_t i = 0; i < case_count; ++i) cases[i] = seconds(law.sample(middle_of(cell_of(i, axis))));
+  static const LawGrid grid(case_count);
+  const std::vector<double> by_cell = grid.samples_s(law);
+  std::size_t longest = 0;
+  for (std::size_t i = 0; i < case_count; ++i) {
+    const std::size_t cell = cell_of(i, axis);
+    cases[i] = by_cell[cell];
+    if (cell + 1 == case_count) longest = i;
+  }
   // The longest case stands for the whole tail, which holds much of the mean of a skewed law.
   const double missing = mean * case_count - cases.sum();
-  for (std::size_t i = 0; i < case_count; ++i)
-    if (cell_of(i, axis) + 1 == case_count && std::isfinite(missing) && missing > 0) cases[i] += missing;
+  if (std::isfinite(missing) && missing > 0) cases[longest] += missing;
   return cases;
 }
 
@@ -157,7 +164,8 @@ double refill_s(const Options& options, std::size_t cluster) {
 }
 
 Cases start_cases(const failure::StartSteps& steps) {
-  return cases_of(Law::uniform(0s, 1s), Axis::fourth_step) * steps.replay_s + steps.until_joined_s();
+  static const Cases replayed_share = cases_of(Law::uniform(0s, 1s), Axis::fourth_step);
+  return replayed_share * steps.replay_s + steps.until_joined_s();
 }
 
 Cases repair_cases(const failure::Mode& mode) { return until_repair_begins(mode) + cases_of(mode.duration, Axis::repair); }

@@ -8,6 +8,7 @@
 #include <boost/math/special_functions/gamma.hpp>
 
 #include "sim/base/check.hpp"
+#include "sim/base/law_grid.hpp"
 
 namespace nines {
 namespace {
@@ -333,6 +334,25 @@ double Law::survival(double s) const {
 }
 
 Duration Law::sample(double u) const { return std::clamp(from_seconds(quantile_s(u)), minimum, maximum); }
+
+LawGrid::LawGrid(std::size_t size) : normal_(size), exponential_(size) {
+  for (std::size_t i = 0; i < size; ++i) {
+    normal_[i] = normal_quantile(middle_of(i));
+    exponential_[i] = -std::log1p(-middle_of(i));
+  }
+}
+
+std::vector<double> LawGrid::samples_s(const Law& law) const {
+  std::vector<double> all(normal_.size());
+  if (law.kind == Law::Kind::lognormal)
+    std::transform(normal_.begin(), normal_.end(), all.begin(), [&](double z) { return law.a * std::exp(law.b * z); });
+  else if (law.kind == Law::Kind::exponential)
+    std::transform(exponential_.begin(), exponential_.end(), all.begin(), [&](double x) { return law.a * x; });
+  else
+    for (std::size_t i = 0; i < all.size(); ++i) all[i] = law.quantile_s(middle_of(i));
+  for (double& one : all) one = seconds(std::clamp(from_seconds(one), law.minimum, law.maximum));
+  return all;
+}
 
 // The interval that covers a random instant is length-biased, and the instant lies in it uniformly (Cox, Renewal Theory, 1962, 5.4).
 // The clamped law has atoms at both bounds; between them its length-biased law is the untruncated one.

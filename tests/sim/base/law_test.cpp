@@ -17,6 +17,7 @@
 #include <boost/math/distributions/weibull.hpp>
 
 #include "sim/base/check.hpp"
+#include "sim/base/law_grid.hpp"
 
 namespace nines {
 namespace law_test {
@@ -39,6 +40,21 @@ TEST(Law, HasTheQuantilesOfItsDistribution) {
   expect_quantiles(Law::lognormal(9000s, 1.2), boost::math::lognormal(std::log(9000.0), 1.2));
   expect_quantiles(Law::gamma(10s, 2.5), boost::math::gamma_distribution<double>(2.5, 4));
   expect_quantiles(Law::pareto(2s, 1.5), boost::math::pareto(2, 1.5));
+}
+
+void expect_samples_on_grid(const Law& law, std::size_t size) {
+  std::vector<double> expected(size);
+  for (std::size_t i = 0; i < size; ++i) expected[i] = seconds(law.sample((static_cast<double>(i) + 0.5) / static_cast<double>(size)));
+  EXPECT_EQ(LawGrid(size).samples_s(law), expected) << law.text();
+}
+
+TEST(LawGrid, HasExactlyTheSamplesOfEachLaw) {
+  for (const Law& law : {Law::fixed(3s), Law::exponential(30s), Law::weibull(100s, 0.7), Law::lognormal(90s, 1.2), Law::lognormal(7s, 0),
+                         Law::lognormal(1h, 9), Law::uniform(1s, 80s), Law::gamma(10s, 2.5), Law::pareto(2s, 0.5), Law::empirical({1, 9, 70})})
+    for (const std::size_t size : {1U, 2U, 1009U}) {
+      expect_samples_on_grid(law, size);
+      expect_samples_on_grid(law.truncated(5s, 60s), size);
+    }
 }
 
 TEST(Law, InvertsTheNormalDistributionToTheLastDigits) {
