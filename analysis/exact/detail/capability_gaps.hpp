@@ -1,0 +1,20 @@
+// The share of time that a capability loses although its programs run and its partitions have a quorum. `works` is the capability's condition.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <span>
+
+#include "analysis/exact/capability.hpp"
+
+namespace nines::analysis {
+
+// The clusters whose partitions the condition names, itself or through a component that it cannot do without.
+std::set<std::uint32_t> clusters_needed_by(const services::Expression& works, const services::Services& services);
+
+// Elections and restarts, from the `gaps` of each cluster. These contain the lockouts, which also take a capability that needs no partition.
+Gap gaps_of(const services::Expression& works, std::span<const PartitionGaps> gaps, double locked_out);
+
+Gap full_disks_of(const services::Expression& works, const world::Options& options);
+
+}  // namespace nines::analysis
