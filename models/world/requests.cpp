@@ -133,6 +133,10 @@ class Ways {
     const Server leader = server_of(plan_.options, broker);
     const auto hides = [&](const failure::Element& cut) { return !failure::is_link(cut.scope) && is_inside(plan_.site, leader, cut.scope, cut.a); };
     if (std::any_of(cuts_.begin(), cuts_.end(), hides)) return 1;
+    const auto is_elsewhere = [&](const failure::Element& cut) {
+      return failure::is_pair(cut.scope) && !is_inside(plan_.site, leader, cut.scope, cut.a) && !is_inside(plan_.site, leader, cut.scope, cut.b);
+    };
+    if (std::all_of(cuts_.begin(), cuts_.end(), is_elsewhere)) return 0;
     double apart = 0;
     for (std::size_t e = 0; e < entrances_.size(); ++e) {
       const auto lies_between = [&](const failure::Element& cut) { return separates(plan_.site, cut, entrances_[e], leader); };
