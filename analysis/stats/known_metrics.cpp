@@ -2,19 +2,19 @@
 
 #include <algorithm>
 #include <array>
+#include <vector>
 
 namespace nines::analysis {
 namespace {
 
 // Returns whether `name` matches `pattern`, in which each '*' stands for one or more characters.
 constexpr bool fits(std::string_view pattern, std::string_view name) {
-  if (!pattern.empty() && pattern.front() != '*' && !name.starts_with(pattern.front())) return false;  // Most calls end here.
   const std::size_t star = pattern.find('*');
   if (star == std::string_view::npos) return pattern == name;
   if (!name.starts_with(pattern.substr(0, star))) return false;
   pattern.remove_prefix(star + 1);
   name.remove_prefix(star);
-  if (pattern.empty()) return !name.empty();
+  if (pattern.find('*') == std::string_view::npos) return name.size() > pattern.size() && name.ends_with(pattern);
   for (std::size_t taken = 1; taken < name.size(); ++taken)
     if (fits(pattern, name.substr(taken))) return true;
   return false;
@@ -28,10 +28,33 @@ bool is_prefix(std::string_view cluster, std::string_view name) {
   return !cluster.empty() && name.size() > cluster.size() && name.starts_with(cluster) && name[cluster.size()] == '.';
 }
 
+// Finds the first row that matches a name. Each report asks that hundreds of times.
+class RowIndex {
+ public:
+  RowIndex() {
+    for (const KnownMetric& row : known_metrics())
+      by_letter_.at(static_cast<unsigned char>(row.name[0])).push_back({row.name.find('*') != std::string_view::npos, &row});
+  }
+
+  const KnownMetric* find(std::string_view name) const {
+    if (name.empty()) return nullptr;
+    for (const auto& [has_star, row] : by_letter_.at(static_cast<unsigned char>(name.front())))
+      if (has_star ? fits(row->name, name) : row->name == name) return row;
+    return nullptr;
+  }
+
+ private:
+  struct Entry {
+    bool has_star;
+    const KnownMetric* row;
+  };
+  std::array<std::vector<Entry>, 256> by_letter_;  // No pattern begins with '*'.
+};
+
 // For a name without a cluster.
 const KnownMetric* row_of(std::string_view own) {
-  const auto found = std::find_if(known_metrics().begin(), known_metrics().end(), [&](const KnownMetric& row) { return fits(row.name, own); });
-  return found == known_metrics().end() ? nullptr : &*found;
+  static const RowIndex index;
+  return index.find(own);
 }
 
 }  // namespace
@@ -191,7 +214,7 @@ std::span<const KnownMetric> known_metrics() {
 std::string_view without_cluster(std::string_view name) {
   // The name of a cluster may contain dots, or begin like a metric.
   for (std::string_view rest = name; !rest.empty(); rest.remove_prefix(family(rest).size()))
-    if (std::any_of(known_metrics().begin(), known_metrics().end(), [&](const KnownMetric& row) { return fits(row.name, rest); })) return rest;
+    if (row_of(rest) != nullptr) return rest;
   const std::string_view own = family(name);
   if (std::any_of(known_metrics().begin(), known_metrics().end(), [&](const KnownMetric& row) { return own == family(row.name); })) return name;
   const auto dot = name.find('.');

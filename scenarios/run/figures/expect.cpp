@@ -52,7 +52,7 @@ analysis::Expectation judge_one(const Expectation& expected, const analysis::Met
 
 // A line without a cluster is about all of them.
 bool is_about(const Expectation& line, const analysis::Metric& metric) {
-  return metric.name == line.metric || (line.cluster.empty() && analysis::without_cluster(metric) == line.metric);
+  return metric.name == line.metric || (line.cluster.empty() && is_called(metric, line.metric));
 }
 
 int severity(Verdict verdict) { return verdict == Verdict::failed ? 2 : verdict == Verdict::undecided ? 1 : 0; }

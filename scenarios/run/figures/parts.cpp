@@ -17,7 +17,9 @@ bool needs_part(const std::vector<std::string>& names, Part part) {
   return std::any_of(names.begin(), names.end(), [&](const std::string& name) { return part_of(name) == part; });
 }
 
-bool is_called(const analysis::Metric& metric, std::string_view name) { return analysis::without_cluster(metric) == name; }
+bool is_called(const analysis::Metric& metric, std::string_view name) {
+  return metric.name.ends_with(name) && analysis::without_cluster(metric) == name;
+}
 
 std::vector<std::string> metrics_named_by(const std::vector<Expectation>& lines) {
   std::vector<std::string> names;

@@ -25,6 +25,15 @@ TEST(KnownMetrics, EachHasATitleAMeaningAndASection) {
   }
 }
 
+TEST(KnownMetrics, EachPatternIsFoundByItsNames) {
+  for (const KnownMetric& metric : known_metrics()) {
+    std::string name(metric.name);
+    std::replace(name.begin(), name.end(), '*', 'x');
+    EXPECT_EQ(known_metric(name), &metric) << name;
+  }
+  EXPECT_EQ(known_metric("client..uptime"), nullptr);
+}
+
 TEST(KnownMetrics, AreFoundWithAndWithoutTheClustersName) {
   ASSERT_NE(known_metric("uptime.all"), nullptr);
   EXPECT_EQ(known_metric("orders.uptime.all"), known_metric("uptime.all"));
