@@ -98,8 +98,8 @@ void GapSum::add(const std::vector<Excess>& life) {
     failover_squares_[m].numbers += one.failovers * one.failovers;
     failover_squares_[m].mixed += one.failovers * one.failover_s;
     failover_squares_[m].times += one.failover_s * one.failover_s;
-    for (double Excess::*field : fields) {
-      const double squares = add_to_mean(one.*field, lives_, by_mode_[m].at(position_of_field(field)));
+    for (std::size_t position = 0; double Excess::*field : fields) {
+      const double squares = add_to_mean(one.*field, lives_, by_mode_[m].at(position++));
       if (field == &Excess::some_s) some_squares_[m] += squares;
     }
   }

@@ -28,8 +28,8 @@ bool takes_members(const failure::Mode& mode, const world::Options& options) {
 }
 
 // Of one process in three states. Given that the whole is spared, the element's own is down u(1 - g) / (1 - u g) of the time; its derivative along u
-// says how often it fails.
-AtomLaw law_of(double up, double down, double grows, bool grown, double start = 0) {
+// says how often it fails. Inlining spares that calculation where only the unavailability is used.
+inline AtomLaw law_of(double up, double down, double grows, bool grown, double start = 0) {
   // A start takes a part of the up-time. If the next fault comes during it, the two outages are one.
   const double interrupted = start > 0 ? -std::expm1(-start / up) : 0;
   const double u = (down + (interrupted > 0 ? up * interrupted : 0)) / (up + down), per_s = (1 - interrupted) / (up + down);
@@ -89,7 +89,7 @@ class MeanReplacement {
   std::vector<OfCluster> clusters_;
 };
 
-AtomLaw law_of(const Atom& atom, const ModeMeans& mode, double start_s) {
+inline AtomLaw law_of(const Atom& atom, const ModeMeans& mode, double start_s) {
   return law_of(mode.up_s, mode.down_s + atom.wait_s, atom.grown || atom.share < 1 ? mode.grows : 0, atom.grown, start_s);
 }
 

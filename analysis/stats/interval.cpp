@@ -88,7 +88,8 @@ Interval clopper_pearson(std::uint64_t hits, std::uint64_t n, double level) {
 Interval student(double mean, double deviation, std::uint64_t n, double level, Sides sides) {
   SIM_CHECK(n >= 2, "an interval of a mean needs two values");
   const double size = static_cast<double>(n);
-  const boost::math::students_t_distribution<double> law(size - 1);
+  using WithoutLongDouble = boost::math::policies::policy<boost::math::policies::promote_double<false>>;  // Several times as fast.
+  const boost::math::students_t_distribution<double, WithoutLongDouble> law(size - 1);
   const double half = boost::math::quantile(law, 1 - upper_tail(level, sides)) * deviation / std::sqrt(size);
   return {mean - half, mean + half};
 }

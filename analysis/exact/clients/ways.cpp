@@ -29,6 +29,7 @@ double mean_of(const Law& lasts, Duration later, Duration most, const Function& 
   for (int i = 1; i <= steps; ++i) {
     const Duration to = i == steps ? most : most / steps * i, middle = to - most / (2 * steps) - later;
     const double value = function(to);
+    if (value == before) continue;
     sum += (value - before) * (middle < std::max<Duration>(lasts.minimum, 0ns) ? 1 : middle >= lasts.maximum ? 0 : lasts.survival(seconds(middle)));
     before = value;
   }
@@ -75,32 +76,45 @@ class Ways {
     const Symptom symptom = world::symptom_of(mode.scope, mode.effect);
     const bool cuts = traits(mode.effect).cuts, grows = mode.escalation && mode.escalation->probability > 0;
     if (mode.recorded || (!cuts && !grows && symptom != Symptom::silence && symptom != Symptom::standstill)) return 0;
-    const clients::Rules& rules = clients_.rules;
-    const Duration sealed = traits(mode.effect).stops ? cluster_.start.costs.sealed_for(mode.effect) : 0ns;
-    const double waited_s = mean_of(mode.duration, sealed, rules.keep_alive.most, [&](Duration length) {
-      if (rules.way != clients::Way::leader) return rules.lost_s({length, symptom == Symptom::standstill});
-      return rules.keep_alive.stayed_s(length) - rules.keep_alive.stayed_s(std::min(length, from_seconds(failover_s)));
-    });
-    const double lasts_s = world::mean_repair_s(mode);
-    // It takes about two rounds until a leader is elected that stays.
-    const Duration electing = cluster_.profile.election_timeout + std::max(cluster_.profile.election_timeout, cluster_.profile.election_timeout_max);
-    const double first_s = cuts ? mean_of(mode.duration, 0ns, electing, [](Duration length) { return seconds(length); }) : 0;
-    const auto cost_s = [&](const Element& struck) {
+    double throughout = 0, at_first = 0, waiting = 0;  // Shares of the commands, added up over the elements.
+    const auto add = [&](const Element& struck, double weight) {
       const Element element = world::seen_by_clients(options_, index_, struck, mode.effect);
       const Symptom there = world::symptom_of(element.scope, mode.effect);
       const During unreached = cuts ? unreached_share(element, mode.effect) : During{};
-      const bool waits = there == Symptom::silence || there == Symptom::standstill;
-      return unreached.later * lasts_s + (unreached.first - unreached.later) * first_s + (waits ? waited_s * waiting_share(element, unreached.later) : 0);
+      throughout += weight * unreached.later;
+      at_first += weight * (unreached.first - unreached.later);
+      if (there == Symptom::silence || there == Symptom::standstill) waiting += weight * waiting_share(element, unreached.later);
     };
-    double sum_s = 0;
     for (const Element& element : failure::elements_of(site_, mode)) {
       const double grown = grows ? mode.escalation->probability : 0;
-      sum_s += (1 - grown) * cost_s(element) + (grows ? grown * cost_s(failure::enclosing(site_, element, mode.escalation->to)) : 0);
+      add(element, 1 - grown);
+      if (grows) add(failure::enclosing(site_, element, mode.escalation->to), grown);
     }
+    const double lasts_s = world::mean_repair_s(mode);
+    double sum_s = throughout * lasts_s;
+    // These two means are slow to calculate.
+    if (at_first != 0) sum_s += at_first * electing_s(mode);
+    if (waiting != 0) sum_s += waiting * waited_s(mode, symptom, failover_s);
     return sum_s / (mode.up_time.sample_mean_s() + lasts_s);
   }
 
  private:
+  // The mean part of a cut that passes until a leader is elected that stays. That takes about two rounds.
+  double electing_s(const failure::Mode& mode) const {
+    const Duration rounds = cluster_.profile.election_timeout + std::max(cluster_.profile.election_timeout, cluster_.profile.election_timeout_max);
+    return mean_of(mode.duration, 0ns, rounds, [](Duration length) { return seconds(length); });
+  }
+
+  // The mean time that a client loses at a silent place.
+  double waited_s(const failure::Mode& mode, Symptom symptom, double failover_s) const {
+    const clients::Rules& rules = clients_.rules;
+    const Duration sealed = traits(mode.effect).stops ? cluster_.start.costs.sealed_for(mode.effect) : 0ns;
+    return mean_of(mode.duration, sealed, rules.keep_alive.most, [&](Duration length) {
+      if (rules.way != clients::Way::leader) return rules.lost_s({length, symptom == Symptom::standstill});
+      return rules.keep_alive.stayed_s(length) - rules.keep_alive.stayed_s(std::min(length, from_seconds(failover_s)));
+    });
+  }
+
   Server server_of(const world::Replica& replica) const { return world::server_of(options_, replica.broker); }
   bool is_inside(const Server& server, const Element& element) const { return world::is_inside(site_, server, element.scope, element.a); }
   bool are_enough(std::ptrdiff_t count, std::size_t of) const { return count >= cluster_.writes.needed(static_cast<int>(of)); }

@@ -39,13 +39,15 @@ class FailoverTimes {
 
  private:
   using Bin = std::array<float, batches>;
+  class Weights;
 
-  // Half the width of the interval for the share of shorter failovers. `weights` has the sum of each bin.
-  double margin_of(double share, double level, const std::vector<double>& weights) const;
+  // Half the width of the interval for the share of shorter failovers.
+  double margin_of(double share, double level, const Weights& weights) const;
   // The upper limit in seconds for an exponential tail, or 0 if there are enough samples.
-  double limit_beyond_samples(double share, double own_margin, double level, const std::vector<double>& weights) const;
+  double limit_beyond_samples(double share, double own_margin, double level, const Weights& weights) const;
 
   std::vector<Bin> bins_;
+  std::size_t first_used_ = ~std::size_t{0};  // Hundreds of bins before it are empty.
 };
 
 }  // namespace nines::analysis
