@@ -88,8 +88,9 @@ analysis::Metrics durability_of(const world::Options& world) {
     const std::size_t first = metrics.size();
     if (const services::Exporter* exporter = world::exporter_of(world, c)) metrics.push_back(time_to_fill(prefix, *exporter));
     if (auto full = analysis::full_disk_metric(world, c, prefix)) metrics.push_back(std::move(*full));
-    if (auto loss = solved_data_loss(prefix, world, c)) metrics.push_back(std::move(*loss));
-    if (auto work = solved_lost_work(prefix, world, c)) metrics.push_back(std::move(*work));
+    LostDataMetrics lost = lost_data_metrics(prefix, world, c);
+    if (lost.rate) metrics.push_back(std::move(*lost.rate));
+    if (lost.work) metrics.push_back(std::move(*lost.work));
     for (analysis::Metric& metric : recovery_metrics(world, c, prefix)) metrics.push_back(std::move(metric));
     analysis::set_cluster(std::span(metrics).subspan(first), prefix);
   }
@@ -121,7 +122,8 @@ std::vector<Alarm> alarms_of_design(const Scenario& scenario, const world::Optio
   return alarms;
 }
 
-void conclude_report(const Scenario& scenario, const world::Options& world, const CostAnswer& costs, analysis::Report& report) {
+void conclude_report(const Scenario& scenario, const world::Options& world, const CostAnswer& costs, analysis::Report& report,
+                     std::span<const analysis::Disasters> known) {
   put_layout(scenario, world, report.metrics);
   costs.put_into(report.metrics);
   set_origins(report.metrics, analysis::Origin::calculated);
@@ -131,7 +133,7 @@ void conclude_report(const Scenario& scenario, const world::Options& world, cons
       report.warnings.push_back((scenario.clusters.size() > 1 ? scenario.clusters[c].name + ": " : std::string()) + *note);
   // A run that was checked repeatedly has its verdicts already, from wider intervals.
   if (report.expectations.empty()) report.expectations = judge(scenario.expect, report.metrics);
-  report.subject = subject_of(scenario, world, costs);
+  report.subject = subject_of(scenario, world, costs, known);
   if (report.subject.keeps_programs_apart)
     report.warnings.emplace_back(
         "The replicas of a program are assumed to be kept apart. Their pool has two nodes: without a required anti-affinity, a spread constraint "

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -31,8 +32,9 @@ void set_origins(analysis::Metrics& metrics, analysis::Origin origin);
 // The alarms that follow from the description alone: what cannot work, is left to chance or is not supported.
 std::vector<analysis::Alarm> alarms_of_design(const Scenario& scenario, const world::Options& world);
 
-// `report` must have its other metrics, its self-checks and its provenance.
-void conclude_report(const Scenario& scenario, const world::Options& world, const CostAnswer& costs, analysis::Report& report);
+// `report` must have its other metrics, its self-checks and its provenance. `known`: see subject_of().
+void conclude_report(const Scenario& scenario, const world::Options& world, const CostAnswer& costs, analysis::Report& report,
+                     std::span<const analysis::Disasters> known = {});
 
 // Raises the alarms for work that was interrupted or broke an invariant.
 void report_outcome(const Outcome& outcome, analysis::Report& report);

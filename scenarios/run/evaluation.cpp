@@ -1,6 +1,7 @@
 #include "scenarios/run/evaluation.hpp"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "analysis/exact/clients/ways.hpp"
@@ -205,7 +206,9 @@ class Evaluation::State {
   analysis::Report solved_report() {
     analysis::Report report;
     report.provenance = question.provenance;
+    std::span<const analysis::Disasters> disasters;
     if (is_solved()) {
+      disasters = design().solved().disasters;
       const analysis::Report& solved = design().solved().report;
       report.metrics = design().reported();
       report.self_checks = solved.self_checks;
@@ -215,7 +218,7 @@ class Evaluation::State {
     } else {
       report.metrics = calculated({analysis::named::throughput_healthy});
     }
-    conclude_report(*question.scenario, question.world, costs(), report);
+    conclude_report(*question.scenario, question.world, costs(), report, disasters);
     if (is_solved() && analysis::needs_simulated_disks(question.world))
       raise_alarm(
           {analysis::Alarm::Kind::unsolved,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cstring>
 #include <functional>
 #include <optional>
@@ -48,14 +49,18 @@ std::size_t PackedWorld::Texts::bytes() const {
 }
 
 PackedWorld::PackedWorld(SolvedWorld world, Memo<Texts>& known)
-    : gaps_(std::move(world.gaps)), election_s_(world.election_s), replications_(world.report.provenance.replications) {
+    : gaps_(std::move(world.gaps)), disasters_(std::move(world.disasters)), election_s_(world.election_s), replications_(world.report.provenance.replications) {
   SIM_CHECK(world.report.self_checks.empty(), "a packed world would lose its self-checks");
   for (analysis::GapSum& sum : gaps_) sum.forget_failover_times();
   Texts texts{.availability = std::move(world.report.metrics),
               .durability = std::move(world.durability),
               .warnings = std::move(world.report.warnings),
               .stop_reason = std::move(world.report.provenance.stop_reason)};
-  for_each_number(texts, [&](double& number) { numbers_.push_back(std::exchange(number, 0)); });
+  for_each_number(texts, [&](double& number) {
+    // An exact figure repeats its value as both limits.
+    if (numbers_.empty() || std::bit_cast<std::uint64_t>(number) != std::bit_cast<std::uint64_t>(numbers_.back())) numbers_.push_back(number);
+    number = static_cast<double>(numbers_.size() - 1);
+  });
   numbers_.shrink_to_fit();
   texts_ = known.get(TextsContent().add(texts).take(), [&] {
     is_first_with_texts_ = true;
@@ -65,9 +70,9 @@ PackedWorld::PackedWorld(SolvedWorld world, Memo<Texts>& known)
 
 SolvedWorld PackedWorld::unpack() const {
   Texts texts = *texts_;
-  auto next = numbers_.begin();
-  for_each_number(texts, [&](double& number) { number = *next++; });
+  for_each_number(texts, [&](double& number) { number = numbers_[static_cast<std::size_t>(number)]; });
   SolvedWorld world{.report = {}, .durability = std::move(texts.durability), .gaps = gaps_, .first_gaps = gaps_, .election_s = election_s_};
+  world.disasters = disasters_;
   world.report.metrics = std::move(texts.availability);
   world.report.warnings = std::move(texts.warnings);
   world.report.provenance.replications = replications_;
@@ -79,7 +84,7 @@ std::size_t PackedWorld::bytes() const {
   constexpr std::size_t of_the_memo = 384;  // An estimate for its entry and its future.
   std::size_t sum = sizeof(*this) + of_the_memo + numbers_.capacity() * sizeof(double) + (is_first_with_texts_ ? texts_->bytes() : 0);
   for (const analysis::GapSum& one : gaps_) sum += one.bytes();
-  return sum;
+  return sum + disasters_.capacity() * sizeof(analysis::Disasters);
 }
 
 // The construction of Davies and Meyer, with Philox as the block cipher.

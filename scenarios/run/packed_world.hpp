@@ -15,7 +15,7 @@ namespace nines::scenarios {
 
 class PackedWorld {
  public:
-  // What worlds share. Each number of a metric is 0 or absent.
+  // What worlds share. Each number of a metric is replaced by its index among those of a world.
   struct Texts {
     analysis::Metrics availability, durability;
     std::vector<std::string> warnings;
@@ -35,6 +35,7 @@ class PackedWorld {
   bool is_first_with_texts_ = false;  // Then they count as its memory: `known` may forget them.
   std::vector<double> numbers_;
   std::vector<analysis::GapSum> gaps_;
+  std::vector<analysis::Disasters> disasters_;
   double election_s_;
   std::uint64_t replications_;
 };

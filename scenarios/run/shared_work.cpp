@@ -25,6 +25,7 @@
 #include "scenarios/run/exact_metrics.hpp"
 #include "scenarios/run/gap_lives.hpp"
 #include "scenarios/run/figures/load_answer.hpp"
+#include "scenarios/run/figures/recovery.hpp"
 #include "scenarios/run/translate/memo.hpp"
 #include "scenarios/run/packed_world.hpp"
 #include "scenarios/run/figures/impact_metrics.hpp"
@@ -270,6 +271,7 @@ struct SharedWork::Memory {
     result.report.provenance.replications = gaps.lives();
     result.report.provenance.stop_reason = "gaps of " + std::to_string(gaps.lives()) + " samples";
     result.durability = durability_of(world);
+    for (std::size_t c = 0; c < world.clusters.size(); ++c) result.disasters.push_back(worst_disasters(world, c));
     result.election_s = kind->election_s;
     return {std::move(result), texts};
   }

@@ -19,7 +19,8 @@ struct SolvedWorld {
   // By cluster. Causes use only the first GapLives::least() sampled runs, so that all methods report the same shares. Empty if the work was stopped
   // before gaps were measured.
   std::vector<analysis::GapSum> gaps, first_gaps;
-  double election_s = 0;  // The length that is assumed for a gap if none was observed.
+  double election_s = 0;                         // The length that is assumed for a gap if none was observed.
+  std::vector<analysis::Disasters> disasters{};  // By cluster, if several designs may share this world.
 
   void keep_gaps(const GapLives& lives);
 };

@@ -190,9 +190,50 @@ void add_power_losses(const world::Options& world, std::size_t cluster, analysis
   }
 }
 
+std::optional<analysis::Metric> lost_work_metric(const std::string& prefix, const world::Options& world, std::size_t cluster, const analysis::DataLoss& of) {
+  const analysis::TimeRange share = analysis::Recoveries(world, cluster).lost_work({of.lost.per_s, of.low_per_s, of.high_per_s - of.last_writes_per_s});
+  if (share.high <= 0) return std::nullopt;
+  const double a_year = seconds(year);
+  return recovery_metric(prefix + "data_loss.work_per_year", {a_year * share.value, a_year * share.low, a_year * share.high},
+                         "the rate of each kind of loss times what it loses; all data count as a year");
+}
+
+std::optional<analysis::Metric> loss_rate_metric(const std::string& prefix, const world::Options& world, std::size_t cluster, analysis::DataLoss loss) {
+  const bool flushes_late = world.clusters[cluster].profile.flush.delay > Duration{0};
+  if (flushes_late && (world::has_script(world) || world.trace != nullptr)) return std::nullopt;
+  const bool failover_loses = world::failover_of(world, cluster) != nullptr && world::removal_may_lose(world, cluster);
+  if (failover_loses && (world::has_script(world) || world.trace != nullptr)) return std::nullopt;
+  if (loss.modes.empty() && !flushes_late) return std::nullopt;
+  if (flushes_late) add_power_losses(world, cluster, loss);
+  // A failover loses writes only if the remaining replicas were behind, which cannot be calculated.
+  const double failovers = failover_loses ? failovers_per_s(world, cluster) : 0;
+  const bool forces = world::last_replica_of(world, cluster) != nullptr;
+  const std::string at_worst = failovers > 0                ? "if every failover loses the last writes"
+                               : forces && !loss.is_sharp() ? "if the last replica is always behind"
+                                                            : "";
+  loss.high_per_s += failovers;
+  const bool is_sharp = loss.is_sharp();
+  std::string event = world::restore_of(world, cluster) != nullptr && !forces ? "a majority of disks is empty, so people restore" : "no replica keeps the data";
+  if (flushes_late) event += ", or machines lose what they have not flushed";
+  if (!at_worst.empty()) event += "; the upper limit holds " + at_worst;
+  return analysis::Metric{.name = prefix + analysis::named::data_loss,
+                          .value = loss.lost.per_s * seconds(year),
+                          .low = (is_sharp ? loss.lost.per_s : loss.low_per_s) * seconds(year),
+                          .high = (is_sharp ? loss.lost.per_s : loss.high_per_s) * seconds(year),
+                          .unit = "1/year",
+                          .method = (is_sharp ? "exact to 1 %: " : "calculated, with limits for the approximation: ") + event,
+                          .exact = is_sharp,
+                          .origin = is_sharp ? analysis::Origin::calculated : analysis::Origin::approximated,
+                          .detail = at_worst.empty() ? at_worst : "upper limit: " + at_worst};
+}
+
 }  // namespace
 
 analysis::Disasters disasters_of(const world::Options& world, std::size_t cluster) {
+  return with_retention(worst_disasters(world, cluster), world, cluster);
+}
+
+analysis::Disasters worst_disasters(const world::Options& world, std::size_t cluster) {
   const analysis::Recoveries recoveries(world, cluster);
   analysis::Disasters all;
   for (const failure::Mode& mode : world.modes) {
@@ -209,6 +250,10 @@ analysis::Disasters disasters_of(const world::Options& world, std::size_t cluste
     worst->loses_s = other.loses_s;
     worst->is_mixed = worst->is_mixed || other.is_mixed || other.is_region != worst->is_region;
   }
+  return all;
+}
+
+analysis::Disasters with_retention(analysis::Disasters all, const world::Options& world, std::size_t cluster) {
   if (const world::BackupRestore* restore = world::restore_of(world, cluster); restore != nullptr && restore->has_backups && all.deletion)
     all.retention = {.kept_s = restore->kept > 0 ? std::optional(restore->kept * seconds(restore->every)) : std::nullopt,
                      .needed_s = world::age_for_a_mistake_s(*restore),
@@ -271,45 +316,19 @@ void put_usual_recoveries(const world::Options& world, analysis::Metrics& simula
     if (const analysis::Metric* calculated = analysis::find(usual, metric.name)) metric = *calculated;
 }
 
-std::optional<analysis::Metric> solved_lost_work(const std::string& prefix, const world::Options& world, std::size_t cluster) {
-  const auto loss = replays_lost_disks(world) ? std::nullopt : std::optional(analysis::data_loss_of(world, cluster));
-  if (!loss || !*loss || (*loss)->lost.unexamined > 0) return std::nullopt;
-  const analysis::DataLoss& of = **loss;
-  const analysis::TimeRange share = analysis::Recoveries(world, cluster).lost_work({of.lost.per_s, of.low_per_s, of.high_per_s - of.last_writes_per_s});
-  if (share.high <= 0) return std::nullopt;
-  const double a_year = seconds(year);
-  return recovery_metric(prefix + "data_loss.work_per_year", {a_year * share.value, a_year * share.low, a_year * share.high},
-                         "the rate of each kind of loss times what it loses; all data count as a year");
+LostDataMetrics lost_data_metrics(const std::string& prefix, const world::Options& world, std::size_t cluster) {
+  if (replays_lost_disks(world)) return {};
+  const auto loss = analysis::data_loss_of(world, cluster);
+  if (!loss || loss->lost.unexamined > 0) return {};
+  return {.rate = loss_rate_metric(prefix, world, cluster, *loss), .work = lost_work_metric(prefix, world, cluster, *loss)};
 }
 
 std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, const world::Options& world, std::size_t cluster) {
-  const bool flushes_late = world.clusters[cluster].profile.flush.delay > Duration{0};
-  if (replays_lost_disks(world) || (flushes_late && (world::has_script(world) || world.trace != nullptr))) return std::nullopt;
-  const bool failover_loses = world::failover_of(world, cluster) != nullptr && world::removal_may_lose(world, cluster);
-  if (failover_loses && (world::has_script(world) || world.trace != nullptr)) return std::nullopt;
-  auto loss = analysis::data_loss_of(world, cluster);
-  if (!loss || (loss->modes.empty() && !flushes_late) || loss->lost.unexamined > 0) return std::nullopt;
-  if (flushes_late) add_power_losses(world, cluster, *loss);
-  // A failover loses writes only if the remaining replicas were behind, which cannot be calculated.
-  const double failovers = failover_loses ? failovers_per_s(world, cluster) : 0;
-  const bool forces = world::last_replica_of(world, cluster) != nullptr;
-  const std::string at_worst = failovers > 0                 ? "if every failover loses the last writes"
-                               : forces && !loss->is_sharp() ? "if the last replica is always behind"
-                                                             : "";
-  loss->high_per_s += failovers;
-  const bool is_sharp = loss->is_sharp();
-  std::string event = world::restore_of(world, cluster) != nullptr && !forces ? "a majority of disks is empty, so people restore" : "no replica keeps the data";
-  if (flushes_late) event += ", or machines lose what they have not flushed";
-  if (!at_worst.empty()) event += "; the upper limit holds " + at_worst;
-  return analysis::Metric{.name = prefix + analysis::named::data_loss,
-                          .value = loss->lost.per_s * seconds(year),
-                          .low = (is_sharp ? loss->lost.per_s : loss->low_per_s) * seconds(year),
-                          .high = (is_sharp ? loss->lost.per_s : loss->high_per_s) * seconds(year),
-                          .unit = "1/year",
-                          .method = (is_sharp ? "exact to 1 %: " : "calculated, with limits for the approximation: ") + event,
-                          .exact = is_sharp,
-                          .origin = is_sharp ? analysis::Origin::calculated : analysis::Origin::approximated,
-                          .detail = at_worst.empty() ? at_worst : "upper limit: " + at_worst};
+  return lost_data_metrics(prefix, world, cluster).rate;
+}
+
+std::optional<analysis::Metric> solved_lost_work(const std::string& prefix, const world::Options& world, std::size_t cluster) {
+  return lost_data_metrics(prefix, world, cluster).work;
 }
 
 }  // namespace nines::scenarios

@@ -103,9 +103,7 @@ bool has_replicas_on_two_nodes(const services::Services& services) {
   return false;
 }
 
-}  // namespace
-
-analysis::Subject::Cluster subject_of(const Cluster& written, const world::Options& world, std::size_t index) {
+analysis::Subject::Cluster described_cluster(const Cluster& written, const world::Options& world, std::size_t index, const analysis::Disasters& disasters) {
   analysis::Subject::Cluster cluster{.name = written.name,
                                      .brokers = static_cast<std::size_t>(written.brokers),
                                      .partitions = world.clusters[index].partitions.size(),
@@ -139,14 +137,13 @@ analysis::Subject::Cluster subject_of(const Cluster& written, const world::Optio
                                 return one.spec.name == "optimize" && one.spec.replicas == 1;
                               });
   cluster.survives = survived_failures(world, index);
-  cluster.disasters = disasters_of(world, index);
+  cluster.disasters = disasters;
   cluster.is_history_unknown = world::restore_of(world, index) != nullptr && written.exports() && !written.support.storages.empty() && !written.history;
   return cluster;
 }
 
-analysis::Subject::Cluster subject_with_layout(const Scenario& scenario, const world::Options& world, std::size_t index) {
+analysis::Subject::Cluster with_layout(analysis::Subject::Cluster cluster, const Scenario& scenario, const world::Options& world, std::size_t index) {
   using StorageNode = workload::SecondaryStorage::Node;
-  analysis::Subject::Cluster cluster = subject_of(scenario.clusters[index], world, index);
   cluster.layout = layout_behind_figures(scenario, world, index);
   // For a cluster in one zone, the answer gives the throughput after a node fails.
   cluster.has_fragile_storage = storage_stops_with(cluster.zones > 1 ? &StorageNode::zone : &StorageNode::host, scenario, world, index);
@@ -157,7 +154,17 @@ analysis::Subject::Cluster subject_with_layout(const Scenario& scenario, const w
   return cluster;
 }
 
-analysis::Subject subject_of(const Scenario& scenario, const world::Options& world, const CostAnswer& costs) {
+}  // namespace
+
+analysis::Subject::Cluster subject_of(const Cluster& written, const world::Options& world, std::size_t index) {
+  return described_cluster(written, world, index, disasters_of(world, index));
+}
+
+analysis::Subject::Cluster subject_with_layout(const Scenario& scenario, const world::Options& world, std::size_t index) {
+  return with_layout(subject_of(scenario.clusters[index], world, index), scenario, world, index);
+}
+
+analysis::Subject subject_of(const Scenario& scenario, const world::Options& world, const CostAnswer& costs, std::span<const analysis::Disasters> known) {
   analysis::Subject subject;
   if (const auto price = costs.words()) {
     subject.price = price->total;
@@ -171,7 +178,10 @@ analysis::Subject subject_of(const Scenario& scenario, const world::Options& wor
   };
   if (std::ranges::any_of(scenario.faults, spares_local_clients))
     subject.clients = scenario.topology.clients == Clients::inside ? analysis::Subject::Clients::inside : analysis::Subject::Clients::outside;
-  for (std::size_t c = 0; c < scenario.clusters.size(); ++c) subject.clusters.push_back(subject_with_layout(scenario, world, c));
+  for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
+    const analysis::Disasters disasters = known.empty() ? disasters_of(world, c) : with_retention(known[c], world, c);
+    subject.clusters.push_back(with_layout(described_cluster(scenario.clusters[c], world, c, disasters), scenario, world, c));
+  }
   return subject;
 }
 

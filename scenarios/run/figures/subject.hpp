@@ -1,6 +1,8 @@
 // Describes a scenario's clusters in numbers, for the first lines of a report.
 #pragma once
 
+#include <span>
+
 #include "analysis/report/report.hpp"
 #include "models/world/options.hpp"
 #include "scenarios/run/bill/cost_answer.hpp"
@@ -11,6 +13,7 @@ namespace nines::scenarios {
 analysis::Subject::Cluster subject_of(const Cluster& written, const world::Options& world, std::size_t index);
 // The same, and what its survival of a zone depends on: the layout of its brokers, and its secondary storage.
 analysis::Subject::Cluster subject_with_layout(const Scenario& scenario, const world::Options& world, std::size_t index);
-analysis::Subject subject_of(const Scenario& scenario, const world::Options& world, const CostAnswer& costs);
+// `known` has the worst_disasters() of each cluster. If it is empty, they are calculated.
+analysis::Subject subject_of(const Scenario& scenario, const world::Options& world, const CostAnswer& costs, std::span<const analysis::Disasters> known = {});
 
 }  // namespace nines::scenarios

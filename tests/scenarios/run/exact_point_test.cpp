@@ -8,6 +8,7 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/run/figures/recovery.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
 
@@ -50,6 +51,20 @@ TEST(ExactPoints, TheAnswerDependsOnNeitherOrderNorThreadNorMemory) {
   EXPECT_EQ(together.counts().points, 12u);
   for (const std::size_t i : {std::size_t{0}, std::size_t{7}}) EXPECT_EQ(forgetful(all[i], to_world(all[i]))->metrics, expected[i]);
   EXPECT_EQ(*ExactPoints(base, 7)(all[11], to_world(all[11]))->metrics.begin(), *expected[11].begin()) << "alone";
+}
+
+TEST(ExactPoints, ASharedWorldHasTheDisastersOfItsOwnBackups) {
+  const ExactPoints shared(to_world(library("etcd-three-zones")), 7);
+  for (const auto& [kept, is_enough] : {std::pair{"2", false}, {"3", false}, {"48", true}, {"96", true}, {"2", false}}) {
+    Scenario scenario = library("etcd-three-zones", {{"operations.backup.every", "1h"}, {"costs.backups.kept", kept}});
+    std::erase_if(scenario.faults, [](const failure::Mode& mode) { return !mode.deletes; });
+    const world::Options world = to_world(scenario);
+    const analysis::Disasters reported = shared(scenario, world).value().subject.clusters.at(0).disasters, own = disasters_of(world, 0);
+    EXPECT_EQ(reported.retention.value().is_enough, is_enough);
+    EXPECT_EQ(reported.retention.value().kept_s, own.retention.value().kept_s);
+    EXPECT_EQ(reported.deletion.value().takes_s, own.deletion.value().takes_s);
+  }
+  EXPECT_EQ(shared.counts().worlds, 3U) << "designs with enough backups share a world";
 }
 
 analysis::Metric downtime_of(const ExactPoints& points, const Scenario& scenario) {

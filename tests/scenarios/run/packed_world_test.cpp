@@ -53,6 +53,16 @@ TEST(PackedWorld, OnlyTheFirstWorldPaysForTheTexts) {
   EXPECT_LT(PackedWorld(world_with(2, "one way"), known).bytes(), 3'000u);
 }
 
+TEST(PackedWorld, KeepsRepeatedNumbersOnce) {
+  Memo<PackedWorld::Texts> known(plenty);
+  SolvedWorld world = world_with(1, "one way");
+  const std::size_t with_limits = PackedWorld(world, known).bytes();
+  for (analysis::Metric& metric : world.report.metrics) metric.low = metric.value;
+  const PackedWorld exact(world, known);
+  EXPECT_EQ(exact.unpack().report.metrics, world.report.metrics);
+  EXPECT_EQ(with_limits - exact.bytes(), metrics * sizeof(double));
+}
+
 TEST(PackedWorld, DigestsDifferInEveryBitOfTheKeyAndInItsLength) {
   const std::string key(41, '\0');
   std::set<std::string> digests{digest_of(key), digest_of(key), digest_of(key + '\0'), digest_of("")};
