@@ -1,6 +1,7 @@
 // The scenario that reads a file of values with `from:`. It adds what values cannot say: place, machines, load, people and expectations.
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -73,6 +74,24 @@ std::vector<FileKey> expectations_of_values(const Scenario& scenario) {
   return {{"expect", fmt::format("[{}]", fmt::join(lines, ", "))}};
 }
 
+struct ZonesOfValues {
+  std::size_t count = 0;
+  std::string caveat{};
+};
+
+// `zones` holds for all pools of a region. More zones change nothing for a pool whose nodes already have a zone each.
+ZonesOfValues zones_of_values(const Scenario& scenario, const Cluster& cluster, const NodePool& brokers) {
+  const std::size_t of_brokers = zones_by_region(brokers.occupied).front().size();
+  const HelmDesign design{scenario, cluster, {}};
+  const Component* storage = design.component("secondaryStorage");
+  if (storage == nullptr || storage->node_pool.empty()) return {of_brokers};
+  const NodePool& pool = design.pool(storage->node_pool);
+  const std::size_t of_storage = zones_by_region(pool.occupied).front().size();
+  const NodePool& narrower = of_brokers < of_storage ? brokers : pool;
+  if (of_brokers == of_storage || std::cmp_equal(narrower.nodes, narrower.occupied.size())) return {std::max(of_brokers, of_storage)};
+  return {of_brokers, fmt::format("  # Also for the secondary storage, which has {} in the design. So the figures can differ.", of_storage)};
+}
+
 }  // namespace
 
 std::string scenario_of_values(const std::string& values_file, const Scenario& scenario, const Cluster& cluster) {
@@ -81,11 +100,12 @@ std::string scenario_of_values(const std::string& values_file, const Scenario& s
   const PodZones zones = zones_by_region(pool.occupied);
   std::vector<std::string> regions;
   for (const std::vector<std::string>& of_region : zones) regions.push_back(of_region.front().substr(0, of_region.front().find('/')));
+  const ZonesOfValues spread = zones_of_values(scenario, cluster, pool);
   std::vector<FileKey> keys{{"apiVersion", "nines/v1"},
                             {"kind", "Scenario"},
                             {"from", '[' + helm_string(values_file) + ']'},
                             {"region", regions.size() == 1 ? regions.front() : fmt::format("[{}]", fmt::join(regions, ", "))},
-                            {"zones", std::to_string(zones.front().size())},
+                            {"zones", std::to_string(spread.count) + spread.caveat},
                             {"nodes", std::to_string(pool.nodes)}};
   if (!pool.type.empty() && scenario.topology.machines.empty()) keys.push_back({"machine", pool.type});
   if (cluster.load.kind == Load::Kind::process_instances)

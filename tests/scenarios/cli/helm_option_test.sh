@@ -11,6 +11,33 @@ has_values() {
 
 expect 0 "run" "$NINES" run camunda-eks --set brokers=6 --set election-timeout=4s --region frankfurt --tasks 4 --method exact --helm eks.yaml
 has_values eks.nines.yaml cluster.brokers,6, cluster.raft.electionTimeout,4 cluster.load.tasksPerInstance,4, eu-central-1
+# The storage keeps its three zones, unless that would spread the brokers further.
+for case in "1 a 3" "2 a,b 3" "3 a 1" "4 a,b 2"; do
+  # shellcheck disable=SC2086
+  set -- $case
+  cat >wide.yaml <<END
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: wide, question: "Does the storage keep its zones?"}
+topology:
+  regions: [{name: us-east-1, zones: [a, b, c]}]
+  nodePools:
+    brokers: {nodes: $1, type: m6i.xlarge, zones: [us-east-1/$(echo "$2" | sed 's|,|, us-east-1/|')]}
+    storage: {nodes: 3, type: r6i.xlarge, zones: [us-east-1/*]}
+cluster:
+  profile: camunda-8.9
+  nodePool: brokers
+  brokers: $1
+  partitions: 1
+  replication: $1
+  components: {secondaryStorage: {kind: elasticsearch, runs: process, replicas: 3, nodePool: storage}}
+END
+  expect 0 "$1 brokers in the zones $2" "$NINES" run wide.yaml --method exact --helm "wide$1.yaml"
+  says "wide$1.nines.yaml" "zones: $3"
+  expect 0 "the values of $1 brokers" "$NINES" validate "wide$1.nines.yaml"
+done
+says wide4.nines.yaml "which has 3 in the design"
+grep -q "can differ" wide2.nines.yaml eks.nines.yaml && fail "a faithful scenario has a caveat"
 expect 0 "only brokers" "$NINES" run camunda-three-zones --method exact --helm brokers.yaml
 says brokers.yaml "Configure the secondary storage"
 says brokers.nines.yaml "uptime.all >= 99.95%"
