@@ -1,7 +1,6 @@
 // The scenario that reads a file of values with `from:`. It adds what values cannot say: place, machines, load, people and expectations.
 #include <algorithm>
 #include <set>
-#include <utility>
 
 #include <fmt/format.h>
 
@@ -74,22 +73,21 @@ std::vector<FileKey> expectations_of_values(const Scenario& scenario) {
   return {{"expect", fmt::format("[{}]", fmt::join(lines, ", "))}};
 }
 
-struct ZonesOfValues {
-  std::size_t count = 0;
-  std::string caveat{};
-};
-
-// `zones` holds for all pools of a region. More zones change nothing for a pool whose nodes already have a zone each.
-ZonesOfValues zones_of_values(const Scenario& scenario, const Cluster& cluster, const NodePool& brokers) {
-  const std::size_t of_brokers = zones_by_region(brokers.occupied).front().size();
-  const HelmDesign design{scenario, cluster, {}};
+// The value of `zones`, which holds for all pools of a region. More zones change nothing for pods and nodes that already have a zone each.
+std::string zones_of_values(const HelmDesign& design, const NodePool& brokers, const std::string& region) {
+  const auto zones_of = [&](const NodePool& pool) {
+    return std::count_if(pool.occupied.begin(), pool.occupied.end(), [&](const std::string& zone) { return zone.starts_with(region + '/'); });
+  };
+  const auto of_brokers = zones_of(brokers);
   const Component* storage = design.component("secondaryStorage");
-  if (storage == nullptr || storage->node_pool.empty()) return {of_brokers};
+  if (storage == nullptr || storage->spec.runs != Runs::process || storage->node_pool.empty()) return std::to_string(of_brokers);
   const NodePool& pool = design.pool(storage->node_pool);
-  const std::size_t of_storage = zones_by_region(pool.occupied).front().size();
-  const NodePool& narrower = of_brokers < of_storage ? brokers : pool;
-  if (of_brokers == of_storage || std::cmp_equal(narrower.nodes, narrower.occupied.size())) return {std::max(of_brokers, of_storage)};
-  return {of_brokers, fmt::format("  # Also for the secondary storage, which has {} in the design. So the figures can differ.", of_storage)};
+  const auto of_storage = zones_of(pool);
+  if (of_storage > of_brokers && std::max(brokers.nodes, design.cluster.brokers) <= std::ssize(brokers.occupied))
+    return fmt::format("{}  # For the secondary storage. The brokers leave some of them empty.", of_storage);
+  const bool is_apart = of_storage > 0 && storage->spec.replicas <= std::ssize(pool.occupied);
+  if (of_storage == of_brokers || (of_storage < of_brokers && is_apart)) return std::to_string(of_brokers);
+  return fmt::format("{}  # Also for the secondary storage. The design puts it in other zones, so the figures can differ.", of_brokers);
 }
 
 }  // namespace
@@ -100,12 +98,11 @@ std::string scenario_of_values(const std::string& values_file, const Scenario& s
   const PodZones zones = zones_by_region(pool.occupied);
   std::vector<std::string> regions;
   for (const std::vector<std::string>& of_region : zones) regions.push_back(of_region.front().substr(0, of_region.front().find('/')));
-  const ZonesOfValues spread = zones_of_values(scenario, cluster, pool);
   std::vector<FileKey> keys{{"apiVersion", "nines/v1"},
                             {"kind", "Scenario"},
                             {"from", '[' + helm_string(values_file) + ']'},
                             {"region", regions.size() == 1 ? regions.front() : fmt::format("[{}]", fmt::join(regions, ", "))},
-                            {"zones", std::to_string(spread.count) + spread.caveat},
+                            {"zones", zones_of_values({scenario, cluster, {}}, pool, regions.front())},
                             {"nodes", std::to_string(pool.nodes)}};
   if (!pool.type.empty() && scenario.topology.machines.empty()) keys.push_back({"machine", pool.type});
   if (cluster.load.kind == Load::Kind::process_instances)

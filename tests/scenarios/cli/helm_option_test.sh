@@ -36,7 +36,11 @@ END
   says "wide$1.nines.yaml" "zones: $3"
   expect 0 "the values of $1 brokers" "$NINES" validate "wide$1.nines.yaml"
 done
-says wide4.nines.yaml "which has 3 in the design"
+says wide4.nines.yaml "can differ"
+expect 0 "brokers that share nodes" "$NINES" run wide.yaml --set topology.nodePools.brokers.nodes=2 --method exact --helm shared.yaml
+says shared.nines.yaml "zones: 2  # Also"
+expect 0 "storage on one node" "$NINES" run wide.yaml --set topology.nodePools.storage.nodes=1 --method exact --helm narrow.yaml
+says narrow.nines.yaml "zones: 2  # Also"
 grep -q "can differ" wide2.nines.yaml eks.nines.yaml && fail "a faithful scenario has a caveat"
 expect 0 "only brokers" "$NINES" run camunda-three-zones --method exact --helm brokers.yaml
 says brokers.yaml "Configure the secondary storage"
