@@ -22,7 +22,7 @@ enum class RecoveryRows : std::uint8_t {
 // If a fault destroys all data, its rpo has no value and a lower limit of one year.
 analysis::Metrics recovery_metrics(const world::Options& world, std::size_t cluster, const std::string& prefix, RecoveryRows rows = RecoveryRows::main);
 analysis::Disasters disasters_of(const world::Options& world, std::size_t cluster);
-// Its two steps. Designs that share a solved world share only the first: they may keep their backups for different times.
+// The two steps of disasters_of(). Designs with the same solved world share only the first: they may keep their backups for different times.
 analysis::Disasters worst_disasters(const world::Options& world, std::size_t cluster);
 analysis::Disasters with_retention(analysis::Disasters all, const world::Options& world, std::size_t cluster);
 

@@ -8,6 +8,7 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/run/figures/detail/solved_data_loss.hpp"
 #include "scenarios/run/figures/recovery.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
@@ -59,10 +60,12 @@ TEST(ExactPoints, ASharedWorldHasTheDisastersOfItsOwnBackups) {
     Scenario scenario = library("etcd-three-zones", {{"operations.backup.every", "1h"}, {"costs.backups.kept", kept}});
     std::erase_if(scenario.faults, [](const failure::Mode& mode) { return !mode.deletes; });
     const world::Options world = to_world(scenario);
-    const analysis::Disasters reported = shared(scenario, world).value().subject.clusters.at(0).disasters, own = disasters_of(world, 0);
+    const analysis::Report report = shared(scenario, world).value();
+    const analysis::Disasters reported = report.subject.clusters.at(0).disasters, own = disasters_of(world, 0);
     EXPECT_EQ(reported.retention.value().is_enough, is_enough);
     EXPECT_EQ(reported.retention.value().kept_s, own.retention.value().kept_s);
     EXPECT_EQ(reported.deletion.value().takes_s, own.deletion.value().takes_s);
+    EXPECT_EQ(analysis::find(report.metrics, "data_loss.work_per_year")->value, solved_lost_work("", world, 0).value().value);
   }
   EXPECT_EQ(shared.counts().worlds, 3U) << "designs with enough backups share a world";
 }

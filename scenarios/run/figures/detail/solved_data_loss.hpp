@@ -16,7 +16,7 @@ std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, cons
 // data_loss.work_per_year. Absent if nothing can be lost, or if the rate of lost disks cannot be calculated.
 std::optional<analysis::Metric> solved_lost_work(const std::string& prefix, const world::Options& world, std::size_t cluster);
 
-// Both of them, from one calculation.
+// The rate and the lost work, from one calculation.
 struct LostDataMetrics {
   std::optional<analysis::Metric> rate, work;
 };
