@@ -98,7 +98,7 @@ void stand_zone_by_zone(Deployment& deployment) {
 }
 
 // Gives each broker its own node in the zone of its claim.
-void place_as_pinned(const BrokerRules& rules, Deployment& deployment) {
+void place_as_pinned(const BrokerRules& rules, const ImportSettings& settings, Deployment& deployment) {
   const std::size_t regions = deployment.regions.size(), brokers = static_cast<std::size_t>(deployment.brokers.value);
   std::vector<std::vector<int>> counts(regions, std::vector<int>(deployment.regions.front().zones.size()));
   deployment.node_of.assign(brokers, 0);
@@ -110,6 +110,10 @@ void place_as_pinned(const BrokerRules& rules, Deployment& deployment) {
         deployment.node_of[broker] = used++;
         ++counts[r][z];
       }
+  if (const int given = settings.nodes.value_or(used); given != used)
+    deployment.warnings.push_back(
+        {rules.scheduling.zone.place,
+         fmt::format("{} nodes are modelled, not {}: each broker gets its own, because the volume claims do not take the zones in turn", used, given)});
   split_pool(counts, "one for each broker that is pinned to this zone", deployment);
   deployment.flaw_of_spread = "the volume claims do not take the zones in turn";
 }
@@ -220,7 +224,7 @@ Errors place_on_assumed_nodes(const BrokerRules& rules, const ImportSettings& se
     if (Errors errors = assume_regions(in_known_zones(rules, settings), settings, catalogs, deployment); !errors.empty()) return errors;
     assume_pool(scheduling, std::move(pool), settings, camunda, deployment);
     assume_spread(rules, deployment);
-    if (!are_pinned_in_turn(rules, deployment.regions.front().zones.size())) place_as_pinned(rules, deployment);
+    if (!are_pinned_in_turn(rules, deployment.regions.front().zones.size())) place_as_pinned(rules, settings, deployment);
   } else {
     const bool is_in_turn = !rules.pins.empty() && are_pinned_in_turn(rules, static_cast<std::size_t>(pinned_zones(rules)));
     const Spread spread = scheduling.zone.wish == Wish::none ? Spread::node : is_in_turn ? Spread::zone : Spread::scheduler;
