@@ -160,6 +160,7 @@ struct Arguments {
   std::string helm;  // The file for Helm values.
   bool against_reference = false;
   bool gate = false;
+  bool enforce = false;  // The exit code and JUnit follow the verdict.
   GateRules gates;
   std::string base;    // The revision of git from which nines compare takes the first side.
   std::string listen;  // The address of nines serve.

@@ -35,6 +35,7 @@ std::vector<std::string> merge_words(const Arguments& arguments, const std::stri
   if (arguments.answer_paths.size() > 1)
     for (const std::string& path : arguments.answer_paths) words.insert(words.end(), {"-o", path});
   if (arguments.sweep.pass) words.insert(words.end(), {"--pass", Enum<Pass>::word(*arguments.sweep.pass)});
+  if (arguments.enforce) words.emplace_back("--enforce");
   return words;
 }
 
