@@ -150,6 +150,7 @@ void SweepFile::add_labels(const SweepDimension& labelled, const std::string& al
 void SweepFile::add_dimension(const SweepDimension& dimension) {
   const std::string along = name_in_file(dimension.name);
   add_labels(dimension, along, true);
+  if (dimension.is_condition) file_.attributes(along, {{"role", std::string("condition")}});
   for (const SweepDimension& other : dimension.also) add_labels(other, along, false);
 }
 

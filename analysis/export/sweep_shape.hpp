@@ -19,6 +19,7 @@ struct SweepDimension {
   std::vector<double> numbers{};    // The same in `unit`; empty where some value is not a number.
   // What else varies along it: the axes of a zipped one. No further levels.
   std::vector<SweepDimension> also{};
+  bool is_condition = false;  // Nobody chooses its value, as for the load.
 
   bool labels_say_more() const;  // Than the numbers, where there are some: "500us" does, "3" does not.
 };

@@ -36,6 +36,29 @@ struct Expectation {
   }
 };
 
+// Something that may change a verdict, and that was not judged.
+struct Omission {
+  // Journals store these numbers.
+  enum class Kind : std::uint8_t {
+    part_of_product,  // The model covers only a part of the product.
+    unread,           // The import has not read a setting, or a file that the user's files refer to.
+    whole,            // Each cluster meets a requirement, and all together may not.
+  };
+  Kind kind = Kind::unread;
+  std::string words;  // What the model covers, the name of the setting, or a sentence on all clusters.
+  Place place{};
+};
+
+// What a verdict rests on.
+struct VerdictScope {
+  std::vector<std::string> clusters{};
+  std::vector<std::string> judged{};  // The requirements.
+  bool is_of_each_cluster = false;    // Some requirement was applied to each of several clusters.
+  std::vector<Omission> left_out{};
+  std::vector<std::string> assumed{};     // Inputs that the user's files do not give: "machine m6i.xlarge".
+  std::vector<std::string> decided_by{};  // A sentence for each outcome that a plausible other assumption would turn.
+};
+
 // What an answer is about, for its first lines.
 struct Subject {
   struct Cluster {
@@ -88,6 +111,7 @@ struct Subject {
   std::string on_call{};              // When people repair: "24x7". Empty if it is not known.
   std::string price_lacks{};          // The part of `price_of` that names what is not on the bill: ", without licence".
   bool keeps_programs_apart = false;  // Replicas of a program have only two nodes. Without a rule, the first drain leaves them on one.
+  VerdictScope scope{};               // The part that needs no figures. verdict_of() adds the rest.
 };
 
 struct Report {

@@ -109,6 +109,8 @@ DesignVerdict verdict_of(const std::vector<Expectation>& requirements, const std
   return verdict;
 }
 
+DesignVerdict verdict_of(const Report& report) { return verdict_of(report.expectations, report.raised); }
+
 std::string_view key_of(DesignVerdict::Kind kind) {
   static constexpr std::array keys{"met", "undecided", "missed", "unsupported", "cannot_work"};
   return keys.at(static_cast<std::size_t>(kind));

@@ -137,6 +137,17 @@ void collect_assumed(const Node& node, std::string_view parent, const Basis& bas
   }
 }
 
+Errors unread_that_matter(const Basis& basis) {
+  Errors all;
+  for (const Error& missing : basis.missing) {
+    const Place& at = missing.place;
+    all.push_back({at, fmt::format("the values that {}:{} refers to", at.file, at.line)});
+  }
+  for (const FileSetting& setting : basis.settings)
+    if (setting.may_matter && !setting.is_read) all.push_back({setting.place, setting.name});
+  return all;
+}
+
 }  // namespace
 
 Result<Node> basis_tree(const Basis& basis) {
@@ -177,6 +188,8 @@ Result<Scenario> read_root(const Node& root, const std::string& file, const Basi
     one.source = line->source.empty() ? "the import of " + one.place.file : line->source;
     one.place.column = 0;
   }
+  scenario->unread = unread_that_matter(*basis);
+  collect_assumed(root, "", *basis, scenario->assumed);
   // Warnings about defaults and assumptions would ask the user to edit a text that nobody wrote. The import has its own.
   std::erase_if(scenario->warnings, [&](const Error& warning) { return line_without_place(*basis, warning.place) != nullptr; });
   scenario->warnings.insert(scenario->warnings.begin(), basis->warnings.begin(), basis->warnings.end());

@@ -470,6 +470,8 @@ struct Scenario {
   Errors warnings;                        // Input that is valid but probably a mistake, or has no effect.
   std::string file;
   std::vector<world::MemberStep> member_steps{};  // Those of `script`, in the order of time.
+  Errors unread{};                                // With `from:`, the names of the settings and files that may matter and were not read.
+  std::vector<std::string> assumed{};             // With `from:`, the values that the files do not give: "machine m6i.xlarge".
   Place place_of(std::string_view path) const;    // The place where the user wrote the value. For a default, it is the file without a line.
 };
 

@@ -21,6 +21,7 @@ namespace {
 
 analysis::SweepDimension dimension_of(const Dimension& from) {
   analysis::SweepDimension to{.name = from.name, .long_name = "", .unit = from.unit, .labels = from.labels, .numbers = from.numbers};
+  to.is_condition = from.is_condition;
   for (const Dimension& also : from.also) to.also.push_back(dimension_of(also));
   return to;
 }

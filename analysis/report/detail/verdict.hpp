@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,13 +19,16 @@ struct DesignVerdict {
   std::size_t requirements = 0;
   std::vector<Expectation> missed{};  // Those that failed, then those that are undecided.
   std::vector<Alarm> obstacles{};     // Why it is unsupported or cannot work.
+  VerdictScope scope{};
+  std::optional<Expectation> service_level{};  // The SLO that was asked about. It counts as a requirement.
 
   bool is_met() const { return kind == Kind::met; }
+  bool is_ruled_out() const { return kind >= Kind::missed; }
   bool misses(std::string_view metric) const;  // Whether a requirement on this metric has failed.
 };
 
 DesignVerdict verdict_of(const std::vector<Expectation>& requirements, const std::vector<Alarm>& alarms);
-inline DesignVerdict verdict_of(const Report& report) { return verdict_of(report.expectations, report.raised); }
+DesignVerdict verdict_of(const Report& report);  // With its scope.
 
 std::string_view key_of(DesignVerdict::Kind kind);  // In JSON: "cannot_work".
 

@@ -133,6 +133,28 @@ std::vector<std::string> given_up(const DesignStanding& chosen, const DesignStan
   return all;
 }
 
+bool is_safer(const DesignStanding& one, const DesignStanding& other) {
+  Ahead in_data = Ahead::neither;
+  Ahead in_all = Ahead::neither;
+  for (std::size_t r = 0; r < one.rows_.size(); ++r) {
+    const ScoreRow& row = score_rows()[r];
+    if (!row.is_protection) continue;
+    const auto lost_s = [r](const DesignStanding& design) { return static_cast<double>(design.rows_[r].third); };
+    const Ahead in_row = ahead_in(r, one, other);
+    in_all = both(in_all, in_row);
+    if (row.metric == named::data_loss) in_data = both(in_data, in_row);
+    if (row.loss) in_data = both(in_data, less_by(lost_data_matters, lost_s(one), lost_s(other)));
+  }
+  return in_data == Ahead::first || in_all == Ahead::first;
+}
+
+std::size_t safest_of(std::span<const DesignStanding> tied) {
+  std::size_t safest = 0;
+  for (std::size_t i = 1; i < tied.size(); ++i)
+    if (is_safer(tied[i], tied[safest]) && is_safer(tied[i], tied.front())) safest = i;
+  return safest;
+}
+
 std::string given_up_said(const DesignStanding& chosen, const DesignStanding& other) {
   constexpr std::size_t most = 2;
   const std::vector<std::string> all = given_up(chosen, other);

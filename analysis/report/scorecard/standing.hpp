@@ -32,6 +32,9 @@ class DesignStanding {
   // A clause for each protection in which `other` is ahead, the gravest first: "if a zone fails, all requests fail for 4.5 h instead of 36 % for 65 s".
   friend std::vector<std::string> given_up(const DesignStanding& chosen, const DesignStanding& other);
 
+  // Whether `one` loses less data in some row and more in none. If they lose the same, the other protections decide likewise.
+  friend bool is_safer(const DesignStanding& one, const DesignStanding& other);
+
  private:
   // Of a figure: its value and limits, as numbers of which less is better. Of a loss: its time, its share and its lost data. NaN if it is not known.
   struct Numbers {
@@ -46,6 +49,9 @@ std::string given_up_said(const DesignStanding& chosen, const DesignStanding& ot
 
 // Of several rivals, the one against which `chosen` gives up the most; the first of equal ones. Absent if it gives up nothing.
 std::optional<std::size_t> safest_rival(const DesignStanding& chosen, std::span<const DesignStanding> rivals);
+
+// Of designs that tie in cost, in the order of their ranks: the first one, unless a later one is safer.
+std::size_t safest_of(std::span<const DesignStanding> tied);
 
 // "less safe than NAME: if a zone fails, ...", or nothing.
 std::string less_safe_said(const DesignStanding& chosen, const DesignStanding& other, const std::string& name_of_other);
