@@ -138,8 +138,8 @@ class WorldContent : public Content<WorldContent> {
     add(cluster, shift, detection, decision, force, is_improvised);
   }
   void put(const failure::Shift& shift) {
-    const auto& [days, from_hour, to_hour] = shift;
-    add(days, from_hour, to_hour);
+    const auto& [days, from_hour, to_hour, first_day] = shift;
+    add(days, 24 * first_day + from_hour, to_hour);
   }
   void put(const failure::Parts& parts) {
     const auto& [spares, delivery] = parts;
@@ -156,7 +156,7 @@ class WorldContent : public Content<WorldContent> {
   }
   void put(const failure::Mode& mode) {
     const auto& [name, scope, pools, components, effect, up_time, duration, rate_per_year, duration_factor, escalation, repair, extra_delay, loss,
-                 most_unavailable, within, recorded, source, evidence, rollout, replacement, deletes] = mode;
+                 most_unavailable, within, recorded, source, evidence, rollout, replacement, deletes, is_duration_assumed] = mode;
     static_cast<void>(rate_per_year);  // Bounds and words of the catalogue's.
     static_cast<void>(duration_factor);
     static_cast<void>(source);

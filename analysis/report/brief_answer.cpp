@@ -90,7 +90,7 @@ std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Sub
   const Subject::Cluster& cluster = figures.cluster;
   std::vector<std::string> all;
   if (const Metric* assumed = figures.find(named::downtime_assumed); assumed_said(assumed))
-    all.push_back("failure rates behind " + fixed(100 * assumed->value.value_or(0), 0) + " % of downtime");
+    all.push_back("fault rates or durations behind " + fixed(100 * assumed->value.value_or(0), 0) + " % of downtime");
   if (cluster.is_keep_alive_assumed) all.emplace_back("keep-alive");
   if (const auto& retention = cluster.disasters.retention; retention && !retention->kept_s)
     all.push_back("backups kept over " + time_said(retention->needed_s));

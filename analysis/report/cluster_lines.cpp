@@ -302,7 +302,8 @@ std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string&
   if (assumed == nullptr || assumed->value.value_or(0) < 0.005) return std::nullopt;
   constexpr double wide = 0.2;
   const bool is_rough = assumed->high.value_or(1) - assumed->low.value_or(0) > wide;
-  std::string words = std::string("failure rates behind ") + (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
+  std::string words =
+      std::string("fault rates or durations behind ") + (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
   if (!cluster.empty()) words += " of " + plain(cluster);
   if (!assumed->detail.empty()) words += ", mainly " + assumed->detail;
   return AnswerLine{"Assumed", words + "; set yours in 'faults:' or use 'nines fit'"};

@@ -18,6 +18,7 @@ Duration weekend(const Shift& shift) { return night(shift) + (7 - shift.days) * 
 
 Duration wait_for(const Shift& shift, Duration into_week) {
   SIM_CHECK(0ns <= into_week && into_week < week, "no instant of a week");
+  into_week = (into_week + week - shift.first_day * day) % week;
   const auto today = into_week / Duration{day};
   const Duration opens = today * day + std::chrono::hours{shift.from_hour};
   if (today < shift.days && into_week < opens) return opens - into_week;

@@ -7,11 +7,12 @@ namespace nines::failure {
 
 inline constexpr Duration week = 168h;
 
-// The first `days` days of the week from Monday on, from one full hour to another.
+// Consecutive days of the week, from one full hour to another.
 struct Shift {
   int days = 7;
   int from_hour = 0;
   int to_hour = 24;
+  int first_day = 0;  // 0 is Monday.
 
   bool always() const { return days == 7 && from_hour == 0 && to_hour == 24; }
   bool operator==(const Shift&) const = default;

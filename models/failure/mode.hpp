@@ -129,6 +129,7 @@ struct Mode {
   std::optional<Rollout> rollout{};          // Only for planned stops of brokers, without a budget.
   std::optional<Replacement> replacement{};  // Only for nodes that stop, without escalation and without a repair that waits.
   bool deletes{};  // Effect::replace: people or software delete the data. Machines and backups remain, and a hot standby repeats the deletion.
+  bool is_duration_assumed{};  // `evidence` is only about the rate.
 };
 
 // Does every element of the scope stand on the nodes of one pool?

@@ -205,15 +205,16 @@ Cases remaining_cases(const failure::Mode& mode, int faults) {
 
 Cases part_within(const failure::Shift& hours, const Cases& since_fault) {
   const double week_s = seconds(failure::week), daily_s = 3600.0 * (hours.to_hour - hours.from_hour);
-  const auto open_until = [&](double since_monday_s) {
-    double open_s = std::floor(since_monday_s / week_s) * hours.days * daily_s;
+  const auto open_until = [&](double since_first_day_s) {
+    double open_s = std::floor(since_first_day_s / week_s) * hours.days * daily_s;
     for (int day = 0; day < hours.days; ++day)
-      open_s += std::clamp(std::fmod(since_monday_s, week_s) - 3600.0 * (24 * day + hours.from_hour), 0.0, daily_s);
+      open_s += std::clamp(std::fmod(since_first_day_s, week_s) - 3600.0 * (24 * day + hours.from_hour), 0.0, daily_s);
     return open_s;
   };
+  const double monday_s = seconds((7 - hours.first_day) % 7 * 24h);
   Cases within(case_count);
   for (std::size_t i = 0; i < case_count; ++i) {
-    const double begins_s = middle_of(cell_of(i, Axis::hour)) * week_s;
+    const double begins_s = monday_s + middle_of(cell_of(i, Axis::hour)) * week_s;
     within[i] = open_until(begins_s + since_fault[i]) - open_until(begins_s);
   }
   return within;

@@ -9,7 +9,7 @@
 
 namespace nines::scenarios {
 
-// The request that the options describe. It stops on Ctrl-C. `usual` is the method without --method.
+// The request that the options describe. It stops on Ctrl-C. `usual` is the method without --method, and with `auto`.
 Request request_of(const Arguments& arguments, Request::Method usual);
 
 // The kind of progress line that suits standard error and --quiet.

@@ -141,6 +141,8 @@ struct Deployment {
   std::string defaults{};                         // The source of the brokers' resources that have no place in the files; may be empty.
   std::optional<bool> has_own_nodes{};            // Whether a rule forbids two brokers on one node. Absent if that does not apply.
   bool has_raft_groups = true;                    // If false, the partitions keep in-sync replicas, and majorities do not matter.
+  // Sizes that the files give as shares of the brokers' disk, by their keys in the scenario.
+  std::vector<std::pair<std::string, Said<double>>> disk_shares{};
 };
 
 // Sets a key of the scenario, such as "cluster.flowControl.writes.limit". It replaces an earlier value.

@@ -172,7 +172,7 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
     std::string source =
         scenario.catalogs.faults == "none" ? "those of the scenario" : "the catalogue " + scenario.catalogs.faults + ", unless the scenario sets them";
     if (const double share = first.figures.value(analysis::named::downtime_assumed).value_or(0); share >= 0.005)
-      source += fmt::format("; {:.0f} % of the downtime rests on rates that are assumed, not measured", 100 * share);
+      source += fmt::format("; {:.0f} % of the downtime rests on rates or durations that are assumed, not measured", 100 * share);
     lines.push_back({"Failure rates", std::move(source)});
   }
   if (first.figures.value(analysis::named::uptime_all)) lines.push_back({"Availability", analysis::availability_line(first.figures).words});

@@ -69,6 +69,12 @@ ChosenMethod choose_method(const Question& question, Request::Method requested) 
   return {simulate, "timers of this cluster can fire without any fault"};
 }
 
+Request::Method method_for(const Scenario& scenario, const Request& request) {
+  if (request.method != Request::Method::automatic || !request.judges_all) return request.method;
+  const auto needs_years = [](const Expectation& line) { return part_of(name_of(line)) == Part::history; };
+  return std::ranges::any_of(scenario.expect, needs_years) ? Request::Method::simulate : request.method;
+}
+
 Question question_for(const Scenario& scenario, const Request& request) {
   constexpr std::uint64_t enough_to_rank = 100;
   auto replications = static_cast<std::uint64_t>(scenario.simulation.replications);
@@ -344,14 +350,14 @@ Evaluation Evaluator::evaluate(const Source& source, const Request& request) con
   if (inputs.basis) question.provenance.attachments.push_back({basis_attachment, stored_text(*inputs.basis)});
   for (const SourceFile& file : inputs.catalogs) question.provenance.attachments.push_back({file.name, file.text});
   if (inputs.trace) question.provenance.attachments.push_back({source.scenario().trace->file, inputs.trace->text});
-  Evaluation evaluation = evaluate(std::move(question), request.method, request.effort);
+  Evaluation evaluation = evaluate(std::move(question), method_for(source.scenario(), request), request.effort);
   evaluation.state_->owner = std::make_shared<const Source>(source);
   return evaluation;
 }
 
 Evaluation Evaluator::evaluate(Scenario scenario, const Request& request) const {
   const auto owned = std::make_shared<const Scenario>(std::move(scenario));
-  Evaluation evaluation = evaluate(question_for(*owned, request), request.method, request.effort);
+  Evaluation evaluation = evaluate(question_for(*owned, request), method_for(*owned, request), request.effort);
   evaluation.state_->owner = owned;
   evaluation.state_->may_be_shortened = !request.replications;
   return evaluation;

@@ -42,6 +42,7 @@ struct Request {
   std::function<bool()> interrupted{};
   std::function<void(const Progress&)> progress{};
   Merge also{};
+  bool judges_all{};  // `automatic` also simulates if the solver has no figure for a line of `expect:`.
 };
 const char* word(Request::Method method);  // As in --method.
 

@@ -188,6 +188,7 @@ struct History {
   int nodes = 1;                // Of one complete storage, as far as they share the work of a backup or a restore.
   double disk_bytes = 0;        // Of these nodes together; 0: not known.
   double copy_bytes_per_s = 0;  // What these nodes together back up or restore.
+  double bytes_of_load{};       // The part of `bytes` that is proportional to the load.
   Duration restore_time() const { return from_seconds(bytes / copy_bytes_per_s); }
 };
 

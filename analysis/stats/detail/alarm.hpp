@@ -23,6 +23,7 @@ struct Alarm {
     unpinned,          // Chance decides whether the cluster survives a zone, and pinning would make it certain.
     warning,           // A warning of the scenario at a point of a sweep.
     self_defeating,    // A setting undoes what the replicas are for. The figures include that.
+    conditional,       // It works only up to a limit that an assumed load, state or distance exceeds.
   };
   Kind kind = Kind::too_small;
   std::string cluster;  // Empty if the alarm concerns the whole scenario.

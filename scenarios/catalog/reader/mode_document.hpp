@@ -55,6 +55,7 @@ struct ModeDocument {
   Written<std::string> source;
   Written<failure::Evidence> evidence{};
   Written<bool> deletes{};
+  Written<failure::Evidence> duration_evidence{};
 };
 
 template <>

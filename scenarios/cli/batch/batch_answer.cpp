@@ -80,7 +80,8 @@ BatchAnswer evaluated_file(const BatchFiles& all, const BatchFile& file, const A
   const Request request = request_of_run(options);
   const Evaluation evaluation = Evaluator().evaluate(*loaded->source, request);
   if (!evaluation.refusal().empty()) {
-    const std::string what = fmt::format("the {} method cannot express this scenario: {}", word(request.method), evaluation.refusal().front().what);
+    const std::string what =
+        fmt::format("the {} method cannot express this scenario: {}. --method auto simulates it", word(request.method), evaluation.refusal().front().what);
     return {file.path, Exit::scenario_invalid, {{{name}, what}}};
   }
   analysis::Report report = report_of_run(evaluation, *loaded->source, options);

@@ -69,7 +69,8 @@ void write_batch_json(const BatchFiles& files, const BatchSummary& summary, cons
                                   {"title", from.answer},
                                   {"exit_code", static_cast<int>(summary.exit())},
                                   {"counts", summary.counts()},
-                                  {"skipped", files.skipped}});
+                                  {"skipped", files.skipped},
+                                  {"skipped_clusters", files.skipped_clusters}});
   head.back() = ',';
   to(head + "\"scenarios\":[");
   const char* separator = "\n";

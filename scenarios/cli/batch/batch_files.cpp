@@ -6,7 +6,10 @@
 #include <set>
 #include <system_error>
 
+#include <fmt/format.h>
+
 #include "analysis/export/run_reading.hpp"
+#include "analysis/stats/text.hpp"
 #include "scenarios/cli/batch/stored_errors.hpp"
 #include "scenarios/cli/file_guard.hpp"
 #include "scenarios/cli/log.hpp"
@@ -14,6 +17,7 @@
 #include "scenarios/cli/options/words.hpp"
 #include "scenarios/import/documents.hpp"
 #include "scenarios/import/forms.hpp"
+#include "scenarios/import/from.hpp"
 #include "scenarios/text/encoding.hpp"
 #include "scenarios/text/files.hpp"
 #include "sim/base/characters.hpp"
@@ -38,18 +42,33 @@ bool is_meant_as_scenario(const Node& document) {
 }
 
 // What a file in a folder is. `errors` are those of a file that cannot be read or parsed.
+// `data` is any other YAML or JSON.
 struct FoundFile {
-  enum class Kind : std::uint8_t { other, empty, scenario, unreadable, invalid } kind = Kind::other;
+  enum class Kind : std::uint8_t { other, data, empty, scenario, unreadable, invalid } kind = Kind::other;
   Errors errors{};
 };
+
+// Templates of Helm and Jinja are valid YAML only after rendering.
+bool has_template_marks(const std::string& text) { return text.find("{{") != std::string::npos || text.find("{%") != std::string::npos; }
+
+// Null if the file alone describes no cluster.
+SharedBasis imported_cluster(const std::string& path, const std::vector<Setting>& settings) {
+  const ReadWatch unwatched([](const std::string&) {});
+  auto text = read_text(path, most_import_bytes);
+  if (!text || text->size() > most_import_bytes) return nullptr;
+  Inputs inputs{.scenario = {path, std::move(*text)}, .folder = std::filesystem::path(path).parent_path().string()};
+  if (!is_deployment_file(inputs.scenario, embedded_catalogs())) return nullptr;
+  const auto whole = with_basis(std::move(inputs), settings);
+  return whole ? whole->basis : nullptr;
+}
 
 FoundFile found_file(const std::string& path) {
   using enum FoundFile::Kind;
   const std::string extension = lowered(std::filesystem::path(path).extension().string());
   const bool is_yaml = extension == ".yaml" || extension == ".yml";
+  if ((!is_yaml && extension != ".json") || !can_be_read_again(path)) return {};
   std::error_code ignored;
   if (!std::filesystem::exists(path, ignored)) return {unreadable, {{{}, "cannot read " + shown(path) + ": the link leads nowhere"}}};
-  if ((!is_yaml && extension != ".json") || !can_be_read_again(path)) return {};
   const ReadWatch unwatched([](const std::string&) {});  // It may be an earlier output. A scenario is read again, and then guarded.
   const auto text = read_text(path, most_import_bytes);
   if (!text) return {unreadable, text.error()};
@@ -59,7 +78,8 @@ FoundFile found_file(const std::string& path) {
   const bool has_a_key = decoded.find("\"kind\"") != std::string::npos && decoded.find("\"tool\"") == std::string::npos;
   if (!is_of_nines && (text->size() > most_import_bytes || (is_yaml ? has_no_values({path, *text}) : !has_a_key))) return {};
   const auto documents = read_documents({path, *text});
-  if (documents) return {std::ranges::any_of(*documents, is_meant_as_scenario) ? scenario : other};
+  if (documents) return {std::ranges::any_of(*documents, is_meant_as_scenario) ? scenario : data};
+  if (!is_of_nines && has_template_marks(decoded)) return {};
   // The reader of scenarios has better words for what is wrong with a whole file.
   if (is_of_nines || (is_yaml && documents.error().front().place.line == 0)) return {scenario};
   return is_yaml ? FoundFile{invalid, documents.error()} : FoundFile{};
@@ -67,24 +87,55 @@ FoundFile found_file(const std::string& path) {
 
 class BatchReader {
  public:
-  explicit BatchReader(const Arguments& arguments) : arguments_(arguments) {}
+  enum class Purpose : std::uint8_t { run, find };
+  BatchReader(const Arguments& arguments, Purpose purpose) : arguments_(arguments), purpose_(purpose) {}
 
   BatchFiles read() {
     Arguments run = arguments_;
     run.command = Command::run;
     all_.command = run.canonical();
+    std::vector<std::string> without_scenarios;
     for (const std::string& operand : arguments_.operands) {
       const std::string path = std::filesystem::path(operand).lexically_normal().string();
       if (!is_folder(operand))
         add_scenario(is_same_file(path, operand) && path != "-" && std::filesystem::exists(path, ignored_) ? path : operand);
       else if (add_folder(operand) == 0)
-        add_error(operand, Exit::input_or_output, {{{}, "the folder " + shown(operand) + " holds no scenario: a .yaml file with 'kind: Scenario'"}});
+        without_scenarios.push_back(operand);
     }
     std::erase_if(all_.skipped, [&](const std::string& path) { return paths_.contains(path); });
+    keep_only_clusters(all_.skipped_clusters);
+    for (const std::string& folder : without_scenarios) refuse_if_unused(folder);
     return std::move(all_);
   }
 
  private:
+  bool warns() const { return purpose_ == Purpose::run && !arguments_.quiet; }
+  std::filesystem::path real_path(const std::string& path) { return std::filesystem::weakly_canonical(path, ignored_); }
+
+  void keep_only_clusters(std::vector<std::string>& paths) {
+    const auto is_covered = [&](const std::string& path) { return paths_.contains(path) || imported_.contains(real_path(path)); };
+    std::vector<std::string> clusters;
+    for (const std::string& path : paths) {
+      const SharedBasis basis = is_covered(path) ? nullptr : imported_cluster(path, arguments_.settings);
+      if (basis == nullptr) continue;
+      clusters.push_back(path);
+      for (const SourceFile& file : basis->files)
+        if (!is_same_file(file.name, path)) imported_.insert(real_path(file.name));
+    }
+    std::erase_if(clusters, is_covered);
+    paths = std::move(clusters);
+  }
+
+  // A folder without scenarios is fine if other operands name its clusters.
+  void refuse_if_unused(const std::string& folder) {
+    const std::string prefix = (real_path(folder) / "").string();
+    const auto is_inside = [&](const std::string& path) { return real_path(path).string().starts_with(prefix); };
+    if (std::ranges::any_of(paths_, is_inside)) return;
+    if (purpose_ == Purpose::find && std::ranges::any_of(all_.skipped_clusters, is_inside)) return;
+    const std::string what = "the folder " + shown(folder) + " holds no scenario: a .yaml file with 'kind: Scenario'";
+    add_error(folder, Exit::input_or_output, {{{}, what}});
+  }
+
   // Returns the number of scenarios and errors in it, also of those that an earlier operand has added.
   std::size_t add_folder(const std::filesystem::path& folder) {
     const auto [visit, is_new] = folders_.try_emplace(std::filesystem::canonical(folder, ignored_), 0);
@@ -116,9 +167,11 @@ class BatchReader {
     using enum FoundFile::Kind;
     const std::string normal = entry.lexically_normal().string(), path = is_same_file(normal, entry.string()) ? normal : entry.string();
     FoundFile found = found_file(path);
-    if (found.kind == empty && !arguments_.quiet) log_warning(shown(path) + " is empty, so it is skipped");
-    if (found.kind == other || found.kind == empty) {
-      if (!is_output(entry)) all_.skipped.push_back(path);
+    if (found.kind == empty && warns()) log_warning(shown(path) + " is empty, so it is skipped");
+    if (found.kind == other || found.kind == data || found.kind == empty) {
+      if (is_output(entry)) return 0;
+      all_.skipped.push_back(path);
+      if (found.kind == data) all_.skipped_clusters.push_back(path);
       return 0;
     }
     if (found.kind == scenario)
@@ -130,12 +183,13 @@ class BatchReader {
 
   void add_error(const std::string& path, Exit exit, Errors errors) {
     if (!paths_.insert(path).second) return;
-    for (const Error& error : errors)
+    all_.files.push_back({path, exit, std::move(errors)});
+    if (purpose_ == Purpose::find) return;
+    for (const Error& error : all_.files.back().errors)
       if (error.place.file.empty())
         log_error(error.what);
       else
         log_plain(render({error}, std::string_view()));
-    all_.files.push_back({path, exit, std::move(errors)});
   }
 
   void add_scenario(const std::string& path) {
@@ -145,12 +199,14 @@ class BatchReader {
     const auto loaded = load(path, embedded_catalogs(), arguments_.settings);
     if (!loaded) {
       const Refusal& refusal = loaded.error();
-      log_plain(arguments_.as_typed(refusal.text));
+      if (purpose_ == Purpose::run) log_plain(arguments_.as_typed(refusal.text));
       all_.files.push_back({path, refusal.exit == Exit::input_or_output ? refusal.exit : Exit::scenario_invalid, refusal.errors});
       return;
     }
-    if (!arguments_.quiet) log_warnings(loaded->scenario, loaded->source->inputs().basis.get(), loaded->texts);
-    if (!arguments_.quiet) log_plain(note_on_moved_settings(*loaded->source, safe_line(path)));
+    if (warns()) log_warnings(loaded->scenario, loaded->source->inputs().basis.get(), loaded->texts);
+    if (warns()) log_plain(note_on_moved_settings(*loaded->source, safe_line(path)));
+    if (const SharedBasis& basis = loaded->source->inputs().basis)
+      for (const SourceFile& named : basis->files) imported_.insert(real_path(named.name));
     BatchFile file{path};
     ByteWriter hashes;
     const auto add_part = [&](const std::string& name, const std::string& text) {
@@ -167,7 +223,9 @@ class BatchReader {
   }
 
   const Arguments& arguments_;
+  Purpose purpose_;
   BatchFiles all_;
+  std::set<std::filesystem::path> imported_;  // The files that scenarios and clusters refer to.
   std::set<std::string> paths_;
   std::map<std::filesystem::path, std::size_t> folders_;
   std::map<std::pair<std::uint64_t, std::size_t>, std::size_t> texts_;  // By hash and length.
@@ -178,7 +236,20 @@ class BatchReader {
 
 bool is_batch(const Arguments& arguments) { return arguments.operands.size() > 1 || std::ranges::any_of(arguments.operands, is_folder); }
 
-BatchFiles read_batch_files(const Arguments& arguments) { return BatchReader(arguments).read(); }
+BatchFiles read_batch_files(const Arguments& arguments) { return BatchReader(arguments, BatchReader::Purpose::run).read(); }
+
+BatchFiles find_batch_files(const Arguments& arguments) { return BatchReader(arguments, BatchReader::Purpose::find).read(); }
+
+std::vector<std::string> skipped_said(const BatchFiles& files) {
+  std::vector<std::string> sentences, words;
+  for (const std::string& path : files.skipped_clusters) words.push_back(safe_line(quoted(path)));
+  if (!words.empty())
+    sentences.push_back(fmt::format("Skipped: {} without a scenario. To include {}, add to the command: {}",
+                                    analysis::counted(words.size(), "clusters"), words.size() == 1 ? "it" : "them", fmt::join(words, " ")));
+  if (files.skipped.size() > words.size())
+    sentences.push_back("Skipped: " + analysis::counted(files.skipped.size() - words.size(), "files") + " of other kinds.");
+  return sentences;
+}
 
 std::string bytes_of(const BatchFiles& files) {
   ByteWriter to;
@@ -200,6 +271,8 @@ std::string bytes_of(const BatchFiles& files) {
       to.number(index);
     }
   }
+  to.number(files.skipped_clusters.size());
+  for (const std::string& path : files.skipped_clusters) to.text(path);
   return to.take();
 }
 
@@ -223,6 +296,8 @@ std::optional<BatchFiles> batch_files_in(std::string_view bytes) {
     }
     if (file.parts.empty() == file.errors.empty()) from.fail();
   }
+  if (from.finished()) return all;  // Journals of earlier versions end here.
+  for (std::size_t left = from.count(1); left > 0; --left) all.skipped_clusters.emplace_back(from.text());
   return from.finished() ? std::optional(std::move(all)) : std::nullopt;
 }
 

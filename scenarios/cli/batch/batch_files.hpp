@@ -32,10 +32,18 @@ struct BatchFiles {
   std::vector<BatchFile> files{};
   std::vector<std::string> skipped{};  // The paths of the other files in the folders.
   std::vector<std::string> texts{};    // Each once: many scenarios may name the same large trace.
+  // The skipped files that describe a cluster by themselves, such as Helm values. Files that a scenario or
+  // another of these files refers to are not among them.
+  std::vector<std::string> skipped_clusters{};
 };
 
 // Logs the errors and warnings of each file.
 BatchFiles read_batch_files(const Arguments& arguments);
+// The same without any log. A folder that has clusters but no scenario is no error here.
+BatchFiles find_batch_files(const Arguments& arguments);
+
+// Sentences on the skipped files: the clusters by name, and how many others there are.
+std::vector<std::string> skipped_said(const BatchFiles& files);
 
 // For the journal, and for other processes.
 std::string bytes_of(const BatchFiles& files);

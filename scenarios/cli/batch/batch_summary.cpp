@@ -121,7 +121,7 @@ std::vector<std::string> BatchSummary::notes() const {
   if (has_several_clusters_) all.emplace_back("Of several clusters, each figure is that of the worst one.");
   if (currencies_.size() > 1)
     all.push_back("Prices are in " + analysis::listed({currencies_.begin(), currencies_.end()}) + "; --currency gives them in one.");
-  if (!files_->skipped.empty()) all.push_back("Skipped: " + analysis::counted(files_->skipped.size(), "files") + " of other kinds.");
+  for (std::string& sentence : skipped_said(*files_)) all.push_back(std::move(sentence));
   return all;
 }
 

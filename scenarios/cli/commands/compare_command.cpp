@@ -208,7 +208,8 @@ Exit compare(const Arguments& arguments) {
     for (const std::string& sentence : others.mixed) log_warning(sentence);
   listen_to_signals();
   const GateRules rules = rules_of(arguments);
-  Request request = request_of(arguments, rules.policy && !arguments.method ? quickest_method(*all) : Request::Method::simulate);
+  const bool is_automatic = arguments.method == Method::automatic || (rules.policy && !arguments.method);
+  Request request = request_of(arguments, is_automatic ? quickest_method(*all) : Request::Method::simulate);
   ProgressLine line(progress_kind(arguments), stderr);
   request.progress = [&](const Progress& progress) { line.show(progress); };
   const auto contest = hold_contest(*all, request, rules, arguments.gate ? Rounds::until_decided : Rounds::one);

@@ -23,11 +23,19 @@ std::string first_words(const analysis::Report& report) {
   return words;
 }
 
+// Readers of a result take from its command whether it holds replications.
+Arguments with_chosen_method(Arguments arguments, const Evaluation& evaluation) {
+  if (arguments.method == Method::automatic) arguments.method = evaluation.method() == Request::Method::exact ? Method::exact : Method::simulate;
+  return arguments;
+}
+
 }  // namespace
 
 Request request_of_run(const Arguments& arguments) {
   constexpr std::uint64_t most_replications = 10'000'000;  // The same limit as in the schema of scenarios.
-  Request request = request_of(arguments, Request::Method::simulate);
+  const bool is_automatic = arguments.method == Method::automatic;
+  Request request = request_of(arguments, is_automatic ? Request::Method::automatic : Request::Method::simulate);
+  request.judges_all = true;
   if (arguments.only_replication) {
     request.first = *arguments.only_replication;
     request.replications = 1;
@@ -43,7 +51,7 @@ analysis::Report report_of_run(const Evaluation& evaluation, const Source& sourc
   if (std::string assumed = assumptions_said(source); !assumed.empty()) report.warnings.push_back("Some inputs are " + assumed + '.');
   report.provenance.version = program_version();
   report.provenance.build = program_sources();
-  report.provenance.command = arguments.canonical();
+  report.provenance.command = with_chosen_method(arguments, evaluation).canonical();
   report.provenance.answer = first_words(report);
   return report;
 }

@@ -58,11 +58,11 @@ struct Words<Format> {
                                                              {"dot", Format::dot},     {"junit", Format::junit},       {"github", Format::github}};
 };
 
-enum class Method : std::uint8_t { simulate, exact, rare, adaptive };
+enum class Method : std::uint8_t { simulate, exact, rare, adaptive, automatic };
 template <>
 struct Words<Method> {
   static constexpr std::pair<const char*, Method> words[] = {
-      {"simulate", Method::simulate}, {"exact", Method::exact}, {"rare", Method::rare}, {"adaptive", Method::adaptive}};
+      {"simulate", Method::simulate}, {"exact", Method::exact}, {"rare", Method::rare}, {"adaptive", Method::adaptive}, {"auto", Method::automatic}};
 };
 
 enum class Engine : std::uint8_t { slurm, kubernetes };

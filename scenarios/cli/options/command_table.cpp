@@ -53,7 +53,7 @@ constexpr CommandText command_rows[] = {
      "nines submit big.yaml -o big.h5 --engine slurm --shards 100 >big.sh && sh big.sh", submit, true},
     {Command::fuzz, "fuzz", "fuzz [options]", "search for bugs in the Raft core with random clusters and faults; every event is checked",
      "nines fuzz --seconds 600 --jobs 8", fuzz, true},
-    {Command::validate, "validate", "validate FILE|NAME... [options]",
+    {Command::validate, "validate", "validate FILE|FOLDER|NAME... [options]",
      "check any file that nines reads and say what it is; with --explain, print every value of a scenario and its source",
      "nines validate my-cluster.yaml --explain", validate},
     {Command::list, "list", "list [scenarios|sweeps|profiles|faults|distances|disks|prices] [options]",

@@ -227,11 +227,16 @@ std::vector<Option> options_into(Arguments& a) {
        "change any value, such as cluster.state=4GiB. Short names move what belongs together: members=5, brokers, replicas, partitions, zones, "
        "regions, election-timeout. Kafka's own names work too, such as min.insync.replicas=2; may be repeated",
        of_changing, pairs(a.settings, "PATH=VALUE, for example cluster.replication=5"), Option::in_scenario},
-      {"method", "KIND", "simulate (default), exact (solve, in a second) or rare (for losses that a simulation hardly ever sees)", of_run,
-       choice(a.method, "simulate exact rare"), Option::recorded | Option::in_method},
-      {"method", "KIND", "simulate (default) or exact (solve, in a second)", of_compare, choice(a.method, "simulate exact"), Option::recorded | Option::in_method},
-      {"method", "KIND", "simulate (default), exact (solve; default with --vary alone) or adaptive (solve all points, simulate the best)", of_space,
-       choice(a.method, "simulate exact adaptive"), Option::recorded | Option::in_method},
+      {"method", "KIND",
+       "simulate (default), exact (solve, in a second), auto (solve if possible, else simulate) or rare "
+       "(for losses that a simulation hardly ever sees)",
+       of_run, choice(a.method, "simulate exact auto rare"), Option::recorded | Option::in_method},
+      {"method", "KIND", "simulate (default), exact (solve, in a second) or auto (solve if all designs allow it)", of_compare,
+       choice(a.method, "simulate exact auto"), Option::recorded | Option::in_method},
+      {"method", "KIND",
+       "simulate (default), exact (solve; default with --vary alone), auto (solve if all points allow it) "
+       "or adaptive (solve all points, simulate the best)",
+       of_space, choice(a.method, "simulate exact auto adaptive"), Option::recorded | Option::in_method},
       {"vary", "NAME=A,B,...",
        "try each value of members, brokers, replicas, partitions, zones, regions, region, rtt, machine, load, tasks, election-timeout, of a setting "
        "of Kafka such as acks, or of a key's path; repeat it for all combinations",

@@ -17,6 +17,7 @@
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/moved_settings.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/sweep/adoption.hpp"
@@ -44,11 +45,25 @@ Sweep::Method usual_method(const Arguments& arguments, const LoadedSweep& loaded
   return loaded.is_ad_hoc && !simulates && analysis::expressible(to_world(loaded.scenario)) ? Sweep::Method::exact : loaded.source.sweep.method;
 }
 
-Sweep::Method method_of(const Arguments& arguments, const LoadedSweep& loaded) {
+// All points of a sweep have one method. In a large sweep, a sample of them decides.
+Sweep::Method automatic_method(const Space& space) {
+  constexpr std::uint64_t most_tried = 1000, prime_step = 2'147'483'647;
+  const Evaluator evaluator;
+  for (std::uint64_t tried = 0; tried < std::min(most_tried, space.points()); ++tried) {
+    auto scenario = space.scenario(tried * prime_step % space.points()).value_or(std::nullopt);
+    if (!scenario) continue;
+    const Evaluation evaluation = evaluator.evaluate(std::move(*scenario), {.judges_all = true});
+    if (evaluation.method() != Request::Method::exact) return Sweep::Method::simulate;
+  }
+  return Sweep::Method::exact;
+}
+
+Sweep::Method method_of(const Arguments& arguments, const LoadedSweep& loaded, const Space& space) {
   if (!arguments.method) return usual_method(arguments, loaded);
   switch (*arguments.method) {
     case Method::exact: return Sweep::Method::exact;
     case Method::adaptive: return Sweep::Method::adaptive;
+    case Method::automatic: return automatic_method(space);
     case Method::simulate:
     case Method::rare: break;
   }
@@ -128,7 +143,7 @@ tl::expected<SweepSetup, Exit> finished(SweepSetup setup, const Arguments& argum
   }
   setup.selected = selection->most(*space);
   const Scenario& base = setup.loaded.scenario;
-  setup.method = method_of(arguments, setup.loaded);
+  setup.method = method_of(arguments, setup.loaded, *space);
   setup.points = std::make_shared<const Points>(std::move(*space), std::move(*selection), to_world(base), base.simulation.seed, setup.method);
   setup.provenance.version = program_version();
   setup.provenance.build = program_sources();

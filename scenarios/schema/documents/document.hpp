@@ -136,6 +136,7 @@ struct LoadDocument {
   Written<StatedLoad> stated_instances{}, stated_appends{}, stated_rate{};  // The three rates as they are written.
   Written<double> busy_hours{}, working_days{};
   Written<double> throughput{}, consumer_groups{};
+  Written<StatedLoad> assumed{};
 };
 
 struct ControllersDocument {

@@ -175,7 +175,7 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   }
 
   auto& [mode, scope, pools, components, effect, up_time, duration, rate_per_year, duration_factor, escalation, repair, extra_delay, loss,
-         most_unavailable, within, recorded, source, evidence, rollout, replacement, deletes] = modes[0];
+         most_unavailable, within, recorded, source, evidence, rollout, replacement, deletes, is_duration_assumed] = modes[0];
   fields.by(rollout, [](auto& steps) { steps.emplace(); });
   fields.by(replacement, [](auto& steps) { steps.emplace(); });
   static_cast<void>(components);  // Of what runs beside the brokers.
@@ -194,8 +194,8 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   EXPECT_EQ(fields.without_effect, 0);
 
   // What the catalogue says about itself.
-  fields.each(source, evidence, rate_per_year.low, rate_per_year.high, duration_factor.low, duration_factor.high, escalation->range.low,
-              escalation->range.high);
+  fields.each(source, evidence, is_duration_assumed, rate_per_year.low, rate_per_year.high, duration_factor.low, duration_factor.high,
+              escalation->range.low, escalation->range.high);
   EXPECT_EQ(fields.without_effect, 8);
   const std::string before = bounds_of(modes);
   rate_per_year.high += 1;
