@@ -143,6 +143,7 @@ struct Deployment {
   bool has_raft_groups = true;                    // If false, the partitions keep in-sync replicas, and majorities do not matter.
   // Sizes that the files give as shares of the brokers' disk, by their keys in the scenario.
   std::vector<std::pair<std::string, Said<double>>> disk_shares{};
+  std::vector<std::string> assumed_regions{};  // The names that the import has chosen.
 };
 
 // Sets a key of the scenario, such as "cluster.flowControl.writes.limit". It replaces an earlier value.

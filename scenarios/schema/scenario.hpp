@@ -97,6 +97,7 @@ struct Topology {
   Clients clients = Clients::inside;
   std::vector<OwnMachine> machines{};
   std::vector<std::string> unmeasured_trips{};  // Those of the scenario's warnings that say that a round trip is estimated or assumed.
+  std::vector<std::size_t> assumed_links{};     // Indices in `between`: an import has chosen one of the two regions.
 };
 
 using broker::Spread;

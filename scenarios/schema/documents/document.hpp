@@ -98,6 +98,7 @@ struct TopologyDocument {
   Written<std::vector<PoolDocument>> pools;
   Written<Clients> clients{};
   std::vector<OwnMachineDocument> machines{};
+  std::vector<Written<std::string>> assumed_regions{};
 };
 template <>
 struct Words<Clients> {
