@@ -10,6 +10,17 @@
 #include "analysis/stats/text.hpp"
 
 namespace nines::analysis {
+namespace {
+
+Alarm overload_alarm(const Subject::Cluster& cluster, const std::string& prefix, double carried_share) {
+  std::string text = prefix + "The cluster carries " + (cluster.is_load_assumed ? "the assumed" : "its") + " load of ";
+  text += carried_said(cluster.demand_per_s, cluster.command_bytes) + " only " + percent_up(carried_share) + " of the time";
+  if (cluster.is_load_assumed) return {Alarm::Kind::conditional, cluster.name, text + ". Give yours with --load.", {capacity_subject}};
+  text += cluster.words.say(": it is too small when {broker}s are down or slow, or leaders have moved.");
+  return {Alarm::Kind::often_overloaded, cluster.name, text};
+}
+
+}  // namespace
 
 void raise_alarm(Alarm alarm, Report& report) {
   if (std::find(report.alarms.begin(), report.alarms.end(), alarm.text) != report.alarms.end()) return;
@@ -23,19 +34,25 @@ bool is_often_overloaded(const Metric* uptime, const Metric* demand_met) {
   return up && *up - *demand_met->value > 1 - *up;
 }
 
+bool has_conditional_capacity(const std::vector<Alarm>& alarms, const std::string& cluster) {
+  return std::ranges::any_of(alarms, [&](const Alarm& alarm) {
+    const bool is_of_cluster = cluster.empty() || alarm.cluster == cluster;
+    return alarm.kind == Alarm::Kind::conditional && is_of_cluster && std::ranges::count(alarm.subjects, capacity_subject) > 0;
+  });
+}
+
 std::vector<Alarm> load_alarms(const Report& report) {
   std::vector<Alarm> alarms;
   const bool several = report.subject.clusters.size() > 1;
   for (const Subject::Cluster& cluster : report.subject.clusters) {
+    if (has_conditional_capacity(report.raised, cluster.name)) continue;
     const auto metric = [&](const char* name) { return find(report.metrics, several ? cluster.name + '.' + name : name); };
     const std::string of = several ? plain(cluster.name) + ": " : std::string();
     const Metric *carried = metric(named::throughput_healthy), *met = metric(named::demand_met);
     if (carried != nullptr && carried->value && *carried->value < cluster.demand_per_s)
       alarms.push_back({Alarm::Kind::too_small, cluster.name, of + too_small(*carried->value, cluster.demand_per_s, cluster.command_bytes)});
     else if (is_often_overloaded(metric(named::uptime_all), met))
-      alarms.push_back({Alarm::Kind::often_overloaded, cluster.name,
-                        of + "The cluster carries its load of " + carried_said(cluster.demand_per_s, cluster.command_bytes) + " only " + percent_up(*met->value) +
-                            cluster.words.say(" of the time: it is too small when {broker}s are down or slow, or leaders have moved.")});
+      alarms.push_back(overload_alarm(cluster, of, *met->value));
   }
   return alarms;
 }

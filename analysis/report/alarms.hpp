@@ -11,6 +11,10 @@ namespace nines::analysis {
 // Adds the alarm as a value and as a sentence, unless the report has this sentence already.
 void raise_alarm(Alarm alarm, Report& report);
 
+// The subject of the conditional alarm that replaces `too_small` and `often_overloaded`.
+inline constexpr const char* capacity_subject = "capacity";
+bool has_conditional_capacity(const std::vector<Alarm>& alarms, const std::string& cluster);
+
 // The alarms for clusters that are too small for their load, always or often. They follow from the report's metrics and subject.
 std::vector<Alarm> load_alarms(const Report& report);
 

@@ -172,7 +172,8 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
     const double measured = measured_for(*carried, *figures.metrics).value_or(0);
     line.words += measured > 0 ? "; untested above " + rate_said(measured) : "; untested";
   }
-  if ((left ? left->per_s : *healthy) < demand) line.mark = AnswerLine::Mark::bad;
+  const double least = left ? left->per_s : *healthy;
+  if (least < demand && (least <= 0 || !figures.cluster.is_load_assumed)) line.mark = AnswerLine::Mark::bad;
   return line;
 }
 

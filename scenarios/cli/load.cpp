@@ -85,6 +85,18 @@ tl::expected<SourceFile, Refusal> scenario_beside(const std::string& operand, co
   return refuse(Exit::scenario_invalid, render({{scenario.place, "'" + scenario.text + "' is no scenario itself; name the scenario that it uses"}}, file.text));
 }
 
+// The reader of scenarios would call every key of such a file unknown.
+Errors errors_of_foreign_file(const SourceFile& file) {
+  if (is_file_of_nines(file.text)) return {};
+  const auto root = parse_yaml(file.text, file.name);
+  if (!root || root->kind != Node::Kind::map || root->entries.empty()) return {};
+  for (const char* key : {"apiVersion", "kind", "metadata", "topology", "from"})
+    if (root->find(key) != nullptr) return {};
+  return {{root->place,
+           "this is neither a scenario, which begins with 'apiVersion: nines/v1', nor a deployment of a known form. "
+           "For the values of a chart other than Camunda's, give the output of 'helm template'"}};
+}
+
 // The inputs of the scenario at `place`, which is the last of `texts`. Its catalogue files and its basis are looked up in `stored` first. If it is a
 // file of a deployment, a scenario that names it takes its place in `texts`.
 tl::expected<Inputs, Refusal> inputs_at(const std::string& place, std::vector<SourceFile>& texts, const std::vector<Setting>& settings,
@@ -96,6 +108,7 @@ tl::expected<Inputs, Refusal> inputs_at(const std::string& place, std::vector<So
     if (is_catalog_path(name)) inputs.catalogs.push_back({name, text});
   auto whole = with_basis(std::move(inputs), settings, catalogs);
   if (!whole) return refuse(whole.error(), texts);
+  if (const Errors errors = errors_of_foreign_file(whole->scenario); !errors.empty()) return refuse(Exit::scenario_invalid, errors, texts);
   texts.back() = whole->scenario;
   return std::move(*whole);
 }

@@ -35,7 +35,8 @@ std::optional<std::vector<std::string>> new_subjects(const Alarm& alarm, const S
   if (alarm.subjects == std::vector<std::string>{"history"} && only_limits_history(base, head)) return std::nullopt;
   std::vector<std::string> subjects = alarm.subjects;
   for (const Alarm& old : base.alarms) {
-    const bool includes_it = old.kind == alarm.kind || (old.kind == Alarm::Kind::too_small && alarm.kind == Alarm::Kind::often_overloaded);
+    const bool is_milder = alarm.kind == Alarm::Kind::conditional && !old.subjects.empty();
+    const bool includes_it = old.kind == alarm.kind || is_milder || (old.kind == Alarm::Kind::too_small && alarm.kind == Alarm::Kind::often_overloaded);
     if (!includes_it || !is_of_same_cluster(old, alarm, base, head)) continue;
     for (const std::string& subject : old.subjects) std::erase(subjects, subject);
     if (subjects.empty() || old.subjects.empty()) return std::nullopt;
@@ -119,6 +120,8 @@ Checks alarm_checks(const Side& base, const Side& head, const GateRules& rules, 
       check.gate.counts = rules.strict || rules.policy || rules.named;
     } else if (is_about_the_figures(alarm.kind)) {
       check.finding = Check::Finding::incomparable;
+    } else if (alarm.kind == Alarm::Kind::conditional) {
+      check.finding = Check::Finding::uncertain;
     } else if (is_overloaded_by_chance(alarm, base, head, rules)) {
       check.finding = Check::Finding::uncertain;
       check.gate.because = "not distinguishable: " + alarm.text;

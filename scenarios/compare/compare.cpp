@@ -249,6 +249,7 @@ std::vector<RankedPair> rankings_of(const std::vector<Line>& lines) {
 }
 
 void add_load_alarm(const Line& line, analysis::ShortAnswer& answer) {
+  if (analysis::has_conditional_capacity(line.side->alarms, line.cluster())) return;
   const Metric* met = line.find(named::demand_met);
   if (met != nullptr && met->value == 0)
     answer.alarms.push_back(analysis::plain(line.name) + " is too small for its load.");

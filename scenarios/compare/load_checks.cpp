@@ -11,12 +11,10 @@
 #include "scenarios/compare/check.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/compare/gate_rules.hpp"
-#include "scenarios/run/source/source.hpp"
 #include "scenarios/run/translate/brokers_capacity.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/translate.hpp"
-#include "scenarios/schema/basis.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -55,6 +53,7 @@ std::string of_cluster(const std::string& prefix) { return prefix.empty() ? "" :
 struct Carrying {
   const Metric* metric = nullptr;  // Null if the cluster has only one node, zone or region, so that it carries nothing without it.
   double load = 0;
+  bool is_load_assumed = false;
 
   double per_s() const { return metric == nullptr ? 0 : metric->value.value_or(infinity); }
   bool is_enough() const { return per_s() > 0 && per_s() >= load; }
@@ -72,6 +71,7 @@ Check::Finding finding_of(const Carrying& was, const Carrying& is, double allowe
   if (is.share() == was.share()) return Check::Finding::same;
   if (is.share() > was.share()) return Check::Finding::better;
   if (!was.is_enough() && is.share() >= (1 - noise) * was.share()) return Check::Finding::allowed;
+  if (is.is_load_assumed && is.per_s() > 0) return Check::Finding::uncertain;
   return allowed > 0 && is.load <= was.load && is.per_s() >= was.per_s() - allowed ? Check::Finding::allowed : Check::Finding::worse;
 }
 
@@ -88,6 +88,8 @@ Check load_check(const LoadCase& one, const std::string& prefix, const Carrying&
     check.gate.verdict = analysis::Verdict::failed;
     const std::string cluster = prefix.empty() ? "the cluster" : of.substr(4);
     check.gate.summary = is.per_s() <= 0 ? cluster + " stops" + one.when : cluster + " is too small for its load" + one.when + ": it carries " + is.text();
+  } else if (check.finding == Check::Finding::uncertain) {
+    check.gate.row.remark = "assumed load";
   } else if (!is.is_enough()) {
     check.gate.row.remark = check.finding == Check::Finding::better ? "better" : was.is_enough() ? "tolerated" : "as before";
   }
@@ -175,12 +177,9 @@ std::optional<Check> request_check(const Side& base, const Side& head, const Pai
   return check;
 }
 
-bool is_load_stated(const Side& side, std::optional<double> load) {
-  const Basis* basis = side.source != nullptr ? side.source->inputs().basis.get() : nullptr;
-  if (basis == nullptr) return load > 0;
-  Context ignored;
-  const auto root = scenario_tree(side.source->inputs().scenario, basis, side.source->settings(), &side.source->catalogs(), ignored);
-  return load > 0 && root && !has_assumed_load(*root, *basis);
+bool is_load_assumed(const Side& side, const Metric& healthy) {
+  const std::size_t index = cluster_index(side, healthy);
+  return side.scenario != nullptr && index < side.scenario->clusters.size() && side.scenario->clusters[index].load.is_assumed;
 }
 
 }  // namespace
@@ -191,9 +190,10 @@ Checks load_checks(const Side& base, const Side& head, const GateRules& rules) {
     if (healthy.base == nullptr || healthy.head == nullptr) continue;
     const std::optional<double> load_before = load_of_cluster(base, *healthy.base), load_after = load_of_cluster(head, *healthy.head);
     const std::string prefix = metric_prefix(*healthy.head);
+    const bool is_assumed = is_load_assumed(head, *healthy.head);
     for (const LoadCase& one : load_cases) {
       const Carrying was{analysis::find(base.metrics, metric_prefix(*healthy.base) + one.metric), load_before.value_or(load_after.value_or(0))};
-      const Carrying is{analysis::find(head.metrics, prefix + one.metric), load_after.value_or(was.load)};
+      const Carrying is{analysis::find(head.metrics, prefix + one.metric), load_after.value_or(was.load), is_assumed};
       const bool is_healthy = is.metric == healthy.head;
       if ((was.metric == nullptr && is.metric == nullptr) || (is_healthy && is.load <= 0)) continue;
       const bool is_tolerated = !is_healthy && was.metric != nullptr && tolerance_of(rules, *was.metric) != nullptr;
@@ -203,7 +203,7 @@ Checks load_checks(const Side& base, const Side& head, const GateRules& rules) {
       if (check) checks.push_back(std::move(*check));
     };
     if (rules.policy) {
-      const bool is_stated = is_load_stated(head, load_after);
+      const bool is_stated = load_after > 0 && !is_assumed;
       if (!is_stated) add(capacity_check(base, head, healthy, rules));
       add(request_check(base, head, healthy, is_stated ? load_after : std::nullopt, rules));
     } else if (makes_default_checks(rules)) {

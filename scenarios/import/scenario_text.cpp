@@ -46,6 +46,8 @@ void write_topology(const Deployment& deployment, Page& page) {
   page.line("  regions:");
   for (const auto& region : deployment.regions)
     page.line("    - {name: " + name_in_yaml(region.name) + ", zones: [" + names_of(region.zones) + "]}", deployment.regions_how, deployment.regions_place);
+  if (!deployment.assumed_regions.empty())
+    page.line("  assumedRegions: [" + names_of(deployment.assumed_regions) + ']', assumed("their distances rule nothing out (--region)"));
   page.line("  nodePools:");
   for (const auto& pool : deployment.pools) {
     page.line("    " + pool.name + ":");
@@ -154,7 +156,8 @@ void write_cluster(const Deployment& deployment, const Layout& layout, Page& pag
     page.line("  start: {probe: " + std::to_string(*deployment.probe_s.value) + "s}", deployment.probe_s.how, deployment.probe_s.place);
   write_settings(deployment, "cluster.", "  ", page);
   if (find_key(deployment, "cluster.load") == nullptr)
-    page.line("  load: {processInstances: 10/s, payload: 0.5KiB}", assumed("nothing that was read says what clients do; put your own"));
+    page.line("  load: {processInstances: 10/s, payload: 0.5KiB, assumed: 10/s}",
+              assumed("nothing that was read says what clients do; put your own"));
   write_components(deployment, page);
 }
 
@@ -199,6 +202,13 @@ void settle_history(Deployment& deployment) {
       deployment.unread.push_back({"the " + setting.key.substr(setting.key.rfind('.') + 1) + " of the history", setting.value.value,
                                    setting.value.place, has_disks ? "give the load" : "", Bearing::small});
   std::erase_if(deployment.settings, is_history);
+}
+
+void settle_disk_shares(Deployment& deployment) {
+  for (const auto& [key, share] : deployment.disk_shares) {
+    const long long bytes = std::llround(share.value * deployment.disk_bytes.value.value_or(0x1p35));
+    set_key(deployment, key, {std::to_string(bytes) + 'B', share.how, share.place, share.is_given});
+  }
 }
 
 void write_unread(Deployment& deployment, Page& page) {
@@ -292,6 +302,7 @@ void warn_of_replication(Deployment& deployment, const std::string& key) {
 
 Result<ImportedScenario> imported_scenario(Deployment& deployment) {
   settle_history(deployment);
+  settle_disk_shares(deployment);
   const Layout layout = layout_of(deployment);
   const Errors more = warnings_of(layout, deployment);
   deployment.warnings.insert(deployment.warnings.end(), more.begin(), more.end());

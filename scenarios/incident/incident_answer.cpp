@@ -162,7 +162,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
     answer.sentences.push_back(analysis::plain(fault_line(played.faults[f])));
   if (played.faults.size() > most_named)
     answer.sentences.push_back("And " + analysis::counted(played.faults.size() - most_named, "faults") + " more.");
-  answer.alarms = cannot_work(scenario, played.world, played.incident.cluster);
+  for (const analysis::Alarm& alarm : obstacles_of(scenario, played.world, played.incident.cluster)) answer.alarms.push_back(alarm.text);
   if (const auto alarm = unpinned_alarm(scenario, played.world, played.incident.cluster)) answer.alarms.push_back(alarm->text);
   if (played.delayed > 0)
     answer.sentences.push_back("The disruption budget (operations.maxUnavailable) delays " + analysis::counted(played.delayed, "planned stops") + '.');

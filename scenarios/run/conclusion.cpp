@@ -20,6 +20,7 @@
 #include "scenarios/run/translate/storage_of.hpp"
 #include "scenarios/run/figures/subject.hpp"
 #include "scenarios/run/translate/support.hpp"
+#include "scenarios/run/translate/thresholds.hpp"
 #include "scenarios/run/translate/unrest.hpp"
 
 namespace nines::scenarios {
@@ -51,14 +52,14 @@ void raise_disagreements(analysis::Report& report) {
   raise_alarm({Alarm::Kind::methods_disagree, flagged->cluster, report.warnings.back()}, report);
 }
 
-void raise_unrest(const world::Options& world, analysis::Report& report) {
+void raise_unrest(const Scenario& scenario, const world::Options& world, analysis::Report& report) {
   auto unrest = unrest_of(world, report.provenance.seed);
   if (!unrest || !unrest->is_unstable()) return;
   double counted = 0;  // The full run covers more time than unrest_of() does.
   for (const analysis::Metric& metric : report.metrics)
     if (analysis::without_cluster(metric) == analysis::named::failover_per_year) counted += metric.value.value_or(0);
   unrest->failovers_per_year = std::max(unrest->failovers_per_year, counted);
-  raise_alarm({Alarm::Kind::unstable, {}, unrest->sentence()}, report);
+  raise_alarm(unrest_alarm(scenario, unrest->sentence()), report);
 }
 
 }  // namespace
@@ -117,8 +118,10 @@ std::vector<Alarm> alarms_of_design(const Scenario& scenario, const world::Optio
   std::vector<Alarm> alarms = obstacles_of(scenario, world);
   for (Alarm& alarm : unpinned_alarms(scenario, world)) alarms.push_back(std::move(alarm));
   for (Alarm& alarm : self_defeating_alarms(scenario, world)) alarms.push_back(std::move(alarm));
-  for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
-    if (auto alarm = unsupported_alarm(scenario, world, c)) alarms.push_back(std::move(*alarm));
+  for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
+    for (Alarm& alarm : support_alarms(scenario, world, c)) alarms.push_back(std::move(alarm));
+    if (auto alarm = capacity_threshold(scenario, world, c)) alarms.push_back(std::move(*alarm));
+  }
   return alarms;
 }
 
@@ -141,7 +144,7 @@ void conclude_report(const Scenario& scenario, const world::Options& world, cons
   note_guesses(scenario.expect, report.metrics, report.expectations, highest_load(report.subject));
   for (Alarm& alarm : alarms_of_design(scenario, world)) raise_alarm(std::move(alarm), report);
   raise_disagreements(report);
-  raise_unrest(world, report);
+  raise_unrest(scenario, world, report);
   for (Alarm& alarm : analysis::load_alarms(report)) raise_alarm(std::move(alarm), report);
 }
 

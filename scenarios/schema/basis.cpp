@@ -9,6 +9,7 @@
 #include "scenarios/schema/documents/from_document.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
 #include "scenarios/schema/shorthand/shorthand.hpp"
+#include "scenarios/schema/shorthand/tree.hpp"
 #include "scenarios/schema/unfit_incidents.hpp"
 #include "scenarios/text/repeated_yaml.hpp"
 
@@ -53,6 +54,7 @@ void merge_own_keys(Node& under, const Node& own) {
     } else if (entry.key == "load" && (entry.value.find("appends") != nullptr || entry.value.find("throughput") != nullptr)) {
       *old = entry;
     } else {
+      if (entry.key == "load" && entry.value.find("processInstances") != nullptr) tree::erase(&old->value, "assumed");
       old->place = entry.place;
       merge_own_keys(old->value, entry.value);
     }
@@ -181,6 +183,7 @@ Result<Node> scenario_tree(const SourceFile& scenario, const Basis* basis, const
 Result<Scenario> read_root(const Node& root, const std::string& file, const Basis* basis, const Catalogs& catalogs, Context& context) {
   auto scenario = read_root(root, file, catalogs, context);
   if (!scenario || basis == nullptr) return scenario;
+  // A basis that an earlier version has stored lacks the key `load.assumed`.
   if (has_assumed_load(root, *basis)) scenario->clusters.front().load.is_assumed = true;
   for (Explanation& one : scenario->explanations) {
     const BasisLine* line = line_without_place(*basis, one.place);

@@ -9,7 +9,7 @@
 
 namespace nines::scenarios {
 
-inline constexpr const char* hours_expected = "8x5, 12x5, 16x7, 24x7, or days from Monday on with full hours, such as 'Mon-Fri 8-18'";
+inline constexpr const char* hours_expected = "hours and days such as 8x5 or 24x7, or consecutive days with full hours, such as 'Mon-Fri 8-18'";
 
 std::optional<failure::Shift> read_hours(std::string_view text);
 std::string hours_text(const failure::Shift& hours);  // "Mon-Fri 8-18"

@@ -38,7 +38,7 @@ Result<ChangedDesign> applied_in_order(const OpenDesign& base, const std::vector
       for (Error& error : next.error()) error.place = {change.field, 0, 0};
       return fail(next.error());
     }
-    if (identity_of(next->source) == identity_of(result.design.source) && next->has_assumed_load() == result.design.has_assumed_load()) {
+    if (identity_of(next->source) == identity_of(result.design.source)) {
       result.design.notes = std::move(next->notes);
       continue;
     }

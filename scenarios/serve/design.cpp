@@ -77,12 +77,6 @@ Result<OpenDesign> design_with_basis(const SourceFile& file, const Node& from, c
 
 }  // namespace
 
-bool OpenDesign::has_assumed_load() const {
-  const Load& load = source.scenario().clusters.front().load;
-  const bool is_unchanged = load.kind == Load::Kind::appends ? load.appends_per_s == 100 : load.process_instances_per_s == 10;
-  return is_unchanged && text().find(assumed_load_comment) != std::string::npos;
-}
-
 Result<OpenDesign> open_design(const std::string& text, const Source& start) {
   const SourceFile file{design_file, text};
   // Under a usual name, such as values.yaml, the text could be taken for a file to which it refers.

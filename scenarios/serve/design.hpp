@@ -12,9 +12,6 @@ namespace nines::scenarios::serve {
 
 inline constexpr const char* design_file = "design.yaml";  // The name in messages and commands, and of the saved file.
 
-// An import writes this next to a load that it has made up.
-inline constexpr const char* assumed_load_comment = "assumed: nothing that was read says what clients do";
-
 // A value that an import has made up.
 struct AssumedValue {
   std::string field, words;  // The field that replaces it, and "3 zones".
@@ -26,7 +23,6 @@ struct OpenDesign {
   std::vector<AssumedValue> assumed{};
 
   const std::string& text() const { return source.inputs().scenario.text; }
-  bool has_assumed_load() const;  // It still has the load that an import wrote, with its comment.
 };
 
 // The text is a scenario, or a file that `nines import` reads. The text of the result has no `from:`, so it works without those files.

@@ -217,9 +217,11 @@ void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std:
   if (Node* load = tree::entry(&cluster, "load"); load != nullptr && !load->entries.empty() && was.load != is.load) {
     const std::string rate = old.load.is_stated_in_bytes ? fmt::format("{:g}/s", old.load.appends_per_s) : rate_in(load);
     for (const Node::Entry& one : load->entries)
-      if (one.key != "processInstances" && one.key != "appends" && one.key != "rate") removed.push_back(old.path + ".load." + one.key);
+      if (one.key != "processInstances" && one.key != "appends" && one.key != "rate" && one.key != "assumed")
+        removed.push_back(old.path + ".load." + one.key);
     load->entries.clear();
     put(*load, is.counts_instances() ? "processInstances" : "appends", rate);
+    if (old.load.is_assumed) put(*load, "assumed", rate);
   }
   if (Node* load = tree::entry(&cluster, "load"); !is.in_sync && tree::entry(load, "consumerGroups") != nullptr) {
     removed.push_back(old.path + ".load.consumerGroups");
@@ -394,8 +396,7 @@ Result<OpenDesign> with_change(const OpenDesign& design, const std::string& fiel
   if (context.error_count() > 0) return fail(context.finish());
   for (const Error& warning : context.warnings) notes.push_back(warning.what);
   if (field == "regions" || field == "backups" || field == "recovery" || field == "product") remove_leftovers(root);
-  const bool stays_assumed = design.has_assumed_load() && field != "load";
-  const auto text = rewritten(text_of(root), design_file, {}, stays_assumed ? fmt::format("# The load is {}.\n", assumed_load_comment) : "");
+  const auto text = rewritten(text_of(root), design_file, {}, "");
   auto changed = text ? open_design(*text, start) : fail(text.error());
   if (changed) changed->notes = std::move(notes);
   return changed;

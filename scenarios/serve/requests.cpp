@@ -113,8 +113,7 @@ class Exchange {
     const Scenario& scenario = source.scenario();
     const Evaluation evaluation = Evaluator().evaluate(source, maker().request);
     if (evaluation.method() == Request::Method::exact) step("Solving");
-    analysis::Report report = evaluation.report();
-    if (opened.has_assumed_load()) report.subject.clusters.front().is_load_assumed = true;
+    const analysis::Report& report = evaluation.report();
     if (!evaluation.broken().empty()) return fail(Place{}, "this is a bug of nines, please report it: " + evaluation.broken().front().what);
 
     const std::vector<FieldValue> values = field_values(source, report.subject);

@@ -160,7 +160,8 @@ Row Points::solved(std::uint64_t index, const Point& point) const {
   if (method_ != Sweep::Method::exact) return row_of(index, point, {});
   if (!can_solve_base_) throw InvalidPoint(std::move(report.error()));
   const bool is_restless = analysis::expressible(point.world) && !is_at_rest(point.world, point.scenario.simulation.seed);
-  const auto kind = is_restless ? analysis::Alarm::Kind::unstable : analysis::Alarm::Kind::unsolved;
+  const bool is_unstable = is_restless && unrest_alarm(point.scenario, {}).kind == analysis::Alarm::Kind::unstable;
+  const auto kind = is_unstable ? analysis::Alarm::Kind::unstable : analysis::Alarm::Kind::unsolved;
   return row_without_figures(index, point, {kind, {}, as_sentence(report.error().front().what)});
 }
 

@@ -177,14 +177,16 @@ std::string Bandwidth::schema(Definitions& definitions) { return ByteRate::schem
 bool MoneyPerHour::read(const Node& node, cost::Money& out, Context& context) {
   static const char* const expected = "money per hour such as '5000 USD/h'";
   if (!check_scalar(node, expected, context)) return false;
-  const auto value = read_money(node.text);
-  if (!value || value->per != "h") return context.error(node.place, std::string("expected ") + expected + ", not '" + shortened(node.text) + "'");
-  if (!in_range(node, cost::value_of(value->money.micros), 0, 1e12, "expected 0 to 1e12", context)) return false;
-  out = value->money;
+  const auto value = read_hourly_money(node.text);
+  if (!value) return context.error(node.place, std::string("expected ") + expected + ", not '" + shortened(node.text) + "'");
+  if (!in_range(node, cost::value_of(value->micros), 0, 1e12, "expected 0 to 1e12", context)) return false;
+  out = *value;
   context.explain(node, node.text);
   return true;
 }
-std::string MoneyPerHour::schema(Definitions&) { return called(pattern_schema("^[0-9.]+ ?[A-Z]{3}/h$"), "money per hour"); }
+std::string MoneyPerHour::schema(Definitions&) {
+  return called(pattern_schema('^' + money_pattern("s|sec|seconds?|mins?|minutes?|hr?|hours?") + '$'), "money per hour");
+}
 
 bool Flag::read(const Node& node, bool& out, Context& context) {
   if (!check_scalar(node, "true or false", context)) return false;

@@ -52,6 +52,6 @@ bool MonthlyPrice::read(const Node& node, cost::Money& out, Context& context) {
   return true;
 }
 
-std::string MonthlyPrice::schema(Definitions&) { return called(pattern_schema("^[0-9.]+ ?[A-Z]{3}(/(month|year))?$"), "price of a month"); }
+std::string MonthlyPrice::schema(Definitions&) { return called(pattern_schema('^' + money_pattern("month|year") + "?$"), "price of a month"); }
 
 }  // namespace nines::scenarios

@@ -5,7 +5,9 @@
 #include <charconv>
 #include <cmath>
 #include <system_error>
+#include <utility>
 
+#include "scenarios/text/detail/stated_load.hpp"
 #include "sim/base/decimal.hpp"
 
 namespace nines::scenarios {
@@ -44,33 +46,13 @@ struct Unit {
 
 constexpr double day = 86400;
 constexpr double year_s = 365.25 * day;
-constexpr std::array<Unit, 27> durations{{{"ns", 1e-9},
-                                          {"us", 1e-6},
-                                          {"\xc2\xb5s", 1e-6},
-                                          {"ms", 1e-3},
-                                          {"s", 1},
-                                          {"sec", 1},
-                                          {"second", 1},
-                                          {"seconds", 1},
-                                          {"min", 60},
-                                          {"mins", 60},
-                                          {"minute", 60},
-                                          {"minutes", 60},
-                                          {"h", 3600},
-                                          {"hour", 3600},
-                                          {"hours", 3600},
-                                          {"d", day},
-                                          {"day", day},
-                                          {"days", day},
-                                          {"w", 7 * day},
-                                          {"week", 7 * day},
-                                          {"weeks", 7 * day},
-                                          {"month", year_s / 12},
-                                          {"months", year_s / 12},
-                                          {"y", year_s},
-                                          {"yr", year_s},
-                                          {"year", year_s},
-                                          {"years", year_s}}};
+constexpr std::array<Unit, 28> durations{{{"ns", 1e-9},      {"us", 1e-6},       {"\xc2\xb5s", 1e-6},    {"ms", 1e-3},
+                                          {"s", 1},          {"sec", 1},         {"second", 1},          {"seconds", 1},
+                                          {"min", 60},       {"mins", 60},       {"minute", 60},         {"minutes", 60},
+                                          {"h", 3600},       {"hr", 3600},       {"hour", 3600},         {"hours", 3600},
+                                          {"d", day},        {"day", day},       {"days", day},          {"w", 7 * day},
+                                          {"week", 7 * day}, {"weeks", 7 * day}, {"month", year_s / 12}, {"months", year_s / 12},
+                                          {"y", year_s},     {"yr", year_s},     {"year", year_s},       {"years", year_s}}};
 constexpr double kibi = 1024;
 constexpr std::array<Unit, 22> sizes{{{"B", 1},
                                       {"kB", 1e3},
@@ -126,6 +108,37 @@ std::optional<double> read_sum_of_seconds(std::string_view text) {
   }
   if (parts < 2 || (has_m && has_months)) return std::nullopt;
   return sum;
+}
+
+// Removes the code or sign of a currency from either end of an amount, and returns the code.
+std::optional<std::string> cut_currency(std::string_view& text) {
+  using Spelling = std::pair<std::string_view, std::string_view>;
+  if (text.empty()) return std::nullopt;
+  const std::string_view first = text.substr(0, 3);
+  const std::string_view last = text.substr(text.size() - first.size());
+  for (const auto& [sign, code] : {Spelling{last, last}, {first, first}, {"€", "EUR"}, {"$", "USD"}, {"£", "GBP"}}) {
+    if (code.size() != 3 || !std::ranges::all_of(code, [](char c) { return c >= 'A' && c <= 'Z'; })) continue;
+    if (text.ends_with(sign)) {
+      text.remove_suffix(sign.size());
+      if (text.ends_with(' ')) text.remove_suffix(1);
+      return std::string(code);
+    }
+    if (text.starts_with(sign)) {
+      text.remove_prefix(sign.size());
+      if (text.starts_with(' ')) text.remove_prefix(1);
+      return std::string(code);
+    }
+  }
+  return std::nullopt;
+}
+
+// In millionths. A plain number is exact; "4,000" and "4k" are read like a load.
+std::optional<std::int64_t> read_amount_of_money(std::string_view text) {
+  constexpr double most = 1e12;
+  if (text.find_first_not_of("-+0123456789.eE") == std::string_view::npos) return cost::read_millionths(text);
+  const auto count = read_count(text);
+  if (!count || std::abs(*count) > most) return std::nullopt;
+  return std::llround(*count * 1e6);
 }
 
 }  // namespace
@@ -195,21 +208,33 @@ std::optional<double> read_byte_rate(std::string_view text) {
 }
 
 std::optional<MoneyPer> read_money(std::string_view text) {
-  const std::size_t end = std::min(text.find_first_not_of("-0123456789."), text.size());
-  const auto amount = cost::read_millionths(text.substr(0, end));
-  if (!amount) return std::nullopt;
-  std::string_view unit = text.substr(end);
-  if (unit.size() > 1 && unit.front() == ' ') unit.remove_prefix(1);
-  const auto slash = unit.find('/');
-  const std::string_view currency = unit.substr(0, slash);
-  const bool is_currency = currency.size() == 3 && std::all_of(currency.begin(), currency.end(), [](char c) { return c >= 'A' && c <= 'Z'; });
-  if (!is_currency) return std::nullopt;
-  MoneyPer read{.money = {*amount, std::string(currency)}, .per = {}};
-  if (slash != std::string_view::npos) {
-    read.per = unit.substr(slash + 1);
-    if (!seconds_of(read.per)) return std::nullopt;
+  std::string per;
+  for (const std::string_view separator : {" / ", "/", " per ", " an ", " a "}) {
+    const std::size_t at = text.find(separator);
+    if (at == std::string_view::npos) continue;
+    per = text.substr(at + separator.size());
+    if (!seconds_of(per)) return std::nullopt;
+    text = text.substr(0, at);
+    break;
   }
-  return read;
+  const auto currency = cut_currency(text);
+  const auto amount = currency ? read_amount_of_money(text) : std::nullopt;
+  if (!amount) return std::nullopt;
+  return MoneyPer{.money = {*amount, *currency}, .per = per};
+}
+
+std::optional<cost::Money> read_hourly_money(std::string_view text) {
+  constexpr double hour_s = 3600, most = 9e12;
+  const auto read = read_money(text);
+  const double unit_s = read ? seconds_of(read->per).value_or(0) : 0;
+  if (unit_s < 1 || unit_s > hour_s) return std::nullopt;
+  if (std::abs(cost::value_of(read->money.micros)) * hour_s / unit_s > most) return std::nullopt;
+  return cost::Money{read->money.micros * std::llround(hour_s / unit_s), read->money.currency};
+}
+
+std::string money_pattern(std::string_view units) {
+  const std::string amount = "[0-9][0-9.,_' ]*(k|K|M|million|billion)?", currency = "([A-Z]{3}|€|£|[$])";
+  return "(" + amount + " ?" + currency + '|' + currency + " ?" + amount + ")((/| / | per | an? )(" + std::string(units) + "))";
 }
 
 }  // namespace nines::scenarios

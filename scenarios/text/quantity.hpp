@@ -33,6 +33,10 @@ struct MoneyPer {
   cost::Money money;
   std::string per;  // The unit of time: "h" for "5000 USD/h"; empty if there is none.
 };
-std::optional<MoneyPer> read_money(std::string_view text);
+std::optional<MoneyPer> read_money(std::string_view text);  // Also "4,000 EUR", "4k EUR" and "€4000". "$" is USD.
+// Converts an amount for a second or a minute. One for a day is refused: a business day may have any number of hours.
+std::optional<cost::Money> read_hourly_money(std::string_view text);
+// For a JSON Schema, without anchors. It ends with the group for the unit of time, such as "month|year".
+std::string money_pattern(std::string_view units);
 
 }  // namespace nines::scenarios

@@ -78,7 +78,7 @@ std::string pattern_schema(const std::string& pattern) { return Json{{"type", "s
 std::string date_schema() { return Json{{"pattern", "^[0-9]{4}-[0-9]{2}-[0-9]{2}$"}}.dump(); }
 
 std::string duration_schema(Duration low, Duration high) {
-  static const std::string units = "(ns|us|µs|ms|s|sec|seconds?|mins?|minutes?|h|hours?|d|days?|w|weeks?|months?|y|yr|years?)";
+  static const std::string units = "(ns|us|µs|ms|s|sec|seconds?|mins?|minutes?|hr?|hours?|d|days?|w|weeks?|months?|y|yr|years?)";
   // One quantity, or several such as "4h 30m".
   static const std::string pattern = "^([0-9.]+ ?m ?)?[0-9.]+(e[+-]?[0-9]+)? ?" + units + "( ?[0-9.]+ ?(m|" + units + "))*$";
   return called(any_of({constant_schema("0"), pattern_schema(pattern)}), duration_kind(low, high));

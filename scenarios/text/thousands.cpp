@@ -64,6 +64,10 @@ void add_thousands_warnings(const Node& node, std::string_view key, Errors& warn
 std::vector<std::string> thousands_warnings(std::string_view key, std::string_view text) {
   std::vector<std::string> warnings;
   if (text.find('.') == std::string_view::npos) return warnings;
+  if (const auto money = read_money(text); money && !is_digit(text.front()) && text.front() != '-') {
+    text.remove_prefix(text.find_first_of("0123456789"));  // The currency comes first.
+    key = "budget";
+  }
   while (!text.empty()) {
     const std::string_view number = text.substr(0, text.find_first_not_of("0123456789."));
     text.remove_prefix(number.size());

@@ -28,6 +28,7 @@ faults:
     rate: {low: 2/year, base: 11.4/year, high: 50/year}
     duration: {uniform: {low: 1s, high: 10s}}
     durationRange: {low: 0.6, high: 1.2}
+    durationEvidence: measured
     source: "Microsoft Azure, maintenance and updates: most maintenance pauses a VM for less than 10 s; the rate is an assumption; duration range (assumption): the documented bounds are 1 s and 10 s"
   vm-freeze:
     scope: node
@@ -35,6 +36,7 @@ faults:
     rate: {low: 0.1/year, base: 0.6/year, high: 3/year}
     duration: 30s
     durationRange: {low: 0.3, high: 1}
+    durationEvidence: measured
     source: "Microsoft Azure, maintenance and updates: memory-preserving maintenance pauses a VM for up to 30 s; the rate is an assumption; duration range (assumption): 30 s is the documented most"
   node-loss:
     scope: node
@@ -51,6 +53,7 @@ faults:
     duration: {lognormal: {median: 30min, sigma: 1.0}}
     durationRange: {low: 0.3, high: 8}
     evidence: measured
+    durationEvidence: assumed
     source: "SimEDC, defaults after Google: permanent node failures every 91,250 h; a local disk is lost with its machine, a new one is up in about 30 min (assumption), and its replicas are sent again; duration range (assumption): from an image that is ready to a person who builds a machine"
   volume-loss:
     scope: node
@@ -59,6 +62,7 @@ faults:
     duration: {lognormal: {median: 30min, sigma: 1.0}}
     durationRange: {low: 0.3, high: 8}
     evidence: measured
+    durationEvidence: assumed
     source: "Amazon EBS volume types: gp3 volumes fail at 0.1 to 0.2 % a year; taken for all network disks, and a new one is there in about 30 min (assumptions); duration range (assumption): from a new claim at once to a person who finds the cause"
   rack-network:
     scope: rack
@@ -67,6 +71,7 @@ faults:
     duration: {lognormal: {median: 1h, sigma: 1.0}}
     durationRange: {low: 0.2, high: 12}
     evidence: measured
+    durationEvidence: assumed
     source: "SimEDC: rack failures every 87,600 h; Dean 2008: 20 rack failures in a cluster's first year; the duration is an assumption; duration range (assumption): SimEDC has 34 h for permanent failures, Gill et al. 5 min for links"
   power-unit:
     scope: rack
@@ -74,6 +79,7 @@ faults:
     rate: {low: 0.01/year, base: 0.05/year, high: 0.2/year}
     duration: {lognormal: {median: 6h, sigma: 0.7}}
     durationRange: {low: 0.3, high: 2}
+    durationEvidence: measured
     source: "Dean 2008: one power distribution unit a year and cluster, about 6 h; taken for a rack's (assumption); duration range (assumption): one published figure, 6 h"
   zone-outage:
     scope: zone
@@ -98,6 +104,7 @@ faults:
     duration: {lognormal: {median: 48h, sigma: 1.2}}
     durationRange: {low: 0.2, high: 5}
     evidence: measured
+    durationEvidence: assumed
     source: "AWS me-central-1 (two zones) and me-south-1 2026-03, GCP europe-west9-a 2023-04-26, each for weeks: 4 in about 3,000 zone-years of AWS, Azure and Google; duration range (assumption): until people have put its machines into another zone, within a day or after weeks"
   site-loss:
     scope: region
@@ -106,6 +113,7 @@ faults:
     duration: {lognormal: {median: 48h, sigma: 1.2}}
     durationRange: {low: 0.2, high: 5}
     evidence: measured
+    durationEvidence: assumed
     source: "AWS me-central-1 and me-south-1, struck on 2026-03-01 and 02 and out of use for months: 2 in about 1,000 region-years of AWS, Azure and Google (ages of their regions added up); duration range (assumption): without a plan people start elsewhere after days, from one night (Careem) to the weeks of South Korea's government data centre (2025-09-26)"
   neighbours-loss:
     scope: cluster
@@ -121,6 +129,7 @@ faults:
     rate: {low: 0.1/year, base: 0.5/year, high: 2/year}
     duration: {lognormal: {median: 5min, sigma: 1.5}}
     durationRange: {low: 0.3, high: 4}
+    durationEvidence: measured
     source: "Gill et al., SIGCOMM 2011: median repair of links about 5 min; the rate is an assumption; duration range (assumption): heavy-tailed: up to a week in Gill et al."
   region-partition:
     scope: region-pair
@@ -135,6 +144,7 @@ faults:
     rate: {low: 0.0028/year, base: 0.2/year, high: 1.2/year}
     duration: {lognormal: {median: 38min, sigma: 1.14}}
     durationRange: {low: 0.44, high: 2.3}
+    durationEvidence: measured
     source: "assumption: between the events that hit the links of all regions (1) and those that hit all or several (14), in 18.3 provider-years of the census (catalog/census); most were packet loss and count as cuts; duration range: the 95 % interval of the events' mean, and at least a factor of 2"
   region-entry:
     scope: region

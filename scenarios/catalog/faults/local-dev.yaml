@@ -35,6 +35,7 @@ faults:
     duration: {lognormal: {median: 1days, sigma: 1.0}}
     durationRange: {low: 0.3, high: 5}
     evidence: measured
+    durationEvidence: assumed
     source: "Backblaze: annual failure rates 1.36-1.57 % in 2024 and 2025; a new disk takes a day (assumption); duration range (assumption): from a spare to a repair shop"
   operator-slip:
     scope: cluster

@@ -42,6 +42,7 @@ faults:
     durationRange: {low: 0.3, high: 6}
     repair: people
     evidence: measured
+    durationEvidence: assumed
     source: "Backblaze: annual failure rates 1.57 % (2024), 1.36 % (2025 Q2), 1.55 % (2025 Q3); Schroeder and Gibson, FAST 2007: replacement rates of 2-4 % (high); Weibull shape 1.12 and one disk a node: SimEDC; changing one takes 4 h (assumption); duration range (assumption): from a spare in the rack to one that is ordered"
   rack-network:
     scope: rack
@@ -51,6 +52,7 @@ faults:
     durationRange: {low: 0.2, high: 12}
     repair: people
     evidence: measured
+    durationEvidence: assumed
     source: "SimEDC: rack failures every 87,600 h; Dean 2008: 20 rack failures in a cluster's first year; the duration is an assumption; duration range (assumption): SimEDC has 34 h for permanent failures, Gill et al. 5 min for links"
   power-unit:
     scope: rack

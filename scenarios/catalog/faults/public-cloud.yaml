@@ -1,6 +1,7 @@
 # What fails in a public cloud: rates per element and year that it is up, low and high bounds of what is plausible, and how long it lasts.
 # "assumption" means that nobody published a rate; the bounds say how little is known, durationRange the same of the mean duration, as factors on it.
-# A rate counts as assumed unless the mode says 'evidence: measured'. census/rates.py writes the values that come from the census.
+# A rate counts as assumed unless the mode says 'evidence: measured'. So does a duration, unless 'durationEvidence' differs.
+# census/rates.py writes the values that come from the census.
 # A year has 365.25 days. All files were read in 2026-07.
 # A stop lasts until the process runs again. The start of a broker, from opening its state to catching up, is added to that.
 apiVersion: nines/v1
@@ -29,6 +30,7 @@ faults:
     rate: {low: 2/year, base: 11.4/year, high: 50/year}
     duration: {uniform: {low: 1s, high: 10s}}
     durationRange: {low: 0.6, high: 1.2}
+    durationEvidence: measured
     source: "Microsoft Azure, maintenance and updates: most maintenance pauses a VM for less than 10 s; the rate is an assumption; duration range (assumption): the documented bounds are 1 s and 10 s"
   vm-freeze:
     scope: node
@@ -36,6 +38,7 @@ faults:
     rate: {low: 0.1/year, base: 0.6/year, high: 3/year}
     duration: 30s
     durationRange: {low: 0.3, high: 1}
+    durationEvidence: measured
     source: "Microsoft Azure, maintenance and updates: memory-preserving maintenance pauses a VM for up to 30 s; the rate is an assumption; duration range (assumption): 30 s is the documented most"
   node-loss:
     scope: node
@@ -52,6 +55,7 @@ faults:
     duration: {lognormal: {median: 10min, sigma: 1.0}}
     durationRange: {low: 0.5, high: 3}
     evidence: measured
+    durationEvidence: assumed
     source: "SimEDC, defaults after Google: permanent node failures every 91,250 h; Kubernetes with a network disk comes back in about 10 min (assumption); duration range (assumption): pulling images and attaching a disk differ by provider"
   volume-loss:
     scope: node
@@ -60,6 +64,7 @@ faults:
     duration: {lognormal: {median: 30min, sigma: 1.0}}
     durationRange: {low: 0.3, high: 8}
     evidence: measured
+    durationEvidence: assumed
     source: "Amazon EBS volume types: gp3 volumes fail at 0.1 to 0.2 % a year; taken for all network disks, and a new one is there in about 30 min (assumptions); duration range (assumption): from a new claim at once to a person who finds the cause"
   rack-network:
     scope: rack
@@ -68,6 +73,7 @@ faults:
     duration: {lognormal: {median: 1h, sigma: 1.0}}
     durationRange: {low: 0.2, high: 12}
     evidence: measured
+    durationEvidence: assumed
     source: "SimEDC: rack failures every 87,600 h; Dean 2008: 20 rack failures in a cluster's first year; the duration is an assumption; duration range (assumption): SimEDC has 34 h for permanent failures, Gill et al. 5 min for links"
   power-unit:
     scope: rack
@@ -75,6 +81,7 @@ faults:
     rate: {low: 0.01/year, base: 0.05/year, high: 0.2/year}
     duration: {lognormal: {median: 6h, sigma: 0.7}}
     durationRange: {low: 0.3, high: 2}
+    durationEvidence: measured
     source: "Dean 2008: one power distribution unit a year and cluster, about 6 h; taken for a rack's (assumption); duration range (assumption): one published figure, 6 h"
   zone-outage:
     scope: zone
@@ -99,6 +106,7 @@ faults:
     duration: {lognormal: {median: 48h, sigma: 1.2}}
     durationRange: {low: 0.2, high: 5}
     evidence: measured
+    durationEvidence: assumed
     source: "AWS me-central-1 (two zones) and me-south-1 2026-03, GCP europe-west9-a 2023-04-26, each for weeks: 4 in about 3,000 zone-years of AWS, Azure and Google; duration range (assumption): until people have put its machines into another zone, within a day or after weeks"
   site-loss:
     scope: region
@@ -107,6 +115,7 @@ faults:
     duration: {lognormal: {median: 48h, sigma: 1.2}}
     durationRange: {low: 0.2, high: 5}
     evidence: measured
+    durationEvidence: assumed
     source: "AWS me-central-1 and me-south-1, struck on 2026-03-01 and 02 and out of use for months: 2 in about 1,000 region-years of AWS, Azure and Google (ages of their regions added up); duration range (assumption): without a plan people start elsewhere after days, from one night (Careem) to the weeks of South Korea's government data centre (2025-09-26)"
   neighbours-loss:
     scope: cluster
@@ -122,6 +131,7 @@ faults:
     rate: {low: 0.1/year, base: 0.5/year, high: 2/year}
     duration: {lognormal: {median: 5min, sigma: 1.5}}
     durationRange: {low: 0.3, high: 4}
+    durationEvidence: measured
     source: "Gill et al., SIGCOMM 2011: median repair of links about 5 min; the rate is an assumption; duration range (assumption): heavy-tailed: up to a week in Gill et al."
   region-partition:
     scope: region-pair
@@ -136,6 +146,7 @@ faults:
     rate: {low: 0.0028/year, base: 0.2/year, high: 1.2/year}
     duration: {lognormal: {median: 38min, sigma: 1.14}}
     durationRange: {low: 0.44, high: 2.3}
+    durationEvidence: measured
     source: "assumption: between the events that hit the links of all regions (1) and those that hit all or several (14), in 18.3 provider-years of the census (catalog/census); most were packet loss and count as cuts; duration range: the 95 % interval of the events' mean, and at least a factor of 2"
   region-entry:
     scope: region

@@ -61,6 +61,7 @@ void add_faults(const Node& root, Catalogs& catalogs, Context& context) {
     failure::Mode mode = new_mode(*written.name);
     if (!apply(written, mode, context)) continue;
     if (!written.evidence.given) mode.evidence = failure::Evidence::assumed;
+    if (!written.evidence.given && !written.duration_evidence.given) mode.is_duration_assumed = true;
     catalog.modes.push_back(std::move(mode));
   }
   catalogs.faults.push_back(std::move(catalog));

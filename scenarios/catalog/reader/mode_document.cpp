@@ -306,6 +306,9 @@ Fields<ModeDocument> Table<ModeDocument>::fields() {
           "evidence",
           "What the rate rests on; answers say how much downtime rests on assumed rates. Default: assumed if the source begins with "
           "'assumption', measured if the scenario gives the rate, else as in the catalogue."),
+      optional_field<Enum<failure::Evidence>, &ModeDocument::duration_evidence>(
+          "durationEvidence",
+          "The same for the duration. Default: as 'evidence' and 'source' say if the scenario gives the duration, else as in the catalogue."),
   };
   return all;
 }
@@ -370,6 +373,19 @@ const char* misplaced(failure::Effect effect, failure::Scope scope) {
   return scope != Scope::backbone || effect == cut || effect == slow || effect == lossy ? nullptr : "the backbone has the effects cut, slow, lossy and cut-clients";
 }
 
+namespace {
+
+void apply_evidence(const ModeDocument& document, failure::Mode& mode) {
+  using enum failure::Evidence;
+  const bool names_assumption = document.source.given && document.source->starts_with("assumption");
+  const failure::Evidence own = document.evidence.given ? *document.evidence : names_assumption ? assumed : measured;
+  if (document.rate.given || document.availability.given || document.evidence.given || names_assumption) mode.evidence = own;
+  if (document.duration.given || document.availability.given) mode.is_duration_assumed = own == assumed;
+  if (document.duration_evidence.given) mode.is_duration_assumed = *document.duration_evidence == assumed;
+}
+
+}  // namespace
+
 bool apply(const ModeDocument& document, failure::Mode& mode, Context& context) {
   const std::size_t before = context.error_count();
   if (document.scope.given) mode.scope = *document.scope;
@@ -395,9 +411,7 @@ bool apply(const ModeDocument& document, failure::Mode& mode, Context& context) 
     mode.deletes = false;
   }
   if (document.source.given) mode.source = *document.source;
-  if (document.rate.given || document.availability.given) mode.evidence = failure::Evidence::measured;
-  if (document.source.given && document.source->starts_with("assumption")) mode.evidence = failure::Evidence::assumed;
-  if (document.evidence.given) mode.evidence = *document.evidence;
+  apply_evidence(document, mode);
   if (!document.components.empty()) mode.components.clear();
   for (const auto& name : document.components) mode.components.push_back(*name);
   if (document.rate.given) {

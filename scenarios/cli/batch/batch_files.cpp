@@ -131,7 +131,7 @@ class BatchReader {
     const std::string prefix = (real_path(folder) / "").string();
     const auto is_inside = [&](const std::string& path) { return real_path(path).string().starts_with(prefix); };
     if (std::ranges::any_of(paths_, is_inside)) return;
-    if (purpose_ == Purpose::find && std::ranges::any_of(all_.skipped_clusters, is_inside)) return;
+    if (purpose_ == Purpose::find && arguments_.command != Command::validate && std::ranges::any_of(all_.skipped_clusters, is_inside)) return;
     const std::string what = "the folder " + shown(folder) + " holds no scenario: a .yaml file with 'kind: Scenario'";
     add_error(folder, Exit::input_or_output, {{{}, what}});
   }

@@ -39,7 +39,7 @@ struct BatchFiles {
 
 // Logs the errors and warnings of each file.
 BatchFiles read_batch_files(const Arguments& arguments);
-// The same without any log. A folder that has clusters but no scenario is no error here.
+// The same without any log. A folder that has clusters but no scenario is an error only for `nines validate`.
 BatchFiles find_batch_files(const Arguments& arguments);
 
 // Sentences on the skipped files: the clusters by name, and how many others there are.

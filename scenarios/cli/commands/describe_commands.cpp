@@ -10,6 +10,7 @@
 #include "analysis/export/pending_file.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/cli/batch/batch_files.hpp"
 #include "scenarios/cli/options/command_table.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/commands/file_check.hpp"
@@ -107,6 +108,36 @@ std::string with_json_escapes(const std::string& text) {
   return done == 0 ? text : out + text.substr(done);
 }
 
+// Replaces each folder by the files that `nines run` takes from it. A journal is checked as a whole.
+std::vector<BatchFile> files_to_validate(const Arguments& arguments) {
+  std::error_code ignored;
+  std::vector<BatchFile> files;
+  Arguments batch = arguments;
+  batch.operands.clear();
+  const auto is_plain_folder = [&](const std::string& operand) {
+    const std::filesystem::path path = operand.substr(0, operand.find_last_not_of('/') + 1);
+    return operand != "-" && std::filesystem::is_directory(operand, ignored) && path.extension() != ".journal";
+  };
+  const bool has_folder = std::ranges::any_of(arguments.operands, is_plain_folder);
+  for (const std::string& operand : arguments.operands) {
+    if (has_folder && (is_plain_folder(operand) || can_be_read_again(operand)))
+      batch.operands.push_back(operand);
+    else
+      files.push_back({operand});
+  }
+  if (!has_folder) return files;
+  const BatchFiles found = find_batch_files(batch);
+  if (!arguments.quiet)
+    for (const std::string& sentence : skipped_said(found)) log_plain(sentence + '\n');
+  for (const BatchFile& file : found.files) files.push_back(is_plain_folder(file.path) ? file : BatchFile{file.path});
+  return files;
+}
+
+CheckedFile checked_operand(const BatchFile& file, const std::vector<Setting>& settings) {
+  if (file.errors.empty()) return check_file(file.path, settings);
+  return {.kind = "a folder", .refusal = Refusal{file.exit, "nines: error: " + file.errors.front().what + '\n'}};
+}
+
 }  // namespace
 
 Exit print(const std::string& text) {
@@ -126,8 +157,9 @@ std::optional<Command> command_called(const std::string& name) {
 Exit validate(const Arguments& arguments) {
   Exit exit = Exit::fine;
   std::vector<std::vector<std::string>> verdicts, values;
-  for (const std::string& operand : arguments.operands) {
-    const CheckedFile file = check_file(operand, arguments.settings);
+  for (const BatchFile& found : files_to_validate(arguments)) {
+    const std::string& operand = found.path;
+    const CheckedFile file = checked_operand(found, arguments.settings);
     verdicts.push_back({operand, file.refusal ? "invalid" : file.size.empty() ? "valid" : "valid, " + file.size, file.kind, file.command, "", ""});
     if (file.refusal) {
       log_plain(file.refusal->text);

@@ -11,6 +11,7 @@
 
 #include "analysis/export/run_reading.hpp"
 #include "analysis/export/sweep_reading.hpp"
+#include "analysis/report/alarms.hpp"
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
@@ -243,7 +244,8 @@ CheckedDesign check_design(const Scenario& scenario) {
   std::vector<analysis::Alarm> alarms = alarms_of_design(scenario, evaluation.world());
   const auto said = [&](double per_s, std::size_t c) { return analysis::carried_said(per_s, command_bytes_of(scenario.clusters[c])); };
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
-    if (const double load = demand_of(scenario.clusters[c]); load > 0 && evaluation.capacity(c) < load)
+    if (const double load = demand_of(scenario.clusters[c]);
+        load > 0 && evaluation.capacity(c) < load && !analysis::has_conditional_capacity(alarms, scenario.clusters[c].name))
       alarms.push_back({analysis::Alarm::Kind::too_small, scenario.clusters[c].name,
                         fmt::format("The cluster is too small: it carries {} of {}.", said(evaluation.capacity(c), c), said(load, c))});
   std::vector<analysis::Expectation> judged = evaluation.check(lines);

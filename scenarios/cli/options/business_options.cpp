@@ -78,8 +78,10 @@ OptionValue downtime_cost(std::optional<cost::Money>& out) {
   value.read = [&out](const std::string& text) {
     constexpr double most = 1e9;
     const std::size_t per = std::min(text.size(), text.find('/'));
-    out = read_budget(text.substr(0, per));
-    return out && cost::value_of(out->micros) <= most && (per == text.size() || text.substr(per) == "/h" || text.substr(per) == "/hour");
+    const bool is_hourly = per == text.size() ? text.find("month") == std::string::npos : seconds_of(text.substr(per + 1)) == 3600;
+    out = read_hourly_money(text);
+    if (!out && is_hourly) out = read_budget(text.substr(0, per));
+    return out && out->micros > 0 && cost::value_of(out->micros) <= most;
   };
   return value;
 }

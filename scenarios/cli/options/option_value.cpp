@@ -217,14 +217,9 @@ std::optional<Shard> read_shard(std::string_view text) {
 }
 
 std::optional<cost::Money> read_budget(std::string_view text) {
-  // The amount may be written like a load: "2,500 EUR", "2.5k".
-  const std::size_t end = std::min(text.size(), text.find_first_not_of("0123456789.,k"));
-  const bool is_plain = text.substr(0, end).find_first_of(",k") == std::string_view::npos;
-  const auto amount = is_plain ? std::nullopt : read_count(text.substr(0, end));
-  const std::string plain = amount ? fmt::format("{:.2f}{}", *amount, text.substr(end)) : std::string(text);
   std::optional<cost::Money> budget;
-  if (const auto micros = cost::read_millionths(plain)) budget = cost::Money{*micros, ""};
-  if (const auto money = read_money(plain); money && (money->per.empty() || money->per == "month")) budget = money->money;
+  if (const auto money = read_money(text); money && (money->per.empty() || money->per == "month")) budget = money->money;
+  if (const auto bare = read_money(std::string(text) + " XXX")) budget = cost::Money{bare->money.micros, ""};  // ISO 4217: no currency.
   return budget && budget->micros > 0 ? budget : std::nullopt;
 }
 

@@ -36,6 +36,7 @@ Errors assume_regions(const BrokerRules& rules, const ImportSettings& settings, 
   const int usual = rules.pins.empty() ? std::min(3, brokers / count) : pinned_zones(rules);
   const int zones = zones_are_read ? static_cast<int>(scheduling.zones.size()) : std::max(pinned_zones(rules), settings.zones.value_or(usual));
   names.resize(static_cast<std::size_t>(count));
+  if (!are_named && count > 1) deployment.assumed_regions = names;
   for (const std::string& name : names)
     deployment.regions.push_back({name, zones_are_read ? scheduling.zones : zone_names(cloud, name, zones, catalogs)});
   How& how = deployment.regions_how;

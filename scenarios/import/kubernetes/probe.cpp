@@ -2,8 +2,11 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <sstream>
 
 #include <fmt/format.h>
+
+#include "scenarios/import/kubernetes/programs.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -30,6 +33,22 @@ Said<std::optional<int>> time_allowed_by(Asked& asked, const std::string& path, 
           fmt::format("{}: {} s, then {} tries every {} s", asked.how(*probe, path), delay_s, failures, period_s), probe->place, true};
 }
 
+// Such a probe succeeds as soon as the process exists, however long the rest of the start takes.
+bool only_finds_process(const Node& probe) {
+  std::string line;
+  for (const Node& word : items_below(probe, {"exec", "command"})) line += word.text + ' ';
+  line.erase(line.find_last_not_of(" \n") + 1);
+  if (line.find_first_of(";\n") != std::string::npos || line.find("&&") != std::string::npos) return false;
+  std::istringstream words(line);
+  for (std::string word; words >> word;) {
+    const std::string program = basename_of(word);
+    if (program == "sh" || program == "bash" || program == "exec" || word.starts_with('-')) continue;
+    if (program == "kill") return words >> word && word == "-0";
+    return program == "pgrep" || program == "pidof" || program == "ps" || program == "true";
+  }
+  return false;
+}
+
 }  // namespace
 
 Said<std::optional<int>> probe_of_chart(Asked& asked, const std::string& base) {
@@ -42,9 +61,16 @@ Said<std::optional<int>> probe_of_chart(Asked& asked, const std::string& base) {
 }
 
 Said<std::optional<int>> probe_of_container(Asked& container) {
-  for (const char* kind : {"startupProbe", "livenessProbe"})
-    if (container.find(kind) != nullptr) return time_allowed_by(container, kind, probe_in_kubernetes);
-  return {};
+  Said<std::optional<int>> allowed;
+  for (const char* kind : {"startupProbe", "livenessProbe"}) {
+    const Node* probe = container.find(kind);
+    if (probe == nullptr) continue;
+    allowed = time_allowed_by(container, kind, probe_in_kubernetes);
+    if (!only_finds_process(*probe)) break;
+    allowed.value = 0;
+    allowed.how += "; no limit, because it only looks for the process";
+  }
+  return allowed;
 }
 
 }  // namespace nines::scenarios

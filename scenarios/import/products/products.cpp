@@ -141,7 +141,7 @@ Result<void> read_product(const SeenProgram& member, std::span<const SourceFile>
   if (const auto read_more = product.configuration.read_more) read_more(member, files, deployment);
   if (const ProfileEntry* entry = catalogs.profile(deployment.profile.value))
     if (auto checked = check_timers(product, entry->profile, deployment); !checked) return checked;
-  set_key(deployment, "cluster.load", {"{appends: 100/s, size: 1KiB}", assumed("nothing that was read says what clients do; put your own")});
+  set_key(deployment, "cluster.load", {"{appends: 100/s, size: 1KiB, assumed: 100/s}", assumed("nothing that was read says what clients do; put your own")});
   if (product.members.groups == RaftGroups::one) {
     if (members.value > 15) return fail(members.place, std::to_string(members.value) + " members of " + title + "; a Raft group can have at most 15");
     deployment.partitions = {1, "the members of " + title + " form one Raft group"};

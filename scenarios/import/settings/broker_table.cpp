@@ -72,6 +72,11 @@ constexpr NumberSetting direct[] = {
     {{"camunda.data.primary-storage.disk.free-space.replication", "zeebe.broker.data.disk.freeSpace.replication"},
      bytes, 1, most_bytes, 0x1p30, "cluster.footprint.freeForReplication"}};
 
+// The share of the disk that may be used. These deprecated settings override the free space above (Zeebe's DataCfg.java).
+constexpr NumberSetting watermarks[] = {
+    {{"", "zeebe.broker.data.diskUsageCommandWatermark"}, share, 0, 1, -1, "cluster.footprint.freeForCommands"},
+    {{"", "zeebe.broker.data.diskUsageReplicationWatermark"}, share, 0, 1, -1, "cluster.footprint.freeForReplication"}};
+
 // The names of these follow one of `request_prefixes`.
 constexpr SettingNames request_prefixes{"camunda.processing.flow-control.request.", "zeebe.broker.flowControl.request.", "zeebe.broker.backpressure."};
 constexpr NumberSetting
@@ -161,6 +166,7 @@ class TableReader {
     for (const NumberSetting& setting : table::direct) write(setting, number(setting));
     if (const BrokerProperty* compression = lookup_.find(table::compression))
       take_compression({.kind = Node::Kind::scalar, .place = compression->place, .text = compression->value, .entries = {}}, compression->how, deployment_);
+    read_watermarks();
     read_memory();
     read_threads();
     read_request_limit();
@@ -226,6 +232,15 @@ class TableReader {
     if (changed != nullptr)
       set("cluster.raft.leaderGoneAfter", setting_text(SettingUnit::time, failure.value + probe.value), *changed,
           ": the failure timeout plus the probe interval");
+  }
+
+  void read_watermarks() {
+    for (const NumberSetting& setting : table::watermarks) {
+      const auto [used, property] = number(setting);
+      if (property == nullptr) continue;
+      const Said<double> free{1 - used, property->how + ": the rest of the disk", property->place, !property->place.file.empty()};
+      deployment_.disk_shares.emplace_back(setting.key, free);
+    }
   }
 
   void read_flush() {

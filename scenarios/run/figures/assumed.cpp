@@ -36,7 +36,9 @@ std::optional<analysis::Metric> assumed_share(const world::Options& world, const
     sum.origin = std::max(sum.origin, share.origin);
     if (!has_figure(share)) continue;
     const std::string name = share.name.substr(family.size());
-    const auto is_guessed = [&](const failure::Mode& mode) { return mode.name == name && mode.evidence == failure::Evidence::assumed; };
+    const auto is_guessed = [&](const failure::Mode& mode) {
+      return mode.name == name && (mode.evidence == failure::Evidence::assumed || mode.is_duration_assumed);
+    };
     const bool is_assumed = std::any_of(world.modes.begin(), world.modes.end(), is_guessed);
     (is_assumed ? assumed : others).add(share);
     if (!is_assumed || share.value.value_or(0) <= largest) continue;
@@ -49,7 +51,7 @@ std::optional<analysis::Metric> assumed_share(const world::Options& world, const
   }
   sum.value = std::min(assumed.value, analysis::largest_below_one);
   const double low = std::max(assumed.low, 1 - others.high), high = std::min(assumed.high, 1 - others.low);
-  sum.method = "the sum of the shares of faults with an assumed rate";
+  sum.method = "the sum of the shares of faults with an assumed rate or duration";
   if (low <= 0 && high >= 1) {
     sum.method += ", too few outages for an interval";
   } else {

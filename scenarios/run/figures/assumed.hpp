@@ -1,4 +1,4 @@
-// How much of the downtime rests on rates that nobody has measured.
+// How much of the downtime rests on rates or durations that nobody has measured.
 #pragma once
 
 #include "analysis/stats/metric.hpp"

@@ -16,6 +16,7 @@
 #include "scenarios/run/translate/disks.hpp"
 #include "scenarios/run/translate/pods.hpp"
 #include "scenarios/run/translate/start_obstacles.hpp"
+#include "scenarios/run/translate/thresholds.hpp"
 #include "scenarios/schema/backup.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/writes.hpp"
@@ -48,7 +49,7 @@ std::optional<std::string> too_small_disk(const Scenario& scenario, const world:
   if (log <= room) return std::nullopt;
   const std::string needs =
       fmt::format("needs a disk of {}, and {} has {}", size_said(disk.size - room + log), analysis::plain(disk.name), size_said(disk.size));
-  if (room >= 0) {
+  if (room > 0) {
     const auto [reason, remedy] = reason_for_log(scenario, cluster);
     return fmt::format("{} {}. At this load, it is full after {}; {}. {}.", reason, needs, analysis::time_said(room / disk.log_per_s), left_out, remedy);
   }
@@ -187,6 +188,8 @@ struct ObstacleRule {
   const char* subject = nullptr;  // Result files store the subjects, so they must not be renamed.
   Breaches (*of_scenario)(const Scenario&, std::size_t) = nullptr;
   std::optional<std::string> (*of_world)(const Scenario&, const world::Options&, std::size_t) = nullptr;
+  // Only for rules that a load, a state or a distance can decide: see DesignFault. {log} is the log that the disks keep.
+  const char* otherwise = nullptr;
 };
 
 // All rules, each with its source. guide/how/resources.md lists them for users.
@@ -205,25 +208,25 @@ constexpr ObstacleRule obstacle_rules[] = {
     // Kubernetes, "Volumes": an emptyDir is deleted with its pod.
     {"storage_volumes", storage_without_volumes},
     // The profile's `footprint`, which cites each value.
-    {"disk", nullptr, too_small_disk},
+    {"disk", nullptr, too_small_disk, "The disks hold {log}"},
     // The sources in schema/history.cpp.
-    {"history", history_beyond_disks},
+    {"history", history_beyond_disks, nullptr, "The secondary storage holds the history"},
     // These three follow from the scenario's own values.
-    {"backup_interval", nullptr, too_frequent_backups},
+    {"backup_interval", nullptr, too_frequent_backups, "A backup ends before the next one is due"},
     {"recovery_region", nullptr, recovery_in_place},
     {"disks_in_memory", nullptr, disks_in_memory},
     // The profile's `footprint`.
     {"quota", nullptr, exceeded_quota},
-    {"write_size", nullptr, too_large_write},
+    {"write_size", nullptr, too_large_write, "The product accepts writes"},
     {"memory", nullptr, too_little_memory},
     // The sources in pods.cpp.
     {"pods", nullptr, unplaced_pod},
     // The profile's `start`, and the scenario's own values.
-    {"probe", nullptr, killed_at_start},
-    {"catch_up", nullptr, never_caught_up},
+    {"probe", nullptr, killed_at_start, "The probe allows enough time for a start"},
+    {"catch_up", nullptr, never_caught_up, "A follower that falls behind catches up"},
     {"updates", nullptr, endless_updates},
     // Erlang's loss formula.
-    {"requests", nullptr, too_few_requests}};
+    {"requests", nullptr, too_few_requests, "The fixed limit of requests is enough"}};
 
 // " See values.yaml:12." Empty if no file has these keys, and in sweeps, which keep no places.
 std::string lines_said(const Scenario& scenario, const Breach& breach) {
@@ -237,29 +240,56 @@ std::string lines_said(const Scenario& scenario, const Breach& breach) {
 }
 
 // Each alarm has one subject.
-std::vector<analysis::Alarm> obstacles_of_cluster(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+std::vector<analysis::Alarm> obstacles_by(const ObstacleRule& rule, const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   std::vector<analysis::Alarm> obstacles;
   const auto add = [&](const std::string& subject, const std::string& text) {
     obstacles.push_back({analysis::Alarm::Kind::cannot_work, scenario.clusters[cluster].name, text, {subject}});
   };
-  for (const Rejection& rejection : rejections_of(scenario.clusters[cluster])) add(rejection.subject, rejection.text + '.');
-  for (const ObstacleRule& rule : obstacle_rules) {
-    if (rule.of_scenario != nullptr) {
-      for (const Breach& breach : rule.of_scenario(scenario, cluster))
-        add(rule.subject + (breach.component.empty() ? "" : "_of_" + breach.component), breach.text + lines_said(scenario, breach));
-    } else if (const auto text = rule.of_world(scenario, world, cluster)) {
-      add(rule.subject, *text);
-    }
+  if (rule.of_scenario != nullptr) {
+    for (const Breach& breach : rule.of_scenario(scenario, cluster))
+      add(rule.subject + (breach.component.empty() ? "" : "_of_" + breach.component), breach.text + lines_said(scenario, breach));
+  } else if (const auto text = rule.of_world(scenario, world, cluster)) {
+    add(rule.subject, *text);
   }
   return obstacles;
+}
+
+std::optional<analysis::Alarm> threshold_of_rule(const ObstacleRule& rule, const Scenario& scenario, std::size_t index) {
+  if (rule.otherwise == nullptr) return std::nullopt;
+  const Cluster& cluster = scenario.clusters[index];
+  const double kept_s = kept_log_s(scenario, cluster);
+  const std::string log = kept_s > uncompacted_log_s(cluster) ? analysis::exact_time_said(kept_s) : "the log between two snapshots";
+  const auto occurs = [&](const Scenario& tried, const world::Options& world) { return !obstacles_by(rule, tried, world, index).empty(); };
+  return threshold_alarm(scenario, index, {rule.subject, fmt::format(fmt::runtime(rule.otherwise), fmt::arg("log", log)), occurs});
 }
 
 }  // namespace
 
 std::vector<std::string> cannot_work(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   std::vector<std::string> obstacles;
-  for (analysis::Alarm& alarm : obstacles_of_cluster(scenario, world, cluster)) obstacles.push_back(std::move(alarm.text));
+  for (const Rejection& rejection : rejections_of(scenario.clusters[cluster])) obstacles.push_back(rejection.text + '.');
+  for (const ObstacleRule& rule : obstacle_rules)
+    for (analysis::Alarm& alarm : obstacles_by(rule, scenario, world, cluster)) obstacles.push_back(std::move(alarm.text));
   return obstacles;
+}
+
+std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+  const std::string& name = scenario.clusters[cluster].name;
+  std::vector<analysis::Alarm> alarms, thresholds;
+  for (const Rejection& rejection : rejections_of(scenario.clusters[cluster]))
+    alarms.push_back({analysis::Alarm::Kind::cannot_work, name, rejection.text + '.', {rejection.subject}});
+  for (const ObstacleRule& rule : obstacle_rules) {
+    const std::vector<analysis::Alarm> found = obstacles_by(rule, scenario, world, cluster);
+    if (found.empty()) continue;
+    if (auto threshold = threshold_of_rule(rule, scenario, cluster))
+      thresholds.push_back(std::move(*threshold));
+    else
+      alarms.insert(alarms.end(), found.begin(), found.end());
+  }
+  if (scenario.clusters.size() > 1)
+    for (analysis::Alarm& alarm : alarms) alarm.text = analysis::plain(name) + ": " + alarm.text;
+  alarms.insert(alarms.end(), thresholds.begin(), thresholds.end());
+  return alarms;
 }
 
 Breaches breaches_of(const Scenario& scenario, std::size_t cluster) {
@@ -273,10 +303,7 @@ Breaches breaches_of(const Scenario& scenario, std::size_t cluster) {
 std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world::Options& world) {
   std::vector<analysis::Alarm> alarms;
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
-    for (analysis::Alarm& alarm : obstacles_of_cluster(scenario, world, c)) {
-      if (scenario.clusters.size() > 1) alarm.text = analysis::plain(alarm.cluster) + ": " + alarm.text;
-      alarms.push_back(std::move(alarm));
-    }
+    for (analysis::Alarm& alarm : obstacles_of(scenario, world, c)) alarms.push_back(std::move(alarm));
   return alarms;
 }
 

@@ -14,10 +14,12 @@
 namespace nines::scenarios {
 
 // One text of whole sentences for each obstacle. The texts do not name the cluster.
+// Assumed values count as given here: nines must not propose a design that fails its own assumptions.
 std::vector<std::string> cannot_work(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 // Those that follow from the scenario alone, with their keys.
 Breaches breaches_of(const Scenario& scenario, std::size_t cluster);
-// The obstacles of all clusters, as alarms.
+// The obstacles of one cluster or of all, as alarms. Those that an assumed value decides are only conditional.
+std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world::Options& world);
 
 }  // namespace nines::scenarios

@@ -11,6 +11,7 @@
 #include "analysis/stats/text.hpp"
 #include "models/topology/delay.hpp"
 #include "scenarios/catalog/reader/hardware.hpp"
+#include "scenarios/run/translate/thresholds.hpp"
 #include "scenarios/schema/backup.hpp"
 
 namespace nines::scenarios {
@@ -55,6 +56,22 @@ void add_distance_excesses(const Cluster& written, const world::Options& world, 
   if (trip_s > most_s)
     all.push_back({"round_trip", fmt::format("The release {} is meant for round trips of at most {} between its replicas, and these take {}",
                                              written.profile_name, analysis::exact_time_said(most_s), analysis::time_said(trip_s))});
+}
+
+std::optional<analysis::Alarm> distance_threshold(const Scenario& scenario, std::size_t cluster, const std::string& subject) {
+  if (subject != "round_trip" && subject != "election_timeout") return std::nullopt;
+  const auto occurs = [&](const Scenario& tried, const world::Options& world) {
+    std::vector<Excess> all;
+    add_distance_excesses(tried.clusters[cluster], world, cluster, all);
+    return std::ranges::count(all, subject, &Excess::subject) > 0;
+  };
+  const char* otherwise = subject == "round_trip" ? "The release supports the distance" : "The election timeout is long enough";
+  return threshold_alarm(scenario, cluster, {subject, otherwise, occurs});
+}
+
+void add_excess(const Excess& excess, analysis::Alarm& alarm) {
+  if (alarm.subjects.empty() || alarm.subjects.back() != excess.subject) alarm.subjects.push_back(excess.subject);
+  alarm.text += (alarm.text.empty() ? "" : " ") + excess.sentence + '.';
 }
 
 }  // namespace
@@ -149,11 +166,20 @@ std::vector<Excess> excesses_of(const Scenario& scenario, const world::Options& 
 
 std::optional<analysis::Alarm> unsupported_alarm(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   analysis::Alarm alarm{analysis::Alarm::Kind::unsupported, scenario.clusters[cluster].name, {}};
-  for (const Excess& excess : excesses_of(scenario, world, cluster)) {
-    if (alarm.subjects.empty() || alarm.subjects.back() != excess.subject) alarm.subjects.push_back(excess.subject);
-    alarm.text += (alarm.text.empty() ? "" : " ") + excess.sentence + '.';
-  }
+  for (const Excess& excess : excesses_of(scenario, world, cluster)) add_excess(excess, alarm);
   return alarm.text.empty() ? std::nullopt : std::optional(alarm);
+}
+
+std::vector<analysis::Alarm> support_alarms(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+  std::vector<analysis::Alarm> alarms{{analysis::Alarm::Kind::unsupported, scenario.clusters[cluster].name, {}}};
+  for (const Excess& excess : excesses_of(scenario, world, cluster)) {
+    if (auto threshold = distance_threshold(scenario, cluster, excess.subject))
+      alarms.push_back(std::move(*threshold));
+    else
+      add_excess(excess, alarms.front());
+  }
+  if (alarms.front().text.empty()) alarms.erase(alarms.begin());
+  return alarms;
 }
 
 std::optional<std::string> unsupported(const Scenario& scenario, const world::Options& world, std::size_t cluster) {

@@ -47,6 +47,8 @@ LeastElectionTimeout least_election_timeout(const Cluster& written, const world:
 std::optional<std::string> unsupported(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 // The same as an alarm, with one subject for each limit.
 std::optional<analysis::Alarm> unsupported_alarm(const Scenario& scenario, const world::Options& world, std::size_t cluster);
+// For a verdict: each excess that an assumed distance decides has a conditional alarm instead.
+std::vector<analysis::Alarm> support_alarms(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 
 // The same for the number of regions alone, without the full stop. `profile` is the name of the release.
 std::optional<std::string> unsupported_regions(const std::string& profile, const VendorSupport& support, std::size_t regions);

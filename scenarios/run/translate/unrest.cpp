@@ -12,6 +12,7 @@
 #include "models/world/quiet.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/run/translate/memo.hpp"
+#include "scenarios/run/translate/thresholds.hpp"
 #include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
@@ -97,6 +98,15 @@ std::optional<Unrest> unrest_of(const world::Options& world, std::uint64_t seed)
   static Memo<MeasuredUnrest> measured(std::size_t{1} << 20);
   const auto measure = [&] { return std::make_shared<const MeasuredUnrest>(unrest_without_faults(calm, seed)); };
   return measured.get(analysis::content_of(calm, {}) + std::to_string(seed), measure)->unrest;
+}
+
+analysis::Alarm unrest_alarm(const Scenario& scenario, std::string sentence) {
+  const auto is_restless = [](const Scenario& /*tried*/, const world::Options& world) {
+    const world::Plan plan(world);
+    return !restless_groups(plan.raft ? *plan.raft : plan).empty();
+  };
+  const auto threshold = threshold_alarm(scenario, 0, {"unrest", "Leaders are stable", is_restless});
+  return threshold.value_or(analysis::Alarm{analysis::Alarm::Kind::unstable, {}, std::move(sentence)});
 }
 
 Result<void> is_at_rest(const world::Options& world, std::uint64_t seed) {

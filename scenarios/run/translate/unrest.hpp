@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "analysis/stats/detail/alarm.hpp"
 #include "models/world/options.hpp"
 #include "scenarios/schema/scenario.hpp"
 #include "sim/base/result.hpp"
@@ -23,6 +24,9 @@ struct Unrest {
 
 // Absent if the clusters become quiet, so that the simulation can skip quiet time. Checking that needs no simulation.
 std::optional<Unrest> unrest_of(const world::Options& world, std::uint64_t seed);
+
+// The alarm for unstable clusters. It is only conditional if they are at rest with a shorter assumed distance.
+analysis::Alarm unrest_alarm(const Scenario& scenario, std::string sentence);
 
 // Fails if the clusters are unstable or never quiet. The methods `exact` and `rare` cannot answer such a scenario, because they examine single faults
 // in a cluster that is otherwise quiet.

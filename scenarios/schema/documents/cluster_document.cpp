@@ -181,6 +181,8 @@ struct Table<LoadDocument> {
             "busyHours", "The hours of a day in which the load arrives. A load per day, week, month or year is divided among them. Default: 24."),
         optional_field<Real<1000, 366'000>, &LoadDocument::working_days>(
             "workingDays", "The days of a year on which it arrives. A load per week, month or year is divided among them. Default: all."),
+        optional_field<LoadRate, &LoadDocument::assumed>(
+            "assumed", "The rate that an import has made up. While the load has this rate, it rules no design out: answers state limits instead."),
         optional_field<CalibrationText, &LoadDocument::calibrate>("calibrate",
                                                                   "Measurements of a real cluster, from which the cost of a command is fitted."),
     };

@@ -20,7 +20,7 @@ struct MoneyPerMonthOrYear {
     context.explain(node, node.text);
     return true;
   }
-  static std::string schema(Definitions&) { return called(pattern_schema("^[0-9.]+ ?[A-Z]{3}/(month|year)$"), "money per month or year"); }
+  static std::string schema(Definitions&) { return called(pattern_schema('^' + money_pattern("month|year") + '$'), "money per month or year"); }
 };
 
 }  // namespace

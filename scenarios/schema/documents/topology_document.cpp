@@ -151,6 +151,8 @@ Fields<TopologyDocument> Table<TopologyDocument>::fields() {
       required<List<Object<RegionDocument>, 1>, &TopologyDocument::regions>("regions", "The regions and their zones."),
       optional_field<List<Object<DistanceDocument>>, &TopologyDocument::distances>(
           "distances", "Round-trip times that the catalogue does not have, or that differ from it."),
+      optional_field<List<Sited<PlaceName>>, &TopologyDocument::assumed_regions>(
+          "assumedRegions", "The regions that an import has made up. Their round trips rule no design out, unless 'distances' gives them."),
       optional_field<Named<Object<OwnMachineDocument>>, &TopologyDocument::machines>(
           "machines", "Your own machine types, by name. They replace those of the catalogue that have the same name."),
       required<Named<Object<PoolDocument>>, &TopologyDocument::pools>("nodePools", "Groups of equal machines, by name."),

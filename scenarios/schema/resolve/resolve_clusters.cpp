@@ -194,6 +194,8 @@ void resolve_load(const ClusterDocument& written, Cluster& cluster, Context& con
   if (!written.load.ok) return;
   const LoadDocument load = with_unit(*written.load, cluster, context);
   cluster.load.kind = load.kind;
+  const Written<double>& rate = load.kind == Load::Kind::appends ? load.appends : load.process_instances;
+  cluster.load.is_assumed = load.assumed.ok && rate.given && *rate == load.assumed->count / load.assumed->unit_s;
   if (load.busy_hours.ok) cluster.load.busy_hours = *load.busy_hours;
   if (load.working_days.ok) cluster.load.working_days = *load.working_days;
   switch (load.kind) {

@@ -68,6 +68,9 @@ void resolve_history(const Document& document, const HistoryDocument& written, c
   cluster.storage.disk_bytes = count * (written.disk.ok ? std::max(1.0, static_cast<double>(*written.disk)) : nodes.disk_bytes);
   if (is_unlimited(written) && !written.size.ok) return;
   History history = history_by_rules(written, cluster);
+  Cluster idle = cluster;
+  idle.load.process_instances_per_s = 0;
+  history.bytes_of_load = history.bytes - history_by_rules(written, idle).bytes;
   history.nodes = count;
   history.disk_bytes = cluster.storage.disk_bytes;
   const double each = written.copy_rate.ok ? *written.copy_rate : storage_copy_rate(cluster.storage, nodes.disk_bytes_per_s);

@@ -217,6 +217,16 @@ void estimate_distances(const Place& place, const Catalogs& catalogs, const Dist
   topology.between.insert(topology.between.end(), estimates.begin(), estimates.end());
 }
 
+void find_assumed_links(const TopologyDocument& written, Topology& topology) {
+  for (std::size_t index = 0; index < topology.between.size() && !written.assumed_regions.empty(); ++index) {
+    const topology::LinkBetween& link = topology.between[index];
+    const auto is_end = [&](const Written<std::string>& name) { return *name == link.from || *name == link.to; };
+    const auto gives_it = [&](const DistanceDocument& distance) { return std::ranges::all_of(*distance.between, is_end); };
+    if (std::ranges::any_of(written.assumed_regions, is_end) && std::ranges::none_of(written.distances, gives_it))
+      topology.assumed_links.push_back(index);
+  }
+}
+
 void resolve_distances(const Document& document, const Catalogs& catalogs, Scenario& scenario, Context& context) {
   Topology& topology = scenario.topology;
   if (!document.catalogs.distances.ok) return;
@@ -267,6 +277,7 @@ void resolve_distances(const Document& document, const Catalogs& catalogs, Scena
                   one_way(to_round_trip(written.rtt, context), kind_of(topology, *ends[0]) == PlaceKind::region ? fixed_share_far : fixed_share_near));
   }
   estimate_distances(document.topology.regions.place, catalogs, *found, topology, context);
+  find_assumed_links(document.topology, topology);
 }
 
 }  // namespace

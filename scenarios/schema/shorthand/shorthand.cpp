@@ -127,6 +127,7 @@ void set_load(Node& root, const Node& value, const Place& place, Context& contex
                     : has("appends") || has("throughput") ? "load.appends"
                     : has("processInstances")             ? "load.processInstances"
                                                           : "load.rate";
+  tree::erase(entry(cluster, "load"), "assumed");
   if (is_of_bytes) tree::erase(entry(cluster, "load"), "rate");
   tree::erase(entry(cluster, "load"), is_of_bytes ? "appends" : "throughput");
   lay_over(*cluster, key, value, place, context);
@@ -147,6 +148,9 @@ void set_tasks(Node& root, const Node& value, const Place& place, Context& conte
 void apply_alone(Node& root, const ParsedSetting& change, const Catalogs* catalogs, Context& context) {
   const cost::PriceBook* cloud = change.path == "region" && catalogs != nullptr ? tree::cloud_of(root, *catalogs) : nullptr;
   const cost::Region* in_city = cloud == nullptr ? nullptr : region_at(*cloud, change.value.text);
+  if (stands_for("load", change.path))
+    for (const ClusterNode& cluster : clusters_of(root))
+      if (change.path.starts_with(cluster.path + '.')) tree::erase(entry(cluster.node, "load"), "assumed");
   lay_over(root, change.path, in_city == nullptr ? change.value : tree::scalar(in_city->name, change.value.place), change.place, context);
 }
 

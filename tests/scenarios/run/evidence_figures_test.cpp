@@ -191,9 +191,11 @@ TEST(AssumedShare, AddsUpTheFaultsWithAssumedRatesAndNamesTheLargest) {
   }
 }
 
-TEST(AssumedShare, FallsWhenTheScenarioGivesItsOwnRate) {
+TEST(AssumedShare, FallsWhenTheScenarioGivesItsOwnRateAndDuration) {
   const Evaluation guessed = Evaluator().evaluate(library("camunda-three-zones"));
-  const Evaluation own = Evaluator().evaluate(library("camunda-three-zones", {{"faults.operator-error.rate", "0.17/year"}}));
+  const Evaluation own =
+      Evaluator().evaluate(library("camunda-three-zones", {{"faults.operator-error.rate", "0.17/year"},
+                                                           {"faults.operator-error.duration", "{lognormal: {median: 45min, sigma: 1.0}}"}}));
   EXPECT_EQ(guessed.metric(0, "downtime.assumed")->detail, "major operator errors");
   EXPECT_NEAR(figure(guessed, "downtime.assumed") - figure(own, "downtime.assumed"), figure(own, "downtime.share.operator-error"), 0.001);
 }

@@ -77,7 +77,8 @@ TEST(Quantities, MoneyHasACurrencyAndMayBePerTime) {
   EXPECT_EQ(hour->money.currency, "EUR");
   EXPECT_EQ(hour->per, "h");
   EXPECT_EQ(read_money("0.192 USD/h")->money.micros, 192'000);
-  for (const char* text : {"1500", "1500 $", "1500 usd", "1500 USDT", "USD", "1500 USD/", "1500 USD/parsec", "0.0000001 USD", "1e3 USD"})
+  for (const char* text :
+       {"1500", "15,00 EUR", "$1500 EUR", "1500 usd", "1500 USDT", "USD", "1500 USD/", "1500 USD/parsec", "0.0000001 USD", "1e3 USD"})
     EXPECT_FALSE(read_money(text).has_value()) << text;
 }
 

@@ -13,6 +13,7 @@
     faults.crash.arrival.gamma.shape: 3
     faults.crash.repair.crews: 1
     faults.crash.evidence: assumed
+    faults.crash.durationEvidence: assumed
   warns: {topology.clients: outside}
 - base: crashing
   figures: run
