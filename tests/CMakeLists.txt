@@ -5,7 +5,7 @@
 include(GoogleTest)
 
 set(NINES_FUZZ_SECONDS 60 CACHE STRING "How long each libFuzzer target runs as a test")
-option(NINES_LONG_TESTS "Tests that are too long for every run: clang-tidy, benchmarks" OFF)
+option(NINES_LONG_TESTS "Tests that are too long for every run, such as benchmarks" OFF)
 
 # In a build with sanitizers, the name of every test begins with theirs, so that one test run can cover several builds:
 # "thread.Run.MergesInIndexOrder".

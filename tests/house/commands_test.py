@@ -10,7 +10,7 @@ import unittest
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 TOOLS = "sh bash awk sed tr grep head tail cat cp mkdir rm dirname date nproc env find cmp timeout flock true tee".split()
 SCRIPTS = ("scenarios/prepare.sh", "scenarios/demo.sh", "scenarios/packages.txt", "tests/run.sh", ".ci/run", "tests/house/linter.sh",
-           "tests/browser/prepare.sh", "tests/browser/package.json", "tests/browser/package-lock.json")
+           "tests/support/npm_install.sh", "tests/browser/prepare.sh", "tests/browser/package.json", "tests/browser/package-lock.json")
 LINES = [line.split() for line in (SOURCE / "scenarios/packages.txt").read_text().splitlines() if not line.startswith("#")]
 PACKAGES = {words[0]: words[1] for words in LINES}
 

@@ -7,17 +7,32 @@ import sys
 import tempfile
 import unittest
 
-from lint_test import require_linters, skip
+from lint.cpp import NARROW_STYLE
+from lint.tools import CACHE, skip
+from lint_test import require_linters
 
 HOUSE = pathlib.Path(__file__).parent
 GIT = ["git", "-c", "user.name=nobody", "-c", "user.email=nobody@example.org", "-c", "commit.gpgsign=false", "-c", "core.hooksPath=none"]
 
 HALF = "int half(int a) { int zero = 0; return a / zero; }\n"
-# Three lines that each break a rule, in a file that is as old as the linted commit.
+# Three lines that each break a rule, in a file that is older than the rules.
 OLD = f"""namespace old {{
 struct Old {{ int a; Old() {{}} }};
 bool moved(int a) {{ if (a > 1) return true; return false; }}
 {HALF}}}  // namespace old
+"""
+USES = """#include <utility>
+struct Text { Text(); Text(const Text&); Text(Text&&) noexcept; int size() const; };
+void take(Text text);
+int size() {
+  Text text;
+  take(text);
+  return text.size();
+}
+int first(int number) {
+  int* pointer = &number;
+  return *pointer;
+}
 """
 
 
@@ -26,15 +41,23 @@ class Lint(unittest.TestCase):
         self.folder = tempfile.TemporaryDirectory()
         self.addCleanup(self.folder.cleanup)
         self.tree = pathlib.Path(self.folder.name) / "tree"
-        for name in (".clang-tidy", ".flake8", ".mypy.ini"):
+        for name in (".clang-format", ".clang-tidy", ".flake8", ".mypy.ini"):
             self.write(name, (HOUSE / "../.." / name).read_text())
         # A git hook that runs the tests names its own repository in the environment.
         self.environment = {name: value for name, value in os.environ.items() if not name.startswith("GIT_")}
-        self.environment |= {"GIT_CEILING_DIRECTORIES": self.folder.name, "NINES_SOURCE_DIR": str(self.tree), "NINES_BINARY_DIR": str(self.tree / "build")}
+        self.environment |= {"GIT_CEILING_DIRECTORIES": self.folder.name, "NINES_SOURCE_DIR": str(self.tree)}
         self.write(".gitignore", "/build/\n")
         self.write("sim/old.cpp", OLD)
+        self.write("sim/uses.cpp", USES)
+        self.write("tests/sim/old_test.cpp", "")
+        self.write("page/old.js", "var older = a => a == 1;\n")
+        self.write("old.sh", "cd $1\n")
         self.git("init", "-q")
-        self.write("tests/house/linted", self.commit() + "\n")
+        self.baseline = self.commit()
+        self.cache = pathlib.Path(self.folder.name) / CACHE.name
+        self.cache.mkdir()
+        (self.cache / "npm").symlink_to(CACHE / "npm")
+        self.environment["XDG_CACHE_HOME"] = self.folder.name
 
     def write(self, path: str, text: str) -> None:
         (self.tree / path).parent.mkdir(parents=True, exist_ok=True)
@@ -49,47 +72,72 @@ class Lint(unittest.TestCase):
         return self.git("rev-parse", "HEAD")
 
     def lint(self, *arguments: str, status: int) -> str:
-        result = subprocess.run([sys.executable, HOUSE / "lint_test.py", *arguments], env=self.environment, capture_output=True, text=True)
+        command = [sys.executable, HOUSE / "lint_test.py", "--since", self.baseline, *arguments]
+        result = subprocess.run(command, env=self.environment, capture_output=True, text=True)
         self.assertEqual(result.returncode, status, result.stdout + result.stderr)
         return result.stdout
 
-    def test_reports_what_is_new(self) -> None:
-        # An old line moves into another file and into a class, next to a new one. The other old lines stay where they are.
-        moved = OLD.splitlines()[2]
-        self.write("sim/old.cpp", OLD.replace(moved + "\n", "") + "// A new line without a fault.\n")
-        self.write("sim/new.cpp", "#include \"sim/new.hpp\"\nstruct New {\n  " + moved + "\n  int a;\n  New() {}\n};\n")
+    def assert_finds(self, *expected: tuple[str, str]) -> None:
+        """Each pair is a place, and a part of the finding's text."""
+        found = self.lint(status=1).splitlines()[:-1]
+        self.assertEqual([line.split(": ")[0] for line in found], [place for place, _ in expected], found)
+        for line, (_, rule) in zip(found, expected):
+            self.assertIn(rule, line)
+
+    def test_a_new_file_of_each_language_is_clean_as_a_whole(self) -> None:
+        moved = OLD.splitlines()[2] + "\n"
+        self.write("sim/old.cpp", OLD.replace(moved, ""))
+        self.write("sim/new.cpp", '#include "sim/new.hpp"\n' + moved)
         self.write("sim/new.hpp", "#pragma once\nstruct Header { int a; Header() {} };\n")
-        self.write("tests/sim/new_test.cpp", "#include <vector>\nusing std::vector;\n" + HALF.replace("half", "other_half"))
+        self.write("tests/sim/new_test.cpp", HALF)
         self.write("bench/new.py", "import os\n\n\ndef f(a):\n    return a\n")
         self.write("analysis/python/nines/new.py", "def f(a: list) -> None:\n    pass\n")  # Only --strict reports this.
+        self.write("page/index.html", '<script src="old.js"></script>\n<script src="new.js"></script>\n')
+        self.write("page/new.js", "older(1);\nconst untyped = a => a;\nunknown();\ndebugger;\n")
+        self.write("tests/new.mjs", "export const untyped = a => a;\nunknown();\n")
+        self.write("new.sh", "#!/bin/sh\nrm $1\n")
+        self.write("tool", "#!/usr/bin/env bash\nls $1\n")
         self.commit()  # Whether a change is committed makes no difference.
         self.write("sim/untracked.cpp", "\n" + HALF)
         self.write("build/ignored.py", "import os\n")
-        found = self.lint(status=1)
-        self.assertEqual([(line.split(": ")[0], line.split(" ")[-1]) for line in found.splitlines()[:-1]], [
-            ("sim/new.cpp:5", "[cppcoreguidelines-pro-type-member-init]"),
-            ("sim/new.hpp:2", "[cppcoreguidelines-pro-type-member-init]"),
-            ("sim/untracked.cpp:2", "[clang-analyzer-core.DivideZero]"),
-            ("tests/sim/new_test.cpp:2", "[misc-unused-using-decls]"),
-            ("tests/sim/new_test.cpp:3", "[clang-analyzer-core.DivideZero]"),
-            ("bench/new.py:1", "unused"),
-            ("bench/new.py:4", "[no-untyped-def]"),
-            ("analysis/python/nines/new.py:1", "[type-arg]")], found)
+        self.assert_finds(
+            ("sim/new.cpp:2", "simplify-boolean-expr"), ("sim/new.hpp:2", "member-init"),
+            ("sim/untracked.cpp:2", "DivideZero"), ("tests/sim/new_test.cpp:1", "DivideZero"),
+            ("bench/new.py:1", "F401"), ("bench/new.py:4", "no-untyped-def"),
+            ("analysis/python/nines/new.py:1", "type-arg"),
+            ("page/new.js:2", "TS7006"), ("page/new.js:3", "TS2304"), ("page/new.js:4", "no-debugger"),
+            ("tests/new.mjs:2", "no-undef"), ("new.sh:2", "SC2086"), ("tool:2", "SC2086"))
 
-    def test_all_moves_the_linted_commit(self) -> None:
-        linted = self.tree / "tests/house/linted"
-        before = linted.read_text()
-        self.write("sim/new.cpp", HALF)
-        self.assertIn("older line: sim/old.cpp:2: ", self.lint("--all", status=1))
-        self.write("sim/new.cpp", "int same(int a) { return a; }\n")
-        self.assertIn("committed", self.lint("--all", status=0))
-        self.assertEqual(linted.read_text(), before)
-        now = self.commit()
-        self.assertNotIn("older line", self.lint("--deep", status=0))
-        self.assertEqual(linted.read_text(), now + "\n")
+    def test_a_new_finding_on_an_unchanged_line_fails_also_when_it_is_remembered(self) -> None:
+        self.write("sim/uses.cpp", USES.replace("take(text)", "take(std::move(text))").replace("&number", "nullptr"))
+        records = []
+        for _ in range(2):
+            self.assert_finds(("sim/uses.cpp:7", "use-after-move"), ("sim/uses.cpp:7", "cplusplus.Move"),
+                              ("sim/uses.cpp:11", "NullDereference"))
+            records.append({path: path.stat().st_mtime_ns for path in (self.cache / "cpp").iterdir()})
+        self.assertEqual(*records)
+
+    def test_old_findings_pass_but_their_copies_do_not(self) -> None:
+        self.git("mv", "sim/old.cpp", "sim/renamed.cpp")
+        self.write("sim/renamed.cpp", "// A new line.\n" + OLD)
+        self.write("page/old.js", "var older = a => a == 2;\n")
+        self.write("old.sh", "cd $2\n")
+        self.lint(status=0)
+        self.write("sim/renamed.cpp", OLD + HALF)
+        self.assert_finds(("sim/renamed.cpp:6", "DivideZero"))
+
+    def test_a_file_that_does_not_compile_fails(self) -> None:
+        self.write("sim/old.cpp", '#include "sim/gone.hpp"\n')
+        self.assert_finds(("sim/old.cpp:1", "not found"))
+
+    def test_a_new_folder_has_110_columns(self) -> None:
+        self.write("sim/new/new.cpp", "int one();\n")
+        self.assert_finds(("sim/new/.clang-format:1", NARROW_STYLE))
+        self.write("sim/new/.clang-format", NARROW_STYLE)
+        self.lint(status=0)
 
     def test_says_why_it_is_skipped(self) -> None:
-        self.write("tests/house/linted", "1" * 40 + "\n")
+        self.baseline = "1" * 40
         self.assertIn("git fetch", self.lint(status=77))
         shutil.rmtree(self.tree / ".git")
         self.assertIn("not a git checkout", self.lint(status=77))

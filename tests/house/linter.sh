@@ -5,6 +5,7 @@ set -eu
 case $1 in
   clang-format | clang-tidy) wanted=14 ;;
   flake8) wanted=5 ;;
+  shellcheck) wanted=0.9 ;;
   mypy) wanted=1.0 ;;
   *) echo "$1 is no linter of this project"; exit 2 ;;
 esac
