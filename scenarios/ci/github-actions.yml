@@ -10,7 +10,7 @@ jobs:
   nines:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 2   # GitHub checks out a merge commit. Its first parent, HEAD^1, is the target branch.
       - name: Install

@@ -11,7 +11,7 @@ jobs:
   nines:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - name: Install
         run: |
           tar -C "$HOME" -xzf tools/nines.tar.gz
@@ -22,7 +22,7 @@ jobs:
           -o nines-batch.xml -o nines-batch.h5 -o nines-batch.html
       - name: Keep the test report, the result and the page
         if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: nines-batch
           path: nines-batch.*

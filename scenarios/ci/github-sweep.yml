@@ -9,7 +9,7 @@ jobs:
   nines:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - name: Install
         run: |
           tar -C "$HOME" -xzf tools/nines.tar.gz
@@ -21,7 +21,7 @@ jobs:
           -o nines-sweep.h5 -o nines-sweep.xml -o nines-sweep.html
       - name: Keep the result, the test report and the chart
         if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: nines-sweep
           path: nines-sweep.*
