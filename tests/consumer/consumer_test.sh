@@ -43,9 +43,9 @@ rm "$scratch/log"
 [ -s "$scratch/all" ] || fail "no release names a header"
 
 (cd "$scratch/moved/include/nines" && find . -name '*.hpp' | cut -c3- | sort) >"$scratch/installed"
-# A released header that has moved is installed at both paths. The old one is written by the build, and includes the new one.
-find "$NINES_BINARY_DIR/moved" -name '*.hpp' -exec sed -n 's/^#include "\(.*\)"$/\1/p' {} + >>"$scratch/all"
-! grep -vxFf "$scratch/all" "$scratch/installed" | grep -v -e /detail/ -e '^scenarios/api/nines.hpp$' || fail "internal headers are installed"
+# Only released headers are installed, and those that they include. A header that has moved is included from its old path.
+find "$scratch/moved/include/nines" -name '*.hpp' -exec sed -n 's/^#include "\([^"]*\)".*/\1/p' {} + >>"$scratch/all"
+! grep -vxFf "$scratch/all" "$scratch/installed" || fail "headers are installed that no released header includes"
 
 # Builds a copy of a consumer's folder, so that no header can come from the source tree.
 if command -v ccache >/dev/null 2>&1; then export CMAKE_CXX_COMPILER_LAUNCHER=ccache CCACHE_SLOPPINESS=include_file_ctime,include_file_mtime; fi
