@@ -229,9 +229,9 @@ void add_figures(const Advice& advice, analysis::ShortAnswer& answer) {
     lines.push_back({"Estimated", "from the distance, not measured: the round trip from " + analysis::listed(advice.estimated_trips)});
 }
 
-analysis::Sheet sheet_of(const std::string& key, const std::vector<Reason>& reasons, const std::string& currency) {
+analysis::Sheet sheet_of(const std::string& key, const std::string& title, const std::vector<Reason>& reasons, const std::string& currency) {
   analysis::Sheet sheet{.key = key,
-                        .title = {},  // The lines of the answer have the same words.
+                        .title = title,
                         .method = "",
                         .columns = {{"subject", "option", ""}, {"words", "what it does", ""}, {"options", "", ""}, {"cost", "", currency + "/month"}},
                         .rows = {},
@@ -356,7 +356,8 @@ analysis::Book book_of(const Advice& advice) {
   if (advice.simulated_years > 0)
     book.notes.push_back(fmt::format("The exact method cannot answer this design, so it was simulated for {} years.", analysis::said(advice.simulated_years)));
   book.sheets.push_back(design_sheet(advice));
-  book.sheets.push_back(sheet_of(fits ? "reasons" : "ways_out", fits ? advice.reasons : advice.ways_out, advice.currency));
+  book.sheets.push_back(fits ? sheet_of("reasons", "Reasons", advice.reasons, advice.currency)
+                             : sheet_of("ways_out", "Ways out", advice.ways_out, advice.currency));
   if (advice.needs.plans_recovery() && !advice.needs.start && !advice.alternatives.empty())
     answer.table = strategies_table(advice, book.sheets.emplace_back(strategies_sheet(advice)));
   if (!advice.alternatives.empty()) book.sheets.push_back(options_sheet(advice));
