@@ -48,6 +48,7 @@ struct GateRules {
   bool is_in_place = false;              // HEAD is applied to the running BASE, so a policy also judges the step.
   std::vector<std::string> confirmed{};  // The steps whose procedures were followed; see steps.hpp.
   bool has_real_paths = false;           // BASE is a revision, not a copy in another folder. Compose names its volumes after the folder.
+  bool enforces = false;                 // A change that may matter and is not judged makes the gate undecided.
 };
 
 // Fails if a tolerance belongs to a metric that is not judged. Cluster names are not known yet, so they are not checked.
@@ -59,12 +60,14 @@ struct Gated {
   std::vector<std::string> notes;       // Remarks for the user, as complete sentences.
   bool decided = true;                  // False if more replications can change the verdict.
   // The changes that the gate cannot judge, each at its line. Those that may matter come first. They affect the verdict only through
-  // GateRules::fails_unjudged.
+  // GateRules::fails_unjudged and GateRules::enforces.
   std::vector<analysis::Gate> unjudged{};
   std::vector<std::string> changed{};          // The other changed settings: "cluster.replication: 3 -> 1 (values.yaml:9)".
   std::size_t may_matter = 0;                  // The number of the first `unjudged` that may change the answer.
   std::vector<std::string> unjudged_groups{};  // Lines for people, in which the other `unjudged` of one section are joined.
   std::optional<Policy> policy{};
+  std::vector<std::string> to_confirm{};  // The words for --confirm that cover all changes that may matter.
+  std::size_t confirmed = 0;              // How many checks and changes pass only because they are confirmed.
 };
 
 Gated gate(const Side& base, const Side& head, const GateRules& rules);

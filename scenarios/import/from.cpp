@@ -168,6 +168,7 @@ Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& f
   basis.cannot_grow = deployment->cannot_grow;
   basis.is_replication_assumed = deployment->replication.how.is_assumed();
   basis.has_own_nodes = deployment->has_own_nodes;
+  basis.values = std::move(deployment->values);
   basis.files = files;
   for (const SourceFile& file : files) basis.digests.push_back(file_digest(file.text));
   return basis;

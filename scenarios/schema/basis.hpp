@@ -56,6 +56,7 @@ struct Basis {
   std::string cannot_shrink{}, cannot_grow{};  // See Deployment.
   bool is_replication_assumed = false;
   std::optional<bool> has_own_nodes{};  // See Deployment.
+  Node values{};                        // The merged Helm values. They may hold secrets.
 };
 using SharedBasis = std::shared_ptr<const Basis>;
 

@@ -93,6 +93,7 @@ void add_file(const Result<Node>& root, Catalogs& catalogs, Context& context) {
   if (name == "Prices") return add_prices(*root, catalogs, context);
   if (name == "Services") return add_services(*root, catalogs, context);
   if (name == "Chart") return add_chart(*root, catalogs.charts, context);
+  if (name == "Changes") return;  // Only the gate reads it, when it needs it.
   const std::vector<std::string> known{"Profile", "Distances", "Disks", "Machines", "Faults", "Prices", "Services", "Chart"};
   context.error(kind == nullptr ? root->place : kind->place, "'" + name.substr(0, 60) + "' is no kind of catalogue" + did_you_mean(name, known, context));
 }
