@@ -193,6 +193,8 @@ int processes_of(const Brokers& brokers) {
 }
 
 Result<void> read_brokers(const Brokers& brokers, const std::vector<SeenProgram>& programs, const ImportInputs& inputs, Deployment& deployment) {
+  for (const SeenProgram& program : programs)
+    if (program.runs.product != nullptr) deployment.servers.push_back(program.name);
   const SeenProgram& first = *brokers.front();
   const bool is_zeebe = first.runs.is_zeebe();
   if (!is_zeebe && (inputs.topology != nullptr || !inputs.applications.empty()))

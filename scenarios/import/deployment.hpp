@@ -144,6 +144,7 @@ struct Deployment {
   // Sizes that the files give as shares of the brokers' disk, by their keys in the scenario.
   std::vector<std::pair<std::string, Said<double>>> disk_shares{};
   std::vector<std::string> assumed_regions{};  // The names that the import has chosen.
+  std::vector<std::string> servers{};          // The names of the workloads or services that run a known product.
 };
 
 // Sets a key of the scenario, such as "cluster.flowControl.writes.limit". It replaces an earlier value.

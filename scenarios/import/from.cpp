@@ -169,6 +169,7 @@ Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& f
   basis.is_replication_assumed = deployment->replication.how.is_assumed();
   basis.has_own_nodes = deployment->has_own_nodes;
   basis.values = std::move(deployment->values);
+  basis.servers = deployment->servers;
   basis.files = files;
   for (const SourceFile& file : files) basis.digests.push_back(file_digest(file.text));
   return basis;

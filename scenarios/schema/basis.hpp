@@ -57,6 +57,7 @@ struct Basis {
   bool is_replication_assumed = false;
   std::optional<bool> has_own_nodes{};  // See Deployment.
   Node values{};                        // The merged Helm values. They may hold secrets.
+  std::vector<std::string> servers{};   // See Deployment.
 };
 using SharedBasis = std::shared_ptr<const Basis>;
 
