@@ -6,6 +6,7 @@
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
+#include "analysis/report/whole_and_parts.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/extrapolation.hpp"
 #include "analysis/stats/text.hpp"
@@ -90,6 +91,7 @@ AnswerLine availability_line(const ClusterFigures& figures) {
   line.words = availability_said(*up);
   if (down != nullptr && down->value) {
     line.words += ": " + time_said(60 * *down->value) + " of downtime a year" + ranges_said(*down);
+    line.words += mean_partition_said(figures);
     line.topic = AnswerLine::Topic::downtime;
     return line;
   }

@@ -3,15 +3,11 @@
 #include <algorithm>
 
 #include "analysis/report/layout.hpp"
+#include "analysis/report/verdict_gates.hpp"
 
 namespace nines::analysis {
 
-std::vector<Gate> gates_of(const Report& report) {
-  std::vector<Gate> gates;
-  for (const Expectation& expected : report.expectations)
-    gates.push_back({.text = expected.text, .verdict = expected.verdict, .because = expected.because, .place = expected.place});
-  return gates;
-}
+std::vector<Gate> gates_of(const Report& report) { return verdict_gates({}, report.expectations, Enforced::expectations, {}); }
 
 Verdict worst(const std::vector<Gate>& gates) {
   const auto some = [&](Verdict verdict) {

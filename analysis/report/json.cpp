@@ -6,6 +6,7 @@
 #include "analysis/report/report.hpp"
 #include "analysis/report/sheets.hpp"
 #include "analysis/report/short_answer.hpp"
+#include "analysis/report/verdict_scope.hpp"
 #include "analysis/stats/metric_json.hpp"
 #include "analysis/report/scorecard/views.hpp"
 
@@ -23,6 +24,16 @@ const char* word(Verdict verdict) {
   return "undecided";
 }
 
+Json scope_json(const VerdictScope& scope) {
+  Json left_out = Json::array();
+  for (const Omission& one : scope.left_out) {
+    Json& item = left_out.emplace_back(Json{{"kind", key_of(one.kind)}, {"text", one.words}});
+    if (one.kind == Omission::Kind::unread) item.update(Json{{"file", one.place.file}, {"line", one.place.line}});
+  }
+  return {{"clusters", scope.clusters}, {"judged", scope.judged},   {"each_cluster", scope.is_of_each_cluster},
+          {"left_out", left_out},       {"assumed", scope.assumed}, {"decided_by", scope.decided_by}};
+}
+
 Json verdict_json(const DesignVerdict& verdict) {
   Json missed = Json::array();
   for (const Expectation& line : verdict.missed) {
@@ -34,7 +45,8 @@ Json verdict_json(const DesignVerdict& verdict) {
           {"text", verdict_said(verdict)},
           {"missed", missed},
           {"obstacles", json_of<Json>(verdict.obstacles)},
-          {"requirements", verdict.requirements}};
+          {"requirements", verdict.requirements},
+          {"scope", scope_json(verdict.scope)}};
 }
 
 Json table_json(const AnswerTable& table) {

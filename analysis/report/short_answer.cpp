@@ -1,4 +1,5 @@
 // Chooses the lines of the answer of `nines run`.
+#include "analysis/report/service_level.hpp"
 #include "analysis/report/short_answer.hpp"
 
 #include <algorithm>
@@ -14,6 +15,8 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/product_lines.hpp"
 #include "analysis/report/scorecard/total.hpp"
+#include "analysis/report/verdict_scope.hpp"
+#include "analysis/report/whole_and_parts.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "analysis/report/scorecard/views.hpp"
@@ -37,7 +40,7 @@ std::string clients_place(const Subject& subject) {
 
 class Writer {
  public:
-  explicit Writer(const Report& report) : report_(report), subject_(report.subject) {
+  explicit Writer(const Report& report) : report_(report), subject_(report.subject), verdict_(verdict_of(report)) {
     for (const Subject::Cluster& cluster : subject_.clusters)
       clusters_.push_back({&report.metrics, subject_.clusters.size() > 1 ? cluster.name + '.' : std::string(), cluster});
     if (clusters_.empty()) clusters_.push_back({&report.metrics, {}});
@@ -45,8 +48,6 @@ class Writer {
 
   ShortAnswer write() {
     if (!begin(ScoreDetail::whole)) return std::move(answer_);
-    add_all_clusters();
-    add_each([&](const ClusterFigures& figures) { return asked_level(figures); });
     add_each([&](const ClusterFigures& figures) { return promised_level(figures); });
     if (requires_recovery(report_.expectations)) add_each(recovery_line);
     for (const auto line : {retention_line, in_sync_line, power_loss_line, zone_takes_line, region_takes_line}) add_each(line);
@@ -72,8 +73,10 @@ class Writer {
     const auto keep = [&](BriefLines::Need need) {
       for (AnswerLine& line : std::exchange(answer_.lines, {})) brief.add(std::move(line), need);
     };
-    add_all_clusters();
-    add_each([&](const ClusterFigures& figures) { return asked_level(figures); });
+    // The scorecard is never cut, and neither is a line that an option or a requirement asks for.
+    if (requires_metric(named::uptime_promise)) add_each([&](const ClusterFigures& figures) { return promised_level(figures); });
+    if (requires_recovery(report_.expectations)) add_each(recovery_line);
+    keep(always);
     add_each([](const ClusterFigures& figures) {
       AnswerLine line = retention_line(figures);
       return line.mark == AnswerLine::Mark::bad ? line : AnswerLine{};
@@ -81,12 +84,14 @@ class Writer {
     // Such a line that is marked as bad is always kept.
     for (const auto line : {power_loss_line, zone_takes_line, region_takes_line, unsealing_line}) add_each(line);
     keep(important);
-    if (requires_recovery(report_.expectations)) add_each(recovery_line);
     add_weakest_function();
-    keep(useful);
+    keep(requires_metric("capability.") ? always : useful);
     brief.assume(assumptions_of(most_assumed(), subject_));
-    // The limit is that of one cluster.
-    brief.fit_into(answer_, clusters_.size() * most_lines_of_a_run, short_title());
+    // The limit is that of one cluster. The whole counts as one more, and the lines of options displace no others.
+    std::size_t most_lines = (clusters_.size() + (has_several() ? 1 : 0)) * most_lines_of_a_run;
+    if (!total_text(report_.metrics).empty()) most_lines += 2;
+    if (subject_.asked_level) ++most_lines;
+    brief.fit_into(answer_, most_lines, short_title());
     return std::move(answer_);
   }
 
@@ -94,7 +99,8 @@ class Writer {
   // Adds the title, the alarms and the scorecard. False if there are no figures.
   bool begin(ScoreDetail detail) {
     answer_.title = title_of(report_.provenance.scenario, subject_);
-    answer_.alarms = report_.alarms;
+    add_left_out(detail);
+    answer_.alarms.insert(answer_.alarms.end(), report_.alarms.begin(), report_.alarms.end());
     if (report_.metrics.empty()) {
       answer_.sentences = {"There is no answer yet: no replication has finished."};
       return false;
@@ -105,17 +111,44 @@ class Writer {
     for (const ClusterFigures& figures : clusters_) cards.push_back({figures.cluster.name, scorecard(figures, detail)});
     answer_.lines = score_lines(cards, detail);
     add_line(total_line(report_.metrics), answer_.lines);
+    add_each([&](const ClusterFigures& figures) { return service_level_line(figures, subject_.asked_level); });
     answer_.losses = loss_table(cards, detail);
+    if (has_several()) put_whole_first(cards, detail);
+    // A page replaces the line on the downtime with a drawing, which lacks the mean partition.
+    if (!mean_partition_said(clusters_.front()).empty())
+      for (AnswerLine& line : answer_.lines) line.topic = AnswerLine::Topic::other;
     return true;
   }
 
+  void add_left_out(ScoreDetail detail) {
+    std::vector<Omission> left_out = verdict_.scope.left_out;
+    const auto is_in_title = [](const Omission& one) { return one.kind == Omission::Kind::part_of_product; };
+    if (detail == ScoreDetail::brief) std::erase_if(left_out, is_in_title);
+    answer_.alarms = left_out_said(left_out);
+  }
+
+  // The lines on all clusters follow the verdict, and their losses precede those of each cluster.
+  void put_whole_first(std::vector<NamedScorecard> cards, ScoreDetail detail) {
+    std::vector<AnswerLine> lines;
+    add_line(whole_line(report_.metrics), lines);
+    if (!has_few_years()) add_line(whole_causes_line(report_.metrics), lines);
+    answer_.lines.insert(answer_.lines.begin() + 1, lines.begin(), lines.end());
+    cards.insert(cards.begin(), {"the whole", scorecard_of({&report_.metrics, verdict_, &subject_})});
+    answer_.losses = loss_table(cards, detail);
+  }
+
+  bool requires_metric(std::string_view family) const {
+    const auto is_of_family = [&](const Expectation& line) { return line.metric.starts_with(family); };
+    return std::ranges::any_of(report_.expectations, is_of_family);
+  }
+
   Scorecard scorecard(const ClusterFigures& figures, ScoreDetail detail) const {
-    const DesignVerdict verdict = verdict_of(report_);
-    Scorecard card = scorecard_of({&report_.metrics, verdict, &subject_, has_several() ? figures.cluster.name : ""});
+    Scorecard card = scorecard_of({&report_.metrics, verdict_, &subject_, has_several() ? figures.cluster.name : ""});
+    std::vector<Expectation> requirements = report_.expectations;
+    if (verdict_.service_level) requirements.push_back(*verdict_.service_level);
     for (Score& score : card) {
       const std::string& metric = score.row->metric;
-      if (score.row->is_verdict())
-        score.words = verdict_words(verdict, report_.expectations, [](const Expectation& line) { return plain(line.text); });
+      if (score.row->is_verdict()) score.words = verdict_words(verdict_, requirements, [](const Expectation& line) { return plain(line.text); });
       if (metric == named::uptime_all && !score.is_known && !subject_.nothing_fails && report_.provenance.replications == 0 &&
           figures.find(named::quorum_fraction) == nullptr)
         score.words = "not known yet: no replication has finished";
@@ -166,31 +199,8 @@ class Writer {
   void add_failed() {
     for (const Expectation& expected : report_.expectations)
       if (expected.verdict != Verdict::passed) answer_.alarms.push_back(miss_said(expected));
-    for (const Expectation& expected : report_.expectations) {
-      if (expected.verdict == Verdict::passed && !expected.guess.empty())
-        answer_.alarms.push_back("Whether " + plain(expected.text) + " holds depends on " +
-                                 (expected.metric.starts_with("throughput.") || expected.metric.starts_with("latency.")
-                                      ? "how fast the product really is: "
-                                      : "how often failures really happen: ") +
-                                 expected.guess + " is plausible.");
-    }
-  }
-
-  // An SLO is about requests. Only if they meet it do the months of the availability matter.
-  AnswerLine asked_level(const ClusterFigures& figures) const {
-    using enum AnswerLine::Mark;
-    const std::optional<double> asked = subject_.asked_level, missed = figures.value(named::missed_month);
-    const Metric* served = figures.find(named::requests_succeeded);
-    if (!asked) return {};
-    const std::string level = level_text(*asked), months = missed ? "availability reaches " + service_level_words(*asked, *missed) : "";
-    if (served == nullptr || !has_figure(*served)) return {"SLO", "? undecided: the requests are not known" + (missed ? "; " + months : ""), open};
-    if (served->high.value_or(1) < *asked)
-      return {
-          "SLO",
-          "✗ not met: requests fail " + said((1 - served->value.value_or(*served->high)) / (1 - *asked)) + " times as often as " + level + " allows", bad};
-    if (served->low.value_or(0) < *asked) return {"SLO", "? undecided: the 95 % interval of the requests includes " + level, open};
-    if (missed > 0.05) return {"SLO", "✗ not met: " + months, bad};
-    return {"SLO", "✓ met" + (missed ? "; " + months : ""), good};
+    for (const Expectation& expected : report_.expectations)
+      if (expected.verdict == Verdict::passed && !expected.guess.empty()) answer_.alarms.push_back(guess_said(expected));
   }
 
   AnswerLine promised_level(const ClusterFigures& figures) const {
@@ -204,16 +214,6 @@ class Writer {
   }
 
   static std::string uptime_of_capability(std::string_view name) { return "capability." + std::string(name) + ".uptime"; }
-
-  void add_all_clusters() {
-    const Metric* every = find(report_.metrics, uptime_of_capability(named::every_cluster));
-    const Metric* some = find(report_.metrics, uptime_of_capability(named::some_cluster));
-    if (every == nullptr || !every->value) return;
-    std::string words =
-        percent_up(*every->value) + " for " + (clusters_.size() == 2 ? "both" : "all " + grouped(clusters_.size())) + " clusters at once";
-    if (some != nullptr && some->value) words += ", " + percent_up(*some->value) + " for at least one";
-    answer_.lines.push_back({"Availability", words});
-  }
 
   void add_weakest_function() {
     const Metric* weakest = nullptr;
@@ -253,6 +253,7 @@ class Writer {
 
   const Report& report_;
   const Subject& subject_;
+  const DesignVerdict verdict_;
   std::vector<ClusterFigures> clusters_;
   ShortAnswer answer_;
 };

@@ -12,6 +12,8 @@
 #include "analysis/report/detail/tie_break.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
+#include "analysis/report/service_level.hpp"
+#include "analysis/report/verdict_scope.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
@@ -87,6 +89,12 @@ std::string misses_said(const std::vector<Expectation>& lines, Verdict verdict) 
   return all.empty() ? "" : (verdict == Verdict::failed ? "It misses " : "It may miss ") + listed(all) + '.';
 }
 
+const char* met_said(const DesignVerdict& verdict) {
+  if (verdict.requirements == 0) return "It is not judged, because it has no requirements.";
+  if (!verdict.scope.left_out.empty()) return "What was judged meets every requirement.";
+  return verdict.scope.is_of_each_cluster ? "Each cluster meets every requirement." : "It meets every requirement.";
+}
+
 }  // namespace
 
 bool DesignVerdict::misses(std::string_view metric) const {
@@ -104,12 +112,17 @@ DesignVerdict verdict_of(const std::vector<Expectation>& requirements, const std
     }
   for (const Alarm& alarm : alarms) {
     if (verdict_by(alarm.kind) != Kind::met) verdict.obstacles.push_back(alarm);
+    if (alarm.kind == Alarm::Kind::conditional) verdict.scope.decided_by.push_back(alarm.text);
     verdict.kind = std::max(verdict.kind, verdict_by(alarm.kind));
   }
   return verdict;
 }
 
-DesignVerdict verdict_of(const Report& report) { return verdict_of(report.expectations, report.raised); }
+DesignVerdict verdict_of(const Report& report) {
+  DesignVerdict verdict = verdict_with_level(report.expectations, service_level_of(report), report.raised);
+  put_scope(report.subject.scope, report.expectations, report.metrics, verdict);
+  return verdict;
+}
 
 std::string_view key_of(DesignVerdict::Kind kind) {
   static constexpr std::array keys{"met", "undecided", "missed", "unsupported", "cannot_work"};
@@ -206,13 +219,20 @@ std::string shortfall_said(const Expectation& line) {
 
 std::string verdict_text(const DesignVerdict& verdict) {
   static constexpr std::array texts{"✓ met", "? undecided", "✗ not met", "✗ not supported", "✗ cannot work"};
-  return verdict.is_met() && verdict.requirements == 0 ? "not judged" : texts.at(static_cast<std::size_t>(verdict.kind));
+  std::string text = texts.at(static_cast<std::size_t>(verdict.kind));
+  if (!verdict.is_met()) return text;
+  if (verdict.requirements == 0) return "not judged";
+  const VerdictScope& scope = verdict.scope;
+  const auto of_whole = std::ranges::count(scope.left_out, Omission::Kind::whole, &Omission::kind);
+  if (scope.is_of_each_cluster) text += of_whole > 0 ? " by each cluster alone" : " by each cluster";
+  return std::ssize(scope.left_out) > of_whole ? text + " (partly judged)" : text;
 }
 
 std::string verdict_said(const DesignVerdict& verdict) {
-  if (verdict.is_met()) return verdict.requirements > 0 ? "It meets every requirement." : "It is not judged, because it has no requirements.";
   std::string words;
   const auto add = [&](const std::string& sentence) { words += (words.empty() || sentence.empty() ? "" : " ") + sentence; };
+  for (const std::string& sentence : left_out_said(verdict.scope.left_out)) add(sentence);
+  if (verdict.is_met()) add(met_said(verdict));
   for (const Alarm& alarm : verdict.obstacles)
     add(alarm.text.substr(0, alarm.kind == Alarm::Kind::unsupported ? alarm.text.size() : std::min(alarm.text.size() - 1, alarm.text.find(". ")) + 1));
   add(misses_said(verdict.missed, Verdict::failed));

@@ -11,6 +11,8 @@
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/scorecard/total.hpp"
+#include "analysis/report/verdict_scope.hpp"
+#include "analysis/report/whole_and_parts.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "models/workload/capacity.hpp"
@@ -445,6 +447,18 @@ analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vecto
   return answer;
 }
 
+// What the verdicts leave out comes first of all, and all clusters of a design come before each one.
+void add_scopes(const Decision& decision, analysis::ShortAnswer& answer) {
+  std::vector<std::string> left_out;
+  for (const JudgedSide& one : decision.sides) {
+    const std::string name = analysis::plain(one.side->name) + ": ";
+    for (const std::string& sentence : left_out_said(one.verdict.scope.left_out)) left_out.push_back(name + sentence);
+    const analysis::AnswerLine whole = analysis::whole_line(one.metrics);
+    if (!whole.words.empty()) answer.lines.push_back({whole.figure, name + whole.words});
+  }
+  answer.alarms.insert(answer.alarms.begin(), left_out.begin(), left_out.end());
+}
+
 }  // namespace
 
 analysis::Book comparison(const std::vector<Side>& answers) {
@@ -473,6 +487,7 @@ analysis::Book comparison(const std::vector<Side>& answers) {
       if (alarm.kind != analysis::Alarm::Kind::too_small && alarm.kind != analysis::Alarm::Kind::often_overloaded)
         book.answer.alarms.push_back(analysis::plain(side.name) + ": " + alarm.text);
   }
+  add_scopes(decision, book.answer);
   book.sheets = {availability(lines), load(lines), price(lines)};
   for (const JudgedSide& one : decision.sides)
     if (one.verdict.kind >= analysis::DesignVerdict::Kind::missed)

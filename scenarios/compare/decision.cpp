@@ -9,11 +9,13 @@
 #include <fmt/format.h>
 
 #include "analysis/report/detail/tie_break.hpp"
+#include "analysis/report/scorecard/ties.hpp"
 #include "analysis/report/scorecard/total.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
+#include "scenarios/run/figures/design_scope.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "analysis/report/scorecard/standing.hpp"
@@ -52,9 +54,13 @@ JudgedSide judged_side(const Side& side, const Side* model, analysis::Metrics co
   for (const analysis::Metric& metric : side.metrics)
     if (analysis::without_cluster(metric) == analysis::named::downtime && (judged.down == nullptr || metric.value > judged.down->value))
       judged.down = &metric;
-  if (const Side* by = has_requirements(side) ? &side : model; by != nullptr && judged.requirements.empty())
-    judged.requirements = judge(by->scenario->expect, by == &side ? side.metrics : judged.metrics);
+  const Side* by = has_requirements(side) ? &side : model;
+  if (by != nullptr && judged.requirements.empty()) judged.requirements = judge(by->scenario->expect, by == &side ? side.metrics : judged.metrics);
   judged.verdict = analysis::verdict_of(judged.requirements, side.alarms);
+  if (side.scenario != nullptr) {
+    const Scenario& demanding = by != nullptr ? *by->scenario : *side.scenario;
+    judged.verdict = with_scope(std::move(judged.verdict), *side.scenario, demanding.expect, side.metrics);
+  }
   if (const analysis::Metric* cost = find(judged.metrics, analysis::named::cost_month)) judged.cost = cost->value;
   if (const analysis::Metric* total = find(judged.metrics, analysis::named::cost_total_year); total != nullptr && total->value)
     judged.total = total->value;
@@ -172,6 +178,25 @@ std::string break_even_of(std::span<const JudgedSide> possible) {
   return break_even_said(break_evens(lines.front(), lines), name_of_side, currency_in(*find(possible.front().metrics, analysis::named::cost_month)));
 }
 
+// If a design ties with the first in cost and is safer, it takes its place. Returns whether one has.
+bool put_safer_first(const KnownOfAll& known, std::vector<JudgedSide>& all) {
+  const auto by = known.total ? analysis::RankedBy::total : analysis::RankedBy::bill;
+  std::vector<analysis::DesignStanding> tied;
+  for (const JudgedSide& one : all) {
+    if (!known.price || !is_tie(rank_of(all.front(), known), rank_of(one, known), by)) break;
+    tied.emplace_back(one.side->metrics, one.verdict.kind);
+  }
+  const auto safest = all.begin() + static_cast<std::ptrdiff_t>(analysis::safest_of(tied));
+  std::rotate(all.begin(), safest, safest + 1);
+  return safest != all.begin();
+}
+
+std::string won_tie_said(const JudgedSide& first, const JudgedSide& second, const KnownOfAll& known) {
+  if (!known.total) return "costs no more than any other, and is safer than " + second.side->name + '.';
+  return fmt::format("ties for the lowest yearly total, and is safer than {}: {}, against {}.", second.side->name,
+                     analysis::total_text(first.metrics), analysis::total_text(second.metrics));
+}
+
 void add_reason(const KnownOfAll& known, Decision& decision) {
   const std::vector<JudgedSide>& all = decision.sides;
   const auto possible = static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const JudgedSide& one) { return one.verdict.is_met(); }));
@@ -186,6 +211,8 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
   } else if (!decision.has_one_load || !decision.has_same_requirements) {
     decision.kind = Decision::Kind::unlike;
     decision.reason = "Each is judged by its own, so none is recommended.";
+  } else if (put_safer_first(known, decision.sides)) {
+    decision.reason = among + won_tie_said(all[0], all[1], known);
   } else if (known.total) {
     decision.reason = among + lowest_total_said(all[0], all[1]);
     decision.break_even = break_even_of(std::span(all).first(possible));

@@ -13,6 +13,7 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/product_lines.hpp"
 #include "analysis/report/rewording.hpp"
+#include "analysis/report/verdict_scope.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/why/survival.hpp"
@@ -181,6 +182,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
   answer.title = analysis::title_of(report.provenance.scenario, report.subject);
   const std::size_t clusters = scenario.clusters.size();
   const std::string currency = !scenario.prices ? "" : scenario.costs.currency.empty() ? scenario.prices->currency : scenario.costs.currency;
+  answer.alarms = left_out_said(analysis::verdict_of(report).scope.left_out);
   add_misses(report, remedy, currency, answer);
   answer.alarms.insert(answer.alarms.end(), report.alarms.begin(), report.alarms.end());
   for (std::size_t c = 0; c < clusters; ++c) {

@@ -14,6 +14,7 @@
 
 #include "analysis/report/rewording.hpp"
 #include "analysis/report/short_answer.hpp"
+#include "analysis/report/whole_and_parts.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/extrapolation.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -264,6 +265,8 @@ Json found_json(const Findings& found, PageDetail detail) {
   out["question"] = from.question;
   out["years"] = from.years;
   out["availability"] = availability_json(found.report.metrics);
+  if (const analysis::Metric* whole = find(found.report.metrics, analysis::whole_uptime); whole != nullptr && has_figure(*whole))
+    out["whole"] = analysis::availability_said(*whole);
   out["answer"] = Json::parse(answer_json(analysis::short_answer(found.report)));
   out["run"] = Json::parse(analysis::json(found.report));
   out["raised"] = Json(out["run"]["alarms"]);

@@ -228,7 +228,7 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
   for (std::size_t i = 0; i < size; ++i) {
     frontier[i] = overview.is_on_frontier(digests.points[i]);
     shortlist[i] = overview.is_on_shortlist(digests.points[i]);
-    best[i] = has_conditions && digests.verdicts[i] == SweepVerdict::passed && overview.is_best(digests.points[i]);
+    best[i] = has_conditions && shortlist[i] && digests.verdicts[i] == SweepVerdict::passed && overview.is_best(digests.points[i]);
   }
   designs.counts.shortlist = static_cast<std::uint64_t>(std::count(shortlist.begin(), shortlist.end(), true));
   // Without a recommendation, the first design that is offered is shown in detail.

@@ -11,6 +11,7 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "models/world/full_disks.hpp"
+#include "scenarios/run/figures/design_scope.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
 #include "scenarios/run/figures/self_defeating.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
@@ -137,6 +138,7 @@ void conclude_report(const Scenario& scenario, const world::Options& world, cons
   // A run that was checked repeatedly has its verdicts already, from wider intervals.
   if (report.expectations.empty()) report.expectations = judge(scenario.expect, report.metrics);
   report.subject = subject_of(scenario, world, costs, known);
+  report.subject.scope = known_scope(scenario);
   if (report.subject.keeps_programs_apart)
     report.warnings.emplace_back(
         "The replicas of a program are assumed to be kept apart. Their pool has two nodes: without a required anti-affinity, a spread constraint "

@@ -180,6 +180,11 @@ Result<Node> scenario_tree(const SourceFile& scenario, const Basis* basis, const
   return root;
 }
 
+void put_unread_and_assumed(const Node& root, const Basis& basis, Scenario& scenario) {
+  scenario.unread = unread_that_matter(basis);
+  collect_assumed(root, "", basis, scenario.assumed);
+}
+
 Result<Scenario> read_root(const Node& root, const std::string& file, const Basis* basis, const Catalogs& catalogs, Context& context) {
   auto scenario = read_root(root, file, catalogs, context);
   if (!scenario || basis == nullptr) return scenario;
@@ -191,8 +196,7 @@ Result<Scenario> read_root(const Node& root, const std::string& file, const Basi
     one.source = line->source.empty() ? "the import of " + one.place.file : line->source;
     one.place.column = 0;
   }
-  scenario->unread = unread_that_matter(*basis);
-  collect_assumed(root, "", *basis, scenario->assumed);
+  put_unread_and_assumed(root, *basis, *scenario);
   // Warnings about defaults and assumptions would ask the user to edit a text that nobody wrote. The import has its own.
   std::erase_if(scenario->warnings, [&](const Error& warning) { return line_without_place(*basis, warning.place) != nullptr; });
   scenario->warnings.insert(scenario->warnings.begin(), basis->warnings.begin(), basis->warnings.end());

@@ -77,7 +77,10 @@ std::vector<Setting> left_by_import(const Basis* basis, const std::vector<Settin
 // Reads such a tree. It adds the warnings of the import, and the sources of the values that the user's files do not contain.
 Result<Scenario> read_root(const Node& root, const std::string& file, const Basis* basis, const Catalogs& catalogs, Context& context);
 
-// Both steps in one.
+// The part of it that the scope of a verdict needs.
+void put_unread_and_assumed(const Node& root, const Basis& basis, Scenario& scenario);
+
+// scenario_tree() and read_root() in one.
 Result<Scenario> read_scenario(const SourceFile& scenario, const Basis* basis, const Catalogs& catalogs, const std::vector<Setting>& settings);
 
 // The sentence that names the assumed values that are left in such a tree. Empty if there are none.

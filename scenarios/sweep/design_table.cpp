@@ -13,6 +13,7 @@
 
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/layout.hpp"
+#include "analysis/report/whole_and_parts.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
@@ -22,6 +23,7 @@
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/sweep/metric_columns.hpp"
+#include "scenarios/sweep/standings.hpp"
 #include "scenarios/text/suggest.hpp"
 #include "analysis/report/scorecard/views.hpp"
 
@@ -164,6 +166,8 @@ class DesignTable {
     std::string safer{};           // With conditions, the answer above the table cannot name the rival of each best design.
     double error = 0;              // widest_side() of the downtime.
     std::vector<double> errors{};  // The same for each column.
+    std::string mean = "-";        // The availability of the mean partition.
+    bool is_mean_far_better = false;
   };
   struct MetricColumn {
     std::string name;
@@ -224,10 +228,8 @@ class DesignTable {
       product_ = product_words(space_, row.point);
       counts_bytes_ = command_bytes_at(space_, row.point) > 0;
     }
-    analysis::Scorecard card = analysis::scorecard_of({.metrics = &row.metrics,
-                                                       .verdict = analysis::verdict_of(row.expectations, row.alarms),
-                                                       .words = *product_,
-                                                       .command_bytes = counts_bytes_ ? command_bytes_at(space_, row.point) : 0});
+    analysis::Scorecard card = analysis::scorecard_of(
+        {.metrics = &row.metrics, .verdict = verdicts_.of(row), .words = *product_, .command_bytes = counts_bytes_ ? command_bytes_at(space_, row.point) : 0});
     std::vector<std::ptrdiff_t> kind;
     for (analysis::Score& score : card) {
       if (score.row->is_verdict()) score.text += alarm_suffix(row);
@@ -243,6 +245,16 @@ class DesignTable {
       line.choice += line.choice.empty() ? "!" : " !";
     if (const auto rival = overview_.safer_than(row.point); rival && overview_.has_conditions()) line.safer = words_.design(*rival);
     line.error = widest_side(most_down(row.metrics));
+    const Metric* mean = worst_of(row.metrics, analysis::named::uptime_mean);
+    if (mean != nullptr && has_figure(*mean)) line.mean = availability_said(*mean);
+    line.is_mean_far_better = is_mean_far_better(worst_of(row.metrics, analysis::named::uptime_all), mean);
+  }
+
+  // Without it, a design with more partitions would only look worse.
+  void put_mean_partition(AnswerTable& table) const {
+    if (std::ranges::none_of(lines_, &Line::is_mean_far_better)) return;
+    table.headings.push_back({product_.value().say("Mean {partition}"), {}, AnswerTable::Align::right});
+    for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(lines_[r].mean);
   }
 
   void put_axis(std::size_t axis, AnswerTable& table) const {
@@ -261,6 +273,7 @@ class DesignTable {
       const bool are_equal =
           lines_.size() > 1 && std::ranges::all_of(lines_, [&](const Line& line) { return text_of(line) == text_of(lines_.front()); });
       if (!choice_.metrics.empty() && !row.is_verdict()) continue;
+      if (row.metric == analysis::named::requests_succeeded) put_mean_partition(table);
       if (are_equal && choice_.rows == TableChoice::Rows::relevant) {
         equal_.push_back(joined.title + ": " + text_of(lines_.front()));
         continue;
@@ -346,7 +359,8 @@ class DesignTable {
         facts.push_back(fact);
     add_chosen_regions(facts);
     if (has_clusters_)
-      facts.push_back(cluster_.empty() ? "Each figure is that of the worst cluster." : "Figures are those of cluster " + cluster_ + '.');
+      facts.push_back(cluster_.empty() ? "The availability is that of all clusters at once, and each other figure that of the worst cluster."
+                                       : "Figures are those of cluster " + cluster_ + '.');
     const auto widest = std::max_element(lines_.begin(), lines_.end(), [](const Line& a, const Line& b) { return a.error < b.error; });
     std::vector<std::string> errors = uncertain_;
     if (widest != lines_.end() && widest->error > 0) errors.insert(errors.begin(), "Downtime " + error_words(widest->error));
@@ -359,6 +373,7 @@ class DesignTable {
   const Overview& overview_;
   const TableChoice& choice_;
   AxisWords words_;
+  PointVerdicts verdicts_{space_};
   std::optional<analysis::ProductWords> product_;
   std::string cluster_;
   bool shows_all_, hides_equal_columns_ = false, has_clusters_ = false;

@@ -10,13 +10,15 @@
 #include "analysis/choose/pareto.hpp"
 #include "analysis/report/detail/tie_break.hpp"
 #include "analysis/report/detail/verdict.hpp"
+#include "analysis/report/scorecard/ties.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
-#include "scenarios/run/figures/expect.hpp"
 #include "scenarios/sweep/aims.hpp"
+#include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/sweep/metric_columns.hpp"
+#include "scenarios/sweep/standings.hpp"
 #include "sim/base/hash.hpp"
 #include "scenarios/sweep/shortlists.hpp"
 
@@ -68,6 +70,12 @@ Overview::Standing Overview::standing_of(const Figures& figures) const {
 
 bool Overview::ranks_before(const Figures& one, const Figures& other) const { return standing_of(one) < standing_of(other); }
 
+bool Overview::ties_with(const Figures& first, const Figures& other) const {
+  if (&first == &other || !other.has_figures || !one_currency_ || !std::isfinite(first.cost)) return false;
+  const auto by = is_by_total() ? analysis::RankedBy::total : analysis::RankedBy::bill;
+  return is_tie(standing_of(first).rank, standing_of(other).rank, by);
+}
+
 Overview::Overview(const Space& space)
     : space_(&space), cluster_(varied_cluster(space)), timeouts_(TimeoutAxis::of(space)), traded_(metrics_of_axes(space)) {
   // The downtime includes their effect. Otherwise every longer election timeout would be on the frontier.
@@ -113,7 +121,7 @@ void Overview::add(const Row& row) {
   figures.failed_requests = static_cast<float>(analysis::failed_requests_of(metrics));
   const Metric* failures = find(metrics, analysis::named::cost_failures_year);
   figures.failures_cost = static_cast<float>(failures == nullptr ? none : failures->value.value_or(failures->high.value_or(none)));
-  figures.has_failed = worst(row.expectations) == Verdict::failed;
+  figures.has_failed = figures.verdict >= analysis::DesignVerdict::Kind::missed;
   points_.push_back(figures);
   ++designs_;
   if (figures.missed == 0) ++good_;
@@ -227,8 +235,9 @@ const Overview::Figures* Overview::rival_at_same_price() const {
 
 Overview::Reason Overview::reason() const {
   const Figures& picked = figures_at(pick_.value().point);
-  if (picked.verdict != analysis::DesignVerdict::Kind::met || !pick_.value().missed.empty())
-    return {pick_.value().missed.empty() ? "it meets the expectations, but has an alarm" : "it misses the fewest expectations", true};
+  if (!pick_.value().missed.empty()) return {"it misses the fewest expectations", true};
+  if (picked.verdict == analysis::DesignVerdict::Kind::unsupported) return {"it misses no expectation, but is not supported", true};
+  if (picked.verdict != analysis::DesignVerdict::Kind::met) return {"it misses no expectation, but cannot work", true};
   const std::string where = has_conditions() ? " under all conditions" : "";
   const auto that = [&](const char* works, const char* meets) {
     if (lines_.empty()) return std::string(" that ") + works;
@@ -246,7 +255,10 @@ Overview::Reason Overview::reason() const {
   }
   const std::string among = analysis::grouped(rivals) + that("work", "meet");
   Reason reason{(is_by_total() ? "the lowest yearly total of " : is_priced ? "the cheapest of " : "the best of ") + among, !is_by_total()};
-  if (const Figures* rival = is_by_total() ? nullptr : rival_at_same_price()) {
+  if (outranked_) {
+    const char* lowest = is_by_total() ? ", it ties for the lowest yearly total" : ", none is cheaper";
+    reason = {"of " + among + lowest + ", and it is safer than " + AxisWords(*space_).design(*outranked_)};
+  } else if (const Figures* rival = is_by_total() ? nullptr : rival_at_same_price()) {
     const std::string why = analysis::tie_break_said(standing_of(picked).rank, standing_of(*rival).rank);
     reason = {"of " + among + (is_priced ? ", none is cheaper, and at this price it " : ", it ") + why};
   }
@@ -268,7 +280,7 @@ void Overview::find_best_by_conditions() {
 }
 
 // A design counts by its worst point. It fails under conditions at which `where` leaves it out.
-const Overview::Figures* Overview::weigh_designs() {
+const Overview::Figures* Overview::weigh_designs(Tie& fitting) {
   const auto design_of = [&](const Figures* figures) { return parts_of(*space_, figures->point).design; };
   std::vector<const Figures*> order;
   order.reserve(points_.size());
@@ -291,6 +303,7 @@ const Overview::Figures* Overview::weigh_designs() {
     }
     if (left_out == 0 && std::none_of(first, last, [](const Figures* figures) { return figures->has_failed; })) ++open_;
     const bool is_passed_over = best_.size() == 1 && worst->is_passed_over;
+    if (!is_passed_over && standing.unmet == 0) fitting.push_back(worst);
     if (!is_passed_over && (chosen == nullptr || standing < best)) {
       chosen = worst;
       best = standing;
@@ -302,7 +315,11 @@ const Overview::Figures* Overview::weigh_designs() {
 }
 
 void Overview::choose_pick(const EachRow& rows) {
-  const Figures* chosen = weigh_designs();
+  Tie fitting;
+  const Figures* cheapest = weigh_designs(fitting);
+  const Figures* chosen = cheapest == nullptr ? nullptr : safest_at_same_cost(*cheapest, std::move(fitting), rows);
+  outranked_.reset();
+  if (cheapest != nullptr && chosen != cheapest) outranked_ = cheapest->point;
   const bool needs_no_expectations = chosen != nullptr && chosen->verdict == analysis::DesignVerdict::Kind::met && (varies_only_timeout() || is_by_total());
   if (chosen == nullptr || !chosen->has_figures || (!pick_ && !needs_no_expectations)) return pick_.reset();
   if (!pick_ || chosen->point != pick_->point)
@@ -354,6 +371,7 @@ void Overview::finish(const EachRow& rows) {
     find_best_by_conditions();
     choose_pick(rows);
   }
+  if (has_conditions()) prefer_safer_best(rows);
   const Shortlists shortlists(*space_, rows, one_currency_ ? Shortlists::Costs::comparable : Shortlists::Costs::in_several_currencies);
   weigh_named_designs(shortlists, rows);
 }
@@ -378,8 +396,30 @@ bool Overview::has_conditions() const {
 }
 
 Verdict Overview::verdict_of_any() const {
-  if (good_ > 0) return Verdict::passed;
-  return open_ > 0 || lines_.empty() ? Verdict::undecided : Verdict::failed;
+  if (!lines_.empty()) return verdict_of_fit();
+  return good_ > 0 ? Verdict::passed : Verdict::undecided;
+}
+
+Verdict Overview::verdict_of_fit() const {
+  if (good_ > good_but_flawed_) return Verdict::passed;
+  return open_ > 0 || points_.empty() ? Verdict::undecided : Verdict::failed;
+}
+
+Verdict Overview::verdict_of_obstacles() const {
+  const auto has_obstacle = [](const Figures& one) { return one.verdict > analysis::DesignVerdict::Kind::missed; };
+  if (std::ranges::any_of(points_, has_obstacle)) return Verdict::failed;
+  return unanswered_ > 0 || points_.empty() ? Verdict::undecided : Verdict::passed;
+}
+
+analysis::VerdictScope Overview::scope() const {
+  if (points_.empty()) return {};
+  Row row;
+  row.point = pick_ ? pick_->point : points_.front().point;
+  if (pick_) {
+    row.metrics = pick_->metrics;
+    row.alarms = pick_->alarms;
+  }
+  return PointVerdicts(*space_).of(row).scope;
 }
 
 Verdict Overview::verdict() const {

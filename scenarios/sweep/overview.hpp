@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -57,6 +58,10 @@ class Overview {
   double years() const { return years_; }
   analysis::Verdict verdict() const;         // The worst verdict over all expectations and points.
   analysis::Verdict verdict_of_any() const;  // The best verdict of any design. A design must meet the expectations under all conditions.
+  // These two also judge a sweep without expectations: whether some design fits under all conditions, and whether each point works.
+  analysis::Verdict verdict_of_fit() const;
+  analysis::Verdict verdict_of_obstacles() const;
+  analysis::VerdictScope scope() const;  // That of the pick, or else of the first point.
 
   // The recommended point: the first by analysis::DesignRank, so the cheapest one whose verdict is "met". If all designs have a yearly
   // total, that counts instead of the bill. In a sweep
@@ -127,7 +132,13 @@ class Overview {
   bool varies_only_timeout() const;
   const Figures* rival_at_same_price() const;
   void find_best_by_conditions();
-  const Figures* weigh_designs();
+  using Tie = std::vector<const Figures*>;
+  const Figures* weigh_designs(Tie& fitting);  // `fitting` receives the worst point of each design that fits.
+  bool ties_with(const Figures& first, const Figures& other) const;
+  Tie tie_of(const Figures& first, Tie others) const;
+  void put_safest_first(std::span<Tie> ties, const EachRow& rows) const;
+  void prefer_safer_best(const EachRow& rows);
+  const Figures* safest_at_same_cost(const Figures& first, Tie fitting, const EachRow& rows) const;
   void choose_pick(const EachRow& rows);
   // The designs that extremes() names, and those among which it chooses, by price.
   struct Extremes {
@@ -175,11 +186,12 @@ class Overview {
   std::uint64_t pick_left_out_ = 0;                                // The number of conditions under which the pick's design has no point.
   std::map<std::uint64_t, std::uint64_t> best_;                    // The best point for each set of conditions.
   std::uint64_t good_but_flawed_ = 0;                              // Designs that meet every expectation, and are unsupported or cannot work.
-  std::uint64_t designs_ = 0, good_ = 0, open_ = 0;                // All designs, those that meet every expectation, and those that fail none.
+  std::uint64_t designs_ = 0, good_ = 0, open_ = 0;                // All designs, those that meet every expectation, and those not ruled out.
   std::map<std::string, std::uint64_t> warnings_;                  // For each warning, the number of points that have it.
   std::vector<std::pair<std::uint64_t, analysis::Alarm>> alarms_;  // The first most_missed alarms, each with its point.
   std::uint64_t alarmed_ = 0;                                      // The number of points with alarms.
   std::shared_ptr<const Overview> by_bill_;                        // Null unless the designs are ranked by their yearly totals.
+  std::optional<std::uint64_t> outranked_;                         // The point that would be the pick, if the pick were not safer.
 };
 
 }  // namespace nines::scenarios

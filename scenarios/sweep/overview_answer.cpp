@@ -1,10 +1,13 @@
 // The lines of a sweep's short answer: which design to take, and where the choice changes. design_table.hpp makes the table below them.
 #include "analysis/report/scorecard/total.hpp"
+#include "analysis/report/verdict_scope.hpp"
+#include "analysis/report/whole_and_parts.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/sweep/overview.hpp"
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -30,12 +33,15 @@
 namespace nines::scenarios {
 namespace {
 
-// Two best points whose conditions differ only by one step along `axis`, and whose designs differ.
+// Two best points whose conditions differ only by one step along `axis`, and whose choices differ.
 struct ChangeOfChoice {
   std::uint64_t before = 0, after = 0;
 };
 
-std::vector<ChangeOfChoice> changes_along(const Space& space, const std::map<std::uint64_t, std::uint64_t>& best, std::size_t axis) {
+// The design of a best point. Absent if it is ruled out.
+using ChoiceAt = std::function<std::optional<std::uint64_t>(std::uint64_t)>;
+
+std::vector<ChangeOfChoice> changes_along(const Space& space, const std::map<std::uint64_t, std::uint64_t>& best, std::size_t axis, const ChoiceAt& choice_at) {
   std::uint64_t stride = 1;
   for (std::size_t later = axis + 1; later < space.dimensions().size(); ++later) stride *= space.dimensions()[later].labels.size();
   std::vector<ChangeOfChoice> changes;
@@ -43,7 +49,7 @@ std::vector<ChangeOfChoice> changes_along(const Space& space, const std::map<std
   for (const auto& [conditions, point] : best) {
     const std::uint64_t others = conditions - conditions / stride % space.dimensions()[axis].labels.size() * stride;
     const std::uint64_t before = std::exchange(latest.try_emplace(others, point).first->second, point);
-    if (parts_of(space, before).design != parts_of(space, point).design) changes.push_back({before, point});
+    if (choice_at(before) != choice_at(point)) changes.push_back({before, point});
   }
   return changes;
 }
@@ -54,25 +60,40 @@ void Overview::add_changes(analysis::ShortAnswer& answer) const {
   constexpr std::size_t most_changes = 5;
   const AxisWords words(*space_);
   const std::uint64_t first = best_.begin()->second;
+  const ChoiceAt choice_at = [&](std::uint64_t point) {
+    return figures_at(point).has_failed ? std::nullopt : std::optional(parts_of(*space_, point).design);
+  };
+  const auto is_open = [&](std::uint64_t point) {
+    const Figures& figures = figures_at(point);
+    return !figures.has_figures || figures.verdict == analysis::DesignVerdict::Kind::undecided;
+  };
+  const auto design_at = [&](std::uint64_t point) { return words.design(point) + (is_open(point) ? " (undecided)" : ""); };
+  const auto add = [&](const char* label, std::uint64_t point, const std::string& choice) {
+    if (choice_at(point))
+      answer.lines.push_back({label, choice + but_less_safe(point)});
+    else
+      answer.lines.push_back({label, "at " + words.conditions(point) + " no design fits", analysis::AnswerLine::Mark::bad});
+  };
   for (std::size_t axis = 0; axis < space_->dimensions().size(); ++axis) {
     if (!space_->dimensions()[axis].is_condition) continue;
-    const std::vector<ChangeOfChoice> changes = changes_along(*space_, best_, axis);
+    const std::vector<ChangeOfChoice> changes = changes_along(*space_, best_, axis, choice_at);
     if (changes.empty()) continue;
-    answer.lines.push_back({"Choice", fmt::format("{} at {}{}", words.design(first), words.conditions(first), but_less_safe(first))});
-    for (std::size_t i = 0; i < std::min(most_changes, changes.size()); ++i) {
+    add("Choice", first, design_at(first) + " at " + words.conditions(first));
+    for (const auto& [before, after] : std::span(changes).first(std::min(most_changes, changes.size()))) {
       const auto value_at = [&](std::uint64_t point) { return analysis::plain(words.value(axis, space_->coordinates(point)[axis])); };
-      const std::string others = words.conditions(changes[i].after, axis);
-      answer.lines.push_back({"Changes", fmt::format("to {} when {} goes from {} to {}{}{}", words.design(changes[i].after),
-                                                     analysis::plain(words.title(axis)), value_at(changes[i].before), value_at(changes[i].after),
-                                                     others.empty() ? "" : ", with " + others, but_less_safe(changes[i].after))});
+      const std::string step = fmt::format("{} goes from {} to {}", analysis::plain(words.title(axis)), value_at(before), value_at(after));
+      const std::string others = words.conditions(after, axis);
+      add("Changes", after, fmt::format("to {} when {}{}", design_at(after), step, others.empty() ? "" : ", with " + others));
     }
     if (changes.size() > most_changes) answer.lines.push_back({"Changes", analysis::counted(changes.size() - most_changes, "more times")});
     return;
   }
-  const auto is_same = [&](const auto& best) { return parts_of(*space_, best.second).design == parts_of(*space_, first).design; };
+  const auto is_same = [&](const auto& best) { return choice_at(best.second) == choice_at(first); };
   if (!std::all_of(best_.begin(), best_.end(), is_same)) return;
+  if (!choice_at(first)) return answer.lines.push_back({"Choice", "no design fits under any condition", analysis::AnswerLine::Mark::bad});
+  const auto open = std::ranges::find_if(best_, [&](const auto& best) { return is_open(best.second); });
   const std::string but = best_gives_up();
-  answer.lines.push_back({"Choice", words.design(first) + " under all conditions" + (but.empty() ? "" : "; but " + but)});
+  answer.lines.push_back({"Choice", design_at(open != best_.end() ? open->second : first) + " under all conditions" + (but.empty() ? "" : "; but " + but)});
 }
 
 bool Overview::is_down_less(const Figures& one, const Figures& other) {
@@ -158,6 +179,7 @@ void Overview::add_total(analysis::ShortAnswer& answer) const {
   if (hourly > 0 && !scenario.value().value().costs.staff && std::ranges::any_of(space_->dimensions(), sets_coverage))
     answer.alarms.emplace_back(unpriced_on_call);
   if (hourly <= 0 || best_.size() > 1 || designs_ < 2) return;  // With conditions, the answer says where the choice changes.
+  if (outranked_) return;                                       // Safety has decided, not the cost of downtime.
   const auto line_of = [&](const Figures& one) { return analysis::CostLine{12 * one.cost, static_cast<double>(one.failures_cost) / hourly}; };
   std::vector<analysis::CostLine> rivals;
   std::vector<std::uint64_t> points;
@@ -180,7 +202,8 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
   }
   const bool is_priced = one_currency_ && std::isfinite(pick_->cost);
   std::vector<std::string> figures;
-  if (std::isfinite(pick_->downtime)) figures.push_back(analysis::time_said(60 * pick_->downtime) + " of downtime a year");
+  const analysis::AnswerLine whole = analysis::whole_line(pick_->metrics);
+  if (std::isfinite(pick_->downtime) && whole.words.empty()) figures.push_back(analysis::time_said(60 * pick_->downtime) + " of downtime a year");
   if (is_priced) figures.push_back(analysis::money_said(pick_->cost, money_.substr(0, money_.find('/'))) + " a month");
   const std::string where = has_conditions() ? " under all conditions" : "";
   const bool is_met = figures_at(pick_->point).verdict == analysis::DesignVerdict::Kind::met && pick_->missed.empty();
@@ -189,13 +212,14 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
   const std::string design = AxisWords(*space_).design(pick_->point);
   std::string words = why.is_price || design.empty() ? why.words : design + ": " + why.words;
   if (!is_met) {
-    const char* none = names_flaws ? "No design that works and is supported meets every expectation"
-                       : open_ > 0 ? "It is undecided whether a design meets every expectation"
-                                   : "No design meets every expectation";
+    const char* none = open_ > 0     ? "It is undecided whether a design meets every expectation"
+                       : names_flaws ? "No design that works and is supported meets every expectation"
+                                     : "No design meets every expectation";
     answer.alarms.push_back(none + where + '.');
   }
   if (!figures.empty()) words += fmt::format("; {}{}", has_conditions() ? "at worst " : "", fmt::join(figures, ", "));
   answer.lines.push_back({!is_met ? "Closest" : has_conditions() ? "Safe choice" : "Best design", words + but_less_safe(pick_->point)});
+  analysis::add_line(whole, answer.lines);
   if (is_by_total() && is_met) add_total(answer);
   std::string options;  // A short name is no key of a file.
   for (const Setting& setting : design_settings(*space_, pick_->point)) {
@@ -252,9 +276,12 @@ analysis::ShortAnswer Overview::answer(const std::string& name) const {
   answer.title = "Sweep: " + analysis::plain(name) + ", " + analysis::counted(designs_, "designs");
   if (best_.size() > 1)
     answer.title += has_conditions() ? " under " + analysis::counted(best_.size(), "conditions") : ", " + analysis::counted(best_.size(), "repeats");
+  answer.alarms = left_out_said(scope().left_out);
+  const bool works_nowhere = !pick_ && verdict_of_fit() == analysis::Verdict::failed;
+  if (works_nowhere) answer.alarms.push_back(fmt::format("No design works and is supported{}.", has_conditions() ? " under all conditions" : ""));
   if (has_conditions() && designs_ > 1) add_changes(answer);
   if (points_.empty()) answer.alarms.emplace_back("There is no design: 'where' or --only leaves out every point.");
-  if (pick_ || (lines_.empty() && good_ > 1)) add_pick(answer);
+  if (pick_ || (lines_.empty() && good_ > 1 && !works_nowhere)) add_pick(answer);
   add_alarms(answer);
   return answer;
 }

@@ -257,6 +257,7 @@ analysis::Book Overview::book(const std::string& name) const {
   if (alarmed_ > 0) book.sheets.push_back(alarms());
   if (pick_) book.designs.push_back({space_->label(pick_->point), pick_->metrics, pick_->alarms, analysis::verdict_of(pick_->missed, pick_->alarms)});
   if (pick_) book.designs.back().verdict->requirements = lines_.size();
+  if (pick_) book.designs.back().verdict->scope = scope();
   for (const auto& [warning, at] : warnings_)
     book.notes.push_back(warning + (points_.size() > 1 ? " (at " + analysis::counted(at, "points") + ")" : ""));
   return book;

@@ -115,7 +115,7 @@ struct Space::Parts {
   std::vector<std::string> explained;  // The paths that the condition needs.
   std::uint64_t seed = 0;              // The seed of the base scenario.
   std::string trace_name;              // The trace file that the base scenario names.
-  bool is_imported = false;            // The scenario has `from:`.
+  SharedBasis basis;                   // Null unless the scenario is imported.
 
   // Applies the settings and these values of the axes.
   Combination apply(const std::vector<std::size_t>& values, Node& tree, Context& context) const {
@@ -137,7 +137,7 @@ Result<Space> Space::of(SpaceSource source, const Catalogs& catalogs) {
   parts->settings = std::move(source.settings);
   parts->trace = std::move(source.trace);
   parts->catalogs = &catalogs;
-  parts->is_imported = source.basis != nullptr;
+  parts->basis = source.basis;
   const Sweep& sweep = parts->sweep;
   SIM_CHECK(!sweep.axes.empty(), "a sweep has an axis");
 
@@ -299,7 +299,8 @@ Result<std::optional<Scenario>> Space::without_trace(std::uint64_t point) const 
   if (context.error_count() > 0) return fail(at(point, context.finish()));
   if (values.size() > parts_->laid.size()) scenario.simulation.seed = seed_of(scenario.simulation.seed, values.back());
   // As in a single run, lines that only an import has written get no warnings.
-  std::erase_if(context.warnings, [&](const Error& warning) { return parts_->is_imported && warning.place.line == 0 && warning.place.column > 0; });
+  std::erase_if(context.warnings, [&](const Error& warning) { return parts_->basis && warning.place.line == 0 && warning.place.column > 0; });
+  if (parts_->basis) put_unread_and_assumed(tree, *parts_->basis, scenario);
   scenario.warnings = std::move(context.warnings);
   return std::optional<Scenario>(std::move(scenario));
 }

@@ -1,6 +1,30 @@
 #include "scenarios/sweep/standings.hpp"
 
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "scenarios/run/figures/design_scope.hpp"
+
 namespace nines::scenarios {
+namespace {
+
+bool changes_scope(const Dimension& axis) {
+  const std::string& path = axis.name;
+  const bool sets_product = path.ends_with("profile") || path == "product" || path == "cluster" || path == "clusters";
+  return sets_product || path.starts_with("expect") || std::ranges::any_of(axis.also, changes_scope);
+}
+
+}  // namespace
+
+PointVerdicts::PointVerdicts(const Space& space) : space_(&space), varies_(std::ranges::any_of(space.dimensions(), changes_scope)) {}
+
+analysis::DesignVerdict PointVerdicts::of(const Row& row) {
+  if (!scenario_ || varies_) scenario_ = space_->without_trace(row.point).value_or(std::nullopt);
+  analysis::DesignVerdict verdict = analysis::verdict_of(row.expectations, row.alarms);
+  if (!scenario_) return verdict;
+  return with_scope(std::move(verdict), *scenario_, scenario_->expect, row.metrics);
+}
 
 analysis::SweepStandings empty_standings() {
   using Kind = analysis::DesignVerdict::Kind;

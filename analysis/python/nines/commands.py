@@ -149,7 +149,8 @@ def _answer(kind: type[Kind], command: str, scenarios: Sequence[Scenario], optio
             options["write"] = advised  # The program would write it into the current folder.
         # If the program can write the JSON to a file too, it prints the text that a terminal shows. Otherwise it prints the JSON.
         prints_text = process.writes_several_files()
-        endings = [".json", *_KEPT[command], *([".xml"] if options.get("gate") else [])] if prints_text else []
+        has_gates = options.get("gate") or (options.get("enforce") and command != "sweep")
+        endings = [".json", *_KEPT[command], *([".xml"] if has_gates else [])] if prints_text else []
         files = [*asked, *([hdf5] if hdf5 and not own_hdf5 else []), *(folder / f"out{ending}" for ending in endings)]
         words = arguments.options({**options, "out": files}) + ([] if prints_text else ["--format=json"])
         with (folder / "stdin").open("w+b") as stdin, (folder / ("stdout" if prints_text else "out.json")).open("wb") as stdout:

@@ -12,7 +12,7 @@ from . import frames, recall, stored
 from .errors import Error, NinesWarning, UsageError, unknown
 from .recall import Design
 from .results import Result
-from .values import MAIN_METRICS, Alarm, Verdict, worst
+from .values import BY_EXIT_CODE, MAIN_METRICS, Alarm, Verdict, worst
 
 
 class Designs(Result):
@@ -63,7 +63,10 @@ class Designs(Result):
     __iter__ = None  # Without this, Python would iterate with __getitem__(0), __getitem__(1) and so on.
 
     def plot(self, x: str = "cost.month", y: str = "downtime.minutes_per_year", ax: Any = None) -> Any:
-        """Draws one axis or metric against another, with a marker for each verdict. Returns the matplotlib Axes."""
+        """Draws one axis or metric against another, with a marker for each `design_verdict`.
+
+        Without `ax`, each set of conditions, such as a load, gets a panel. Returns the first matplotlib Axes; its `figure` has all.
+        """
         from .plot import scatter
         return scatter(self.to_dataframe(intervals=True), x, y, self.title, ax)
 
@@ -133,7 +136,7 @@ class _Searched(Designs):
     def _lines(self) -> list[str]:
         if self.hdf5 is None or self.answer:
             return self.answer
-        counts = self._frame.verdict.value_counts().drop("none", errors="ignore")
+        counts = frames.design_verdicts(self._frame).value_counts().drop("not judged", errors="ignore")
         return [self.attrs["title"], ", ".join([f"Designs: {len(self):,}", *(f"{count:,} {verdict}" for verdict, count in counts.items())])]
 
 
@@ -142,12 +145,25 @@ class Sweep(_Searched):
 
     @property
     def verdict(self) -> Verdict | None:
-        """The worst verdict of all designs, unless an option made the program judge otherwise. None for an opened .json file."""
-        if self.hdf5 is None:
-            return None
+        """The outcome of the sweep, as its exit code says. For an opened .h5 file, it is that of `--pass all`.
+
+        An opened .json file has one only if it was written with --enforce.
+        """
+        if self.hdf5 is None or "verdict" in self.json:
+            return self.json.get("verdict")
         of_designs = worst(set(self._frame.verdict))
-        by_exit_code: dict[int | None, Verdict] = {0: "none" if of_designs == "none" else "passed", 4: "failed", 7: "undecided"}
-        return by_exit_code.get(self.exit_code, of_designs)
+        if self.exit_code == 0:
+            return "none" if of_designs == "none" else "passed"
+        if of_designs != "none" and self._is_each_design_ruled_out():
+            of_designs = "failed"
+        return BY_EXIT_CODE.get(self.exit_code, of_designs)
+
+    def _is_each_design_ruled_out(self) -> bool:
+        """A design must fit under all conditions."""
+        frame = self._frame
+        ruled_out = frames.design_verdicts(frame).isin(["not met", "not supported", "cannot work"])
+        choices = [frame[axis] for axis in frame.attrs["axes"] if axis not in frame.attrs["conditions"]]
+        return bool(ruled_out.groupby(choices).any().all() if choices else ruled_out.any())
 
 
 class Advice(_Searched):

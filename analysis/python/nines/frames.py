@@ -14,6 +14,8 @@ from .values import LIMITS, Alarm
 _NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
 # Columns, and the keys that the program has for them.
 STANDINGS = {"design_verdict": "verdict", "frontier": "frontier", "best": "best", "shortlist": "shortlist"}
+_VERDICT_WORDS = {"met": "met", "passed": "met", "undecided": "undecided", "missed": "not met", "failed": "not met",
+                  "unsupported": "not supported", "cannot_work": "cannot work"}
 
 
 class Columns:
@@ -51,7 +53,18 @@ def of_grid(file: Any, intervals: bool, standings: list[dict[str, Any]] | None =
         columns.add("replications", replications, "1")
     if "made_by" in file.variables and "made_by" not in columns.values:
         columns.add("made_by", stored.decoded(file["made_by"], points))
-    return columns.frame([_name_of_axis(file[dimension]) for dimension in included.dimensions])
+    axes = [file[dimension] for dimension in included.dimensions]
+    frame = columns.frame([_name_of_axis(axis) for axis in axes])
+    frame.attrs["conditions"] = [_name_of_axis(axis) for axis in axes if stored.attribute(axis, "role") == "condition"]
+    return frame
+
+
+def design_verdicts(frame: pd.DataFrame) -> pd.Series:
+    """The verdict on each design, as a terminal words it. Old results have only the outcome of the expectations."""
+    outcomes = frame.get("verdict", pd.Series(None, index=frame.index, dtype=object))
+    words = frame.get("design_verdict", outcomes).map(_VERDICT_WORDS).fillna("not judged")
+    has_no_requirements = (outcomes == "none") | frame.index.isin(frame.attrs.get("not_judged", []))
+    return words.mask((words == "met") & has_no_requirements, "not judged")
 
 
 def _name_of_axis(variable: Any) -> str:
@@ -149,7 +162,10 @@ def of_evaluations(evaluations: list[dict[str, Any]], intervals: bool) -> pd.Dat
         for key in ("value", *(LIMITS if intervals else ())):
             values = np.array([metric.get(key) if metric.get("unit") == unit else None for metric in found], dtype=float)
             columns.add(column if key == "value" else f"{column}.{key}", values, unit)
-    return columns.frame(["design"])
+    frame = columns.frame(["design"])
+    requirements = [design.get("design_verdict", {}).get("requirements") for design in evaluations]
+    frame.attrs["not_judged"] = [row for row, count in enumerate(requirements) if count == 0]
+    return frame
 
 
 # The JSON of older comparisons has no `evaluations`. These columns of its tables hold metrics.

@@ -16,7 +16,7 @@ import pandas as pd
 from . import stored
 from .errors import FileError, UsageError, unknown
 from .recall import Design, Stored
-from .values import LIMITS, MAIN_METRICS, Alarm, DesignVerdict, Expectation, Metric, Verdict, as_text, worst
+from .values import BY_EXIT_CODE, LIMITS, MAIN_METRICS, Alarm, DesignVerdict, Expectation, Metric, Verdict, as_text, worst
 
 _SHOWN_ALARMS, _SHOWN_ROWS = 5, 30
 
@@ -217,7 +217,9 @@ class Run(Result, Mapping[str, Metric]):
 
     @property
     def verdict(self) -> Verdict | None:
-        """The worst outcome of the expectations. None for an opened .h5 file."""
+        """The worst outcome of the expectations; with `enforce=True`, each ✗ has failed. None for an opened .h5 file."""
+        if self.exit_code in BY_EXIT_CODE:
+            return BY_EXIT_CODE[self.exit_code]
         return None if self.expectations is None else worst({one.verdict for one in self.expectations})
 
     def to_dataframe(self) -> pd.DataFrame:
@@ -245,7 +247,7 @@ class Run(Result, Mapping[str, Metric]):
     def _formats(self) -> dict[str, Callable[[], bytes]]:
         formats = super()._formats() | {".html": self._page}
         if self._kept:  # The run is repeated. Writing JUnit with every run would warn of each scenario without expectations.
-            formats[".xml"] = lambda: self._stored().written("run", ".xml")
+            formats.setdefault(".xml", lambda: self._stored().written("run", ".xml"))
         return formats
 
     def _alarms(self) -> list[Alarm]:

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 Verdict = Literal["passed", "failed", "undecided", "none"]  # "none": nothing is expected.
+BY_EXIT_CODE: dict[int | None, Verdict] = {4: "failed", 7: "undecided"}
 LIMITS = ("low", "high", "band_low", "band_high")
 MAIN_METRICS = ("uptime.all", "downtime.minutes_per_year", "quorum_loss.cluster.per_year", "throughput.healthy", "throughput.zone_lost",
                 "cost.month")
@@ -82,10 +83,20 @@ class DesignVerdict:
     kind: str
     text: str
     missed: tuple[str, ...] = ()  # The rules of `expect:` that failed or are undecided.
+    # Its scope. Results of earlier releases have none.
+    judged: tuple[str, ...] = ()  # All requirements.
+    left_out: tuple[str, ...] = ()  # What may matter and was not judged.
+    assumed: tuple[str, ...] = ()  # The inputs that imported files do not give.
+    decided_by: tuple[str, ...] = ()  # A sentence for each outcome that another plausible assumption would turn.
 
     @classmethod
     def of(cls, fields: dict[str, Any]) -> "DesignVerdict":
-        return cls(fields["kind"], fields["text"], tuple(one["text"] for one in fields["missed"]))
+        scope = fields.get("scope", {})
+        return cls(fields["kind"], fields["text"], tuple(one["text"] for one in fields["missed"]),
+                   judged=tuple(scope.get("judged", ())),
+                   left_out=tuple(one["text"] for one in scope.get("left_out", ())),
+                   assumed=tuple(scope.get("assumed", ())),
+                   decided_by=tuple(scope.get("decided_by", ())))
 
 
 def worst(verdicts: set[str]) -> Verdict:

@@ -6,6 +6,7 @@
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/rewording.hpp"
+#include "analysis/report/whole_and_parts.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/failure_cause.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -86,7 +87,9 @@ class Scorer {
     const DesignVerdict& verdict = design_.verdict;
     score.is_known = !verdict.is_met() || verdict.requirements > 0;
     score.text = verdict_text(verdict);
-    score.words = verdict.is_met() ? score.text : score.text + ". " + verdict_said(verdict);
+    DesignVerdict reasons = verdict;
+    reasons.scope = {};  // The first sentence of the answer has it.
+    score.words = verdict.is_met() ? score.text : score.text + ". " + verdict_said(reasons);
     score.mark = !score.is_known                                  ? Mark::none
                  : verdict.is_met()                               ? Mark::good
                  : verdict.kind == DesignVerdict::Kind::undecided ? Mark::open
@@ -109,6 +112,19 @@ class Scorer {
     if (row.metric == named::throughput_healthy && throughput_line(figures, Limits::unsaid).mark == Mark::bad) score.mark = Mark::bad;
     if (row.metric == named::throughput_zone_lost && figures.value(row.metric).value_or(without_end) < figures.cluster.demand_per_s)
       score.mark = Mark::bad;
+    if (row.metric == named::uptime_all && design_.cluster.empty()) put_whole_first(score);
+  }
+
+  // The value stays that of the row's metric, in the worst cluster.
+  void put_whole_first(Score& score) const {
+    const Metric* whole = score.cluster.empty() ? nullptr : find(*design_.metrics, whole_uptime);
+    if (whole == nullptr) return;
+    const std::string words = whole_line(*design_.metrics).words;
+    if (words.empty()) return;
+    score.words = words + "; the lowest is " + score.cluster + ", with " + score.text;
+    score.text = availability_said(*whole);
+    score.cluster = "all clusters";
+    if (design_.verdict.misses(whole_uptime)) score.mark = Mark::bad;
   }
 
   void put_loss(const ScoreRow::Loss& names, Score& score) const {

@@ -172,7 +172,9 @@ Sheet scorecard_sheet(const Scorecard& card) {
   Sheet sheet{
       .key = "scorecard",
       .title = {},
-      .method = "the metrics have the limits and methods; of several clusters, each row shows the worst",
+      .method =
+          "the metrics have the limits and methods; of several clusters, each row shows the worst, but the text of the availability is that of all "
+          "at once",
       .columns = {{"row", "", ""}, {"title", "", ""}, {"text", "", ""}, {"words", "", ""}, {"metric", "", ""}, {"value", "", "that of the metric"}},
       .rows = {},
       .notes = {}};

@@ -11,9 +11,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/report/service_level.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/batch/stored_errors.hpp"
 #include "scenarios/cli/commands/single_run.hpp"
+#include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/signals.hpp"
 
 namespace nines::scenarios {
@@ -27,6 +29,48 @@ auto texts_of_answer(Answer& answer) {
   auto& from = answer.from;
   return std::array{&answer.path,  &answer.product,     &answer.commands, &answer.json,      &from.scenario,    &from.version,
                     &from.command, &from.scenario_hash, &from.answer,     &from.fingerprint, &from.stop_reason, &from.build};
+}
+
+// The parts of a verdict that do not follow from the row.
+void store_verdict(const analysis::DesignVerdict& verdict, ByteWriter& to) {
+  to.byte(verdict.service_level ? 1 : 0);
+  if (const auto& level = verdict.service_level) {
+    to.text(level->text);
+    to.byte(static_cast<std::uint8_t>(level->verdict));
+    to.text(level->because);
+  }
+  to.number(verdict.scope.left_out.size());
+  for (const analysis::Omission& one : verdict.scope.left_out) {
+    to.byte(static_cast<std::uint8_t>(one.kind));
+    to.text(one.words);
+    store_place(one.place, to);
+  }
+  for (const auto* texts : {&verdict.scope.assumed, &verdict.scope.decided_by}) {
+    to.number(texts->size());
+    for (const std::string& text : *texts) to.text(text);
+  }
+}
+
+analysis::DesignVerdict stored_verdict(const Row& row, ByteReader& from) {
+  if (from.finished()) return analysis::verdict_of(row.expectations, row.alarms);  // Earlier releases end here.
+  std::optional<analysis::Expectation> level;
+  if (from.byte() != 0) {
+    level.emplace().text = from.text();
+    level->verdict = static_cast<analysis::Verdict>(from.byte());
+    level->because = from.text();
+  }
+  analysis::DesignVerdict verdict = verdict_with_level(row.expectations, std::move(level), row.alarms);
+  verdict.scope.left_out.resize(from.count(5));
+  for (analysis::Omission& one : verdict.scope.left_out) {
+    one.kind = static_cast<analysis::Omission::Kind>(from.byte());
+    one.words = from.text();
+    one.place = stored_place(from);
+  }
+  for (auto* texts : {&verdict.scope.assumed, &verdict.scope.decided_by}) {
+    texts->resize(from.count(1));
+    for (std::string& text : *texts) text = from.text();
+  }
+  return verdict;
 }
 
 std::string bytes_of_answer(const BatchAnswer& answer) {
@@ -46,6 +90,7 @@ std::string bytes_of_answer(const BatchAnswer& answer) {
     for (const std::string_view text : {score.row->key, std::string_view(score.text), std::string_view(score.words)}) to.text(text);
     to.byte(static_cast<std::uint8_t>(score.mark));
   }
+  store_verdict(answer.verdict, to);
   return to.take();
 }
 
@@ -89,7 +134,8 @@ BatchAnswer evaluated_file(const BatchFiles& all, const BatchFile& file, const A
   answer.is_cut_short = evaluation.stop() == Stop::max_time;
   answer.product = distinct_of_clusters(report.subject, [](const auto& cluster) { return cluster.words.name; });
   answer.commands = distinct_of_clusters(report.subject, [](const auto& cluster) { return cluster.commands; });
-  answer.card = analysis::scorecard_of({&report.metrics, analysis::verdict_of(report), &report.subject});
+  answer.verdict = analysis::verdict_of(report);
+  answer.card = analysis::scorecard_of({&report.metrics, answer.verdict, &report.subject});
   answer.row = {.replications = report.provenance.replications,
                 .years = report.provenance.years,
                 .fingerprint = report.provenance.fingerprint,
@@ -104,7 +150,6 @@ BatchAnswer evaluated_file(const BatchFiles& all, const BatchFile& file, const A
 
 std::string BatchAnswer::status() const {
   if (!errors.empty()) return "error";
-  const analysis::DesignVerdict verdict = analysis::verdict_of(row.expectations, row.alarms);
   return verdict.is_met() && verdict.requirements == 0 ? "not_judged" : std::string(analysis::key_of(verdict.kind));
 }
 
@@ -128,7 +173,7 @@ std::string answer_as_bytes(const BatchFiles& all, const BatchFile& file, Argume
   return bytes_of_answer(answer);
 }
 
-std::optional<BatchAnswer> batch_answer_in(std::string_view bytes) {
+std::optional<BatchAnswer> batch_answer_in(std::string_view bytes, analysis::Enforced enforced) {
   ByteReader from(bytes);
   if (from.byte() != batch_answer_format) return std::nullopt;
   BatchAnswer answer;
@@ -140,6 +185,9 @@ std::optional<BatchAnswer> batch_answer_in(std::string_view bytes) {
   if (!read_rows(from.text(), [&](Row&& row) { answer.row = std::move(row); })) return std::nullopt;
   for (analysis::Expectation& line : answer.row.expectations) line.place = stored_place(from);
   answer.card = stored_card(answer.row, from);
+  answer.verdict = stored_verdict(answer.row, from);
+  answer.enforced = enforced;
+  if (enforced == analysis::Enforced::verdict) answer.exit = enforced_exit(answer.exit, answer.verdict);
   if (!answer.errors.empty()) answer.card.clear();
   return from.finished() ? std::optional(std::move(answer)) : std::nullopt;
 }

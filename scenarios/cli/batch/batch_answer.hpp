@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "analysis/report/scorecard/scorecard.hpp"
+#include "analysis/report/verdict_gates.hpp"
 #include "scenarios/cli/batch/batch_files.hpp"
 #include "scenarios/sweep/rows.hpp"
 
@@ -23,6 +24,8 @@ struct BatchAnswer {
   analysis::Scorecard card{};
   std::string json{};
   bool is_cut_short = false;  // By --max-time.
+  analysis::DesignVerdict verdict{};                               // A journal keeps of its scope only what JUnit and the table show. `json` has all.
+  analysis::Enforced enforced = analysis::Enforced::expectations;  // What `exit` follows.
 
   std::string status() const;      // For programs: the key of its verdict, "not_judged" or "error".
   std::string error_said() const;  // "a.yaml:3:5: ... (and 2 more errors)". Empty without errors.
@@ -34,8 +37,8 @@ using EachAnswer = std::function<void(const std::function<void(BatchAnswer&&)>& 
 // Answers a file that has no errors. `options` are those of `nines run`. Can be called on any thread. Throws if the user interrupts it.
 std::string answer_as_bytes(const BatchFiles& all, const BatchFile& file, Arguments options);
 
-// Absent if the bytes have another format.
-std::optional<BatchAnswer> batch_answer_in(std::string_view bytes);
+// Absent if the bytes have another format. They do not depend on --enforce, so a merge or a resumed batch can add it.
+std::optional<BatchAnswer> batch_answer_in(std::string_view bytes, analysis::Enforced enforced = analysis::Enforced::expectations);
 
 // The code that comes earlier in the order 1, 6, 8, 3, 4, 7, 0.
 Exit graver(Exit one, Exit other);

@@ -14,6 +14,7 @@
 #include "scenarios/cli/batch/batch_data.hpp"
 #include "scenarios/cli/batch/batch_journal.hpp"
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/request.hpp"
 #include "scenarios/cli/signals.hpp"
@@ -54,7 +55,10 @@ Perform answering(const SharedFiles& all, Arguments options, int jobs_of_a_file)
 // Prints each answer as a line of JSON as soon as all earlier files have theirs, so that the output does not depend on the threads.
 class ArrivingLines {
  public:
-  ArrivingLines(const BatchFiles& files, Journal& journal) : stored_(files, journal), count_(files.files.size()) { print_ready(); }
+  ArrivingLines(const BatchFiles& files, Journal& journal, analysis::Enforced enforced)
+      : stored_(files, journal, enforced), enforced_(enforced), count_(files.files.size()) {
+    print_ready();
+  }
 
   // Can be called on any thread.
   void add(std::size_t file, const std::string& bytes) {
@@ -68,13 +72,14 @@ class ArrivingLines {
   void print_ready() {
     for (; next_ < count_; ++next_) {
       const auto arrived = waiting_.extract(next_);
-      const std::optional<BatchAnswer> answer = arrived ? batch_answer_in(arrived.mapped()) : stored_.of(next_);
+      const std::optional<BatchAnswer> answer = arrived ? batch_answer_in(arrived.mapped(), enforced_) : stored_.of(next_);
       if (!answer) return;
       if (exit_ == Exit::fine) exit_ = print(json_line(*answer) + '\n');
     }
   }
 
   StoredAnswers stored_;
+  analysis::Enforced enforced_;
   std::size_t count_, next_ = 0;
   std::mutex mutex_;
   std::map<std::size_t, std::string> waiting_;
@@ -84,9 +89,11 @@ class ArrivingLines {
 // The complete answer of a batch, in every format.
 class BatchOutput {
  public:
-  BatchOutput(const BatchFiles& files, Journal& journal) : files_(files), stored_(files, journal), summary_(files, stored_.each()) {}
+  BatchOutput(const BatchFiles& files, Journal& journal, analysis::Enforced enforced)
+      : files_(files), stored_(files, journal, enforced), summary_(files, stored_.each()) {}
 
   Exit exit_of_scenarios() const { return summary_.exit(); }
+  Exit exit_if_enforced() const { return summary_.exit_if_enforced(); }
 
   Exit write_files(const Arguments& arguments) const {
     const auto written = AnswerWriter(arguments).write_each([&](const AnswerFile& file) { return write_file(file); });
@@ -156,19 +163,20 @@ std::string batch_progress(const SweepProgress& progress) {
 
 // A terminal gets the answers so far. Programs get none, because they could take them for all.
 Exit stopped_batch(const Arguments& arguments, Exit stopped, const BatchFiles& files, Journal& journal) {
-  const BatchOutput output(files, journal);
+  const BatchOutput output(files, journal, enforced_by(arguments));
   if (arguments.format.value_or(Format::table) == Format::table) output.print_answer(arguments);
   return graver(stopped, output.exit_of_scenarios());
 }
 
 Exit concluded_batch(const Arguments& arguments, const BatchFiles& files, Journal& journal, const ArrivingLines* printed) {
-  const BatchOutput output(files, journal);
+  const BatchOutput output(files, journal, enforced_by(arguments));
   const Exit written = output.write_files(arguments);
   const Exit shown = printed != nullptr ? printed->exit() : output.print_answer(arguments);
   const bool is_own_journal = arguments.command == Command::run && !arguments.answer_paths.empty();
   if (is_own_journal && !arguments.sweep.keep_journal && written == Exit::fine)
     if (const auto removed = journal.remove(); !removed) log_errors(removed.error());
-  return graver(output.exit_of_scenarios(), graver(written, shown));
+  const Exit exit = graver(output.exit_of_scenarios(), graver(written, shown));
+  return graver(exit, suggest_enforce(arguments, exit, graver(exit, output.exit_if_enforced())));
 }
 
 }  // namespace
@@ -192,7 +200,7 @@ Exit run_batch(const Arguments& arguments) {
   const auto missing = std::ranges::count_if(units, [&](const Unit& unit) { return !journal->holds(unit); });
   const int own = std::max(1, static_cast<int>(missing / shard->of));
   const Perform here = answering(files, arguments, arguments.ranks != nullptr ? 1 : std::max(1, arguments.threads() / own));
-  const auto lines = arguments.format == Format::jsonl && shard->of == 1 ? std::make_shared<ArrivingLines>(*files, *journal) : nullptr;
+  const auto lines = arguments.format == Format::jsonl && shard->of == 1 ? std::make_shared<ArrivingLines>(*files, *journal, enforced_by(arguments)) : nullptr;
   ProgressLine line(progress_kind(arguments), stderr);
   Working working = working_of(arguments, *shard, identity + '\n' + bytes_of(*files), here);
   working.progress = [&](const SweepProgress& progress) { line.show(progress.elapsed, [&] { return batch_progress(progress); }); };

@@ -109,7 +109,8 @@ Result<BatchFiles> stored_files(Journal& journal) {
   return fail(Place{}, "the journal has no list of files that this version can read: run the batch again with --resume");
 }
 
-StoredAnswers::StoredAnswers(const BatchFiles& files, Journal& journal) : files_(&files), journal_(&journal) {
+StoredAnswers::StoredAnswers(const BatchFiles& files, Journal& journal, analysis::Enforced enforced)
+    : files_(&files), journal_(&journal), enforced_(enforced) {
   const std::vector<Journal::Entry>& entries = journal.entries();
   for (const BatchFile& file : files.files) {
     const auto found = std::ranges::lower_bound(entries, file.unit, {}, &Journal::Entry::unit);
@@ -121,7 +122,7 @@ std::optional<BatchAnswer> StoredAnswers::of(std::size_t file) const {
   if (const BatchFile& read = files_->files[file]; !read.errors.empty()) return BatchAnswer{read.path, read.exit, read.errors};
   const std::optional<Journal::Entry>& entry = entries_[file];
   if (!entry) return std::nullopt;
-  auto answer = batch_answer_in(payload_of(*journal_, *entry));
+  auto answer = batch_answer_in(payload_of(*journal_, *entry), enforced_);
   if (!answer) throw UnreadableJournal({{Place{}, "the journal's answer to " + files_->files[file].path + " is damaged: remove the journal"}});
   return answer;
 }

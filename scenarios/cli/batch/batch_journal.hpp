@@ -29,13 +29,14 @@ Result<BatchFiles> stored_files(Journal& journal);  // The latest list. Fails if
 class StoredAnswers {
  public:
   // Both must outlive the object. It knows the answers that the journal holds now, and may be used while other threads append.
-  StoredAnswers(const BatchFiles& files, Journal& journal);
+  StoredAnswers(const BatchFiles& files, Journal& journal, analysis::Enforced enforced);
   std::optional<BatchAnswer> of(std::size_t file) const;  // Absent if the file is not answered yet.
   EachAnswer each() const;                                // It leaves those out. The object must outlive the result.
 
  private:
   const BatchFiles* files_;
   const Journal* journal_;
+  analysis::Enforced enforced_;
   std::vector<std::optional<Journal::Entry>> entries_;
 };
 

@@ -13,19 +13,24 @@
 #include "analysis/report/page.hpp"
 #include "analysis/report/scorecard/total.hpp"
 #include "analysis/report/scorecard/views.hpp"
+#include "analysis/report/verdict_scope.hpp"
+#include "analysis/report/whole_and_parts.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/summary.hpp"
 #include "scenarios/text/files.hpp"
 
 namespace nines::scenarios {
 namespace {
 
-// Keeps the columns that fit on one line, and at least those up to the requests. Returns the width that they need.
-std::size_t keep_first_columns(analysis::AnswerTable& table, std::size_t room) {
-  constexpr std::size_t fewest = 5, gap = 2;
+constexpr std::ptrdiff_t columns_up_to_requests = 5;
+
+// Keeps the columns that fit on one line, and at least `fewest`. Returns the width that they need.
+std::size_t keep_first_columns(analysis::AnswerTable& table, std::size_t fewest, std::size_t room) {
+  constexpr std::size_t gap = 2;
   std::size_t kept = 0, used = 0;
   for (; kept < table.headings.size(); ++kept) {
     std::size_t widest = analysis::width(table.headings[kept].title);
@@ -42,11 +47,13 @@ std::size_t keep_first_columns(analysis::AnswerTable& table, std::size_t room) {
 std::vector<analysis::Gate> gates_of_answer(const BatchAnswer& answer) {
   using analysis::Gate;
   std::vector<Gate> all;
+  if (answer.errors.empty()) all = verdict_gates(answer.verdict, answer.row.expectations, answer.enforced, answer.path);
+  for (Gate& gate : all) gate.suite = answer.path;
   if (!answer.errors.empty() || answer.exit == Exit::internal_error) {
     Gate& gate = all.emplace_back(Gate{.text = "the scenario is answered", .place = {answer.path}, .suite = answer.path, .kind = Gate::Kind::error});
     gate.because = answer.errors.empty() ? "a replication broke an invariant of nines itself" : answer.error_said();
     if (!answer.errors.empty() && answer.errors.front().place.line > 0) gate.place = answer.errors.front().place;
-  } else if (answer.row.expectations.empty()) {
+  } else if (std::ranges::none_of(all, &Gate::counts)) {
     all.push_back({.text = "expect",
                    .because = "nothing is expected of this scenario, so nothing is checked",
                    .place = {answer.path},
@@ -54,8 +61,6 @@ std::vector<analysis::Gate> gates_of_answer(const BatchAnswer& answer) {
                    .counts = false,
                    .kind = Gate::Kind::remark});
   }
-  for (const analysis::Expectation& line : answer.row.expectations)
-    all.push_back({.text = line.text, .verdict = line.verdict, .because = line.because, .place = line.place, .suite = answer.path});
   return all;
 }
 
@@ -74,6 +79,9 @@ BatchSummary::BatchSummary(const BatchFiles& files, const EachAnswer& answers) :
     from_.years += answer.row.years;
     add_findings(answer);
     totals_.push_back(analysis::total_text(answer.row.metrics));
+    const analysis::Metric* mean = analysis::worst_of(answer.row.metrics, analysis::named::uptime_mean);
+    const analysis::Metric* all = analysis::worst_of(answer.row.metrics, analysis::named::uptime_all);
+    means_.push_back(is_mean_far_better(all, mean) ? availability_said(*mean) : "");
     answer.row.metrics = analysis::Metrics();
     std::string().swap(answer.json);
     answers_.push_back(std::move(answer));
@@ -87,11 +95,18 @@ BatchSummary::BatchSummary(const BatchFiles& files, const EachAnswer& answers) :
   from_.answer = title();
 }
 
+Exit BatchSummary::exit_if_enforced() const {
+  Exit exit = exit_;
+  for (const BatchAnswer& answer : answers_) exit = graver(exit, enforced_exit(answer.exit, answer.verdict));
+  return exit;
+}
+
 void BatchSummary::add_findings(const BatchAnswer& answer) {
   using Mark = analysis::AnswerLine::Mark;
   if (!answer.errors.empty()) findings_.push_back({answer.path, "Error", answer.error_said()});
-  for (const analysis::Expectation& line : answer.row.expectations) {
-    if (line.verdict == analysis::Verdict::passed) continue;
+  for (const std::string& sentence : left_out_said(answer.verdict.scope.left_out))
+    findings_.push_back({answer.path, "Left out", sentence, Mark::open});
+  for (const analysis::Expectation& line : answer.verdict.missed) {
     const bool has_failed = line.verdict == analysis::Verdict::failed;
     findings_.push_back({answer.path, has_failed ? "Not met" : "Undecided", line.text + " (" + line.because + ')', has_failed ? Mark::bad : Mark::open});
   }
@@ -112,13 +127,17 @@ std::string BatchSummary::title() const {
   for (const auto& [key, word] : words)
     if (counts_.contains(key)) parts.push_back(analysis::grouped(counts_.at(key)) + ' ' + word);
   if (const std::size_t open = files_->files.size() - answers_.size(); open > 0) parts.push_back(analysis::grouped(open) + " not answered yet");
-  return fmt::format("{}: {}", analysis::counted(files_->files.size(), "scenarios"), fmt::join(parts, ", "));
+  const auto leaves_out = [](const BatchAnswer& answer) { return !answer.verdict.scope.left_out.empty(); };
+  const auto partial = std::ranges::count_if(answers_, leaves_out);
+  const std::string scope = partial > 0 ? fmt::format("; {} with parts left out", partial) : "";
+  return fmt::format("{}: {}{}", analysis::counted(files_->files.size(), "scenarios"), fmt::join(parts, ", "), scope);
 }
 
 std::vector<std::string> BatchSummary::notes() const {
   std::vector<std::string> all;
   if (counts_.contains("not_judged")) all.emplace_back("Not judged: it has no requirements (expect:).");
-  if (has_several_clusters_) all.emplace_back("Of several clusters, each figure is that of the worst one.");
+  if (has_several_clusters_)
+    all.emplace_back("Of several clusters, the availability is that of all at once. Each other figure is that of the worst one.");
   if (currencies_.size() > 1)
     all.push_back("Prices are in " + analysis::listed({currencies_.begin(), currencies_.end()}) + "; --currency gives them in one.");
   for (std::string& sentence : skipped_said(*files_)) all.push_back(std::move(sentence));
@@ -142,16 +161,25 @@ analysis::AnswerTable BatchSummary::table() const {
     for (const analysis::JoinedRows& column : columns)
       cells.push_back(!answer.card.empty() ? answer.card[column.row].text : cells.size() == 1 ? "✗ error" : "-");
   }
-  if (std::ranges::all_of(totals_, &std::string::empty)) return table;
-  table.headings.push_back({analysis::total_title, "", Align::right});
-  for (std::size_t r = 0; r < totals_.size(); ++r) table.rows.at(r).push_back(totals_[r]);
+  for (const auto& [title, cells] : further_columns()) {
+    table.headings.insert(table.headings.begin() + columns_up_to_requests, {title, "", Align::right});
+    auto cell = cells.begin();
+    for (std::vector<std::string>& row : table.rows) row.insert(row.begin() + columns_up_to_requests, *cell++);
+  }
   return table;
+}
+
+std::vector<BatchSummary::Column> BatchSummary::further_columns() const {
+  std::vector<Column> all{{analysis::total_title, totals_}, {"Mean partition", means_}};
+  std::erase_if(all, [](const Column& column) { return std::ranges::all_of(column.cells, &std::string::empty); });
+  return all;
 }
 
 std::string BatchSummary::text(const analysis::View& view) const {
   analysis::AnswerTable rows = table();
   const std::size_t all_columns = rows.headings.size();
-  const std::size_t needed = view.full ? 0 : keep_first_columns(rows, view.columns);
+  const std::size_t fewest = columns_up_to_requests + further_columns().size();
+  const std::size_t needed = view.full ? 0 : keep_first_columns(rows, fewest, view.columns);
   std::string out = analysis::wrapped(title(), "", view.columns) + analysis::text(rows, std::max(needed, view.columns));
   for (const std::string& note : notes()) out += analysis::wrapped(note, "  ", view.columns);
   analysis::ShortAnswer rest;
@@ -214,6 +242,7 @@ std::string BatchSummary::github() const {
   std::vector<Gate> all;
   for (const BatchAnswer& answer : answers_) {
     // GitHub shows only ten warnings, so a scenario without expectations gets none.
+    for (Gate& gate : left_out_gates(answer.verdict.scope, answer.path)) all.emplace_back(std::move(gate)).suite = answer.path;
     std::ranges::copy_if(gates_of_answer(answer), std::back_inserter(all), &Gate::counts);
     for (const analysis::Alarm& alarm : answer.row.alarms)
       all.push_back({.text = "alarm", .because = alarm.text, .place = {answer.path}, .suite = answer.path, .counts = false, .kind = Gate::Kind::remark});

@@ -18,6 +18,7 @@ class BatchSummary {
   BatchSummary(const BatchFiles& files, const EachAnswer& answers);
 
   Exit exit() const { return exit_; }
+  Exit exit_if_enforced() const;
   const analysis::Provenance& provenance() const { return from_; }
   const std::map<std::string, std::size_t>& counts() const { return counts_; }  // By BatchAnswer::status().
 
@@ -33,6 +34,11 @@ class BatchSummary {
     std::string path, label, words;
     analysis::AnswerLine::Mark mark = analysis::AnswerLine::Mark::bad;
   };
+  struct Column {
+    std::string title;
+    std::vector<std::string> cells;
+  };
+  std::vector<Column> further_columns() const;  // Those that the scorecard lacks. They are never cut.
   void add_findings(const BatchAnswer& answer);
   std::string title() const;
   analysis::AnswerTable table() const;
@@ -41,6 +47,7 @@ class BatchSummary {
   const BatchFiles* files_;
   std::vector<BatchAnswer> answers_;  // Without their metrics and their JSON.
   std::vector<std::string> totals_;   // One for each answer; empty without a cost of downtime.
+  std::vector<std::string> means_;    // Likewise; empty unless the mean partition is down far less.
   std::vector<Finding> findings_;     // Errors, missed expectations and alarms, in the order of the files.
   std::map<std::string, std::size_t> counts_;
   std::set<std::string> currencies_;

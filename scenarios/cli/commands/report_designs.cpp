@@ -21,12 +21,14 @@
 #include "scenarios/cli/sweep/sweep_answer.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/report/sweep_designs.hpp"
+#include "scenarios/run/figures/design_scope.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/rewrite.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/selection.hpp"
+#include "scenarios/sweep/standings.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -63,12 +65,12 @@ Exit print_scorecards(const StoredSpace& stored, const analysis::SweepStream& st
   const std::string cluster = stored.advice ? stored.advice->cluster : varied_cluster(stored.space);
   std::string text = designs_begin;
   std::optional<analysis::ProductWords> words;
+  PointVerdicts verdicts(stored.space);
   const char* separator = "\n  ";
   stored_rows(stored.space, stream)([&](Row&& row) {
     keep_cluster(cluster, row.metrics);
     if (!words) words = product_words(stored.space, row.point);
-    text += std::exchange(separator, ",\n  ") +
-            scorecard_line(row.point, {.metrics = &row.metrics, .verdict = analysis::verdict_of(row.expectations, row.alarms), .words = *words});
+    text += std::exchange(separator, ",\n  ") + scorecard_line(row.point, {.metrics = &row.metrics, .verdict = verdicts.of(row), .words = *words});
   });
   return print(text + "\n]}\n");
 }
@@ -78,7 +80,9 @@ Exit print_scorecard_of_run(const Arguments& again) {
   if (!run) return page_refused(run.error()).value();
   const auto loaded = load_stored(again, again.recorded_operand);
   if (!loaded) return page_refused(loaded.error()).value();
-  const analysis::DesignVerdict verdict = analysis::verdict_of(judge(loaded->source->scenario().expect, run->metrics), run->alarms);
+  const Scenario& scenario = loaded->source->scenario();
+  const analysis::DesignVerdict judged = analysis::verdict_of(judge(scenario.expect, run->metrics), run->alarms);
+  const analysis::DesignVerdict verdict = with_scope(judged, scenario, scenario.expect, run->metrics);
   return print(designs_begin +
                scorecard_line(0, {.metrics = &run->metrics, .verdict = verdict, .words = table_words_of(loaded->source->scenario())}) + "]}\n");
 }

@@ -17,6 +17,7 @@
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/commands/report_page.hpp"
 #include "scenarios/cli/commands/single_run.hpp"
+#include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
@@ -53,15 +54,14 @@ std::string report_text(const analysis::Report& report, const Arguments& argumen
   return view.sections.empty() ? text : text + analysis::figures(report, view.color, view.sections);
 }
 
-std::string text_of(const analysis::Report& report, Format format) {
+std::string text_of(const analysis::Report& report, const std::vector<analysis::Gate>& gates, Format format) {
   switch (format) {
     case Format::json: return analysis::json(report);
     case Format::jsonl: return json_lines(report);
     case Format::csv: return analysis::csv(report);
     case Format::markdown: return analysis::markdown(report);
-    case Format::junit: return analysis::junit(with_workspace_paths(analysis::gates_of(report)), report.provenance);
-    case Format::github:
-      return analysis::github(with_workspace_paths(analysis::gates_of(report)), report.provenance, report.provenance.answer + ' ' + analysis::headline(report));
+    case Format::junit: return analysis::junit(gates, report.provenance);
+    case Format::github: return analysis::github(gates, report.provenance, report.provenance.answer + ' ' + analysis::headline(report));
     case Format::table:
     case Format::mermaid:
     case Format::dot:
@@ -144,22 +144,27 @@ Exit run_scenario(const Arguments& typed) {
     return Exit::scenario_invalid;
   }
   const analysis::Report report = report_of_run(evaluation, *loaded->source, arguments);
+  const analysis::DesignVerdict verdict = analysis::verdict_of(report);
+  const auto gates = with_workspace_paths(verdict_gates(verdict, report.expectations, enforced_by(arguments), scenario.file));
   line.clear();
 
   const auto written = out->write(
-      [&](Format format) { return text_of(report, format); },
+      [&](Format format) { return text_of(report, gates, format); },
       [&](const AnswerFile& file) { return run_files->at(file.path).finish(report.provenance, report.metrics, report.self_checks, report.raised); },
       [&] { return page_of_run(arguments, *loaded->source, report); });
   if (!written) log_errors(written.error());
   const Format format = arguments.format.value_or(Format::table);
-  std::string text = format == Format::table ? report_text(report, arguments) : text_of(report, format);
+  std::string text = format == Format::table ? report_text(report, arguments) : text_of(report, gates, format);
   if (format == Format::markdown) text = analysis::shortened(std::move(text), analysis::most_of_a_comment);
-  if ((format == Format::junit || format == Format::github || writes(arguments, Format::junit)) && scenario.expect.empty() && !arguments.quiet)
+  const bool shows_gates = format == Format::junit || format == Format::github || writes(arguments, Format::junit);
+  if (shows_gates && std::ranges::none_of(gates, &analysis::Gate::counts) && !arguments.quiet)
     log_warning("nothing is expected of this scenario, so nothing is checked: add 'expect:'");
   Exit printed = print(text);
   if (format == Format::github && !write_summary(analysis::markdown(report))) printed = Exit::input_or_output;
   report_broken(evaluation, arguments);
-  Exit exit = exit_of_run(evaluation);
+  const Exit enforced = enforced_exit(exit_of_run(evaluation), verdict);
+  Exit exit = arguments.enforce ? enforced : exit_of_run(evaluation);
+  if (written && printed == Exit::fine) printed = suggest_enforce(arguments, exit, enforced);
   if (exit != Exit::internal_error && (!written || printed != Exit::fine)) exit = Exit::input_or_output;
   return exit;
 }

@@ -4,6 +4,7 @@
 
 #include "analysis/report/short_answer.hpp"
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/request.hpp"
 #include "scenarios/import/from.hpp"
 #include "scenarios/run/figures/expect.hpp"
@@ -15,7 +16,7 @@ namespace {
 std::string first_words(const analysis::Report& report) {
   analysis::ShortAnswer answer = analysis::short_answer(report);
   std::erase_if(answer.lines, [](const analysis::AnswerLine& line) { return line.figure != "Availability"; });
-  if (!answer.lines.empty()) answer.lines = {answer.lines.back()};  // Of several clusters, it is that of all of them.
+  if (!answer.lines.empty()) answer.lines = {answer.lines.front()};  // Of several clusters, it is that of all of them.
   answer.losses = {};
   std::string words;
   for (const std::string& sentence : analysis::sentences(answer))
@@ -57,15 +58,9 @@ analysis::Report report_of_run(const Evaluation& evaluation, const Source& sourc
 }
 
 Exit exit_of_run(const Evaluation& evaluation) {
-  using analysis::Verdict;
   if (!evaluation.broken().empty()) return Exit::internal_error;
   if (evaluation.stop() == Stop::interrupted) return Exit::interrupted;
-  switch (worst(evaluation.report().expectations)) {
-    case Verdict::failed: return Exit::expectation_failed;
-    case Verdict::undecided: return Exit::expectation_undecided;
-    case Verdict::passed: break;
-  }
-  return Exit::fine;
+  return exit_for(worst(evaluation.report().expectations));
 }
 
 }  // namespace nines::scenarios

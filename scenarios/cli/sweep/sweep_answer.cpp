@@ -14,12 +14,14 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/editable_file.hpp"
+#include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/words.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/summary.hpp"
 #include "scenarios/cli/sweep/sweep_files.hpp"
+#include "scenarios/cli/sweep/sweep_gates.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/schema/rewrite.hpp"
 #include "scenarios/sweep/axis_words.hpp"
@@ -35,83 +37,7 @@ bool writes_best(const Overview& overview) {
   return best && cheapest && best->point == cheapest->point;
 }
 
-using analysis::Gate;
 using analysis::Verdict;
-
-constexpr std::size_t most_details = 20;  // The most points that a gate lists.
-
-// The place of an expectation: in the sweep or in the scenario.
-Place place_of(const SweepSetup& setup, const std::string& text) {
-  for (const WrittenText& line : setup.loaded.source.sweep.expect)
-    if (line.text == text) return line.place;
-  for (const Expectation& line : setup.loaded.scenario.expect)
-    if (line.text == text) return line.place;
-  return {};
-}
-
-// One gate for each expectation. It passes if the expectation holds at all points.
-std::vector<Gate> gates_for_all(const SweepSetup& setup, const Overview& overview) {
-  std::vector<Gate> gates;
-  for (const Overview::Line& line : overview.lines()) {
-    Gate gate{.text = line.text, .verdict = line.failed > 0 ? Verdict::failed : line.undecided > 0 ? Verdict::undecided : Verdict::passed};
-    const std::uint64_t all = line.passed + line.failed + line.undecided;
-    gate.because = line.failed > 0      ? "fails at " + analysis::grouped(line.failed) + " of " + analysis::counted(all, "points")
-                   : line.undecided > 0 ? "is undecided at " + analysis::grouped(line.undecided) + " of " + analysis::counted(all, "points")
-                                        : "passes at " + analysis::counted(all, "points");
-    if (line.failed > 0 && line.undecided > 0) gate.because += ", and is undecided at " + analysis::grouped(line.undecided);
-    for (const Overview::Missed& missed : line.missed) {
-      if (gate.details.size() == most_details) {
-        gate.details.push_back("and at further points");
-        break;
-      }
-      if (line.failed > 0 && missed.line.verdict != Verdict::failed) continue;
-      gate.details.push_back(setup.points->space().label(missed.point) + ": " + missed.line.because);
-    }
-    gate.place = place_of(setup, line.text);
-    gates.push_back(std::move(gate));
-  }
-  return gates;
-}
-
-// One gate, which passes if some design meets every expectation.
-Gate gate_for_any(const SweepSetup& setup, const Overview& overview, const Overview::Pick& pick) {
-  Gate gate{.text = "some design meets every expectation", .verdict = overview.verdict_of_any()};
-  gate.because = (pick.missed.empty() ? "met by " : "the closest is ") + setup.points->space().label(pick.point);
-  for (const analysis::Expectation& missed : pick.missed) gate.details.push_back(missed.text + ": " + missed.because);
-  gate.place = place_of(setup, pick.missed.empty() ? overview.lines().front().text : pick.missed.front().text);
-  return gate;
-}
-
-// With --vary alone, the user asks which design is enough, so it is no failure that some are not.
-Pass pass_of(const Arguments& arguments, const SweepSetup& setup) {
-  return arguments.sweep.pass.value_or(setup.loaded.is_ad_hoc ? Pass::any : Pass::all);
-}
-
-std::vector<Gate> gates_of(const Arguments& arguments, const SweepSetup& setup, const Overview& overview) {
-  if (const auto& pick = overview.pick(); pick && !overview.lines().empty() && pass_of(arguments, setup) == Pass::any)
-    return {gate_for_any(setup, overview, *pick)};
-  return gates_for_all(setup, overview);
-}
-
-// If one design is enough, each design is a test too. One that misses an expectation is skipped, because it does not fail the sweep.
-std::vector<Gate> test_cases_of(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result) {
-  std::vector<Gate> tests = gates_of(arguments, setup, result.overview());
-  if (pass_of(arguments, setup) != Pass::any) return tests;
-  constexpr std::uint64_t most_tests = 1000;
-  std::uint64_t designs = 0;
-  result.rows()([&](const Row& row) {
-    if (++designs > most_tests) return;
-    const analysis::DesignVerdict verdict = analysis::verdict_of(row.expectations, row.alarms);
-    const bool is_met = verdict.is_met() && !row.expectations.empty();
-    tests.push_back({.text = setup.points->space().label(row.point),
-                     .verdict = is_met ? Verdict::passed : Verdict::undecided,
-                     .because = analysis::verdict_said(verdict),
-                     .counts = is_met});
-  });
-  if (designs > most_tests)
-    tests.push_back({.text = analysis::counted(designs - most_tests, "further designs"), .because = "A file of -o that ends in .csv has all designs.", .counts = false});
-  return tests;
-}
 
 // A section of metrics, such as `--section failover`, shows these metrics for every design.
 TableChoice table_choice(const Arguments& arguments) {
@@ -130,6 +56,10 @@ std::string headline_of(const Overview& overview, const SweepSetup& setup) {
 analysis::Book book_of(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
   analysis::Book all = result.overview().book(setup.provenance.scenario);
   all.answer.table = design_table(setup.points->space(), result.overview(), result.rows(), table_choice(arguments));
+  if (arguments.enforce) {
+    const Verdict outcome = SweepGates(arguments, setup, result).outcome();
+    all.verdict = outcome == Verdict::passed ? "passed" : outcome == Verdict::failed ? "failed" : "undecided";
+  }
   if (!note.empty()) all.answer.alarms.push_back(note);
   all.headline.push_back("Seed " + std::to_string(from.seed) + "; fingerprint " + from.fingerprint + "; stopped: " + from.stop_reason + ".");
   if (!note.empty()) all.headline.push_back(note);
@@ -139,16 +69,16 @@ analysis::Book book_of(const Arguments& arguments, const SweepSetup& setup, cons
 
 Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
   const auto book = [&] { return book_of(arguments, setup, result, from, note); };
+  const SweepGates gates(arguments, setup, result);
   const Format format = arguments.format.value_or(Format::table);
   switch (format) {
     case Format::csv: return print_rows(result, ResultKind::csv);
     case Format::jsonl: return print_rows(result, ResultKind::jsonl);
     case Format::json: return print(json(book()));
     case Format::markdown: return print(analysis::shortened(markdown(book()), analysis::most_of_a_comment));
-    case Format::junit: return print(analysis::junit(with_workspace_paths(test_cases_of(arguments, setup, result)), from));
+    case Format::junit: return print(analysis::junit(gates.test_cases(), from));
     case Format::github: {
-      const Exit printed =
-          print(analysis::github(with_workspace_paths(gates_of(arguments, setup, result.overview())), from, headline_of(result.overview(), setup)));
+      const Exit printed = print(analysis::github(gates.annotations(), from, headline_of(result.overview(), setup)));
       return write_summary(markdown(book())) ? printed : Exit::input_or_output;
     }
     case Format::table:
@@ -164,7 +94,7 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
   const Overview& overview = result.overview();
   if (setup.loaded.is_ad_hoc && setup.method == Sweep::Method::exact && !arguments.method && arguments.command == Command::sweep)
     shown.answer.next.emplace_back("These designs are solved. To simulate them: --method simulate");
-  if (!arguments.sweep.pass && !setup.loaded.is_ad_hoc && overview.verdict() != Verdict::passed && overview.verdict_of_any() == Verdict::passed)
+  if (!arguments.sweep.pass && !setup.loaded.is_ad_hoc && gates.outcome() != Verdict::passed && overview.verdict_of_fit() == Verdict::passed)
     shown.answer.next.emplace_back("Exit code 0 if one design fits: --pass any");
   Arguments rest = arguments;
   std::erase_if(rest.sections, is_metric_section);
@@ -197,13 +127,13 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
   const Space& space = setup.points->space();
   const std::uint64_t point = overview.pick()->point;
   const std::vector<Setting> settings = pick_settings(setup.loaded.source, space, overview);
-  if (!arguments.helm.empty() && !overview.pick()->missed.empty())
-    log_warning("no design meets every expectation; the Helm values are those of the closest one");
+  const bool fits = overview.verdict_of_fit() == Verdict::passed;
+  if (!arguments.helm.empty() && !fits) log_warning("no design meets every expectation; the Helm values are those of the closest one");
   if (arguments.write.empty()) return write_values_of_pick(arguments, setup.loaded, settings);
   const std::string values = leaves_conditions(space, overview) ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
   const std::string comment = "# Out of " + setup.provenance.scenario + ": " +
-                              (overview.pick()->missed.empty() ? overview.reason().words : "no design meets every expectation; this one comes closest") +
-                              ".\n# " + analysis::plain(values) + '\n';
+                              (fits ? overview.reason().words : "no design meets every expectation; this one comes closest") + ".\n# " +
+                              analysis::plain(values) + '\n';
   const auto text =
       rewritten(setup.loaded.source.text, setup.loaded.source.file, settings, comment, setup.loaded.source.basis.get(), setup.loaded.catalogs.get());
   if (const auto written = text.and_then([&](const std::string& scenario) { return write_editable(arguments.write, scenario); }); !written) {
@@ -256,8 +186,8 @@ Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal
   from.replications = result.overview().replications();
   from.years = result.overview().years();
   std::string unwritten;  // Empty, or what must change before the result can be written.
-  const SweepAnswer answer{.book = [&] { return book_of(arguments, setup, result, from, note); },
-                           .gates = [&] { return test_cases_of(arguments, setup, result); }};
+  const SweepGates gates(arguments, setup, result);
+  const SweepAnswer answer{.book = [&] { return book_of(arguments, setup, result, from, note); }, .gates = [&] { return gates.test_cases(); }};
   if (const auto wrote = write_sweep_files(arguments, setup, result, from, answer); !wrote) {
     log_errors(wrote.error());
     unwritten = analysis::is_for_want_of_room(wrote.error()) ? "free some disk space" : "choose a file that can be written";
@@ -271,12 +201,9 @@ Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal
   if (printed != Exit::fine) return printed;
   if (!arguments.write.empty() || !arguments.helm.empty())
     if (const Exit wrote = write_pick(arguments, setup, result.overview()); wrote != Exit::fine) return wrote;
-  switch (pass_of(arguments, setup) == Pass::any ? result.overview().verdict_of_any() : result.overview().verdict()) {
-    case Verdict::failed: return Exit::expectation_failed;
-    case Verdict::undecided: return Exit::expectation_undecided;
-    case Verdict::passed: break;
-  }
-  return Exit::fine;
+  const Exit exit = exit_for(gates.outcome());
+  const Exit suggested = suggest_enforce(arguments, exit, exit_for(gates.outcome(analysis::Enforced::verdict)));
+  return suggested == Exit::fine ? exit : suggested;
 }
 
 }  // namespace nines::scenarios

@@ -83,7 +83,7 @@ function design_verdict() {
       is_judged = kind !== 'met' || requirements > 0;
     verdict.className = `verdict ${is_judged ? kind : 'undecided'}`;
     verdict.textContent = (is_judged ? `${{met: '✓', undecided: '?'}[kind] ?? '✗'} ` : '') + expected(text);
-    refill(others, alarms(kept.shown.brief.alarms.filter(alarm => alarm !== text)));
+    refill(others, alarms(kept.shown.brief.alarms.filter(alarm => !text.includes(alarm))));
   });
   return [verdict, others];
 }

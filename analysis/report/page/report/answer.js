@@ -113,8 +113,9 @@ function budget() {
   );
 }
 
-// "Availability 99.989 %". Of several clusters, the least available one is named.
+// "Availability 99.989 %". Of several clusters, it is that of all at once, or else of the least available one.
 function availability_title() {
+  if (found.whole) return `Availability ${tight(found.whole)} for all clusters at once`;
   const prefixes = Object.keys(found.availability),
     uptime = prefix => found.run.metrics[prefix + 'uptime.all'].value ?? found.run.metrics[prefix + 'uptime.all'].low ?? 1,
     [worst] = prefixes.sort((a, b) => uptime(a) - uptime(b));

@@ -1,0 +1,22 @@
+// Completes the scope of a verdict from the figures of a design, and puts it into words.
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "analysis/report/detail/verdict.hpp"
+
+namespace nines::analysis {
+
+// `known` is the part that needs no figures. The service level of `verdict` must not be among `requirements`.
+void put_scope(VerdictScope known, std::span<const Expectation> requirements, const Metrics& metrics, DesignVerdict& verdict);
+
+// Sentences on what was left out. Unread settings share one, which names the first few.
+std::vector<std::string> left_out_said(std::span<const Omission> left_out);
+
+std::string guess_said(const Expectation& line);  // "Whether ... holds depends on ...". The line must have a guess.
+std::string_view key_of(Omission::Kind kind);     // In JSON: "unread".
+
+}  // namespace nines::analysis

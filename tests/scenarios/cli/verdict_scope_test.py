@@ -1,0 +1,112 @@
+"""A verdict says what it leaves out, exit codes follow it, and the answer fits the question."""
+import json
+import os
+import pathlib
+import shlex
+import subprocess
+import tempfile
+import unittest
+
+HEAD = """apiVersion: nines/v1
+kind: Scenario
+metadata: {name: small}
+catalogs: {prices: aws, faults: none}
+faults: {crash: {scope: broker, effect: stop, rate: 4/year, duration: 1h}}
+topology:
+  regions: [{name: us-east-1, zones: [a, b, c]}]
+  nodePools: {pool: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge}}
+"""
+FREE = HEAD + "cluster: {profile: camunda-8.9, brokers: 3, partitions: 1, replication: 3}\n"
+FILES = {
+    "free": FREE,
+    "one": FREE + "expect: [uptime.all >= 99.99%]\n",
+    # Each is up 99.954 % of the time, and both are 99.909 %.
+    "two": HEAD + "clusters:\n" + "".join(f"  {name}: {{profile: etcd-3.5, brokers: 1, replication: 1}}\n" for name in "ab"),
+    "values": "orchestration:\n  clusterSize: '3'\n  env: [{name: ZEEBE_BROKER_DATA_BACKUP_STORE, value: S3}]\n",
+    "imported": "apiVersion: nines/v1\nkind: Scenario\nfrom: values.yaml\ncatalogs: {faults: none}\nexpect: [layout.zones >= 1]\n",
+}
+EXACT = " --method exact"
+HINT = "With --enforce"
+
+
+class Scope(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+        for name, text in FILES.items():
+            (self.folder / f"{name}.yaml").write_text(text)
+
+    def nines(self, line, code=0):
+        words = [os.environ["NINES"], *shlex.split(line)]
+        done = subprocess.run(words, cwd=self.folder, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, code, line + done.stdout + done.stderr)
+        return " ".join(done.stdout.split())
+
+    def test_only_enforce_changes_a_released_code(self):
+        for line in ("run one.yaml --load 900/s", "run one.yaml one.yaml --load 900/s", "run two.yaml --slo 99.99%",
+                     "run one.yaml two.yaml --slo 99.99%", "sweep free.yaml --vary zones=1,3 --load 900/s",
+                     "sweep one.yaml --vary machine=m6i.large,m6i.4xlarge --set partitions=6 --load 300/s --pass all"):
+            for option, code in (("", 0), (" --enforce", 4)):
+                with self.subTest(line + option):
+                    self.assertEqual(self.nines(line + EXACT + option + " -o j.xml", code).count(HINT), code == 0)
+                    self.assertEqual("<failure" in (self.folder / "j.xml").read_text(), code == 4)
+        self.assertNotIn(HINT, self.nines("run one.yaml" + EXACT))
+
+    def test_a_merge_can_enforce(self):
+        for file, line in {"b.csv": "run one.yaml ./imported.yaml", "s.csv": "sweep free.yaml --vary zones=1,3"}.items():
+            for shard in (1, 2):
+                self.nines(f"{line} --load 900/s --shard {shard}/2 -o {file}" + EXACT)
+            self.assertIn(HINT, self.nines("merge " + file))
+            self.nines("merge --enforce " + file, 4)
+
+    def test_a_sweep_in_which_no_design_fits_fails_for_everyone(self):
+        for rule in ("any", "all"):
+            self.assertIn("<failure", self.nines(f"sweep one.yaml --vary zones=1,3 --load 900/s --pass {rule} --format junit", 4))
+
+    def test_a_design_that_is_ruled_out_is_no_choice(self):
+        for loads, words in {"5/s,900/s": "Changes at load 900/s no design fits", "900/s,5/s": "Choice at load 900/s no design fits",
+                             "900/s,990/s": "no design fits under any condition"}.items():
+            self.assertIn(words, self.nines("sweep one.yaml --vary replicas=1,3 --vary load=" + loads, 4))
+
+    def test_unread_settings_come_first(self):
+        for line in ("run imported.yaml", "sweep imported.yaml --vary partitions=1,3", "compare imported.yaml imported.yaml"):
+            result = json.loads(self.nines(line + EXACT + " --format json"))
+            self.assertRegex(result["answer"][0], "leaves out .*ZEEBE_BROKER_DATA_BACKUP_STORE")
+            self.assertIn("✓ met (partly judged)", " ".join(result["answer"]))
+            scope = result.get("evaluations", [result])[0]["design_verdict"]["scope"]
+            self.assertEqual((scope["judged"], scope["left_out"][0]["file"]), (["layout.zones >= 1"], "values.yaml"))
+            self.assertTrue(scope["assumed"])
+        self.assertRegex(self.nines("run imported.yaml one.yaml" + EXACT), "^2 scenarios: 2 met; 1 with parts left out")
+
+    def test_the_whole_comes_first_and_may_miss_what_each_cluster_meets(self):
+        for rule in ("uptime.all >= 99.93%", "nines >= 3.2"):
+            said = self.nines(f"run two.yaml --set 'expect=[{rule}]'" + EXACT)
+            self.assertRegex(said, r"together they miss it.* Verdict ✓ met by each cluster alone: [^A]* Availability 99.90\d % for both")
+        self.assertNotIn("together", self.nines("run two.yaml --set 'expect=[uptime.all >= 99.8%]'" + EXACT))
+        self.assertNotIn("met by each", self.nines("run two.yaml --set 'expect=[a.uptime.all >= 99.93%]'" + EXACT))
+        for line in ("run two.yaml one.yaml", "sweep two.yaml --vary topology.nodePools.pool.nodes=3,4", "compare two.yaml two.yaml"):
+            self.assertRegex(self.nines(line + EXACT), r"99.90\d %")
+
+    def test_the_mean_partition_is_given_where_it_is_down_far_less(self):
+        for line in ("run free.yaml", "run free.yaml free.yaml", "sweep free.yaml --vary zones=1,3", "compare free.yaml free.yaml"):
+            for partitions in (1, 3):
+                said = self.nines(f"{line} --set replicas=1 --set partitions={partitions}" + EXACT)
+                self.assertEqual("mean partition" in said.lower(), partitions == 3, said)
+
+    def test_what_was_asked_for_is_never_cut(self):
+        options = EXACT + " --set operations.downtimeCost=20000USD/h --slo 90%"
+        self.assertRegex(self.nines("run camunda-two-regions" + options), "Data loss .* Total a year .* SLO ")
+        self.assertIn("Total a year", self.nines("run one.yaml two.yaml" + options))
+
+    def test_the_safer_design_wins_a_tie(self):
+        options = " --replications 30 --set operations.downtimeCost=100USD/h"
+        self.assertIn("Run with --set acks=all", self.nines("sweep kafka-three-zones --vary acks=1,all" + options))
+        self.nines("init kafka-three-zones -o safe.yaml")
+        (self.folder / "fast.yaml").write_text((self.folder / "safe.yaml").read_text() + "acks: 1\n")
+        for files in ("fast.yaml safe.yaml", "safe.yaml fast.yaml"):
+            self.assertRegex(self.nines("compare " + files + options), "Recommended: safe")
+
+
+if __name__ == "__main__":
+    unittest.main()
