@@ -148,8 +148,8 @@ TEST(Completion, OffersOnlyWhatACommandTakes) {
   EXPECT_EQ(offered(Command::run, "format"), (Words{"table", "json", "jsonl", "csv", "markdown", "junit", "github"}));
   EXPECT_EQ(offered(Command::explain, "format"), (Words{"table", "json", "markdown", "mermaid", "dot"}));
   EXPECT_EQ(offered(Command::fuzz, "format"), (Words{"table", "json"}));
-  EXPECT_EQ(offered(Command::run, "method"), (Words{"simulate", "exact", "rare"}));
-  EXPECT_EQ(offered(Command::compare, "method"), (Words{"simulate", "exact"}));
+  EXPECT_EQ(offered(Command::run, "method"), (Words{"simulate", "exact", "auto", "rare"}));
+  EXPECT_EQ(offered(Command::compare, "method"), (Words{"simulate", "exact", "auto"}));
   EXPECT_EQ(offered(Command::fuzz, "profile"), built_in.profiles);
   EXPECT_TRUE(offered(Command::run, "seed").empty());
   for (const CommandText& text : commands())

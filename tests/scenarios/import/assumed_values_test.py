@@ -17,8 +17,9 @@ from samples import every  # noqa: E402
 
 RULED_OUT = ("cannot_work", "unsupported")
 QUICK = "-q --replications 2 --years 0.01"
+FEW_WRITES = "--set cluster.flowControl.writes.limit=20/s"
 # Each makes a design fail for a large enough load, state or distance.
-STRAINS = ["--set cluster.footprint.retention=100days", "--set cluster.resources.cpu=0.01 --set cluster.resources.requests.cpu=0.01",
+STRAINS = ["--set cluster.footprint.retention=100days", FEW_WRITES,
            "--set cluster.start.probe=2s --set cluster.start.process=1s", "--set cluster.footprint.maxWrite=600B",
            "--set cluster.history.retention=300days --set cluster.history.disk=200GiB"]
 
@@ -34,11 +35,9 @@ def kafka():
     return resource("Kafka", "log", "kafka.strimzi.io/v1", spec={"kafka": {"version": "4.1.0"}}), pool
 
 
-def far_nodes():
-    def node(region):
-        labels = {"topology.kubernetes.io/region": region, "topology.kubernetes.io/zone": region + "-a"}
-        return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": region, "labels": labels}}
-    return [node(region) for region in ("hill", "lake", "town")]
+def unknown_regions():
+    zones = [{"name": name, "numberOfBrokers": 1, "numberOfReplicas": 1, "priority": 3 - at} for at, name in enumerate(("hill", "lake", "town"))]
+    return {"orchestration": {"partitioning": {"scheme": "zone-aware", "zone": "hill", "zones": zones}}}
 
 
 def two_regions():
@@ -63,7 +62,7 @@ class AssumedCase(Case):
 class Law(AssumedCase):
     def samples(self):
         """The names of three scenarios for each sample: with `from:`, as imported, and with favourable values."""
-        own = {"kafka": kafka(), "far": [etcd(), *far_nodes()], "regions": [two_regions()]}
+        own = {"kafka": kafka(), "far": [unknown_regions()], "regions": [two_regions()]}
         files = {form: make(Team(1)) for form, make in FORMS.items()}
         files |= {form: {"a.yaml": yaml.safe_dump_all(documents)} for form, documents in own.items()}
         for number, (form, texts) in enumerate(files.items()):
@@ -76,7 +75,7 @@ class Law(AssumedCase):
             yield form, [naming, imported, self.write(f"{number}/favourable.yaml", self.favourable(imported))]
 
     def favourable(self, name):
-        scenario = yaml.safe_load((self.folder / name).read_text())
+        scenario = yaml.safe_load(re.sub(r": (on|off)\b", r": '\1'", (self.folder / name).read_text()))
         cluster, topology = scenario["cluster"], scenario["topology"]
         load = cluster["load"]
         rate = float(load.pop("assumed").removesuffix("/s"))
@@ -117,8 +116,8 @@ class Limits(AssumedCase):
         self.assertEqual(self.verdicts("edited.yaml"), ["cannot_work"])
 
     def test_the_load_that_the_brokers_carry(self):
-        self.write("v.yaml", {"orchestration": {"resources": {"limits": {"cpu": "50m"}, "requests": {"cpu": "50m"}}}})
-        self.assertLimit("v.yaml", r"large enough up to a load of ([\d.]+)/s", "--load {}/s".format)
+        self.write("v.yaml", {"orchestration": {"clusterSize": "3"}})
+        self.assertLimit("v.yaml " + FEW_WRITES, r"large enough up to a load of ([\d.]+)/s", "--load {}/s".format)
 
     def test_the_state_that_a_probe_allows(self):
         self.write("probe.yaml", etcd(livenessProbe={"tcpSocket": {"port": 1}, "periodSeconds": 5, "failureThreshold": 2}))
@@ -127,14 +126,14 @@ class Limits(AssumedCase):
         self.assertIn("up to a state of", self.nines(gate))
         self.nines(gate + " --set cluster.state=1GiB", (5,))
 
-    def test_the_distance_that_a_timeout_allows(self):
+    def test_the_distance_that_a_release_supports(self):
         def setting(milliseconds):
             return f"--set 'topology.distances={json.dumps(distances(['hill', 'lake', 'town'], milliseconds))}'"
-        self.nines(f"import {self.write('far.yaml', etcd(), *far_nodes())} -o s.yaml")
-        self.assertLimit("s.yaml --set cluster.spread=zone", r"up to a round trip of ([\d.]+) ms", setting)
+        self.nines(f"import {self.write('far.yaml', unknown_regions())} -o s.yaml")
+        self.assertLimit("s.yaml --load 1/s", r"up to a round trip of ([\d.]+) ms", setting)
 
     def test_regions_that_the_import_chose_limit_no_throughput(self):
-        call = self.write("v.yaml", two_regions()) + " --load 30/s --set cluster.raft.appendWindow=1 --set cluster.raft.appendBatch=1KiB"
+        call = self.write("v.yaml", two_regions()) + " --load 55/s --set cluster.raft.appendWindow=1 --set cluster.raft.appendBatch=1KiB"
         self.assertIn("round trip", self.alarms(call)["conditional"])
         self.assertIn("too_small", self.alarms(call + " --set 'region=[us-east-1,us-east-2]'"))
 
