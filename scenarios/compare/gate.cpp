@@ -247,6 +247,12 @@ void add_changes(const Side& base, const Side& head, const ChangeSet& changes, c
   }
   // A failure already draws attention to the change.
   const bool has_failed = std::any_of(checks.begin(), checks.end(), [](const Check& check) { return check.finding == Check::Finding::worse; });
+  for (const analysis::Alarm& alarm : head.alarms) {
+    if (alarm.kind != analysis::Alarm::Kind::conditional || has_failed || is_known_alarm(alarm, base, head)) continue;
+    const analysis::Gate limit{
+        .text = "a new limit is high enough", .verdict = Verdict::undecided, .because = "new limit: " + alarm.text, .place = {head.operand, 0, 0}, .counts = false};
+    all.push_back({limit, Unjudged::Weight::may_matter, "new limits"});
+  }
   if (base.source != nullptr && head.source != nullptr && !has_failed)
     for (const Error& warning : new_warnings(*base.source, *head.source))
       all.push_back({{.text = "a new warning is harmless",

@@ -123,7 +123,7 @@ class Limits(AssumedCase):
         self.write("probe.yaml", etcd(livenessProbe={"tcpSocket": {"port": 1}, "periodSeconds": 5, "failureThreshold": 2}))
         self.assertLimit("probe.yaml", r"up to a state of ([\d.]+) MiB", "--set cluster.state={}MiB".format)
         gate = f"compare {self.write('plain.yaml', etcd())} probe.yaml --policy safety"
-        self.assertIn("up to a state of", self.nines(gate))
+        self.assertIn("new limit: The probe allows", self.nines(gate))
         self.nines(gate + " --set cluster.state=1GiB", (5,))
 
     def test_the_distance_that_a_release_supports(self):
