@@ -1,4 +1,5 @@
 // The first screen of `nines serve`, its proposals, its letters and its address: node serve_steps.mjs.
+import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
 import {is_file, open_served, proposed, reloaded, settled, start_server, tiles, view_tab} from './served.mjs';
 
@@ -105,6 +106,13 @@ for (const [address, words] of [[own, /does not contain its design/], [`${home}#
   await settled(guest);
   await shows(guest, '#notice p', words);
   is(guest, [guest.url(), await guest.locator('img').count()], [link, 0], 'the address and the images after a wrong link');
+}
+
+// The links of a release still open. Otherwise the address would return to the last design.
+for (const hash of readFileSync(new URL('../released/1c55d5ee/links.txt', import.meta.url), 'utf8').trim().split('\n')) {
+  await guest.goto(home + hash);
+  await settled(guest);
+  is(guest, [guest.url(), await texts(guest, '#notice p')], [home + hash, []], 'a released link');
 }
 
 await browser.close();

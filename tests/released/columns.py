@@ -3,11 +3,18 @@ import sys
 import warnings
 
 import nines
+import pandas
 
 warnings.simplefilter("ignore", nines.NinesWarning)
 for file in sys.argv[1:]:
     result = nines.open(file)
-    frames = {"frame": result.to_dataframe()} | {name: result.table(name) for name in result.tables}
+    if isinstance(result, pandas.DataFrame):  # A batch.
+        frames = {"frame": result}
+    else:
+        frames = {"frame": result.to_dataframe()} | {name: result.table(name) for name in result.tables}
+    if isinstance(result, (nines.Run, nines.Sweep)):
+        card = result.scorecard()
+        frames["scorecard()"] = card.to_frame().T if isinstance(card, pandas.Series) else card
     if isinstance(result, nines.Run) and file.endswith(".h5"):
         frames["events"] = result.events()
     for name, frame in frames.items():

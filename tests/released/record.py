@@ -25,9 +25,11 @@ SOURCES = HERE.parent.parent
 # The calls write them.
 RESULTS = ["run.h5", "run.json", "regions.h5", "backups.h5", "sweep.h5", "incident.h5", "standby.h5", "tickets.h5", "compared.json", "designs.h5",
            "advised.yaml", "space.yaml", "best.yaml", "production.h5", "team.h5", "team-sweep.h5", "team-sweep.h5.journal", "imported.yaml", "ours.yaml",
-           "clients.h5", "members.h5", "varied.h5", "varied.h5.journal"]
+           "clients.h5", "members.h5", "varied.h5", "varied.h5.journal", "kafka.h5", "business.h5", "batch.h5", "batch.h5.journal",
+           "batch-halves.h5.journal"]
 # The columns of their data frames are recorded.
-FRAMES = ["run.h5", "incident.h5", "played.json", "sweep.h5", "varied.h5", "designs.h5", "compared.json", "cost.json", "explained.json"]
+FRAMES = ["run.h5", "incident.h5", "played.json", "sweep.h5", "varied.h5", "designs.h5", "compared.json", "cost.json", "explained.json",
+          "business.h5", "batch.h5"]
 # Sweeps that leave journals: one that is killed, and two halves of one that is solved.
 KILLED = "sweep sweep.yaml --replications 300 -o killed.h5"
 HALVES = "sweep sweep.yaml --method exact -o halves.h5"
@@ -61,6 +63,10 @@ OPENS = [
     "compare clients.h5 clients.yaml --policy safety",
     "report varied.h5 --format json",
     "merge varied.h5",
+    "run kafka.h5 --format json",
+    "report business.h5 --scorecard --format json",
+    "run small.yaml business.yaml --method exact -o batch.h5 --resume",
+    "merge batch-halves.h5",
 ]
 
 

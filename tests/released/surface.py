@@ -19,7 +19,8 @@ import yaml
 
 # A JSON value. What a program prints has no type that is known here.
 Json = Any
-MAPS = {"metrics", "self_check"}  # JSON objects whose keys are names of a scenario, not keys of the format.
+# JSON objects whose keys are names of a scenario, not keys of the format. A batch has them in each result.
+MAPS = {within + name for within in ("", "result.", "scenarios[].result.") for name in ("metrics", "self_check")}
 
 
 def asked(program: Path, *arguments: str, folder: Path | None = None) -> str:
@@ -218,7 +219,7 @@ def call_lines(program: Path, folder: Path, calls: list[str], patterns: set[str]
             format_name = arguments[arguments.index("--format") + 1]
             lines |= output_lines(command, format_name, done.stdout)
             if command == "run" and format_name == "json":
-                units |= {name: metric["unit"] for name, metric in json.loads(done.stdout)["metrics"].items()}
+                units |= {name: metric["unit"] for name, metric in json.loads(done.stdout).get("metrics", {}).items()}  # A batch has none.
         if "-o" in arguments and (out := folder / arguments[arguments.index("-o") + 1]).suffix == ".h5" and out.exists():
             lines |= {f"hdf5 {command} {name}" for name in hdf5_names(out)}
     return lines | {f"metric {name}" for name in units.keys() | metric_patterns(program, folder, units, patterns)}
