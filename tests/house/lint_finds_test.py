@@ -75,6 +75,7 @@ class Lint(unittest.TestCase):
         command = [sys.executable, HOUSE / "lint_test.py", "--since", self.baseline, *arguments]
         result = subprocess.run(command, env=self.environment, capture_output=True, text=True)
         self.assertEqual(result.returncode, status, result.stdout + result.stderr)
+        self.assertEqual(result.stderr, "")
         return result.stdout
 
     def assert_finds(self, *expected: tuple[str, str]) -> None:
@@ -93,8 +94,8 @@ class Lint(unittest.TestCase):
         self.write("bench/new.py", "import os\n\n\ndef f(a):\n    return a\n")
         self.write("analysis/python/nines/new.py", "def f(a: list) -> None:\n    pass\n")  # Only --strict reports this.
         self.write("page/index.html", '<script src="old.js"></script>\n<script src="new.js"></script>\n')
-        self.write("page/new.js", "older(1);\nconst untyped = a => a;\nunknown();\ndebugger;\n")
-        self.write("tests/new.mjs", "export const untyped = a => a;\nunknown();\n")
+        self.write("page/new.js", "older(1);\nconst untyped = a => a;\nmissing();\ndebugger;\n")
+        self.write("tests/new.mjs", "export const untyped = a => a;\nmissing();\n")
         self.write("new.sh", "#!/bin/sh\nrm $1\n")
         self.write("tool", "#!/usr/bin/env bash\nls $1\n")
         self.commit()  # Whether a change is committed makes no difference.

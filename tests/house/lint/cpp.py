@@ -56,8 +56,9 @@ def check_new_folders(paths: list[str], changes: Changes) -> list[Finding]:
     """A new folder has the narrow style, which layout_test.sh then applies."""
     old = {os.path.dirname(path) for path in changes.old if path.endswith((".cpp", ".hpp"))}
     findings = []
-    for folder in sorted(set(map(os.path.dirname, paths)) - old):
-        command = [linter("clang-format"), "--dump-config", f"{folder}/any.cpp"]
+    examples = {os.path.dirname(path): path for path in paths}
+    for folder in sorted(examples.keys() - old):
+        command = [linter("clang-format"), "--dump-config", examples[folder]]
         style = subprocess.run(command, cwd=SOURCE, check=True, capture_output=True, text=True).stdout
         if not re.search(r"^ColumnLimit: +110$.*^PenaltyExcessCharacter: +1000000$", style, re.M | re.S):
             findings.append(Finding(f"{folder}/.clang-format", 1, f"write {NARROW_STYLE} [new-folder]"))
