@@ -19,8 +19,8 @@ jobs:
           echo "$HOME/nines/bin" >> "$GITHUB_PATH"
       - name: The change does no harm
         env:
-          # A label such as nines:fewer-brokers confirms that the procedure of this step was followed.
+          # A label such as nines:fewer-brokers or nines:change:NAME confirms a step or a change that the gate has stopped.
           LABELS: ${{ join(github.event.pull_request.labels.*.name, ',') }}
         run: |
-          confirmed=$(echo "$LABELS" | tr , '\n' | sed -n 's/^nines:\([a-z-]*\)$/--confirm=\1/p')
-          nines compare architecture/cluster.yaml --policy safety --base HEAD^1 --format github $confirmed
+          confirmed=$(echo "$LABELS" | tr , '\n' | sed -n 's/^nines:\([a-z0-9:-]*\)$/--confirm=\1/p')
+          nines compare architecture/cluster.yaml --policy safety --enforce --base HEAD^1 --format github $confirmed

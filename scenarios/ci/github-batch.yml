@@ -16,9 +16,9 @@ jobs:
         run: |
           tar -C "$HOME" -xzf tools/nines.tar.gz
           echo "$HOME/nines/bin" >> "$GITHUB_PATH"
-      - name: Every cluster meets its expectations
+      - name: Every cluster works and meets its expectations
         run: >
-          nines run architecture/ --method exact --format github
+          nines run architecture/ --method auto --enforce --format github
           -o nines-batch.xml -o nines-batch.h5 -o nines-batch.html
       - name: Keep the test report, the result and the page
         if: always()

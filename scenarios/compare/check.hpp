@@ -30,6 +30,8 @@ struct Check {
   std::string cluster{};       // Of the metric.
   bool survives_more = false;  // Only for the check of what a cluster survives.
   std::string setting{};       // For a check of one changed setting: its path.
+  bool is_step = false;
+  bool is_confirmed = false;  // It passes only because of --confirm.
 
   analysis::MetricName name() const { return {metric, cluster}; }
 };

@@ -10,6 +10,7 @@
 #include "scenarios/compare/check.hpp"
 #include "scenarios/compare/differences_sheet.hpp"
 #include "scenarios/compare/effects.hpp"
+#include "scenarios/compare/files/file_checks.hpp"
 #include "scenarios/compare/gate_rules.hpp"
 #include "scenarios/compare/head_places.hpp"
 #include "scenarios/compare/metric_checks.hpp"
@@ -148,10 +149,16 @@ void require_something_judged(const GateRules& rules, Checks& checks) {
                              .row = {"Something is judged", "-", "-"}}});
 }
 
+// The changes of one comparison, while they are sorted into those that are judged and the others.
+struct ChangeAccount {
+  std::vector<Unjudged> unjudged;
+  Examined judged, idle;
+};
+
 // The settings that differ, and what each of them affects.
 class ChangeSet {
  public:
-  ChangeSet(const Side& base, const Side& head) : head_(head) {
+  ChangeSet(const Side& base, const Side& head) : base_(base), head_(head) {
     if (base.scenario != nullptr && head.scenario != nullptr) settings_ = changed_settings(*base.scenario, *head.scenario);
     effects_.resize(settings_.size());
     if (base.scenario == nullptr || base.source == nullptr || head.source == nullptr) return;
@@ -180,7 +187,7 @@ class ChangeSet {
   }
 
   // Adds each setting to the changes that were judged, or to the others if it moves no figure but the bill.
-  void add_to(Gated& gated, std::vector<Unjudged>& unjudged, const Checks& checks) const {
+  void add_to(Gated& gated, ChangeAccount& account, const Checks& checks) const {
     const bool is_all_same = std::all_of(checks.begin(), checks.end(),
                                          [](const Check& check) { return check.finding <= Check::Finding::same || check.group == Affected::cost; });
     for (std::size_t i = 0; i < settings_.size(); ++i) {
@@ -188,23 +195,28 @@ class ChangeSet {
       const bool moves_bill = effect && effect->contains(Affected::cost), is_idle = effect && effect->size() == (moves_bill ? 1 : 0);
       const bool is_about_money = settings_[i].path.starts_with("costs.") || settings_[i].path.starts_with("catalogs.prices");
       const bool is_step = std::any_of(checks.begin(), checks.end(), [&](const Check& check) { return check.setting == settings_[i].path; });
-      if ((is_idle || is_all_same) && !(moves_bill && is_about_money) && !is_step)
-        unjudged.push_back({not_judged(settings_[i], moves_bill ? "it moves no judged figure but the bill" : "it moves no judged figure"), Unjudged::Weight::idle});
-      else
+      const bool is_judged = !(is_idle || is_all_same) || (moves_bill && is_about_money) || is_step;
+      (is_judged ? account.judged : account.idle).add(settings_[i], *base_.scenario, *head_.scenario);
+      if (is_judged) {
         gated.changed.push_back(line_of(settings_[i]));
+        continue;
+      }
+      account.unjudged.push_back(not_judged(settings_[i], moves_bill ? "it moves no judged figure but the bill" : "it moves no judged figure"));
+      account.unjudged.back().weight = Unjudged::Weight::idle;
     }
   }
 
-  analysis::Gate not_judged(const ChangedSetting& setting, const char* why) const {
+  Unjudged not_judged(const ChangedSetting& setting, const char* why) const {
     return not_judged({setting.path, line_of(setting) + ": " + why, setting.place});
   }
 
-  analysis::Gate not_judged(const UnreadChange& change) const {
-    return {.text = "the change of " + change.name + " is harmless",
-            .verdict = Verdict::undecided,
-            .because = change.text,
-            .place = change.place.file.empty() ? Place{head_.scenario->file, 0, 0} : change.place,
-            .counts = false};
+  Unjudged not_judged(const UnreadChange& change) const {
+    return {.gate = {.text = "the change of " + change.name + " is harmless",
+                     .verdict = Verdict::undecided,
+                     .because = change.text,
+                     .place = change.place.file.empty() ? Place{head_.scenario->file, 0, 0} : change.place,
+                     .counts = false},
+            .name = change.name};
   }
 
  private:
@@ -224,27 +236,46 @@ class ChangeSet {
     return cause;
   }
 
-  const Side& head_;
+  const Side &base_, &head_;
   std::vector<ChangedSetting> settings_;
   std::vector<Effect> effects_;
 };
 
-// The scenario does not hold the names of claims or the address of a storage, but a step judges them.
-bool is_step_at(const Place& place, const Check& check) {
-  const Place& own = check.gate.place;
-  return check.finding != Check::Finding::incomparable && own.line > 0 && own.file == place.file && own.line == place.line && own.column == place.column;
+// Puts a check of each harmful change in front of `checks`.
+void add_file_changes(const Side& base, const Side& head, const GateRules& rules, ChangeAccount& account, Checks& checks, Gated& gated) {
+  // The scenario does not hold the names of claims or the address of a storage, but a step judges them.
+  for (const Check& check : checks)
+    if (check.is_step) account.judged.in_head.push_back(check.gate.place);
+  std::vector<FileChange> changes = file_changes(*base.source, *head.source, account.judged, account.idle);
+  Checks harms;
+  for (FileChange& change : changes) {
+    if (change.place.file.empty()) change.place = {head.scenario->file, 0, 0};
+    if (change.status == FileChange::Status::harmful && makes_default_checks(rules))
+      harms.push_back(check_of_harm(change, rules));
+    else if (change.status >= FileChange::Status::minor)
+      account.unjudged.push_back(unjudged_of(change));
+  }
+  checks.insert(checks.begin(), harms.begin(), harms.end());
+  gated.sheets.push_back(sheet_of(changes));
 }
 
-void add_changes(const Side& base, const Side& head, const ChangeSet& changes, const Checks& checks, Gated& gated) {
-  std::vector<Unjudged> all;
-  changes.add_to(gated, all, checks);
+void add_changes(const Side& base, const Side& head, const GateRules& rules, const ChangeSet& changes, Checks& checks, Gated& gated) {
+  ChangeAccount account;
+  std::vector<Unjudged>& all = account.unjudged;
+  changes.add_to(gated, account, checks);
   if (base.source != nullptr && head.source != nullptr) {
-    for (const ChangedSetting& one : overridden_changes(*base.source, *head.source))
-      all.push_back({changes.not_judged(one, "the scenario overrides it")});
+    for (const ChangedSetting& one : overridden_changes(*base.source, *head.source)) {
+      all.push_back(changes.not_judged(one, "the scenario overrides it"));
+      account.idle.in_head.push_back(one.place);
+    }
+    const bool has_files = have_files(*base.source, *head.source);
+    // The files themselves show all changes, except those of patches and templates.
     for (const UnreadChange& one : unread_changes(*base.source, *head.source))
-      if (std::ranges::none_of(checks, [&](const Check& check) { return is_step_at(one.place, check); }))
-        all.push_back({changes.not_judged(one), one.may_matter ? Unjudged::Weight::may_matter : Unjudged::Weight::unread, one.name});
+      if (!has_files || (one.may_matter && !one.rendering.empty())) all.push_back(changes.not_judged(one));
+    if (has_files) add_file_changes(base, head, rules, account, checks, gated);
   }
+  if ((imported_basis(base) == nullptr) != (imported_basis(head) == nullptr))
+    all.push_back(changes.not_judged({"the files", "only one side has the files of the deployment, so they are not compared", {head.operand, 0, 0}}));
   // A failure already draws attention to the change.
   const bool has_failed = std::any_of(checks.begin(), checks.end(), [](const Check& check) { return check.finding == Check::Finding::worse; });
   for (const analysis::Alarm& alarm : head.alarms) {
@@ -259,14 +290,18 @@ void add_changes(const Side& base, const Side& head, const ChangeSet& changes, c
                       .verdict = Verdict::undecided,
                       .because = fmt::format("new warning: {} ({}:{})", warning.what, warning.place.file, std::max(warning.place.line, 1)),
                       .place = warning.place,
-                      .counts = false}});
+                      .counts = false},
+                     Unjudged::Weight::may_matter,
+                     "new warnings"});
   for (const std::string& line : dropped_expectations(base, head))
     all.push_back({{.text = line,
                     .verdict = Verdict::undecided,
                     .because = "the expectation '" + line + "' was changed or removed",
                     .place = {head.scenario != nullptr ? head.scenario->file : head.operand, 0, 0},
-                    .counts = false}});
-  put_unjudged(std::move(all), gated);
+                    .counts = false},
+                   Unjudged::Weight::may_matter,
+                   "expect"});
+  put_unjudged(std::move(all), rules, gated);
 }
 
 }  // namespace
@@ -288,8 +323,8 @@ Gated gate(const Side& base, const Side& head, const GateRules& rules) {
   const ChangeSet changes(base, head);
   Gated out = differences_of(base, head, rules);
   out.policy = rules.policy;
-  add_changes(base, head, changes, checks, out);
-  if (rules.fails_unjudged) checks.push_back(unjudged_check(out));
+  add_changes(base, head, rules, changes, checks, out);
+  for (Check& check : unjudged_checks(out, rules)) checks.push_back(std::move(check));
   const auto has = [&](Check::Finding finding) {
     return std::any_of(checks.begin(), checks.end(), [&](const Check& check) { return check.finding == finding; });
   };
@@ -298,6 +333,7 @@ Gated gate(const Side& base, const Side& head, const GateRules& rules) {
     if (check.gate.place.file.empty()) check.gate.place = changes.place_of(check);
     if (Place& place = check.gate.place; place.line == 0) place = {place.file, 1, 1};  // Readers of JUnit reports rely on a line.
     if (check.finding == Check::Finding::worse) changes.add_details(check.gate);
+    if (check.is_confirmed) ++out.confirmed;
     out.gates.push_back(std::move(check.gate));
   }
   return out;

@@ -16,8 +16,6 @@ using analysis::Verdict;
 
 constexpr std::size_t most_listed_changes = 8;
 
-const char* verdict_key(Verdict verdict) { return verdict == Verdict::passed ? "passed" : verdict == Verdict::failed ? "failed" : "undecided"; }
-
 std::vector<const Gate*> gates_with(Verdict verdict, const Gated& gated) {
   std::vector<const Gate*> all;
   for (const Gate& gate : gated.gates)
@@ -27,23 +25,21 @@ std::vector<const Gate*> gates_with(Verdict verdict, const Gated& gated) {
 
 std::string place_text(const Place& place) { return place.file + (place.line > 0 ? ':' + std::to_string(place.line) : ""); }
 
-std::string verdict_sentence(const Gated& gated) {
-  const Verdict verdict = analysis::worst(gated.gates);
-  const std::vector<const Gate*> gates = gates_with(verdict, gated);
-  if (verdict == Verdict::passed) {
-    std::string sentence = (gated.policy ? "Passed: the installation is no less safe (" : "Passed: no metric is significantly worse than allowed (") +
-                           analysis::number_of(gates.size(), "check", "checks") + ").";
-    for (const Gate& gate : gated.gates)
-      if (!gate.counts && gate.verdict == Verdict::passed && !gate.summary.empty())
-        sentence += ' ' + analysis::capitalized(analysis::plain(gate.summary)) + '.';
-    return gated.unjudged.empty() ? sentence
-                                  : sentence + ' ' + analysis::number_of(gated.unjudged.size(), "change", "changes") + " could not be judged.";
-  }
-  const Gate& first = *gates.front();
-  const std::string others = gates.size() > 1 ? fmt::format(" {} {}.", analysis::number_of(gates.size() - 1, "more check", "more checks"),
-                                                            verdict == Verdict::failed ? "failed" : "cannot be decided")
-                                              : "";
-  return analysis::plain(verdict == Verdict::failed ? "Failed: " + first.summary : "Undecided: it is not known whether " + first.text) + '.' + others;
+std::string left_out_said(const Gated& gated) {
+  return analysis::number_of(gated.may_matter, "change that may matter was", "changes that may matter were") + " not judged";
+}
+
+std::string passed_sentence(const Gated& gated) {
+  const std::string checks = analysis::number_of(gates_with(Verdict::passed, gated).size(), "check", "checks");
+  const char* claim = gated.policy ? "the installation is no less safe" : "no metric is significantly worse than allowed";
+  if (gated.confirmed > 0) claim = "apart from what you confirmed, nothing is worse";
+  std::string sentence =
+      gated.may_matter > 0 ? fmt::format("Passed: {}, but {}.", checks, left_out_said(gated)) : fmt::format("Passed: {} ({}).", claim, checks);
+  for (const Gate& gate : gated.gates)
+    if (!gate.counts && gate.verdict == Verdict::passed && !gate.summary.empty() && gate.suite.empty())
+      sentence += ' ' + analysis::capitalized(analysis::plain(gate.summary)) + '.';
+  if (gated.may_matter > 0 || gated.unjudged.empty()) return sentence;
+  return sentence + ' ' + analysis::number_of(gated.unjudged.size(), "minor change is", "minor changes are") + " only listed.";
 }
 
 // The cells are short, so that the table fits into 80 columns. Only a check that stops the change has capitals.
@@ -63,18 +59,25 @@ void add_notes(const char* label, const std::vector<std::string>& lines, std::ve
 
 analysis::AnswerTable checks_table(const Gated& gated, const Side& base, const Side& head) {
   analysis::AnswerTable table{.headings = {{"Check"}, {"Before"}, {"After"}, {"Result"}}};
-  std::vector<std::string> unjudged;
-  table.notes.push_back("Before (BASE): " + base.operand + ". After (HEAD): " + head.operand + '.');
-  for (const Gate& gate : gated.gates) {
-    table.rows.push_back({analysis::plain(gate.row.label), gate.row.base, gate.row.head, result_cell(gate)});
-    if (!gate.row.note.empty()) table.notes.push_back(gate.row.note);
-    if (gate.verdict == Verdict::undecided) table.notes.push_back(gate.row.label + ": " + gate.because);
-  }
-  for (std::size_t i = 0; i < gated.may_matter; ++i) unjudged.push_back(gated.unjudged[i].because);
-  add_notes("Changed", gated.changed, table.notes);
-  add_notes("Not judged, may matter", unjudged, table.notes);
-  add_notes("Not judged", gated.unjudged_groups, table.notes);
+  for (const Gate& gate : gated.gates) table.rows.push_back({analysis::plain(gate.row.label), gate.row.base, gate.row.head, result_cell(gate)});
+  table.notes = notes_of(gated);
+  table.notes.insert(table.notes.begin(), "Before (BASE): " + base.operand + ". After (HEAD): " + head.operand + '.');
   return table;
+}
+
+}  // namespace
+
+const char* verdict_key(Verdict verdict) { return verdict == Verdict::passed ? "passed" : verdict == Verdict::failed ? "failed" : "undecided"; }
+
+std::string verdict_sentence(const Gated& gated) {
+  const Verdict verdict = analysis::worst(gated.gates);
+  const std::vector<const Gate*> gates = gates_with(verdict, gated);
+  if (verdict == Verdict::passed) return passed_sentence(gated);
+  const Gate& first = *gates.front();
+  const std::string others = gates.size() > 1 ? fmt::format(" {} {}.", analysis::number_of(gates.size() - 1, "more check", "more checks"),
+                                                            verdict == Verdict::failed ? "failed" : "cannot be decided")
+                                              : "";
+  return analysis::plain(verdict == Verdict::failed ? "Failed: " + first.summary : "Undecided: it is not known whether " + first.text) + '.' + others;
 }
 
 analysis::Sheet unjudged_sheet(const Gated& gated) {
@@ -85,13 +88,24 @@ analysis::Sheet unjudged_sheet(const Gated& gated) {
   return sheet;
 }
 
-}  // namespace
+std::vector<std::string> notes_of(const Gated& gated) {
+  std::vector<std::string> notes, unjudged;
+  for (const Gate& gate : gated.gates) {
+    if (!gate.row.note.empty()) notes.push_back(gate.row.note);
+    if (gate.verdict == Verdict::undecided) notes.push_back(gate.row.label + ": " + gate.because);
+  }
+  for (std::size_t i = 0; i < gated.may_matter; ++i) unjudged.push_back(gated.unjudged[i].because);
+  add_notes("Changed", gated.changed, notes);
+  add_notes("Not judged, may matter", unjudged, notes);
+  add_notes("Not judged", gated.unjudged_groups, notes);
+  return notes;
+}
 
 std::string verdict_count(const Gated& gated) {
   const Verdict verdict = analysis::worst(gated.gates);
   const auto counted = static_cast<std::size_t>(std::count_if(gated.gates.begin(), gated.gates.end(), [](const Gate& gate) { return gate.counts; }));
-  return fmt::format("{}: {} of {}.", analysis::capitalized(verdict_key(verdict)), gates_with(verdict, gated).size(),
-                     analysis::number_of(counted, "check", "checks"));
+  return fmt::format("{}: {} of {}{}.", analysis::capitalized(verdict_key(verdict)), gates_with(verdict, gated).size(),
+                     analysis::number_of(counted, "check", "checks"), gated.may_matter > 0 ? "; " + left_out_said(gated) : "");
 }
 
 void put_verdict(const Gated& gated, const Side& base, const Side& head, analysis::Book& book) {
@@ -100,6 +114,7 @@ void put_verdict(const Gated& gated, const Side& base, const Side& head, analysi
   book.answer.title = verdict_sentence(gated);
   for (const analysis::Alarm& alarm : head.alarms)
     book.answer.alarms.push_back((!base.knows_alarms ? "" : is_known_alarm(alarm, base, head) ? "As before: " : "New: ") + alarm.text);
+  if (gated.may_matter > 0 && analysis::worst(gated.gates) == Verdict::passed) book.answer.next.emplace_back(enforce_hint);
   book.answer.table = checks_table(gated, base, head);
   for (const Gate* gate : gates_with(Verdict::failed, gated)) {
     book.headline.push_back("Failed: " + gate->summary + " (" + gate->because + ')' + (gate->place.line > 0 ? "; see " + place_text(gate->place) : ""));

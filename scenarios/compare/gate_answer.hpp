@@ -14,4 +14,11 @@ std::string verdict_count(const Gated& gated);  // "Failed: 2 of 11 checks." It 
 // Replaces the answer of a comparison by that of the gate, and adds the tables of its checks for programs.
 void put_verdict(const Gated& gated, const Side& base, const Side& head, analysis::Book& book);
 
+// The parts of that answer.
+const char* verdict_key(analysis::Verdict verdict);
+std::string verdict_sentence(const Gated& gated);
+std::vector<std::string> notes_of(const Gated& gated);
+analysis::Sheet unjudged_sheet(const Gated& gated);
+inline constexpr const char* enforce_hint = "To stop such changes until they are reviewed, add --enforce.";
+
 }  // namespace nines::scenarios

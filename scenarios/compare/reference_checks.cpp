@@ -28,7 +28,8 @@ Check check_of_override(const UnreadChange& step, const GateRules& rules) {
   Check check = passed_check("the change is safe, since an override is not applied", "nines does not apply " + step.name,
                              {"Override", "-", "not applied", "confirmed"}, Check::Finding::incomparable);
   check.gate.place = step.place;
-  if (is_confirmed(rules, "unread-files")) return check;
+  check.is_confirmed = is_confirmed(rules, "unread-files");
+  if (check.is_confirmed) return check;
   check.gate.verdict = analysis::Verdict::undecided;
   check.gate.because += fmt::format(
       ". Render both revisions, and compare these files with --in-place: {}. If no override affects the cluster, add --confirm unread-files", step.rendering);
@@ -53,7 +54,8 @@ Checks reference_checks(const Side& base, const Side& head, const GateRules& rul
                                                       {"Referenced file", before ? "not read" : "-", after ? "not read" : "-", "confirmed"},
                                                       Check::Finding::incomparable));
       if (after) check.gate.place = missing.place;
-      if (is_confirmed(rules, "unread-files")) continue;
+      check.is_confirmed = is_confirmed(rules, "unread-files");
+      if (check.is_confirmed) continue;
       if (before != after) check.finding = Check::Finding::uncertain;
       check.gate.verdict = analysis::Verdict::undecided;
       check.gate.because += ". If it has no setting of the cluster, add --confirm unread-files";

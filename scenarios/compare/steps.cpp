@@ -256,7 +256,9 @@ Check check_of_step(const Transition& step, const std::string& of, const GateRul
   }
   if (is_confirmed(rules, step.confirmation)) {
     row.remark = "confirmed";
-    return passed_check(text, change + ", confirmed by --confirm " + step.confirmation, row, Check::Finding::allowed);
+    Check check = passed_check(text, change + ", confirmed by --confirm " + step.confirmation, row, Check::Finding::allowed);
+    check.is_confirmed = true;
+    return check;
   }
   std::string advice = procedure + '.';
   if (!step.is_refused) advice += fmt::format(" {}{}When that is done, add --confirm {}", step.harm, step.harm.empty() ? "" : " ", step.confirmation);
@@ -286,6 +288,7 @@ void ask_for_confirmation(const GateRules& rules, const std::string& word, Check
   gate.verdict = analysis::Verdict::passed;
   gate.summary.clear();
   gate.row.remark = "confirmed";
+  check.is_confirmed = true;
 }
 
 Checks budget_checks(const Side& base, const Side& head) {
@@ -308,6 +311,7 @@ Checks step_checks(const Side& base, const Side& head, const GateRules& rules) {
     for (const Transition& step : transitions_of(base, head, pair, rules)) {
       Check& check = checks.emplace_back(check_of_step(step, pair.of, rules));
       check.setting = step.setting;
+      check.is_step = true;
       const Place place = step.place.line > 0 ? step.place : head.scenario->place_of(step.setting);
       if (place.line > 0) check.gate.place = place;
     }

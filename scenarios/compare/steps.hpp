@@ -11,6 +11,7 @@ namespace nines::scenarios {
 inline constexpr const char* confirmations =
     "fewer-brokers fewer-partitions replication downgrade skipped-release pre-release smaller-volume new-volumes new-storage "
     "immutable-field another-product survives-less fewer-functions unread-files";
+inline constexpr const char* change_prefix = "change:";  // It also takes the names of single changes; see unjudged.hpp.
 
 struct Basis;
 const Basis* imported_basis(const Side& side);  // Null unless its scenario comes from the files of a deployment.

@@ -1,48 +1,98 @@
 #include "scenarios/compare/unjudged.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <cstddef>
 #include <map>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "analysis/report/words.hpp"
+#include "scenarios/compare/steps.hpp"
+#include "scenarios/text/file_digest.hpp"
 
 namespace nines::scenarios {
 namespace {
 
-std::string section_of_key(const std::string& key) { return key.substr(0, key.find_first_of(".[")); }
+// A few changes are confirmed one by one, and many by their sections.
+std::vector<std::string> words_to_confirm(const std::vector<Unjudged>& changes) {
+  constexpr std::size_t most_single = 4;
+  std::set<std::string> names, sections;
+  for (const Unjudged& change : changes) {
+    if (change.weight != Unjudged::Weight::may_matter) continue;
+    names.insert(confirmation_of(change.name));
+    sections.insert(confirmation_of(change.section.empty() ? change.name : change.section));
+  }
+  const std::set<std::string>& words = names.size() > most_single ? sections : names;
+  return {words.begin(), words.end()};
+}
+
+void take_confirmed(std::vector<Unjudged>& changes, const GateRules& rules, Gated& gated) {
+  const auto is_named = [&](const std::string& name) { return !name.empty() && is_confirmed(rules, confirmation_of(name)); };
+  const auto is_meant = [&](const Unjudged& change) { return is_named(change.name) || is_named(change.section); };
+  for (const Unjudged& change : changes)
+    if (is_meant(change)) gated.changed.push_back(change.gate.because + "; confirmed");
+  gated.confirmed += std::erase_if(changes, is_meant);
+}
 
 }  // namespace
 
-void put_unjudged(std::vector<Unjudged> changes, Gated& gated) {
+std::string confirmation_of(const std::string& name) {
+  constexpr std::size_t longest = 37, digits = 4;
+  std::string word;
+  for (const char c : name) {
+    if (std::isalnum(static_cast<unsigned char>(c)) != 0)
+      word += static_cast<char>(std::tolower(c));
+    else if (!word.empty() && word.back() != '-')
+      word += '-';
+  }
+  if (word.ends_with('-')) word.pop_back();
+  if (!word.empty() && word.size() <= longest) return change_prefix + word;
+  // The end of a name says most. A few digits of its hash keep it apart from names with the same end.
+  word.erase(0, word.size() - std::min(word.size(), longest - digits));
+  word.erase(0, word.find('-') == std::string::npos ? 1 : word.find('-') + 1);
+  const std::string digest = file_digest(name);
+  return change_prefix + word + '-' + digest.substr(digest.size() - digits);
+}
+
+void put_unjudged(std::vector<Unjudged> changes, const GateRules& rules, Gated& gated) {
   constexpr std::size_t least_of_a_group = 3;
+  take_confirmed(changes, rules, gated);
+  gated.to_confirm = words_to_confirm(changes);
   std::stable_sort(changes.begin(), changes.end(), [](const Unjudged& a, const Unjudged& b) { return a.weight < b.weight; });
   std::map<std::string, std::size_t> sizes;
   for (const Unjudged& change : changes)
-    if (change.weight == Unjudged::Weight::unread) ++sizes[section_of_key(change.key)];
+    if (change.weight == Unjudged::Weight::minor) ++sizes[change.section];
   for (Unjudged& change : changes) {
-    const auto section = change.weight == Unjudged::Weight::unread ? sizes.find(section_of_key(change.key)) : sizes.end();
+    const auto section = change.weight == Unjudged::Weight::minor ? sizes.find(change.section) : sizes.end();
     if (change.weight == Unjudged::Weight::may_matter) {
       ++gated.may_matter;
     } else if (section == sizes.end() || (section->second > 0 && section->second < least_of_a_group)) {
       gated.unjudged_groups.push_back(change.gate.because);
     } else if (const std::size_t size = std::exchange(section->second, 0); size > 0) {
-      gated.unjudged_groups.push_back(fmt::format("{} settings of {} ({}): nines does not read them", size, section->first, change.gate.place.file));
+      gated.unjudged_groups.push_back(fmt::format("{} minor changes of {} ({})", size, section->first, change.gate.place.file));
     }
     gated.unjudged.push_back(std::move(change.gate));
   }
 }
 
-Check unjudged_check(const Gated& gated) {
+Checks unjudged_checks(const Gated& gated, const GateRules& rules) {
+  const std::size_t count = rules.fails_unjudged ? gated.unjudged.size() : gated.may_matter;
+  const analysis::Gate::Row row{"Not judged", "-", count == 0 ? "none" : std::to_string(count)};
   const char* text = "every change is judged";
-  const analysis::Gate::Row row{"Not judged", "-", gated.unjudged.empty() ? "none" : std::to_string(gated.unjudged.size())};
-  if (gated.unjudged.empty()) return passed_check(text, "no change is left", row);
-  Check check =
-      failed_check(text, analysis::number_of(gated.unjudged.size(), "change", "changes") + " could not be judged", gated.unjudged.front().because, row);
-  check.gate.place = gated.unjudged.front().place;
-  return check;
+  if (count == 0 && rules.fails_unjudged) return {passed_check(text, "no change is left", row)};
+  if (count == 0 || (!rules.fails_unjudged && !rules.enforces)) return {};
+  const analysis::Gate& first = gated.unjudged.front();
+  Check check = failed_check(text, analysis::number_of(count, "change", "changes") + " could not be judged", first.because, row);
+  if (!rules.fails_unjudged)
+    check = {.gate = {.text = count == 1 ? first.text : fmt::format("{} changes are harmless", count),
+                      .verdict = analysis::Verdict::undecided,
+                      .because = fmt::format("review what may matter, then add --confirm {}", fmt::join(gated.to_confirm, ",")),
+                      .row = row}};
+  check.gate.place = first.place;
+  return {check};
 }
 
 }  // namespace nines::scenarios

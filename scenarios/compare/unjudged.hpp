@@ -10,16 +10,21 @@
 namespace nines::scenarios {
 
 struct Unjudged {
-  enum class Weight : std::uint8_t { may_matter, unread, idle };  // `idle`: it is read, and moves no judged figure.
+  enum class Weight : std::uint8_t { may_matter, minor, idle };  // `idle`: it is read, and moves no judged figure.
 
   analysis::Gate gate;
   Weight weight = Weight::may_matter;
-  std::string key{};  // The user's key, for those that are `unread`.
+  std::string name{};     // The user's key, or what else has changed.
+  std::string section{};  // What it is a part of, such as a resource. It may be empty.
 };
 
-// Sets `unjudged`, `may_matter` and `unjudged_groups`.
-void put_unjudged(std::vector<Unjudged> changes, Gated& gated);
+// The word by which --confirm names a change or a section: "change:networkpolicy-closed". With "nines:" in
+// front, it fits into a label of GitHub.
+std::string confirmation_of(const std::string& name);
 
-Check unjudged_check(const Gated& gated);  // For --fail-on not-judged.
+// Sets `unjudged`, `may_matter`, `unjudged_groups` and `to_confirm`. Confirmed changes go to `changed`.
+void put_unjudged(std::vector<Unjudged> changes, const GateRules& rules, Gated& gated);
+
+Checks unjudged_checks(const Gated& gated, const GateRules& rules);  // For --enforce and --fail-on not-judged.
 
 }  // namespace nines::scenarios

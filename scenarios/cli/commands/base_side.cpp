@@ -122,7 +122,7 @@ tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const
   if (!*earlier) {
     auto from = earlier_from(head, *files);
     if (!from) return refused_by_git(from.error());
-    if (!*from) return BaseSide{head, name, {fmt::format("{} is new: {} has nothing to compare it with.", operand, revision)}};
+    if (!*from) return BaseSide{head, name, {fmt::format("{} is new: {} has nothing to compare it with.", operand, revision)}, true};
     files->note(fmt::format("{} is new, so the first side is this scenario with the files of {}.", operand, revision));
     settings.push_back(std::move(**from));
   }

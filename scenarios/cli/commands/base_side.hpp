@@ -12,6 +12,7 @@ struct BaseSide {
   Source source;
   std::string name;                // "origin/main:cluster.yaml"
   std::vector<std::string> notes;  // For the answer: which files are new or renamed, or could not be taken from git.
+  bool is_new = false;             // The revision has none of its files.
 };
 
 // `head` is the scenario as it is now. If the revision lacks the scenario but has files that its `from` names, these are used with today's scenario.

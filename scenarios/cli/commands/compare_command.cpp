@@ -13,6 +13,8 @@
 #include "analysis/stats/decision.hpp"
 #include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands/base_side.hpp"
+#include "scenarios/cli/commands/compared.hpp"
+#include "scenarios/cli/commands/fleet_gate.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
@@ -32,8 +34,9 @@
 namespace nines::scenarios {
 namespace {
 
-// Puts the first side of --base in front of the only contender. `notes` gets what the answer must say about it.
-Exit add_base(const Arguments& arguments, std::vector<Contender>& all, std::vector<std::string>& notes) {
+// Puts the first side of --base in front of the only contender.
+Exit add_base(const Arguments& arguments, Compared& compared) {
+  std::vector<Contender>& all = compared.all;
   std::error_code ignored;
   if (all.front().is_stored || !std::filesystem::is_regular_file(arguments.operands.front(), ignored)) {
     log_error("--base needs a scenario or a file of a deployment in a git repository, not a result, a built-in scenario or standard input");
@@ -44,20 +47,21 @@ Exit add_base(const Arguments& arguments, std::vector<Contender>& all, std::vect
     log_plain(arguments.as_typed(base.error().text));
     return base.error().exit;
   }
-  notes = std::move(base->notes);
+  compared.notes = std::move(base->notes);
+  compared.is_new = base->is_new;
   all.front().side.name = arguments.operands.front();
   all.insert(all.begin(), Contender{.source = std::move(base->source), .side = {.name = base->name, .operand = base->name, .metrics = {}}});
   return Exit::fine;
 }
 
-tl::expected<std::vector<Contender>, Exit> contenders(const Arguments& arguments, std::vector<std::string>& notes) {
-  std::vector<Contender> all;
+Exit add_contenders(const Arguments& arguments, Compared& compared) {
+  std::vector<Contender>& all = compared.all;
   for (const std::string& operand : arguments.operands) {
     Contender one;
     auto result = read_result(operand, embedded_catalogs());
     if (!result) {
       log_errors(result.error());
-      return tl::unexpected(Exit::input_or_output);
+      return Exit::input_or_output;
     }
     if (*result) {
       if ((*result)->loaded) one.source = (*result)->loaded->source;
@@ -68,20 +72,20 @@ tl::expected<std::vector<Contender>, Exit> contenders(const Arguments& arguments
       Arguments alone = arguments;
       alone.operands = {operand};
       auto read = load(alone);
-      if (!read) return tl::unexpected(read.error());
+      if (!read) return read.error();
       one.side.name = read->scenario.metadata.name;
       one.source = read->source;
     }
     one.side.operand = operand;
     all.push_back(std::move(one));
   }
-  if (const Exit added = arguments.base.empty() ? Exit::fine : add_base(arguments, all, notes); added != Exit::fine) return tl::unexpected(added);
+  if (const Exit added = arguments.base.empty() ? Exit::fine : add_base(arguments, compared); added != Exit::fine) return added;
   // If scenarios have the same name, they are called by their operands.
   std::vector<std::string> names;
   for (const Contender& one : all) names.push_back(one.side.name);
   for (Contender& one : all)
     if (std::count(names.begin(), names.end(), one.side.name) > 1) one.side.name = one.side.operand;
-  return all;
+  return Exit::fine;
 }
 
 // What is said about results that another version of nines wrote.
@@ -133,17 +137,10 @@ Exit answer_stored_scenarios_again(std::vector<Contender>& all) {
   return Exit::fine;
 }
 
-GateRules rules_of(const Arguments& arguments) {
-  GateRules rules = arguments.gates;
-  rules.is_in_place = rules.is_in_place || !arguments.base.empty();
-  rules.has_real_paths = !arguments.base.empty();
-  return rules;
-}
-
 // Whether a gate without a policy has failed a change that the policy passes.
 bool is_safe_though_failed(const std::vector<Contender>& all, const Gated& gated, const GateRules& rules) {
   if (rules.policy || rules.named || analysis::worst(gated.gates) != analysis::Verdict::failed) return false;
-  const GateRules safety{.tolerances = {}, .policy = Policy::safety, .fails_unjudged = rules.fails_unjudged, .is_in_place = rules.is_in_place};
+  const GateRules safety{.tolerances = {}, .policy = Policy::safety, .fails_unjudged = rules.fails_unjudged, .is_in_place = rules.is_in_place, .enforces = true};
   return analysis::worst(gate(all.front().side, all.back().side, safety).gates) == analysis::Verdict::passed;
 }
 
@@ -191,51 +188,80 @@ std::string text_of(Format format, const analysis::Book& book, const Gated& gate
   }
 }
 
+// A new cluster has no faults that were there before, so its own verdict counts.
+analysis::Gate gate_of_new_cluster(const Contender& one, const Request& request) {
+  const analysis::DesignVerdict verdict = analysis::verdict_of(Evaluator().evaluate(one.source->scenario(), request).report());
+  const analysis::Verdict if_not_ruled_out = verdict.is_met() ? analysis::Verdict::passed : analysis::Verdict::undecided;
+  return {.text = "the new cluster works and meets its expectations",
+          .verdict = verdict.is_ruled_out() ? analysis::Verdict::failed : if_not_ruled_out,
+          .because = analysis::verdict_said(verdict),
+          .place = {one.side.operand, 1, 1},
+          .summary = "the design of the new cluster is ruled out",
+          .row = {.label = "New cluster", .base = "-", .head = "added", .note = verdict.is_ruled_out() ? analysis::verdict_said(verdict) : ""}};
+}
+
 }  // namespace
 
-Exit compare(const Arguments& arguments) {
-  std::vector<std::string> notes;
-  auto all = contenders(arguments, notes);
-  if (!all) return all.error();
-  if (const Exit again = arguments.gates.policy ? answer_stored_scenarios_again(*all) : Exit::fine; again != Exit::fine) return again;
-  auto out = AnswerWriter::open(arguments);
-  if (!out) {
-    log_errors(out.error());
-    return Exit::input_or_output;
-  }
-  const OtherVersions others = align_versions(*all, arguments);
+GateRules rules_of(const Arguments& arguments) {
+  GateRules rules = arguments.gates;
+  rules.is_in_place = rules.is_in_place || !arguments.base.empty();
+  rules.has_real_paths = !arguments.base.empty();
+  rules.enforces = arguments.enforce;
+  return rules;
+}
+
+Exit load_sides(const Arguments& arguments, Compared& compared) {
+  const Exit added = add_contenders(arguments, compared);
+  return added == Exit::fine && arguments.gates.policy ? answer_stored_scenarios_again(compared.all) : added;
+}
+
+Exit compare_sides(const Arguments& arguments, Compared& compared) {
+  auto& [all, notes, is_new, gated, book] = compared;
+  const OtherVersions others = align_versions(all, arguments);
   if (arguments.format == Format::junit || arguments.format == Format::github || arguments.format == Format::csv)  // These formats have no alarms.
     for (const std::string& sentence : others.mixed) log_warning(sentence);
   listen_to_signals();
   const GateRules rules = rules_of(arguments);
   const bool is_automatic = arguments.method == Method::automatic || (rules.policy && !arguments.method);
-  Request request = request_of(arguments, is_automatic ? quickest_method(*all) : Request::Method::simulate);
+  Request request = request_of(arguments, is_automatic ? quickest_method(all) : Request::Method::simulate);
   ProgressLine line(progress_kind(arguments), stderr);
   request.progress = [&](const Progress& progress) { line.show(progress); };
-  const auto contest = hold_contest(*all, request, rules, arguments.gate ? Rounds::until_decided : Rounds::one);
+  const auto contest = hold_contest(all, request, rules, arguments.gate ? Rounds::until_decided : Rounds::one);
   line.clear();
   if (!contest) {
     log_errors(contest.error());
     return Exit::scenario_invalid;
   }
   if (const Exit ended = exit_after(contest->outcome); ended != Exit::fine) return ended;
-  const Gated& gated = contest->gated;
-  analysis::Book book = book_of(*all, gated, arguments);
-  name_versions(others, *all, book);
+  gated = contest->gated;
+  request.progress = {};
+  if (is_new && rules.enforces) gated.gates.insert(gated.gates.begin(), gate_of_new_cluster(all.back(), request));
+  book = book_of(all, gated, arguments);
+  if (is_new && arguments.gate && analysis::worst(gated.gates) == analysis::Verdict::passed)
+    book.answer.title = rules.enforces ? "Passed: the cluster is new, and nothing rules its design out."
+                                       : "Passed: the cluster is new, and only --enforce judges its design.";
+  name_versions(others, all, book);
   book.answer.sentences.insert(book.answer.sentences.end(), notes.begin(), notes.end());
-  if (arguments.gate && is_safe_though_failed(*all, gated, rules))
+  if (arguments.gate && is_safe_though_failed(all, gated, rules))
     book.answer.sentences.emplace_back("The installation is no less safe: --policy safety, which asks only that, passes this change.");
-  analysis::Provenance from = all->back().provenance;
+  return Exit::fine;
+}
+
+Exit deliver(const Arguments& arguments, const Compared& compared, AnswerWriter& out) {
+  const std::vector<Contender>& all = compared.all;  // A fleet has none.
+  const analysis::Book& book = compared.book;
+  const Gated& gated = compared.gated;
+  analysis::Provenance from = all.empty() ? analysis::Provenance{} : all.back().provenance;
   from.version = program_version();
   from.build = program_sources();
-  from.scenario = all->back().side.name;
+  from.scenario = all.empty() ? arguments.operands.back() : all.back().side.name;
   from.command = arguments.canonical();
   from.answer = book.answer.title;
   const Format format = arguments.format.value_or(Format::table);
   Exit exit = Exit::fine;
-  const auto page = [&] { return page_of_comparison(arguments, *all, book); };
-  const auto text_in = [&](Format kind) { return paper_before(kind, *all, book, arguments) + text_of(kind, book, gated, from, arguments); };
-  if (const auto written = out->write(text_in, {}, page); !written) {
+  const auto page = [&] { return page_of_comparison(arguments, all, book); };
+  const auto text_in = [&](Format kind) { return paper_before(kind, all, book, arguments) + text_of(kind, book, gated, from, arguments); };
+  if (const auto written = out.write(text_in, {}, page); !written) {
     log_errors(written.error());
     exit = Exit::input_or_output;
   }
@@ -250,6 +276,19 @@ Exit compare(const Arguments& arguments) {
     case analysis::Verdict::passed: break;
   }
   return Exit::fine;
+}
+
+Exit compare(const Arguments& arguments) {
+  if (is_fleet(arguments)) return gate_fleet(arguments);
+  Compared compared;
+  if (const Exit loaded = load_sides(arguments, compared); loaded != Exit::fine) return loaded;
+  auto out = AnswerWriter::open(arguments);
+  if (!out) {
+    log_errors(out.error());
+    return Exit::input_or_output;
+  }
+  const Exit judged = compare_sides(arguments, compared);
+  return judged == Exit::fine ? deliver(arguments, compared, *out) : judged;
 }
 
 }  // namespace nines::scenarios

@@ -116,7 +116,8 @@ std::string unknown_revision(const std::string& revision, const std::filesystem:
 }  // namespace
 
 Result<GitRevision> GitRevision::open(const std::string& revision, const std::string& file) {
-  const std::filesystem::path folder = std::filesystem::path(file).parent_path();
+  std::filesystem::path folder = file;  // It may be deleted, also with its folder.
+  for (std::error_code ignored; folder.has_relative_path() && !std::filesystem::is_directory(folder, ignored);) folder = folder.parent_path();
   const auto top = run_git(folder.empty() ? "." : folder, {"rev-parse", "--show-toplevel"});
   if (!top) return fail(top.error());
   if (!top->is_fine) return fail(Place{}, fmt::format("--base needs {} to be in a git repository; git says: {}", file, top->complaint));
@@ -175,6 +176,20 @@ std::vector<std::string> GitRevision::list(const std::string& folder) const {
     if (const std::size_t tab = entry.find('\t'); tab != std::string::npos)
       names.push_back(entry.substr(tab + 1) + (entry.starts_with("04") ? "/" : ""));
   return names;
+}
+
+Result<std::vector<std::string>> GitRevision::changed_paths(const std::string& path) const {
+  const std::string inside = ":(literal)" + path_in_repository(path);
+  std::vector<std::string> paths;
+  std::error_code ignored;
+  for (const auto& answer : {run_git(top_, {"diff", "--no-ext-diff", "--no-renames", "--name-only", "-z", commit_, "--", inside}),
+                             run_git(top_, {"ls-files", "--others", "--exclude-standard", "-z", "--", inside})}) {
+    if (!answer) return fail(answer.error());
+    if (!answer->is_fine) return fail(Place{}, fmt::format("git cannot list the changes of {}: {}", path, answer->complaint));
+    for (const std::string& name : split(answer->out, '\0'))
+      if (!name.empty()) paths.push_back((top_ / name).lexically_proximate(std::filesystem::current_path(ignored)).string());
+  }
+  return paths;
 }
 
 std::optional<std::string> GitRevision::earlier_path(const std::string& path) const {

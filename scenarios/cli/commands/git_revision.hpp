@@ -29,6 +29,9 @@ class GitRevision {
   // The path that the file had at the revision, if git finds that it was renamed since.
   std::optional<std::string> earlier_path(const std::string& path) const;
 
+  // The files at or below `path` that were added, changed or deleted since, relative to the current folder.
+  Result<std::vector<std::string>> changed_paths(const std::string& path) const;
+
  private:
   GitRevision() = default;
   std::string path_in_repository(const std::string& path) const;

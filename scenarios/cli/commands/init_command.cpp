@@ -33,7 +33,8 @@ tl::expected<std::string, Exit> built_in_catalog(const Arguments& arguments) {
   std::vector<std::string> known;
   for (const SourceFile& file : files) {
     const std::string stem = file.name.substr(0, file.name.rfind('.'));
-    if (is_catalog_path(file.name) && !stem.starts_with("charts/") && find(stem + ".csv") == files.end()) known.push_back(stem);
+    const bool can_be_replaced = !stem.starts_with("charts/") && !stem.starts_with("changes/");
+    if (is_catalog_path(file.name) && can_be_replaced && find(stem + ".csv") == files.end()) known.push_back(stem);
   }
   if (name.starts_with("prices/") && find(name + ".csv") != files.end())
     log_error("the prices of a cloud are large tables and cannot be copied. Start from prices/hetzner, or give a node pool its own 'price'");

@@ -7,6 +7,7 @@
 #include "scenarios/cli/batch/batch_files.hpp"
 #include "scenarios/cli/options/command_table.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/compare/steps.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -19,7 +20,8 @@ std::string check_operands(const Arguments& arguments) {
   const Operands expected = operands_of(text);
   const std::size_t count = arguments.operands.size();
   const std::string usage = std::string("; usage: nines ") + text.synopsis;
-  if (arguments.has_typed("base")) return count == 1 ? "" : "--base compares one file with its earlier version: nines compare FILE --base REVISION";
+  if (arguments.has_typed("base"))
+    return count == 1 || (count > 1 && arguments.gate) ? "" : "--base compares one file with its earlier version: nines compare FILE --base REVISION";
   if (count > expected.most) return shown(arguments.operands[expected.most]) + " is one word too many" + usage;
   if (count >= expected.least) return {};
   if (expected.scenarios && expected.least > 1) return "which scenarios? Give two or more files or names of 'nines list'" + usage;
@@ -30,7 +32,9 @@ std::string check_operands(const Arguments& arguments) {
 void check_compare(const Arguments& arguments, const Wrong& wrong) {
   if (arguments.operands.empty()) return;
   if (arguments.operands.size() > 100) wrong("nines compare takes up to 100 scenarios");
-  if (!arguments.gates.policy && (arguments.gates.is_in_place || !arguments.gates.confirmed.empty()))
+  if (arguments.enforce && !arguments.gate) wrong("--enforce needs --policy safety or --gate");
+  const auto needs_policy = [&](const std::string& word) { return !arguments.gate || !word.starts_with(change_prefix); };
+  if (!arguments.gates.policy && (arguments.gates.is_in_place || std::ranges::any_of(arguments.gates.confirmed, needs_policy)))
     wrong("--confirm and --in-place need --policy safety");
   if (arguments.gate) {
     if (arguments.operands.size() != 2 && !arguments.has_typed("base")) wrong("--gate compares two scenarios");

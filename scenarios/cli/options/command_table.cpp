@@ -30,7 +30,7 @@ constexpr CommandText command_rows[] = {
      "nines cost camunda-three-zones --set costs.purchase=reserved-1y", cost},
     {Command::compare, "compare", "compare FILE|NAME FILE|NAME... [options]",
      "compare the availability, throughput and price of scenarios; with --policy or --gate, fail if the second is worse",
-     "nines compare cluster.yaml --base origin/main --policy safety; nines compare main.yaml branch.yaml --gate --tolerance cost.month=5%", compare},
+     "nines compare clusters/ --base origin/main --policy safety --enforce; nines compare main.yaml branch.yaml --gate --tolerance cost.month=5%", compare},
     {Command::sweep, "sweep", "sweep FILE|NAME [options]",
      "try several values, from --vary or a scenario's 'sweep:', and show which designs are worth their price",
      "nines sweep etcd-three-zones --vary members=3,5; nines sweep etcd-three-zones --vary regions=1,3; nines sweep etcd-three-zones --rtt 80ms "

@@ -339,8 +339,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"policy", "NAME", "safety: a gate that fails only if the installation is less safe; cost is reported", of_compare, gate_policy(a.gates, a.gate), Option::recorded},
       {"in-place", "", "let the policy judge the step from the first scenario to the second too, as --base does", of_compare,
        flag(a.gates.is_in_place), Option::recorded},
-      {"confirm", "STEP,...", "tell the policy that the procedure of a step was followed, such as fewer-brokers; may be repeated", of_compare,
-       confirmed_steps(a.gates), Option::recorded},
+      {"confirm", "STEP,...", "tell the gate that a step was prepared (fewer-brokers) or a change reviewed (change:NAME); may be repeated",
+       of_compare, confirmed_steps(a.gates), Option::recorded},
       {"fail-on", "METRIC,...",
        "judge only these, without default tolerances, or add them to the policy: metrics, patterns such as capability.*.uptime, load, spot, disks, "
        "alarms, expect; not-judged adds the changes that cannot be judged",

@@ -189,7 +189,8 @@ OptionValue confirmed_steps(GateRules& out) {
   const auto read = [&out](const std::string& text) {
     const Texts steps = comma_separated(text);
     out.confirmed.insert(out.confirmed.end(), steps.begin(), steps.end());
-    return std::all_of(steps.begin(), steps.end(), [](const std::string& step) { return has_word(confirmations, step); });
+    return std::all_of(steps.begin(), steps.end(),
+                       [](const std::string& step) { return has_word(confirmations, step) || step.starts_with(change_prefix); });
   };
   return {.read = read, .stored = [&out] { return out.confirmed; }, .words = confirmations, .may_repeat = true};
 }

@@ -21,7 +21,8 @@ expect 0 "without settings" "$NINES" cost designs.h5
 says err "This is the advised design of designs.h5."
 
 # The designs are a sweep that 'nines sweep' processes too.
-expect 0 "designs as a sweep" "$NINES" advise --region us-east-1 --profile etcd-3.5 --load 100/s --space space.yaml --write etcd-0.yaml
+expect 0 "designs as a sweep" "$NINES" advise --region us-east-1 --profile etcd-3.5 --load 100/s --space space.yaml --write etcd-0.yaml -o etcd-0.md
+says etcd-0.md "# Reasons"
 expect 4 "one of them, in too few zones" "$NINES" sweep space.yaml --method exact --only 0
 says out "1 design"
 says out "layout.zones >= 3"

@@ -1,0 +1,29 @@
+// The steps of `nines compare`. The gate of a fleet takes them for each of its clusters.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/answer_files.hpp"
+#include "scenarios/cli/exit.hpp"
+#include "scenarios/compare/contest.hpp"
+
+namespace nines::scenarios {
+
+struct Compared {
+  std::vector<Contender> all;
+  std::vector<std::string> notes;  // What the answer must say about the files of --base.
+  bool is_new = false;             // There is no earlier version, so both sides are the same.
+  Gated gated;
+  analysis::Book book;
+};
+
+GateRules rules_of(const Arguments& arguments);
+
+// Each step logs its errors.
+Exit load_sides(const Arguments& arguments, Compared& compared);
+Exit compare_sides(const Arguments& arguments, Compared& compared);  // Sets `gated` and `book`.
+// Prints and writes the answer, and returns the command's exit code.
+Exit deliver(const Arguments& arguments, const Compared& compared, AnswerWriter& out);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,42 @@
+// Which files below the operands differ from those of --base, or from those of the first of two folders.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/cli/commands/git_revision.hpp"
+#include "scenarios/cli/options/arguments.hpp"
+#include "scenarios/run/source/source.hpp"
+
+namespace nines::scenarios {
+
+// All paths are those of today's files, relative to the current folder.
+class FleetChanges {
+ public:
+  static Result<FleetChanges> of(const Arguments& arguments);
+  static std::string usual_path(const std::string& path);
+
+  const std::vector<std::string>& operands() const { return operands_; }  // Those that exist today.
+  const std::set<std::string>& paths() const { return paths_; }           // Added, changed or deleted.
+
+  std::string path_in_old_folder(const std::string& path) const;  // Only for two folders.
+  std::string todays_path(const std::string& earlier) const;
+  bool existed(const std::string& path) const;
+  // The files of the cluster that this file described. Empty if it described none.
+  std::vector<std::string> earlier_cluster(const std::string& path) const;
+
+ private:
+  Result<std::string> read_earlier(const std::string& path, std::size_t limit) const;
+  Result<void> compare_folders();
+
+  std::optional<GitRevision> git_;
+  std::string old_folder_;
+  std::vector<std::string> operands_;
+  std::set<std::string> paths_;
+};
+
+std::vector<std::string> files_of(const Source& source);  // The scenario, and all files that it refers to.
+
+}  // namespace nines::scenarios

@@ -1,0 +1,26 @@
+// The values in which the files of two deployments differ.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "scenarios/compare/files/raw_tree.hpp"
+
+namespace nines::scenarios {
+
+struct RawDifference {
+  std::string part;                // Its key in the root.
+  std::vector<std::string> shown;  // The part's name, which may be empty, and the keys that may be printed.
+  std::string key;                 // For patterns: "/statefulset/spec/replicas/".
+  std::string common_key;          // The beginning of `key` that both sides have.
+  std::vector<RawValue> was, is;   // Only the values that differ. At most one of the lists is empty.
+
+  bool is_of_whole_part() const { return common_key == "/" && !shown.front().empty(); }
+};
+
+inline constexpr std::size_t most_differences = 20'000;  // The comparison stops at so many.
+
+std::vector<RawDifference> raw_differences(const RawTree& base, const RawTree& head);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,22 @@
+// Finds the parts of the files that belong to other programs, such as a client next to the brokers.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/compare/files/raw_tree.hpp"
+
+namespace nines::scenarios {
+
+struct Reach {
+  // The keys of the parts that cannot reach the brokers. These are programs that the brokers do not name and
+  // share no volume with, and the ConfigMaps, Secrets, claims and Services that only such programs name.
+  std::set<std::string> bystanders;
+  std::set<std::string> selected_labels;  // The keys of the labels that a selector or a topology uses.
+};
+
+// `servers` are the names of the workloads and services that the import takes for brokers.
+Reach reach_of(const RawTree& root, const std::vector<std::string>& servers);
+
+}  // namespace nines::scenarios
