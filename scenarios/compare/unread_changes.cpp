@@ -60,8 +60,9 @@ void each_change_not_read(const std::map<std::string, Value>& before, const std:
     if (!old.is_read && !after.contains(name)) add(name, &old, nullptr, places.of(old.place));
 }
 
-// A warning stays the same one if the cluster grows.
-std::string without_digits(std::string text) {
+// A warning stays the same one if the cluster grows, although its numbers and its advice in brackets may change.
+std::string gist_of_warning(std::string text) {
+  if (text.ends_with(')')) text.resize(std::min(text.size(), text.rfind(" (")));
   std::erase_if(text, [](char c) { return c >= '0' && c <= '9'; });
   return text;
 }
@@ -118,7 +119,7 @@ Errors new_warnings(const Source& base, const Source& head) {
   if (before == nullptr || after == nullptr) return {};
   Errors warnings = after->warnings;
   std::erase_if(warnings, [&](const Error& warning) {
-    const auto is_same = [&](const Error& old) { return without_digits(old.what) == without_digits(warning.what); };
+    const auto is_same = [&](const Error& old) { return gist_of_warning(old.what) == gist_of_warning(warning.what); };
     const auto is_its_subject = [&](const FileSetting& setting) {
       return !setting.is_read && setting.may_matter && setting.place.file == warning.place.file && setting.place.line == warning.place.line &&
              setting.place.column == warning.place.column;

@@ -27,7 +27,7 @@ protections:
     default: "true"
     why: writes are then acknowledged before they are on a disk
   - keys: ["*raft*flush*delay", "*raft*flush*delaytime"]   # Zeebe
-    safe: ["0", 0s, 0ms, pt0s]
+    safe: ["0", 0ms, 0s, 0m, 0h, pt0s]
     default: "0"
     why: writes are then acknowledged before they are on a disk
   - keys: ["*/syncinterval"]   # NATS
@@ -83,7 +83,7 @@ holdData:
 inert:
   - keys: ["*loglevel", "*/log/level", "*logginglevel*", "*/logging/level", "*/logging/loggers", "*/logging/type", "*logconsolelevel", "*logfilelevel",
            "*logformat", "*logappender", "*log4j*", "*/debug", "*bitnamidebug"]
-    except: ["*selector", "*/matchlabels", /compose/volumes, "*/networks"]
+    except: ["*selector", "*/matchlabels", /compose/volumes, "*/networks", "*opts/x*"]
     why: it changes only the logs
   - keys: [/servicemonitor, /podmonitor, /prometheusrule, /grafanadashboard, "/*/*servicemonitor", "*/metricsconfig", /kafka/spec/kafkaexporter,
            "/values/*/metrics", /redpanda/spec/clusterspec/monitoring, "*/telemetry", "/configmap/data/*metricsconfig*", "*annotations/prometheusio*",
@@ -98,7 +98,7 @@ inert:
            "*annotations/kubectlkubernetesio*", "*annotations/argocdargoprojiosyncwave", "*/metadata/resourceversion", "*/metadata/uid",
            "*/metadata/generation", "*/metadata/creationtimestamp", "*/metadata/managedfields", "*/revisionhistorylimit", /compose/version,
            /pod/status, /node/status, /statefulset/status, /deployment/status, /helmrelease/spec/interval, "/compose/x*",
-           /configmap/kind, /configmap/apiversion, /configmap/metadata/name]
+           /configmap/kind, /configmap/apiversion, /configmap/metadata/name, /list]
     except: ["*selector*", "*/matchlabels", "*/volumeclaimtemplates"]
     why: it is bookkeeping
 
@@ -109,6 +109,15 @@ readInPart:
 # No rule excuses one of these labels if a selector in the files uses it.
 selectable:
   - keys: ["*/template/metadata/labels", "*/pod/metadata/labels", "*/podlabels", /pod/metadata/labels, /persistentvolume/metadata/labels]
+
+# Nor a name or a port that something else under the same keys has, or that is `reserved`.
+unique:
+  - keys: [/kafkatopic/metadata/name, /kafkatopic/spec/topicname]
+    reserved: [__consumer_offsets, __transaction_state]
+  - keys: [/stream/spec/name]
+  - keys: [/queue/spec/name]
+  - keys: ["/kafka/spec/kafka/listeners/#/port"]
+  - keys: ["/compose/services/#/ports"]
 
 # The changes below are listed, but they are not taken to matter.
 mayRise:
@@ -144,4 +153,4 @@ minor:
     why: it belongs to another program
 
 # Programs with these words in the name of their image serve the brokers, even if the brokers do not name them.
-supportingImages: [operator, zookeeper, haproxy, envoy, kubectl]
+supportingImages: [operator, zookeeper, haproxy, envoy, kubectl, backup, snapshot]

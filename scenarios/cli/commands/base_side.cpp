@@ -92,6 +92,14 @@ Result<std::optional<Setting>> earlier_from(const Source& head, EarlierFiles& fi
   return Setting{"from", names.written(), Place{"--base", 1, 1}};  // A place without a folder makes the paths relative to the current one.
 }
 
+std::vector<std::string> adopted_files(const Source& head, EarlierFiles& files) {
+  std::vector<std::string> names;
+  if (const SharedBasis& basis = head.inputs().basis)
+    for (const SourceFile& file : basis->files)
+      if (files.is_inside(file.name) && files.find(file.name).value_or(std::nullopt)) names.push_back(file.name);
+  return names;
+}
+
 tl::expected<Source, Refusal> source_at(const std::string& revision, Inputs inputs, const std::vector<Setting>& settings, const EarlierFiles& files) {
   const auto list = [&](const std::string& folder) { return files.list(folder); };
   auto source =
@@ -122,7 +130,8 @@ tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const
   if (!*earlier) {
     auto from = earlier_from(head, *files);
     if (!from) return refused_by_git(from.error());
-    if (!*from) return BaseSide{head, name, {fmt::format("{} is new: {} has nothing to compare it with.", operand, revision)}, true};
+    if (!*from)
+      return BaseSide{head, name, {fmt::format("{} is new: {} has nothing to compare it with.", operand, revision)}, true, adopted_files(head, *files)};
     files->note(fmt::format("{} is new, so the first side is this scenario with the files of {}.", operand, revision));
     settings.push_back(std::move(**from));
   }

@@ -10,9 +10,10 @@ namespace nines::scenarios {
 
 struct BaseSide {
   Source source;
-  std::string name;                // "origin/main:cluster.yaml"
-  std::vector<std::string> notes;  // For the answer: which files are new or renamed, or could not be taken from git.
-  bool is_new = false;             // The revision has none of its files.
+  std::string name;                    // "origin/main:cluster.yaml"
+  std::vector<std::string> notes;      // For the answer: which files are new or renamed, or could not be taken from git.
+  bool is_new = false;                 // There is nothing to compare it with.
+  std::vector<std::string> adopted{};  // The files of a new cluster that the revision already has.
 };
 
 // `head` is the scenario as it is now. If the revision lacks the scenario but has files that its `from` names, these are used with today's scenario.

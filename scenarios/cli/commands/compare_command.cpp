@@ -27,6 +27,7 @@
 #include "scenarios/cli/view.hpp"
 #include "scenarios/compare/compare.hpp"
 #include "scenarios/compare/contest.hpp"
+#include "scenarios/compare/files/file_checks.hpp"
 #include "scenarios/compare/gate_answer.hpp"
 #include "scenarios/report/paper.hpp"
 #include "scenarios/schema/product_rules.hpp"
@@ -49,6 +50,7 @@ Exit add_base(const Arguments& arguments, Compared& compared) {
   }
   compared.notes = std::move(base->notes);
   compared.is_new = base->is_new;
+  compared.adopted = std::move(base->adopted);
   all.front().side.name = arguments.operands.front();
   all.insert(all.begin(), Contender{.source = std::move(base->source), .side = {.name = base->name, .operand = base->name, .metrics = {}}});
   return Exit::fine;
@@ -216,7 +218,7 @@ Exit load_sides(const Arguments& arguments, Compared& compared) {
 }
 
 Exit compare_sides(const Arguments& arguments, Compared& compared) {
-  auto& [all, notes, is_new, gated, book] = compared;
+  auto& [all, notes, is_new, adopted, gated, book] = compared;
   const OtherVersions others = align_versions(all, arguments);
   if (arguments.format == Format::junit || arguments.format == Format::github || arguments.format == Format::csv)  // These formats have no alarms.
     for (const std::string& sentence : others.mixed) log_warning(sentence);
@@ -236,8 +238,9 @@ Exit compare_sides(const Arguments& arguments, Compared& compared) {
   gated = contest->gated;
   request.progress = {};
   if (is_new && rules.enforces) gated.gates.insert(gated.gates.begin(), gate_of_new_cluster(all.back(), request));
+  add_uncompared_files(adopted, "adopted", "a new file names it, so the cluster may not be new", rules, gated);
   book = book_of(all, gated, arguments);
-  if (is_new && arguments.gate && analysis::worst(gated.gates) == analysis::Verdict::passed)
+  if (is_new && adopted.empty() && arguments.gate && analysis::worst(gated.gates) == analysis::Verdict::passed)
     book.answer.title = rules.enforces ? "Passed: the cluster is new, and nothing rules its design out."
                                        : "Passed: the cluster is new, and only --enforce judges its design.";
   name_versions(others, all, book);

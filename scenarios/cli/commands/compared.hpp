@@ -12,8 +12,9 @@ namespace nines::scenarios {
 
 struct Compared {
   std::vector<Contender> all;
-  std::vector<std::string> notes;  // What the answer must say about the files of --base.
-  bool is_new = false;             // There is no earlier version, so both sides are the same.
+  std::vector<std::string> notes;    // What the answer must say about the files of --base.
+  bool is_new = false;               // There is no earlier version, so both sides are the same.
+  std::vector<std::string> adopted;  // The files of a new cluster that are not new.
   Gated gated;
   analysis::Book book;
 };

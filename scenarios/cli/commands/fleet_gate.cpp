@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <set>
 #include <string>
 #include <utility>
@@ -71,8 +72,12 @@ class FleetGate {
   // Accounts for the changed files that belong to none of today's clusters.
   void add_other_files() {
     std::set<std::string> deleted, referred_to;
-    for (const std::string& path : left_)
-      for (const std::string& file : changes_.earlier_cluster(path)) (file == path ? deleted : referred_to).insert(file);
+    for (const std::string& path : left_) {
+      const std::vector<std::string> files = changes_.earlier_cluster(path);
+      // A scenario may be deleted while the file that it named stays a cluster.
+      if (std::ranges::any_of(files, [&](const std::string& file) { return clusters_.contains(file); })) continue;
+      for (const std::string& file : files) (file == path ? deleted : referred_to).insert(file);
+    }
     for (const std::string& path : left_) {
       if (referred_to.contains(path) || path.ends_with(".md")) continue;
       if (deleted.contains(path))
@@ -93,6 +98,9 @@ class FleetGate {
     const std::vector<std::string> today = files_of(head);
     for (const std::string& file : earlier) left_.erase(file);
     for (const std::string& file : today) left_.erase(file);
+    clusters_.insert(today.front());
+    if (compared.is_new && alone.base.empty())
+      std::ranges::copy_if(today, std::back_inserter(compared.adopted), [&](const std::string& file) { return changes_.existed(file); });
     if (!compared.is_new && earlier == today && contents_of(base) == contents_of(head)) {
       answer_.add_unchanged(path);
       return Exit::fine;
@@ -105,6 +113,7 @@ class FleetGate {
   const Arguments& arguments_;
   const FleetChanges& changes_;
   FleetAnswer answer_;
+  std::set<std::string> clusters_;
   std::set<std::string> left_;  // The changed files that nothing has accounted for yet.
 };
 

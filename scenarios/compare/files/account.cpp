@@ -69,6 +69,7 @@ class Accountant {
         after_(raw_tree_of(head)),
         old_reach_(reach_of(before_, base.servers)),
         new_reach_(reach_of(after_, head.servers)),
+        unique_(after_),
         differences_(raw_differences(before_, after_)) {
     for (const RawDifference& one : differences_)
       if (!inert_change(one)) owners_.add(one);
@@ -85,7 +86,9 @@ class Accountant {
     if (is_of_release(one, base_, head_)) return {judged, "it is the brokers' release"};
     const bool is_read_in_part = rule_for(change_rules().read_in_part, one.key) != nullptr;
     if (!is_read_in_part && owners_.is_examined(one, checked)) return {judged, "the checks cover it"};
+    if (unique_.is_taken(one)) return {may_matter, "its name or port is already in use"};
     if (is_apart) return {minor, "it belongs to another program"};
+    if (is_single_copy(one)) return {may_matter, "it asks for only one copy"};
     if (const ChangeRule* rule = lenient_rule_for(one); rule != nullptr && !is_selected_label(one))
       return {minor, rule->why};
     if (is_read_in_part) return {may_matter, "nines models only a part of its effect"};
@@ -117,6 +120,7 @@ class Accountant {
   const Basis &base_, &head_;
   RawTree before_, after_;
   Reach old_reach_, new_reach_;
+  UniqueValues unique_;
   std::vector<RawDifference> differences_;
   SpotOwners owners_;
 };

@@ -23,7 +23,8 @@ ChangeRuleList rules_below(const Node& root, const char* key) {
                      .except = texts_below(rule, "except", "/*"),
                      .why = text_below(rule, {"why"}),
                      .safe = texts_below(rule, "safe"),
-                     .usual = text_below(rule, {"default"})});
+                     .usual = text_below(rule, {"default"}),
+                     .reserved = texts_below(rule, "reserved")});
   return rules;
 }
 
@@ -36,6 +37,7 @@ ChangeRules read_change_rules() {
           .inert = rules_below(root, "inert"),
           .read_in_part = rules_below(root, "readInPart"),
           .selectable = rules_below(root, "selectable"),
+          .unique = rules_below(root, "unique"),
           .may_rise = rules_below(root, "mayRise"),
           .may_be_added = rules_below(root, "mayBeAdded"),
           .minor = rules_below(root, "minor"),

@@ -11,14 +11,15 @@ struct ChangeRule {
   std::string why;
   std::vector<std::string> safe;  // In lower case.
   std::string usual;              // The value if the key is absent. Empty if that is not known.
+  std::vector<std::string> reserved;
 
   bool covers(const std::string& key) const;
 };
 using ChangeRuleList = std::vector<ChangeRule>;
 
 struct ChangeRules {
-  ChangeRuleList protections, copies, hold_data, inert, read_in_part, selectable, may_rise, may_be_added,
-      minor;
+  ChangeRuleList protections, copies, hold_data, inert, read_in_part, selectable, unique, may_rise,
+      may_be_added, minor;
   std::vector<std::string> supporting_images;
 };
 

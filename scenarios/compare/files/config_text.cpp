@@ -52,6 +52,8 @@ class LineReader {
     const bool is_comment = (line.starts_with('#') && !line.starts_with("#!")) || line.starts_with("//");
     if (line.empty() || (is_comment && !was_continued) || follows_blocks(line, number)) return;
     const auto [key, value] = assignment_in(line);
+    if (is_secret_word(word_of_key(key)))
+      return blocks_.back()->child(key).values.push_back(place_.value(value, number));
     std::vector<RawValue> words;
     for (std::string& word : command_words(key.empty() ? line : value))
       words.push_back(place_.value(std::move(word), number));
@@ -144,7 +146,9 @@ void add_command(const std::vector<RawValue>& words, RawTree& tree) {
     }
     RawTree& flag = tree.child(name);
     const bool is_bare = name == value.text;
-    if (may_be_value || (is_bare && !name.starts_with("--"))) flag.shown.clear();  // As in -pSECRET.
+    // One letter may be followed by its value, as in -pSECRET.
+    const bool is_long = name.find_first_of("-.", 1) != std::string::npos || name.starts_with("-Xm");
+    if (may_be_value || !is_long || name.starts_with("-p")) flag.shown.clear();
     const bool takes_next = is_bare && i + 1 < words.size() && words[i + 1].text.find_first_of("-;&|<>") != 0;
     may_be_value = is_bare && !takes_next && is_secret_word(flag.word);
     if (takes_next)

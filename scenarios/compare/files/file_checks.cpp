@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/layout.hpp"
 #include "scenarios/compare/steps.hpp"
 
 namespace nines::scenarios {
@@ -23,7 +24,7 @@ const char* key_of_status(FileChange::Status status) {
 Check check_of_harm(const FileChange& change, const GateRules& rules) {
   const analysis::Gate::Row row{
       .label = "Unsafe change", .base = "-", .head = change.action, .note = change.text() + '.'};
-  const std::string summary = fmt::format("{} is {}, and {}", change.name, change.action, change.reason);
+  const std::string summary = fmt::format("{} is {}: {}", change.name, change.action, change.reason);
   Check check = failed_check("the change of " + change.name + " is safe", summary, change.text(), row);
   check.gate.place = change.place;
   ask_for_confirmation(rules, confirmation_of(change.name), check);
@@ -60,6 +61,18 @@ analysis::Sheet sheet_of(const std::vector<FileChange>& changes) {
                           {confirmation_of(one.name)}});
   }
   return sheet;
+}
+
+void add_uncompared_files(const std::vector<std::string>& paths, const char* action, const char* reason,
+                          const GateRules& rules, Gated& gated) {
+  if (paths.empty()) return;
+  std::vector<Unjudged> changes;
+  changes.reserve(paths.size());
+  for (const std::string& path : paths)
+    changes.push_back(unjudged_of(
+        {FileChange::Status::may_matter, reason, analysis::plain(path), "", action, {path, 1, 1}}));
+  put_unjudged(std::move(changes), rules, gated);
+  for (Check& check : unjudged_checks(gated, rules)) gated.gates.push_back(std::move(check.gate));
 }
 
 }  // namespace nines::scenarios

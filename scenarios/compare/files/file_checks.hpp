@@ -12,4 +12,8 @@ Check check_of_harm(const FileChange& change, const GateRules& rules);  // It fa
 Unjudged unjudged_of(const FileChange& change);
 analysis::Sheet sheet_of(const std::vector<FileChange>& changes);
 
+// Lists whole files as changes that may matter. `gated` must have no other changes that are not judged.
+void add_uncompared_files(const std::vector<std::string>& paths, const char* action, const char* reason,
+                          const GateRules& rules, Gated& gated);
+
 }  // namespace nines::scenarios

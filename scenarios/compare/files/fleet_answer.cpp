@@ -68,25 +68,26 @@ void FleetAnswer::add_error(const std::string& path) {
 }
 
 void FleetAnswer::add_deleted(const std::string& path, const char* action) {
-  const FileChange change{
-      FileChange::Status::harmful, "its cluster is gone", analysis::plain(path), "", action, {path, 1, 1}};
+  const FileChange change{FileChange::Status::harmful,
+                          "nines no longer finds its cluster",
+                          analysis::plain(path),
+                          "",
+                          action,
+                          {path, 1, 1}};
   const Check check = check_of_harm(change, rules_);
   Gated gated = gated_by(check.gate);
   gated.confirmed = check.is_confirmed ? 1 : 0;
   gated.sheets = {sheet_of(std::vector{change})};
   members_.push_back({path, action,
-                      check.is_confirmed ? "Passed: it is confirmed." : "Failed: its cluster is gone.",
+                      check.is_confirmed ? "Passed: it is confirmed."
+                                         : "Failed: the cluster is deleted, or can no longer be imported.",
                       gated});
 }
 
 void FleetAnswer::add_stray_file(const std::string& path, const char* action) {
-  const char* reason = "to have it judged, name it under 'from:' in the scenario of its cluster";
-  const FileChange change{
-      FileChange::Status::may_matter, reason, analysis::plain(path), "", action, {path, 1, 1}};
+  const char* reason = "to have it compared, name it under 'from:' in the scenario of its cluster";
   Gated gated;
-  gated.sheets = {sheet_of(std::vector{change})};
-  put_unjudged({unjudged_of(change)}, rules_, gated);
-  for (Check& check : unjudged_checks(gated, rules_)) gated.gates.push_back(std::move(check.gate));
+  add_uncompared_files({path}, action, reason, rules_, gated);
   members_.push_back({path, action, "This file belongs to no cluster.", gated});
   ++stray_files_;
 }
@@ -114,11 +115,14 @@ std::string FleetAnswer::title(const Gated& all) const {
   std::vector<std::string> paths;
   for (const Member& member : members_)
     if (analysis::worst(member.gated.gates) == verdict) paths.push_back(analysis::plain(member.path));
+  for (const Member& member : members_)
+    if (paths.size() == 1 && analysis::worst(member.gated.gates) == verdict)
+      return fmt::format("{} See {}.", verdict_sentence(member.gated), paths.front());
   if (paths.size() > most_named) {
     paths[most_named] = fmt::format("{} more", paths.size() - most_named);
     paths.resize(most_named + 1);
   }
-  return fmt::format("{}: the change of {}.", analysis::capitalized(verdict_key(verdict)),
+  return fmt::format("{}: the changes of {}.", analysis::capitalized(verdict_key(verdict)),
                      analysis::listed(paths));
 }
 

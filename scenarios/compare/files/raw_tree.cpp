@@ -46,6 +46,14 @@ const Node* name_of_item(const Node& item) {
   return nullptr;
 }
 
+bool uses_unknown_variable(const std::string& text, const RawTree& earlier) {
+  for (std::size_t at = text.find("$("); at != std::string::npos; at = text.find("$(", at + 1)) {
+    const std::string rest = text.substr(at + 2, longest_raw_key);
+    if (!earlier.children.contains(rest.substr(0, rest.find(')')))) return true;
+  }
+  return false;
+}
+
 void add_image(RawValue image, RawTree& tree) {
   const std::size_t name = image.text.rfind('/', image.text.find('$')) + 1;
   const std::size_t colon = image.text.find_first_of(":@$", name);
@@ -103,6 +111,8 @@ class RawTreeBuilder {
     if (!items.empty() && (is_list || items.front().find("kind") != nullptr)) {
       for (const Node& item : items)
         if (!add_resources(item, kind.substr(0, kind.rfind("List")), root)) add(item, root.children["file"]);
+      for (const auto& [key, place, value] : document.entries)
+        if (key != "items") add(value, root.child("List").child(key));
       return true;
     }
     if (kind.empty()) return false;
@@ -159,6 +169,8 @@ class RawTreeBuilder {
         add(scalar_node(item.text.substr(key.size() + 1), item.place), tree.child(key));
       } else if (holds_command(tree) && item.text.find('\n') == std::string::npos) {
         add_words(item, words);
+        // Two arguments differ from one that has a blank.
+        if (item.text.find(' ') != std::string::npos) tree.values.push_back(value_at(item, " "));
       } else {
         add(item, tree);
       }
@@ -171,6 +183,10 @@ class RawTreeBuilder {
     const bool is_setting = item.find("value") != nullptr || item.find("content") != nullptr;
     if (!is_setting)
       tree.word = image_of(text_below(item, {"image"})).name.ends_with("exporter") ? "exporter" : "#";
+    // The order of items matters for init containers, and for a variable that uses an earlier one.
+    if (list.word == "initcontainers") list.values.push_back(value_at(name, name.text));
+    if (uses_unknown_variable(text_below(item, {"value"}), list))
+      tree.values.push_back(value_at(name, "$()"));
     if (item.entries.size() == 1) tree.values.push_back(value_at(name, "{}"));
     for (const auto& [key, place, value] : item.entries)
       if (&value != &name) add(value, key == "value" || key == "content" ? tree : tree.child(key));

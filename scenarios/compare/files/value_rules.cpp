@@ -29,7 +29,7 @@ bool does_not_fall(const RawDifference& one) {
 }
 
 std::string value_or_usual(const std::vector<RawValue>& values, std::size_t index, const ChangeRule& rule) {
-  return index < values.size() ? lowered(values[index].text) : rule.usual;
+  return index < values.size() && values[index].text != "null" ? lowered(values[index].text) : rule.usual;
 }
 
 bool gives_up(const ChangeRule& rule, const std::string& was, const std::string& is) {
@@ -51,6 +51,9 @@ bool names_release(const std::vector<RawValue>& values, const std::string& relea
   return text.find(fmt::format("{}", fmt::join(numbers, "."))) == text.find_first_of("0123456789") &&
          variant_of_tag(text) != text;
 }
+
+// Of "8080:80", only the port of the host must be unique.
+std::string unique_part(const RawValue& value) { return value.text.substr(0, value.text.rfind(':')); }
 
 }  // namespace
 
@@ -98,6 +101,29 @@ const ChangeRule* lenient_rule_for(const RawDifference& one) {
   for (const ChangeRule& rule : rules.may_be_added)
     if (one.was.empty() && rule.covers(one.key) && !rule.covers(one.common_key)) return &rule;
   return rule_for(rules.minor, one.key);
+}
+
+UniqueValues::UniqueValues(const RawTree& root) {
+  for (const auto& [name, part] : root.children) add(part, "/", name);
+}
+
+void UniqueValues::add(const RawTree& tree, const std::string& above, const std::string& owner) {
+  const std::string key = above + tree.word + '/';
+  if (const ChangeRule* rule = rule_for(change_rules().unique, key))
+    for (const RawValue& value : tree.values) owners_[{rule, unique_part(value)}].insert(owner);
+  for (const auto& [name, child] : tree.children) add(child, key, child.word == "#" ? owner + name : owner);
+}
+
+bool UniqueValues::is_taken(const RawDifference& one) const {
+  const ChangeRule* rule = rule_for(change_rules().unique, one.key);
+  return rule != nullptr && std::ranges::any_of(one.is, [&](const RawValue& value) {
+           return owners_.at({rule, unique_part(value)}).size() > 1 ||
+                  std::ranges::count(rule->reserved, value.text) > 0;
+         });
+}
+
+bool is_single_copy(const RawDifference& one) {
+  return !one.is.empty() && one.is.front().text == "1" && rule_for(change_rules().copies, one.key) != nullptr;
 }
 
 bool is_of_release(const RawDifference& one, const Basis& base, const Basis& head) {

@@ -1,8 +1,11 @@
 // The rules that depend on the old and the new value of one difference.
 #pragma once
 
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/compare/files/change_rules.hpp"
@@ -20,6 +23,20 @@ bool has_only_moved(const RawDifference& one, const std::vector<RawDifference>& 
 
 // The rule by which the change is only listed, or null.
 const ChangeRule* lenient_rule_for(const RawDifference& one);
+
+// The names and ports of a deployment that must be unique.
+class UniqueValues {
+ public:
+  explicit UniqueValues(const RawTree& root);
+  bool is_taken(const RawDifference& one) const;  // Whether something else has its new value too.
+
+ private:
+  void add(const RawTree& tree, const std::string& above, const std::string& owner);
+
+  std::map<std::pair<const ChangeRule*, std::string>, std::set<std::string>> owners_;
+};
+
+bool is_single_copy(const RawDifference& one);  // Whether a topic or the like gets only one replica.
 
 // Whether it is the change of the brokers' release or chart, which the steps judge, and nothing else.
 bool is_of_release(const RawDifference& one, const Basis& base, const Basis& head);

@@ -101,6 +101,19 @@ class Differences(Folder):
         self.change(7, QUEUES, QUEUES.replace("up-1", "up-2"), "--enforce")
         self.assertIn("additionalConfig.default_pass: changed (new.yaml:9)", self.said)
 
+    def test_order_and_boundaries_count_where_they_matter(self):
+        zone, name = "{name: TZ, value: UTC}", "{name: NAME, value: $(TZ)}"
+        self.change(7, ETCD.replace(zone, f"{zone}, {name}"), ETCD.replace(zone, f"{name}, {zone}"), "--enforce")
+        self.change(7, ETCD, ETCD.replace("sh, -c", "sh -c"), "--enforce")
+
+    def test_a_new_stream_needs_replicas_and_a_name_of_its_own(self):
+        before = QUEUES + resource("Stream", "{name: a, replicas: 3}").replace("own", "old")
+        for code, spec in ((0, "{name: b, replicas: 3}"), (7, "{name: a, replicas: 3}"), (7, "{name: b, replicas: 1}")):
+            self.change(code, before, before + resource("Stream", spec), "--enforce")
+
+    def test_a_secret_that_looks_like_a_flag_is_not_printed(self):
+        self.change(0, QUEUES, QUEUES.replace("made-up-1", "a --made-up\n      client -pmade-up== --password --made-up"))
+
     def test_harmless_changes_pass(self):
         after = ETCD.replace("info", "warn").replace("team: a", "team: b").replace("3.6.4", "3.6.5")
         after = after.replace("4Gi", "5Gi").replace("=1000", "=1100") + resource("ServiceMonitor", "{}")
@@ -177,6 +190,11 @@ class Fleet(Folder):
         self.assertEqual(self.fleet(0, "--enforce"), {"fleet/more.yaml": ("added", "passed")})
         self.write({"fleet/new.yaml": "apiVersion: nines/v1\nkind: Scenario\nfrom: more.yaml\nexpect: [nines >= 9]\n"})
         self.assertEqual(self.fleet(5, "--enforce"), {"fleet/new.yaml": ("added", "failed")})
+
+    def test_a_new_wrapper_does_not_make_a_cluster_new(self):
+        self.write({"fleet/kustomization.yaml": "kind: Kustomization\nresources: [keys.yaml]\n",
+                    "fleet/keys.yaml": ETCD.replace("UTC", "CET")})
+        self.assertEqual(self.fleet(7, "--enforce"), {"fleet/kustomization.yaml": ("added", "undecided")})
 
     def test_a_file_of_no_cluster_may_matter(self):
         self.write({"fleet/policy.yaml": resource("NetworkPolicy", "{podSelector: {}}")})

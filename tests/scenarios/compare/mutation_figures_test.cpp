@@ -45,7 +45,10 @@ std::map<std::string, Texts> samples() {
 
 Source::Loaded imported(const Texts& files) {
   std::string scenario = "apiVersion: nines/v1\nkind: Scenario\nfrom:\n";
-  for (std::size_t i = 0; i < files.size(); ++i) scenario += "  - file" + std::to_string(i) + '\n';
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    const std::string name = "file" + std::to_string(i);
+    if (files.front().find(name) == std::string::npos) scenario += "  - " + name + '\n';
+  }
   Inputs inputs{.scenario = {"cluster.yaml", scenario}};
   inputs.reader = [files](const std::string& path, std::size_t) -> Result<std::string> {
     for (std::size_t i = 0; i < files.size(); ++i)
@@ -73,7 +76,7 @@ void mutate_text(std::string& text, const std::string& path, const Visit& visit)
       Texts changed = parts;
       changed[i] = other;
       text = boost::algorithm::join(changed, separator);
-      if (parts.size() > 1 || !other.empty()) visit(path + (other.empty() ? " without " : " with another ") + parts[i]);
+      if (parts.size() > 1 || !other.empty()) visit(std::string(path).append(other.empty() ? " without " : " with another ").append(parts[i]));
     }
   }
   text = whole;
