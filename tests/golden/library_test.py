@@ -58,7 +58,7 @@ def main():
     told = []
     for name in names:
         with tempfile.TemporaryDirectory() as folder:
-            told.append(summary_of(nines("run", name, "--full", "--replications", REPLICATIONS, "--jobs", "2", "-o", f"{folder}/answer.json")))
+            told.append(summary_of(nines("run", name, "--full", "--enforce", "--replications", REPLICATIONS, "--jobs", "2", "-o", f"{folder}/answer.json")))
             with open(f"{folder}/answer.json", encoding="utf-8") as file:
                 metrics = json.load(file)["metrics"]
         check_metrics(name, metrics)

@@ -253,7 +253,7 @@ class Sweeps(Case):
         self.assertEqual((list(alarmed["design_verdict"]), list(alarmed["best"])), (["met", "cannot_work"], [True, False]))
         self.assertEqual((list(emptied["alarms"]), list(emptied[DOWN].isna())), (["none", "too_small"], [False, True]))
         self.assertIn("with an alarm: 1", alarmed.plot().figure.axes[-1].get_legend_handles_labels()[1])
-        self.assertIn("not drawn, no value: 1", emptied.plot().get_legend_handles_labels()[1])
+        self.assertIn("not drawn, no value: 1", emptied.plot().figure.axes[-1].get_legend_handles_labels()[1])
 
     def test_the_plot_has_units_and_verdicts(self):
         axes = SWEEP.plot(x="cost.month", y=DOWN)

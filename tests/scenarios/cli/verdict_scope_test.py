@@ -103,7 +103,7 @@ class Scope(unittest.TestCase):
         options = " --replications 30 --set operations.downtimeCost=100USD/h"
         self.assertIn("Run with --set acks=all", self.nines("sweep kafka-three-zones --vary acks=1,all" + options))
         self.nines("init kafka-three-zones -o safe.yaml")
-        (self.folder / "fast.yaml").write_text((self.folder / "safe.yaml").read_text().replace("acks: all", "acks: 1"))
+        (self.folder / "fast.yaml").write_text((self.folder / "safe.yaml").read_text().replace("acks: all", "acks: leader"))
         for files in ("fast.yaml safe.yaml", "safe.yaml fast.yaml"):
             self.assertRegex(self.nines("compare " + files + options), "Recommended: safe")
 
