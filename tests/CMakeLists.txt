@@ -159,6 +159,7 @@ foreach(script ${scripts})
   endif()
 endforeach()
 
+set_tests_properties(house.lint PROPERTIES TIMEOUT 3600)      # With an empty cache, and while other tests share its cores.
 set_tests_properties(reference.trust PROPERTIES LABELS last)   # It reads the records of the tests in reference/, so it runs last.
 
 if(NINES_LONG_TESTS)

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/verdict_scope.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -317,6 +318,7 @@ const Adviser::Confirmation& Adviser::confirm(std::uint64_t design) {
   found.fits = is_allowed(design) && found.candidate.figures.healthy >= needs_.least_capacity() && !(found.candidate.figures.cost > aim().cost);
   if (const auto& all = written.installation; all != nullptr && all->is_too_small()) found.fits = false;
   found.candidate.verdict = analysis::verdict_of(verdicts, evaluation.report().raised);
+  put_scope(evaluation.report().subject.scope, verdicts, evaluation.report().metrics, found.candidate.verdict);
   // Other clusters are sized by an advice of their own.
   for (const analysis::Alarm& alarm : found.candidate.verdict.obstacles)
     if (alarm.cluster.empty() || alarm.cluster == evaluation.scenario().clusters[choices_.cluster].name) found.fits = false;

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/verdict_scope.hpp"
 #include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
@@ -332,6 +333,7 @@ analysis::Book book_of(const Advice& advice) {
     return book;
   }
   const bool fits = advice.fits;
+  answer.alarms = left_out_said(advice.choice->verdict.scope.left_out);
   if (!fits) answer.alarms.emplace_back("No design meets all of your requirements. The cluster below comes closest.");
   for (const std::string& missed : advice.missed) answer.alarms.push_back(analysis::plain(missed));
   for (const analysis::Alarm& alarm : advice.report.raised) answer.alarms.push_back(alarm.text);

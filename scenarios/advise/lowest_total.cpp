@@ -6,7 +6,10 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/scorecard/standing.hpp"
+#include "analysis/report/scorecard/ties.hpp"
 #include "scenarios/advise/advice.hpp"
+#include "scenarios/advise/answer/advice_scorecards.hpp"
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
@@ -18,6 +21,26 @@ namespace {
 constexpr double ranking_error = 0.02;  // Of the failed requests: the search samples fewer elections than a full evaluation.
 
 analysis::CostLine cost_line_of(const Candidate& design) { return {12 * design.figures.cost, design.charged_hours}; }
+
+constexpr double widest_tie = 1.011;  // No total that exceeds the lowest by more than this factor ties with it.
+
+bool totals_tie(const Candidate& lowest, const Candidate& other) {
+  const auto rank = [](const Candidate& design) { return analysis::DesignRank{.is_judged = true, .cost = design.total / 12}; };
+  return is_tie(rank(lowest), rank(other), analysis::RankedBy::total);
+}
+
+analysis::DesignStanding standing_in_tie(const Candidate& design, const Needs& needs) {
+  return analysis::DesignStanding(scorecard_metrics(design, needs), analysis::DesignVerdict::Kind::met, cluster_of(needs));
+}
+
+// The design with the lowest total, unless a safer one ties with it.
+std::uint64_t safest_of_lowest(std::vector<Candidate> designs, const Needs& needs) {
+  std::ranges::stable_sort(designs, {}, &Candidate::total);
+  std::vector<analysis::DesignStanding> tied;
+  for (const Candidate& one : designs)
+    if (totals_tie(designs.front(), one)) tied.push_back(standing_in_tie(one, needs));
+  return designs[analysis::safest_of(tied)].index;
+}
 
 // Names what sets the design apart from the choice.
 std::string rival_said(const Design& rival, const Design& choice, const Needs& needs) {
@@ -56,13 +79,13 @@ void Adviser::weigh_dearer_designs() {
   // The failures without elections are a lower bound that needs no solution.
   const auto may_win = [&](std::uint64_t design) {
     const double least_share = charged_time_of(judge_.of_layout(design).scenario(), choices_.cluster).of(judge_.least_failures(design));
-    return 12 * prices_->of(design).cost + hourly_.value() * hours_in_a_year * least_share < best;
+    return 12 * prices_->of(design).cost + hourly_.value() * hours_in_a_year * least_share < widest_tie * best;
   };
   // Checks what needs no solution either.
   Aim unsolved = aim;
   unsolved.uptime = unsolved.promise = 0;
   while (true) {
-    aim.cost = unsolved.cost = std::min(budget, best / 12);
+    aim.cost = unsolved.cost = std::min(budget, widest_tie * best / 12);
     const std::optional<std::uint64_t> next = judge_.cheapest(unsolved, is_open);
     if (!next) return;
     const std::size_t layout = choices_.layout_index(*next);
@@ -85,15 +108,16 @@ std::uint64_t Adviser::lowest_total(std::uint64_t cheapest) {
   }
   std::vector<Candidate> by_total = weighed_;
   std::ranges::stable_sort(by_total, {}, &Candidate::total);
-  Candidate best = confirmed(cheapest);
+  std::vector<Candidate> close{confirmed(cheapest)};
+  double best = close.front().total;
   for (const Candidate& one : by_total) {
-    if (cost_line_of(one).total((1 - ranking_error) * hourly_.value()) >= best.total) continue;
+    if (cost_line_of(one).total((1 - ranking_error) * hourly_.value()) >= widest_tie * best) continue;
     std::erase(weighed_, one);
     if (!is_confirmed(one.index)) continue;
     weighed_.push_back(confirmed(one.index));
-    if (weighed_.back().total < best.total) best = weighed_.back();
+    best = std::min(best, close.emplace_back(weighed_.back()).total);
   }
-  return best.index;
+  return safest_of_lowest(std::move(close), needs_);
 }
 
 std::optional<int> Adviser::paying_disk_gib() {
@@ -113,6 +137,10 @@ std::string Adviser::break_even_of(const Advice& advice) const {
     if (one.objection.empty()) rivals.push_back(one.candidate);
   for (const Reason& reason : advice.reasons)
     if (reason.row && reason.row->design && reason.row->verdict.is_met()) rivals.push_back(*reason.row->design);
+  const auto lowest = std::ranges::min_element(rivals, {}, &Candidate::total);
+  const bool is_higher = lowest != rivals.end() && lowest->total < choice.total && totals_tie(*lowest, choice);
+  if (is_higher && is_safer(standing_in_tie(choice, needs_), standing_in_tie(*lowest, needs_)))
+    return "the total is about the same with " + rival_said(lowest->design, choice.design, needs_) + ", but that is less safe";
   std::vector<analysis::CostLine> lines(rivals.size());
   std::ranges::transform(rivals, lines.begin(), cost_line_of);
   const auto name_of_rival = [&](std::size_t i) { return rival_said(rivals[i].design, choice.design, needs_); };

@@ -162,7 +162,7 @@ Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
   paper.headline = advice.fits ? "Recommended: " + title : "No design meets every requirement";
   paper.sentences = {answer.sentences.front()};
   if (const std::string gives_up = choice_gives_up(advice); advice.fits && std::isfinite(advice.choice->figures.cost))
-    paper.sentences.push_back((has_totals(advice) ? "It has the lowest yearly total of the designs that meet every requirement"
+    paper.sentences.push_back((has_totals(advice) ? "Within 1 %, it has the lowest yearly total of the designs that meet every requirement"
                                                   : "It is the cheapest design that meets every requirement") +
                               (gives_up.empty() ? "" : "; but it is " + gives_up) + '.');
   paper.alarms = paper_alarms(advice);

@@ -1,4 +1,5 @@
 """Results with several designs: those of `sweep`, `advise` and `compare`."""
+import contextlib
 import functools
 import json
 import warnings
@@ -68,7 +69,18 @@ class Designs(Result):
         Without `ax`, each set of conditions, such as a load, gets a panel. Returns the first matplotlib Axes; its `figure` has all.
         """
         from .plot import scatter
-        return scatter(self.to_dataframe(intervals=True), x, y, self.title, ax)
+        return scatter(self.to_dataframe(intervals=True), x, y, self.title + self._scope_said(), ax)
+
+    def _scope_said(self) -> str:
+        """What a title must add if a verdict leaves out something that may matter."""
+        most_designs = 2000  # The program writes the whole scorecard of each.
+        scopes = [design.get("design_verdict", {}).get("scope", {}) for design in self.json.get("evaluations", [])]
+        partly = [scope.get("left_out") for scope in scopes]
+        if not scopes and self.hdf5 is not None and len(self) <= most_designs:
+            with contextlib.suppress(Error):
+                stored_designs = json.loads(self._stored().printed("--format=json", "--scorecard"))["designs"]
+                partly = [design.get("partly_judged") for design in stored_designs]
+        return " (partly judged)" if any(partly) else "" if partly else " (scope not read)"
 
     def _alarms(self) -> list[Alarm]:
         if self.hdf5 is None:

@@ -11,6 +11,7 @@
 
 #include "analysis/export/run_reading.hpp"
 #include "analysis/export/sweep_reading.hpp"
+#include "analysis/report/verdict_scope.hpp"
 #include "analysis/report/alarms.hpp"
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/words.hpp"
@@ -26,6 +27,7 @@
 #include "scenarios/import/from.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/figures/design_scope.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/logs/incident_log.hpp"
@@ -265,7 +267,9 @@ CheckedDesign check_design(const Scenario& scenario) {
     design.key = "met_so_far";
     if (!judged.empty()) design.words = fmt::format("meets {} of {} requirements; a run judges the rest", judged.size(), scenario.expect.size());
   } else if (!judged.empty()) {
-    design.words = "meets every requirement";
+    const std::vector<std::string> left_out = left_out_said(known_scope(scenario).left_out);
+    design.words = left_out.empty() ? "meets every requirement" : "meets every requirement in the part that is judged";
+    design.flaws.insert(design.flaws.begin(), left_out.begin(), left_out.end());
   }
   return design;
 }

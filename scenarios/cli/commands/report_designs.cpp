@@ -58,7 +58,8 @@ Exit print_standings(const analysis::SweepStandings& standings) {
 std::string scorecard_line(std::uint64_t point, const analysis::ScoredDesign& design) {
   nlohmann::ordered_json texts;
   for (const analysis::Score& score : analysis::scorecard_of(design)) texts[std::string(score.row->key)] = score.text;
-  return nlohmann::ordered_json{{"point", point}, {"scorecard", std::move(texts)}}.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  const nlohmann::ordered_json line{{"point", point}, {"scorecard", std::move(texts)}, {"partly_judged", !design.verdict.scope.left_out.empty()}};
+  return line.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
 Exit print_scorecards(const StoredSpace& stored, const analysis::SweepStream& stream) {

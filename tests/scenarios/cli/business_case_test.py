@@ -65,6 +65,11 @@ class BusinessCase(unittest.TestCase):
         for factor, winner in ((0.9, "one"), (1.1, "three")):
             self.assertIn(f"Recommended: {winner}.", self.nines(f"{COMPARE} --set 'operations.downtimeCost={factor * even:.0f} EUR/h'"))
 
+    def test_of_totals_that_tie_the_safer_design_is_advised(self):
+        call = "advise one.yaml --machine m6i.large --only regions=1 --downtime-cost "
+        even = amount("more than # EUR", self.nines(call + "1EUR"))
+        self.assertIn("but that is less safe", self.nines(f"{call}{0.99 * even:.0f}EUR"))
+
     def test_a_comparison_has_one_currency_and_one_price_of_downtime(self):
         text = (self.folder / "three.yaml").read_text()
         (self.folder / "three.yaml").write_text(text + "costs: {currency: CHF}\n")
