@@ -42,7 +42,8 @@ std::string full_name(const std::string& metric) {
 
 // The larger distance from the value to a limit of its interval, relative to the value. 0 if there is none.
 double widest_side(const Metric* metric) {
-  const double value = metric == nullptr ? 0 : metric->value.value_or(0);
+  if (metric == nullptr) return 0;
+  const double value = metric->value.value_or(0);
   return value > 0 ? std::max(metric->high.value_or(0) / value - 1, 1 - metric->low.value_or(value) / value) : 0;
 }
 
