@@ -22,6 +22,7 @@
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/sweep/adoption.hpp"
 #include "scenarios/text/detail/stated_load.hpp"
+#include "scenarios/schema/shorthand/tree.hpp"
 #include "scenarios/text/files.hpp"
 
 namespace nines::scenarios {
@@ -112,15 +113,32 @@ std::string of_this_build(const std::string& identity, const Basis* basis) {
   return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
+SharedBasis basis_in_identity(const Json& identity) {
+  const auto imported = identity.find("imported");
+  if (imported == identity.end() || !imported->is_string()) return nullptr;
+  return read_stored_basis(imported->get<std::string>()).value_or(nullptr);
+}
+
+// Of an import, only the values count: comments, warnings, unread settings and the marks of assumptions change no figure.
+std::string values_of_import(const Basis& basis) {
+  auto root = basis_tree(basis);
+  if (!root) return basis.text;
+  tree::erase(tree::entry(tree::entry(&*root, "cluster"), "load"), "assumed");
+  tree::erase(tree::entry(&*root, "topology"), "assumedRegions");
+  return root->written();
+}
+
+bool import_same_files(const std::string& identity, const Basis* today) {
+  const SharedBasis begun = basis_in_identity(Json::parse(identity, nullptr, false));
+  return begun && today != nullptr && !begun->digests.empty() && begun->digests == today->digests;
+}
+
 // The part of an identity that does not depend on the build of nines. The command line is left out, because its other parts contain its meaning.
 Json question_of(std::string_view identity) {
   Json json = Json::parse(identity, nullptr, false);
   if (!json.is_object()) return json;
   for (const char* build : {"nines", "sources", "catalogs", "command"}) json.erase(build);
-  // Of an import, only the values count: comments, warnings and unread settings change no result.
-  if (const auto imported = json.find("imported"); imported != json.end() && imported->is_string())
-    if (const auto basis = read_stored_basis(imported->get<std::string>()))
-      if (const auto tree = basis_tree(**basis)) *imported = tree->written();
+  if (const SharedBasis basis = basis_in_identity(json)) json["imported"] = values_of_import(*basis);
   return json;
 }
 
@@ -218,8 +236,10 @@ tl::expected<SweepSetup, Exit> as_begun(SweepSetup setup, const std::string& fol
     const auto built_in = library_file(file.value("name", ""));
     if (built_in && built_in->text == file.value("text", "") && begun["files"][i].value("name", "") == built_in->name) file = begun["files"][i];
   }
+  if (import_same_files(*identity, setup.loaded.source.basis.get())) now["imported"] = begun["imported"];
   if (begun != now) return setup;
-  log_warning("another version of nines began this sweep, with another version of a built-in scenario: the sweep continues with that one");
+  log_warning(
+      "another version of nines began this sweep, with another version of a built-in scenario or of the import: the sweep continues with that one");
   return recall_sweep(*identity, folder);
 }
 

@@ -407,7 +407,8 @@ class Files(Case):
             self.assertNotIn(str(TEMPORARY), page)
 
     def test_opens_the_results_of_all_releases(self):
-        kinds = {"sweep": nines.Sweep, "varied": nines.Sweep, "designs": nines.Advice, "incident": nines.Incident, "compared": nines.Comparison}
+        kinds = {"sweep": nines.Sweep, "varied": nines.Sweep, "designs": nines.Advice, "incident": nines.Incident, "compared": nines.Comparison,
+                 "business": nines.Sweep}
         opened = 0
         for archive in SOURCE.glob("tests/released/*/results.tar.xz"):
             with tarfile.open(archive) as results:
@@ -416,6 +417,9 @@ class Files(Case):
                 if file.suffix in (".h5", ".json"):
                     with self.subTest(file), warnings.catch_warnings(action="ignore", category=nines.AlarmWarning):
                         result = nines.open(file)
+                        if file.stem == "batch":
+                            self.assertEqual(list(result.index), ["small.yaml", "business.yaml"])
+                            continue
                         self.assertIs(type(result), kinds.get(file.stem.removeprefix("team-"), nines.Run))
                         frame = result.to_dataframe()
                         self.assertGreater(len(frame), 1)
