@@ -220,7 +220,7 @@ std::optional<Shard> read_shard(std::string_view text) {
 std::optional<cost::Money> read_budget(std::string_view text) {
   std::optional<cost::Money> budget;
   if (const auto money = read_money(text); money && (money->per.empty() || money->per == "month")) budget = money->money;
-  if (const auto bare = read_money(std::string(text) + " XXX")) budget = cost::Money{bare->money.micros, ""};  // ISO 4217: no currency.
+  if (const auto bare = read_money(std::string(text) + " USD")) budget = cost::Money{bare->money.micros, ""};  // Any currency would do.
   return budget && budget->micros > 0 ? budget : std::nullopt;
 }
 
