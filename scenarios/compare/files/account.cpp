@@ -119,7 +119,7 @@ class Accountant {
 
   const Basis &base_, &head_;
   RawTree before_, after_;
-  Reach old_reach_, new_reach_;
+  BrokerReach old_reach_, new_reach_;
   UniqueValues unique_;
   std::vector<RawDifference> differences_;
   SpotOwners owners_;

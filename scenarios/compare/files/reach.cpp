@@ -120,8 +120,8 @@ void follow_mentions(std::vector<PartFacts>& parts) {
 
 }  // namespace
 
-Reach reach_of(const RawTree& root, const std::vector<std::string>& servers) {
-  Reach reach;
+BrokerReach reach_of(const RawTree& root, const std::vector<std::string>& servers) {
+  BrokerReach reach;
   collect_selected_labels(root, reach.selected_labels);
   std::vector<PartFacts> parts = facts_of_parts(root, servers);
   follow_mentions(parts);

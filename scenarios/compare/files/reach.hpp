@@ -9,7 +9,7 @@
 
 namespace nines::scenarios {
 
-struct Reach {
+struct BrokerReach {
   // The keys of the parts that cannot reach the brokers. These are programs that the brokers do not name and
   // share no volume with, and the ConfigMaps, Secrets, claims and Services that only such programs name.
   std::set<std::string> bystanders;
@@ -17,6 +17,6 @@ struct Reach {
 };
 
 // `servers` are the names of the workloads and services that the import takes for brokers.
-Reach reach_of(const RawTree& root, const std::vector<std::string>& servers);
+BrokerReach reach_of(const RawTree& root, const std::vector<std::string>& servers);
 
 }  // namespace nines::scenarios

@@ -196,14 +196,14 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   // What the catalogue says about itself.
   fields.each(source, evidence, is_duration_assumed, rate_per_year.low, rate_per_year.high, duration_factor.low, duration_factor.high,
               escalation->range.low, escalation->range.high);
-  EXPECT_EQ(fields.without_effect, 8);
+  EXPECT_EQ(fields.without_effect, 9);
   const std::string before = bounds_of(modes);
   rate_per_year.high += 1;
   EXPECT_NE(bounds_of(modes), before);
   rate_per_year.high -= 1;
 
   fields.by(modes, [](auto& list) { list.push_back(list.back()); });
-  EXPECT_EQ(fields.without_effect, 8);
+  EXPECT_EQ(fields.without_effect, 9);
 }
 
 TEST(Kind, TheWaitForKeyHoldersMakesAnotherKind) {

@@ -67,8 +67,8 @@ class BusinessCase(unittest.TestCase):
 
     def test_of_totals_that_tie_the_safer_design_is_advised(self):
         call = "advise one.yaml --machine m6i.large --only regions=1 --downtime-cost "
-        even = amount("more than # EUR", self.nines(call + "1EUR"))
-        self.assertIn("but that is less safe", self.nines(f"{call}{0.99 * even:.0f}EUR"))
+        even = amount("more than # USD", self.nines(call + "1USD"))
+        self.assertIn("but that is less safe", self.nines(f"{call}{0.99 * even:.0f}USD"))
 
     def test_a_comparison_has_one_currency_and_one_price_of_downtime(self):
         text = (self.folder / "three.yaml").read_text()

@@ -69,5 +69,6 @@ cat >>small.yaml <<'YAML'
 expect: [failover.p99 <= 60s, uptime.promise >= 99%, budget.exhausted_month <= 50%, demand_met <= 90%]
 sweep: {axes: {cluster.load: [{processInstances: 200/s}]}}
 YAML
-expect 0 "slow figures in a solved sweep" "$NINES" sweep small.yaml --method exact
+expect 4 "slow figures in a solved sweep" "$NINES" sweep small.yaml --method exact
+says out "it misses no expectation, but cannot work"
 finish

@@ -26,6 +26,6 @@ says out "refused"
 grep '^quorum_loss.cluster.fraction,,,' out >/dev/null || fail "a refusal has no value"
 
 expect 2 "an unknown method" "$NINES" run small.yaml --method magic
-says err "simulate, exact and rare"
+says err "simulate, exact, auto and rare"
 
 finish

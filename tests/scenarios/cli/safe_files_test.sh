@@ -16,7 +16,7 @@ sed -i 's/^load: .*/load: {trace: arrivals.csv}/' incident.yaml
 mkdir moved
 expect 0 "a run with a trace" "$NINES" run recorded.yaml -q -o moved/run.h5 --format json
 mv out moved/run.json
-expect 0 "a sweep with a trace" "$NINES" sweep traced.yaml -q -o moved/sweep.h5
+expect 4 "a sweep with a trace, in which no design works" "$NINES" sweep traced.yaml -q -o moved/sweep.h5
 says out "too small"
 expect 0 "an incident with arrivals" "$NINES" incident incident.yaml -q -o moved/incident.h5 --format json
 mv out moved/incident.json

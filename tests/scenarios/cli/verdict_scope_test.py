@@ -80,7 +80,7 @@ class Scope(unittest.TestCase):
         self.assertRegex(self.nines("run imported.yaml one.yaml" + EXACT), "^2 scenarios: 2 met; 1 with parts left out")
 
     def test_an_advice_a_validation_and_a_stored_sweep_have_the_scope(self):
-        self.assertIn("leaves out", self.nines("validate imported.yaml --format json"))
+        self.assertIn("in the part that is judged", self.nines("validate imported.yaml"))
         self.assertIn("The verdict covers", self.nines("advise kraft-three-zones --machine m6i.large --only regions=1"))
         self.nines("sweep imported.yaml --vary partitions=1,3 -o s.h5")
         self.assertTrue(json.loads(self.nines("report s.h5 --scorecard --format json"))["designs"][0]["partly_judged"])
