@@ -92,7 +92,7 @@ for text in "failover: {}" "rto <= 30min"; do says new.yaml "$text"; done
 price() { sed -n 's/^ *Cost  *\([0-9]*\) USD a month.*/\1/p' out; }
 set -- advise --region eu-central-1 --load 120/s --machine m6g.large --only regions=1 --only copies=3 --write new.yaml --full
 expect 0 "three zones" "$NINES" "$@"
-named=$(($(price) - $(sed -n 's/.*One zone? *Saves \([0-9]*\) USD.*/\1/p' out)))
+named=$(($(price) - $(sed -n 's/.*One zone? *Saves \([0-9]*\) USD.*/\1/p' out | sort -u)))
 tr -s ' \n' ' ' <out >line
 says line "To get it, add --zones 1."
 expect 0 "one zone" "$NINES" "$@" --zones 1

@@ -186,14 +186,14 @@ class Row:
             self.check(cell == "sweep exact" or abs(sum(shares) - 1) < 0.005, f"the causes of {cell} add up to {sum(shares)}")
         self.check(all(one["origin"] != "unknown" for one in answer["metrics"].values()), f"{cell} has a figure without an origin")
 
-    def by_methods(self, methods, *words):
+    def by_methods(self, methods, *words, exits=(0,)):
         """Yields the answer by each method that must not refuse."""
         for method in methods:
             if method in self.feature.refused_by:
                 reason = self.call(*words, "--method", method, exits=(3,)).stderr
                 self.check(re.search(self.feature.reason, reason), f"{words[0]} --method {method} refuses without the reason: {reason}")
             else:
-                yield method, self.json(*words, "--method", method)
+                yield method, self.json(*words, "--method", method, exits=exits)
 
     def tables_agree(self, cell, tables, metrics):
         method = [] if "exact" in self.feature.refused_by else ["--method", "exact"]
@@ -258,10 +258,11 @@ class Row:
         methods = ("simulate", "exact")
         if "unstable" in self.feature.alarms:  # The solver leaves such a design as a row without figures.
             methods = ("simulate",)
-            alarms = self.json("sweep", "sweep.yaml", "--method", "exact", exits=(7,))["point_alarms"]["rows"]
+            alarms = self.json("sweep", "sweep.yaml", "--method", "exact", exits=(4,))["point_alarms"]["rows"]
             self.check([alarm["kind"] for alarm in alarms] == ["unstable"] and re.search(self.feature.reason, alarms[0]["text"]),
                        f"sweep --method exact has no figures, and does not say why: {alarms}")
-        for method, book in self.by_methods(methods, "sweep", "sweep.yaml"):
+        code = 4 if self.run["design_verdict"]["obstacles"] else 0  # Its only design must fit.
+        for method, book in self.by_methods(methods, "sweep", "sweep.yaml", exits=(code,)):
             # What run prints as a warning about the file is an alarm of the row.
             row, printed = book["evaluations"][0], self.call("run", "design.yaml", "--format", "json").stderr
             row["alarms"] = [one for one in row["alarms"] if one["kind"] != "warning" or one["text"][1:-1] not in printed]
