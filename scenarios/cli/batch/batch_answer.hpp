@@ -23,7 +23,7 @@ struct BatchAnswer {
   Row row{};
   analysis::Scorecard card{};
   std::string json{};
-  bool is_cut_short = false;  // By --max-time.
+  bool is_cut_short = false;                                       // By --max-time.
   analysis::DesignVerdict verdict{};                               // A journal keeps of its scope only what JUnit and the table show. `json` has all.
   analysis::Enforced enforced = analysis::Enforced::expectations;  // What `exit` follows.
 
