@@ -35,7 +35,8 @@ expect 0 "2,000 brokers and 20,000 partitions" "$NINES" validate small.yaml --se
 expect 0 "what they carry, in a moment" "$NINES" run --full small.yaml -q --replications 1 --max-time 3s --set cluster.brokers=2000 --set cluster.partitions=20000 --set topology.nodePools.pool.nodes=2000
 says out "of 2000 tried"
 
-expect 8 "a directory" "$NINES" validate .
+mkdir nothing
+expect 8 "a folder without scenarios" "$NINES" validate nothing
 if can_be_nobody; then
   cp small.yaml secret.yaml && chmod 000 secret.yaml
   expect 8 "a file without permission" $nobody "$NINES" run secret.yaml
