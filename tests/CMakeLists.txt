@@ -112,7 +112,7 @@ target_sources(tests_real PRIVATE reference/trial.cpp)
 add_subdirectory(real/etcd)
 add_subdirectory(real/harness)
 add_subdirectory(real/clients)
-nines_tests(house nines_options)
+nines_tests(house nines_options Boost::headers)
 target_compile_options(tests_house PRIVATE -O2)   # These tests search every source file, which is slow without optimisation.
 
 # Tests with planted bugs: planted/core.patch adds bugs to a copy of the Raft core, and the random tests of `nines fuzz` must find them. The copy's

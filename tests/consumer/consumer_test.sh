@@ -48,7 +48,10 @@ find "$scratch/moved/include/nines" -name '*.hpp' -exec sed -n 's/^#include "\([
 ! grep -vxFf "$scratch/all" "$scratch/installed" || fail "headers are installed that no released header includes"
 
 # Builds a copy of a consumer's folder, so that no header can come from the source tree.
-if command -v ccache >/dev/null 2>&1; then export CMAKE_CXX_COMPILER_LAUNCHER=ccache CCACHE_SLOPPINESS=include_file_ctime,include_file_mtime; fi
+if command -v ccache >/dev/null 2>&1; then
+  export CMAKE_CXX_COMPILER_LAUNCHER=ccache CCACHE_SLOPPINESS=include_file_ctime,include_file_mtime
+  export CCACHE_BASEDIR="$NINES_SOURCE_DIR" CCACHE_NOHASHDIR=1   # All clones share the results.
+fi
 build() {
   # Without optimisation, it compiles fastest and gives the same answers.
   { cmake -S "$1" -B "$1/build" -G Ninja -DCMAKE_PREFIX_PATH="$scratch/moved" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O0 \

@@ -59,7 +59,10 @@ int main() {
   std::printf("%.4f\n", static_cast<double>(quorums) / draws);
 }
 CPP
-if command -v ccache >/dev/null 2>&1; then export CMAKE_CXX_COMPILER_LAUNCHER=ccache CCACHE_SLOPPINESS=include_file_ctime,include_file_mtime; fi
+if command -v ccache >/dev/null 2>&1; then
+  export CMAKE_CXX_COMPILER_LAUNCHER=ccache CCACHE_SLOPPINESS=include_file_ctime,include_file_mtime
+  export CCACHE_BASEDIR="$NINES_SOURCE_DIR" CCACHE_NOHASHDIR=1   # All clones share the results.
+fi
 cmake -S "$scratch/project" -B "$scratch/build" -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-O0 >"$scratch/log" 2>&1 || fail "configuring a project that fetches nines"
 cmake --build "$scratch/build" --target votes -j 1 >"$scratch/log" 2>&1 || fail "building a project that fetches nines"
 ! grep -q "warning:" "$scratch/log" || fail "headers of the library bring warnings"

@@ -4,20 +4,25 @@
 #include <regex>
 #include <set>
 
+#include <boost/xpressive/xpressive_dynamic.hpp>
+
 namespace nines::house {
 namespace {
+
+// The bans search every line of the tree, for which std::regex is too slow.
+using LinePattern = boost::xpressive::cregex;
 
 enum class Look { code, text };  // code: without comments and literals. text: everything.
 
 struct Ban {
   std::vector<std::string> folders;  // Empty: the whole tree.
   Look look;
-  std::regex pattern;
+  LinePattern pattern;
   std::string what;
   std::vector<std::string> exceptions{};  // Files.
 };
 
-std::regex pattern(const char* text) { return std::regex(text, std::regex::ECMAScript | std::regex::optimize); }
+LinePattern pattern(const std::string& text) { return LinePattern::compile(text); }
 
 const std::vector<std::string> below_scenarios = {"sim", "models", "analysis"};
 const std::vector<std::string> all_layers = {"sim", "models", "analysis", "scenarios"};
@@ -85,12 +90,12 @@ const std::vector<Ban>& bans() {
       {all_layers, Look::code, pattern(R"(\bstd::views\b|\bstd::ranges::views\b|\bsource_location\b)"), "clang-tidy 14 cannot read this"},
       {all_layers, Look::text, pattern(R"(\b(TODO|FIXME|XXX)\b)"), "an unfinished thought"},
       // The exception names the default folder of NATS in its container.
-      {{}, Look::text, std::regex(joined("(^|[^\\w.$}])/(work|farm|", "home|root|Users|tmp)/")), "names a path of one machine", {"scenarios/import/products/rules.cpp"}},
+      {{}, Look::text, pattern(joined("(^|[^\\w.$}])/(work|farm|", "home|root|Users|tmp)/")), "names a path of one machine", {"scenarios/import/products/rules.cpp"}},
       {{},
        Look::text,
-       std::regex(joined("(\\.\\./|\\b)sha", "red/(DESIGN|CONVENTIONS|facts|data|peers|peer-data|seed|hooks)")),
+       pattern(joined("(\\.\\./|\\b)sha", "red/(DESIGN|CONVENTIONS|facts|data|peers|peer-data|seed|hooks)")),
        "names a folder outside the project"},
-      {{}, Look::text, std::regex(joined("\\bfac", "ts/\\w+")), "names a folder outside the project"},
+      {{}, Look::text, pattern(joined("\\bfac", "ts/\\w+")), "names a folder outside the project"},
   };
   return list;
 }
@@ -101,13 +106,13 @@ bool applies(const Ban& ban, const std::string& path) {
   return is_source(path) && std::any_of(ban.folders.begin(), ban.folders.end(), [&](const std::string& f) { return is_below(path, f); });
 }
 
-// Line by line: the standard library's regular expressions recurse over what they search.
+// Line by line, because regular expressions recurse over what they search.
 void search(const std::string& path, const std::string& text, const Ban& ban, Findings& findings) {
+  boost::xpressive::cmatch match;
   int line = 1;
   for (std::size_t start = 0; start < text.size(); ++line) {
     const std::size_t end = std::min(text.find('\n', start), text.size());
-    std::cmatch match;
-    if (std::regex_search(text.data() + start, text.data() + end, match, ban.pattern))
+    if (boost::xpressive::regex_search(text.data() + start, text.data() + end, match, ban.pattern))
       findings.push_back({path, line, ban.what + ": " + match.str()});
     start = end + 1;
   }

@@ -1,19 +1,33 @@
 """Headers compile alone: those changed since release 0.3.0, or with --all every one."""
 import concurrent.futures
+import functools
 import shutil
 import subprocess
 import sys
 
-from lint.clang_tidy import flags, require_debian_headers
+from lint.clang_tidy import Tree, flags, require_debian_headers
 from lint.history import Changes, files
+from lint.passed import Pass
 from lint.tools import JOBS, SOURCE, skip
+
+
+@functools.cache
+def compiler_version() -> str:
+    return subprocess.run(["clang++", "--version"], check=True, capture_output=True, text=True).stdout
 
 
 def errors_in(header: str) -> str:
     """Included twice, so that a missing #pragma once is found too."""
     text = f'#include "{header}"\n' * 2
+    passed = Pass(compiler_version(), text, Tree(SOURCE).record_of(header).name)
+    if passed.is_known():
+        return ""
     command = ["clang++", "-fsyntax-only", "-x", "c++", *flags(SOURCE), "-"]
-    return subprocess.run(command, input=text, cwd=SOURCE, capture_output=True, text=True, errors="replace").stderr
+    done = subprocess.run(command, input=text, cwd=SOURCE, capture_output=True, text=True, errors="replace")
+    if done.returncode != 0 or done.stderr:
+        return done.stderr or f"clang++ ended with {done.returncode}"
+    passed.remember()
+    return ""
 
 
 def main() -> int:

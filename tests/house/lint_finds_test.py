@@ -118,6 +118,20 @@ class Lint(unittest.TestCase):
             records.append({path: path.stat().st_mtime_ns for path in (self.cache / "cpp").iterdir()})
         self.assertEqual(*records)
 
+    def test_a_pass_is_remembered_only_for_the_same_content(self) -> None:
+        self.write("tests/new.py", "A = 1\n")
+        self.lint(status=0)
+        self.write("tests/new.py", "A = B\n")
+        for _ in range(2):
+            self.assert_finds(("tests/new.py:1", "F821"))
+
+    def test_a_header_is_compiled_again_if_one_that_it_includes_changes(self) -> None:
+        self.write("sim/outer.hpp", '#pragma once\n#include "sim/inner.hpp"\nInner make();\n')
+        for name, status in (("Inner", 0), ("Other", 1), ("Other", 1)):
+            self.write("sim/inner.hpp", f"#pragma once\nstruct {name};\n")
+            command = [sys.executable, HOUSE / "headers_test.py", "--all"]
+            self.assertEqual(subprocess.run(command, env=self.environment, capture_output=True).returncode, status)
+
     def test_old_findings_pass_but_their_copies_do_not(self) -> None:
         self.git("mv", "sim/old.cpp", "sim/renamed.cpp")
         self.write("sim/renamed.cpp", "// A new line.\n" + OLD)

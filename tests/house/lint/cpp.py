@@ -1,10 +1,8 @@
 """The rules for C++: an added file has no finding, and a changed file has no new one."""
 import collections
 import os
-import pathlib
 import re
 import subprocess
-import tempfile
 
 from .clang_tidy import Tree, is_compile_error
 from .history import Changes
@@ -42,14 +40,12 @@ def check_cpp(paths: list[str], changes: Changes) -> list[Finding]:
     doubtful = [one for one in everything if one.path in changes.changed and one not in new]
     if not doubtful:
         return new
-    with tempfile.TemporaryDirectory() as folder:
-        old = Tree(pathlib.Path(folder))
-        changes.unpack_old_tree(old.root)
-        owners = {finding.path for finding in doubtful}
-        left = set(without_known(doubtful, owners, old, changes))
-        # Some findings in a header appear only with a file that uses it.
-        users = {path for path, found in results.items() if left.intersection(found)}
-        return sorted(new + without_known(doubtful, owners | users, old, changes))
+    old = Tree(changes.old_tree())
+    owners = {finding.path for finding in doubtful}
+    left = set(without_known(doubtful, owners, old, changes))
+    # Some findings in a header appear only with a file that uses it.
+    users = {path for path, found in results.items() if left.intersection(found)}
+    return sorted(new + without_known(doubtful, owners | users, old, changes))
 
 
 def check_new_folders(paths: list[str], changes: Changes) -> list[Finding]:

@@ -2,8 +2,9 @@
 import pathlib
 import shutil
 import subprocess
+import tempfile
 
-from .tools import SOURCE, skip
+from .tools import CACHE, SOURCE, skip
 
 # Release 0.3.0. This commit never changes: a later one would hide the findings in between.
 BASELINE = "1c55d5ee"
@@ -47,7 +48,18 @@ class Changes:
     def among(self, paths: list[str]) -> list[str]:
         return [path for path in paths if path in self.added or path in self.changed]
 
-    def unpack_old_tree(self, folder: pathlib.Path) -> None:
-        archive = str(folder / "old.tar")
-        git("archive", "-o", archive, self.commit)
-        shutil.unpack_archive(archive, folder)
+    def old_tree(self) -> pathlib.Path:
+        """A folder with the files of the commit. It is unpacked once."""
+        folder = CACHE / "trees" / git("rev-parse", self.commit + "^{tree}").stdout.strip()
+        if folder.exists():
+            return folder
+        folder.parent.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryDirectory(dir=folder.parent) as scratch:
+            git("archive", "-o", f"{scratch}/old.tar", self.commit)
+            shutil.unpack_archive(f"{scratch}/old.tar", f"{scratch}/tree")
+            try:
+                pathlib.Path(scratch, "tree").rename(folder)
+            except OSError:
+                if not folder.exists():  # Otherwise another run was faster.
+                    raise
+        return folder

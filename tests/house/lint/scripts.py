@@ -2,19 +2,31 @@
 import os
 import re
 
-from .tools import HOUSE, SOURCE, Finding, linter, node_modules, run
+from .passed import Pass
+from .tools import CACHE, HOUSE, SOURCE, Finding, linter, node_modules, run
 
 USUAL = r"^(.+?):(\d+):\d+: (.+)$"
 
 
+def check_with_flake8(paths: list[str]) -> list[Finding]:
+    rules = (SOURCE / ".flake8").read_text()
+    passes = {path: Pass(rules, path, (SOURCE / path).read_bytes().hex()) for path in paths}
+    unknown = [path for path in paths if not passes[path].is_known()]
+    findings = run([linter("flake8"), *unknown], USUAL) if unknown else []
+    if not findings:
+        for path in unknown:
+            passes[path].remember()
+    return findings
+
+
 def check_python(paths: list[str]) -> list[Finding]:
     """.flake8 and .mypy.ini name the older files, which are not checked."""
-    findings = run([linter("flake8"), *paths], USUAL) if paths else []
+    findings = check_with_flake8(paths)
     package = [path for path in paths if path.startswith("analysis/python/")]
     others = [path for path in paths if not path.startswith("tests/") and path not in package]
     for chosen, options in ((others, []), (package, ["--strict"])):
         if chosen:
-            cache = SOURCE / "build/lint" / "".join(["mypy", *options])
+            cache = CACHE / "".join(["mypy", *options])
             command = [linter("mypy"), "--no-error-summary", f"--cache-dir={cache}", *options, *chosen]
             findings += run(command, r"^(.+?):(\d+): error: (.+)$")
     return findings
