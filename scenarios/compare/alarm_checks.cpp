@@ -97,7 +97,28 @@ Check check_of_none(const Side& base, const Side& head) {
   return check;
 }
 
+bool keeps_limits(const Alarm& old, const Alarm& alarm) {
+  if (old.text == alarm.text) return true;
+  const auto is_kept = [&](const auto& limit) {
+    const auto before = old.limits.find(limit.first);
+    return before != old.limits.end() && limit.second >= before->second;
+  };
+  return !alarm.limits.empty() && std::ranges::all_of(alarm.limits, is_kept);
+}
+
 }  // namespace
+
+const Alarm* limit_before_fall(const Alarm& alarm, const Side& base, const Side& head) {
+  if (alarm.kind != Alarm::Kind::conditional) return nullptr;
+  const Alarm* higher = nullptr;
+  for (const Alarm& old : base.alarms) {
+    const bool is_same_limit = old.kind == alarm.kind && old.subjects == alarm.subjects;
+    if (!is_same_limit || !is_of_same_cluster(old, alarm, base, head)) continue;
+    if (keeps_limits(old, alarm)) return nullptr;
+    higher = &old;
+  }
+  return higher;
+}
 
 bool is_known_alarm(const Alarm& alarm, const Side& base, const Side& head) { return !new_subjects(alarm, base, head); }
 

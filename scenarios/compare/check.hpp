@@ -68,6 +68,8 @@ std::vector<std::string> pools_with_ephemeral_disks(const Scenario& scenario);
 Checks alarm_checks(const Side& base, const Side& head, const GateRules& rules, const Checks& others);
 // Whether BASE has an alarm of the same kind, cluster and subjects, or one that includes it.
 bool is_known_alarm(const analysis::Alarm& alarm, const Side& base, const Side& head);
+// BASE's alarm for the same limit, if the limit is now lower, or differs and cannot be compared. Otherwise null.
+const analysis::Alarm* limit_before_fall(const analysis::Alarm& alarm, const Side& base, const Side& head);
 
 // One check for each line of HEAD's `expect:`. A line that BASE has and misses too fails only if its metric gets worse.
 Checks expectation_checks(const Side& base, const Side& head, const GateRules& rules);

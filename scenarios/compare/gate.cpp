@@ -191,6 +191,10 @@ class ChangeSet {
     const bool is_all_same = std::all_of(checks.begin(), checks.end(),
                                          [](const Check& check) { return check.finding <= Check::Finding::same || check.group == Affected::cost; });
     for (std::size_t i = 0; i < settings_.size(); ++i) {
+      if (settings_[i].path.starts_with("unread")) {
+        account.unjudged.push_back(not_judged(settings_[i], "nines does not read these settings"));
+        continue;
+      }
       const Effect& effect = effects_[i];
       const bool moves_bill = effect && effect->contains(Affected::cost), is_idle = effect && effect->size() == (moves_bill ? 1 : 0);
       const bool is_about_money = settings_[i].path.starts_with("costs.") || settings_[i].path.starts_with("catalogs.prices");
@@ -259,6 +263,19 @@ void add_file_changes(const Side& base, const Side& head, const GateRules& rules
   gated.sheets.push_back(sheet_of(changes));
 }
 
+// Only the user knows whether the real load, state or distance is below a new or lower limit.
+void add_new_limits(const Side& base, const Side& head, std::vector<Unjudged>& all) {
+  for (const analysis::Alarm& alarm : head.alarms) {
+    if (alarm.kind != analysis::Alarm::Kind::conditional) continue;
+    const analysis::Alarm* old = limit_before_fall(alarm, base, head);
+    if (old == nullptr && is_known_alarm(alarm, base, head)) continue;
+    const std::string before = old == nullptr ? "" : " Before: " + old->text;
+    const analysis::Gate limit{
+        .text = "a new limit is high enough", .verdict = Verdict::undecided, .because = "new limit: " + alarm.text + before, .place = {head.operand, 0, 0}, .counts = false};
+    all.push_back({limit, Unjudged::Weight::may_matter, "new limits"});
+  }
+}
+
 void add_changes(const Side& base, const Side& head, const GateRules& rules, const ChangeSet& changes, Checks& checks, Gated& gated) {
   ChangeAccount account;
   std::vector<Unjudged>& all = account.unjudged;
@@ -278,12 +295,7 @@ void add_changes(const Side& base, const Side& head, const GateRules& rules, con
     all.push_back(changes.not_judged({"the files", "only one side has the files of the deployment, so they are not compared", {head.operand, 0, 0}}));
   // A failure already draws attention to the change.
   const bool has_failed = std::any_of(checks.begin(), checks.end(), [](const Check& check) { return check.finding == Check::Finding::worse; });
-  for (const analysis::Alarm& alarm : head.alarms) {
-    if (alarm.kind != analysis::Alarm::Kind::conditional || has_failed || is_known_alarm(alarm, base, head)) continue;
-    const analysis::Gate limit{
-        .text = "a new limit is high enough", .verdict = Verdict::undecided, .because = "new limit: " + alarm.text, .place = {head.operand, 0, 0}, .counts = false};
-    all.push_back({limit, Unjudged::Weight::may_matter, "new limits"});
-  }
+  if (!has_failed) add_new_limits(base, head, all);
   if (base.source != nullptr && head.source != nullptr && !has_failed)
     for (const Error& warning : new_warnings(*base.source, *head.source))
       all.push_back({{.text = "a new warning is harmless",
@@ -334,6 +346,7 @@ Gated gate(const Side& base, const Side& head, const GateRules& rules) {
     if (Place& place = check.gate.place; place.line == 0) place = {place.file, 1, 1};  // Readers of JUnit reports rely on a line.
     if (check.finding == Check::Finding::worse) changes.add_details(check.gate);
     if (check.is_confirmed) ++out.confirmed;
+    if (check.finding == Check::Finding::uncertain) out.uncertain.push_back(check.gate.row.label);
     out.gates.push_back(std::move(check.gate));
   }
   return out;

@@ -68,6 +68,7 @@ struct Gated {
   std::optional<Policy> policy{};
   std::vector<std::string> to_confirm{};  // The words for --confirm that cover all changes that may matter.
   std::size_t confirmed = 0;              // How many checks and changes pass only because they are confirmed.
+  std::vector<std::string> uncertain{};   // The labels of the checks that neither show harm nor rule it out.
 };
 
 Gated gate(const Side& base, const Side& head, const GateRules& rules);

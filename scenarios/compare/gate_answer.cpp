@@ -29,12 +29,32 @@ std::string left_out_said(const Gated& gated) {
   return analysis::number_of(gated.may_matter, "change that may matter was", "changes that may matter were") + " not judged";
 }
 
-std::string passed_sentence(const Gated& gated) {
+std::string uncertain_said(const Gated& gated) {
+  const std::size_t others = gated.uncertain.size() - 1;
+  const std::string more = others > 0 ? fmt::format(" and {} more", others) : "";
+  return fmt::format("harm is not ruled out ({}{})", analysis::plain(gated.uncertain.front()), more);
+}
+
+std::string claim_of_pass(const Gated& gated) {
   const std::string checks = analysis::number_of(gates_with(Verdict::passed, gated).size(), "check", "checks");
+  std::vector<std::string> doubts;
+  if (gated.may_matter > 0) doubts.push_back(left_out_said(gated));
+  const bool denies_harm = gated.policy || gated.confirmed > 0;
+  if (denies_harm && !gated.uncertain.empty()) doubts.push_back(uncertain_said(gated));
+  if (!doubts.empty()) return fmt::format("Passed: {}, but {}.", checks, fmt::join(doubts, ", and "));
   const char* claim = gated.policy ? "the installation is no less safe" : "no metric is significantly worse than allowed";
   if (gated.confirmed > 0) claim = "apart from what you confirmed, nothing is worse";
-  std::string sentence =
-      gated.may_matter > 0 ? fmt::format("Passed: {}, but {}.", checks, left_out_said(gated)) : fmt::format("Passed: {} ({}).", claim, checks);
+  return fmt::format("Passed: {} ({}).", claim, checks);
+}
+
+const char* age_of_alarm(const analysis::Alarm& alarm, const Side& base, const Side& head) {
+  if (!base.knows_alarms) return "";
+  if (limit_before_fall(alarm, base, head) != nullptr) return "Changed: ";
+  return is_known_alarm(alarm, base, head) ? "As before: " : "New: ";
+}
+
+std::string passed_sentence(const Gated& gated) {
+  std::string sentence = claim_of_pass(gated);
   for (const Gate& gate : gated.gates)
     if (!gate.counts && gate.verdict == Verdict::passed && !gate.summary.empty() && gate.suite.empty())
       sentence += ' ' + analysis::capitalized(analysis::plain(gate.summary)) + '.';
@@ -112,8 +132,7 @@ void put_verdict(const Gated& gated, const Side& base, const Side& head, analysi
   book.verdict = verdict_key(analysis::worst(gated.gates));
   book.answer = {};
   book.answer.title = verdict_sentence(gated);
-  for (const analysis::Alarm& alarm : head.alarms)
-    book.answer.alarms.push_back((!base.knows_alarms ? "" : is_known_alarm(alarm, base, head) ? "As before: " : "New: ") + alarm.text);
+  for (const analysis::Alarm& alarm : head.alarms) book.answer.alarms.push_back(age_of_alarm(alarm, base, head) + alarm.text);
   if (gated.may_matter > 0 && analysis::worst(gated.gates) == Verdict::passed) book.answer.next.emplace_back(enforce_hint);
   book.answer.table = checks_table(gated, base, head);
   for (const Gate* gate : gates_with(Verdict::failed, gated)) {

@@ -263,8 +263,10 @@ std::optional<Check> MetricChecks::of_pair(MetricName name, Pair pair) {
   const std::optional<Change> solved = solved_.instead_of(change);
   if (!solved) return check;
   // The solver may leave out mechanisms, so it can fail a change, but it cannot make a strict gate pass.
+  // A policy claims safety, so it accepts only a complete solution.
   Check by_solver = of_change(*solved);
-  return by_solver.finding == Check::Finding::worse || !rules_.strict ? by_solver : check;
+  const bool may_clear = !rules_.strict && !(rules_.policy && solved_.leaves_out_mechanisms());
+  return by_solver.finding == Check::Finding::worse || may_clear ? by_solver : check;
 }
 
 // Default checks that would only be noise.

@@ -18,6 +18,7 @@ class SolvedChanges {
   // The difference of the solved downtimes or capabilities. Absent for other metrics, without the scenarios, if the solver would have to leave out
   // different mechanisms of the two designs, or if the simulation's interval excludes the result. The metrics in it live as long as this object.
   std::optional<Change> instead_of(const Change& simulated);
+  bool leaves_out_mechanisms() { return !solution(1).left_out.empty(); }
 
  private:
   struct Solution {

@@ -9,6 +9,7 @@
 #include "scenarios/import/page.hpp"
 #include "scenarios/import/size_texts.hpp"
 #include "scenarios/schema/scenario.hpp"
+#include "scenarios/text/schema_text.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -211,14 +212,27 @@ void settle_disk_shares(Deployment& deployment) {
   }
 }
 
+std::string file_and_line_of(const Place& place) { return place.file.empty() ? "" : fmt::format("{}:{}", basename_of(place.file), place.line); }
+
+// Only names are written, because a value may be a secret.
 void write_unread(Deployment& deployment, Page& page) {
-  if (!deployment.unread.empty()) page.line("", "These settings were not read, so the answers do not reflect them:");
+  const auto is_large = [](const UnreadSetting& setting) { return setting.bearing == Bearing::large; };
+  if (!deployment.missing.empty() || std::ranges::any_of(deployment.unread, is_large))
+    page.line("unread:", "the verdict names these; remove those that you have dealt with");
+  for (const Error& missing : deployment.missing) page.line("  - " + json_text("the values that " + file_and_line_of(missing.place) + " refers to"));
   for (const UnreadSetting& setting : deployment.unread) {
+    if (!is_large(setting)) continue;
     const std::string what = shown_name(setting.name, 120);
-    const std::string where = setting.place.file.empty() ? "" : basename_of(setting.place.file) + ':' + std::to_string(setting.place.line) + ' ';
-    page.line("", fmt::format("  {}{}", where, what), setting.place);
-    if (setting.bearing == Bearing::large)
-      deployment.warnings.push_back({setting.place, what + " is not read" + (setting.advice.empty() ? "" : "; " + setting.advice)});
+    page.line("  - " + json_text(what), file_and_line_of(setting.place), setting.place);
+    const std::string advice = setting.advice.empty() ? "" : "; " + setting.advice;
+    deployment.warnings.push_back({setting.place, fmt::format("{} is not read{}", what, advice)});
+  }
+  if (std::ranges::all_of(deployment.unread, is_large)) return;
+  page.line("", "These settings were not read, so the answers do not reflect them:");
+  for (const UnreadSetting& setting : deployment.unread) {
+    if (is_large(setting)) continue;
+    const std::string where = setting.place.file.empty() ? "" : file_and_line_of(setting.place) + ' ';
+    page.line("", fmt::format("  {}{}", where, shown_name(setting.name, 120)), setting.place);
   }
 }
 

@@ -154,7 +154,9 @@ Errors unread_that_matter(const Basis& basis) {
 
 Result<Node> basis_tree(const Basis& basis) {
   auto root = parse_yaml(basis.text, basis.files.front().name, {.bytes = std::size_t{16} << 20, .line_bytes = std::size_t{1} << 20});
-  if (root) point_at_files(*root, basis);
+  if (!root) return root;
+  tree::erase(&*root, "unread");  // The basis has these settings itself, with their places in the files.
+  point_at_files(*root, basis);
   return root;
 }
 
@@ -181,7 +183,7 @@ Result<Node> scenario_tree(const SourceFile& scenario, const Basis* basis, const
 }
 
 void put_unread_and_assumed(const Node& root, const Basis& basis, Scenario& scenario) {
-  scenario.unread = unread_that_matter(basis);
+  for (Error& setting : unread_that_matter(basis)) scenario.unread.push_back(std::move(setting));
   collect_assumed(root, "", basis, scenario.assumed);
 }
 

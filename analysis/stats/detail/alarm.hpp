@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -31,6 +32,8 @@ struct Alarm {
   // Keys that tell alarms of one kind apart, such as "disk" and "memory". Kind, cluster and subjects identify an alarm whatever numbers its sentence
   // has. Empty if the kind says it all, in sweeps, and in results of earlier versions.
   std::vector<std::string> subjects{};
+  // For `conditional`: the largest values that work, by the name of the input. Results do not store them.
+  std::map<std::string, double> limits{};
   bool operator==(const Alarm& other) const { return kind == other.kind && cluster == other.cluster && text == other.text; }
 };
 

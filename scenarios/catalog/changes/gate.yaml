@@ -3,7 +3,6 @@
 # A pattern is a path in lower case, with only the letters and digits of each key: logLevel, --log-level and LOG_LEVEL are all "loglevel".
 # It begins with the kind of the resource, or with "values", "compose" or "file". "#" is an item of a list or a Compose service, and "*" is
 # any text. A pattern also covers all keys below it. Which list a setting belongs to is an assumption.
-# A container whose image has "exporter" at the end of its name is "exporter" instead of "#".
 # The defaults are unverified, and a chart or an operator may have others. With a wrong one, an enforcing gate still stops the change.
 apiVersion: nines/v1
 kind: Changes
@@ -110,47 +109,30 @@ readInPart:
 selectable:
   - keys: ["*/template/metadata/labels", "*/pod/metadata/labels", "*/podlabels", /pod/metadata/labels, /persistentvolume/metadata/labels]
 
-# Nor a name or a port that something else under the same keys has, or that is `reserved`.
+# Nor a port of the host that another service has.
 unique:
-  - keys: [/kafkatopic/metadata/name, /kafkatopic/spec/topicname]
-    reserved: [__consumer_offsets, __transaction_state]
-  - keys: [/stream/spec/name]
-  - keys: [/queue/spec/name]
-  - keys: ["/kafka/spec/kafka/listeners/#/port"]
   - keys: ["/compose/services/#/ports"]
 
-# The changes below are listed, but they are not taken to matter.
+# The changes below are minor: they are listed, and stop no gate. Each takes nothing from the brokers, or does not reach them.
 mayRise:
   - keys: ["*/limits/memory", "*/limits/cpu", "*/limits/cpus", "*/memlimit", "/compose/services/#/cpus", "*/requests/storage", "*/storage/size",
            "*/storage/volumes/#/size", "*/persistence/storage", "*/persistence/size", "*/persistentvolume/size", "*/pvcsize"]
     why: it only gives more room
-  - keys: ["*/terminationgraceperiodseconds", "*probe/timeoutseconds", "*probe/failurethreshold", "*/livenessprobe/initialdelayseconds",
-           "*/healthcheck/retries"]
-    why: it only gives more time
 
 mayBeAdded:   # As a whole. A change inside of an existing one may matter.
-  - keys: [/kafkatopic, /topic, /stream, /keyvalue, /objectstore, /queue, /consumer, /exchange, /binding, /vhost,
-           /configmap/metadata, "/compose/volumes/*"]
+  - keys: [/configmap/metadata, "/compose/volumes/*"]
     except: ["/compose/volumes/*/*"]
-    why: it is new, and leaves the existing data as they are
-  - keys: [/kafkauser, /user, /permission, /service, /ingress, /httproute, /route, /serviceaccount, "/values/*/ingress"]
-    why: it only adds a way in
-  - keys: ["/service/spec/ports/#", "*/containers/#/ports/#", "/compose/services/#/ports", "/compose/services/#/expose", "/kafka/spec/kafka/listeners/#"]
-    except: ["*/hostport"]
-    why: it only adds a way in
-  - keys: [/poddisruptionbudget, "*/poddisruptionbudget", "*/podantiaffinity", "*/topologyspreadconstraints"]
-    except: ["/values/*/podantiaffinity", "/kafka/*/poddisruptionbudget", /redpanda]   # There it replaces a default.
-    why: it only adds a protection
-  - keys: ["*/template/metadata/labels/*", "*/pod/metadata/labels/*", "*/podlabels/*"]
-    except: ["*labels/*istio*", "*labels/*inject*"]
-    why: no selector in the files uses this label
+    why: it only declares a name; its content and its use are compared separately
 
 minor:
-  - keys: ["*/resources/requests/cpu", "*/resources/requests/memory"]
-    why: a request does not limit the process
   - keys: [/values/operate, /values/tasklist, /values/optimize, /values/connectors, /values/console, "/values/webmodeler*",
-           /kafka/spec/entityoperator, /kafkaconnect, /kafkaconnector, /kafkabridge, /redpanda/spec/clusterspec/console, "*/containers/exporter/image/tag"]
+           /kafkaconnect, /kafkaconnector, /kafkabridge, /redpanda/spec/clusterspec/console]
     why: it belongs to another program
+
+# A program does not belong to the cluster just because one of these resources names it.
+configureNoProgram:
+  - keys: [/kafkatopic, /topic, /stream, /keyvalue, /objectstore, /queue, /consumer, /exchange, /binding, /vhost, /kafkauser, /user,
+           /permission, /ingress, /httproute, /route, /serviceaccount, /poddisruptionbudget]
 
 # Programs with these words in the name of their image serve the brokers, even if the brokers do not name them.
 supportingImages: [operator, zookeeper, haproxy, envoy, kubectl, backup, snapshot]

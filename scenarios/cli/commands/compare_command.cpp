@@ -143,7 +143,8 @@ Exit answer_stored_scenarios_again(std::vector<Contender>& all) {
 bool is_safe_though_failed(const std::vector<Contender>& all, const Gated& gated, const GateRules& rules) {
   if (rules.policy || rules.named || analysis::worst(gated.gates) != analysis::Verdict::failed) return false;
   const GateRules safety{.tolerances = {}, .policy = Policy::safety, .fails_unjudged = rules.fails_unjudged, .is_in_place = rules.is_in_place, .enforces = true};
-  return analysis::worst(gate(all.front().side, all.back().side, safety).gates) == analysis::Verdict::passed;
+  const Gated by_policy = gate(all.front().side, all.back().side, safety);
+  return analysis::worst(by_policy.gates) == analysis::Verdict::passed && by_policy.uncertain.empty();
 }
 
 analysis::Book book_of(const std::vector<Contender>& all, const Gated& gated, const Arguments& arguments) {

@@ -86,7 +86,7 @@ class Accountant {
     if (is_of_release(one, base_, head_)) return {judged, "it is the brokers' release"};
     const bool is_read_in_part = rule_for(change_rules().read_in_part, one.key) != nullptr;
     if (!is_read_in_part && owners_.is_examined(one, checked)) return {judged, "the checks cover it"};
-    if (unique_.is_taken(one)) return {may_matter, "its name or port is already in use"};
+    if (unique_.is_taken(one)) return {may_matter, "its port is already in use"};
     if (is_apart) return {minor, "it belongs to another program"};
     if (is_single_copy(one)) return {may_matter, "it asks for only one copy"};
     if (const ChangeRule* rule = lenient_rule_for(one); rule != nullptr && !is_selected_label(one))

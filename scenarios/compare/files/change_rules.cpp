@@ -23,8 +23,7 @@ ChangeRuleList rules_below(const Node& root, const char* key) {
                      .except = texts_below(rule, "except", "/*"),
                      .why = text_below(rule, {"why"}),
                      .safe = texts_below(rule, "safe"),
-                     .usual = text_below(rule, {"default"}),
-                     .reserved = texts_below(rule, "reserved")});
+                     .usual = text_below(rule, {"default"})});
   return rules;
 }
 
@@ -41,6 +40,7 @@ ChangeRules read_change_rules() {
           .may_rise = rules_below(root, "mayRise"),
           .may_be_added = rules_below(root, "mayBeAdded"),
           .minor = rules_below(root, "minor"),
+          .configure_no_program = rules_below(root, "configureNoProgram"),
           .supporting_images = texts_below(root, "supportingImages")};
 }
 

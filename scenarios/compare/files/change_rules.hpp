@@ -11,7 +11,6 @@ struct ChangeRule {
   std::string why;
   std::vector<std::string> safe;  // In lower case.
   std::string usual;              // The value if the key is absent. Empty if that is not known.
-  std::vector<std::string> reserved;
 
   bool covers(const std::string& key) const;
 };
@@ -19,7 +18,7 @@ using ChangeRuleList = std::vector<ChangeRule>;
 
 struct ChangeRules {
   ChangeRuleList protections, copies, hold_data, inert, read_in_part, selectable, unique, may_rise,
-      may_be_added, minor;
+      may_be_added, minor, configure_no_program;
   std::vector<std::string> supporting_images;
 };
 

@@ -102,6 +102,7 @@ Gated FleetAnswer::gated() const {
     for (std::size_t i = 0; i < own.unjudged.size(); ++i)
       (i < own.may_matter ? all.unjudged : minor).emplace_back(own.unjudged[i]).suite = member.path;
     all.confirmed += own.confirmed;
+    for (const std::string& label : own.uncertain) all.uncertain.push_back(label + " in " + member.path);
   }
   all.may_matter = all.unjudged.size();
   all.unjudged.insert(all.unjudged.end(), minor.begin(), minor.end());

@@ -181,8 +181,7 @@ class RawTreeBuilder {
   void add_named_item(const Node& item, const Node& name, RawTree& list) {
     RawTree& tree = list.child(name.text);
     const bool is_setting = item.find("value") != nullptr || item.find("content") != nullptr;
-    if (!is_setting)
-      tree.word = image_of(text_below(item, {"image"})).name.ends_with("exporter") ? "exporter" : "#";
+    if (!is_setting) tree.word = "#";
     // The order of items matters for init containers, and for a variable that uses an earlier one.
     if (list.word == "initcontainers") list.values.push_back(value_at(name, name.text));
     if (uses_unknown_variable(text_below(item, {"value"}), list))

@@ -95,7 +95,7 @@ std::vector<PartFacts> facts_of_parts(const RawTree& root, const std::vector<std
     const std::string pattern_key = '/' + tree.word + '/';
     const bool may_configure = part.kind == PartFacts::Kind::other &&
                                rule_for(change_rules().inert, pattern_key) == nullptr &&
-                               rule_for(change_rules().may_be_added, pattern_key) == nullptr;
+                               rule_for(change_rules().configure_no_program, pattern_key) == nullptr;
     part.is_of_cluster = part.is_of_cluster || is_unknown_program || may_configure;
   }
   return parts;

@@ -117,8 +117,7 @@ void UniqueValues::add(const RawTree& tree, const std::string& above, const std:
 bool UniqueValues::is_taken(const RawDifference& one) const {
   const ChangeRule* rule = rule_for(change_rules().unique, one.key);
   return rule != nullptr && std::ranges::any_of(one.is, [&](const RawValue& value) {
-           return owners_.at({rule, unique_part(value)}).size() > 1 ||
-                  std::ranges::count(rule->reserved, value.text) > 0;
+           return owners_.at({rule, unique_part(value)}).size() > 1;
          });
 }
 

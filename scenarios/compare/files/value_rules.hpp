@@ -24,7 +24,7 @@ bool has_only_moved(const RawDifference& one, const std::vector<RawDifference>& 
 // The rule by which the change is only listed, or null.
 const ChangeRule* lenient_rule_for(const RawDifference& one);
 
-// The names and ports of a deployment that must be unique.
+// The ports of a deployment that must be unique.
 class UniqueValues {
  public:
   explicit UniqueValues(const RawTree& root);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdint>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -161,8 +162,10 @@ std::optional<analysis::Alarm> threshold_alarm(const Scenario& scenario, std::si
   const double share = search.largest_share(inputs);
   const Cluster& own = scenario.clusters[cluster];
   std::vector<std::string> limits, values, keys;
+  std::map<std::string, double> largest;
   for (const AssumedInput* input : inputs) {
     const double value = input->value(scenario, own);
+    largest[input->noun] = share * value;
     limits.push_back(fmt::format("{} of {}", input->noun, input->said(own, share * value)));
     values.push_back(input->said(own, value));
     keys.push_back(*input->key == '.' ? own.path + input->key : input->key);
@@ -170,7 +173,7 @@ std::optional<analysis::Alarm> threshold_alarm(const Scenario& scenario, std::si
   std::string text = scenario.clusters.size() > 1 ? analysis::plain(own.name) + ": " : "";
   text += fmt::format("{} up to {}; the figures assume {}. Give yours with {}.", fault.otherwise, analysis::listed(limits), analysis::listed(values),
                       analysis::listed(keys));
-  return analysis::Alarm{analysis::Alarm::Kind::conditional, own.name, std::move(text), {fault.subject}};
+  return analysis::Alarm{analysis::Alarm::Kind::conditional, own.name, std::move(text), {fault.subject}, std::move(largest)};
 }
 
 std::optional<analysis::Alarm> capacity_threshold(const Scenario& scenario, const world::Options& world, std::size_t cluster) {

@@ -114,6 +114,8 @@ struct Table<Document> {
         optional_field<List<Sited<Text>, 1, Single::allowed>, &Document::expect>("expect",
                                                                                  "What the design must achieve, such as 'uptime.all >= 99.95%'."),
         optional_field<Object<SweepDocument>, &Document::sweep>("sweep", "The values that 'nines sweep' varies."),
+        optional_field<List<Sited<Text>, 0>, &Document::unread>(
+            "unread", "The names of settings that may matter and that an import did not read. The verdict names them."),
     };
     return all;
   }

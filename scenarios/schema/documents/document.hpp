@@ -307,6 +307,7 @@ struct Document {
   std::vector<IncidentDocument> incidents;
   std::vector<Written<std::string>> expect;
   std::optional<SweepDocument> sweep;
+  std::vector<Written<std::string>> unread{};
 };
 
 bool read_document(const Node& root, Document& out, Context& context);

@@ -106,10 +106,28 @@ class Differences(Folder):
         self.change(7, ETCD.replace(zone, f"{zone}, {name}"), ETCD.replace(zone, f"{name}, {zone}"), "--enforce")
         self.change(7, ETCD, ETCD.replace("sh, -c", "sh -c"), "--enforce")
 
-    def test_a_new_stream_needs_replicas_and_a_name_of_its_own(self):
-        before = QUEUES + resource("Stream", "{name: a, replicas: 3}").replace("own", "old")
-        for code, spec in ((0, "{name: b, replicas: 3}"), (7, "{name: a, replicas: 3}"), (7, "{name: b, replicas: 1}")):
-            self.change(code, before, before + resource("Stream", spec), "--enforce")
+    def test_what_reaches_the_brokers_is_not_minor(self):
+        for kind in ("Stream", "Permission", "Service", "Ingress"):
+            self.assertEqual(self.change(7, ETCD, ETCD + resource(kind, "{replicas: 3}"), "--enforce"), ["may_matter"])
+        before = ETCD.replace("{limits:", "{requests: {memory: 2Gi}, limits:")
+        before = before.replace("containers:", "terminationGracePeriodSeconds: 60\n      containers:")
+        for old, new in (("2Gi", "1Gi"), ("2Gi", "3Gi"), (": 60", ": 6000"), ("{labels: {app", "{labels: {a: b, app"),
+                         ("env:", "ports: [{containerPort: 1}]\n          env:"),
+                         ("containers:", "affinity: {podAntiAffinity: {}}\n      containers:")):
+            with self.subTest(new):
+                self.assertEqual(self.change(7, before, before.replace(old, new), "--enforce"), ["may_matter"])
+
+    def test_a_limit_may_matter_only_if_it_falls(self):
+        self.write({"values.yaml": "orchestration: {clusterSize: '3'}\n"})
+        for size in (2080, 2110):
+            self.write({f"{size}.yaml": "apiVersion: nines/v1\nkind: Scenario\nfrom: values.yaml\n"
+                                        f"topology: {{nodePools: {{brokers: {{disk: {{size: {size}Mi}}}}}}}}\n"})
+        for after in ("2080.yaml", "2110.yaml"):
+            self.gate(0, "2080.yaml", after, "--enforce")
+            self.assertRegex(self.said, "As before: .* up to ")
+        self.gate(7, "2110.yaml", "2080.yaml", "--enforce")
+        self.assertRegex(self.said, "may matter: new limit: .* Before: ")
+        self.gate(0, "2110.yaml", "2080.yaml", "--enforce", *self.proposed())
 
     def test_a_secret_that_looks_like_a_flag_is_not_printed(self):
         self.change(0, QUEUES, QUEUES.replace("made-up-1", "a --made-up\n      client -pmade-up== --password --made-up"))

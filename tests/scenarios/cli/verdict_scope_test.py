@@ -79,6 +79,30 @@ class Scope(unittest.TestCase):
             self.assertTrue(scope["assumed"])
         self.assertRegex(self.nines("run imported.yaml one.yaml" + EXACT), "^2 scenarios: 2 met; 1 with parts left out")
 
+    def test_a_written_import_leaves_out_the_same_as_its_files(self):
+        (self.folder / "values.yaml").write_text(FILES["values"] + "  command: [start, --password=made-up]\n")
+        self.nines("import values.yaml -o written.yaml")
+        text = (self.folder / "written.yaml").read_text()
+        self.assertNotIn("made-up", text)
+        scopes = []
+        for name in ("written", "imported"):
+            result = json.loads(self.nines(f"run {name}.yaml --set catalogs.faults=none --format json" + EXACT))
+            self.assertRegex(result["answer"][0], "leaves out")
+            scopes.append([one | {"file": "", "line": 0} for one in result["design_verdict"]["scope"]["left_out"]])
+        self.assertEqual(*scopes)
+        self.assertEqual(len(scopes[0]), 2)
+        (self.folder / "read.yaml").write_text(text.partition("\nunread:")[0])
+        self.nines("compare read.yaml written.yaml --policy safety --enforce", 7)
+
+    def test_a_difference_that_may_be_harm_is_not_called_safe(self):
+        text = HEAD + "cluster: {profile: etcd-3.5, brokers: 1, replication: 1}\n"
+        text += "script: [{at: 1h, fault: crash, on: broker-0, for: 1min}]\n"  # The solver cannot answer this.
+        (self.folder / "a.yaml").write_text(text)
+        (self.folder / "b.yaml").write_text(text.replace("4/year", "5/year"))
+        line = "compare a.yaml b.yaml --policy safety --method simulate --replications 4"
+        self.assertRegex(self.nines(line), r"^Passed: \d+ checks, but harm is not ruled out")
+        self.nines(line + " --strict", 7)
+
     def test_an_advice_a_validation_and_a_stored_sweep_have_the_scope(self):
         self.assertIn("in the part that is judged", self.nines("validate imported.yaml"))
         self.assertIn("The verdict covers", self.nines("advise kraft-three-zones --machine m6i.large --only regions=1"))
