@@ -104,6 +104,7 @@ inert:
 # The import reads these, but the model knows only some of what they do. So a check that passes does not clear them.
 readInPart:
   - keys: ["*/image", "*/limits/memory", "*/memlimit", "*probe"]
+  - keys: ["*/topologyspreadconstraints", "*/podantiaffinity"]   # They may leave a pod without a node.
 
 # No rule excuses one of these labels if a selector in the files uses it.
 selectable:

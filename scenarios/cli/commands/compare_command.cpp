@@ -139,12 +139,15 @@ Exit answer_stored_scenarios_again(std::vector<Contender>& all) {
   return Exit::fine;
 }
 
-// Whether a gate without a policy has failed a change that the policy passes.
-bool is_safe_though_failed(const std::vector<Contender>& all, const Gated& gated, const GateRules& rules) {
-  if (rules.policy || rules.named || analysis::worst(gated.gates) != analysis::Verdict::failed) return false;
-  const GateRules safety{.tolerances = {}, .policy = Policy::safety, .fails_unjudged = rules.fails_unjudged, .is_in_place = rules.is_in_place, .enforces = true};
+// Empty unless a gate without a policy has failed a change that the policy passes.
+std::string hint_at_policy(const std::vector<Contender>& all, const Gated& gated, const GateRules& rules) {
+  if (rules.policy || rules.named || analysis::worst(gated.gates) != analysis::Verdict::failed) return {};
+  const GateRules safety{.tolerances = {}, .policy = Policy::safety, .fails_unjudged = rules.fails_unjudged, .is_in_place = rules.is_in_place};
   const Gated by_policy = gate(all.front().side, all.back().side, safety);
-  return analysis::worst(by_policy.gates) == analysis::Verdict::passed && by_policy.uncertain.empty();
+  if (analysis::worst(by_policy.gates) != analysis::Verdict::passed) return {};
+  if (by_policy.may_matter > 0 || !by_policy.uncertain.empty())
+    return "No check of --policy safety fails, but it can judge only a part of this change.";
+  return "The installation is no less safe: --policy safety, which asks only that, passes this change.";
 }
 
 analysis::Book book_of(const std::vector<Contender>& all, const Gated& gated, const Arguments& arguments) {
@@ -246,8 +249,8 @@ Exit compare_sides(const Arguments& arguments, Compared& compared) {
                                        : "Passed: the cluster is new, and only --enforce judges its design.";
   name_versions(others, all, book);
   book.answer.sentences.insert(book.answer.sentences.end(), notes.begin(), notes.end());
-  if (arguments.gate && is_safe_though_failed(all, gated, rules))
-    book.answer.sentences.emplace_back("The installation is no less safe: --policy safety, which asks only that, passes this change.");
+  const std::string hint = arguments.gate ? hint_at_policy(all, gated, rules) : "";
+  if (!hint.empty()) book.answer.sentences.push_back(hint);
   return Exit::fine;
 }
 
