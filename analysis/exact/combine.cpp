@@ -10,6 +10,7 @@
 
 #include "analysis/exact/detail/mode_losses.hpp"
 #include "analysis/stats/text.hpp"
+#include "models/clients/response.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -78,7 +79,7 @@ Metrics loss_metrics(const std::string& prefix, const Recurring& lost, const std
 void put_solved_requests(const QuorumAnswer& solved, double free_share, const Estimate& excess, const std::string& prefix, Metrics& metrics) {
   Recurring lost;
   for (double Recurring::*field : {&Recurring::fraction, &Recurring::off, &Recurring::unexamined})
-    lost.*field = free_share * solved.every.*field + (1 - free_share) * solved.mean.*field;
+    lost.*field = clients::failing_share(free_share, solved.every.*field, solved.mean.*field);
   const Share failed = sum_of(lost, excess);
   const auto found = std::find_if(metrics.begin(), metrics.end(), [&](const Metric& one) { return one.name == prefix + named::requests_succeeded; });
   if (found == metrics.end() || (lost.off > 0 && is_narrower(&*found, failed))) return;

@@ -118,7 +118,8 @@ class GapSum {
   const FailoverTimes& failover_times() const { return failover_times_; }
   bool is_negligible(std::size_t mode) const;  // Is the mode rare, and has it added next to nothing to any of the figures above?
   bool is_very_rare(std::size_t mode) const;
-  Mean some_of(std::size_t mode) const;  // One mode's part of some(); with the spread between lives only.
+  double mean_of(std::size_t mode, double Excess::*what) const;  // One mode's part of a mean.
+  Mean some_of(std::size_t mode) const;                          // One mode's part of some(); with the spread between lives only.
 
   // With slices: the error of some(), as a multiple of what so many lives of the whole cluster would have left. Without them 0.
   double error_against(std::uint64_t whole_lives) const;
@@ -135,7 +136,6 @@ class GapSum {
   };
   Mean mean(double Excess::*what) const;
   double variance_of(double Excess::*what, double lives) const;  // Of the mean of so many lives like these.
-  double mean_of(std::size_t mode, double Excess::*what) const;
   void add_missed(const std::vector<Excess>& life);
   Mean with(Mean mean, const Missed& missed) const;
 

@@ -196,8 +196,12 @@ class WorldContent : public Content<WorldContent> {
   }
   void put(const services::Clients& clients) {
     const auto& [rules, brokers, has_standalone_gateways, gateways] = clients;
-    const auto& [way, keep_alive, timeout, free_share, resends, retries] = rules;
+    const auto& [way, keep_alive, timeout, free_share, resends, retries, library, via] = rules;
     add(way, keep_alive.least, keep_alive.most, timeout, free_share, resends, retries, brokers, has_standalone_gateways, gateways);
+    const auto& [tcp, unacknowledged, reconnect, dial_dead, dial_frozen, avoids, has_pool, worker_connections, poll] = library;
+    add(tcp, unacknowledged, reconnect, dial_dead, dial_frozen, avoids, has_pool, worker_connections, poll);
+    const auto& [kind, removes_after, closes_connections, finds_frozen, fails_over_after] = via;
+    add(kind, removes_after, closes_connections, finds_frozen, fails_over_after);
   }
   void put(const services::Exporter& exporter) {
     const auto& [cluster, storage, fills_after, throttles_after, snapshot_every, spare_share, gives_up_regions] = exporter;
@@ -247,8 +251,8 @@ std::string content_of(const world::Options& options, const std::vector<failure:
                starts_balanced, member_steps, member_replacements] = options;
   static_cast<void>(own_modes);  // The others stand for them.
   WorldContent content;
-  // Services move nothing in the world. Only this rule changes what its record says of an outage.
-  for (const services::Clients& clients : services.clients) content.add(clients.rules.resends);
+  // Services move nothing in the world. Only these rules change what its record says of an outage.
+  for (const services::Clients& clients : services.clients) content.add(clients.rules.resends, clients.rules.retries);
   content.add(topology, brokers, clusters, modes, script, trace != nullptr, failovers, restores, horizon, fidelity, keeps_links, starts_balanced);
   if (!last_replicas.empty()) content.add(last_replicas);
   content.add(member_steps, member_replacements);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -99,7 +100,8 @@ struct Subject {
     bool is_keep_alive_assumed = false;  // No source says when its clients leave a silent server.
     bool is_load_assumed = false;        // It was imported from files that name none.
     std::optional<InSyncFacts> in_sync{};
-    double command_bytes = 0;  // Above 0, throughput is said in bytes a second.
+    double command_bytes = 0;                // Above 0, throughput is said in bytes a second.
+    std::string clients{}, short_clients{};  // Their library and its settings. Empty without a library.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.
@@ -124,6 +126,8 @@ struct Report {
   Subject subject{};
   std::vector<std::string> alarms{};  // Sentences that must be read before the figures are relied on.
   std::vector<Alarm> raised{};        // The same alarms as values.
+  // By cluster: the share of all requests that each failure mode fails. Empty unless years were simulated that have these sums.
+  std::vector<std::map<std::string, double>> request_losses{};
 };
 
 enum class Color : std::uint8_t { off, on };

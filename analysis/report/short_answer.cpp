@@ -61,6 +61,7 @@ class Writer {
     }
     add_each(evidence_line);
     add_each(extrapolation_line);
+    add_each([](const ClusterFigures& figures) { return AnswerLine{"Library", figures.cluster.clients}; });
     add_clients(subject_, answer_);
     return std::move(answer_);
   }
@@ -76,6 +77,7 @@ class Writer {
     // The scorecard is never cut, and neither is a line that an option or a requirement asks for.
     if (requires_metric(named::uptime_promise)) add_each([&](const ClusterFigures& figures) { return promised_level(figures); });
     if (requires_recovery(report_.expectations)) add_each(recovery_line);
+    add_each([](const ClusterFigures& figures) { return AnswerLine{"Clients", figures.cluster.short_clients}; });
     keep(always);
     add_each([](const ClusterFigures& figures) {
       AnswerLine line = retention_line(figures);

@@ -42,7 +42,7 @@ struct Measure {
 };
 
 const Measure* measure_of(const std::string& metric) {
-  static constexpr std::array<Measure, 19> all{{{named::uptime_all, "an availability", "uptime "},
+  static constexpr std::array<Measure, 21> all{{{named::uptime_all, "an availability", "uptime "},
                                                 {named::demand_met, "a time with the load carried", "load"},
                                                 {named::uptime_promise, "a monthly service level", "SLA "},
                                                 {named::requests_succeeded, "a share of successful requests", "requests "},
@@ -56,6 +56,8 @@ const Measure* measure_of(const std::string& metric) {
                                                 {"loss.zone.seconds", "a clients' recovery from a zone outage", "zone outage "},
                                                 {"loss.zone_destroyed.seconds", "a clients' RTO for a zone", "clients' RTO "},
                                                 {"loss.region_destroyed.seconds", "a clients' RTO for a region", "clients' RTO "},
+                                                {"loss.zone_destroyed.worker_wait", "a job workers' RTO for a zone", "workers' RTO "},
+                                                {"loss.region_destroyed.worker_wait", "a job workers' RTO for a region", "workers' RTO "},
                                                 {named::throughput_healthy, "a throughput", "load"},
                                                 {named::latency_p99, "a latency (p99)", "latency "},
                                                 {named::zones, "a number of zones", "zones"},
@@ -159,10 +161,13 @@ double failed_requests_of(const Metrics& metrics) {
 }
 
 bool follows_from_another(const Expectation& line, const std::vector<Expectation>& missed) {
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 4> causes{{{named::demand_met, named::uptime_all},
-                                                                                        {"loss.zone.seconds", named::zones},
-                                                                                        {"loss.zone_destroyed.seconds", named::rto},
-                                                                                        {"loss.region_destroyed.seconds", named::rto}}};
+  static constexpr std::array<std::pair<std::string_view, std::string_view>, 6> causes{
+      {{named::demand_met, named::uptime_all},
+       {"loss.zone.seconds", named::zones},
+       {"loss.zone_destroyed.worker_wait", "loss.zone_destroyed.seconds"},
+       {"loss.region_destroyed.worker_wait", "loss.region_destroyed.seconds"},
+       {"loss.zone_destroyed.seconds", named::rto},
+       {"loss.region_destroyed.seconds", named::rto}}};
   const auto cause = std::ranges::find(causes, line.metric, &std::pair<std::string_view, std::string_view>::first);
   return cause != causes.end() &&
          std::ranges::any_of(missed, [&](const Expectation& other) { return other.metric == cause->second && other.verdict == line.verdict; });

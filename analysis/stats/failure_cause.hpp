@@ -1,36 +1,11 @@
-// Why requests fail. The table of losses and incidents use the same causes and words.
+// The causes of models/clients, under the name that tells them from the causes of downtime.
 #pragma once
 
-#include <cstdint>
-#include <string_view>
+#include "models/clients/cause.hpp"
 
 namespace nines::analysis {
 
-enum class FailureCause : std::uint8_t {
-  none,
-  election,
-  keep_alive,
-  cut_link,
-  no_quorum,
-  failover,
-  forced_restart,
-  restore,
-  rebuild,
-  tokens,
-  program,
-  lockout,
-  stall,
-  full_disks,
-  slowness,
-  overload,
-  in_sync_set,
-};
-
-struct CauseWords {
-  std::string_view name;     // For a table: "keep-alive".
-  std::string_view meaning;  // A clause: "clients stay with a silent server until their keep-alive ends".
-};
-CauseWords words_of(FailureCause cause);
-std::string_view meaning_of_cause(std::string_view name);  // Empty if no cause has this name.
+using FailureCause = clients::Cause;
+using clients::meaning_of_cause;
 
 }  // namespace nines::analysis

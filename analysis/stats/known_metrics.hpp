@@ -16,6 +16,7 @@ inline constexpr const char* uptime_all = "uptime.all";
 inline constexpr const char* uptime_mean = "uptime.mean";
 inline constexpr const char* uptime_any = "uptime.any";
 inline constexpr const char* requests_succeeded = "requests.succeeded";
+inline constexpr const char* requests_delayed = "requests.delayed";
 inline constexpr const char* uptime_promise = "uptime.promise";
 inline constexpr const char* uptime_promise_missed = "uptime.promise_missed";
 inline constexpr const char* nines = "nines";

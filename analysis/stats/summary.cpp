@@ -11,6 +11,7 @@
 #include "analysis/stats/promise.hpp"
 #include "analysis/stats/quantile.hpp"
 #include "analysis/stats/text.hpp"
+#include "models/clients/departures.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
 
@@ -41,7 +42,7 @@ bool reaches_beyond_the_quorum(failure::Effect effect) { return !traits(effect).
 
 std::vector<double> failure_means_s(const world::Options& options, const RepairTimes& repairs) {
   Duration timers = repairs.recovery();
-  for (const services::Clients& clients : options.services.clients) timers = std::max(timers, clients.rules.keep_alive.most);
+  for (const services::Clients& some : options.services.clients) timers = std::max(timers, clients::longest_stay(some.rules));
   // Programs that commands need may wait for their machines.
   const auto needs_programs = [](const services::Capability& one) { return one.load_share > 0 && services::has_fading_part(one.works); };
   const bool all_last = std::any_of(options.services.capabilities.begin(), options.services.capabilities.end(), needs_programs);
@@ -54,6 +55,15 @@ std::vector<double> failure_means_s(const world::Options& options, const RepairT
   for (const failure::ScriptedFault& fault : options.script) add(failure::effect_of(fault, options.modes));
   for (const failure::Mode& mode : options.services.modes) means.push_back(mode.duration.sample_mean_s());
   return means;
+}
+
+std::vector<std::string> failure_names(const world::Options& options) {
+  std::vector<std::string> names;
+  names.reserve(options.modes.size() + options.script.size() + options.services.modes.size());
+  for (const failure::Mode& mode : options.modes) names.push_back(mode.name);
+  for (const failure::ScriptedFault& fault : options.script) names.push_back(fault.mode);
+  for (const failure::Mode& mode : options.services.modes) names.push_back(mode.name);
+  return names;
 }
 
 double longest_excess_s(const world::Options& options, const RepairTimes& repairs) {
@@ -72,6 +82,7 @@ Summary::Summary(const world::Options& options, const std::vector<double>& level
       capabilities_(options),
       procedures_(options, reducer_.layout()),
       modes_(reducer_.layout().modes),
+      failure_names_(failure_names(options)),
       scripted_(world::has_script(options)) {
   const Layout& layout = reducer_.layout();
   const RepairTimes& repairs = reducer_.repairs();
@@ -99,10 +110,14 @@ Summary::Summary(const world::Options& options, const std::vector<double>& level
     cluster.quorum_lengths.resize(layout.modes.size());
     cluster.clients.resize(layout.zones.size());
     for (const Duration period : {month, year}) cluster.budgets.emplace_back(period, c < levels.size() ? levels[c] : usual_level);
-    if (!options.services.clients.empty()) cluster.requests.emplace();
+    if (!options.services.clients.empty()) {
+      cluster.requests.emplace();
+      cluster.request_details = RequestDetails{};
+      longest_delay_s_ = std::max(longest_delay_s_, seconds(options.services.clients[c].rules.timeout));
+    }
     if (!scripted_) continue;
     if (cluster.requests)
-      for (EventSum* sum : {&cluster.requests->failed, &cluster.requests->excess}) sum->set_scheduled();
+      for (EventSum* sum : {&cluster.requests->failed, &cluster.requests->excess, &cluster.request_details->delayed}) sum->set_scheduled();
     for (ErrorBudget& budget : cluster.budgets) budget.set_scheduled();
     for (const auto& [name, sum] : event_sums) (cluster.*sum).set_scheduled();
     for (Client& client : cluster.clients) client.down.set_scheduled();
@@ -112,7 +127,10 @@ Summary::Summary(const world::Options& options, const std::vector<double>& level
 void Summary::add(const world::Record& record) {
   const std::span<const ClusterEpisodes> episodes = reducer_.reduce(record);
   for (std::size_t c = 0; c < clusters_.size(); ++c) add(clusters_[c], episodes[c], reducer_.layout().clusters[c].partitions);
-  for (std::size_t c = 0; c < clusters_.size(); ++c) add_requests(c, record);
+  for (std::size_t c = 0; c < clusters_.size(); ++c) {
+    add_requests(c, record);
+    add_request_details(c, record);
+  }
   // Failovers and client outages one by one: their quantiles are of what a partition sees.
   for (const world::Failover& failover : record.failovers) {
     clusters_[reducer_.layout().cluster_of(failover.partition.value)].failovers.add(failover.duration);
@@ -222,6 +240,24 @@ void Summary::add_requests(std::size_t cluster, const world::Record& record) {
   }
   close_batches(EventSum::batches);
   for (EventSum* sum : {&requests->failed, &requests->excess}) sum->close_replication();
+}
+
+void Summary::add_request_details(std::size_t cluster, const world::Record& record) {
+  std::optional<RequestDetails>& details = clusters_[cluster].request_details;
+  if (!details) return;
+  for (const world::FailedCommands& failed : record.failed_commands)
+    if (failed.cluster == cluster)
+      details->failed_by_mode[failed.mode < failure_names_.size() ? failure_names_[failed.mode] : modes_.back()].add(failed.failed_s);
+  for (const world::DelayedCommands& delayed : record.delayed_commands)
+    if (delayed.cluster == cluster) details->delayed.add(delayed.delayed_s);
+  details->delayed.close_replication();
+}
+
+std::map<std::string, double> Summary::request_losses(std::size_t cluster) const {
+  std::map<std::string, double> shares;
+  if (const std::optional<RequestDetails>& details = clusters_[cluster].request_details)
+    for (const auto& [mode, sum_s] : details->failed_by_mode) shares[mode] = sum_s.value() / exposure_s();
+  return shares;
 }
 
 std::optional<Estimate> Summary::excess_of_requests(std::size_t cluster) const {
@@ -404,6 +440,10 @@ void Summary::add_cluster_metrics(std::size_t index, Metrics& out) const {
   out.push_back(uptime(at + named::uptime_mean, cluster.mean, "outages"));
   out.push_back(uptime(at + named::uptime_any, cluster.blackout, "total outages"));
   if (cluster.requests) out.push_back(uptime(at + named::requests_succeeded, cluster.requests->failed, "outages"));
+  if (const auto& details = cluster.request_details)
+    out.push_back(metric(at + named::requests_delayed, details->delayed.counts(exposure_s(), longest_delay_s_, "disruptions"), 1, "1"));
+  else if (cluster.requests)
+    out.push_back(metric(at + named::requests_delayed, {{}, {}, {}, "not recorded"}, 1, "1"));
   out.push_back({.name = at + "nines", .value = nines(down.value), .low = nines(down.high), .high = nines(down.low), .unit = "nines", .method = down.method});
   out.push_back(metric(at + named::downtime, down, year_s / 60, "min/year"));
   out.push_back(metric(at + named::downtime_simulated, down, year_s / 60, "min/year"));

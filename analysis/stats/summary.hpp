@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -27,6 +28,7 @@ namespace nines::analysis {
 bool reaches_beyond_the_quorum(failure::Effect effect);
 // For how long a fault lets commands fail although their quorums are intact, at most on average. By FailedCommands::mode.
 std::vector<double> failure_means_s(const world::Options& options, const RepairTimes& repairs);
+std::vector<std::string> failure_names(const world::Options& options);  // In the same order.
 // The largest mean of an excess (see Summary) that may not have been seen yet: of faults that reach beyond the quorum.
 double longest_excess_s(const world::Options& options, const RepairTimes& repairs);
 
@@ -36,6 +38,7 @@ class Summary {
   static constexpr std::string_view lengths_name = "quorum_loss.lengths";  // Among Legend::metrics if quorum_lengths() are stored.
   // Among Legend::metrics if failed commands are stored.
   static constexpr std::string_view requests_name = "requests.succeeded";
+  static constexpr std::string_view request_details_name = "requests.details";  // The same for delayed ones, and for the sums by mode.
   static constexpr std::string_view failover_kinds_name = "failover.kinds";
 
   // `levels`: by cluster, the share of time in which all its partitions are promised to be writable; what is missing is `usual_level`.
@@ -71,6 +74,8 @@ class Summary {
   Excess excess(std::size_t cluster) const;
   // The same for the share of commands that fail. Absent if they are not counted.
   std::optional<Estimate> excess_of_requests(std::size_t cluster) const;
+  // The share of all commands that fail, by the name of the fault that began their failures. Empty if that was not stored.
+  std::map<std::string, double> request_losses(std::size_t cluster) const;
 
   // Seconds in which some partition of the cluster was down, by replication.
   const std::vector<double>& downtime_s(std::size_t cluster) const { return clusters_[cluster].by_replication; }
@@ -117,6 +122,10 @@ class Summary {
   struct Requests {
     EventSum failed, excess;  // Seconds.
   };
+  struct RequestDetails {
+    EventSum delayed;  // Seconds.
+    std::map<std::string, ExactSum> failed_by_mode;
+  };
   struct FailoverKinds {
     EventRatio unplanned, planned;
   };
@@ -140,6 +149,7 @@ class Summary {
     std::vector<CappedLengths> quorum_lengths;                      // By mode; empty if they were not stored.
     std::optional<Requests> requests;                               // Absent if they are not counted, or were not stored.
     std::optional<FailoverKinds> failover_kinds = FailoverKinds{};  // Absent if they were not stored.
+    std::optional<RequestDetails> request_details;                  // Absent as `requests` are.
 
     void merge(const Cluster& later);
     void write(ByteWriter& out) const;
@@ -162,6 +172,7 @@ class Summary {
 
   void add(Cluster& cluster, const ClusterEpisodes& episodes, double partitions);
   void add_requests(std::size_t cluster, const world::Record& record);
+  void add_request_details(std::size_t cluster, const world::Record& record);
   void add_cluster_metrics(std::size_t index, Metrics& out) const;
   void add_shares(const Cluster& cluster, const std::string& at, Metrics& out) const;
   static std::vector<CompoundPoisson::Outages> outages_seen(const Cluster& cluster);
@@ -182,8 +193,10 @@ class Summary {
   std::string longest_words_;
   double longest_s_ = 0;
   double longest_excess_s_ = 0;
-  double longest_failure_s_ = 0;        // The largest mean of a time in which commands fail with quorums intact.
-  std::vector<double> failure_mean_s_;  // The same by FailedCommands::mode.
+  double longest_failure_s_ = 0;            // The largest mean of a time in which commands fail with quorums intact.
+  std::vector<double> failure_mean_s_;      // The same by FailedCommands::mode.
+  std::vector<std::string> failure_names_;  // By FailedCommands::mode.
+  double longest_delay_s_ = 0;
   bool scripted_ = false;
   ExactSum exposure_s_;
   Totals totals_;  // Its counts.

@@ -43,6 +43,12 @@ void Summary::Cluster::merge(const Cluster& later) {
   } else {
     requests.reset();
   }
+  if (request_details && later.request_details) {
+    request_details->delayed.merge(later.request_details->delayed);
+    for (const auto& [mode, sum] : later.request_details->failed_by_mode) request_details->failed_by_mode[mode].merge(sum);
+  } else {
+    request_details.reset();
+  }
   if (failover_kinds && later.failover_kinds) {
     failover_kinds->unplanned.merge(later.failover_kinds->unplanned);
     failover_kinds->planned.merge(later.failover_kinds->planned);
@@ -81,6 +87,13 @@ void Summary::Cluster::write(ByteWriter& out) const {
   if (!requests) return;
   requests->failed.write(out);
   requests->excess.write(out);
+  if (!request_details) return;
+  request_details->delayed.write(out);
+  out.number(request_details->failed_by_mode.size());
+  for (const auto& [mode, sum] : request_details->failed_by_mode) {
+    out.text(mode);
+    sum.write(out);
+  }
 }
 
 // `by_replication` is as long as it is to be.
@@ -89,7 +102,7 @@ void Summary::Cluster::read(ByteReader& in, const Legend& legend) {
     if (std::count(legend.metrics.begin(), legend.metrics.end(), name) != 1) in.fail();
   quorum_lengths.clear();
   for (const std::string& metric : legend.metrics) {
-    if (metric == requests_name || metric == failover_kinds_name) continue;
+    if (metric == requests_name || metric == request_details_name || metric == failover_kinds_name) continue;
     if (metric == lengths_name) {
       quorum_lengths.resize(legend.modes.size());
       continue;
@@ -126,10 +139,15 @@ void Summary::Cluster::read(ByteReader& in, const Legend& legend) {
     kinds.unplanned.read(in);
     kinds.planned.read(in);
   }
+  request_details.reset();
   if (std::count(legend.metrics.begin(), legend.metrics.end(), requests_name) == 0) return requests.reset();
   if (!requests) requests.emplace();
   requests->failed.read(in);
   requests->excess.read(in);
+  if (std::ranges::count(legend.metrics, request_details_name) == 0) return;
+  request_details = RequestDetails{};
+  request_details->delayed.read(in);
+  for (std::size_t left = in.count(2); left > 0; --left) request_details->failed_by_mode[std::string(in.text())].read(in);
 }
 
 void Summary::merge(const Summary& later) {
@@ -170,6 +188,7 @@ void Summary::write(ByteWriter& out) const {
 Legend without_lengths(Legend legend) {
   std::erase(legend.metrics, Summary::lengths_name);
   std::erase(legend.metrics, Summary::requests_name);
+  std::erase(legend.metrics, Summary::request_details_name);
   std::erase(legend.metrics, Summary::failover_kinds_name);
   return legend;
 }
@@ -180,6 +199,7 @@ Legend Summary::legend() const {
   if (!clusters_.empty() && !clusters_.front().quorum_lengths.empty()) legend.metrics.emplace_back(lengths_name);
   if (!clusters_.empty() && clusters_.front().requests) legend.metrics.emplace_back(requests_name);
   if (!clusters_.empty() && clusters_.front().failover_kinds) legend.metrics.emplace_back(failover_kinds_name);
+  if (!clusters_.empty() && clusters_.front().request_details) legend.metrics.emplace_back(request_details_name);
   legend.modes = modes_;
   capabilities_.describe(legend);
   procedures_.describe(legend);

@@ -64,7 +64,10 @@ struct Load {
   // brokers in `gateways`, as in the bottleneck law, but they reach the leaders on links of their own.
   int standalone_gateways{};
   clients::KeepAlive keep_alive{15s, 15s};
-  bool resends{};  // As in clients::Rules.
+  bool resends{};  // These three are as in clients::Rules.
+  clients::Library library{};
+  clients::Via via{};
+  std::vector<Instant> silent_regions{};  // When all servers of one of several regions fall silent.
   bool operator==(const Load&) const = default;
 };
 

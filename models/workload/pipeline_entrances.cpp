@@ -1,4 +1,4 @@
-// Which server a client talks to: it leaves one that closes its connections at once, and a silent one after its keep-alive.
+// Which server a client talks to: it stays with a lost one until clients::Departures lets it leave.
 #include <algorithm>
 
 #include "models/workload/pipeline_flow.hpp"
@@ -24,7 +24,7 @@ Pipeline::Flow::Connection Pipeline::Flow::connect(Command& command) {
   Connection connection{.at = now()};
   if (!has_access(command)) return connection;
   const bool knows_leaders = deployment_.entrance == Entrance::leader && standalone_.empty();
-  const std::optional<Connection> waiting = now() < last_silence_ + options_.load.keep_alive.most ? wait_at_silent(command) : std::nullopt;
+  const std::optional<Connection> waiting = now() < all_left_ ? wait_at_silent(command) : std::nullopt;
   if (waiting && (!waiting->exists || standalone_.empty())) return *waiting;
   if (waiting)
     connection.at = waiting->at;
@@ -57,10 +57,11 @@ std::optional<Pipeline::Flow::Connection> Pipeline::Flow::wait_at_silent(Command
   }
   if (!own || !has_clients(doors[*own])) return std::nullopt;
   const Door& door = doors[*own];
-  const Instant leaves = door.silent_since + options_.load.keep_alive.patience(of_client(command, patience_draw));
+  const Instant leaves = door.silent_since + departures_from(door).of_client(of_client(command, patience_draw));
   if (leaves <= now()) return std::nullopt;
   // A server that resumes does not work on commands that have timed out.
-  const Instant ends = std::min(leaves, now() + options_.load.timeout + 1ns);
+  const Instant times_out = now() + options_.load.timeout + 1ns;
+  const Instant ends = options_.load.library.has_pool ? times_out : std::min(leaves, times_out);
   if (ends <= door.resumes) return Connection{false, ends};
   (standalone_.empty() ? command.gateway : command.standalone) = *own;
   return Connection{true, standalone_.empty() ? now() : door.resumes};  // A broker that stands still keeps the command itself.
@@ -100,29 +101,62 @@ Instant Pipeline::Flow::end_of_pause(std::uint32_t change) const {
   return found == all.end() ? never : found->at;
 }
 
+clients::Departures Pipeline::Flow::departures_from(const Door& door) const {
+  const Load& load = options_.load;
+  return {{.keep_alive = load.keep_alive, .library = load.library, .via = load.via}, door.disruption};
+}
+
+// The servers that are lost at one instant are one disruption.
+void Pipeline::Flow::note_departures(std::vector<Door>& doors) {
+  const auto is_new = [&](const Door& door) { return door.silent_since == now(); };
+  const auto is_used = [&](const Door& door) { return is_new(door) || door.answers || has_clients(door); };
+  const auto lost = static_cast<double>(std::ranges::count_if(doors, is_new));
+  const auto used = static_cast<double>(std::ranges::count_if(doors, is_used));
+  for (Door& door : doors) {
+    if (is_new(door)) {
+      door.disruption.servers = lost / used;
+      door.disruption.is_region = std::ranges::binary_search(options_.load.silent_regions, now());
+    }
+    if (door.silent_since == never) continue;
+    door.all_left = door.silent_since + departures_from(door).last();
+    all_left_ = std::max(all_left_, door.all_left);
+  }
+}
+
 // Updates what clients see of the server that the change is about.
 void Pipeline::Flow::note_entrance(std::uint32_t index) {
   using Cause = Change::Kind;
   const Change& change = options_.changes[index];
-  const auto set = [&](Door& door, bool answers, bool is_silent, Instant resumes) {
-    if (is_silent && door.answers) last_silence_ = door.silent_since = now();
-    if (!is_silent) door.silent_since = never;
+  using enum clients::Disruption::Kind;
+  // Without a kind, the server answers.
+  const auto set = [&](std::vector<Door>& doors, std::optional<clients::Disruption::Kind> kind, Instant resumes) {
+    Door& door = doors[change.broker];
+    const bool was_silent = door.disruption.kind != server_closed;
+    if (kind && door.answers) {
+      door.silent_since = now();
+      door.disruption.kind = *kind;
+    } else if (was_silent && kind == server_silent) {
+      door.disruption.kind = server_silent;
+    } else if (was_silent && kind != server_frozen) {
+      door.silent_since = never;
+    }
     door.silent_until = never;
-    door.answers = answers;
+    door.answers = !kind;
     door.resumes = resumes;
+    note_departures(doors);
   };
   // `extra_delay` is the time for which the machine that the gateway has left stays silent. Its clients do not notice the new process.
   const auto bring_back = [&](Door& door) {
     const Instant since = door.silent_since;
-    set(door, true, false, never);
+    set(standalone_, std::nullopt, never);
     if (change.extra_delay <= 0ns) return;
     door.silent_since = since;
     door.silent_until = now() + change.extra_delay;
   };
   switch (change.kind) {
-    case Cause::gateway_stops: return set(standalone_[change.broker], false, false, never);
-    case Cause::gateway_vanishes: return set(standalone_[change.broker], false, true, never);
-    case Cause::gateway_pauses: return set(standalone_[change.broker], false, true, now() + change.extra_delay);
+    case Cause::gateway_stops: return set(standalone_, server_closed, never);
+    case Cause::gateway_vanishes: return set(standalone_, server_silent, never);
+    case Cause::gateway_pauses: return set(standalone_, server_frozen, now() + change.extra_delay);
     case Cause::gateway_returns: return bring_back(standalone_[change.broker]);
     case Cause::broker_stops:
     case Cause::broker_vanishes:
@@ -135,7 +169,9 @@ void Pipeline::Flow::note_entrance(std::uint32_t index) {
   }
   const Broker& broker = brokers_[change.broker];
   const bool is_lost = broker.hidden > 0 || (!broker.running && !broker.reset);
-  set(members_[change.broker], broker.running && !broker.paused && !is_lost, is_lost || broker.paused, broker.paused && !is_lost ? end_of_pause(index) : never);
+  if (is_lost) return set(members_, server_silent, never);
+  if (broker.paused) return set(members_, server_frozen, end_of_pause(index));
+  set(members_, broker.running ? std::nullopt : std::optional(server_closed), never);
 }
 
 }  // namespace nines::workload

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "models/clients/departures.hpp"
 #include "models/workload/pipeline.hpp"
 #include "models/workload/pipeline_stations.hpp"
 #include "sim/base/hash.hpp"
@@ -127,7 +128,9 @@ class Pipeline::Flow {
   };
   struct Door {  // A broker or a standalone gateway, as clients see it.
     bool answers = true;
-    Instant silent_since = never;  // never: no client waits for it, because it answers or has closed its connections.
+    clients::Disruption disruption{};
+    Instant all_left{};            // By then, its last client has another server.
+    Instant silent_since = never;  // Since when it has not answered. never: no client waits for it.
     Instant silent_until = never;  // Of a gateway that answers on another machine: when its first machine is back.
     Instant resumes = never;       // If it only stands still.
     Instant reconnected{};         // After it stopped: when its clients have a connection to another gateway.
@@ -244,12 +247,12 @@ class Pipeline::Flow {
   std::optional<Connection> wait_at_silent(Command& command) const;
   bool choose_standalone(Command& command, Instant& connected);
   bool choose_gateway(std::uint16_t& gateway);
-  bool has_clients(const Door& door) const {
-    return door.silent_since != never && now() < std::min(door.silent_until, door.silent_since + options_.load.keep_alive.most);
-  }
+  bool has_clients(const Door& door) const { return door.silent_since != never && now() < std::min(door.silent_until, door.all_left); }
   double of_client(const Command& command, std::uint64_t which) const;  // Uniform in (0, 1).
   bool has_access(const Command& command) const;
   bool reaches(const Command& command, std::uint16_t broker) const;  // Its gateway does.
+  clients::Departures departures_from(const Door& door) const;
+  void note_departures(std::vector<Door>& doors);
   void note_entrance(std::uint32_t change);
   Instant end_of_pause(std::uint32_t change) const;
 
@@ -381,7 +384,7 @@ class Pipeline::Flow {
   Instant next_offer_{};
   std::size_t rate_step_ = 0, next_gateway_ = 0, next_standalone_ = 0;
   std::vector<Door> standalone_, members_;
-  Instant last_silence_ = long_ago;          // When the latest one of a door began.
+  Instant all_left_ = long_ago;              // The latest of all doors.
   std::vector<std::uint16_t> gateway_cuts_;  // By standalone gateway, then broker.
   std::optional<Change> barrier_;            // The access_lost that lasts.
   std::uint32_t first_retry_ = 2;

@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <span>
 
+#include "models/clients/probe.hpp"
+#include "models/world/clients/requests.hpp"
 #include "models/world/procedures/controls.hpp"
 #include "models/world/world.hpp"
 
@@ -9,55 +11,41 @@ namespace nines::world {
 
 namespace {
 
-// A client with one request outstanding: what was lost with its leader hangs for the time-out, and each further try as long again.
-Instant client_end(Instant start, Instant end, Duration timeout, bool lost_requests) {
-  if (!lost_requests || timeout <= 0ns) return end;
-  const std::int64_t tries = ((end - start) + timeout - 1ns) / timeout;
-  return start + std::max<std::int64_t>(1, tries) * timeout;
+// When brokers fell silent, ascending.
+std::vector<Instant> silences_in(std::span<const BrokerChange> changes) {
+  std::vector<Instant> all;
+  for (const BrokerChange& change : changes)
+    if (change.what == BrokerChange::What::paused || (change.what == BrokerChange::What::stopped && !change.closes)) all.push_back(change.at);
+  return all;
 }
 
-// Clients that retry by themselves write again as soon as the partition does. Only a leader that falls silent makes them wait longer.
-class RetryingClients {
- public:
-  explicit RetryingClients(std::span<const BrokerChange> changes) {
-    for (const BrokerChange& change : changes)
-      if (change.what == BrokerChange::What::paused || (change.what == BrokerChange::What::stopped && !change.closes)) silences_.push_back(change.at);
-  }
-
-  Instant end_of(const Outage& outage, const clients::Rules& rules) const {
-    const bool waits = outage.phase == Phase::election && std::binary_search(silences_.begin(), silences_.end(), outage.start);
-    return waits ? std::max(outage.end, outage.start + rules.keep_alive.most) : outage.end;
-  }
-
- private:
-  std::vector<Instant> silences_;  // Ascending.
-};
-
-// Null if the world counts no failed commands.
-const clients::Rules* client_rules_in(const Plan& plan, const GroupPlan& group) {
+// A world that counts no failed commands has only the timeout of its profile.
+clients::Rules client_rules_in(const Plan& plan, const GroupPlan& group) {
   const std::vector<services::Clients>& all = plan.options.services.clients;
-  return all.empty() ? nullptr : &all[group.cluster].rules;
+  clients::Rules rules = all.empty() ? clients::Rules{} : all[group.cluster].rules;
+  rules.timeout = plan.profile(group).client_timeout;
+  return rules;
 }
 
 // In the following functions, `Books` is a Group or a Ledger. `closed` has the times in which the leader refused calls.
 template <class Books>
 void add_client_outages(const Books& group, std::span<const Lockout> closed, const Plan& plan, PartitionId partition, std::uint32_t zone,
-                        const RetryingClients& retrying, Record& record) {
+                        std::span<const Instant> silences, Record& record) {
   const Instant horizon = Instant{} + record.horizon;
-  const Duration timeout = plan.profile(plan.groups[partition.index()]).client_timeout;
-  const clients::Rules* rules = client_rules_in(plan, plan.groups[partition.index()]);
+  const clients::Rules rules = client_rules_in(plan, plan.groups[partition.index()]);
   std::vector<ClientOutage>& out = record.client_outages;
   std::vector<ClientOutage> own;
   own.reserve(closed.size() + group.outages().size());
   for (const Lockout& time : closed) own.push_back({ZoneId{zone}, partition, time.start, time.end});
+  const auto add = [&](Instant start, Instant end, clients::Disruption::Kind kind) {
+    own.push_back({ZoneId{zone}, partition, start, start + clients::outage_of_probe(rules, kind, end - start)});
+  };
   for (const Outage& outage : group.outages()) {
-    // A leader that stood still answers when it moves on; the request was not lost.
-    const bool lost = outage.phase != Phase::pause || outage.end - outage.start > timeout;
-    const Instant end = rules != nullptr && rules->retries ? retrying.end_of(outage, *rules) : client_end(outage.start, outage.end, timeout, lost);
-    own.push_back({ZoneId{zone}, partition, outage.start, end});
+    const bool fell_silent = outage.phase == Phase::election && std::ranges::binary_search(silences, outage.start);
+    add(outage.start, outage.end, fell_silent ? clients::Disruption::Kind::leader_silent : disruption_in(outage.phase));
   }
   for (const AccessLoss& loss : group.access_losses())
-    if (loss.zone == zone) own.push_back({ZoneId{zone}, partition, loss.start, client_end(loss.start, loss.end, timeout, true)});
+    if (loss.zone == zone) add(loss.start, loss.end, clients::Disruption::Kind::leader_unreached);
   if (own.size() > group.outages().size()) std::ranges::sort(own, {}, &ClientOutage::start);
   const std::size_t first = out.size();
   for (ClientOutage outage : own) {
@@ -68,13 +56,6 @@ void add_client_outages(const Books& group, std::span<const Lockout> closed, con
       out.push_back(outage);
     }
   }
-}
-
-Duration delayed_in(const Outage& outage, const Plan& plan, Instant horizon) {
-  const GroupPlan& group = plan.groups[outage.partition.index()];
-  const clients::Rules* rules = client_rules_in(plan, group);
-  const bool holds = outage.phase == Phase::pause || (rules != nullptr && (rules->retries || (outage.phase == Phase::election && rules->resends)));
-  return clients::Rules{.timeout = plan.profile(group).client_timeout}.delayed({outage.end - outage.start, holds && outage.end < horizon});
 }
 
 // The books may be those of another partition on the same brokers, or have the number of a Raft group.
@@ -94,7 +75,9 @@ void add_partition_outages(const Books& group, const Plan& plan, const GroupPlan
   }
   add_outages(partition, group.outages(), closed.empty() ? record.lockouts : closed, record.outages);
   number_from(first, partition.partition, record.outages);
-  for (Outage& outage : std::span(record.outages).subspan(first)) outage.delayed = delayed_in(outage, plan, horizon);
+  const clients::Rules rules = client_rules_in(plan, partition);
+  for (Outage& outage : std::span(record.outages).subspan(first))
+    if (outage.end < horizon) outage.delayed = std::min(outage.end - outage.start, clients::grace(rules, disruption_in(outage.phase)));
   const std::size_t first_loss = record.quorum_losses.size();
   record.quorum_losses.insert(record.quorum_losses.end(), group.quorum_losses().begin(), group.quorum_losses().end());
   number_from(first_loss, partition.partition, record.quorum_losses);
@@ -180,12 +163,12 @@ Record World::finish(Instant horizon, std::uint64_t faults) {
       add_leaders_and_members(in_sync_.ledger_of(plan), plan, record);
     }
   }
-  const RetryingClients retrying(whole_->raft ? std::span(broker_changes_) : std::span<BrokerChange>());
+  const std::vector<Instant> silences = silences_in(broker_changes_);
   record.client_outages.reserve(record.outages.size() * plan_->options.topology.zones.size());
   for (std::uint32_t zone = 0; zone < plan_->options.topology.zones.size(); ++zone)
     for (const GroupPlan& plan : whole_->groups) {
       const auto add = [&](const auto& books) {
-        add_client_outages(books, entrances_.closed_leaders(plan, books.tenures(), horizon), *whole_, plan.partition, zone, retrying, record);
+        add_client_outages(books, entrances_.closed_leaders(plan, books.tenures(), horizon), *whole_, plan.partition, zone, silences, record);
       };
       const std::uint32_t g = whole_->raft_group_of(plan.partition.value);
       g == Plan::no_raft_group ? add(in_sync_.ledger_of(plan)) : add(groups_[g]);

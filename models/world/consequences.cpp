@@ -4,7 +4,7 @@
 
 #include "models/quorum/quorum.hpp"
 #include "models/world/in_sync/network_cut.hpp"
-#include "models/world/ways.hpp"
+#include "models/world/clients/ways.hpp"
 
 namespace nines::world {
 namespace {

@@ -77,6 +77,14 @@ struct FailedCommands {
   std::uint16_t mode = no_mode;  // As in services::CapabilityOutage.
 };
 
+// The same for the commands that succeeded, but had to wait for the end of a disruption.
+struct DelayedCommands {
+  std::uint16_t cluster = 0;
+  Instant start;
+  Instant end;
+  double delayed_s = 0;
+};
+
 // From `from` on this broker leads the partition whenever that is writable, until the partition's next.
 struct Leadership {
   PartitionId partition;
@@ -254,6 +262,8 @@ struct Record {
   std::vector<LearnerChange> learner_changes{};   // By partition, then by instant.
   std::vector<StepOutcome> step_outcomes{};       // Of the steps before the horizon; by cluster, then by instant.
   std::vector<Lockout> read_outages{};            // Consumers of in-sync replicas could not read all acknowledged records. By cluster.
+
+  std::vector<DelayedCommands> delayed_commands{};  // By cluster, then by start.
 };
 
 }  // namespace nines::world

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "models/world/full_disks.hpp"
-#include "models/world/requests.hpp"
+#include "models/world/clients/requests.hpp"
 
 namespace nines::world {
 
@@ -66,7 +66,7 @@ void look_at_services(const Plan& plan, const std::vector<failure::Change>& chan
   const auto is_earlier = [](const failure::Change& a, const failure::Change& b) { return a.at < b.at; };
   if (!std::is_sorted(all.begin(), all.end(), is_earlier)) std::stable_sort(all.begin(), all.end(), is_earlier);
   const std::vector<services::Barrier> barriers = plan.watch ? add_capability_outages(plan, all, of_programs, record) : std::vector<services::Barrier>{};
-  record.failed_commands = failed_commands(plan, all, record, barriers);
+  put_commands(plan, all, barriers, record);
 }
 
 Record simulate(const std::shared_ptr<const Plan>& plan, std::uint64_t seed, std::uint64_t replication) {

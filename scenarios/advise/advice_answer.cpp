@@ -18,6 +18,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/answer/advice_total.hpp"
+#include "scenarios/advise/clients/client_plan.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/product_sizes.hpp"
@@ -214,7 +215,7 @@ void add_figures(const Advice& advice, analysis::ShortAnswer& answer) {
   add_users(advice, lines);
   analysis::add_line(disaster_line(advice), lines);
   analysis::add_line(backup_line(advice), lines);
-  analysis::add_line(keep_alive_line(needs), lines);
+  analysis::add_line(library_line(advice), lines);
   analysis::add_line(analysis::zone_takes_line(figures), lines);
   analysis::add_line(analysis::region_takes_line(figures), lines);
   analysis::add_line(analysis::in_sync_line(figures), lines);
@@ -308,11 +309,11 @@ AnswerLine backup_line(const Advice& advice) {
                                  operations->recovery_region.empty() ? place : analysis::plain(operations->recovery_region))};
 }
 
-AnswerLine keep_alive_line(const Needs& needs) {
-  const std::optional<Duration> needed = needed_keep_alive(needs);
-  if (!needed) return {};
-  return {"Keep-alive", fmt::format("set every client to leave a silent server after {}; by default, they wait up to {}",
-                                    analysis::exact_time_said(seconds(*needed)), analysis::time_said(seconds(product_of(needs).keep_alive.value().most)))};
+AnswerLine keep_alive_line(const Needs& needs) { return {"Keep-alive", client_plan(needs, 1).words}; }
+
+AnswerLine library_line(const Advice& advice) {
+  const ClientPlan plan = client_plan(advice.needs, advice.choice.value().design.site.regions.size());
+  return {"Library", plan.words.empty() ? figures_of_choice(advice).cluster.short_clients : plan.words};
 }
 
 std::string with_options(const Reason& reason) {

@@ -16,7 +16,8 @@ analysis::Book book_of(const Advice& advice);
 analysis::ClusterFigures figures_of_choice(const Advice& advice);
 analysis::AnswerLine disaster_line(const Advice& advice);  // Its RTO and RPO, if they are required.
 analysis::AnswerLine backup_line(const Advice& advice);    // How often, for how long and where.
-analysis::AnswerLine keep_alive_line(const Needs& needs);  // If the requirements hold only with a shorter one.
+analysis::AnswerLine keep_alive_line(const Needs& needs);  // What clients need in one region, if their defaults are too slow.
+analysis::AnswerLine library_line(const Advice& advice);   // The same for the choice, or else which clients are assumed.
 std::string with_options(const Reason& reason);            // Its words, and the options that give its design.
 std::string advice_title(const Advice& advice);
 

@@ -10,6 +10,7 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/advise/clients/client_plan.hpp"
 #include "scenarios/advise/file_keys.hpp"
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/lines.hpp"
@@ -155,8 +156,8 @@ std::vector<FileKey> cluster_keys(const Needs& needs, const Design& design, cons
         {"raft", fmt::format("{{snapshotTimeout: {}}}", duration_value(snapshot_timeout_across_regions)), "Camunda's setting for several regions."});
   else if (design.site.election_timeout > 0s)
     keys.push_back({"raft", fmt::format("{{electionTimeout: {}}}", duration_value(design.site.election_timeout)), "Long enough for the round trips."});
-  if (const std::optional<Duration> keep_alive = needed_keep_alive(needs))
-    keys.push_back({"client", fmt::format("{{keepAlive: {}}}", duration_value(*keep_alive)), "Set this in every client."});
+  if (const ClientPlan plan = client_plan(needs, design.site.regions.size()); !plan.value.empty())
+    keys.push_back({"client", plan.value, "Set this for every client."});
   if (needs.log_retention) keys.push_back({"footprint", fmt::format("{{retention: {}}}", duration_value(*needs.log_retention))});
   if (design.state_bytes > 0) keys.push_back({"state", size_value(design.state_bytes), "Of the running instances in one partition."});
   if (design.resources.memory_bytes > 0) keys.push_back({"resources", resources_value(design.resources)});

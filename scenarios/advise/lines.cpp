@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/advise/clients/client_plan.hpp"
 #include "scenarios/advise/design.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/figures/expect.hpp"
@@ -21,6 +22,7 @@ namespace named = analysis::named;
 namespace {
 
 constexpr std::array<const char*, 2> clients_rto_metrics{"loss.zone_destroyed.seconds", "loss.region_destroyed.seconds"};
+constexpr std::array<const char*, 2> workers_rto_metrics{"loss.zone_destroyed.worker_wait", "loss.region_destroyed.worker_wait"};
 
 }  // namespace
 
@@ -48,7 +50,9 @@ bool is_met_by_listing(const Expectation& line, const Needs& needs) {
   return metric == named::throughput_healthy || metric == named::recommended_size || metric == named::backup_interval || metric == named::regions_outside;
 }
 
-bool is_on_clients_rto(std::string_view metric) { return std::ranges::find(clients_rto_metrics, metric) != clients_rto_metrics.end(); }
+bool is_on_clients_rto(std::string_view metric) {
+  return std::ranges::count(clients_rto_metrics, metric) + std::ranges::count(workers_rto_metrics, metric) > 0;
+}
 
 bool is_on_recovery(const Expectation& line) {
   const std::string_view metric = name_of(line).own();
@@ -57,14 +61,6 @@ bool is_on_recovery(const Expectation& line) {
 
 // A scenario to improve has its own clients and components, which the search does not change.
 bool must_survive_zone(const Needs& needs) { return !needs.start && needs.least_zones() >= Needs::usual_zones; }
-
-std::optional<Duration> needed_keep_alive(const Needs& needs) {
-  constexpr Duration usual = 20s, shortest = 5s;  // Assumption: with less, the usual pauses of servers would close connections.
-  const std::optional<clients::KeepAlive>& own = product_of(needs).keep_alive;
-  const Duration allowed = std::min(longest_zone_outage, needs.recovery.value_or(longest_zone_outage));
-  if (needs.start || !own || own->most < allowed) return std::nullopt;
-  return std::clamp<Duration>(std::chrono::floor<std::chrono::seconds>(allowed / 2), shortest, usual);
-}
 
 std::string cluster_of(const Needs& needs) { return needs.start ? needs.start->name : std::string(); }
 
@@ -101,6 +97,8 @@ std::vector<Expectation> required_lines(const Needs& needs, const Offer& offer) 
   if (must_survive_zone(needs)) add(prefix + zone_outage_metric, at_most, seconds(longest_zone_outage), duration_value(longest_zone_outage));
   if (needs.recovery)
     for (const char* metric : clients_rto_metrics) add(prefix + metric, at_most, seconds(*needs.recovery), duration_value(*needs.recovery));
+  if (needs.recovery && may_workers_miss_rto(needs))
+    for (const char* metric : workers_rto_metrics) add(prefix + metric, at_most, seconds(*needs.recovery), duration_value(*needs.recovery));
   if (const Duration every = needs.longest_backup_interval(); !needs.start)
     add(prefix + named::backup_interval, at_most, seconds(every), duration_value(every));
   if (const auto& latency = needs.business.latency) add(prefix + named::latency_p99, at_most, seconds(*latency), duration_value(*latency));

@@ -32,8 +32,6 @@ inline constexpr Duration longest_zone_outage = 2min;
 inline constexpr const char* zone_outage_metric = "loss.zone.seconds";
 bool must_survive_zone(const Needs& needs);
 bool is_on_clients_rto(std::string_view metric);
-// The keep-alive that clients need for the requirements. Absent if that of the product is short enough.
-std::optional<Duration> needed_keep_alive(const Needs& needs);
 
 // The lines that state `needs`, including the assumed uptime.
 std::vector<Expectation> required_lines(const Needs& needs, const Offer& offer);

@@ -11,6 +11,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/explain/client_setting.hpp"
 #include "scenarios/explain/explain_load.hpp"
 #include "scenarios/explain/explain_sheets.hpp"
 #include "scenarios/explain/explain_start.hpp"
@@ -75,7 +76,8 @@ void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& bo
                                         nines_text(*down->value / minutes_a_year), analysis::time_said(60 * *down->value)));
   if (solved) book.headline.push_back(division_of(*solved, world, analysis::full_disk_shares(evaluation.world(), c).some.value));
   add(solved ? attribution_sheet(solved->why, places.modes, solved->gaps) : counted_causes_sheet(shares_of(metrics, metric_prefix(world, c))));
-  if (const auto causes = request_causes(evaluation, c); !causes.empty()) add(request_causes_sheet(causes));
+  for (const analysis::Sheet& sheet : {request_causes_sheet(request_losses(evaluation, c)), client_settings_sheet(evaluation.scenario().clusters[c])})
+    if (!sheet.rows.empty()) add(sheet);
   if (solved || !places.atoms.empty()) add_structure(world, places, c, cuts, solved ? Numbers::with : Numbers::without, of, book);
   if (solved && solved->repairs_wait)
     book.notes.push_back(

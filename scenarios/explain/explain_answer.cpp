@@ -18,6 +18,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/why/survival.hpp"
 #include "models/world/recovery_times.hpp"
+#include "scenarios/explain/client_setting.hpp"
 #include "scenarios/explain/downtime_split.hpp"
 #include "scenarios/explain/explain_disks.hpp"
 #include "scenarios/explain/explanation.hpp"
@@ -189,7 +190,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     const analysis::ClusterFigures figures{&report.metrics, metric_prefix(evaluation.world(), c), report.subject.clusters[c]};
     std::vector<analysis::AnswerLine> lines{analysis::availability_and_requests_line(figures)};
     if (figures.find(analysis::named::downtime) == nullptr) lines.front().words = "not known yet: the work was stopped too early";
-    if (const auto causes = request_causes(evaluation, c); !causes.empty())
+    if (const auto causes = request_causes(request_losses(evaluation, c)); !causes.empty())
       lines.push_back({"Requests fail", "roughly from " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});
     if (const analysis::AnswerLine causes = analysis::causes_line(figures, most_causes); !causes.words.empty())
       lines.push_back({"Downtime", "from " + causes.words});
@@ -200,6 +201,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     if (auto line = full_disk_line(scenario, evaluation.world(), c)) lines.push_back(std::move(*line));
     if (const auto often = analysis::frequent_losses(figures.cluster, figures.find(analysis::named::data_loss)))
       lines.push_back({"Data loss", analysis::once_in(*often) + ", from all causes"});
+    analysis::add_line(client_wait_line(scenario.clusters[c]), lines);
     analysis::add_line(analysis::in_sync_line(figures), lines);
     analysis::add_line(analysis::power_loss_line(figures), lines);
     analysis::add_line(analysis::unsealing_line(figures), lines);

@@ -1,4 +1,5 @@
 #include "scenarios/catalog/reader/region_trip.hpp"
+#include "scenarios/explain/client_setting.hpp"
 #include "scenarios/explain/proposals.hpp"
 
 #include <algorithm>
@@ -48,7 +49,7 @@ class Changes {
 
   std::vector<Improvement> all() {
     add_disks();
-    add_keep_alive();
+    if (auto step = client_proposal(cluster_)) all_.push_back(std::move(*step));
     add_tokens();
     if (auto step = on_call_proposal(scenario_)) all_.push_back(std::move(*step));
     if (const std::optional<InSyncProduct>& in_sync = product_of(cluster_).in_sync)
@@ -69,13 +70,6 @@ class Changes {
   Setting of_cluster(const char* key, const std::string& value) const { return {.path = cluster_.path + '.' + key, .value = value}; }
   Setting of_pool(const char* key, const std::string& value) const {
     return {.path = "topology.nodePools." + pools_.front()->name + '.' + key, .value = value};
-  }
-
-  // The shorter time still outlasts the usual pauses of processes and machines.
-  void add_keep_alive() {
-    constexpr Duration short_enough = 20s;
-    if (world_.services.clients[index_].rules.keep_alive.most > 2 * short_enough)
-      add("let clients leave a silent server after 20 s", {of_cluster("client.keepAlive", "20s")});
   }
 
   void add_tokens() {

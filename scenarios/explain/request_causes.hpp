@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "analysis/report/sheets.hpp"
-#include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/figures/request_losses.hpp"
 
 namespace nines::scenarios {
 
@@ -16,9 +16,9 @@ struct RequestCause {
 };
 
 // The largest first. Empty if the share of the requests that succeed is not known.
-std::vector<RequestCause> request_causes(const Evaluation& evaluation, std::size_t cluster);
+std::vector<RequestCause> request_causes(const RequestLosses& losses);
 
 std::string request_causes_said(const std::vector<RequestCause>& causes, std::size_t most);  // "cut links 94 %, operator errors 5 %"
-analysis::Sheet request_causes_sheet(const std::vector<RequestCause>& causes);               // For programs.
+analysis::Sheet request_causes_sheet(const RequestLosses& losses);                           // For programs.
 
 }  // namespace nines::scenarios

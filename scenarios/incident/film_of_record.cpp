@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 
 #include "analysis/report/words.hpp"
-#include "models/world/requests.hpp"
+#include "models/world/clients/requests.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -310,6 +310,11 @@ tl::expected<Played, NotPlayed> with_commands(const Scenario& scenario, Played p
   const clients::Rules clients = client_rules_of(scenario.clusters[incident.cluster]);
   options.load.keep_alive = clients.keep_alive;
   options.load.resends = clients.resends;
+  options.load.library = clients.library;
+  options.load.via = clients.via;
+  played.clients = std::make_shared<const world::ClientHistory>(client_history(scenario, played));
+  for (const world::LostServer& lost : played.clients->lost_servers())
+    if (lost.disruption.is_region) options.load.silent_regions.push_back(lost.at);
   // A client waits for a whole process instance here. Beyond the rounds of one task, it allows each round the usual target of the request limit.
   options.load.timeout += std::max(0, played.deployment.service.rounds - rounds_of_one_task) * workload::RequestLimitOptions{}.target;
   options.flow = scenario.clusters[incident.cluster].flow;

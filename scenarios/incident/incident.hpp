@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,6 +14,10 @@
 #include "models/world/record.hpp"
 #include "scenarios/schema/scenario.hpp"
 #include "sim/base/result.hpp"
+
+namespace nines::world {
+class ClientHistory;
+}
 
 namespace nines::scenarios {
 
@@ -63,6 +68,7 @@ struct Played {
   std::size_t delayed = 0;                      // The number of planned stops that wait for the disruption budget. `incident` has their actual times.
   std::vector<failure::ControllerStep> platform_steps{};  // Of the updates and replacements that the script starts.
   std::vector<LostCapability> lost_capabilities{};        // The longest loss first. Capabilities need components, or a group for metadata.
+  std::shared_ptr<const world::ClientHistory> clients{};  // What the rules of `nines run` make of this history.
 };
 
 // The world that the incident simulates: the preferred replicas lead at first, only the scripted faults happen, and the horizon is the incident's length.

@@ -9,7 +9,7 @@
 
 namespace nines::scenarios {
 
-// The cause that holds for the longest part of a period in which commands fail.
+// Why commands fail in a period: as in the table of losses, unless only overload or slowness explains most of it.
 analysis::FailureCause cause_in(const Played& played, const Period& period);
 
 // A clause for each known effect of such faults that is not modelled.

@@ -9,7 +9,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "models/services/watch.hpp"
 #include "models/world/site.hpp"
-#include "models/world/ways.hpp"
+#include "models/world/clients/ways.hpp"
 #include "scenarios/incident/incident_changes.hpp"
 #include "scenarios/incident/step_words.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -138,6 +138,26 @@ class Programs {
       changes.push_back({.at = one.start, .kind = Kind::access_lost, .extra_delay = from_seconds(rest_s), .loss = one.first});
       if (i + 1 == barriers.size() || barriers[i + 1].start > one.end) changes.push_back({.at = one.end, .kind = Kind::access_returns});
     }
+  }
+
+  world::ClientHistory client_history() const {
+    std::vector<failure::Change> changes = faults(Cuts::all);
+    std::vector<services::Barrier> barriers;
+    if (cluster_.has_services) watch(beside_brokers()).outages(changes, {}, {}, Instant{} + record_.horizon, {}, &barriers);
+    const auto is_of_program = [](const failure::Change& change) {
+      return change.element.scope == failure::Scope::component || change.element.scope == failure::Scope::external;
+    };
+    std::erase_if(changes, is_of_program);
+    std::ranges::stable_sort(changes, {}, &failure::Change::at);
+    world::ClientHistory history(world::Plan(world_), incident_.cluster, changes, record_, barriers);
+    // Only incidents can freeze the process of a gateway, or cut it off.
+    for (const Incident::ComponentStop& stop : incident_.component_stops) {
+      if (!stop.cut_from && !traits(stop.effect).pauses) continue;
+      using enum clients::Disruption::Kind;
+      const double share = 1 / std::max(1.0, static_cast<double>(entrances().size()));
+      history.add(time_of(stop).from, {.kind = stop.cut_from ? leader_unreached : server_frozen, .length = stop.duration, .servers = share});
+    }
+    return history;
   }
 
   // Exporters run in turn, so either of two storages stops all exports (camunda-docs, issue 3473), unless operators have given up its region and
@@ -335,6 +355,10 @@ std::vector<LostCapability> lost_capabilities(const Scenario& scenario, const Pl
   }
   std::stable_sort(lost.begin(), lost.end(), [](const LostCapability& a, const LostCapability& b) { return a.length > b.length; });
   return lost;
+}
+
+world::ClientHistory client_history(const Scenario& scenario, const Played& played) {
+  return Programs(scenario, played.incident, played.world, played.record).client_history();
 }
 
 }  // namespace nines::scenarios

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "models/world/clients/history.hpp"
 #include "scenarios/incident/incident.hpp"
 
 namespace nines::scenarios {
@@ -12,5 +13,8 @@ std::vector<workload::Change> program_changes(const Scenario& scenario, const In
 
 // The capabilities of the incident's cluster and of the management cluster that were lost, by the same rules as in `nines run`.
 std::vector<LostCapability> lost_capabilities(const Scenario& scenario, const Played& played);
+
+// What the clients of the incident's cluster see, by the same rules.
+world::ClientHistory client_history(const Scenario& scenario, const Played& played);
 
 }  // namespace nines::scenarios

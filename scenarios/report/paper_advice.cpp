@@ -171,7 +171,7 @@ Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
     paper.requirements.push_back({"Also", analysis::listed(further)});
   add_obstacle_rules(options, paper);
   add_terms(*options.front().scenario, paper);
-  for (const analysis::AnswerLine& line : {backup_line(advice), keep_alive_line(needs)})
+  for (const analysis::AnswerLine& line : {backup_line(advice), library_line(advice)})
     if (!line.words.empty()) paper.answers.push_back({line.figure, without_instructions(line.words)});
   if (advice.whole) describe_whole(advice, paper);
   for (const Reason& way : advice.ways_out) paper.ways_out.push_back({way.subject, way.words});

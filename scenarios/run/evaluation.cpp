@@ -175,6 +175,10 @@ class Evaluation::State {
     return gaps.empty() ? nullptr : UncertainDesign::of(question.world, cluster, availability(), gaps_by_mode(gaps[cluster], question.world));
   }
 
+  const analysis::GapSum* gaps_of(std::size_t cluster) {
+    return is_solved() && !design().solved().gaps.empty() ? &design().solved().gaps[cluster] : nullptr;
+  }
+
   // Those of the named figures that need no availability.
   analysis::Metrics calculated(const std::vector<std::string>& names) {
     analysis::Metrics metrics;
@@ -309,9 +313,15 @@ double Evaluation::failures_without_gaps(std::size_t cluster) const {
   const analysis::Model model = analysis::model_of(solvable).value();
   const analysis::QuorumAnswer lost = analysis::QuorumSolver(model, cluster).solve(analysis::laws_of(model));
   const clients::Rules& rules = world().services.clients[cluster].rules;
-  const double on_ways = analysis::lost_on_ways(world(), cluster, std::vector(world().modes.size(), seconds(analysis::RepairTimes(world()).election())));
-  return rules.free_share * lost.every.fraction + (1 - rules.free_share) * lost.mean.fraction + (1 - analysis::ways_off) * on_ways;
+  const std::vector failover_s(world().modes.size(), seconds(analysis::RepairTimes(world()).election()));
+  const double on_ways = analysis::lost_on_ways(world(), cluster, failover_s).failed_s;
+  // The last commands of each loss may only wait.
+  const double grace_s = seconds(clients::grace(rules, clients::Disruption::Kind::no_quorum));
+  const auto failing = [&](const analysis::Recurring& losses) { return std::max(0.0, losses.fraction - losses.per_s * grace_s); };
+  return clients::failing_share(rules.free_share, failing(lost.every), failing(lost.mean)) + (1 - analysis::ways_off) * on_ways;
 }
+
+const analysis::GapSum* Evaluation::gaps(std::size_t cluster) const { return state_->gaps_of(cluster); }
 
 analysis::Estimate Evaluation::shortfall(std::size_t cluster, double per_s, std::uint64_t replications) const {
   analysis::ClusterPlace place{.first_broker = first_broker(scenario(), cluster)};

@@ -16,6 +16,10 @@
 #include "scenarios/run/answer.hpp"
 #include "scenarios/run/source/source.hpp"
 
+namespace nines::analysis {
+class GapSum;
+}
+
 namespace nines::scenarios {
 
 class CostAnswer;
@@ -66,6 +70,7 @@ class Evaluation {
   double quorum_bound(std::size_t cluster, std::string_view mode = {}, double times = 1) const;
   // The share of the commands that fail without a quorum or on their way. It tells whether a design is worth solving.
   double failures_without_gaps(std::size_t cluster) const;
+  const analysis::GapSum* gaps(std::size_t cluster) const;  // Null unless the design is solved.
   // The share of time in which the cluster is up but carries less than `per_s`, from so many simulated replications.
   analysis::Estimate shortfall(std::size_t cluster, double per_s, std::uint64_t replications) const;
 

@@ -110,8 +110,8 @@ std::optional<Share> failing_without(const world::Options& world, std::size_t cl
   }
   if (covered > 0) return sum;
   const double free_share = world.services.clients[cluster].rules.free_share;
-  add(down(named::uptime_any), free_share);
-  add(down(named::uptime_mean), 1 - free_share);
+  for (double Share::*limit : {&Share::value, &Share::low, &Share::high})
+    sum.*limit = clients::failing_share(free_share, down(named::uptime_any).*limit, down(named::uptime_mean).*limit);
   return sum;
 }
 
@@ -123,27 +123,42 @@ std::vector<double> failovers_by_mode(const world::Options& world, const GapSum&
   return all;
 }
 
+// The share of a waiting partition's commands that wait. Starts do so only if all partitions wait at once.
+double weight_of_delays(const world::Options& world, std::size_t cluster) {
+  const services::Clients& own = world.services.clients[cluster];
+  return own.rules.failing(1, world.clusters[cluster].partitions.size() == 1 || own.brokers.size() == 1);
+}
+
 // `out` has the cluster's uptimes, unless nothing can hit its brokers.
-void add_requests(const world::Options& world, std::size_t cluster, const GapSum& sum,
+void add_requests(const world::Options& world, std::size_t cluster, const GapSum& sum, const analysis::QuorumAnswer& quorum,
                   const std::vector<std::optional<analysis::CapabilityAnswer>>& solved, analysis::Metrics& out) {
   if (world.services.clients.empty()) return;
   const std::string name = metric_prefix(world, cluster) + named::requests_succeeded;
   const std::optional<Share> failing = failing_without(world, cluster, solved, out);
   if (!failing)
     return out.push_back({.name = name, .value = {}, .low = {}, .high = {}, .unit = "1", .method = "not solved: " + unsolved_capability(world)});
-  const double free_share = world.services.clients[cluster].rules.free_share;
-  // Starts are delayed only if all partitions wait at once.
-  const bool wait_together = world.clusters[cluster].partitions.size() == 1 || world.services.clients[cluster].brokers.size() == 1;
-  const double delayed = (wait_together ? 1 : 1 - free_share) * sum.delayed().value;
-  const double lost = analysis::lost_on_ways(world, cluster, failovers_by_mode(world, sum, 1));
+  const clients::Rules& rules = world.services.clients[cluster].rules;
+  const double weight = weight_of_delays(world, cluster), delayed = weight * sum.delayed().value;
+  const auto on_ways = [&](double factor) { return analysis::lost_on_ways(world, cluster, failovers_by_mode(world, sum, factor)); };
+  const auto [lost, delayed_on_ways] = on_ways(1);
+  // Single faults lack the losses of a quorum that need two faults.
+  const double outlasted = quorum.mean.per_s * seconds(clients::grace(rules, clients::Disruption::Kind::no_quorum));
   // Clients that talk to leaders lose only what they wait beyond the failover, so its spread matters too.
-  const bool follows_leaders = world.services.clients[cluster].rules.way == clients::Way::leader;
-  const double off = analysis::ways_off * lost +
-                     (follows_leaders ? lost - analysis::lost_on_ways(world, cluster, failovers_by_mode(world, sum, 1 + analysis::ways_off)) : 0);
+  const double of_failovers = rules.way == clients::Way::leader ? lost - on_ways(1 + analysis::ways_off).failed_s : 0;
+  const double off = analysis::ways_off * lost + of_failovers + outlasted;
   Share failed = *failing + analysis::Gap{lost - delayed, lost - delayed - off, lost - delayed + off};
   failed.value = std::max(failed.value, failed.low);
   out.push_back(uptime_metric(name, failed, "as the uptimes; what clients lose on their way is approximated fault by fault"));
   out.back().origin = analysis::Origin::approximated;
+  // A command may wait both for its server and for its partition.
+  const double waiting = delayed + delayed_on_ways, margin = analysis::ways_off * waiting + 2 * weight * sum.delayed().error + outlasted;
+  out.push_back({.name = metric_prefix(world, cluster) + named::requests_delayed,
+                 .value = waiting,
+                 .low = std::max(0.0, std::max(delayed, delayed_on_ways) - margin),
+                 .high = waiting + margin,
+                 .unit = "1",
+                 .method = "approximated fault by fault",
+                 .origin = analysis::Origin::approximated});
 }
 
 void add_losses(const std::string& at, const std::string& approximation, const analysis::QuorumAnswer& quorum, analysis::Metrics& out) {
@@ -368,7 +383,7 @@ void put_availability(const world::Options& world, const Structure& structure, c
       add_uptimes(prefix, approximation, solved[c], gaps.of[c], gaps, analysis::full_disk_shares(world, c), away[c], report.metrics);
       put_band(analysis::catalogue_band(structure.model(), structure.solver(c), world.modes, gaps_by_mode(gaps.of[c], world), draws), prefix, report.metrics);
     }
-    if (gaps.lives() >= 2) add_requests(world, c, gaps.of[c], capabilities, report.metrics);
+    if (gaps.lives() >= 2) add_requests(world, c, gaps.of[c], solved[c], capabilities, report.metrics);
     add_losses(prefix, approximation, solved[c], report.metrics);
     if (gaps.lives() >= 2 && !world.modes.empty()) {
       add_failovers(prefix, gaps.of[c], gaps, report.metrics);

@@ -131,7 +131,7 @@ struct KeptRecord {
   std::size_t bytes() const {
     const auto of = [](const auto&... lists) { return (sizeof(KeptRecord) + ... + (lists.capacity() * sizeof(lists[0]))); };
     return of(record.outages, record.quorum_losses, record.failovers, record.client_outages, record.leaderships, record.broker_changes,
-              record.capability_outages, record.slowdowns, record.failed_commands);
+              record.capability_outages, record.slowdowns, record.failed_commands, record.delayed_commands);
   }
 };
 

@@ -7,6 +7,7 @@
 #include "analysis/exact/procedures/operations.hpp"
 #include "analysis/rare/episodes/episode_check.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "models/clients/response.hpp"
 #include "scenarios/run/exact_metrics.hpp"
 #include "scenarios/run/figures/parts.hpp"
 
@@ -40,10 +41,11 @@ std::optional<Solutions> Solutions::of(const world::Options& options) {
   for (std::size_t c = 0; c < model->clusters.size(); ++c) {
     const analysis::QuorumAnswer quorum = analysis::QuorumSolver(*model, c).solve(laws);
     const std::vector<double> rates = analysis::loss_rates(*model, c);
+    const clients::Rules rules = options.services.clients.empty() ? clients::Rules{} : options.services.clients[c].rules;
     solutions.clusters_.push_back({model->clusters[c].name, metric_prefix(options, c), quorum,
                                    analysis::variance_of_losses(*model, c, options.modes, rates), analysis::start_bias(*model, c, options.horizon),
                                    analysis::full_disk_shares(options, c), analysis::losses_by_mode(*model, options, c, quorum.some, rates),
-                                   options.services.clients.empty() ? 0 : options.services.clients[c].rules.free_share});
+                                   rules.free_share, clients::grace(rules, clients::Disruption::Kind::no_quorum) > 0ns});
   }
   return solutions;
 }
@@ -75,7 +77,7 @@ void Solutions::Cluster::put_into(analysis::Summary::Excess excess, std::optiona
   add_solved_full_disks(full_disks.mean, excess.mean);
   add_solved_full_disks(full_disks.every, excess.any);
   analysis::put_solved(quorum, excess, prefix, metrics);
-  if (!failed) return;
+  if (!failed || are_losses_outlasted) return;
   add_solved_full_disks(full_disks.mean, *failed);
   analysis::put_solved_requests(quorum, free_share, *failed, prefix, metrics);
 }

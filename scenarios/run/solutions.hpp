@@ -42,7 +42,8 @@ class Solutions {
     analysis::Recurring start_bias;
     analysis::PartitionGaps full_disks{};
     std::vector<analysis::ModeLosses> modes{};
-    double free_share = 0;  // As in clients::Rules.
+    double free_share = 0;              // As in clients::Rules.
+    bool are_losses_outlasted = false;  // Commands can outlast a lost quorum, so its time does not say how many fail.
 
     // Adds the solved parts to the simulated ones. `failed` is absent if failed commands are not counted.
     void put_into(analysis::Summary::Excess excess, std::optional<analysis::Estimate> failed, analysis::Metrics& metrics) const;

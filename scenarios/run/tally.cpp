@@ -161,7 +161,8 @@ bool Tally::read_of_another_build(std::string_view bytes, const analysis::Legend
 
 std::optional<analysis::EpisodeEstimates> Tally::estimates(const Known& known) const {
   // Episodes name modes and capabilities by their positions, which may differ in the catalogues of another build.
-  if (episodes_.replications == 0 || summary_.legend() != analysis::Summary(known.world).legend()) return std::nullopt;
+  if (episodes_.replications == 0 || without_lengths(summary_.legend()) != without_lengths(analysis::Summary(known.world).legend()))
+    return std::nullopt;
   return analysis::EpisodeEstimates::of(known.world, episodes_, summary_.totals().replications);
 }
 
@@ -215,6 +216,11 @@ void Tally::conclude(const Known& known, const analysis::Provenance& from, analy
     put_range(known.world, c, summary_, from.seed, look.metrics);
   const auto episodes = estimates(known);
   if (known.solutions) check_capabilities(known.world, summary_, episodes ? &*episodes : nullptr, look);
+  look.request_losses.clear();
+  for (std::size_t c = 0; c < known.world.clusters.size(); ++c) {
+    auto& losses = look.request_losses.emplace_back(summary_.request_losses(c));
+    if (episodes && !losses.empty()) losses = analysis::request_losses(*episodes, c);
+  }
   look.provenance = from;
   look.provenance.fingerprint = analysis::hexadecimal(totals.history);
   if (from.stop_reason.empty()) look.provenance.stop_reason = budget_reached(totals.replications);

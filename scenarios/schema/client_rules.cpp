@@ -20,13 +20,22 @@ double share_of_starts(const Load& load) { return load.kind == Load::Kind::proce
 clients::Rules client_rules_of(const Cluster& cluster) {
   const Product& product = product_of(cluster);
   const Duration timeout = cluster.profile.client_timeout;
-  const clients::Way way = standalone_gateways(cluster) > 0 ? clients::Way::gateway : product.client_way;
-  return {.way = way,
-          .keep_alive = product.keep_alive.value_or(clients::KeepAlive{timeout, timeout}),
-          .timeout = timeout,
-          .free_share = share_of_starts(cluster.load),
-          .resends = product.resends && way != clients::Way::leader,
-          .retries = product.in_sync.has_value()};
+  const ClientLibrary* library = product.client.library.get();
+  clients::Rules rules{.keep_alive = product.keep_alive.value_or(clients::KeepAlive{timeout, timeout}),
+                       .retries = library != nullptr ? library->retries : product.in_sync.has_value(),
+                       .library = {.worker_connections = library != nullptr ? std::min(1, library->worker_connections) : 0},
+                       .via = product.client.via};
+  if (product.has_timers_of_library()) rules = rules_of(product.client);
+  rules.way = standalone_gateways(cluster) > 0 ? clients::Way::gateway : product.client_way;
+  rules.timeout = timeout;
+  rules.free_share = share_of_starts(cluster.load);
+  rules.resends = product.resends && rules.way != clients::Way::leader;
+  // Clients that talk to leaders ask for the new one, and dial no other server.
+  if (rules.way == clients::Way::leader) {
+    rules.library = {.tcp_gives_up = rules.library.tcp_gives_up};
+    rules.via.fails_over_after = 0ns;
+  }
+  return rules;
 }
 
 int standalone_gateways(const Cluster& cluster) {

@@ -7,6 +7,7 @@
 #include "analysis/report/product_lines.hpp"
 #include "analysis/report/rewording.hpp"
 #include "analysis/report/words.hpp"
+#include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/layout.hpp"
 
 namespace nines::scenarios {
@@ -61,11 +62,13 @@ void reject_producers(const Cluster& cluster, const Product& product, std::vecto
   if (!product.in_sync) return;
   if (product.client_way != clients::Way::leader)
     all.push_back({"clients", {"client.way"}, product.words.name + "'s producers write to the leader, so these figures describe no real cluster"});
-  if (const Duration timeout = cluster.profile.client_timeout; product.keep_alive && product.keep_alive->most > timeout)
+  const Duration attempt = client_rules_of(cluster).keep_alive.most;
+  const bool has_that_rule = !product.client.library || product.client.library->option("request.timeout.ms") != nullptr;
+  if (const Duration timeout = cluster.profile.client_timeout; has_that_rule && attempt > timeout)
     all.push_back({"clients",
-                   {"client.keepAlive", "client.timeout"},
+                   {"client.keepAlive", "client.timeout", "client.options"},
                    fmt::format("{}'s producers do not start if request.timeout.ms ({}) exceeds delivery.timeout.ms ({})", product.words.name,
-                               timer_said(product.keep_alive->most), timer_said(timeout))});
+                               timer_said(attempt), timer_said(timeout))});
 }
 
 void reject_timers(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {

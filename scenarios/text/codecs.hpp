@@ -257,6 +257,20 @@ struct Named {
   static std::string schema(Definitions& definitions) { return names_schema(Codec::schema(definitions)); }
 };
 
+template <class Codec>
+struct ValueOfName {
+  using Value = NamedValue<typename Codec::Value>;
+  static bool read(const Node& node, Value& out, Context& context) {
+    out.value.place = node.place;
+    out.value.given = out.value.ok = Codec::read(node, out.value.value, context);
+    return out.value.ok;
+  }
+  static std::string schema(Definitions& definitions) { return Codec::schema(definitions); }
+};
+// A map from names to single values.
+template <class Codec>
+using NamedValues = Named<ValueOfName<Codec>>;
+
 // `off`, or the value.
 template <class Codec>
 struct OrOff {

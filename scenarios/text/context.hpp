@@ -22,6 +22,13 @@ struct Written {
   const T* operator->() const { return &value; }
 };
 
+// An entry of a map whose keys are names.
+template <class T>
+struct NamedValue {
+  Written<std::string> name;
+  Written<T> value;
+};
+
 // One value of the resolved scenario and its source.
 struct Explanation {
   std::string path;    // "cluster.replication"

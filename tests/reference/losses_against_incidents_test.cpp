@@ -18,7 +18,7 @@
 #include "analysis/stats/replication.hpp"
 #include "models/world/in_sync/network_cut.hpp"
 #include "models/world/recovery_times.hpp"
-#include "models/world/requests.hpp"
+#include "models/world/clients/requests.hpp"
 #include "models/world/simulate.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/incident/incident_outages.hpp"

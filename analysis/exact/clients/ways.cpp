@@ -7,31 +7,43 @@
 #include <optional>
 #include <utility>
 #include <vector>
-#include <numeric>
+#include <tuple>
 
 #include "models/quorum/quorum.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
-#include "models/world/ways.hpp"
+#include "models/world/clients/ways.hpp"
 
 namespace nines::analysis {
 namespace {
 
+using clients::Disruption;
+using clients::Losses;
 using failure::Element;
 using world::Server;
 using world::Symptom;
 
-// The mean of a function of a fault's length that is 0 at first and constant from `most` on. Each fault is longer by `later`.
+void add_losses(const Losses& part, double weight, Losses& sum) {
+  sum.failed_s += weight * part.failed_s;
+  sum.delayed_s += weight * part.delayed_s;
+}
+
+// The mean of the losses of a fault, as a function of its length that is constant from `most` on. Each fault is longer by `later`.
 template <class Function>
-double mean_of(const Law& lasts, Duration later, Duration most, const Function& function) {
-  constexpr int steps = 240;
-  double sum = 0, before = 0;
-  for (int i = 1; i <= steps; ++i) {
-    const Duration to = i == steps ? most : most / steps * i, middle = to - most / (2 * steps) - later;
-    const double value = function(to);
-    if (value == before) continue;
-    sum += (value - before) * (middle < std::max<Duration>(lasts.minimum, 0ns) ? 1 : middle >= lasts.maximum ? 0 : lasts.survival(seconds(middle)));
+Losses mean_of(const Law& lasts, Duration later, Duration most, const Function& function) {
+  constexpr int even_steps = 240;
+  constexpr Duration longest_even = 10min;  // Beyond it, the steps grow.
+  const Duration even = std::min(most, longest_even);
+  Losses before = function(0ns), sum = before;
+  Duration from{0};
+  for (int i = 1; from < most && from - later < lasts.maximum; ++i) {
+    const Duration to = i < even_steps ? even / even_steps * i : i == even_steps ? even : std::min(most, from + from / 16);
+    const Duration middle = (std::exchange(from, to) + to) / 2 - later;
+    const Losses value = function(to);
+    const Losses step{value.failed_s - before.failed_s, value.delayed_s - before.delayed_s};
     before = value;
+    if ((step.failed_s == 0 && step.delayed_s == 0) || middle >= lasts.maximum) continue;
+    add_losses(step, middle < std::max<Duration>(lasts.minimum, 0ns) ? 1 : lasts.survival(seconds(middle)), sum);
   }
   return sum;
 }
@@ -72,47 +84,76 @@ class Ways {
   }
 
   // Seconds of all commands that the faults of a mode cost in a second.
-  double lost_by(const failure::Mode& mode, double failover_s) {
-    const Symptom symptom = world::symptom_of(mode.scope, mode.effect);
+  Losses lost_by(const failure::Mode& mode, double failover_s) {
     const bool cuts = traits(mode.effect).cuts, grows = mode.escalation && mode.escalation->probability > 0;
-    if (mode.recorded || (!cuts && !grows && symptom != Symptom::silence && symptom != Symptom::standstill)) return 0;
-    double throughout = 0, at_first = 0, waiting = 0;  // Shares of the commands, added up over the elements.
+    if (mode.recorded || (!cuts && !grows && !kind_of(mode.scope, mode.effect))) return {};
+    // Shares of the commands, added up over the elements.
+    double throughout = 0, at_first = 0;
+    std::map<std::tuple<Disruption::Kind, double, bool>, double> waiting;
     const auto add = [&](const Element& struck, double weight) {
       const Element element = world::seen_by_clients(options_, index_, struck, mode.effect);
-      const Symptom there = world::symptom_of(element.scope, mode.effect);
       const During unreached = cuts ? unreached_share(element, mode.effect) : During{};
       throughout += weight * unreached.later;
       at_first += weight * (unreached.first - unreached.later);
-      if (there == Symptom::silence || there == Symptom::standstill) waiting += weight * waiting_share(element, unreached.later);
+      const std::optional<Disruption::Kind> kind = kind_of(element.scope, mode.effect);
+      if (!kind) return;
+      const double servers = held_by(element).entrances;
+      waiting[{*kind, servers, world::is_one_of_regions(element.scope, servers)}] += weight * waiting_share(element, unreached.later);
     };
     for (const Element& element : failure::elements_of(site_, mode)) {
       const double grown = grows ? mode.escalation->probability : 0;
       add(element, 1 - grown);
       if (grows) add(failure::enclosing(site_, element, mode.escalation->to), grown);
     }
-    const double lasts_s = world::mean_repair_s(mode);
-    double sum_s = throughout * lasts_s;
-    // These two means are slow to calculate.
-    if (at_first != 0) sum_s += at_first * electing_s(mode);
-    if (waiting != 0) sum_s += waiting * waited_s(mode, symptom, failover_s);
-    return sum_s / (mode.up_time.sample_mean_s() + lasts_s);
+    const double per_s = 1 / (mode.up_time.sample_mean_s() + world::mean_repair_s(mode));
+    Losses sum;
+    // These means are slow to calculate.
+    if (throughout != 0) add_losses(during_cut(mode), per_s * throughout, sum);
+    if (at_first != 0) add_losses(until_elected(mode), per_s * at_first, sum);
+    for (const auto& [place, share] : waiting) {
+      const auto& [kind, servers, is_region] = place;
+      if (share != 0) add_losses(at_lost_server(mode, {.kind = kind, .servers = servers, .is_region = is_region}, failover_s), per_s * share, sum);
+    }
+    return sum;
   }
 
  private:
-  // The mean part of a cut that passes until a leader is elected that stays. That takes about two rounds.
-  double electing_s(const failure::Mode& mode) const {
-    const Duration rounds = cluster_.profile.election_timeout + std::max(cluster_.profile.election_timeout, cluster_.profile.election_timeout_max);
-    return mean_of(mode.duration, 0ns, rounds, [](Duration length) { return seconds(length); });
+  // Absent if the clients of such a place lose nothing.
+  std::optional<Disruption::Kind> kind_of(failure::Scope scope, failure::Effect effect) const {
+    using enum Disruption::Kind;
+    const Symptom symptom = world::symptom_of(scope, effect);
+    if (symptom == Symptom::nothing) return std::nullopt;
+    if (clients_.rules.way == clients::Way::leader) return symptom == Symptom::closed ? std::nullopt : std::optional(leader_silent);
+    if (symptom != Symptom::closed) return symptom == Symptom::silence ? server_silent : server_frozen;
+    return clients::settled_after(clients_.rules, {server_closed}) > 0ns ? std::optional(server_closed) : std::nullopt;
   }
 
-  // The mean time that a client loses at a silent place.
-  double waited_s(const failure::Mode& mode, Symptom symptom, double failover_s) const {
-    const clients::Rules& rules = clients_.rules;
-    const Duration sealed = traits(mode.effect).stops ? cluster_.start.costs.sealed_for(mode.effect) : 0ns;
-    return mean_of(mode.duration, sealed, rules.keep_alive.most, [&](Duration length) {
-      if (rules.way != clients::Way::leader) return rules.lost_s({length, symptom == Symptom::standstill});
-      return rules.keep_alive.stayed_s(length) - rules.keep_alive.stayed_s(std::min(length, from_seconds(failover_s)));
+  // The mean response to a disruption that ends with its fault, `later` after it, or after `most`.
+  Losses mean_response(const failure::Mode& mode, Disruption disruption, Duration most, Duration later = 0ns, Duration from = 0ns) const {
+    clients::Response response;
+    return mean_of(mode.duration, later, most, [&](Duration length) {
+      disruption.length = length;
+      clients::respond(clients_.rules, disruption, from, response);
+      return clients::losses_in(response);
     });
+  }
+
+  Losses during_cut(const failure::Mode& mode) const {
+    const Disruption cut{Disruption::Kind::leader_unreached};
+    const double delayed_s = mean_response(mode, cut, clients::grace(clients_.rules, cut.kind)).delayed_s;
+    return {std::max(0.0, world::mean_repair_s(mode) - delayed_s), delayed_s};
+  }
+
+  // The part of a cut that passes until a leader is elected that stays. That takes about two rounds.
+  Losses until_elected(const failure::Mode& mode) const {
+    const Duration rounds = cluster_.profile.election_timeout + std::max(cluster_.profile.election_timeout, cluster_.profile.election_timeout_max);
+    return mean_response(mode, {Disruption::Kind::leader_unreached}, rounds);
+  }
+
+  Losses at_lost_server(const failure::Mode& mode, const Disruption& disruption, double failover_s) const {
+    const Duration sealed = traits(mode.effect).stops ? cluster_.start.costs.sealed_for(mode.effect) : 0ns;
+    const Duration from = disruption.kind == Disruption::Kind::leader_silent ? from_seconds(failover_s) : 0ns;
+    return mean_response(mode, disruption, clients::settled_after(clients_.rules, disruption), sealed, from);
   }
 
   Server server_of(const world::Replica& replica) const { return world::server_of(options_, replica.broker); }
@@ -229,16 +270,17 @@ class Ways {
 
 }  // namespace
 
-std::vector<double> lost_on_ways_by_mode(const world::Options& options, std::size_t cluster, std::span<const double> failover_s) {
+std::vector<Losses> lost_on_ways_by_mode(const world::Options& options, std::size_t cluster, std::span<const double> failover_s) {
   Ways ways(options, cluster);
-  std::vector<double> all(options.modes.size());
+  std::vector<Losses> all(options.modes.size());
   for (std::size_t m = 0; m < all.size(); ++m) all[m] = ways.lost_by(options.modes[m], failover_s[m]);
   return all;
 }
 
-double lost_on_ways(const world::Options& options, std::size_t cluster, std::span<const double> failover_s) {
-  const std::vector<double> all = lost_on_ways_by_mode(options, cluster, failover_s);
-  return std::accumulate(all.begin(), all.end(), 0.0);
+Losses lost_on_ways(const world::Options& options, std::size_t cluster, std::span<const double> failover_s) {
+  Losses sum;
+  for (const Losses& of_mode : lost_on_ways_by_mode(options, cluster, failover_s)) add_losses(of_mode, 1, sum);
+  return sum;
 }
 
 }  // namespace nines::analysis

@@ -5,6 +5,7 @@
 #include <span>
 #include <vector>
 
+#include "models/clients/response.hpp"
 #include "models/world/options.hpp"
 
 namespace nines::analysis {
@@ -12,10 +13,10 @@ namespace nines::analysis {
 // By what share of itself that figure may be off. Faults are taken one at a time, and each replica is assumed to lead equally often.
 inline constexpr double ways_off = 0.25;
 
-// The share of a cluster's commands that fail so. It leaves out those that fail anyway, because their partition has no leader or a program is down.
+// The seconds of a cluster's commands that fail or wait so in a second. That leaves out those that fail anyway, because their partition has no leader or a program is down.
 // `failover_s` is the mean time of a failover after a fault of each mode.
-double lost_on_ways(const world::Options& options, std::size_t cluster, std::span<const double> failover_s);
+clients::Losses lost_on_ways(const world::Options& options, std::size_t cluster, std::span<const double> failover_s);
 // The same for each mode.
-std::vector<double> lost_on_ways_by_mode(const world::Options& options, std::size_t cluster, std::span<const double> failover_s);
+std::vector<clients::Losses> lost_on_ways_by_mode(const world::Options& options, std::size_t cluster, std::span<const double> failover_s);
 
 }  // namespace nines::analysis

@@ -36,6 +36,7 @@ struct Measure {
     capability_by_mode,  // `part` is a CapabilityOutage::mode.
     forced_losses,       // For the self-check: the quorum losses that the forced fault begins, whichever stratum owns them.
     forced_lengths,      // Their lengths, each cut off at CappedLengths::limit(part).
+    failed_by_mode,      // `part` is a FailedCommands::mode.
   };
   Kind kind = Kind::down;
   std::size_t subject = 0;  // The cluster or the capability.

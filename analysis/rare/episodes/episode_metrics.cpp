@@ -129,4 +129,12 @@ void put_episodes(const EpisodeEstimates& estimates, Metrics& metrics) {
   for (std::size_t c = 0; c < estimates.options().services.capabilities.size(); ++c) writer.put_capability(c);
 }
 
+std::map<std::string, double> request_losses(const EpisodeEstimates& estimates, std::size_t cluster) {
+  const auto rate_of = [&](std::size_t mode) { return estimates.rate({Measure::Kind::failed_by_mode, cluster, mode}).value; };
+  std::map<std::string, double> shares{{estimates.layout().modes.back(), rate_of(world::no_mode)}};
+  std::size_t mode = 0;
+  for (const std::string& name : failure_names(estimates.options())) shares[name] += rate_of(mode++);
+  return shares;
+}
+
 }  // namespace nines::analysis

@@ -10,4 +10,7 @@ namespace nines::analysis {
 // It keeps downtime.simulated, percentiles, error budgets, failovers and recovery times.
 void put_episodes(const EpisodeEstimates& estimates, Metrics& metrics);
 
+// As Summary::request_losses().
+std::map<std::string, double> request_losses(const EpisodeEstimates& estimates, std::size_t cluster);
+
 }  // namespace nines::analysis

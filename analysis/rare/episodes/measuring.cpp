@@ -75,6 +75,7 @@ void Measuring::add_services(const world::Record& record) {
   for (const world::FailedCommands& failed : record.failed_commands) {
     if (!takes(failed.start, failed.end)) continue;
     add({failed_requests, failed.cluster}, failed.failed_s);
+    add({failed_by_mode, failed.cluster, failed.mode}, failed.failed_s);
     add({excess_requests, failed.cluster}, failed.excess_s);
   }
   for (const services::CapabilityOutage& outage : record.capability_outages) {

@@ -28,13 +28,19 @@ std::optional<LossOutcome> outcome_in(const ScoreRow::Loss& loss, const Metric& 
   const Metric *share = find(metrics, in_cluster(cluster, loss.share)), *data = find(metrics, in_cluster(cluster, loss.data));
   const Metric* often = find(metrics, in_cluster(cluster, loss.per_year));
   if (!time.value || share == nullptr || data == nullptr) return std::nullopt;
+  const auto of_workers = [&](const char* figure) {
+    const Metric* metric = find(metrics, in_cluster(cluster, loss_metric(loss.kind, figure)));
+    return metric != nullptr ? metric->value.value_or(0) : 0;
+  };
   return LossOutcome{.seconds = *time.value,
                      .share = share->value.value_or(1),
                      .lost_s = data->value.value_or(without_end),
                      .per_year = often != nullptr ? often->value.value_or(0) : 0,
                      .is_lower_bound = time.bound() == Bound::at_least,
                      .cause = time.detail,
-                     .reason = data->detail};
+                     .reason = data->detail,
+                     .worker_wait_s = of_workers("worker_wait"),
+                     .worker_share = of_workers("worker_share")};
 }
 
 // A cluster in one zone has no metric for its throughput without that zone.
@@ -134,7 +140,8 @@ class Scorer {
     const LossOutcome& loss = *score.loss;
     const std::string data = loss.reason == "possibly" ? "all data can be lost" : lost_work_said(loss.lost_s);
     score.text = failing_said(loss, "") + (loss.lost_s > 0 ? "; " + data : "");
-    score.words = failing_said(loss) + (loss.cause.empty() ? "" : " (" + loss.cause + ')') + "; " + data;
+    const std::string workers = workers_said(loss);
+    score.words = failing_said(loss) + (loss.cause.empty() ? "" : " (" + loss.cause + ')') + (workers.empty() ? "" : "; " + workers) + "; " + data;
     score.is_known = true;
     score.value = loss.seconds;
     score.unit = "s";
@@ -144,6 +151,7 @@ class Scorer {
       return (has_objectives && misses(verdict, name, value)) || (names.kind == LossKind::region_destroyed && verdict.misses(name + ".site-loss"));
     };
     if (verdict.misses(score.row->metric) || verdict.misses(names.share) || misses_objective(named::rto, loss.seconds)) score.mark = Mark::bad;
+    if (verdict.misses(loss_metric(names.kind, "worker_wait"))) score.mark = Mark::bad;
     score.loses_too_much = verdict.misses(names.data) || misses_objective(named::rpo, loss.lost_s);
   }
 
@@ -163,6 +171,12 @@ std::string failing_said(const LossOutcome& loss, std::string_view verb) {
   const bool is_retried = loss.cause == words_of(FailureCause::keep_alive).name || loss.cause == words_of(FailureCause::in_sync_set).name;
   if (loss.share <= 0) return "none" + std::string(verb) + (loss.seconds > 0 ? (is_retried ? "; wait " : ", but wait ") + time : "");
   return (loss.share >= all ? "all" : loss.share < hardly_any ? "< 1 %" : fixed(100 * loss.share, 0) + " %") + std::string(verb) + " for " + time;
+}
+
+std::string workers_said(const LossOutcome& loss) {
+  if (loss.worker_wait_s <= loss.seconds) return {};
+  const std::string share = loss.worker_share < 0.005 ? "< 1" : fixed(100 * loss.worker_share, 0);
+  return share + " % of job workers get no job for " + time_said(loss.worker_wait_s);
 }
 
 std::string lost_said(const LossOutcome& loss) {

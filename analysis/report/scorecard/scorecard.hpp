@@ -21,7 +21,10 @@ struct LossOutcome {
   bool is_lower_bound = false;  // Of `seconds`.
   std::string cause{};          // The name of a FailureCause.
   std::string reason{};         // Why all data are lost: "no backup".
+  double worker_wait_s = 0, worker_share = 0;
 };
+// "21 % of job workers get no job for 2.4 min". Empty unless they wait longer than the requests.
+std::string workers_said(const LossOutcome& loss);
 std::string failing_said(const LossOutcome& loss, std::string_view verb = " fail");  // "36 % fail for 65 s", "none fail"
 std::string lost_said(const LossOutcome& loss);                                      // "none", "up to 1 h", "all, no backup"
 

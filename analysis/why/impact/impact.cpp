@@ -10,8 +10,8 @@
 
 #include "analysis/why/impact/predicted_history.hpp"
 #include "models/workload/losses.hpp"
-#include "models/world/requests.hpp"
-#include "models/world/ways.hpp"
+#include "models/world/clients/history.hpp"
+#include "models/world/clients/ways.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -24,46 +24,6 @@ constexpr std::size_t most_kinds_of_places = 12;  // A large cluster has more. T
 bool has_impact(const failure::Mode& mode) {
   const failure::EffectTraits does = traits(mode.effect);
   return mode.effect == failure::Effect::cut_clients || (does.takes_brokers() && !does.of_disks && !mode.rollout);
-}
-
-// Adds up the failed requests of each cause, to name the one that decides how long they fail.
-class CauseTally {
- public:
-  void add(FailureCause cause, const Obstacle& obstacle, double weight = 1) {
-    if (obstacle.end <= obstacle.start) return;
-    Sum& sum = sums_[cause];
-    sum.failed_s += weight * (obstacle.first + obstacle.last) / 2 * seconds(obstacle.end - obstacle.start);
-    sum.end = std::max(sum.end, obstacle.end);
-  }
-
-  // The cause that ends last, among those that fail a notable part of the requests.
-  FailureCause main() const {
-    constexpr double notable = 0.1;
-    double most_s = 0;
-    for (const auto& [cause, sum] : sums_) most_s = std::max(most_s, sum.failed_s);
-    const auto main = std::ranges::max_element(
-        sums_, {}, [&](const auto& one) { return std::tuple(one.second.failed_s >= notable * most_s, one.second.end, one.second.failed_s); });
-    return main == sums_.end() ? FailureCause::none : main->first;
-  }
-
- private:
-  struct Sum {
-    double failed_s = 0;
-    Instant end{};
-  };
-  std::map<FailureCause, Sum> sums_;
-};
-
-FailureCause cause_of_outage(const world::Outage& outage, const Consequence& hit, bool has_failed_over) {
-  using enum FailureCause;
-  if (outage.phase == world::Phase::election) return election;
-  if (outage.phase == world::Phase::pause) return stall;
-  if (outage.phase == world::Phase::access) return lockout;
-  if (outage.phase == world::Phase::full_disk) return full_disks;
-  if (hit.by == world::RecoveryBy::restore) return restore;
-  if (hit.by == world::RecoveryBy::last_replica) return forced_restart;
-  if (hit.lost == world::DataLost::all) return rebuild;
-  return has_failed_over ? failover : no_quorum;
 }
 
 class ClusterImpacts {
@@ -97,7 +57,9 @@ class ClusterImpacts {
         impact.places = static_cast<double>(places) * succession.probability;
         const bool stays_out = impact.cause == FailureCause::rebuild && !plan_.options.clusters[cluster_].members.replaces_empty;
         const bool waits_for_repair = mode.repair != written.repair && impact.time.value >= world::mean_repair_s(mode);
-        impact.may_last_longer = outcome.omits_people || stays_out || waits_for_repair || impact.cause == FailureCause::overload;
+        if (outcome.omits_people || stays_out || waits_for_repair) impact.omitted_wait = "people or parts";
+        if (impact.cause == FailureCause::overload) impact.omitted_wait = "leaders to move back";
+        if (may_elect_again(mode, hit, impact)) impact.omitted_wait = "further elections";
         all.emplace_back(impact, hit);
       }
     }
@@ -148,6 +110,14 @@ class ClusterImpacts {
     std::vector<std::pair<Consequence, std::size_t>> first;
     for (auto kind = kinds.begin(); kind != kinds.end() && first.size() < most_kinds_of_places; ++kind) first.push_back(std::move(kind->second));
     return first;
+  }
+
+  // Without pre-votes and vote leases, the replicas at the ends of a cut unseat each other until a third one wins.
+  bool may_elect_again(const failure::Mode& mode, const Consequence& hit, const ClientImpact& impact) const {
+    const world::Cluster& cluster = plan_.options.clusters[cluster_];
+    const bool can_be_unseated = cluster.profile.pre_vote == raft::PreVote::off && cluster.profile.vote_lease == raft::VoteLease::off;
+    const bool ends_early = impact.time.value > 0 && impact.time.value < world::mean_repair_s(mode);
+    return can_be_unseated && !cluster.in_sync && ends_early && failure::is_pair(hit.element.scope);
   }
 
   // With the preferred leaders.
@@ -203,45 +173,22 @@ class ClusterImpacts {
 
   ClientImpact at(const failure::Mode& mode, const Consequence& hit, const Recovery& recovery, const FaultTimes& times, const Succession& succession) {
     ClientImpact impact{.place = hit.element, .succession = succession, .recovery = recovery};
+    if (rules().library.worker_connections > 0) impact.workers.emplace();
     if (mode.effect == failure::Effect::cut_clients && hit.element.scope != failure::Scope::broker && !locks_out(hit.element)) return impact;
     const auto [changes, record] = predicted_history(plan_, cluster_, mode.effect, hit, times, succession);
     const Instant horizon{record.horizon};
     std::vector<services::Barrier> barriers;
     if (plan_.watch) plan_.watch->outages(changes, {}, {}, horizon, {}, &barriers);
-    std::vector<Obstacle> obstacles = world::obstacles_of(plan_, cluster_, changes, record, barriers);
-    CauseTally causes = causes_of(obstacles, record, mode, hit);
-    if (const std::optional<Obstacle> overload = overload_by(mode, hit, recovery, times))
-      causes.add(FailureCause::overload, obstacles.emplace_back(*overload));
-
-    std::vector<world::FailedCommands> failed;
-    world::add_failed_commands(obstacles, rules(), 0, partitions(), horizon, failed);
-    double failed_s = 0;
-    for (const world::FailedCommands& some : failed) failed_s += some.failed_s;
-    Instant end = failed.empty() ? Instant{} : failed.back().end;
-    for (const world::Outage& outage : record.outages) end = std::max(end, outage.end);
-    for (const Obstacle& one : obstacles)
-      if (rules().retries && one.kind == Obstacle::Kind::unreached) end = std::max(end, one.end);  // Also while commands only wait.
-    impact.cause = causes.main();
-    const bool is_brief = impact.cause == FailureCause::stall || (impact.cause == FailureCause::election && !traits(mode.effect).planned);
-    if (rules().retries && is_brief) impact.cause = FailureCause::in_sync_set;
-    if (const Instant left = end_of_waiting(mode, record); left > end) {
-      end = left;
-      impact.cause = FailureCause::keep_alive;
-    }
-    const double time_s = seconds(end - Instant{}), share = time_s > 0 ? std::min(1.0, failed_s / time_s) : 0;
+    world::ClientHistory history(plan_, cluster_, changes, record, barriers);
+    if (const std::optional<Obstacle> overload = overload_by(mode, hit, recovery, times)) history.add(*overload);
+    impact.cause = history.cause_during(Instant{}, horizon);
+    if (impact.workers && !history.lost_servers().empty())
+      impact.workers = clients::wait_of_workers(rules(), history.lost_servers().front().disruption);
+    const double time_s = seconds(history.served_again() - Instant{});
+    const double share = time_s > 0 ? std::min(1.0, history.failed_s() / time_s) : 0;
     impact.time = {time_s, time_s, time_s};
     impact.share = {share, share, share};
     return impact;
-  }
-
-  // Clients that retry fail no request while they wait for a leader that has fallen silent. They leave it at this instant.
-  Instant end_of_waiting(const failure::Mode& mode, const world::Record& record) const {
-    const bool is_silent = world::symptom_of(mode.scope, mode.effect) == world::Symptom::silence;
-    const auto loses_leader = [](const world::Outage& outage) { return outage.phase != world::Phase::pause; };
-    if (!rules().retries || !is_silent || std::ranges::none_of(record.outages, loses_leader)) return {};
-    // A link that heals delivers the waiting requests. A machine that returns has lost them.
-    const Duration patience = rules().keep_alive.most;
-    return Instant{traits(mode.effect).stops ? patience : std::min(patience, from_seconds(world::mean_repair_s(mode)))};
   }
 
   void put_limits(const failure::Mode& mode, const Consequence& hit, ClientImpact& impact) {
@@ -255,27 +202,6 @@ class ClusterImpacts {
         range = {range.value, std::min(range.low, (other.*figure).value), std::max(range.high, (other.*figure).value)};
       }
     }
-  }
-
-  CauseTally causes_of(const std::vector<Obstacle>& obstacles, const world::Record& record, const failure::Mode& mode, const Consequence& hit) const {
-    using enum FailureCause;
-    CauseTally causes;
-    const std::size_t all = partitions();
-    const double of_partition = rules().failing(1, hit.partitions.no_quorum == all) / static_cast<double>(all);
-    Instant writable{};
-    for (const world::Outage& outage : record.outages) {
-      causes.add(cause_of_outage(outage, hit, !record.procedures.empty()), {.start = outage.start, .end = outage.end}, of_partition);
-      if (outage.phase == world::Phase::quorum) writable = std::max(writable, outage.end);
-    }
-    const bool expire = std::ranges::any_of(obstacles, [](const Obstacle& one) { return one.kind == Obstacle::Kind::barrier && one.last > one.first; });
-    for (Obstacle one : obstacles) {
-      one.start = std::max(one.start, writable);  // Without a quorum, it makes no difference what else is down.
-      if (one.kind == Obstacle::Kind::barrier) causes.add(expire ? tokens : program, one);
-      if (one.kind == Obstacle::Kind::waiting) causes.add(keep_alive, one);
-      if (one.kind == Obstacle::Kind::unreached)
-        causes.add(traits(mode.effect).cuts && (rules().way != clients::Way::leader || rules().retries) ? cut_link : keep_alive, one);
-    }
-    return causes;
   }
 
   // The requests that the remaining brokers reject, from when all partitions have a leader until the lost brokers are back.
@@ -297,7 +223,8 @@ class ClusterImpacts {
     if (left->second >= carried_ || !traits(mode.effect).takes_brokers()) return std::nullopt;
     const double share = (carried_ - left->second) / load_.per_s;
     const Duration failback = from_seconds(recovery.failback.value_or(TimeRange{}).value);
-    return Obstacle{Obstacle::Kind::barrier, Instant{times.writable}, Instant{times.started + failback}, share, share};
+    return Obstacle{Obstacle::Kind::barrier, Instant{times.writable}, Instant{times.started + failback}, {share, share}, {},
+                    world::no_mode,          FailureCause::overload};
   }
 
   // Clients use another region of the cluster at once.
@@ -308,7 +235,6 @@ class ClusterImpacts {
   }
 
   const clients::Rules& rules() const { return plan_.options.services.clients[cluster_].rules; }
-  std::size_t partitions() const { return plan_.options.clusters[cluster_].partitions.size(); }
 
   const world::Plan& plan_;
   std::size_t cluster_;

@@ -7,11 +7,13 @@
 
 #include <cstddef>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "analysis/stats/failure_cause.hpp"
 #include "analysis/why/impact/succession.hpp"
 #include "analysis/why/recovery.hpp"
+#include "models/clients/departures.hpp"
 #include "models/workload/capacity.hpp"
 #include "models/world/plan.hpp"
 
@@ -25,9 +27,11 @@ struct ClientImpact {
   TimeRange share{};  // Of the requests of that time. It is 0 if they only wait.
   FailureCause cause = FailureCause::none;
   Recovery recovery{};
-  // A repair may wait for a crew or for parts, people may have to replace empty members, or an overload may last until leaders move back.
-  bool may_last_longer = false;
+  // What makes `time` a lower bound: "people or parts". Empty if nothing does.
+  std::string_view omitted_wait{};
+  std::optional<clients::WorkerWait> workers{};  // For a silent server. Absent if the clients have no job workers.
 
+  bool may_last_longer() const { return !omitted_wait.empty(); }
   double failed_s() const { return share.value * time.value; }
 };
 

@@ -5,7 +5,7 @@
 
 #include "models/world/full_disks.hpp"
 #include "models/world/in_sync/network_cut.hpp"
-#include "models/world/requests.hpp"
+#include "models/world/clients/requests.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -41,7 +41,7 @@ class PartitionHistories {
   void add(PartitionId partition, const Replica& leader, const Replica* next, Followers followers, world::Record& record) const {
     record.leaderships.push_back({partition, Instant{}, leader.broker});
     const auto stop = [&](Duration from, Duration to, Phase phase, const Replica& after) {
-      record.outages.push_back({.partition = partition, .start = Instant{from}, .end = Instant{to}, .phase = phase, .delayed = delayed(to - from, phase)});
+      record.outages.push_back({.partition = partition, .start = Instant{from}, .end = Instant{to}, .phase = phase});
       if (&after != &leader) record.leaderships.push_back({partition, Instant{to}, after.broker});
     };
     if (effect_ == failure::Effect::cut_clients) {
@@ -64,12 +64,6 @@ class PartitionHistories {
     return times_.writable - from_seconds(world::mean_loading_s(*world::restore_of(plan_.options, index_), hit_.from));
   }
 
-  Duration delayed(Duration outage, Phase phase) const {
-    const clients::Rules& rules = plan_.options.services.clients[index_].rules;
-    const bool holds = phase == Phase::pause || rules.retries || (phase == Phase::election && rules.resends);
-    return clients::Rules{.timeout = cluster_.profile.client_timeout}.delayed({outage, holds});
-  }
-
   const world::Plan& plan_;
   std::size_t index_;
   const world::Cluster& cluster_;
@@ -77,6 +71,18 @@ class PartitionHistories {
   const world::Consequence& hit_;
   const FaultTimes& times_;
 };
+
+// Adds what brings the lost quorums back, as the simulation records it.
+void add_way_back(const world::Consequence& hit, std::size_t cluster, Instant at, world::Record& record) {
+  using world::Step;
+  const auto add = [&](Step::Of procedure, Step::What what) { record.steps.push_back({at, static_cast<std::uint16_t>(cluster), procedure, what}); };
+  if (hit.by == world::RecoveryBy::restore) return add(Step::Of::restore, Step::What::restored);
+  if (hit.by == world::RecoveryBy::last_replica) return add(Step::Of::last_replica, Step::What::forced);
+  if (hit.lost == world::DataLost::all)
+    for (const world::Outage& outage : record.outages) record.data_losses.push_back({outage.partition, at});
+  else if (!record.procedures.empty())
+    add(Step::Of::failover, Step::What::forced);
+}
 
 }  // namespace
 
@@ -91,6 +97,7 @@ PredictedHistory predicted_history(const world::Plan& plan, std::size_t cluster,
   PartitionHistories(plan, cluster, effect, hit, times).add_to(record, succession);
   if (const std::optional<RegionId> region = hit.given_up(); region && times.writable < times.ends)
     record.procedures.push_back({.cluster = static_cast<std::uint16_t>(cluster), .region = *region, .lost = Instant{}, .forced = Instant{times.writable}});
+  add_way_back(hit, cluster, Instant{times.writable}, record);
   world::add_full_disks(plan, history.changes, record);
   return history;
 }

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "models/quorum/quorum.hpp"
-#include "models/world/ways.hpp"
+#include "models/world/clients/ways.hpp"
 
 namespace nines::analysis {
 

@@ -1,4 +1,4 @@
-// How clients find a leader, and what they do when their server falls silent or their identity provider is down.
+// The timers of clients, and what lies between them and their servers. response.hpp says what follows.
 #pragma once
 
 #include <cstdint>
@@ -7,14 +7,16 @@
 
 namespace nines::clients {
 
+inline constexpr Duration forever = year;  // The time of a timer that is off. Sums of a few do not overflow.
+
 enum class Way : std::uint8_t {
   gateway,     // Through a standalone gateway. If the cluster has none, every broker is one.
   any_member,  // Through any broker, which passes the command on.
   leader,      // Straight to the leader of each partition.
 };
 
-// A process that ends closes its connections, and its clients move at once. A machine that is dead, frozen or cut off closes nothing. Its clients
-// leave it after a time that is uniform between these two.
+// A machine that is dead, frozen or cut off closes no connection. Its clients notice that after a time that
+// is uniform between these two.
 struct KeepAlive {
   Duration least{0}, most{0};
 
@@ -30,27 +32,64 @@ struct Silence {
   bool holds = false;  // The server only stands still, and afterwards answers what it was sent.
 };
 
+// What a client library adds to its keep-alive. With the defaults, a client is served as soon as that ends.
+struct Library {
+  Duration tcp_gives_up = forever;    // On a dead server, in the client or in a proxy.
+  Duration unacknowledged = forever;  // TCP_USER_TIMEOUT. Frozen servers and proxies still acknowledge.
+  Duration reconnect{0};              // The pause before a new connection, in which requests fail.
+  Duration dial_dead{0};              // What an attempt to connect to a dead server costs.
+  Duration dial_frozen{0};
+  bool avoids_lost_server = false;  // If it has the addresses of all servers.
+  // Each request takes a connection from a pool, so a silent server fails one request for each connection.
+  // Rules::keep_alive is then the time between two requests of a client.
+  bool has_pool = false;
+  int worker_connections = 0;  // How many a job worker uses in turn. 0: the library has no workers.
+  Duration poll{0};            // With a pool: the timeout of a worker's request for jobs.
+  bool operator==(const Library&) const = default;
+};
+
+// What lies between clients and their servers.
+struct Via {
+  enum class Kind : std::uint8_t {
+    direct,   // Nothing: clients have the addresses of all servers.
+    service,  // One address that forwards packets, such as a Kubernetes Service.
+    proxy,    // One address with connections of its own to the servers.
+    global,   // A service in each region, behind an address that fails over between them.
+  };
+  Kind kind = Kind::direct;
+  Duration removes_after{0};        // From then on, a silent server gets no new connections.
+  bool closes_connections = false;  // Those of a server that it removes.
+  bool finds_frozen = false;        // Its health check needs an answer of the process.
+  Duration fails_over_after{0};     // Until the address leads out of a silent region.
+  bool operator==(const Via&) const = default;
+};
+
 struct Rules {
   Way way = Way::gateway;
   KeepAlive keep_alive{};
   Duration timeout{0};  // Of one command.
-  // The share of the commands that any partition can take, such as starts of process instances. The others belong to one partition.
+  // The share of the commands that any partition can take, such as starts of process instances. The others
+  // belong to one partition.
   double free_share = 0;
-  // While a partition elects a leader, the client's server keeps its commands, and then sends them to the new one. They fail only by their timeout.
+  // While a partition elects a leader, the client's server keeps its commands, and then sends them to the new
+  // one. They fail only by their timeout.
   bool resends = false;
-  // The client itself sends a command again after any error, until its timeout. An outage is then a delay, as for Kafka's producers.
+  // The client itself sends a command again after any error, until its timeout.
   bool retries = false;
+  Library library{};
+  Via via{};
 
   // For how long before the end of a silence commands are only delayed, if their client stays to the end.
   Duration delayed(const Silence& silence) const;
   // How many seconds of its commands a client of that server loses, on average.
   double lost_s(const Silence& silence) const;
-  // The share of the commands that fail while this share of the partitions has no leader. `is_all`: none has one.
+  // The share of the commands that fail while this share of the partitions has no leader.
   double failing(double partitions, bool is_all) const { return is_all ? 1 : (1 - free_share) * partitions; }
   bool operator==(const Rules&) const = default;
 };
 
-// The share of the clients without a valid token when their identity provider has been down for so long. Tokens have all ages equally often.
+// The share of the clients without a valid token when their identity provider has been down for so long.
+// Tokens have all ages equally often.
 double expired_share(Duration down, Duration lifetime);
 
 }  // namespace nines::clients

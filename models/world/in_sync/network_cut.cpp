@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "models/quorum/quorum.hpp"
-#include "models/world/ways.hpp"
+#include "models/world/clients/ways.hpp"
 
 namespace nines::world::in_sync {
 

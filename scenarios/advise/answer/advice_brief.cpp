@@ -119,7 +119,7 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
     if (line.figure == gives_up_figure) lines.add(line);
   lines.add(disaster_line(advice));
   lines.add(backup_line(advice));
-  lines.add(keep_alive_line(advice.needs));
+  lines.add(library_line(advice));
   lines.add(analysis::power_loss_line(figures));
   lines.add(analysis::unsealing_line(figures), important);
   lines.assume(all_assumptions(advice, figures));

@@ -107,8 +107,10 @@ std::string scenario_of_values(const std::string& values_file, const Scenario& s
   if (!pool.type.empty() && scenario.topology.machines.empty()) keys.push_back({"machine", pool.type});
   if (cluster.load.kind == Load::Kind::process_instances)
     keys.push_back({"load", '{' + load_of_values(cluster.load) + process_of_values(scenario, cluster) + '}'});
-  if (const FileKey client = given_section(scenario, cluster.path + ".client"); !client.below.empty())
-    keys.push_back({"cluster", "{client: " + client.flow() + '}'});
+  FileKey client = given_section(scenario, cluster.path + ".client");
+  for (const char* name : {"options", "via"})
+    if (FileKey part = given_section(scenario, cluster.path + ".client." + name); !part.below.empty()) client.below.push_back(std::move(part));
+  if (!client.below.empty()) keys.push_back({"cluster", "{client: " + client.flow() + '}'});
   for (FileKey& key : plans_of_values(scenario)) keys.push_back(std::move(key));
   for (FileKey& key : expectations_of_values(scenario)) keys.push_back(std::move(key));
   std::string text =

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/schema/product_rules.hpp"
 #include "sim/base/characters.hpp"
 
 namespace nines::scenarios {
@@ -163,6 +164,9 @@ void add_helm_regions(const HelmDesign& design, HelmFile& file) {
   file.ask(
       "Create the namespaces, with a different name in each region and the same Secrets. Pods must resolve and reach the pods of the other "
       "regions.");
+  const Duration moves = product_of(design.cluster).client.via.fails_over_after;
+  file.ask("A client has one address. Set up DNS failover or a global load balancer that leads it out of a lost region" +
+           (moves > 0ns ? fmt::format(" within {:g} s.", seconds(moves)) : "."));
   file.ask("Each region has its own disruption budget, so maintain one region at a time.");
 }
 

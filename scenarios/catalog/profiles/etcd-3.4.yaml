@@ -16,7 +16,7 @@ product:
     value: [{upTo: 200/s, cores: 2, memory: 7GiB}, {upTo: 1000/s, cores: 4, memory: 15GiB}, {upTo: 10000/s, cores: 8, memory: 30GiB}, {cores: 16, memory: 60GiB}]
     source: "etcd op-guide/hardware.md, example configurations, with the memory of its smaller machines; they also serve reads and watches"
   clientWay: {value: any-member, source: "etcd docs, Client design: a client uses all members in turn"}
-  keepAlive: {value: 40s, source: "Kubernetes storagebackend/factory/etcd3.go: its API server pings after 30s and waits 10s; a client without pings waits 15 to 20 min (kubernetes#66312)"}
+  clientLibrary: {value: etcd-go-kubernetes, source: "assumption: most clusters of etcd serve Kubernetes"}
   members:
     needsReplacing: {value: true, source: "etcd docs, Runtime reconfiguration: replace a failed machine; etcd issues 10254 and 11410"}
     maxLearners: {value: 1, source: "etcd docs, Learner: one in a cluster"}

@@ -18,7 +18,7 @@ product:
   metadataGroup: {value: create-topic, source: "KIP-500: the active controller writes each new topic to the metadata log"}
   sizes: {value: [{cores: 2, memory: 8GiB}], source: "assumption: as kafka.m7g.large, the smallest broker of Amazon MSK for production"}
   clientWay: {value: leader, source: "Kafka protocol guide: producers write to the leader of each partition"}
-  keepAlive: {value: 30s, source: "Kafka ProducerConfig, request.timeout.ms: the producer then asks another broker for the leaders"}
+  clientLibrary: {value: kafka-java, source: "assumption: the producer that comes with Kafka"}
   members:
     needsReplacing: {value: true, source: "Kafka docs, KRaft: remove-controller and add-controller replace a controller whose disk has failed"}
     maxLearners: {value: 0, source: "Kafka docs, Replication: every replica of a partition can be in sync"}

@@ -16,7 +16,7 @@ product:
   capacity: {value: assumed, source: "the costs are those of etcd 3.4"}
   sizes: {value: [{memory: 5GiB}], source: "apache/kafka docs, operations, KRaft: 5 GB of memory and 5 GB of disk for a controller"}
   clientWay: {value: leader, source: "KIP-590: brokers send their requests to the active controller"}
-  keepAlive: {value: 30s, source: "Kafka broker configuration, request.timeout.ms"}
+  keepAlive: {value: 30s, source: "assumption, after Kafka broker configuration, request.timeout.ms"}
   members:
     needsReplacing: {value: true, source: "Kafka docs, KRaft: remove-controller and add-controller replace a controller whose disk has failed"}
     promotion: {value: by-hand, source: "Kafka docs, KRaft: an observer becomes a voter with add-controller"}

@@ -19,7 +19,7 @@ product:
   fixedTimers: {value: true, source: "nats-server server/raft.go: they are constants"}
   backup: {value: retained-log, source: "assumption: a backup holds all messages that the streams keep"}
   clientWay: {value: any-member, source: "nats.go: a client connects to one server of the cluster"}
-  keepAlive: {value: {min: 4min, max: 6min}, source: "nats.go, DefaultPingInterval and DefaultMaxPingOut: a ping every 2 min, and 2 may be open"}
+  clientLibrary: {value: nats-go, source: "assumption: the library of the makers of NATS"}
   members:
     maxLearners: {value: 0, source: "NATS docs, JetStream clustering: every replica of a stream votes"}
     witness: {value: false, source: "NATS docs, JetStream clustering: every replica can lead"}

@@ -16,7 +16,7 @@ product:
   metadataGroup: {value: create-queue, source: "RabbitMQ manual, Everyday Operations with Khepri: updates need a majority of all nodes; How to Enable Khepri: the default from 4.2.0 on"}
   sizes: {value: [{cores: 4, memory: 4GiB}], source: "unverified: RabbitMQ manual, Production Deployment Guidelines, Minimum Hardware Requirements"}
   clientWay: {value: any-member, source: "RabbitMQ manual, Clustering: a client connects to any node"}
-  keepAlive: {value: 60s, source: "RabbitMQ manual, Heartbeats: the default timeout"}
+  clientLibrary: {value: rabbitmq-java, source: "assumption: the library of the makers of RabbitMQ"}
   resends: {value: true, source: "RabbitMQ rabbit_fifo_client.erl, resend_all_pending: a channel sends its unconfirmed messages to the new leader"}
   members:
     needsReplacing: {value: true, source: "RabbitMQ docs, Quorum Queues: a failure does not start the reconciliation of members"}

@@ -20,7 +20,7 @@ product:
   backup: {value: retained-log, source: "assumption: a backup holds all messages that the topics keep"}
   sizes: {value: [{physicalCores: 2, memory: 4GiB}], source: "docs.redpanda.com, Requirements and Recommendations: 2 physical cores, and 2 GB for each"}
   clientWay: {value: leader, source: "Kafka protocol guide: producers write to the leader of each partition"}
-  keepAlive: {value: 30s, source: "Kafka ProducerConfig, request.timeout.ms: the producer then asks another broker for the leaders"}
+  keepAlive: {value: 30s, source: "assumption, after Kafka ProducerConfig, request.timeout.ms: the producer then asks another broker for the leaders"}
   members:
     needsReplacing: {value: true, source: "Redpanda docs, Decommission Brokers: an emptied broker has a new node ID, and the old one is decommissioned"}
     maxLearners: {value: 0, source: "Redpanda docs, Architecture: every replica of a partition votes"}

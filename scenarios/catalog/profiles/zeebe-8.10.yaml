@@ -23,7 +23,7 @@ product:
   regionFailover: {value: true, source: "docs.camunda.io, concepts/multi-region/dual-region"}
   threeZonesBy: {value: "Camunda's reference architecture", source: "camunda-docs, reference-architecture/kubernetes.md"}
   clientWay: {value: gateway, source: "camunda-docs, architecture: clients talk to a gateway"}
-  keepAlive: {value: 65s, source: "assumption: as gRPC, which pings after 45s (camunda-docs, setting-up-a-cluster.md) and waits 20s (grpc-java GrpcUtil). The Java client now uses REST and sends no pings (camunda/camunda@051b1c8, HttpClientFactory.java), so the load balancer decides"}
+  clientLibrary: {value: camunda-java-rest, source: "camunda-client-java 8.8.0, CamundaClientBuilderImpl: DEFAULT_PREFER_REST_OVER_GRPC is true"}
   members:
     maxLearners: {value: 0, source: "camunda-docs, cluster scaling: every replica of a partition votes"}
     witness: {value: false, source: "camunda-docs, priority election: a replica of the lowest priority can lead"}

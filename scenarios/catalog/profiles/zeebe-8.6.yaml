@@ -20,7 +20,7 @@ product:
   regionFailover: {value: true, source: "docs.camunda.io, concepts/multi-region/dual-region"}
   threeZonesBy: {value: "Camunda's reference architecture", source: "camunda-docs, reference-architecture/kubernetes.md"}
   clientWay: {value: gateway, source: "camunda-docs, architecture: clients talk to a gateway"}
-  keepAlive: {value: 65s, source: "camunda-docs, setting-up-a-cluster.md: a ping after 45s without an answer; grpc-java GrpcUtil, DEFAULT_KEEPALIVE_TIMEOUT_NANOS: 20s"}
+  clientLibrary: {value: camunda-java-grpc, source: "zeebe-client-java 8.7.0, ZeebeClientBuilderImpl: DEFAULT_PREFER_REST_OVER_GRPC is false"}
   members:
     maxLearners: {value: 0, source: "camunda-docs, cluster scaling: every replica of a partition votes"}
     witness: {value: false, source: "camunda-docs, priority election: a replica of the lowest priority can lead"}

@@ -6,6 +6,7 @@
 #include "scenarios/catalog/reader/catalog_kinds.hpp"
 #include "scenarios/catalog/reader/catalog_tables.hpp"
 #include "scenarios/catalog/reader/chart.hpp"
+#include "scenarios/catalog/reader/client_document.hpp"
 #include "scenarios/catalog/reader/prices_document.hpp"
 #include "scenarios/catalog/reader/mode_document.hpp"
 #include "scenarios/catalog/reader/product.hpp"
@@ -93,8 +94,9 @@ void add_file(const Result<Node>& root, Catalogs& catalogs, Context& context) {
   if (name == "Prices") return add_prices(*root, catalogs, context);
   if (name == "Services") return add_services(*root, catalogs, context);
   if (name == "Chart") return add_chart(*root, catalogs.charts, context);
+  if (name == "Client") return add_client_library(*root, catalogs, context);
   if (name == "Changes") return;  // Only the gate reads it, when it needs it.
-  const std::vector<std::string> known{"Profile", "Distances", "Disks", "Machines", "Faults", "Prices", "Services", "Chart"};
+  const std::vector<std::string> known{"Profile", "Distances", "Disks", "Machines", "Faults", "Prices", "Services", "Chart", "Client"};
   context.error(kind == nullptr ? root->place : kind->place, "'" + name.substr(0, 60) + "' is no kind of catalogue" + did_you_mean(name, known, context));
 }
 
@@ -160,6 +162,9 @@ Result<Catalogs> read_catalogs_with(const std::vector<SourceFile>& files, Result
       catalogs.machines, "machine types", [](const MachineType& entry) { return Names{entry.name}; }, context);
   check_unique(
       catalogs.charts, "charts", [](const ChartDefaults& entry) { return Names{entry.name}; }, context);
+  check_unique(
+      catalogs.clients, "client libraries", [](const auto& library) { return Names{library->name}; }, context);
+  link_client_libraries(catalogs);
   if (context.error_count() > 0) return fail(context.finish());
   return catalogs;
 }

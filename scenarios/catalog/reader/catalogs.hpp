@@ -150,6 +150,8 @@ struct DiskType {
   bool is_on_network{};       // The machine's limits for disks apply.
 };
 
+struct ClientLibrary;  // See client_library.hpp.
+
 struct Catalogs {
   std::vector<ServiceCatalog> services;
   std::vector<ProfileEntry> profiles;
@@ -160,6 +162,7 @@ struct Catalogs {
   std::vector<std::shared_ptr<const cost::PriceBook>> prices;
   std::vector<ChartDefaults> charts;
   std::vector<cost::Exchange> rates;  // Exchange rates from the euro to other currencies.
+  std::vector<std::shared_ptr<const ClientLibrary>> clients{};
 
   const ProfileEntry* profile(std::string_view name) const;  // The profile with this name or alias, or null.
   std::vector<std::string> price_names() const;

@@ -12,6 +12,7 @@
 #include "analysis/report/detail/product_facts.hpp"
 #include "models/clients/detail/rules.hpp"
 #include "models/world/detail/in_sync_rules.hpp"
+#include "scenarios/catalog/reader/client_library.hpp"
 #include "sim/base/time.hpp"
 
 namespace nines::scenarios {
@@ -133,7 +134,8 @@ struct Product {
 
   // In a Cluster, the scenario's choices replace these.
   clients::Way client_way = clients::Way::gateway;
-  std::optional<clients::KeepAlive> keep_alive{};  // Absent: as long as the timeout of a command.
+  ClientChoice client{};
+  std::optional<clients::KeepAlive> keep_alive{};  // It replaces the timers of the library. Without both: the timeout of a command.
   bool is_keep_alive_assumed = true;
   bool are_sizes_assumed = false;
   bool resends = false;            // See clients::Rules.
@@ -148,6 +150,7 @@ struct Product {
 
   std::optional<InSyncProduct> in_sync{};  // In a Cluster, the scenario's choices replace its values.
 
+  bool has_timers_of_library() const { return client.library && !keep_alive; }
   bool counts_instances() const { return load == LoadUnit::process_instances; }
 };
 

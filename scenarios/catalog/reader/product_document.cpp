@@ -198,6 +198,7 @@ Fields<ProductDocument> Table<ProductDocument>::fields() {
       optional_field<Sourced<Text>, &D::three_zones_by>("threeZonesBy", "Who asks for three zones."),
       optional_field<Sourced<List<Object<RecommendedSizeDocument>, 1>>, &D::sizes>("sizes", "The smallest machines that 'advise' proposes, by load."),
       optional_field<Sourced<Enum<clients::Way>>, &D::client_way>("clientWay", "The default of cluster.client.way. Default: gateway."),
+      optional_field<Sourced<Name>, &D::client_library>("clientLibrary", "The default of cluster.client.library."),
       optional_field<Sourced<KeepAliveText>, &D::keep_alive>("keepAlive", "The default of cluster.client.keepAlive. Default: raft.clientTimeout."),
       optional_field<Sourced<Flag>, &D::resends>("resends", "Whether a server keeps its clients' commands during an election. Default: false."),
       optional_field<Sourced<Flag>, &D::allows_hard_disks>("hardDisks", "Whether its vendor allows the log on hard disks. Default: false."),
@@ -312,6 +313,7 @@ Product to_product(const std::optional<ProductDocument>& document, const Profile
   lay(document->allows_hard_disks, product.allows_hard_disks);
   lay(document->resends, product.resends);
   lay(document->client_way, product.client_way);
+  lay(document->client_library, product.client.name);
   lay(document->keep_alive, product.keep_alive);
   product.is_keep_alive_assumed = !document->keep_alive.given || document->keep_alive.source.starts_with("assumption");
   if (*document->has_fixed_timers) product.fixed_timers = {entry.profile.heartbeat, entry.profile.election_timeout};

@@ -57,6 +57,7 @@ struct ProductDocument {
   Cited<int> most_replicas, least_heartbeats;
   Cited<std::vector<RecommendedSizeDocument>> sizes;
   Cited<clients::Way> client_way;
+  Cited<std::string> client_library;
   Cited<clients::KeepAlive> keep_alive;
 };
 
@@ -85,6 +86,12 @@ template <>
 struct Words<clients::Way> {
   using enum clients::Way;
   static constexpr std::pair<const char*, clients::Way> words[] = {{"gateway", gateway}, {"any-member", any_member}, {"leader", leader}};
+};
+
+template <>
+struct Words<clients::Via::Kind> {
+  using enum clients::Via::Kind;
+  static constexpr std::pair<const char*, clients::Via::Kind> words[] = {{"direct", direct}, {"service", service}, {"proxy", proxy}, {"global", global}};
 };
 
 // A time, or `{min: 4min, max: 6min}`.

@@ -37,12 +37,11 @@ void add_impact(const std::string& family, const FaultImpacts::OfMode& of, analy
   const ClientImpact& worst = of.impacts.front();
   analysis::Metric& time = out.emplace_back(calculated_figure(family + "seconds", worst.time, "s", of.method));
   time.detail = words_of(worst.cause).name;
-  if (worst.may_last_longer) {
+  if (worst.may_last_longer()) {
     time.high.reset();
     time.exact = false;
     time.origin = analysis::Origin::approximated;
-    time.method = std::string("lower bound, without the wait for ") +
-                  (worst.cause == analysis::FailureCause::overload ? "leaders to move back: " : "people or parts: ") + of.method;
+    time.method = fmt::format("lower bound, without the wait for {}: {}", worst.omitted_wait, of.method);
   }
   out.push_back(calculated_figure(family + "share", worst.share, "1", of.method));
 }
@@ -66,6 +65,27 @@ struct LossCase {
   double per_year = 0, lost_s = 0;
 };
 
+// Job workers may suffer most at another place than requests do.
+void add_workers(const std::string& family, const std::vector<LossCase>& cases, analysis::Metrics& out) {
+  const auto wait_of = [](const LossCase& one) { return one.impact->workers.value_or(clients::WorkerWait{}); };
+  const LossCase& worst =
+      *std::ranges::max_element(cases, {}, [&](const LossCase& one) { return std::pair(wait_of(one).longest, wait_of(one).mean_s); });
+  if (!worst.impact->workers) return;
+  const double wait_s = seconds(wait_of(worst).longest), share = wait_s > 0 ? wait_of(worst).mean_s / wait_s : 0;
+  const char* how = "by the timers of the library, at the worst place";
+  out.push_back(calculated_figure(family + "worker_wait", {wait_s, wait_s, wait_s}, "s", how));
+  out.push_back(calculated_figure(family + "worker_share", {share, share, share}, "1", how));
+}
+
+// A fault that silences no server has no figures for job workers.
+void add_mode(const std::string& family, const FaultImpacts::OfMode& of, analysis::Metrics& out) {
+  add_impact(family, of, out);
+  std::vector<LossCase> cases;
+  for (const ClientImpact& impact : of.impacts)
+    if (impact.workers && impact.workers->longest > 0ns) cases.push_back({&of, &impact});
+  if (!cases.empty()) add_workers(family, cases, out);
+}
+
 void add_loss(const std::string& family, const std::vector<LossCase>& cases, const char* why_all, analysis::Metrics& out) {
   if (cases.empty()) return out.push_back(calculated_figure(family + "per_year", {}, "1/year", "the model has no such fault"));
   const LossCase& worst =
@@ -73,6 +93,7 @@ void add_loss(const std::string& family, const std::vector<LossCase>& cases, con
   const LossCase& loses_most =
       *std::ranges::max_element(cases, {}, [](const LossCase& one) { return std::pair(one.lost_s, one.impact->recovery.loss); });
   add_impact(family, *worst.of, out);
+  add_workers(family, cases, out);
   out.push_back(lost_data(family + "data", loses_most.lost_s, loses_most.impact->recovery.loss, why_all));
   double per_year = 0;
   for (const LossCase& one : cases) {
@@ -141,7 +162,7 @@ analysis::Metrics FaultImpacts::metrics(const world::Options& world, Rows rows) 
       const failure::Mode& mode = world.modes[m];
       const OfMode& of = all_[c][m];
       if (of.impacts.empty()) continue;
-      if (rows == Rows::all) add_impact(prefix + "impact." + mode.name + '.', of, out);
+      if (rows == Rows::all) add_mode(prefix + "impact." + mode.name + '.', of, out);
       const std::optional<LossKind> kind = loss_kind_of(mode);
       if (!kind) continue;
       const double grows = mode.escalation && mode.escalation->probability < 1 ? mode.escalation->probability : 0;

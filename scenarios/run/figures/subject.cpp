@@ -9,6 +9,7 @@
 #include "models/world/consequences.hpp"
 #include "models/world/in_sync/stalls.hpp"
 #include "models/world/recovery_times.hpp"
+#include "scenarios/run/figures/client_words.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
 #include "scenarios/run/figures/recovery.hpp"
 #include "scenarios/run/figures/survived.hpp"
@@ -70,6 +71,7 @@ void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, co
   for (const world::Cluster& named : world.clusters) analysis::keep_name(named.name, cluster.words);
   cluster.is_one_group = product.is_one_group;
   cluster.is_keep_alive_assumed = product.is_keep_alive_assumed;
+  put_client_words(product, cluster);
   cluster.learners = static_cast<std::size_t>(written.learners);
   cluster.witnesses = static_cast<std::size_t>(written.witnesses);
   if (written.product != nullptr) cluster.evidence = product.evidence;

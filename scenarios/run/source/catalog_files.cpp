@@ -11,6 +11,7 @@
 
 #include "analysis/stats/provenance.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/catalog/reader/client_document.hpp"
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/text/files.hpp"
 #include "scenarios/text/node.hpp"
@@ -25,7 +26,7 @@ bool is_present(const std::string& path) {
 }
 
 const char* kinds_for_key(std::string_view key) {
-  return key == "prices" ? "Prices" : key == "distances" ? "Distances" : key == "faults" ? "Faults" : "Machines, Disks, Profile or Services";
+  return key == "prices" ? "Prices" : key == "distances" ? "Distances" : key == "faults" ? "Faults" : "Machines, Disks, Client, Profile or Services";
 }
 
 // Decodes one file, which must have a kind that its key takes.
@@ -45,6 +46,7 @@ std::vector<std::string> definitions_in(const Catalogs& own) {
   const auto add = [&](const char* what, const std::string& name) { all.push_back(fmt::format("the {} '{}'", what, name)); };
   for (const MachineType& machine : own.machines) add("machine", machine.name);
   for (const DiskType& disk : own.disks) add("disk", disk.name);
+  for (const auto& library : own.clients) add("client library", library->name);
   for (const ProfileEntry& entry : own.profiles) {
     add("profile", entry.profile.name);
     for (const std::string& alias : entry.aliases) add("profile", alias);
@@ -74,6 +76,7 @@ void add_own_catalog(const SourceFile& file, Catalogs& all) {
   replace_entries(all.machines, own->machines, [](const MachineType& machine) { return machine.name; });
   replace_entries(all.disks, own->disks, [](const DiskType& disk) { return disk.name; });
   replace_entries(all.profiles, own->profiles, [](const ProfileEntry& entry) { return entry.profile.name; });
+  replace_entries(all.clients, own->clients, [](const auto& library) { return library->name; });
   for (ServiceCatalog& services : own->services) services.is_own = true;
   replace_entries(all.services, own->services, [](const ServiceCatalog& services) { return services.profiles; });
 }
@@ -84,7 +87,7 @@ std::string_view catalog_key_for(std::string_view kind) {
   if (kind == "Prices") return "prices";
   if (kind == "Distances") return "distances";
   if (kind == "Faults") return "faults";
-  return kind == "Machines" || kind == "Disks" || kind == "Profile" || kind == "Services" ? "files" : "";
+  return kind == "Machines" || kind == "Disks" || kind == "Client" || kind == "Profile" || kind == "Services" ? "files" : "";
 }
 
 std::string catalog_location(const CatalogPath& named, const Inputs& inputs) {
@@ -130,6 +133,7 @@ SharedCatalogs catalogs_with(const Catalogs& base, const std::vector<SourceFile>
   if (files.empty()) return {SharedCatalogs(), &base};
   auto all = std::make_shared<Catalogs>(base);
   for (const SourceFile& file : files) add_own_catalog(file, *all);
+  link_client_libraries(*all);
   return all;
 }
 

@@ -294,6 +294,27 @@ struct Table<ControllersDocument> {
   }
 };
 
+using ClientTime = Time<0, 86'400'000'000'000>;  // A day.
+
+template <>
+struct Table<ViaDocument> {
+  static const char* name() { return "via"; }
+  static Fields<ViaDocument> fields() {
+    static constexpr Field<ViaDocument> all[]{
+        optional_field<Enum<clients::Via::Kind>, &ViaDocument::kind>(
+            "kind", "Nothing, a Kubernetes Service, a proxy, or an address that fails over between regions. Default: what the library needs."),
+        optional_field<ClientTime, &ViaDocument::removes_after>(
+            "removesAfter", "When a silent server gets no more new connections. Default: 50s, or 11s for a proxy."),
+        optional_field<Flag, &ViaDocument::closes_connections>("closesConnections", "Whether its open connections are closed then. Default: false."),
+        optional_field<Flag, &ViaDocument::finds_frozen>(
+            "findsFrozen", "Whether the health check needs an answer of the process, not only of its kernel. Default: true, but not for a proxy."),
+        optional_field<ClientTime, &ViaDocument::fails_over_after>(
+            "failsOverAfter", "When the address leads out of a lost region, with caches of DNS. Default: 150s for global."),
+    };
+    return all;
+  }
+};
+
 template <>
 struct Table<ClientDocument> {
   static const char* name() { return "client"; }
@@ -306,8 +327,15 @@ struct Table<ClientDocument> {
                                                              "depend on the load. Default: the round-trip time within a zone."),
         optional_field<Enum<clients::Way>, &ClientDocument::way>(
             "way", "How clients reach a leader: through a gateway, through any member, or straight. Default: the product's."),
-        optional_field<KeepAliveText, &ClientDocument::keep_alive>(
-            "keepAlive", "How long clients stay with a server that is dead, frozen or cut off: a time, or {min, max}. Default: the product's."),
+        optional_field<Name, &ClientDocument::library>("library", "The client library, such as nats-go. Default: the product's usual one."),
+        optional_field<NamedValues<ClientTime>, &ClientDocument::options>(
+            "options", "Its timers by their own names, such as {PingInterval: 20s}. Default: the library's."),
+        optional_field<Object<ViaDocument>, &ClientDocument::via>("via", "What lies between clients and servers."),
+        optional_field<Time<1'000'000, 3'600'000'000'000>, &ClientDocument::request_every>(
+            "requestEvery", "For a library with a pool: the time between two requests on one connection. Default: 1s."),
+        optional_field<KeepAliveText, &ClientDocument::keep_alive>("keepAlive",
+                                                                   "How long clients stay with a server that is dead, frozen or cut off: a time, or "
+                                                                   "{min, max}. It replaces the library's timers. Default: the product's."),
         optional_field<LifetimeText, &ClientDocument::token_lifetime>(
             "tokenLifetime", "How long a token of the identity provider lasts, or off if commands carry none. Default: 300s, as in Keycloak."),
     };

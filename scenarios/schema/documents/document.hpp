@@ -150,11 +150,20 @@ struct HistoryDocument {
   Written<double> per_day, running, copy_rate;
   Written<std::int64_t> size, disk;
 };
+struct ViaDocument {
+  Written<clients::Via::Kind> kind;
+  Written<Duration> removes_after, fails_over_after;
+  Written<bool> closes_connections, finds_frozen;
+};
 struct ClientDocument {
   Written<Duration> timeout, round_trip;
   Written<clients::Way> way{};
   Written<clients::KeepAlive> keep_alive{};
   Written<Duration> token_lifetime{};  // 0: off.
+  Written<std::string> library{};
+  std::vector<NamedValue<Duration>> options{};
+  Written<Duration> request_every{};
+  std::optional<ViaDocument> via{};
 };
 enum class ComponentRuns : std::uint8_t { brokers, process, external, management };
 struct ResourcesDocument {

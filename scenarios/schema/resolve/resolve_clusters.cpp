@@ -11,6 +11,7 @@
 #include "scenarios/schema/resolve/in_sync.hpp"
 #include "scenarios/schema/resolve/members.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/schema/resolve/resolve_client.hpp"
 #include "scenarios/schema/writes.hpp"
 
 namespace nines::scenarios {
@@ -44,19 +45,9 @@ const NodePool* check_pool(const Written<std::string>& name, const Scenario& sce
 // The key of a scenario that overrides this one of a profile.
 std::string key_in_cluster(const std::string& path) {
   if (path == "product.clientWay") return "client.way";
+  if (path == "product.clientLibrary") return "client.library";
   if (path == "product.keepAlive") return "client.keepAlive";
   return path == "product.placement" ? "placement" : path;
-}
-
-void resolve_client(const ClientDocument& written, Cluster& cluster) {
-  if (written.timeout.ok) cluster.profile.client_timeout = *written.timeout;
-  if (written.round_trip.ok) cluster.client_round_trip = *written.round_trip;
-  Product product = product_of(cluster);
-  if (written.way.ok) product.client_way = *written.way;
-  if (written.keep_alive.ok) product.keep_alive = *written.keep_alive;
-  if (written.keep_alive.ok) product.is_keep_alive_assumed = false;
-  if (written.token_lifetime.ok) product.token_lifetime = *written.token_lifetime;
-  cluster.product = std::make_shared<const Product>(std::move(product));
 }
 
 // Explains each value of the profile that the scenario does not set. Its source is the catalogue's, or the value that it was derived from.
@@ -68,7 +59,8 @@ void explain_profile(const ProfileEntry& entry, const Cluster& cluster, Context&
       if (value.path.rfind(cluster.path + section, 0) == 0) overridden.insert(value.path);
     if (value.path.starts_with(cluster.path + ".placement")) overridden.insert(cluster.path + ".placement");
     if (value.path == cluster.path + ".client.timeout") overridden.insert(cluster.path + ".raft.clientTimeout");
-    for (const char* key : {".client.way", ".client.keepAlive"})
+    if (value.path == cluster.path + ".client.library") overridden.insert(cluster.path + ".client.keepAlive");
+    for (const char* key : {".client.way", ".client.library", ".client.keepAlive"})
       if (value.path.starts_with(cluster.path + key)) overridden.insert(cluster.path + key);
   }
   const auto is_placement = [](const Explanation& value) { return value.path == "product.placement"; };
@@ -113,7 +105,6 @@ void resolve_profile(const ClusterDocument& written, const Catalogs& catalogs, C
   explain_profile(*entry, cluster, context);
   resolve_flow(written.flow, *entry, cluster, context);
   if (written.raft) warn_of_rules_without_effect(*written.raft, context);
-  if (written.client) resolve_client(*written.client, cluster);
 }
 
 void resolve_instances(const LoadDocument& load, Cluster& cluster, Context& context) {
@@ -387,6 +378,7 @@ void resolve_cluster(const ClusterDocument& written, const std::string& name, co
   resolve_profile(written, catalogs, cluster, context);
   const std::optional<NodePool> all = resolve_pools_of(written, cluster, scenario, context);
   const NodePool* pool = all ? &*all : nullptr;
+  resolve_client(written, pool, catalogs, cluster, context);
   const bool has_numbers = written.brokers.ok && written.partitions.ok && written.replication.ok;
   if (written.brokers.ok) cluster.brokers = *written.brokers;
   if (written.partitions.ok) cluster.partitions = *written.partitions;

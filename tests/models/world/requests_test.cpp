@@ -1,5 +1,5 @@
 // The commands that fail in a history, against calculations by hand and against a count instant by instant.
-#include "models/world/requests.hpp"
+#include "models/world/clients/requests.hpp"
 
 #include <algorithm>
 #include <array>
@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-#include "models/world/obstacles.hpp"
+#include "models/world/clients/obstacles.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/fuzz/dice.hpp"
 #include "tests/support/worlds.hpp"

@@ -1,4 +1,4 @@
-#include "models/world/ways.hpp"
+#include "models/world/clients/ways.hpp"
 
 #include <set>
 
@@ -12,7 +12,8 @@ std::vector<Server> entrances_of(const Options& options, std::size_t cluster) {
   const services::Clients& clients = options.services.clients[cluster];
   std::vector<Server> servers;
   if (clients.has_standalone_gateways) {
-    for (const std::uint32_t process : clients.gateways) servers.push_back({options.services.processes[process].node});
+    for (const std::uint32_t process : clients.gateways)
+      servers.push_back({options.services.processes[process].node});
   } else if (clients.rules.way != clients::Way::leader) {
     for (const BrokerId broker : clients.brokers) servers.push_back(server_of(options, broker));
   }
@@ -26,11 +27,15 @@ Symptom symptom_of(Scope scope, failure::Effect effect) {
   return does.pauses && !does.of_disks ? Symptom::standstill : Symptom::nothing;
 }
 
-failure::Element seen_by_clients(const Options& options, std::size_t cluster, const failure::Element& element, failure::Effect effect) {
+failure::Element seen_by_clients(const Options& options, std::size_t cluster, const failure::Element& element,
+                                 failure::Effect effect) {
   if (element.scope != Scope::region || !traits(effect).cuts) return element;
   std::set<RegionId> regions;
-  for (const BrokerId broker : options.services.clients[cluster].brokers) regions.insert(region_of(options, broker));
-  return regions.size() <= 2 && regions.contains(RegionId{element.a}) ? failure::Element{Scope::backbone, 0, 0} : element;
+  for (const BrokerId broker : options.services.clients[cluster].brokers)
+    regions.insert(region_of(options, broker));
+  return regions.size() <= 2 && regions.contains(RegionId{element.a})
+             ? failure::Element{Scope::backbone, 0, 0}
+             : element;
 }
 
 bool is_inside(const failure::Site& site, const Server& server, Scope scope, std::uint32_t index) {
@@ -55,7 +60,8 @@ bool is_inside(const failure::Site& site, const Server& server, Scope scope, std
 
 bool separates(const failure::Site& site, const failure::Element& cut, const Server& a, const Server& b) {
   const auto end_at = [&](const Server& server) {
-    return LinkEnd{is_inside(site, server, cut.scope, cut.a), failure::is_pair(cut.scope) && is_inside(site, server, cut.scope, cut.b),
+    return LinkEnd{is_inside(site, server, cut.scope, cut.a),
+                   failure::is_pair(cut.scope) && is_inside(site, server, cut.scope, cut.b),
                    site.zone_region[site.node_zone[server.node.index()]]};
   };
   return a.node != b.node && passes_through(cut.scope, end_at(a), end_at(b));

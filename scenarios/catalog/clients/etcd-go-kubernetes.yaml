@@ -1,0 +1,10 @@
+apiVersion: nines/v1
+kind: Client
+metadata: {name: etcd-go-kubernetes, description: "etcd-go in the API server of Kubernetes, which has no flags for its pings."}
+title: etcd's Go client with Kubernetes' pings (30 + 10 s)
+products: [etcd]
+notices: {fixed: 40s, source: "Kubernetes storagebackend/factory/etcd3.go: keepaliveTime and keepaliveTimeout"}
+unacknowledged: {fixed: 10s, source: "grpc-go http2_client.go, SetTCPUserTimeout"}
+dialDead: {fixed: 21s, source: "grpc-go clientconn.go: minConnectTimeout of 20 s, and a back-off of 1 s"}
+dialFrozen: {fixed: 21s, source: "the same, because the handshake is part of connecting"}
+avoidsLostServer: {value: true, source: "clientv3 internal/resolver: round robin over the endpoints that are connected"}

@@ -1,0 +1,72 @@
+// A client library of the catalogue, and the rules of clients that follow from its options.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "models/clients/detail/rules.hpp"
+
+namespace nines::scenarios {
+
+using ClientOptions = std::map<std::string, Duration>;  // By their names in the library.
+
+struct ClientLibrary {
+  struct Option {
+    std::string name, source;
+    Duration usual{0};
+    Duration if_zero{0};                         // What a value of 0 means.
+    Duration least{0}, most = clients::forever;  // The library replaces other values by these.
+    Duration server_least{0};                    // A server with its defaults refuses less.
+
+    Duration in_effect(const ClientOptions& given) const;
+  };
+  // A fixed time plus multiples of options.
+  struct Timer {
+    Duration fixed{0};
+    std::map<std::string, double> factors{};
+  };
+  // Settings that shorten the wait at a dead server.
+  struct Remedy {
+    ClientOptions options{};
+    std::string library{}, by{};  // Another entry, and the setting that turns this one into it.
+  };
+
+  std::string name, title;
+  std::vector<std::string> products{};  // As ProductWords::name. Empty: any.
+  std::vector<Option> options{};
+  Timer notices{}, earlier{};  // Clients notice a silent server up to `earlier` before `notices`.
+  std::optional<Timer> unacknowledged{}, timeout{};
+  Timer reconnect{}, dial_dead{}, dial_frozen{};
+  bool has_pool = false, avoids_lost_server = false, retries = false, has_one_address = false;
+  int worker_connections = 0;
+  std::vector<Remedy> remedies{};  // The mildest first.
+
+  const Option* option(std::string_view called) const;
+  Duration time_of(const Timer& timer, const ClientOptions& given) const;
+};
+
+// The clients of a product or of a cluster.
+struct ClientChoice {
+  std::string name{};                                          // Of the library; empty if none is known.
+  std::shared_ptr<const ClientLibrary> library{};              // Null if no catalogue has that name.
+  std::vector<std::shared_ptr<const ClientLibrary>> others{};  // Those that its remedies name.
+  ClientOptions options{};                                     // Only those that are given.
+  clients::Via via{};
+  std::optional<Duration> request_every{};
+  bool is_library_given = false;
+  bool is_via_given = false, is_removal_given = false, is_failover_given = false;
+};
+
+inline constexpr Duration usual_request_every = 1s;  // An assumption.
+
+clients::Via usual_via(clients::Via::Kind kind);
+clients::Via::Kind usual_via_kind(const ClientLibrary& library, std::size_t regions);
+
+// Only the timers, the retries and what lies between are set. The choice must have a library.
+clients::Rules rules_of(const ClientChoice& choice);
+
+}  // namespace nines::scenarios

@@ -1,0 +1,75 @@
+#include "scenarios/explain/client_setting.hpp"
+
+#include <string>
+
+#include "analysis/report/layout.hpp"
+#include "analysis/report/words.hpp"
+#include "models/clients/departures.hpp"
+#include "scenarios/schema/client_remedies.hpp"
+#include "scenarios/schema/client_rules.hpp"
+#include "scenarios/schema/product_rules.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+ClientWait wait_of_clients(const Cluster& cluster) {
+  const Product& product = product_of(cluster);
+  if (product.has_timers_of_library()) return wait_at_server(product.client);
+  const Duration wait = clients::Departures(client_rules_of(cluster), {}).last();
+  return {wait, wait};
+}
+
+// A cluster that states its keep-alive gets the settings that are faster than that.
+std::vector<ClientRemedy> remedies_for_clients(const Cluster& cluster) {
+  ClientChoice choice = product_of(cluster).client;
+  if (!choice.library) return {};
+  if (product_of(cluster).keep_alive && !choice.is_via_given) choice.via = usual_via(usual_via_kind(*choice.library, 1));
+  std::vector<ClientRemedy> all = client_remedies(choice);
+  const Duration before = wait_of_clients(cluster).all;
+  std::erase_if(all, [&](const ClientRemedy& one) { return one.wait.all >= before; });
+  return all;
+}
+
+}  // namespace
+
+std::optional<Improvement> client_proposal(const Cluster& cluster) {
+  const std::vector<ClientRemedy> all = remedies_for_clients(cluster);
+  if (all.empty() || all.front().wait.requests >= wait_of_clients(cluster).requests) return std::nullopt;
+  const ClientRemedy& remedy = all.front();
+  const std::string path = cluster.path + ".client.";
+  Improvement proposal{.what = analysis::plain(remedy.what), .settings = {}};
+  if (remedy.choice.name != product_of(cluster).client.name) proposal.settings.push_back({path + "library", remedy.choice.name});
+  if (product_of(cluster).keep_alive)
+    proposal.settings.push_back({path + "keepAlive", seconds_value(std::max(remedy.wait.all, rules_of(remedy.choice).keep_alive.most))});
+  else
+    proposal.settings.push_back({path + "options", options_value(remedy.choice.options)});
+  return proposal;
+}
+
+analysis::AnswerLine client_wait_line(const Cluster& cluster) {
+  constexpr Duration worth_a_line = 20s;
+  const ClientWait wait = wait_of_clients(cluster);
+  const bool has_no_other_server = cluster.brokers == 1 || standalone_gateways(cluster) == 1;
+  if (wait.all <= worth_a_line || has_no_other_server) return {};
+  const std::string words = std::string(wait.all > wait.requests ? "job workers" : "its clients") + " wait up to " + analysis::time_said(seconds(wait.all));
+  const std::vector<ClientRemedy> all = remedies_for_clients(cluster);
+  if (all.empty()) return {"Dead server", words + "; a setting for less: none known"};
+  const ClientRemedy& remedy = all.front();
+  const char* price = remedy.wait.requests > wait.requests ? ", but more requests fail then" : "";
+  return {"Dead server", words + "; for " + analysis::time_said(seconds(remedy.wait.all)) + ", " + analysis::plain(remedy.what) + price};
+}
+
+analysis::Sheet client_settings_sheet(const Cluster& cluster) {
+  analysis::Sheet sheet{.key = "client_settings",
+                        .title = {},
+                        .method = "calculated from the library's timers: until the last client has left one dead server of three",
+                        .columns = {{"library", "library", ""}, {"options", "options", ""}, {"before", "before", "s"}, {"after", "after", "s"}},
+                        .rows = {},
+                        .notes = {}};
+  const auto cell = [](Duration time) { return analysis::Cell{analysis::time_said(seconds(time)), seconds(time)}; };
+  for (const ClientRemedy& one : remedies_for_clients(cluster))
+    sheet.rows.push_back({{one.choice.name}, {options_value(one.choice.options)}, cell(wait_of_clients(cluster).all), cell(one.wait.all)});
+  return sheet;
+}
+
+}  // namespace nines::scenarios

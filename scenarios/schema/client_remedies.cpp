@@ -1,0 +1,78 @@
+#include "scenarios/schema/client_remedies.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "models/clients/departures.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+constexpr double one_of_three = 1.0 / 3;
+
+ClientWait client_wait(const ClientChoice& choice, const clients::Disruption& disruption) {
+  const clients::Rules rules = rules_of(choice);
+  const Duration requests = clients::Departures(rules, disruption).last();
+  return {requests, std::max(requests, clients::wait_of_workers(rules, disruption).longest)};
+}
+
+// Options that are shorter already keep their values.
+std::optional<ClientRemedy> applied_remedy(const ClientLibrary::Remedy& remedy, ClientChoice choice) {
+  const std::string title = choice.library->title;
+  std::vector<std::string> steps;
+  if (!remedy.library.empty()) {
+    const auto other = std::ranges::find(choice.others, remedy.library, &ClientLibrary::name);
+    if (other == choice.others.end()) return std::nullopt;
+    choice.name = remedy.library;
+    choice.library = *other;
+    choice.options.clear();
+    steps.push_back(remedy.by);
+  }
+  for (const auto& [name, value] : remedy.options) {
+    const ClientLibrary::Option* option = choice.library->option(name);
+    if (option == nullptr || value < std::max(option->least, option->server_least)) return std::nullopt;
+    if (option->in_effect(choice.options) <= value) continue;
+    choice.options[name] = value;
+    steps.push_back(fmt::format("{} to {:g} s", name, seconds(value)));
+  }
+  return ClientRemedy{choice, fmt::format("in {}, set {}", title, fmt::join(steps, " and ")), wait_at_server(choice)};
+}
+
+}  // namespace
+
+ClientWait wait_at_server(const ClientChoice& choice) { return client_wait(choice, {.servers = one_of_three}); }
+
+ClientWait wait_at_region(const ClientChoice& choice) { return client_wait(choice, {.servers = one_of_three, .is_region = true}); }
+
+Duration shortest_wait(const ClientChoice& choice) {
+  ClientChoice fastest = choice;
+  for (const ClientLibrary::Option& option : choice.library->options) fastest.options[option.name] = std::max<Duration>(1ms, option.server_least);
+  // Only a pool dials so early that it always risks the dead server.
+  return choice.library->has_pool ? wait_at_server(fastest).all : rules_of(fastest).keep_alive.most;
+}
+
+std::vector<ClientRemedy> client_remedies(const ClientChoice& choice) {
+  std::vector<ClientRemedy> all;
+  Duration best = wait_at_server(choice).all;
+  for (const ClientLibrary::Remedy& written : choice.library->remedies) {
+    std::optional<ClientRemedy> remedy = applied_remedy(written, choice);
+    if (!remedy || remedy->wait.all >= best) continue;
+    best = remedy->wait.all;
+    all.push_back(std::move(*remedy));
+  }
+  return all;
+}
+
+std::string seconds_value(Duration time) { return fmt::format("{:.10g}s", seconds(time)); }
+
+std::string options_value(const ClientOptions& options) {
+  std::vector<std::string> entries;
+  for (const auto& [name, value] : options) entries.push_back(name + ": " + seconds_value(value));
+  return fmt::format("{{{}}}", fmt::join(entries, ", "));
+}
+
+}  // namespace nines::scenarios
