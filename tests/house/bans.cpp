@@ -62,6 +62,12 @@ const std::vector<Ban>& bans() {
        "logs: results are returned"},
       {below_scenarios, Look::code, pattern(R"(\bstd::(unordered_)?(map|set)\s*<\s*(const\s+)?[\w:]+\s*\*)"), "a pointer is used as a key"},
       {below_scenarios, Look::code, pattern(R"(\bgetenv\b)"), "reads the environment"},
+      // The exception is the key of a cache.
+      {{"models/world", "analysis"},
+       Look::code,
+       pattern(R"((\.|->|Rules::)(retries|resends|keep_alive)\b)"),
+       "decides what clients do: ask clients::respond()",
+       {"analysis/exact/kind.cpp"}},
       {{"sim/kernel"},
        Look::code,
        pattern(R"(\bstd::function\b|\bvirtual\b|\bshared_ptr\b|\bmake_shared\b)"),

@@ -146,6 +146,10 @@ class ScenarioDrawer {
     const double wait_s = dice.magnitude(5.0, 1200.0);
     if (dice.chance(0.6))
       keys.push_back(dice.chance(0.5) ? fmt::format("keepAlive: {:.0f}s", wait_s) : fmt::format("keepAlive: {{min: {:.0f}s, max: {:.0f}s}}", wait_s / 2, wait_s));
+    if (fuzz::Dice of_proxy(seed_, 11); of_proxy.chance(0.25)) {
+      const double removes_s = of_proxy.magnitude(5.0, 120.0);
+      keys.push_back(fmt::format("via: {{kind: proxy, removesAfter: {:.0f}s, closesConnections: {}}}", removes_s, of_proxy.chance(0.5)));
+    }
     has_programs_ = is_zeebe_ && dice.chance(0.5);
     if (!has_programs_) return fmt::format("client: {{{}}}", fmt::join(keys, ", "));
     keys.push_back(fmt::format("tokenLifetime: {:.0f}s", dice.magnitude(60.0, 3600.0)));

@@ -125,8 +125,11 @@ void expect_as_in_incident(const Scenario& scenario, const Case& row, double ele
   for (const auto& [stated, found] : {std::pair{impact.time.value, seen_s}, {impact.failed_s(), failed_s}}) {
     const double allowed = std::max(tolerance * found, election_s);
     EXPECT_LE(stated, found + allowed) << what;
-    EXPECT_GE(impact.may_last_longer ? found : stated, found - allowed) << what;
+    EXPECT_GE(impact.may_last_longer() ? found : stated, found - allowed) << what;
   }
+  // Within one election, chance decides which cause ends last.
+  const bool is_clear = std::min(impact.time.value, seen_s) > election_s && !impact.may_last_longer();
+  EXPECT_TRUE(!is_clear || seen.at(3).text == words_of(impact.cause).name) << what;
 }
 
 // Returns the number of rows that were played.
@@ -229,6 +232,22 @@ TEST(LossesOfOneFault, ClientsOfADeadMachineDoNotFollowItsGatewayToAnotherNode) 
   EXPECT_NEAR(row.impacts.front().time.value, 400, 1);
 }
 
+// Pauses have impacts, but no row in the table.
+TEST(LossesOfOneFault, PausesAgreeWithIncidents) {
+  for (const std::string cluster : {"etcd-3.6", "etcd-3.6, client: {library: etcd-go}", "nats-2.14, partitions: 3", "rabbitmq-4, partitions: 3",
+                                    "zeebe-8.9, partitions: 3", "zeebe-8.9, partitions: 3, client: {library: camunda-java-grpc}",
+                                    "redpanda-24, partitions: 3", "kafka-4, partitions: 3"}) {
+    for (const std::string length : {"30s", "3min"}) {
+      SCOPED_TRACE(cluster);
+      const Scenario scenario = scenario_of(
+          {.cluster = "brokers: 3, replication: 3, profile: " + cluster, .fault = "scope: node, effect: pause, duration: " + length});
+      const world::Options world = to_world(scenario);
+      const FaultImpacts impacts(scenario, world);
+      expect_as_in_incident(scenario, {0, &world.modes.front(), &impacts.of(0, 0)}, seconds(analysis::RepairTimes(world).election()));
+    }
+  }
+}
+
 // After the keep-alive, only 2 to 5 % of the tokens have expired.
 TEST(LossesOfOneFault, SparseFailuresOfExpiredTokensBelongToTheIncident) {
   const FaultImpacts::OfMode row = played_row(
@@ -264,7 +283,7 @@ TEST(LossesOfOneFault, EmptyMembersThatReturnBeforeTheFailoverGiveALowerBoundIfA
                                                .cluster = "profile: tikv, brokers: 4, partitions: 1, replication: 4, spread: zone",
                                                .fault = "scope: region, effect: replace, duration: 2min",
                                                .operations = "failover: {decision: 1h}"});
-  EXPECT_TRUE(row.impacts.front().may_last_longer);
+  EXPECT_TRUE(row.impacts.front().may_last_longer());
   EXPECT_NEAR(row.impacts.front().time.value, 120, 30);
 }
 

@@ -99,7 +99,8 @@ TEST(Obstacles, AddUpAsIfEachInstantWereCounted) {
       const Instant start = at(1s * dice.between(-10, 90));
       const Instant end = start + 1s * dice.between(1, 40);
       const double first = dice.between(0, 10) / 100.0;
-      all.push_back({static_cast<Kind>(dice.between(0, 3)), start, end, first, dice.between(0, 10) / 100.0});
+      Obstacle& one = all.emplace_back(Obstacle{static_cast<Kind>(dice.between(0, 3)), start, end, {first, dice.between(0, 10) / 100.0}});
+      if (one.kind == Kind::leaderless) one.failed = {1, 1};
     }
     double expected_s = 0;
     for (Instant now = at(5ms); now < at(100s); now += 10ms) {
@@ -107,14 +108,20 @@ TEST(Obstacles, AddUpAsIfEachInstantWereCounted) {
       for (const Obstacle& one : all)
         if (one.start <= now && now < one.end)
           sums.at(static_cast<std::size_t>(one.kind)) +=
-              one.kind == Kind::leaderless ? 1 : one.first + (one.last - one.first) * seconds(now - one.start) / seconds(one.end - one.start);
+              one.failed.first + (one.failed.last - one.failed.first) * seconds(now - one.start) / seconds(one.end - one.start);
       const double unwritten = std::min(1.0, sums[2] + (sums[3] >= 3 ? 1 : 0.75 * sums[3] / 3));
       expected_s += 0.01 * (1 - (1 - sums[0]) * (1 - sums[1]) * (1 - unwritten));
     }
-    std::vector<FailedCommands> failed;
-    add_failed_commands(all, rules, 0, 3, at(100s), failed);
+    // With odd seeds, some obstacles only delay their commands.
+    for (Obstacle& one : all)
+      if (seed % 2 == 1 && dice.chance(0.5)) std::swap(one.failed, one.delayed);
+    Record record;
+    record.horizon = 100s;
+    add_up(all, rules, 0, 3, record);
+    EXPECT_EQ(record.delayed_commands.empty(), seed % 2 == 0);
     double sum_s = 0;
-    for (const FailedCommands& one : failed) sum_s += one.failed_s;
+    for (const FailedCommands& one : record.failed_commands) sum_s += one.failed_s;
+    for (const DelayedCommands& one : record.delayed_commands) sum_s += one.delayed_s;
     EXPECT_NEAR(sum_s, expected_s, 1e-3) << "seed " << seed;
   }
 }

@@ -53,7 +53,7 @@ TEST(CutLinks, FailAsManyCommandsAsCalculated) {
     // The calculation leaves out the time without a leader.
     const auto partitions = static_cast<double>(options.clusters[0].partitions.size());
     for (const world::Outage& outage : record.outages) failed_s -= seconds(outage.end - outage.start) / partitions;
-    const double calculated_s = analysis::lost_on_ways(options, 0, std::vector<double>(options.modes.size())) * seconds(options.horizon);
+    const double calculated_s = analysis::lost_on_ways(options, 0, std::vector<double>(options.modes.size())).failed_s * seconds(options.horizon);
     // Elections may take more rounds than calculated, which may cost a second for each cut.
     const auto more_rounds_s = static_cast<double>(record.faults);
     EXPECT_NEAR(failed_s, calculated_s, analysis::ways_off * calculated_s + more_rounds_s) << text;
