@@ -25,10 +25,11 @@ Duration broken_after(const Rules& rules, const Disruption& disruption) {
 Duration cost_of_dial(const Rules& rules, const Disruption& disruption) {
   const Library& library = rules.library;
   if (library.has_pool) return rules.keep_alive.most;  // The next request takes another connection.
-  if (disruption.kind == Disruption::Kind::server_frozen) return library.dial_frozen;
-  // A proxy accepts the connection, as a frozen server does, and gives up when it removes the server.
-  if (rules.via.kind == Via::Kind::proxy) return std::min(library.dial_frozen, rules.via.removes_after);
-  return library.dial_dead;
+  const bool is_frozen = disruption.kind == Disruption::Kind::server_frozen;
+  if (rules.via.kind != Via::Kind::proxy) return is_frozen ? library.dial_frozen : library.dial_dead;
+  // A proxy accepts the connection, as a frozen server does. It ends it when it is idle, or removes the server.
+  constexpr Duration idle_timeout = 50s;  // Debian's haproxy.cfg, timeout server.
+  return std::min(library.dial_frozen, is_frozen ? idle_timeout : rules.via.removes_after);
 }
 
 }  // namespace
@@ -126,9 +127,12 @@ WorkerWait wait_of_workers(const Rules& rules, const Disruption& disruption) {
   if (library.has_pool) of_worker.keep_alive = {library.poll, library.poll};
   const Departures departures(of_worker, disruption);
   const bool has_one_region = disruption.is_region && rules.via.fails_over_after > 0ns;
-  const int chances = has_one_region ? 1 : library.worker_connections;
-  const double hit = 1 - std::pow(std::max(0.0, 1 - disruption.servers), chances);
-  return {std::min(departures.last(), disruption.length), hit * departures.stayed_s(disruption.length)};
+  // A worker waits for each of its dead connections in turn. In a lost region, it only waits for its address.
+  const int connections = has_one_region ? 1 : library.worker_connections;
+  const Duration longest = std::min(departures.last() + (connections - 1) * library.poll, disruption.length);
+  const double mean_s = connections * disruption.servers * departures.stayed_s(disruption.length);
+  const double hit = 1 - std::pow(std::max(0.0, 1 - disruption.servers), connections);
+  return {longest, std::min(mean_s, hit * seconds(longest))};
 }
 
 }  // namespace nines::clients

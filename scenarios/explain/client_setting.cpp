@@ -27,6 +27,8 @@ std::vector<ClientRemedy> remedies_for_clients(const Cluster& cluster) {
   std::vector<ClientRemedy> all = client_remedies(choice);
   const Duration before = wait_of_clients(cluster).all;
   std::erase_if(all, [&](const ClientRemedy& one) { return one.wait.all >= before; });
+  if (product_of(cluster).keep_alive)  // It does not say which protocol the clients use.
+    std::erase_if(all, [&](const ClientRemedy& one) { return one.choice.name != choice.name; });
   return all;
 }
 
@@ -34,7 +36,7 @@ std::vector<ClientRemedy> remedies_for_clients(const Cluster& cluster) {
 
 std::optional<Improvement> client_proposal(const Cluster& cluster) {
   const std::vector<ClientRemedy> all = remedies_for_clients(cluster);
-  if (all.empty() || all.front().wait.requests >= wait_of_clients(cluster).requests) return std::nullopt;
+  if (all.empty() || all.front().fails_more) return std::nullopt;
   const ClientRemedy& remedy = all.front();
   const std::string path = cluster.path + ".client.";
   Improvement proposal{.what = analysis::plain(remedy.what), .settings = {}};
@@ -55,7 +57,7 @@ analysis::AnswerLine client_wait_line(const Cluster& cluster) {
   const std::vector<ClientRemedy> all = remedies_for_clients(cluster);
   if (all.empty()) return {"Dead server", words + "; a setting for less: none known"};
   const ClientRemedy& remedy = all.front();
-  const char* price = remedy.wait.requests > wait.requests ? ", but more requests fail then" : "";
+  const char* price = remedy.fails_more ? ", but more requests fail then" : "";
   return {"Dead server", words + "; for " + analysis::time_said(seconds(remedy.wait.all)) + ", " + analysis::plain(remedy.what) + price};
 }
 

@@ -20,6 +20,8 @@ ClientWait client_wait(const ClientChoice& choice, const clients::Disruption& di
   return {requests, std::max(requests, clients::wait_of_workers(rules, disruption).longest)};
 }
 
+double mean_stay_s(const ClientChoice& choice) { return clients::Departures(rules_of(choice), {.servers = one_of_three}).stayed_s(clients::forever); }
+
 // Options that are shorter already keep their values.
 std::optional<ClientRemedy> applied_remedy(const ClientLibrary::Remedy& remedy, ClientChoice choice) {
   const std::string title = choice.library->title;
@@ -62,6 +64,7 @@ std::vector<ClientRemedy> client_remedies(const ClientChoice& choice) {
     std::optional<ClientRemedy> remedy = applied_remedy(written, choice);
     if (!remedy || remedy->wait.all >= best) continue;
     best = remedy->wait.all;
+    remedy->fails_more = mean_stay_s(remedy->choice) > mean_stay_s(choice);
     all.push_back(std::move(*remedy));
   }
   return all;

@@ -21,8 +21,9 @@ Duration shortest_wait(const ClientChoice& choice);
 
 struct ClientRemedy {
   ClientChoice choice;
-  std::string what;  // "in nats.go, set PingInterval to 20 s"
-  ClientWait wait;   // At a server.
+  std::string what;         // "in nats.go, set PingInterval to 20 s"
+  ClientWait wait;          // At a server.
+  bool fails_more = false;  // It helps job workers at the expense of requests.
 };
 // Those of the catalogue that library and server accept and that save time. Each saves more than the one before.
 std::vector<ClientRemedy> client_remedies(const ClientChoice& choice);

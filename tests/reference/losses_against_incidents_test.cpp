@@ -234,13 +234,13 @@ TEST(LossesOfOneFault, ClientsOfADeadMachineDoNotFollowItsGatewayToAnotherNode) 
 
 // Pauses have impacts, but no row in the table.
 TEST(LossesOfOneFault, PausesAgreeWithIncidents) {
-  for (const std::string cluster : {"etcd-3.6", "etcd-3.6, client: {library: etcd-go}", "nats-2.14, partitions: 3", "rabbitmq-4, partitions: 3",
-                                    "zeebe-8.9, partitions: 3", "zeebe-8.9, partitions: 3, client: {library: camunda-java-grpc}",
-                                    "redpanda-24, partitions: 3", "kafka-4, partitions: 3"}) {
+  for (const std::string cluster :
+       {"etcd-3.6", "etcd-3.6, client: {library: etcd-go}", "nats-2.14, partitions: 3", "rabbitmq-4, partitions: 3", "zeebe-8.9, partitions: 3",
+        "zeebe-8.9, partitions: 3, client: {library: camunda-java-grpc}", "redpanda-24, partitions: 3", "kafka-4, partitions: 3"}) {
     for (const std::string length : {"30s", "3min"}) {
       SCOPED_TRACE(cluster);
-      const Scenario scenario = scenario_of(
-          {.cluster = "brokers: 3, replication: 3, profile: " + cluster, .fault = "scope: node, effect: pause, duration: " + length});
+      const Scenario scenario =
+          scenario_of({.cluster = "brokers: 3, replication: 3, profile: " + cluster, .fault = "scope: node, effect: pause, duration: " + length});
       const world::Options world = to_world(scenario);
       const FaultImpacts impacts(scenario, world);
       expect_as_in_incident(scenario, {0, &world.modes.front(), &impacts.of(0, 0)}, seconds(analysis::RepairTimes(world).election()));

@@ -75,6 +75,7 @@ class Ways {
     std::size_t earlier = none;  // The same server's previous one.
     double servers = 0;          // These two are as in Disruption.
     bool is_region = false;
+    bool has_stopped = false;  // Its machine has, and is not only cut off.
 
     Disruption disruption() const {
       return {.kind = holds ? Disruption::Kind::server_frozen : Disruption::Kind::server_silent,
@@ -117,6 +118,7 @@ class Ways {
     for (const Silent& silent : together) servers += silent.share;
     for (Silent& silent : together) {
       silent.servers = servers;
+      silent.has_stopped = traits(change.effect).stops;
       silent.is_region = is_one_of_regions(change.element.scope, servers);
     }
   }
@@ -247,12 +249,18 @@ class Ways {
   // Clients that talk to leaders learn of the new one only when they leave the old one.
   void add_stale_leader(const Outage& outage, std::span<const Leadership> leaders) {
     const auto next = std::ranges::upper_bound(leaders, outage.start, {}, &Leadership::from);
-    if (next == leaders.begin() || next == leaders.end() || next->from > outage.end) return;
+    if (next == leaders.begin()) return;
     std::size_t s = brokers_[(next - 1)->leader.index()].silence;
     while (s != none && silences_[s].start > outage.start) s = silences_[s].earlier;
-    if (s == none || silences_[s].end <= outage.end) return;
+    if (s == none || silences_[s].end <= outage.start) return;
     const Silent& silent = silences_[s];
-    const Disruption disruption{Disruption::Kind::leader_silent, silent.disruption().length};
+    Disruption disruption{Disruption::Kind::leader_silent, silent.disruption().length};
+    // A machine that returns has lost the open requests. A client that keeps them sends no later ones first.
+    const bool keeps_requests = clients::grace(rules_, disruption.kind) > 0ns;
+    if (silent.has_stopped && keeps_requests)
+      disruption.length = clients::forever;
+    else if (next == leaders.end() || next->from > outage.end)
+      return;
     add({Kind::unreached, silent.start, 1.0 / partitions_, silent.mode, disruption},
         outage.end - silent.start);
   }

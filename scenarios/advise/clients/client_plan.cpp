@@ -60,6 +60,7 @@ ClientPlan client_plan(const Needs& needs, std::size_t regions) {
     keys.push_back("library: " + remedy.choice.name + ", options: " + options_value(remedy.choice.options));
     steps.push_back(fmt::format("{}: it leaves a dead server within {}, not {}", remedy.what,
                                 client_wait_said(remedy.wait), client_wait_said(wait_at_server(choice))));
+    if (remedy.fails_more) steps.back() += ", but more requests fail";
     choice = remedy.choice;
   }
   if (!are_fast_enough(choice, needs)) steps.emplace_back(none_known);

@@ -102,7 +102,7 @@ raft:
   flushDelay: {value: 0, source: "Kafka raft/KafkaRaftClient.java, flushLeaderLog after each batch"}
   afterPause: {value: messages-first, source: "assumption"}
   gateway: {value: embedded, source: "KRaft: the active controller takes requests"}
-  clientTimeout: {value: 120s, source: "Kafka ProducerConfig, delivery.timeout.ms"}
+  clientTimeout: {value: 120s, source: "Kafka ProducerConfig, delivery.timeout.ms; the deadline of the client library replaces it"}
   servicesStart: {value: 0, source: "unverified: the new active controller has replayed the log already"}
   linkHeartbeat: {value: 0, source: "assumption: one connection, and nothing but the messages themselves"}
 start:

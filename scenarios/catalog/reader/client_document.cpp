@@ -128,7 +128,8 @@ const ClientLibrary::Option* checked_option(const ClientLibrary& library, const 
   if (const ClientLibrary::Option* option = library.option(*name)) return option;
   std::string known;
   for (const ClientLibrary::Option& option : library.options) known += (known.empty() ? "" : ", ") + option.name;
-  context.error(name.place, library.name + " has no option '" + *name + "' that nines models; it has " + (known.empty() ? "none" : known));
+  context.error(name.place, library.name + " has no option '" + *name + "' that nines models; it has " +
+                                (known.empty() ? "none, so set another client.library" : known));
   return nullptr;
 }
 
@@ -136,6 +137,7 @@ namespace {
 
 ClientLibrary::Timer library_timer(const std::optional<LibraryTimerDocument>& written, const ClientLibrary& library, Context& context) {
   if (!written) return {};
+  if (!written->fixed.given && written->factors.empty()) context.error(written->source.place, "a timer needs 'fixed', 'options' or both");
   ClientLibrary::Timer timer{.fixed = *written->fixed};
   for (const NamedValue<double>& factor : written->factors)
     if (checked_option(library, factor.name, context) != nullptr) timer.factors[*factor.name] = *factor.value;

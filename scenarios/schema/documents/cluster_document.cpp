@@ -309,7 +309,7 @@ struct Table<ViaDocument> {
         optional_field<Flag, &ViaDocument::finds_frozen>(
             "findsFrozen", "Whether the health check needs an answer of the process, not only of its kernel. Default: true, but not for a proxy."),
         optional_field<ClientTime, &ViaDocument::fails_over_after>(
-            "failsOverAfter", "When the address leads out of a lost region, with caches of DNS. Default: 150s for global."),
+            "failsOverAfter", "When the address leads out of a lost region, with caches of DNS. Default: 150s in several regions."),
     };
     return all;
   }

@@ -67,6 +67,7 @@ class ClientResolver {
       ignore(written.fails_over_after, "via.failsOverAfter", why);
       return;
     }
+    via.fails_over_after = regions > 1 ? usual_via(global).fails_over_after : 0ns;
     if (written.removes_after.ok) via.removes_after = *written.removes_after;
     if (written.closes_connections.ok) via.closes_connections = *written.closes_connections;
     if (written.finds_frozen.ok) via.finds_frozen = *written.finds_frozen;
@@ -77,7 +78,7 @@ class ClientResolver {
     explain(written.kind, "via.kind", usual == global ? "global" : "service", "assumption: the library takes one address");
     explain(written.removes_after, "via.removesAfter", seconds_value(via.removes_after),
             via.kind == proxy ? "HAProxy's manual: inter 2s, fall 3" : "Kubernetes, node-monitor-grace-period");
-    if (via.kind == global)
+    if (regions > 1)
       explain(written.fails_over_after, "via.failsOverAfter", seconds_value(via.fails_over_after),
               "assumption: three health checks 30 s apart, and a TTL of 60 s");
   }
@@ -87,15 +88,15 @@ class ClientResolver {
     const Duration shortest = shortest_wait(choice());
     if (written_.keep_alive->most >= shortest) return;
     context_.warning(written_.keep_alive.place,
-                     fmt::format("{} cannot be set to leave a silent server within {}: it can need {}. Give client.library and "
+                     fmt::format("{} cannot be set to leave a dead or frozen server within {}: it can need {}. Give client.library and "
                                  "client.options in place of client.keepAlive",
                                  choice().library->title, seconds_value(written_.keep_alive->most), seconds_value(shortest)));
   }
 
-  // The profile's deadline is that of its usual library with default options.
+  // It replaces the profile's.
   std::optional<Duration> timeout_of_library() {
     const ClientLibrary* library = choice().library.get();
-    if (library == nullptr || !library->timeout || (!written_.library.ok && choice().options.empty())) return std::nullopt;
+    if (library == nullptr || !library->timeout) return std::nullopt;
     return std::max<Duration>(1ms, library->time_of(*library->timeout, choice().options));
   }
 
@@ -151,11 +152,12 @@ class ClientResolver {
 
 }  // namespace
 
-void resolve_client(const ClusterDocument& written, const NodePool* pool, const Catalogs& catalogs, Cluster& cluster, Context& context) {
+void resolve_client(const ClusterDocument& written, const Scenario& scenario, const Catalogs& catalogs, Cluster& cluster, Context& context) {
   if (cluster.product == nullptr) return;
   std::set<std::string> regions;
-  if (pool != nullptr)
-    for (const std::string& zone : pool->occupied) regions.insert(zone.substr(0, zone.find('/')));
+  for (const NodePool& pool : scenario.topology.pools)
+    if (std::ranges::count(cluster.pools, pool.name) > 0)
+      for (const std::string& zone : pool.occupied) regions.insert(zone.substr(0, zone.find('/')));
   ClientResolver resolver(written.client.value_or(ClientDocument{}), cluster, context);
   resolver.choose_library(catalogs, written.profile.place);
   resolver.set_options();

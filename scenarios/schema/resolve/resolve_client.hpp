@@ -6,7 +6,7 @@
 
 namespace nines::scenarios {
 
-// The cluster has its profile. `pool` has all its nodes, and may be null after an error.
-void resolve_client(const ClusterDocument& written, const NodePool* pool, const Catalogs& catalogs, Cluster& cluster, Context& context);
+// The cluster has its profile and its pools.
+void resolve_client(const ClusterDocument& written, const Scenario& scenario, const Catalogs& catalogs, Cluster& cluster, Context& context);
 
 }  // namespace nines::scenarios

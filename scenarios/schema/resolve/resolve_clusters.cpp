@@ -378,7 +378,7 @@ void resolve_cluster(const ClusterDocument& written, const std::string& name, co
   resolve_profile(written, catalogs, cluster, context);
   const std::optional<NodePool> all = resolve_pools_of(written, cluster, scenario, context);
   const NodePool* pool = all ? &*all : nullptr;
-  resolve_client(written, pool, catalogs, cluster, context);
+  resolve_client(written, scenario, catalogs, cluster, context);
   const bool has_numbers = written.brokers.ok && written.partitions.ok && written.replication.ok;
   if (written.brokers.ok) cluster.brokers = *written.brokers;
   if (written.partitions.ok) cluster.partitions = *written.partitions;

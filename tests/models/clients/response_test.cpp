@@ -28,8 +28,8 @@ Drawn drawn(std::uint64_t seed) {
                     .timeout = some_time(),
                     .resends = dice.chance(0.3),
                     .retries = dice.chance(0.3),
-                    .library = {time_or(forever), time_or(forever), time_or(0s), time_or(0s), time_or(forever),
-                                dice.chance(0.5), dice.chance(0.2)},
+                    .library = {time_or(forever), time_or(forever), time_or(0s), time_or(0s),
+                                time_or(forever), dice.chance(0.5), dice.chance(0.2)},
                     .via = {static_cast<Via::Kind>(dice.between(0, 3)), some_time(), dice.chance(0.3),
                             dice.chance(0.5), time_or(0s)}};
   const auto kind = static_cast<Kind>(dice.between(0, static_cast<int>(Kind::refused)));
@@ -78,9 +78,11 @@ TEST(Respond, NeverFailsMoreWithRetriesOrALongerTimeout) {
 // The seconds of its requests that fail for one client, which leaves its server after this time.
 Duration failed_of_client(const Drawn& input, Duration leaves) {
   const auto& [rules, disruption] = input;
-  const Duration stays = disruption.kind == Kind::server_closed ? leaves : std::min(leaves, disruption.length);
+  const Duration stays =
+      disruption.kind == Kind::server_closed ? leaves : std::min(leaves, disruption.length);
   if (rules.retries) return std::max(Duration{0}, stays - rules.timeout);
-  const bool is_answered = disruption.kind == Kind::server_frozen && (rules.library.has_pool || leaves > stays);
+  const bool is_answered =
+      disruption.kind == Kind::server_frozen && (rules.library.has_pool || leaves > stays);
   return is_answered ? std::clamp(disruption.length - rules.timeout, Duration{0}, stays) : stays;
 }
 

@@ -136,6 +136,15 @@ class ClientLibraries(unittest.TestCase):
             self.call("run a.yaml --method exact", setting, codes=(4,))
         self.assertIn("none known", self.text(call + "--rto 30s", codes=(4,)))
 
+    def test_clients_wait_for_their_address_after_the_loss_of_a_region(self):
+        for settings in ((), ("cluster.client.via.kind=proxy",)):
+            metrics = self.json("run camunda-three-regions --replications 1", *settings)["metrics"]
+            self.assertAlmostEqual(metrics["loss.region.seconds"]["value"], 150, delta=2)
+
+    def test_producers_wait_for_requests_that_a_rebooted_machine_has_lost(self):
+        self.write("kafka-4", "keepAlive: 60s")
+        self.assertEqual(self.figures("faults.it.duration=20s", options="--replications 1")["loss.node.seconds"], 60)
+
     def test_a_cut_link_without_pre_votes_is_a_lower_bound(self):
         self.assertRegex(self.text("run nats-three-zones --method exact"), r"network link [^(]* for over \d")
 

@@ -22,7 +22,7 @@ Scenario without_rare_faults(const std::string& name, std::vector<Setting> setti
 }
 
 void expect_causes_as_simulated(const Scenario& scenario, std::uint64_t centuries = 3) {
-  constexpr double tolerance = 0.15;  // The method of the section request_causes states it.
+  constexpr double tolerance = 0.15;           // The method of the section request_causes states it.
   constexpr std::uint64_t unused = 1'000'000;  // No evaluation simulates these replications.
   SCOPED_TRACE(scenario.metadata.name + ", " + scenario.clusters.front().profile_name);
   const Evaluation evaluation = Evaluator().evaluate(scenario);
