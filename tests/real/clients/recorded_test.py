@@ -12,6 +12,17 @@ ROOT = HERE.parents[2]
 MARKS = "<!-- recorded_test.py -->\n", "\n<!-- end -->"
 
 
+def check_page(folder: pathlib.Path, table: str) -> None:
+    """Exits unless the folder's README.md quotes the table. With --write, it updates the page."""
+    path = folder / "README.md"
+    page = path.read_text()
+    present = page[:page.index(MARKS[0]) + len(MARKS[0])] + table + page[page.index(MARKS[1]):]
+    if "--write" in sys.argv or os.environ.get("NINES_REGENERATE") == "1":
+        path.write_text(present)
+    elif page != present:
+        sys.exit(f"{path} is out of date; to write it anew: python3 {folder}/recorded_test.py --write")
+
+
 def main() -> None:
     if not importlib.util.find_spec("h5py"):
         print("skipped: no h5py")
@@ -25,12 +36,7 @@ def main() -> None:
     print(table(outcomes))
     if len(outcomes) != len(LIBRARIES) * len(FAULTS):
         sys.exit("a recording is missing")
-    page = (HERE / "README.md").read_text()
-    present = page[:page.index(MARKS[0]) + len(MARKS[0])] + table(outcomes) + page[page.index(MARKS[1]):]
-    if "--write" in sys.argv or os.environ.get("NINES_REGENERATE") == "1":
-        (HERE / "README.md").write_text(present)
-    elif page != present:
-        sys.exit("clients/README.md is out of date; to write it anew: python3 tests/real/clients/recorded_test.py --write")
+    check_page(HERE, table(outcomes))
     if differences := [outcome.name for outcome in outcomes if not outcome.agrees()]:
         sys.exit(f"real clients differ: {differences}")
 

@@ -66,6 +66,32 @@ class Loopback(Hosts):
             run("ip", "address", "replace", f"{address(node)}/32", "dev", "lo")
 
 
+class Bridge(Hosts):
+    """Each node has a namespace on a bridge, without delay. This process has the client's address."""
+
+    def __init__(self, nodes: int) -> None:
+        super().__init__(nodes)
+        commands = ["link set lo up", "link add name switch up type bridge",
+                    f"address add {address(CLIENT)}/24 dev switch"]
+        for node in self.nodes:
+            commands += [f"netns add node{node}",
+                         f"link add name port{node} up master switch type veth peer eth0 netns node{node}",
+                         f"-n node{node} address add {address(node)}/24 dev eth0",
+                         f"-n node{node} link set lo up",
+                         f"-n node{node} link set eth0 up"]
+        for command in commands:
+            run("ip", *command.split())
+
+    def inside(self, node: int, command: Sequence[str]) -> list[str]:
+        return ["nsenter", f"--net=/run/netns/node{node}", *command]
+
+    def silence(self, node: int) -> None:
+        """Drops all IP packets of a node. ARP still answers, so no sender gets an error."""
+        chains = [f"add chain ip dead {hook} {{ type filter hook {hook} priority 0; policy drop; }}"
+                  for hook in ("input", "output")]
+        run(*self.inside(node, ["nft", "; ".join(["add table ip dead", *chains])]))
+
+
 class Network(Hosts):
     """Creates the namespaces, and moves this process into that of the client."""
 

@@ -1,0 +1,31 @@
+<!-- Lists the jars that a recording needs. Nothing is built with Maven. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>nines</groupId>
+  <artifactId>probe</artifactId>
+  <version>1</version>
+  <!-- Without this, Maven mixes two releases of Netty. gRPC asks for this one. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>4.1.130.Final</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+  <dependencies>
+    <dependency>
+      <groupId>io.camunda</groupId>
+      <artifactId>camunda-client-java</artifactId>
+      <version>8.9.0</version>
+    </dependency>
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
+      <version>5.25.0</version>
+    </dependency>
+  </dependencies>
+</project>
