@@ -2,6 +2,7 @@
 
 It prints the servers' version when they run, and waits for a line. At its end it prints JSON for each trial.
 """
+import os
 import pathlib
 import subprocess
 import sys
@@ -24,9 +25,8 @@ class Probe:
 
     def __init__(self, command: list[str], logs: list[Log]) -> None:
         self.logs = logs
-        # Linux shares the processors between sessions, so a starting probe does not delay the others.
         self.process = subprocess.Popen([*command, as_lines([[log.fleet for log in logs]])], text=True,
-                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True)
+                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self.reader = threading.Thread(target=self.read, daemon=True)
         self.reader.start()
 
@@ -83,11 +83,14 @@ def play(trials: list[Trial]) -> list[dict[str, object]]:
     rows: dict[str, dict[str, object]] = {trial.name: {"name": trial.name} for trial in trials}
     for number, summary in sorted(probe.watch(fault_at).items()):
         rows[ways[number].trial.name].update(summary)
+    servers.check_states(cluster, victim, trials[0].fault)
     return list(rows.values())
 
 
 def main(folder: str, rig: str) -> None:
     network.isolate(2 * STEP_LIMIT_S + 2 * LIMIT_S)
+    # In a session of its own, the rig has its own share of the processors, and job control resumes no victim.
+    os.setsid()
     print(as_lines(play([trial for trial in read_trials(pathlib.Path(folder)) if trial.rig == rig])), end="")
 
 

@@ -1,4 +1,5 @@
 """The servers of a rig: their network, the victim and its fault."""
+import pathlib
 import signal
 
 from tests.real.clients.libraries import build
@@ -64,3 +65,12 @@ def cause_fault(bridge: Bridge, cluster: Cluster, victim: int, fault: str) -> No
     if fault == "dead":
         bridge.silence(victim)
     cluster.signal(victim, signal.SIGSTOP if fault == "frozen" else signal.SIGKILL)
+
+
+def check_states(cluster: Cluster, victim: int, fault: str) -> None:
+    """Raises an error if the servers had another fault than the planned one."""
+    if any(cluster.processes[node].poll() is not None for node in cluster.network.others([victim])):
+        raise RuntimeError("a second server has ended")
+    status = pathlib.Path(f"/proc/{cluster.processes[victim].pid}/status")
+    if fault == "frozen" and "T (stopped)" not in status.read_text():
+        raise RuntimeError("the victim did not stay frozen")

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-/** A client of Camunda that either publishes messages or runs one job worker. */
+/** A client of Camunda that can publish messages and run a job worker. */
 final class Camunda implements Probe.Request {
   private final CamundaClient client;
 

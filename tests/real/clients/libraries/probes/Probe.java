@@ -68,6 +68,9 @@ final class Probe {
   private static void drive(Fleet fleet, int number, int client) throws Exception {
     boolean isRabbit = fleet.library().equals("rabbitmq-java");
     Request request = isRabbit ? new Rabbit(fleet, client) : new Camunda(fleet);
+    // Without an open poll, gRPC may ping earlier. The catalogue describes clients with a worker.
+    boolean hasWorker = fleet.library().equals("camunda-java-grpc");
+    AutoCloseable worker = hasWorker ? ((Camunda) request).work(() -> {}) : () -> {};
     long period = 1_000_000L * millis(fleet.period());
     long due = System.nanoTime() / period * period + period * client / fleet.clients();
     while (!STOPPED.contains(number)) {
@@ -84,6 +87,7 @@ final class Probe {
         outcome.complete("failed");
       }
     }
+    worker.close();
   }
 
   private static void report(int number, int client, double seconds, String outcome) {
