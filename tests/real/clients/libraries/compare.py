@@ -39,7 +39,7 @@ class Outcome:
             return ""
         figure = self.predicted[quantity]
         over = "over " if self.real["recovery"] > LIMIT_S - QUIET_S else ""
-        chance = f" ± {figure.chance:.1f}" if figure.chance else ""
+        chance = f" ± {figure.chance:.1f}" if figure.chance > ABSOLUTE_LIMIT_S else ""
         return f"{over}{self.real[quantity]:.1f} / {figure.seconds:.1f}{chance}"
 
     def cells(self) -> list[str]:

@@ -15,12 +15,15 @@ from tests.real.clients.libraries.trial import LIBRARIES, LIMIT_S, RATE, SERVERS
 from tests.real.harness import scenario
 from tests.real.harness.products import PRODUCTS
 
-EXACT = ["--method", "exact", "--format", "json"]
 SCOPES_AND_EFFECTS = {"crashed": ("broker", "stop"), "frozen": ("broker", "pause"), "dead": ("node", "stop")}
 FAULT_AT_S = 10
 SEEDS = range(1, 4)
 SIMULATED_RATE = 30
 Z_95 = 1.96
+ELECTION_S = 15  # Requests that wait for an election are answered by then.
+# These save time. Waits and proposals follow from the library's timers, not from sampled elections.
+SHORT_RUN = ["--years", "0.001", "--replications", "1"]
+NO_FAULTS = ["--set", "faults={}"]
 
 
 @dataclasses.dataclass(frozen=True)
@@ -45,7 +48,7 @@ def client_of(trial: Trial) -> dict[str, object]:
 
 
 def scenario_of(trial: Trial) -> str:
-    """Server n leads group n, and server 1 is the victim. A follower of Camunda stands for a mock gateway."""
+    """Group n prefers server n; server 1 is the victim. A follower of Camunda stands for a mock gateway."""
     groups = trial.uses.groups
     product = dataclasses.replace(PRODUCTS.get(trial.uses.product, PRODUCTS["etcd"]), nodes=SERVERS,
                                   profile=trial.uses.profile, groups=groups, period_s=groups / RATE)
@@ -80,8 +83,8 @@ def chance_of_loss(shares: list[float], clients: int) -> float:
     """
     left = [SERVERS * share for share in shares]
     # A falling curve within 0 and 1 is fitted, so that neither elections nor noise widen the range.
-    blocks: list[list[float]] = []
-    for value in left:
+    blocks = [left[:ELECTION_S]]
+    for value in left[ELECTION_S:]:
         blocks.append([value])
         while len(blocks) > 1 and statistics.fmean(blocks[-2]) < statistics.fmean(blocks[-1]):
             blocks[-2:] = [blocks[-2] + blocks[-1]]
@@ -104,7 +107,9 @@ def predict_loss(nines: str, trial: Trial) -> Figure:
 
 
 def predict_wait(nines: str, trial: Trial) -> Figure:
-    metrics = json.loads(ask(nines, "run", trial, *EXACT))["metrics"]
+    metrics = json.loads(ask(nines, "run", trial, *SHORT_RUN, "--format", "json"))["metrics"]
+    if "impact.trial.worker_wait" not in metrics:  # No worker waits.
+        return Figure(0)
     share, wait = (metrics[f"impact.trial.worker_{name}"]["value"] for name in ("share", "wait"))
     return Figure(round(share * wait, 1))
 
@@ -123,7 +128,8 @@ def proposals(nines: str) -> Iterator[tuple[Trial, Figure]]:
         usual = Trial("", name, "dead", {}, proposed=True)
         if "direct" not in library.ways:
             usual = dataclasses.replace(usual, via="service", removes_after_s=50, finds_frozen=True)
-        for row in json.loads(ask(nines, "explain", usual, *EXACT))["client_settings"]["rows"]:
+        answer = ask(nines, "explain", usual, *NO_FAULTS, "--format", "json")
+        for row in json.loads(answer)["client_settings"]["rows"]:
             options = {key: float(time.rstrip("s")) for key, time in yaml.safe_load(row["options"]).items()}
             trial = dataclasses.replace(usual, library=row["library"], options=options)
             if trial not in seen:
