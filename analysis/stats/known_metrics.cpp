@@ -167,7 +167,7 @@ std::span<const KnownMetric> known_metrics() {
        "The probability that a month has more downtime than the service level allows.", In::causes},
       {"budget.exhausted_year", "budget", chance, lower, "a year over budget",
        "The probability that a year has more downtime than the service level allows.", In::causes},
-      {"rto", "data", duration, lower, "any zone or region destroyed",
+      {"rto", "data", duration, lower, "a zone or region destroyed",
        "The mean time until writes resume after the permanent loss of the worst single zone or region.", In::durability, Of::data},
       {"rpo", "data", duration, lower, "lost with it, at most", "The most that is lost of the latest work with any single zone or region.", In::durability, Of::data},
       {"rto.backup", "data", duration, lower, "data lost until written again", "The time to restore a backup after data were lost, on average.",

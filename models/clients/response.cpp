@@ -27,8 +27,9 @@ Cause cause_of(Kind kind) {
 void respond_to_partition(const Rules& rules, const Disruption& disruption, Duration from, Response& out) {
   const Duration length = disruption.length;
   if (from >= length) return;
-  // Only a client that retries carries a request from one disruption into the next.
-  const Duration answered = rules.retries ? std::max(length, disruption.until_answered) : length;
+  // A server sends what it has kept as soon as there is a leader. Other requests meet the next disruption too.
+  const bool is_resent = disruption.kind == Kind::election && rules.resends;
+  const Duration answered = is_resent ? length : std::max(length, disruption.until_answered);
   const Duration in_time = std::clamp(answered - grace(rules, disruption.kind), from, length);
   const Cause cause = cause_of(disruption.kind);
   if (from < in_time) out.push_back({from, in_time, {1, 1}, {}, cause});

@@ -70,9 +70,10 @@ Paper::Cell score_cell(const PaperColumn& column, std::size_t row) {
   const analysis::Score& score = column.card[row];
   const bool is_bad = score.mark == analysis::AnswerLine::Mark::bad && !column.option->verdict.is_met();
   if (score.row->is_verdict()) return verdict_cell(*column.option, score);
-  if (score.loss)
-    return {analysis::failing_said(*score.loss) + (score.loss->cause.empty() ? "" : " (" + score.loss->cause + ')'),
-            score.words.substr(score.words.rfind("; ") + 2), is_bad, score.loses_too_much};
+  if (score.loss) {
+    const std::size_t before_data = score.words.rfind("; ");
+    return {score.words.substr(0, before_data), score.words.substr(before_data + 2), is_bad, score.loses_too_much};
+  }
   if (score.row->metric == analysis::named::cost_month && score.value)
     return {score.text, year_said(*score.value, score.unit.substr(0, score.unit.find('/'))), is_bad};
   // The first page has one figure for each question. The last one has the range.

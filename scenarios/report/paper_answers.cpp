@@ -63,7 +63,9 @@ std::string survival_said(const analysis::ClusterFigures& figures, const analysi
     if (loss.share * loss.seconds >= worst.share * worst.seconds) worst = loss;
   }
   if (survived.empty()) return beyond.empty() ? "" : "not even the loss of a node" + beyond;
-  return fmt::format("the loss of {}: {}; no data lost{}", fmt::join(survived, " or "), failing_said(worst, " of the requests fail"), beyond);
+  const std::string workers = workers_said(worst);
+  return fmt::format("the loss of {}: {}{}; no data lost{}", fmt::join(survived, " or "), failing_said(worst, " of the requests fail"),
+                     workers.empty() ? "" : ", and " + workers, beyond);
 }
 
 // The highest usual level that 95 of 100 months keep, and that the requests reach on average.

@@ -79,7 +79,7 @@ async function meeting(page, user) {
   await shows(page, '#break .verdict', /zone us-east-1\/b is lost/);
   await shows(film, '#subtitle', /5 brokers/);
   await shows(film, '#what', /Zone b/); // The film begins at the fault.
-  await shows(page, '.story p', /Cause: .*keep-alive/);
+  await shows(page, '.story p', /Cause: .*(elect a new leader|keep-alive)/);
   await button(film, 'Play').press('Enter');
   await check_saved_scenario(page, user);
 

@@ -182,13 +182,20 @@ class ClusterImpacts {
     world::ClientHistory history(plan_, cluster_, changes, record, barriers);
     if (const std::optional<Obstacle> overload = overload_by(mode, hit, recovery, times)) history.add(*overload);
     impact.cause = history.cause_during(Instant{}, horizon);
-    if (impact.workers && !history.lost_servers().empty())
-      impact.workers = clients::wait_of_workers(rules(), history.lost_servers().front().disruption);
+    if (impact.workers) impact.workers = workers_in(history);
     const double time_s = seconds(history.served_again() - Instant{});
     const double share = time_s > 0 ? std::min(1.0, history.failed_s() / time_s) : 0;
     impact.time = {time_s, time_s, time_s};
     impact.share = {share, share, share};
     return impact;
+  }
+
+  // Without any other server, job workers wait as long as all clients do.
+  clients::WorkerWait workers_in(const world::ClientHistory& history) const {
+    if (history.lost_servers().empty()) return {};
+    if (history.lost_servers().size() < entrances_.size()) return clients::wait_of_workers(rules(), history.lost_servers().front().disruption);
+    const Duration wait = history.served_again() - Instant{};
+    return {wait, seconds(wait)};
   }
 
   void put_limits(const failure::Mode& mode, const Consequence& hit, ClientImpact& impact) {

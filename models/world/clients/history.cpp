@@ -88,8 +88,7 @@ void ClientHistory::add_outages(const Plan& plan, std::size_t cluster,
       rules_.failing(1, without_quorum.size() == partitions_) / static_cast<double>(partitions_);
   for (const Outage& outage : record.outages)
     if (is_ours(outage))
-      troubles_.push_back(
-          {outage.start, outage.end, share, cause_of(outage), true, outage.phase == Phase::quorum});
+      troubles_.push_back({outage.start, outage.end, share, cause_of(outage), outage.phase == Phase::quorum});
 }
 
 double ClientHistory::failed_s() const {
@@ -120,7 +119,7 @@ Cause ClientHistory::cause_during(Instant from, Instant to) const {
   std::map<Cause, Sum> sums;
   double most_s = 0;
   for (const Trouble& trouble : troubles_) {
-    const Instant start = std::max(trouble.start, trouble.is_outage ? from : writable);
+    const Instant start = std::max(trouble.start, trouble.lacks_quorum ? from : writable);
     const Instant end = std::min(trouble.end, to);
     if (end <= start) continue;
     Sum& sum = sums[trouble.cause];

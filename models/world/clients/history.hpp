@@ -33,7 +33,7 @@ class ClientHistory {
     Instant start, end;
     double share = 0;  // Of all requests.
     clients::Cause cause = clients::Cause::none;
-    bool is_outage = false, lacks_quorum = false;
+    bool lacks_quorum = false;
   };
   void add_outages(const Plan& plan, std::size_t cluster, std::span<const failure::Change> changes,
                    const Record& record);

@@ -16,7 +16,7 @@ product:
   maxElectionTimeout: {value: 10s, source: "Nomad command/agent/agent.go, MaxRaftMultiplier"}
   sizes: {value: [{cores: 4, memory: 16GB}], source: "unverified: Nomad docs, Installation requirements: 4 to 8 cores and 16 to 32 GB"}
   clientWay: {value: any-member, source: "unverified: Nomad docs, Architecture: a client talks to one server, which forwards to the leader"}
-  keepAlive: {value: 40s, source: "assumption, from memory of hashicorp/yamux, DefaultConfig: a ping every 30 s, and 10 s for its answer"}
+  keepAlive: {value: 40s, source: "assumption, unverified: hashicorp/yamux, DefaultConfig: a ping every 30 s, and 10 s for its answer"}
   members:
     promotion: {value: redundancy-zones, source: "Nomad docs, Autopilot: redundancy zones; they need Nomad Enterprise"}
     promotesAfter: {value: 10s, source: "assumption: as Consul"}

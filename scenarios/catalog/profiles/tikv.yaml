@@ -16,7 +16,7 @@ product:
   zoneSetting: {value: "set 'location-labels' in PD and each store's 'labels'", source: "unverified: docs.pingcap.com, Schedule Replicas by Topology Labels"}
   balancesEvery: {value: 1min, source: "unverified: PD balance-leader-scheduler runs all the time; the interval is an assumption"}
   clientWay: {value: leader, source: "TiKV: clients send to the store that leads the region"}
-  keepAlive: {value: 13s, source: "assumption, from memory of client-go, grpc-keepalive-time 10s and grpc-keepalive-timeout 3s"}
+  keepAlive: {value: 13s, source: "assumption, unverified: client-go, grpc-keepalive-time 10s and grpc-keepalive-timeout 3s"}
   members:
     witness: {value: true, source: "TiDB docs, Use Witness Replicas to Save Costs; experimental"}
     healing: {value: copies, source: "TiDB docs, Scheduling: replicas of a store that is down are made again"}

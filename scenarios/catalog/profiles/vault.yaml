@@ -15,7 +15,7 @@ product:
   maxElectionTimeout: {value: 10s, source: "Vault docs, Integrated storage (Raft) backend: performance_multiplier is at most 10"}
   sizes: {value: [{cores: 2, memory: 8GB}], source: "HashiCorp, Vault with integrated storage reference architecture: a small cluster has 2 to 4 cores and 8 to 16 GB"}
   clientWay: {value: any-member, source: "unverified: Vault docs, High availability: a standby forwards requests to the active server"}
-  keepAlive: {value: 60s, source: "assumption, from memory of Vault api/client.go, DefaultConfig: a request times out after 60 s"}
+  keepAlive: {value: 60s, source: "assumption, unverified: Vault api/client.go, DefaultConfig: a request times out after 60 s"}
   members:
     promotion: {value: redundancy-zones, source: "Vault docs, Autopilot: redundancy zones; they need Vault Enterprise"}
     promotesAfter: {value: 10s, source: "Vault docs, Autopilot: last_contact_threshold"}

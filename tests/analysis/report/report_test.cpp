@@ -267,7 +267,7 @@ TEST(Format, ClustersPrefixIsNoPartOfAMetricsName) {
   EXPECT_EQ(without_cluster("orders.uptime.all"), "uptime.all");
   EXPECT_EQ(without_cluster("uptime.all"), "uptime.all");
   EXPECT_EQ(without_cluster("orders.nines"), "nines");
-  EXPECT_EQ(meaning("orders.client.us-east-1/a.uptime"), "clients are served");
+  EXPECT_EQ(meaning("orders.client.us-east-1/a.uptime"), "the probe is served");
 }
 
 }  // namespace report_test

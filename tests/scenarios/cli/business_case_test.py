@@ -115,7 +115,7 @@ class BusinessCase(unittest.TestCase):
 
     def test_an_advice_names_the_keep_alive_that_its_zones_need(self):
         said = self.nines("advise --region frankfurt --profile nats-2.14 --machine m6i.xlarge -o paper.md")
-        self.assertIn("leave a silent server after 20 s", said)
+        self.assertIn("in nats.go, set PingInterval to 20 s", said)
         self.assertRegex((self.folder / "paper.md").read_text(), r"(?s)### Requirements.*Zones.*at least 3.*### Options")
         self.assertIn("Not met: loss.zone.seconds", self.nines("run advice.yaml --method exact --set cluster.client.keepAlive=5min", 4))
 

@@ -99,7 +99,7 @@ class Clients(unittest.TestCase):
         self.assertIn("replicas are placed without regard to zones. Keep the replicas of each partition in different zones", said)
 
     def test_a_standalone_gateway_has_links_of_its_own(self):
-        self.write(CAMUNDA + ", components: {gateway: {runs: process, replicas: 2}}")
+        self.write(CAMUNDA + ", client: {keepAlive: 65s}, components: {gateway: {runs: process, replicas: 2}}")
         between_brokers = ", ".join(f"{{at: 10s, fault: cut, on: [broker-0, broker-{b}], for: 3min}}" for b in (1, 2))
         self.assertLess(self.lost_s(between_brokers, 240), 5)
         # Half of the clients use that gateway, and it sends a third of their commands to that broker.
@@ -135,7 +135,7 @@ class Clients(unittest.TestCase):
 
     def test_explain_proposes_a_shorter_keep_alive(self):
         said = self.text("explain nats-three-zones")
-        self.assertRegex(said, r"leave a silent server after 20 s; avoids \d+ % of the failed requests")
+        self.assertRegex(said, r"set PingInterval to 20 s; avoids \d+ % of the failed requests")
 
     def test_explain_names_tokens(self):
         self.assertRegex(self.text("explain camunda-separate-programs"), r"Best change let tokens last 1 h")

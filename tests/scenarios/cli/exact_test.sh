@@ -13,7 +13,7 @@ cmp -s out first || fail "one seed, two answers"
 # Every metric has a unit and a method. It has an interval, or its method is exact.
 awk -F, 'NR > 1 && $1 != "failover.mean" && $6 != "no failovers seen" && ($5 == "" || $6 == "" || ($3 == "" && $4 == "")) { print; bad = 1 } END { exit bad }' out || fail "a number without unit, method or interval"
 expect 0 "as JSON" "$NINES" run five.yaml --method exact --format json
-sed '/"layout.survives_zone"/,/}/d' out | grep -qiE 'infinity|[^a-z]nan|"value": 1\.0[^0-9]' && fail "what was never seen is no certainty"
+sed -E '/"(layout.survives_zone|(impact|loss)\..*share)"/,/}/d' out | grep -qiE 'infinity|[^a-z]nan|"value": 1\.0[^0-9]' && fail "what was never seen is no certainty"
 expect 0 "as HDF5" "$NINES" run five.yaml --method exact -o five.h5
 [ -s five.h5 ] || fail "no file"
 

@@ -47,7 +47,7 @@ class FirstScreen(unittest.TestCase):
                 if re.match(r"\S+ \d+ clusters", text):
                     continue
                 checked += 1
-                self.assertLessEqual(len(without_alarms(text)), 22, text)
+                self.assertLessEqual(len(without_alarms(text)), 23, text)
                 self.assertLessEqual(max(map(len, text.splitlines())), 80, text)
                 self.assertLessEqual({"Verdict", "Cost", "Availability", "Requests", "Throughput", "Data loss", "Failure"}, set(labels(text)), text)
                 self.assertEqual(labels(text).count("Assumed"), 1, text)

@@ -179,12 +179,13 @@ class Choices(Commands):
         self.assertLess(json.loads(done.stdout)["requests"]["rows"][0]["seconds"], 25)
 
     def test_an_incident_names_the_cause_and_what_is_not_modelled(self):
-        call = "incident camunda-three-zones --load 10/s --length 4min"
+        call = "incident camunda-three-zones --load 10/s --length 4min --set cluster.client.library=camunda-java-grpc"
         played = json.loads(self.nines(call + " --fault zone-outage --for 2min --format json -o film.html"))
         self.assertEqual([one["cause"] for one in played["failures"]["rows"]], ["keep-alive"])
         self.assertIn("Clients stay with a silent server until their keep-alive ends.", (self.folder / "film.html").read_text())
         script = "[{at: 20s, fault: zone-outage, on: us-east-1/a, for: 90s}, {at: 4min, fault: zone-outage, on: us-east-1/b, for: 90s}]"
-        said = self.nines("incident camunda-three-zones --load 10/s -o twice.html --set", f"incidents={{it: {{length: 7min, script: {script}}}}}")
+        said = self.nines("incident camunda-three-zones --load 10/s -o twice.html --set cluster.client.library=camunda-java-grpc --set",
+                          f"incidents={{it: {{length: 7min, script: {script}}}}}")
         self.assertRegex(said, r"Outage .*because clients stay with a silent server(.|\n)*Other causes +keep-alive at [04]:")
         self.assertEqual((self.folder / "twice.html").read_text().count("Clients stay with a silent server until"), 2)
         for fault, words in {"stop, on: gateway": "job workers", "cut, on: [broker-0, broker-2]": "messages and deployments",

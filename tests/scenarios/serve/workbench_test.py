@@ -126,7 +126,7 @@ class Workbench(unittest.TestCase):
         self.assertGreater(int(re.search(r"--length (\d+)s", film["command"])[1]), 180, film["story"])
 
     def test_the_film_names_the_cause(self):
-        for fault, cause in (("cluster/0", "elect a new leader"), ("brokers-0", "keep-alive"), ("us-east-1", "too few replicas.*does not recover")):
+        for fault, cause in (("cluster/0", "elect a new leader"), ("brokers-0", "elect a new leader"), ("us-east-1", "too few replicas.*does not recover")):
             self.assertRegex(" ".join(self.server.ask("film", text=self.first["text"], fault=fault)["story"]), "Cause: .*" + cause)
 
     def test_a_place_that_is_not_the_worst_is_filmed_to_its_recovery(self):
