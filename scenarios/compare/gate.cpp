@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/words.hpp"
 #include "scenarios/compare/changes.hpp"
 #include "scenarios/compare/check.hpp"
 #include "scenarios/compare/differences_sheet.hpp"
@@ -20,6 +21,9 @@
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/figures/recovery.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "scenarios/schema/client_remedies.hpp"
+#include "scenarios/schema/client_rules.hpp"
+#include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -276,6 +280,27 @@ void add_new_limits(const Side& base, const Side& head, std::vector<Unjudged>& a
   }
 }
 
+// Job workers and producers that only wait fail no request, so no check sees them.
+void add_longer_waits(const Side& base, const Side& head, std::vector<Unjudged>& all) {
+  if (base.scenario == nullptr || head.scenario == nullptr) return;
+  for (const Cluster& cluster : head.scenario->clusters) {
+    const auto old = std::ranges::find(base.scenario->clusters, cluster.name, &Cluster::name);
+    if (old == base.scenario->clusters.end()) continue;
+    // Another release of the servers changes no client.
+    if (old->profile_name != cluster.profile_name && !product_of(cluster).client.is_library_given) continue;
+    const Duration before = wait_at_server(client_rules_of(*old)).all;
+    const Duration after = wait_at_server(client_rules_of(cluster)).all;
+    if (after <= before) continue;
+    const analysis::Gate wait{.text = "a longer wait of clients is acceptable",
+                              .verdict = Verdict::undecided,
+                              .because = fmt::format("clients of {} wait up to {} at a dead server, not {}", cluster.name,
+                                                     analysis::time_said(seconds(after)), analysis::time_said(seconds(before))),
+                              .place = {head.scenario->file, 0, 0},
+                              .counts = false};
+    all.push_back({wait, Unjudged::Weight::may_matter, "client waits"});
+  }
+}
+
 void add_changes(const Side& base, const Side& head, const GateRules& rules, const ChangeSet& changes, Checks& checks, Gated& gated) {
   ChangeAccount account;
   std::vector<Unjudged>& all = account.unjudged;
@@ -296,6 +321,7 @@ void add_changes(const Side& base, const Side& head, const GateRules& rules, con
   // A failure already draws attention to the change.
   const bool has_failed = std::any_of(checks.begin(), checks.end(), [](const Check& check) { return check.finding == Check::Finding::worse; });
   if (!has_failed) add_new_limits(base, head, all);
+  if (!has_failed) add_longer_waits(base, head, all);
   if (base.source != nullptr && head.source != nullptr && !has_failed)
     for (const Error& warning : new_warnings(*base.source, *head.source))
       all.push_back({{.text = "a new warning is harmless",

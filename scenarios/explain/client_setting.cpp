@@ -4,7 +4,6 @@
 
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
-#include "models/clients/departures.hpp"
 #include "scenarios/schema/client_remedies.hpp"
 #include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/product_rules.hpp"
@@ -12,16 +11,11 @@
 namespace nines::scenarios {
 namespace {
 
-ClientWait wait_of_clients(const Cluster& cluster) {
-  const Product& product = product_of(cluster);
-  if (product.has_timers_of_library()) return wait_at_server(product.client);
-  const Duration wait = clients::Departures(client_rules_of(cluster), {}).last();
-  return {wait, wait};
-}
+ClientWait wait_of_clients(const Cluster& cluster) { return wait_at_server(client_rules_of(cluster)); }
 
 // A cluster that states its keep-alive gets the settings that are faster than that.
 std::vector<ClientRemedy> remedies_for_clients(const Cluster& cluster) {
-  ClientChoice choice = product_of(cluster).client;
+  ClientChoice choice = with_a_library(product_of(cluster).client);
   if (!choice.library) return {};
   if (product_of(cluster).keep_alive && !choice.is_via_given) choice.via = usual_via(usual_via_kind(*choice.library, 1));
   std::vector<ClientRemedy> all = client_remedies(choice);
@@ -37,6 +31,8 @@ std::vector<ClientRemedy> remedies_for_clients(const Cluster& cluster) {
 std::optional<Improvement> client_proposal(const Cluster& cluster) {
   const std::vector<ClientRemedy> all = remedies_for_clients(cluster);
   if (all.empty() || all.front().fails_more) return std::nullopt;
+  // Without a library, the saving would include its retries, which the clients may have already.
+  if (!product_of(cluster).client.library) return std::nullopt;
   const ClientRemedy& remedy = all.front();
   const std::string path = cluster.path + ".client.";
   Improvement proposal{.what = analysis::plain(remedy.what), .settings = {}};

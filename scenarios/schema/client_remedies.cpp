@@ -14,8 +14,7 @@ namespace {
 
 constexpr double one_of_three = 1.0 / 3;
 
-ClientWait client_wait(const ClientChoice& choice, const clients::Disruption& disruption) {
-  const clients::Rules rules = rules_of(choice);
+ClientWait client_wait(const clients::Rules& rules, const clients::Disruption& disruption) {
   const Duration requests = clients::Departures(rules, disruption).last();
   return {requests, std::max(requests, clients::wait_of_workers(rules, disruption).longest)};
 }
@@ -46,9 +45,11 @@ std::optional<ClientRemedy> applied_remedy(const ClientLibrary::Remedy& remedy, 
 
 }  // namespace
 
-ClientWait wait_at_server(const ClientChoice& choice) { return client_wait(choice, {.servers = one_of_three}); }
+ClientWait wait_at_server(const ClientChoice& choice) { return wait_at_server(rules_of(choice)); }
 
-ClientWait wait_at_region(const ClientChoice& choice) { return client_wait(choice, {.servers = one_of_three, .is_region = true}); }
+ClientWait wait_at_server(const clients::Rules& rules) { return client_wait(rules, {.servers = one_of_three}); }
+
+ClientWait wait_at_region(const ClientChoice& choice) { return client_wait(rules_of(choice), {.servers = one_of_three, .is_region = true}); }
 
 Duration shortest_wait(const ClientChoice& choice) {
   ClientChoice fastest = choice;
@@ -68,6 +69,13 @@ std::vector<ClientRemedy> client_remedies(const ClientChoice& choice) {
     all.push_back(std::move(*remedy));
   }
   return all;
+}
+
+ClientChoice with_a_library(ClientChoice choice) {
+  if (choice.library || choice.others.empty()) return choice;
+  choice.library = choice.others.front();
+  choice.name = choice.library->name;
+  return choice;
 }
 
 std::string seconds_value(Duration time) { return fmt::format("{:.10g}s", seconds(time)); }

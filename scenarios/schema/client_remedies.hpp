@@ -14,6 +14,7 @@ struct ClientWait {
   Duration all{0};  // With job workers.
 };
 ClientWait wait_at_server(const ClientChoice& choice);
+ClientWait wait_at_server(const clients::Rules& rules);
 ClientWait wait_at_region(const ClientChoice& choice);
 
 // The least time in which the library leaves a dead and a frozen server, with any options that servers accept.
@@ -27,6 +28,9 @@ struct ClientRemedy {
 };
 // Those of the catalogue that library and server accept and that save time. Each saves more than the one before.
 std::vector<ClientRemedy> client_remedies(const ClientChoice& choice);
+
+// A product without a usual library gets the first one that can talk to it, if there is any.
+ClientChoice with_a_library(ClientChoice choice);
 
 std::string seconds_value(Duration time);                 // "20s"
 std::string options_value(const ClientOptions& options);  // "{PingInterval: 20s}"

@@ -109,22 +109,20 @@ std::vector<std::vector<std::string>> loss_cells(const Scorecard& card, ScoreDet
 }
 
 // "Lost node, disk or zone: 21 % of job workers get no job for 2.4 min." A brief table has only the worst of these.
-std::vector<std::string> worker_notes(std::span<const NamedScorecard> clusters, ScoreDetail detail) {
+std::vector<std::string> worker_notes(const Scorecard& card, ScoreDetail detail) {
   struct Note {
     std::string words;
     double waited_s = 0;
     std::vector<std::string> places{};
   };
   std::vector<Note> all;
-  for (const NamedScorecard& cluster : clusters) {
-    for (const Score& score : cluster.card) {
-      const LossOutcome loss = score.loss.value_or(LossOutcome{});
-      const std::string words = workers_said(loss);
-      if (words.empty()) continue;
-      const auto same = std::ranges::find(all, words, &Note::words);
-      Note& note = same != all.end() ? *same : all.emplace_back(Note{words, loss.worker_share * loss.worker_wait_s});
-      if (std::ranges::count(note.places, noun_of(score)) == 0) note.places.push_back(noun_of(score));
-    }
+  for (const Score& score : card) {
+    const LossOutcome loss = score.loss.value_or(LossOutcome{});
+    const std::string words = workers_said(loss);
+    if (words.empty()) continue;
+    const auto same = std::ranges::find(all, words, &Note::words);
+    Note& note = same != all.end() ? *same : all.emplace_back(Note{words, loss.worker_share * loss.worker_wait_s});
+    if (std::ranges::count(note.places, noun_of(score)) == 0) note.places.push_back(noun_of(score));
   }
   if (detail == ScoreDetail::brief && !all.empty()) all = {std::ranges::max(all, {}, &Note::waited_s)};
   std::vector<std::string> notes;
@@ -171,7 +169,9 @@ AnswerTable loss_table(std::span<const NamedScorecard> clusters, ScoreDetail det
     if (groups.size() > 1) table.rows.push_back({"Of " + names + ':', "", "", ""});
     table.rows.insert(table.rows.end(), rows.begin(), rows.end());
   }
-  table.notes = worker_notes(clusters, detail);
+  const auto waits = by_value<std::vector<std::string>>(clusters, [&](const Scorecard& card) { return worker_notes(card, detail); });
+  for (const auto& [notes, names] : waits)
+    for (const std::string& note : notes) table.notes.push_back(waits.size() > 1 ? "Of " + names + ", " + in_sentence(note) : note);
   if (detail == ScoreDetail::whole && !table.rows.empty() && table.rows.front().back() != not_recorded) table.notes.push_back(causes_note(clusters));
   return table;
 }

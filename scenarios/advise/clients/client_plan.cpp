@@ -19,7 +19,7 @@ namespace {
 constexpr Duration fast_address_failover = 30s;
 
 ClientChoice usual_clients(const Needs& needs, std::size_t regions) {
-  ClientChoice choice = product_of(needs).client;
+  ClientChoice choice = with_a_library(product_of(needs).client);
   if (!choice.is_via_given) choice.via = usual_via(usual_via_kind(*choice.library, regions));
   return choice;
 }
@@ -42,7 +42,8 @@ ClientPlan client_plan(const Needs& needs, std::size_t regions) {
   if (needs.start) return {};
   if (!product.has_timers_of_library()) {
     const Duration wait = product.keep_alive.value_or(clients::KeepAlive{}).most;
-    return {.words = wait <= longest_zone_outage && keeps_rto({wait, wait}, needs) ? "" : none_known};
+    if (wait <= longest_zone_outage && keeps_rto({wait, wait}, needs)) return {};
+    if (!with_a_library(product.client).library) return {.words = none_known};
   }
   ClientChoice choice = usual_clients(needs, regions);
   std::vector<std::string> keys, steps;

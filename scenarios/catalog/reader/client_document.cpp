@@ -192,9 +192,14 @@ ClientChoice client_called(const std::string& name, const Catalogs& catalogs) {
 
 void link_client_libraries(Catalogs& catalogs) {
   for (ProfileEntry& entry : catalogs.profiles) {
-    if (product_or_default(entry.product).client.name.empty()) continue;
+    if (entry.product == nullptr) continue;
     Product product = *entry.product;
     product.client = client_called(product.client.name, catalogs);
+    // A profile of a part, such as controllers, has other clients than its product.
+    const bool takes_any = product.client.name.empty() && !product.is_one_group;
+    for (const auto& library : catalogs.clients)
+      if (takes_any && !library->remedies.empty() && std::ranges::count(library->products, product.words.name) > 0)
+        product.client.others.push_back(library);
     entry.product = std::make_shared<const Product>(std::move(product));
   }
 }

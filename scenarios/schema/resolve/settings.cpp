@@ -53,8 +53,11 @@ std::string_view first_name(const Node& root, Node& at, std::string_view path) {
 void lay_over(Node& root, std::string_view path, const Node& value, const Place& place, Context& context) {
   if (lay_shorthand(root, path, value, place, context)) return;
   Node* at = &root;
+  const std::string_view whole = path;
   while (!path.empty()) {
-    const std::string_view name = first_name(root, *at, path);
+    // The options of a library have nothing below them, so all dots belong to their names.
+    const bool is_option = whole.substr(0, whole.size() - path.size()).ends_with(".client.options.");
+    const std::string_view name = is_option ? path : first_name(root, *at, path);
     path.remove_prefix(std::min(path.size(), name.size() + 1));
     if (Node* known = child(*at, name)) {
       at = known;

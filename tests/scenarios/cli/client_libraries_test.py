@@ -145,6 +145,23 @@ class ClientLibraries(unittest.TestCase):
         self.write("kafka-4", "keepAlive: 60s")
         self.assertEqual(self.figures("faults.it.duration=20s", options="--replications 1")["loss.node.seconds"], 60)
 
+    def test_an_option_with_dots_can_be_set(self):
+        self.write("kafka-4", "library: librdkafka")
+        figures = self.figures("cluster.client.options.socket.timeout.ms=25s", options="--replications 1")
+        self.assertEqual(figures["loss.node.seconds"], 25)
+
+    def test_the_gate_names_a_longer_wait_of_job_workers(self):
+        self.write("camunda-8.9")
+        (self.folder / "c.yaml").rename(self.folder / "base.yaml")
+        self.write("camunda-8.9", "via: {removesAfter: 10min}")
+        gate = "compare base.yaml c.yaml --method exact --policy safety --enforce"
+        self.assertIn("at a dead server", self.text(gate, codes=(7,)))
+        self.call(gate + " --confirm change:client-waits")
+
+    def test_a_product_without_a_usual_library_is_advised_one(self):
+        said = self.text("advise --profile redpanda-24 --region frankfurt --load 10/s --rto 25s --machine m7i.large")
+        self.assertIn("set request.timeout.ms to 15 s", said)
+
     def test_a_cut_link_without_pre_votes_is_a_lower_bound(self):
         self.assertRegex(self.text("run nats-three-zones --method exact"), r"network link [^(]* for over \d")
 
