@@ -1,6 +1,7 @@
 // Which server a client talks to: it stays with a lost one until clients::Departures lets it leave.
 #include <algorithm>
 
+#include "models/clients/departures.hpp"
 #include "models/workload/pipeline_flow.hpp"
 
 namespace nines::workload {
@@ -102,8 +103,10 @@ Instant Pipeline::Flow::end_of_pause(std::uint32_t change) const {
 }
 
 clients::Departures Pipeline::Flow::departures_from(const Door& door) const {
+  using enum clients::Disruption::Kind;
   const Load& load = options_.load;
-  return {{.keep_alive = load.keep_alive, .library = load.library, .via = load.via}, door.disruption};
+  const auto kind = door.loss == Door::Loss::closed ? server_closed : door.loss == Door::Loss::frozen ? server_frozen : server_silent;
+  return {{.keep_alive = load.keep_alive, .library = load.library, .via = load.via}, {.kind = kind, .servers = door.servers, .is_region = door.is_region}};
 }
 
 // The servers that are lost at one instant are one disruption.
@@ -114,8 +117,8 @@ void Pipeline::Flow::note_departures(std::vector<Door>& doors) {
   const auto used = static_cast<double>(std::ranges::count_if(doors, is_used));
   for (Door& door : doors) {
     if (is_new(door)) {
-      door.disruption.servers = lost / used;
-      door.disruption.is_region = std::ranges::binary_search(options_.load.silent_regions, now());
+      door.servers = lost / used;
+      door.is_region = std::ranges::binary_search(options_.load.silent_regions, now());
     }
     if (door.silent_since == never) continue;
     door.all_left = door.silent_since + departures_from(door).last();
@@ -127,17 +130,17 @@ void Pipeline::Flow::note_departures(std::vector<Door>& doors) {
 void Pipeline::Flow::note_entrance(std::uint32_t index) {
   using Cause = Change::Kind;
   const Change& change = options_.changes[index];
-  using enum clients::Disruption::Kind;
+  using enum Door::Loss;
   // Without a kind, the server answers.
-  const auto set = [&](std::vector<Door>& doors, std::optional<clients::Disruption::Kind> kind, Instant resumes) {
+  const auto set = [&](std::vector<Door>& doors, std::optional<Door::Loss> kind, Instant resumes) {
     Door& door = doors[change.broker];
-    const bool was_silent = door.disruption.kind != server_closed;
+    const bool was_silent = door.loss != closed;
     if (kind && door.answers) {
       door.silent_since = now();
-      door.disruption.kind = *kind;
-    } else if (was_silent && kind == server_silent) {
-      door.disruption.kind = server_silent;
-    } else if (was_silent && kind != server_frozen) {
+      door.loss = *kind;
+    } else if (was_silent && kind == silent) {
+      door.loss = silent;
+    } else if (was_silent && kind != frozen) {
       door.silent_since = never;
     }
     door.silent_until = never;
@@ -154,9 +157,9 @@ void Pipeline::Flow::note_entrance(std::uint32_t index) {
     door.silent_until = now() + change.extra_delay;
   };
   switch (change.kind) {
-    case Cause::gateway_stops: return set(standalone_, server_closed, never);
-    case Cause::gateway_vanishes: return set(standalone_, server_silent, never);
-    case Cause::gateway_pauses: return set(standalone_, server_frozen, now() + change.extra_delay);
+    case Cause::gateway_stops: return set(standalone_, closed, never);
+    case Cause::gateway_vanishes: return set(standalone_, silent, never);
+    case Cause::gateway_pauses: return set(standalone_, frozen, now() + change.extra_delay);
     case Cause::gateway_returns: return bring_back(standalone_[change.broker]);
     case Cause::broker_stops:
     case Cause::broker_vanishes:
@@ -169,9 +172,9 @@ void Pipeline::Flow::note_entrance(std::uint32_t index) {
   }
   const Broker& broker = brokers_[change.broker];
   const bool is_lost = broker.hidden > 0 || (!broker.running && !broker.reset);
-  if (is_lost) return set(members_, server_silent, never);
-  if (broker.paused) return set(members_, server_frozen, end_of_pause(index));
-  set(members_, broker.running ? std::nullopt : std::optional(server_closed), never);
+  if (is_lost) return set(members_, silent, never);
+  if (broker.paused) return set(members_, frozen, end_of_pause(index));
+  set(members_, broker.running ? std::nullopt : std::optional(closed), never);
 }
 
 }  // namespace nines::workload

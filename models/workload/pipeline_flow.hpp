@@ -6,12 +6,15 @@
 #include <optional>
 #include <vector>
 
-#include "models/clients/departures.hpp"
 #include "models/workload/pipeline.hpp"
 #include "models/workload/pipeline_stations.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/random.hpp"
 #include "sim/kernel/loop.hpp"
+
+namespace nines::clients {
+class Departures;
+}
 
 namespace nines::workload {
 
@@ -128,7 +131,9 @@ class Pipeline::Flow {
   };
   struct Door {  // A broker or a standalone gateway, as clients see it.
     bool answers = true;
-    clients::Disruption disruption{};
+    enum class Loss : std::uint8_t { closed, silent, frozen } loss = Loss::silent;
+    double servers = 0;  // These two are as in clients::Disruption.
+    bool is_region = false;
     Instant all_left{};            // By then, its last client has another server.
     Instant silent_since = never;  // Since when it has not answered. never: no client waits for it.
     Instant silent_until = never;  // Of a gateway that answers on another machine: when its first machine is back.

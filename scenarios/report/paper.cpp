@@ -71,8 +71,11 @@ Paper::Cell score_cell(const PaperColumn& column, std::size_t row) {
   const bool is_bad = score.mark == analysis::AnswerLine::Mark::bad && !column.option->verdict.is_met();
   if (score.row->is_verdict()) return verdict_cell(*column.option, score);
   if (score.loss) {
-    const std::size_t before_data = score.words.rfind("; ");
-    return {score.words.substr(0, before_data), score.words.substr(before_data + 2), is_bad, score.loses_too_much};
+    const analysis::LossOutcome& loss = *score.loss;
+    // A cell has room either for the cause or for the job workers.
+    const std::string cause = loss.cause.empty() ? "" : " (" + loss.cause + ')';
+    const std::string more = workers_said(loss).empty() ? cause : "; jobs wait " + analysis::time_said(loss.worker_wait_s);
+    return {failing_said(loss) + more, score.words.substr(score.words.rfind("; ") + 2), is_bad, score.loses_too_much};
   }
   if (score.row->metric == analysis::named::cost_month && score.value)
     return {score.text, year_said(*score.value, score.unit.substr(0, score.unit.find('/'))), is_bad};

@@ -55,7 +55,7 @@ async function both() {
   await shows(page, '#paper h1', /^Recommended: three-zones$/);
   is(page, await texts(page, '.options thead th'), ['three-zones', 'one-zone'], 'the columns');
   await row_says(page, 'Verdict', /^✓ metRecommended/, /^✗ not metIt misses an availability of at least 99\.985 % by .* a year\.$/);
-  await row_says(page, 'Zone destroyed', /^\d+ % fail for [\d.]+ s \(election\); \d+ % of job workers get no job/, /all data lost$/);
+  await row_says(page, 'Zone destroyed', /^\d+ % fail for [\d.]+ s; jobs wait [\d.]+ min$/, /all data lost$/);
   await shows(page, '.options .group', /No data are lost unless a cell says so\.$/);
   await row_says(page, 'Region destroyed', /\(restore\)up to 6 h of data lost$/, /all data lost$/);
   is(page, await page.locator('.choose option:checked').textContent(), 'three-zones', 'the design in the details');

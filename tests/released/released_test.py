@@ -86,10 +86,14 @@ def offers(program: Path, releases: list[Path], folder: Path) -> Iterator[tuple[
 
 
 def lost_attributes(release: Path, stored: Path, today: Path) -> list[str]:
-    """Attributes that the variables have in the release's files, but not in those that the same calls write today."""
+    """Attributes that the variables have in the release's files, but not in those that the same calls write today.
+
+    `method_differs` is a result: a variable has it only while its points have different methods.
+    """
     pairs = [(path, today / path.name) for path in sorted(stored.glob("*.h5")) if (today / path.name).exists()]
     return [f"missing: the {line} of {old.name}, promised since release {release.name}"
-            for old, new in pairs for line in sorted(surface.hdf5_contents(old) - surface.hdf5_contents(new)) if line.startswith("attribute ")]
+            for old, new in pairs for line in sorted(surface.hdf5_contents(old) - surface.hdf5_contents(new))
+            if line.startswith("attribute ") and not line.endswith("/method_differs")]
 
 
 def missing(program: Path, release: Path, folder: Path, lines: set[str]) -> list[str]:

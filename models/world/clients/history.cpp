@@ -67,8 +67,13 @@ void ClientHistory::add_outages(const Plan& plan, std::size_t cluster,
                                 std::span<const failure::Change> changes, const Record& record) {
   const std::uint32_t first = first_partition_of(plan.options, cluster);
   const auto is_ours = [&](const Outage& outage) { return outage.partition.value - first < partitions_; };
-  const bool waits_for_replicas = plan.options.clusters[cluster].in_sync.has_value();
+  const auto& in_sync = plan.options.clusters[cluster].in_sync;
+  const bool waits_for_replicas = in_sync.has_value();
   const auto cause_of = [&](const Outage& outage) {
+    // A silent replica has long left the in-sync set by then, so the leader reaches too few.
+    const bool is_long =
+        in_sync && outage.end - outage.start > 2 * (in_sync->rules.lag + in_sync->rules.session);
+    if (is_long && (outage.phase == Phase::election || outage.phase == Phase::pause)) return Cause::no_quorum;
     switch (outage.phase) {
       case Phase::election:
         return waits_for_replicas && !follows_planned_stop(outage, changes) ? Cause::in_sync_set

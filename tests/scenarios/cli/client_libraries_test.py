@@ -143,12 +143,12 @@ class ClientLibraries(unittest.TestCase):
 
     def test_producers_wait_for_requests_that_a_rebooted_machine_has_lost(self):
         self.write("kafka-4", "keepAlive: 60s")
-        self.assertEqual(self.figures("faults.it.duration=20s", options="--replications 1")["loss.node.seconds"], 60)
+        self.assertAlmostEqual(self.figures("faults.it.duration=20s", options="--replications 1")["loss.node.seconds"], 60)
 
     def test_an_option_with_dots_can_be_set(self):
         self.write("kafka-4", "library: librdkafka")
         figures = self.figures("cluster.client.options.socket.timeout.ms=25s", options="--replications 1")
-        self.assertEqual(figures["loss.node.seconds"], 25)
+        self.assertAlmostEqual(figures["loss.node.seconds"], 25)
 
     def test_the_gate_names_a_longer_wait_of_job_workers(self):
         self.write("camunda-8.9")

@@ -68,12 +68,12 @@
   changes: {cluster.client.keepAlive.min: 5min, cluster.client.keepAlive.max: 20min, cluster.client.tokenLifetime: off}
 - base: crashing
   figures: run
-  changes: {cluster.client.library: camunda-java-grpc, cluster.client.requestEvery: 20s, cluster.client.via.kind: proxy, cluster.client.via.removesAfter: 1s}
+  changes: {cluster.client.library: camunda-java-grpc, cluster.client.requestEvery: 20s, cluster.client.via.removesAfter: 1s}
   warns: {cluster.client.via.failsOverAfter: 1min}
 - base: crashing
   figures: run
   with:
     cluster.client: {library: camunda-java-grpc, via: {kind: proxy, closesConnections: true}}
     faults.freeze: {scope: node, effect: pause, rate: 5/day, duration: 5min}
-  changes: {cluster.client.options.keepAlive: 2min, cluster.client.via.closesConnections: false, cluster.client.via.findsFrozen: true}
+  changes: {cluster.client.options.keepAlive: 2min, cluster.client.via.kind: service, cluster.client.via.closesConnections: false, cluster.client.via.findsFrozen: true}
   warns: {cluster.client.requestEvery: 20s}
