@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "analysis/report/sheets.hpp"
-#include "scenarios/run/figures/request_losses.hpp"
+#include "scenarios/run/request_losses.hpp"
 
 namespace nines::scenarios {
 

@@ -1,4 +1,4 @@
-#include "scenarios/run/figures/request_losses.hpp"
+#include "scenarios/run/request_losses.hpp"
 
 #include <algorithm>
 #include <vector>
