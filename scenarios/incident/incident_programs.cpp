@@ -147,7 +147,8 @@ class Programs {
     const auto is_of_program = [](const failure::Change& change) {
       return change.element.scope == failure::Scope::component || change.element.scope == failure::Scope::external;
     };
-    std::ranges::rotate(changes, changes.begin() + std::ssize(record_.fences));  // A fence follows the fault of the same instant.
+    // A fence follows the fault of the same instant.
+    std::rotate(changes.begin(), changes.begin() + std::ssize(record_.fences), changes.end());
     std::erase_if(changes, is_of_program);
     std::ranges::stable_sort(changes, {}, &failure::Change::at);
     world::ClientHistory history(world::Plan(world_), incident_.cluster, changes, record_, barriers);
