@@ -53,7 +53,7 @@ struct ClientLibrary {
 struct ClientChoice {
   std::string name{};                                          // Of the library; empty if none is known.
   std::shared_ptr<const ClientLibrary> library{};              // Null if no catalogue has that name.
-  std::vector<std::shared_ptr<const ClientLibrary>> others{};  // Those that its remedies name.
+  std::vector<std::shared_ptr<const ClientLibrary>> others{};  // Those to which a remedy may switch.
   ClientOptions options{};                                     // Only those that are given.
   clients::Via via{};
   std::optional<Duration> request_every{};
