@@ -118,9 +118,9 @@ class WorldContent : public Content<WorldContent> {
   void put(const world::InSync& in_sync) {
     const auto& [rules, controllers, retention, refill] = in_sync;
     const auto& [acks, min_replicas, unclean_election, eligible_leaders, heartbeat, session, lag, balances_every, writeback, handover, admission,
-                 rejoin, fetch_backoff, stop_timeout, consumer_timeout, metadata_age] = rules;
+                 rejoin, fetch_backoff, stop_timeout, consumer_timeout, metadata_age, group_session] = rules;
     add(acks, min_replicas, unclean_election, eligible_leaders, heartbeat, session, lag, balances_every, writeback, handover, admission, rejoin,
-        fetch_backoff, stop_timeout, consumer_timeout, metadata_age);
+        fetch_backoff, stop_timeout, consumer_timeout, metadata_age, group_session);
     add(controllers, retention, refill);
   }
   void put(const world::Cluster& cluster) {

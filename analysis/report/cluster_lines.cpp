@@ -172,7 +172,7 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
     line.words += "; after a " + left->place + " fails, " + left->stopped.substr(0, says_all ? std::string::npos : left->stopped.find(';'));
   if (const Metric* carried = figures.find(named::throughput_healthy); !says_all && is_beyond_measured(*carried, *figures.metrics).value_or(false)) {
     const double measured = measured_for(*carried, *figures.metrics).value_or(0);
-    line.words += measured > 0 ? "; untested above " + rate_said(measured) : "; untested";
+    line.words += measured > 0 ? "; untested above " + carried_said(measured, bytes) : "; untested";
   }
   const double least = left ? left->per_s : *healthy;
   if (least < demand && (least <= 0 || !figures.cluster.is_load_assumed)) line.mark = AnswerLine::Mark::bad;
@@ -184,7 +184,8 @@ AnswerLine extrapolation_line(const ClusterFigures& figures) {
   const Metric* healthy = figures.find(named::throughput_healthy);
   if (healthy == nullptr || !is_beyond_measured(*healthy, *figures.metrics).value_or(false)) return line;
   const double measured = measured_for(*healthy, *figures.metrics).value_or(0);
-  line.words = measured > 0 ? "throughput is untested above " + throughput_said(measured, figures.cluster.commands) : "throughput is untested: no load test is known";
+  line.words = measured > 0 ? "throughput is untested above " + load_said(measured, figures.cluster.command_bytes, figures.cluster.commands)
+                            : "throughput is untested: no load test is known";
   return line;
 }
 

@@ -58,6 +58,7 @@ std::string number(const Metric& metric, double value, Side side) {
     return value > 0 && value < 1e-6 ? one_in(value) : significant(100 * value, 3) + " %";
   }
   if (metric.unit == "s") return human_time(value, 3);
+  if (metric.unit == "B/s") return significant(value / 1e6, 3) + " MB/s";
   if (metric.unit == "1/s") return significant(value, 3) + " a second";
   if (metric.unit.ends_with("/month") || is_expected_cost(metric.name)) {
     const std::string amount = fixed(std::fabs(value), 2);

@@ -75,6 +75,8 @@ AnswerLine evidence_line(const ClusterFigures& figures) {
   return line;
 }
 
+AnswerLine standby_line(const ClusterFigures& figures) { return {"Standby", figures.cluster.standby}; }
+
 AnswerLine power_loss_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Power loss", .words = {}};
   if (!figures.cluster.unsynced) return line;

@@ -102,6 +102,7 @@ struct Subject {
     std::optional<InSyncFacts> in_sync{};
     double command_bytes = 0;                // Above 0, throughput is said in bytes a second.
     std::string clients{}, short_clients{};  // Their library and its settings. Empty without a library.
+    std::string standby{};                   // What feeds its hot standby, and when people use it.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

@@ -50,7 +50,7 @@ class Writer {
     if (!begin(ScoreDetail::whole)) return std::move(answer_);
     add_each([&](const ClusterFigures& figures) { return promised_level(figures); });
     if (requires_recovery(report_.expectations)) add_each(recovery_line);
-    for (const auto line : {retention_line, in_sync_line, power_loss_line, zone_takes_line, region_takes_line}) add_each(line);
+    for (const auto line : {retention_line, standby_line, in_sync_line, power_loss_line, zone_takes_line, region_takes_line}) add_each(line);
     add_weakest_function();
     const std::size_t before_design = answer_.lines.size();
     for (const auto line : {layout_line, unsealing_line}) add_each(line);
@@ -78,6 +78,7 @@ class Writer {
     if (requires_metric(named::uptime_promise)) add_each([&](const ClusterFigures& figures) { return promised_level(figures); });
     if (requires_recovery(report_.expectations)) add_each(recovery_line);
     add_each([](const ClusterFigures& figures) { return AnswerLine{"Clients", figures.cluster.short_clients}; });
+    add_each(standby_line);
     keep(always);
     add_each([](const ClusterFigures& figures) {
       AnswerLine line = retention_line(figures);

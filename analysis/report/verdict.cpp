@@ -210,6 +210,7 @@ std::string shortfall_said(const Expectation& line) {
     case Quantity::uptime: return time_said(by * 365.25 * 86'400) + " a year";
     case Quantity::minutes_per_year: return time_said(60 * by) + " a year";
     case Quantity::duration: return time_said(by);
+    case Quantity::byte_rate: return carried_said(by, 1);
     case Quantity::rate: return rate_said(by);
     case Quantity::per_year: return by < 0.1 ? "" : said(by) + " a year";
     case Quantity::money: return said(by) + " a " + money_period(line.metric);

@@ -111,7 +111,7 @@ std::vector<std::string> left_out_said(std::span<const Omission> left_out) {
 }
 
 std::string guess_said(const Expectation& line) {
-  const bool is_speed = line.metric.starts_with("throughput.") || line.metric.starts_with("latency.");
+  const bool is_speed = line.metric.starts_with("throughput") || line.metric.starts_with("latency.");
   const char* unknown = is_speed ? "how fast the product really is: " : "how often failures really happen: ";
   return "Whether " + plain(line.text) + " holds depends on " + unknown + line.guess + " is plausible.";
 }

@@ -199,6 +199,12 @@ std::span<const KnownMetric> known_metrics() {
       {"throughput.measured", "load", rate, neither, "the most in any load test",
        "Commands a second that the largest known load test reached with as many brokers; 0 if none is known. A higher capacity is extrapolated.",
        In::capacity, Of::load},
+      {"throughput_bytes.healthy", "load", byte_rate, higher, "all run, leaders balanced", "throughput.healthy in bytes, for Kafka.", In::capacity, Of::load},
+      {"throughput_bytes.long_run", "load", byte_rate, higher, "over the years", "throughput.long_run in bytes, for Kafka.", In::history, Of::load},
+      {"throughput_bytes.node_lost", "load", byte_rate, higher, "the worst node gone", "throughput.node_lost in bytes, for Kafka.", In::capacity, Of::load},
+      {"throughput_bytes.zone_lost", "load", byte_rate, higher, "the worst zone gone", "throughput.zone_lost in bytes, for Kafka.", In::capacity, Of::load},
+      {"throughput_bytes.region_lost", "load", byte_rate, higher, "the worst region gone", "throughput.region_lost in bytes, for Kafka.", In::capacity, Of::load},
+      {"throughput_bytes.measured", "load", byte_rate, neither, "the most in any load test", "throughput.measured in bytes, for Kafka.", In::capacity, Of::load},
       {"latency.p50", "load", duration, lower, "half are faster", "Half of the commands are answered in less time.", In::capacity, Of::load},
       {"latency.p99", "load", duration, lower, "1 in 100 is slower", "99 of 100 commands are answered in less time.", In::capacity, Of::load},
       {"demand_met", "load", uptime, higher, "demand is met", "The share of time in which the cluster runs and carries its load.", In::demand, Of::load},
@@ -227,6 +233,14 @@ std::string_view without_cluster(std::string_view name) {
   if (std::any_of(known_metrics().begin(), known_metrics().end(), [&](const KnownMetric& row) { return own == family(row.name); })) return name;
   const auto dot = name.find('.');
   return dot == std::string_view::npos ? name : name.substr(dot + 1);
+}
+
+std::string in_bytes(std::string throughput) { return throughput.insert(throughput.rfind('.'), "_bytes"); }
+
+double command_bytes_in(const Metrics& metrics, const std::string& prefix) {
+  const Metric *commands = find(metrics, prefix + named::throughput_healthy), *bytes = find(metrics, in_bytes(prefix + named::throughput_healthy));
+  if (commands == nullptr || bytes == nullptr || !commands->value || *commands->value <= 0) return 0;
+  return bytes->value.value_or(0) / *commands->value;
 }
 
 bool is_expected_cost(std::string_view name) {

@@ -74,6 +74,7 @@ enum class Quantity : std::uint8_t {
   rate,              // Commands a second.
   money,             // In the bill's currency, for the period that money_period() names.
   count,             // A whole number.
+  byte_rate,         // Bytes a second.
 };
 
 enum class Better : std::uint8_t { lower, neither, higher };
@@ -136,6 +137,11 @@ const KnownMetric* known_metric(const Metric& metric);
 // name that is a metric's as it stands has no cluster, so "rto.nines" is the RTO of a fault even if a cluster is called "rto".
 std::string_view without_cluster(std::string_view name);
 std::string_view without_cluster(const Metric& metric);
+
+// "orders.throughput_bytes.healthy" for "orders.throughput.healthy".
+std::string in_bytes(std::string throughput);
+// The size of a command of that cluster if it has metrics in bytes, and otherwise 0.
+double command_bytes_in(const Metrics& metrics, const std::string& prefix);
 
 // Whether a cost depends on the availability, and so is no part of the bill.
 bool is_expected_cost(std::string_view name);

@@ -55,9 +55,6 @@ Duration repair_at_most(const world::Options& options, const failure::Mode& mode
   return from_seconds(with_people_s(mode) + queue_s);
 }
 
-// Until a replica that is gone has left the in-sync set.
-Duration longest_stall(const world::InSyncRules& rules) { return std::max(rules.session + rules.session_check(), rules.lag + rules.lag_check()); }
-
 Duration election_allowance(const world::Options& options) {
   Duration longest{0};
   for (const world::Cluster& cluster : options.clusters) {
@@ -66,7 +63,7 @@ Duration election_allowance(const world::Options& options) {
     const Duration unnoticed =
         profile.quiesce_after > Duration{0} ? profile.leader_gone_after + profile.tick : profile.detector.silence + profile.detector.interval;
     const Duration election = unnoticed + 4 * std::max(profile.election_timeout, profile.election_timeout_max) + profile.services_start;
-    longest = std::max(longest, election + (cluster.in_sync ? longest_stall(cluster.in_sync->rules) : 0ns));
+    longest = std::max(longest, election + cluster.longest_stall());
   }
   return longest;
 }
@@ -126,7 +123,8 @@ Layout::Layout(const world::Options& options) : horizon(options.horizon) {
   for (const failure::Mode& mode : options.modes) add(mode.name);
   for (const failure::ScriptedFault& fault : options.script) add(fault.mode);
   modes.emplace_back("unattributed");
-  for (const world::Cluster& cluster : options.clusters) may_lose_data = may_lose_data || cluster.profile.flush.delay > 0ns || cluster.in_sync;
+  for (const world::Cluster& cluster : options.clusters)
+    may_lose_data = may_lose_data || cluster.profile.flush.delay > 0ns || !cluster.writes.is_majority();
   for (const world::RegionFailover& failover : options.failovers) may_lose_data = may_lose_data || world::removal_may_lose(options, failover.cluster);
   for (const failure::Mode& mode : options.modes) may_lose_data = may_lose_data || traits(mode.effect).damages_disks();
   for (const failure::ScriptedFault& fault : options.script)

@@ -234,7 +234,8 @@ Result<DiskLosses> disk_losses_with(const world::RegionFailover& failover, const
 double DataLoss::within_a_year() const { return -std::expm1(-lost.per_s * seconds(year)); }
 
 Result<DataLoss> data_loss_of(const world::Options& options, std::size_t cluster) {
-  if (options.clusters[cluster].in_sync) return fail({}, "what in-sync replicas lose depends on the order of faults, so it is only simulated");
+  if (!options.clusters[cluster].writes.is_majority())
+    return fail({}, "what in-sync replicas lose depends on the order of faults, so it is only simulated");
   DataLoss result;
   result.reseed_s = world::refill_s(options, cluster);
   for (std::uint16_t m = 0; m < options.modes.size(); ++m)

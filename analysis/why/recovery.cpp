@@ -45,6 +45,15 @@ RecoveryTime summary_of_cases(world::Cases cases, const TimeRange& added) {
   return {TimeRange{mean, mean - off, mean + off} + added, TimeRange{p95, low, high} + added};
 }
 
+// What a backup or a standby lacks.
+void add_age_of_copy(const world::BackupRestore& restore, const failure::Mode& mode, const world::Consequence& hit, Recovery& recovery) {
+  const bool is_bridged = restore.standby && std::ranges::count(restore.standby->bridges, mode.name) > 0;
+  if (!is_bridged && recovery.loss != Recovery::Loss::since_copy) return;
+  const double age_s = world::lost_work(restore, hit.from).mean_s;
+  recovery.lost = {std::max(recovery.lost.value, age_s), is_bridged ? 0 : age_s, std::max(recovery.lost.high, age_s)};
+  if (recovery.loss == Recovery::Loss::nothing) recovery.loss = Recovery::Loss::last_writes;
+}
+
 // Restores after several causes, each with its rate.
 class RestoreMix {
  public:
@@ -103,7 +112,10 @@ TimeRange Recoveries::lost_in_sync(const failure::Mode& mode, const world::Conse
   const world::InSyncRules& rules = options_.clusters[cluster_].in_sync.value().rules;
   if (hit.partitions.all_inside > 0) {
     const double unflushed_s = std::max(seconds(rules.writeback), traits(mode.effect).damages_disks() ? messages_s : 0);
-    return {unflushed_s, 0, unflushed_s + messages_s};
+    // A hot standby has the older ones, and people can write them back.
+    const bool is_mirrored = restore_ != nullptr && restore_->standby && restore_->standby->behind;
+    const double most_s = is_mirrored ? world::lost_work(*restore_, world::RestoreFrom::standby).most_s : infinity;
+    return {std::min(unflushed_s, most_s), 0, std::min(unflushed_s + messages_s, most_s)};
   }
   // A leader that is cut from its followers, but not from its clients, acknowledges records until they ask for a new one.
   if (failure::is_link(mode.scope)) {
@@ -237,9 +249,8 @@ std::optional<Recovery> Recoveries::after(const failure::Mode& mode, const world
     recovery.time = by_election(mode, hit);
     return recovery;
   }
+  if (restore_ != nullptr) add_age_of_copy(*restore_, mode, hit, recovery);
   if (recovery.by == Recovery::By::restore) {
-    const double lost_s = world::lost_work(*restore_, hit.from).mean_s;
-    recovery.lost = {lost_s, lost_s, lost_s};
     recovery.time = by_restore(world::repair_cases(mode), hit.from);
   } else if (recovery.by == Recovery::By::failover) {
     add_failover(mode, hit, recovery);

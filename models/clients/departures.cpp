@@ -78,6 +78,8 @@ void Departures::add_dials(KeepAlive first, double chance, Duration cost, Durati
     dialling = {dialling.share * chance, later_by(dialling.time, cost)};
   }
   add(dialling.share, dialling.time);
+  if (dialling.share > 0 && dialling.time.least < listed_until)
+    latest_ = std::min(listed_until + cost, forever);
 }
 
 double Departures::staying(Duration age) const {
@@ -133,7 +135,8 @@ WorkerWait wait_of_workers(const Rules& rules, const Disruption& disruption) {
   const Duration longest = std::min(departures.last() + (connections - 1) * library.poll, disruption.length);
   const double mean_s = connections * disruption.servers * departures.stayed_s(disruption.length);
   const double hit = 1 - std::pow(std::max(0.0, 1 - disruption.servers), connections);
-  return {longest, std::min(mean_s, hit * seconds(longest))};
+  const Duration beyond = std::min(departures.latest() - departures.last(), disruption.length - longest);
+  return {longest, std::min(mean_s, hit * seconds(longest)), beyond};
 }
 
 }  // namespace nines::clients

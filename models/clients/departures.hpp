@@ -2,6 +2,7 @@
 // a silent server again for as long as their address leads to it.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <span>
@@ -26,6 +27,8 @@ class Departures {
   double stayed_s(Duration age) const;        // The mean over the clients.
   Duration of_client(double draw) const;      // `draw` is uniform in (0, 1).
   Duration last() const;
+  // No client stays longer. It is above last() if a few can fail to dial more often than is counted.
+  Duration latest() const { return std::max(last(), latest_); }
 
  private:
   // The attempt after these is assumed to succeed. With one of three servers, 1 in 243 clients needs more.
@@ -36,6 +39,7 @@ class Departures {
 
   std::array<Wave, 2 * most_failed_dials + 1> waves_{};
   std::size_t count_ = 0;
+  Duration latest_{0};
 };
 
 // The longest time for which a client stays with a dead or cut-off server, wherever that is.
@@ -44,7 +48,8 @@ Duration longest_stay(const Rules& rules);
 // Job workers fail no request while they get no job.
 struct WorkerWait {
   Duration longest{0};
-  double mean_s = 0;  // Over all workers, also those of other servers.
+  double mean_s = 0;   // Over all workers, also those of other servers.
+  Duration beyond{0};  // A few may wait so much longer than `longest`.
 };
 WorkerWait wait_of_workers(const Rules& rules, const Disruption& disruption);
 

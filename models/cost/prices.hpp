@@ -87,6 +87,7 @@ struct DiskPrice {
   };
   std::vector<Tier> tiers{};  // Ascending. Where there are any, a disk is sold in these sizes only: the least that holds it.
   std::size_t source = 0;
+  bool counts_mebibytes{};  // Its throughput is sold by the MiB/s.
 };
 
 enum class Scope : std::uint8_t { cross_zone, cross_region, internet };

@@ -42,8 +42,7 @@ Consequences::Consequences(const Options& options, std::size_t cluster)
   const auto& partitions = options.clusters[cluster].partitions;
   for (std::uint32_t p = 0; p < partitions.size(); ++p)
     for (const Replica& replica : partitions[p]) partitions_of_[replica.broker.index()].push_back(p);
-  if (const std::optional<InSync>& in_sync = options.clusters[cluster].in_sync)
-    for (const BrokerId controller : in_sync->controllers) controllers_.push_back({.broker = controller});
+  for (const BrokerId controller : options.clusters[cluster].controllers()) controllers_.push_back({.broker = controller});
   for (std::uint32_t region = 0; region < brokers_of_.region.size(); ++region)
     if (!inside(failure::Scope::region, region).empty()) regions_.emplace_back(region);
 }
@@ -188,7 +187,8 @@ RecoveryBy Consequences::way_back(const Consequence& fault) const {
   return fault.from == RestoreFrom::nothing ? RecoveryBy::repair : RecoveryBy::restore;
 }
 
-// People restore only if all controllers have lost their disks. A partition that has lost all of its disks begins anew.
+// People restore the cluster only if all controllers have lost their disks. A partition that has lost all of its disks begins anew,
+// and they write its backup into it while it runs.
 RecoveryBy Consequences::way_back_in_sync(const Consequence& fault) const {
   const PartitionCounts& counts = fault.partitions;
   const bool loses_metadata = fault.empties && counts.controllers_inside >= 1;
@@ -201,7 +201,7 @@ DataLost Consequences::loss_in_sync(const Consequence& fault, failure::Effect ef
   using enum DataLost;
   const InSyncRules& rules = options_.clusters[cluster_].in_sync.value().rules;
   const PartitionCounts& counts = fault.partitions;
-  if (counts.all_inside > 0 && traits(effect).disk == failure::DiskDamage::all) return all;
+  if (counts.all_inside > 0 && traits(effect).disk == failure::DiskDamage::all) return fault.from == RestoreFrom::nothing ? all : since_copy;
   const bool loses_power = failure::stops_machines(fault.element.scope, effect) && rules.writeback > 0ns;
   if (counts.all_inside > 0 && traits(effect).stops && (loses_power || traits(effect).damages_disks())) return last_writes;
   const bool replaces_leader = counts.leader_moves > 0 || counts.no_quorum > counts.all_inside;

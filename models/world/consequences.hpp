@@ -103,7 +103,7 @@ inline bool empties_disks(failure::Effect effect, const raft::Profile& profile) 
 }
 // In-sync replicas cut off a damaged end, and their controllers have none.
 inline bool empties_disks(failure::Effect effect, const Cluster& cluster) {
-  return cluster.in_sync ? traits(effect).disk == failure::DiskDamage::all : empties_disks(effect, cluster.profile);
+  return cluster.writes.is_majority() ? empties_disks(effect, cluster.profile) : traits(effect).disk == failure::DiskDamage::all;
 }
 
 // Whether people force the survivors when half of the disks are empty. A new member is added by a quorum, and the other half is none.

@@ -118,6 +118,10 @@ struct Cluster {
   std::vector<TopicRules> topics{};             // Only with in-sync replicas. Empty: all partitions have the cluster's rules.
   std::vector<std::vector<Replica>> offsets{};  // Further partitions, which only consumers need.
 
+  // Those that choose the leaders. Empty if each partition elects its own.
+  std::span<const BrokerId> controllers() const { return in_sync ? std::span(in_sync->controllers) : std::span<const BrokerId>(); }
+  // How long a replica that is gone can hold up writes.
+  Duration longest_stall() const { return in_sync ? in_sync->rules.longest_stall() : 0ns; }
   // For the partition of this replica.
   quorum::WriteRule writes_to(const Replica& one) const {
     return topics.empty() || !writes.waits_for_all ? writes : quorum::WriteRule{topics[one.topic].min_replicas, true};
@@ -155,8 +159,9 @@ struct BackupRestore {
   // When data are lost with a region or a zone.
   bool is_lost_with_region = false;  // The backups lie there too.
   struct Standby {
-    std::optional<Duration> behind;  // What it lacks of the cluster's data; nothing: it holds the last backup.
-    Law start;                       // In place of both above.
+    std::optional<Duration> behind;      // What it lacks of the cluster's data; nothing: it holds the last backup.
+    Law start;                           // In place of both above.
+    std::vector<std::string> bridges{};  // The modes whose outages end early, because people move to it.
   };
   std::optional<Standby> standby;  // Machines elsewhere that hold the data.
 

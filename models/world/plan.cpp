@@ -143,7 +143,7 @@ void plan_in_sync_clusters(Plan& plan) {
 }  // namespace
 
 std::vector<BrokerId> brokers_in(const Cluster& cluster) {
-  std::vector<BrokerId> all = cluster.in_sync ? cluster.in_sync->controllers : std::vector<BrokerId>{};
+  std::vector<BrokerId> all(cluster.controllers().begin(), cluster.controllers().end());
   for (std::size_t p = 0; p < cluster.partitions.size(); ++p)
     for (const Replica& replica : seats_of(cluster, p)) all.push_back(replica.broker);
   for (const std::vector<Replica>& replicas : cluster.offsets)

@@ -98,6 +98,12 @@ bool spans_regions(const Options& options, std::size_t cluster) {
   return false;
 }
 
+const failure::Mode* mode_at(const Options& options, std::size_t index) {
+  if (index < options.modes.size()) return &options.modes[index];
+  index -= options.modes.size();
+  return index < options.script.size() ? failure::mode_of(options.script[index], options.modes) : nullptr;
+}
+
 RestoreFrom restore_from(const Options& options, const BackupRestore& restore, failure::Scope scope) {
   const bool takes_regions = scope == failure::Scope::region || (scope == failure::Scope::cluster && spans_regions(options, restore.cluster));
   if (restore.standby && (restore.standby->behind || takes_regions || scope == failure::Scope::zone)) return RestoreFrom::standby;

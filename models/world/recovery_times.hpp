@@ -18,6 +18,9 @@ const MemberReplacement* replacement_of(const Options& options, std::size_t clus
 bool spans_regions(const Options& options, std::size_t cluster);
 
 // Where the data come from after a fault of this scope has destroyed them.
+// The mode of a change or an outage. Null for a scripted effect, and for no_mode.
+const failure::Mode* mode_at(const Options& options, std::size_t index);
+
 enum class RestoreFrom : std::uint8_t { nothing, backup, standby };
 RestoreFrom restore_from(const Options& options, const BackupRestore& restore, failure::Scope scope);
 RestoreFrom restore_from(const Options& options, const BackupRestore& restore, failure::Scope scope, const failure::Mode& mode);

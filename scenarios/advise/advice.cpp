@@ -368,7 +368,7 @@ std::optional<std::uint64_t> Adviser::search() {
     for (const auto& [line, judged] : found.open) {
       const std::string_view metric = name_of(line).own();
       const bool is_overloaded = metric == analysis::named::demand_met && found.candidate.always_carried < aim.per_s;
-      if (!is_overloaded && !metric.starts_with("cost.") && !metric.starts_with("throughput.")) unavailable.push_back(choices_.layout_of(*design));
+      if (!is_overloaded && !metric.starts_with("cost.") && !metric.starts_with("throughput")) unavailable.push_back(choices_.layout_of(*design));
     }
   }
   return std::nullopt;

@@ -212,6 +212,7 @@ void add_figures(const Advice& advice, analysis::ShortAnswer& answer) {
   if (advice.whole && advice.choice->design.installation != nullptr) add_lines(installation_lines(*advice.whole, needs), lines);
   add_lines(product_lines(*advice.choice, needs), lines);
   add_scorecard(advice, figures, answer);
+  analysis::add_line(tiered_storage_line(*advice.choice, needs), lines);
   add_users(advice, lines);
   analysis::add_line(disaster_line(advice), lines);
   analysis::add_line(backup_line(advice), lines);

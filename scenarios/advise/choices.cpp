@@ -22,6 +22,7 @@
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/support.hpp"
 #include "scenarios/schema/scenario.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 #include "scenarios/schema/writes.hpp"
 #include "scenarios/text/decode.hpp"
 
@@ -116,6 +117,7 @@ Result<Measured> measure(const Needs& needs, const Probe& probe, const Choices& 
     measured.log_bytes_per_s = log_bytes_per_s(cluster.load) * needs.load() / std::max(1e-9, demand_of(cluster));
     measured.kept_log_s = std::max(kept_log_s(evaluation->scenario(), cluster), without_exports_s(needs, *evaluation, choices.cluster));
     measured.footprint = cluster.footprint;
+    measured.footprint.retention = from_seconds(mean_retained_s(cluster));
     measured.state_bytes = cluster.state_bytes;
     measured.running = running_instances(needs.business, profile_of(needs));
     measured.payload_bytes = static_cast<double>(cluster.load.payload_bytes);

@@ -50,7 +50,7 @@ std::vector<Setting> settings_of_point(const Needs& needs, const Offer& offer, c
     if (design.site.is_own) all.push_back({"topology.distances", distances == nullptr ? "[]" : distances->written()});
     if (const Node* management = file->find("management")) all.push_back({"management", management->written()});
   }
-  if (product_of(needs).in_sync) all.push_back({"cluster.inSync", in_sync_value(design)});
+  if (const Node* rules = file->find("cluster")->find("inSync")) all.push_back({"cluster.inSync", rules->written()});
   for (const char* section : {"operations", "costs"}) {
     const Node* value = file->find(section);
     all.push_back({section, value == nullptr ? "{}" : value->written()});

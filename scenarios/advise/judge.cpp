@@ -181,7 +181,7 @@ Availability Judge::availability_of(const Evaluation& evaluation) const {
   for (const analysis::Metric& metric : evaluation.availability())
     if (metric_prefix(metric) == prefix) remove_cluster(own.emplace_back(metric));
   // No formula knows how often in-sync replicas lose data, and the simulation has just run.
-  if (evaluation.world().clusters[choices_.cluster].in_sync)
+  if (!evaluation.world().clusters[choices_.cluster].writes.is_majority())
     if (const auto loss = evaluation.metric(choices_.cluster, named::data_loss)) remove_cluster(own.emplace_back(*loss));
   stop_if_interrupted();
   return Availability::of(own);

@@ -153,6 +153,7 @@ class Layouts {
   }
 
   void add_one(std::size_t site, int brokers, int partitions, int copies) {
+    if (needs_.start && !only_number(needs_, "partitions")) partitions = std::max(partitions, needs_.start->least_partitions);
     const auto is_same = [&](const Arrangement& one) {
       return one.site == site && one.brokers == brokers && one.partitions == partitions && one.copies == copies;
     };

@@ -14,7 +14,7 @@ namespace nines::scenarios {
 void settle_product(Needs& needs, const Catalogs& catalogs) {
   const ProfileEntry* entry = catalogs.profile(needs.profile);
   needs.product = entry != nullptr ? entry->product : nullptr;
-  if (const auto& in_sync = product_of(needs).in_sync; in_sync && !needs.start) needs.business.entry_bytes = in_sync->batch_bytes;
+  if (const auto bytes = product_of(needs).batch_bytes(); bytes && !needs.start) needs.business.entry_bytes = *bytes;
   if (entry != nullptr && entry->footprint.retention > 0ns && entry->support.storages.empty() && needs.business.retention)
     needs.log_retention = std::exchange(needs.business.retention, std::nullopt);
 }
@@ -25,7 +25,7 @@ const Product& product_of(const Needs& needs) {
 }
 
 double command_bytes_of(const Needs& needs) {
-  return product_of(needs).in_sync ? static_cast<double>(needs.business.payload_bytes.value_or(needs.business.entry_bytes)) : 0;
+  return product_of(needs).batch_bytes() ? static_cast<double>(needs.business.payload_bytes.value_or(needs.business.entry_bytes)) : 0;
 }
 
 std::string load_amount(double per_s, const Needs& needs) { return analysis::carried_said(per_s, command_bytes_of(needs)); }

@@ -8,9 +8,10 @@
 
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/layouts.hpp"
+#include "scenarios/run/bill/bill_of.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -60,6 +61,26 @@ std::vector<std::string> recommended_among(std::vector<std::string> types, const
   for (const MachineType& type : offer.machines)
     if (share_of_size(type, size) >= least && std::find(types.begin(), types.end(), type.name) != types.end()) large.push_back(type.name);
   return large.empty() ? types : large;
+}
+
+analysis::AnswerLine tiered_storage_line(const Candidate& choice, const Needs& needs) {
+  constexpr double worth_a_line = 0.9;  // Of the cost without it.
+  if (choice.evaluation == nullptr) return {};
+  Scenario scenario = choice.evaluation->scenario();
+  Cluster& cluster = scenario.clusters[needs.start ? needs.start->index : 0];
+  const std::optional<Cluster> tiered = with_tiered_storage(cluster, 24h);
+  if (!tiered || mean_retained_s(cluster) <= 0) return {};
+  const double gib = std::ceil(choice.design.disk_gib * mean_retained_s(*tiered) / mean_retained_s(cluster));
+  cluster = *tiered;
+  for (NodePool& pool : scenario.topology.pools)
+    if (std::ranges::count(cluster.pools, pool.name) > 0) pool.disk.size_bytes = std::llround(gib * 0x1p30);
+  const Result<Priced> priced = bill_of(scenario);
+  if (!priced || !priced->missing.empty()) return {};
+  const double month = cost::value_of(cost::total(priced->bill).value().micros);
+  if (month > worth_a_line * choice.figures.cost) return {};
+  return {"Tiered",
+          fmt::format("{} a month with tiered storage and one day on disks of {} GiB: set remote.storage.enable=true and local.retention.ms=86400000",
+                      analysis::money_said(month, priced->bill.currency), analysis::grouped(static_cast<std::uint64_t>(gib)))};
 }
 
 std::vector<Reason> product_lines(const Candidate& choice, const Needs& needs) {

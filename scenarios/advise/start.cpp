@@ -18,6 +18,7 @@
 #include "scenarios/schema/resolve/machines.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/scaling.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -79,6 +80,7 @@ void take_pools(const Scenario& scenario, const Cluster& cluster, Start& start) 
   const auto has = [](const std::vector<std::string>& names, const std::string& name) {
     return std::find(names.begin(), names.end(), name) != names.end();
   };
+  start.least_partitions = least_partitions(cluster);
   int nodes = 0;
   bool is_shared = false;
   for (const NodePool& pool : scenario.topology.pools) {

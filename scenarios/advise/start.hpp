@@ -47,6 +47,7 @@ struct Start {
   bool asks_for_zones{};                   // Needs::zones is a requirement of the user, not a default.
   bool has_racks{};                        // In the zones of its region.
   std::size_t added_zones{};               // The last so many of `zones` are those of its cloud that the scenario does not name.
+  int least_partitions = 1;
 };
 
 // Takes the requirements that the user did not type from the scenario: region, load, product, and the lines under `expect:`. Fails if the scenario has

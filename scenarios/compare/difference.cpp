@@ -38,7 +38,7 @@ bool follows_from_the_world(std::string_view name) {
   return false;
 }
 bool follows_from_world_and_load(std::string_view name) {
-  return name.starts_with("throughput.") || name.starts_with("latency.") || name == analysis::named::demand_met;
+  return name.starts_with("throughput") || name.starts_with("latency.") || name == analysis::named::demand_met;
 }
 
 // Whether both metrics come from the same design under the same seed.

@@ -7,7 +7,7 @@
 
 #include "scenarios/compare/detail/design_signature.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
-#include "scenarios/run/figures/self_defeating.hpp"
+#include "scenarios/run/figures/kafka/self_defeating.hpp"
 #include "scenarios/run/translate/brokers_capacity.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/conclusion.hpp"

@@ -16,7 +16,7 @@
 #include "scenarios/compare/head_places.hpp"
 #include "scenarios/compare/metric_checks.hpp"
 #include "scenarios/compare/steps.hpp"
-#include "scenarios/compare/topic_checks.hpp"
+#include "scenarios/compare/kafka/topic_checks.hpp"
 #include "scenarios/compare/unjudged.hpp"
 #include "scenarios/compare/unread_changes.hpp"
 #include "scenarios/run/conclusion.hpp"

@@ -222,6 +222,8 @@ Result<Tolerance> read_tolerance(const std::string& text) {
       out.currency = money->money.currency;
       amount = cost::value_of(money->money.micros);
     }
+  } else if (own.starts_with("throughput_bytes.")) {
+    amount = read_byte_rate(out.text);
   } else if (own.starts_with("throughput.")) {
     amount = read_rate(out.text);
   } else if (own == analysis::named::downtime) {

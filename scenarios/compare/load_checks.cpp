@@ -49,10 +49,13 @@ std::optional<double> load_of_cluster(const Side& side, const Metric& healthy) {
 
 std::string of_cluster(const std::string& prefix) { return prefix.empty() ? "" : " of " + analysis::plain(prefix.substr(0, prefix.size() - 1)); }
 
+double bytes_of(const Side& side, const Metric& healthy) { return analysis::command_bytes_in(side.metrics, metric_prefix(healthy)); }
+
 // What one cluster carries in one case.
 struct Carrying {
   const Metric* metric = nullptr;  // Null if the cluster has only one node, zone or region, so that it carries nothing without it.
   double load = 0;
+  double command_bytes = 0;
   bool is_load_assumed = false;
 
   double per_s() const { return metric == nullptr ? 0 : metric->value.value_or(infinity); }
@@ -60,8 +63,8 @@ struct Carrying {
   double share() const { return is_enough() ? 1 : load > 0 ? per_s() / load : 0; }
   std::string text() const {
     if (per_s() <= 0) return "stops";
-    if (is_enough()) return load > 0 ? "all of " + analysis::rate_said(load) : "keeps running";
-    return analysis::rate_number(per_s()) + " of " + analysis::rate_said(load);
+    if (is_enough()) return load > 0 ? "all of " + analysis::carried_said(load, command_bytes) : "keeps running";
+    return analysis::rate_number(command_bytes > 0 ? per_s() * command_bytes / 1e6 : per_s()) + " of " + analysis::carried_said(load, command_bytes);
   }
 };
 
@@ -138,7 +141,8 @@ std::optional<Check> capacity_check(const Side& base, const Side& head, const Pa
   const bool has_tolerance = tolerance_of(rules, *healthy.head) != nullptr;
   const double allowed = has_tolerance ? allowance_of(rules, *healthy.head, *healthy.base, base).amount : was * (1 - kept * (1 - large_loss));
   const std::string of = of_cluster(metric_prefix(*healthy.head)), text = "the capacity" + of + " is kept";
-  analysis::Gate::Row row{"Capacity" + of, analysis::rate_said(was), analysis::rate_said(is), "", unknown_load_note("Capacity" + of)};
+  analysis::Gate::Row row{"Capacity" + of, analysis::carried_said(was, bytes_of(base, *healthy.base)),
+                          analysis::carried_said(is, bytes_of(head, *healthy.head)), "", unknown_load_note("Capacity" + of)};
   const std::string because = row.base + " in BASE, " + row.head + " in HEAD, and no load is given";
   const std::string summary = "the capacity" + of + " falls from " + row.base + " to " + row.head;
   const bool is_worse = is < was - allowed;
@@ -167,7 +171,8 @@ std::optional<Check> request_check(const Side& base, const Side& head, const Pai
   const double tolerated = allowance_of(rules, *healthy.head, *healthy.base, base).amount / *healthy.base->value;
   const bool is_worse = load ? is < *load && is < (1 - tolerated) * was : is < (1 - std::max(large_loss, tolerated)) * was;
   const std::string of = of_cluster(metric_prefix(*healthy.head)), text = "the requested CPU" + of + " is enough";
-  analysis::Gate::Row row{"On busy nodes" + of, analysis::rate_said(was), analysis::rate_said(is)};
+  analysis::Gate::Row row{"On busy nodes" + of, analysis::carried_said(was, bytes_of(base, *healthy.base)),
+                          analysis::carried_said(is, bytes_of(head, *healthy.head))};
   const std::string because = "with only the CPU that the brokers request: " + row.base + " in BASE, " + row.head + " in HEAD";
   if (is_worse && !load) row.note = unknown_load_note(row.label);
   const std::string summary = "the brokers" + of + " request less CPU, so on busy nodes their capacity falls from " + row.base + " to " + row.head;
@@ -192,8 +197,9 @@ Checks load_checks(const Side& base, const Side& head, const GateRules& rules) {
     const std::string prefix = metric_prefix(*healthy.head);
     const bool is_assumed = is_load_assumed(head, *healthy.head);
     for (const LoadCase& one : load_cases) {
-      const Carrying was{analysis::find(base.metrics, metric_prefix(*healthy.base) + one.metric), load_before.value_or(load_after.value_or(0))};
-      const Carrying is{analysis::find(head.metrics, prefix + one.metric), load_after.value_or(was.load), is_assumed};
+      const Carrying was{analysis::find(base.metrics, metric_prefix(*healthy.base) + one.metric), load_before.value_or(load_after.value_or(0)),
+                         bytes_of(base, *healthy.base)};
+      const Carrying is{analysis::find(head.metrics, prefix + one.metric), load_after.value_or(was.load), bytes_of(head, *healthy.head), is_assumed};
       const bool is_healthy = is.metric == healthy.head;
       if ((was.metric == nullptr && is.metric == nullptr) || (is_healthy && is.load <= 0)) continue;
       const bool is_tolerated = !is_healthy && was.metric != nullptr && tolerance_of(rules, *was.metric) != nullptr;

@@ -14,7 +14,7 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "models/world/consequences.hpp"
-#include "scenarios/compare/topic_checks.hpp"
+#include "scenarios/compare/kafka/topic_checks.hpp"
 #include "scenarios/compare/transition.hpp"
 #include "scenarios/run/source/source.hpp"
 #include "scenarios/run/translate/translate.hpp"

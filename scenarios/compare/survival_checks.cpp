@@ -10,7 +10,7 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/compare/check.hpp"
-#include "scenarios/compare/topic_checks.hpp"
+#include "scenarios/compare/kafka/topic_checks.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/figures/survived.hpp"
 #include "scenarios/run/translate/translate.hpp"
@@ -80,24 +80,6 @@ Check survival_check(const Resilience& was, const Resilience& is, const std::str
   return failed_check(text, cluster + " no longer survives " + lost.front(), because, row);
 }
 
-// The worst RPO does not show these settings, because a destroyed region takes more in any case.
-Check in_sync_check(const world::Cluster& before, const world::Cluster& after, const std::string& of) {
-  const auto risk_of = [](const world::Cluster& cluster) -> std::pair<int, std::string> {
-    const world::InSyncRules& rules = cluster.in_sync.value().rules;
-    if (rules.acks == world::Acks::leader) return {3, "acks=1"};
-    if (cluster.topics.empty() ? rules.unclean_election : std::ranges::any_of(cluster.topics, &world::TopicRules::unclean_election))
-      return {2, "unclean election"};
-    const auto needs_one = [&](const std::vector<world::Replica>& replicas) { return cluster.needed_of(replicas) < 2; };
-    return std::ranges::any_of(cluster.partitions, needs_one) ? std::pair{1, "min. ISR 1"} : std::pair{0, "none"};
-  };
-  const auto [was, is] = std::pair{risk_of(before), risk_of(after)};
-  const std::string text = "acknowledged records" + of + " are as safe as they were";
-  const analysis::Gate::Row row{"Risk to records" + of, was.second, is.second};
-  if (is.first <= was.first)
-    return passed_check(text, "HEAD adds no risk", row, is.first < was.first ? Check::Finding::better : Check::Finding::same);
-  return failed_check(text, "acknowledged records" + of + " can be lost more easily", "HEAD has " + is.second, row);
-}
-
 }  // namespace
 
 Checks function_checks(const Side& base, const Side& head) {
@@ -128,8 +110,7 @@ Checks survival_checks(const Side& base, const Side& head) {
     for (Check& check : topic_checks(base, head, pair)) checks.push_back(std::move(check));
     checks.push_back(survival_check(resilience_of(base, before, pair.base), resilience_of(head, after, pair.head), pair.of));
     if (!pair.of.empty()) checks.back().cluster = head.scenario->clusters[pair.head].name;
-    if (before.clusters[pair.base].in_sync && after.clusters[pair.head].in_sync)
-      checks.push_back(in_sync_check(before.clusters[pair.base], after.clusters[pair.head], pair.of));
+    if (auto check = in_sync_check(before.clusters[pair.base], after.clusters[pair.head], pair.of)) checks.push_back(std::move(*check));
   }
   return checks;
 }

@@ -49,7 +49,8 @@ analysis::AnswerLine client_wait_line(const Cluster& cluster) {
   const ClientWait wait = wait_of_clients(cluster);
   const bool has_no_other_server = cluster.brokers == 1 || standalone_gateways(cluster) == 1;
   if (wait.all <= worth_a_line || has_no_other_server) return {};
-  const std::string words = std::string(wait.all > wait.requests ? "job workers" : "its clients") + " wait up to " + analysis::time_said(seconds(wait.all));
+  const std::string words = std::string(wait.all > wait.requests ? "job workers" : "its clients") +
+                            (wait.is_lower_bound ? " wait over " : " wait up to ") + analysis::time_said(seconds(wait.all));
   const std::vector<ClientRemedy> all = remedies_for_clients(cluster);
   if (all.empty()) return {"Dead server", words + "; a setting for less: none known"};
   const ClientRemedy& remedy = all.front();
@@ -57,7 +58,8 @@ analysis::AnswerLine client_wait_line(const Cluster& cluster) {
     return {"Dead server", words + "; for requests to fail " + analysis::time_said(seconds(remedy.wait.requests)) + ", not " +
                                analysis::time_said(seconds(wait.requests)) + ", " + analysis::plain(remedy.what)};
   const char* price = remedy.fails_more ? ", but more requests fail then" : "";
-  return {"Dead server", words + "; for " + analysis::time_said(seconds(remedy.wait.all)) + ", " + analysis::plain(remedy.what) + price};
+  return {"Dead server", words + (remedy.wait.is_lower_bound ? "; for over " : "; for ") + analysis::time_said(seconds(remedy.wait.all)) + ", " +
+                             analysis::plain(remedy.what) + price};
 }
 
 analysis::Sheet client_settings_sheet(const Cluster& cluster) {

@@ -42,7 +42,7 @@ std::vector<std::string> start_notes(const world::Options& world, std::size_t cl
   const auto time = [](double s) { return analysis::human_time(s, 2); };
   std::vector<std::string> notes{fmt::format("Each replica has {} GiB of state ('state'). The costs of each step are in 'start'.",
                                              analysis::significant(static_cast<double>(world.clusters[cluster].state_bytes) / 0x1p30, 3))};
-  if (world.clusters[cluster].in_sync)
+  if (world.clusters[cluster].start.scan_s > 0)
     return {fmt::format("After a crash, a broker reads the last segment of each replica ('inSync.segment'), which takes {} each.",
                         time(world.clusters[cluster].start.scan_s))};
   if (const world::StartOptions& start = world.clusters[cluster].start; start.costs.is_sealed())

@@ -104,7 +104,7 @@ Steps steps_for(const Evaluation& base, const analysis::DesignVerdict& verdict, 
   Steps steps = proposals_for(scenario, base.world(), cluster, catalogs);
   std::erase_if(steps, [](const Improvement& one) { return one.settings.empty() || one.kind == Improvement::Kind::staff; });
   const Steps procedures = combined_steps(backup_steps(scenario), procedure_steps(scenario, base.report().subject.clusters[cluster]));
-  if (misses({"throughput.", "latency.", "machine.", "cost.", "demand_met"})) {
+  if (misses({"throughput", "latency.", "machine.", "cost.", "demand_met"})) {
     const Steps machines = machine_steps(scenario, scenario.clusters[cluster]);
     steps.insert(steps.end(), machines.begin(), machines.end());
   }

@@ -11,6 +11,7 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/incident/film_cut.hpp"
 #include "scenarios/incident/film_of_record.hpp"
+#include "scenarios/incident/incident_members.hpp"
 #include "scenarios/incident/incident_outages.hpp"
 #include "scenarios/incident/incident_people.hpp"
 #include "scenarios/incident/incident_starts.hpp"
@@ -245,7 +246,7 @@ class Cutter {
       if (!gone.empty() && !fault.hits_broker) why = gone.with_verb(" stops", " stop") + " with it. ";
       if (lost.empty())
         why += is_down(fault.from - 1ns, fault.from + 1ns) ? "No other partition loses its leader." : "Every partition still has a leader.";
-      else if (world_.clusters[played_.incident.cluster].in_sync)
+      else if (!world_.clusters[played_.incident.cluster].writes.is_majority())
         why += lost.with_verb(" takes", " take") + " no writes until " +
                (all_are_stuck ? "enough replicas and controllers are back." : "the in-sync set has changed. Producers wait and retry.");
       else if (all_are_stuck)
@@ -287,9 +288,7 @@ class Cutter {
          : stay_down                   ? "Operators have to start them again, or another fault still stops them."
          : back.empty()                ? "Messages and disks work as before."
          : is_down(at - 1ns, at + 1ns) ? "Some partitions still need a leader. Their replicas can elect one now."
-         : world_.clusters[played_.incident.cluster].in_sync
-             ? "The replicas there fetch what they missed, and then rejoin the in-sync sets."
-             : "The replicas there fetch the commands that they missed. The leaders stay where they are."});
+                                       : replica_words(played_).on_return});
   }
 
   // What people do about a lost region, or about lost data.

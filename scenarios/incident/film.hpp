@@ -21,6 +21,7 @@ struct Film {
     alone,   // It believes that it leads, and cannot commit anything.
     paused,  // Its process stands still.
     starts,  // It is elected, and takes no commands yet.
+    stalls,  // It leads, and waits for its in-sync replicas.
   };
   enum class Kind : std::uint8_t { command, append, written, answer, heartbeat, poll, vote, yes, no, hand_over, snapshot };
   static constexpr int clients_end = -1;  // In place of a replica.

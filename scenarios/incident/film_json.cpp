@@ -10,7 +10,7 @@
 namespace nines::scenarios {
 namespace {
 
-constexpr const char* role_names = R"(["follower","leader","asks","gone","waits","alone","paused","starts"])";
+constexpr const char* role_names = R"(["follower","leader","asks","gone","waits","alone","paused","starts","stalls"])";
 constexpr const char* span_names = R"(["failover","outage","recovery"])";
 constexpr const char* kind_names = R"(["command","append","written","answer","heartbeat","poll","vote","yes","no","hand-over","snapshot"])";
 

@@ -91,7 +91,8 @@ class RecordedPartition {
     return next == leaders_.begin() ? cluster_.partitions[number_].front().broker : std::prev(next)->leader;
   }
 
-  Film::Role role_at(Instant at, BrokerId broker) const {
+  // Absent while the broker works.
+  std::optional<Film::Role> absence_at(Instant at, BrokerId broker) const {
     bool runs = true, is_paused = false;
     for (const world::BrokerChange& change : played_.record.broker_changes) {
       if (change.at > at) break;
@@ -100,10 +101,18 @@ class RecordedPartition {
       if (change.what == BrokerTurn::paused || change.what == BrokerTurn::resumed) is_paused = change.what == BrokerTurn::paused;
     }
     if (!runs) return Film::Role::gone;
-    if (is_paused) return Film::Role::paused;
-    const bool is_down = std::ranges::any_of(outages_, [&](const world::Outage& outage) { return outage.start <= at && at < outage.end; });
-    if (leader_at(at) == broker) return is_down ? Film::Role::alone : Film::Role::leader;
-    return is_down ? Film::Role::waits : Film::Role::follower;
+    return is_paused ? std::optional(Film::Role::paused) : std::nullopt;
+  }
+
+  Film::Role role_at(Instant at, BrokerId broker) const {
+    using enum Film::Role;
+    if (const std::optional<Film::Role> absence = absence_at(at, broker)) return *absence;
+    const BrokerId leading = leader_at(at);
+    const auto outage = std::ranges::find_if(outages_, [&](const world::Outage& one) { return one.start <= at && at < one.end; });
+    if (outage == outages_.end()) return leading == broker ? leader : follower;
+    const bool keeps_leader = cluster_.writes.waits_for_all && !absence_at(at, leading) && leader_at(outage->end) == leading;
+    if (keeps_leader) return leading == broker ? stalls : follower;
+    return leading == broker ? alone : waits;
   }
 
   bool is_in_sync(Instant at, BrokerId broker) const {

@@ -15,6 +15,7 @@
 #include "scenarios/run/translate/membership_of.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/schema/client_rules.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
@@ -292,6 +293,7 @@ tl::expected<Played, NotPlayed> play(const Scenario& scenario, const Incident& i
 }
 
 tl::expected<Played, NotPlayed> with_commands(const Scenario& scenario, Played played, const std::function<bool()>& interrupted) {
+  played.topics = topic_of_each_partition(scenario.clusters[played.incident.cluster]);
   using Cause = NotPlayed::Cause;
   const Incident& incident = played.incident;
   const auto why_not = [](NotPlayed&& not_played) {

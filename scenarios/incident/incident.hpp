@@ -69,6 +69,7 @@ struct Played {
   std::vector<failure::ControllerStep> platform_steps{};  // Of the updates and replacements that the script starts.
   std::vector<LostCapability> lost_capabilities{};        // The longest loss first. Capabilities need components, or a group for metadata.
   std::shared_ptr<const world::ClientHistory> clients{};  // What the rules of `nines run` make of this history.
+  std::vector<std::string> topics{};                      // The name for each partition. Empty if the cluster names none.
 };
 
 // The world that the incident simulates: the preferred replicas lead at first, only the scripted faults happen, and the horizon is the incident's length.

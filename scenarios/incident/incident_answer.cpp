@@ -81,11 +81,8 @@ void add_lost_data(const Played& played, analysis::ShortAnswer& answer) {
       answer.lines.push_back({"Data loss", "the last " + analysis::time_said(seconds(step.backup_age)) + ", because operators restore a backup"});
   }
   if (restores) return;
-  std::uint64_t entries = 0;
-  for (const world::DataLoss& loss : played.record.data_losses) entries += loss.entries;
-  const std::string lost = played.world.clusters[played.incident.cluster].in_sync
-                               ? analysis::number_of(entries, "acknowledged batch", "acknowledged batches")
-                               : analysis::counted(entries, "acknowledged records");
+  const std::uint64_t entries = lost_acknowledged(played);
+  const std::string lost = analysis::number_of(entries, replica_words(played).record, replica_words(played).records);
   if (entries > 0) answer.lines.push_back({"Data loss", empty_start_words(played).value_or(lost)});
 }
 
@@ -189,8 +186,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
     const bool has_one = std::ranges::any_of(outages, [](const OutageStatement& outage) { return !outage.why.empty(); });
     answer.lines.push_back({has_one ? "Other causes" : "Cause", std::move(causes)});
   }
-  if (auto members = member_words(played))
-    answer.lines.push_back({played.world.clusters[played.incident.cluster].in_sync ? "In sync" : "Members", std::move(*members)});
+  if (auto members = member_words(played)) answer.lines.push_back({replica_words(played).members, std::move(*members)});
   if (auto start = longest_start_words(played)) answer.lines.push_back({"Start", std::move(*start)});
   add_lost_data(played, answer);
   add_latency(played, outages, answer);

@@ -147,7 +147,7 @@ class Translation {
     if (gone && gone->from <= start) return missed;
     if (is_paused(leader, start)) return gone ? missed : profile.leader_gone_after > 0ns ? start + profile.leader_gone_after : never;
     // A leader of in-sync replicas never steps down by itself. It waits for a follower, and refuses writes if too few are left.
-    if (world_.clusters[incident_.cluster].in_sync) return outage.phase == world::Phase::quorum ? start : missed;
+    if (!world_.clusters[incident_.cluster].writes.is_majority()) return outage.phase == world::Phase::quorum ? start : missed;
     // The simulation of commands takes a broker that runs with an empty disk for a working one.
     const auto damages = [&](const failure::ScriptedFault& fault) { return traits(failure::effect_of(fault, world_.modes)).damages_disks(); };
     const bool may_need_empty = outage.phase == world::Phase::quorum && std::any_of(incident_.script.begin(), incident_.script.end(), damages);

@@ -1,6 +1,7 @@
 #include "scenarios/incident/incident_events.hpp"
 
 #include "analysis/stats/text.hpp"
+#include "scenarios/incident/incident_members.hpp"
 #include "scenarios/incident/incident_picture.hpp"
 
 namespace nines::scenarios {
@@ -23,14 +24,13 @@ std::string change_words(const workload::Change& change) {
 }  // namespace
 
 analysis::Sheet change_sheet(const Played& played, const std::string& method) {
-  analysis::Sheet sheet{
-      .key = "changes",
-      .title = "What happened to the cluster",
-      .method = played.world.clusters[played.incident.cluster].in_sync ? method : method + "; elections are simulated message by message",
-      .columns = {{"at", "at", "s"}, {"what", "what", ""}, {"broker", "broker", ""}, {"to", "", ""}, {"partition", "partition", ""}},
-      .rows = {},
-      .shown = 12,
-      .notes = {}};
+  analysis::Sheet sheet{.key = "changes",
+                        .title = "What happened to the cluster",
+                        .method = method + replica_words(played).of_elections,
+                        .columns = {{"at", "at", "s"}, {"what", "what", ""}, {"broker", "broker", ""}, {"to", "", ""}, {"partition", "partition", ""}},
+                        .rows = {},
+                        .shown = 12,
+                        .notes = {}};
   using enum workload::Change::Kind;
   for (const workload::Change& change : played.options.changes) {
     const auto is = [&](auto... kinds) { return ((change.kind == kinds) || ...); };

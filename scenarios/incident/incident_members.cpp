@@ -169,6 +169,20 @@ workload::Deployment deployment_before(const Played& played, Instant at) {
   return deployment;
 }
 
+std::uint64_t lost_acknowledged(const Played& played) {
+  std::uint64_t entries = 0;
+  for (const world::DataLoss& loss : played.record.data_losses) entries += loss.entries;
+  return entries;
+}
+
+ReplicaWords replica_words(const Played& played) {
+  if (played.world.clusters[played.incident.cluster].in_sync)
+    return {"In sync", "acknowledged batch", "acknowledged batches", "",
+            "The replicas there fetch what they missed, and then rejoin the in-sync sets."};
+  return {"Members", "acknowledged record", "acknowledged records", "; elections are simulated message by message",
+          "The replicas there fetch the commands that they missed. The leaders stay where they are."};
+}
+
 std::optional<std::string> member_words(const Played& played) {
   const auto says_it = [&](const world::Step& step) {
     return step.cluster == played.incident.cluster && step.procedure != world::Step::Of::replacement;

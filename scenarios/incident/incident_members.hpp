@@ -42,4 +42,12 @@ std::vector<std::string> member_step_lines(const Played& played);
 analysis::Sheet members_sheet(const Played& played, const std::string& method);
 analysis::Sheet member_steps_sheet(const Played& played, const std::string& method);
 
+std::uint64_t lost_acknowledged(const Played& played);  // Entries of the log.
+
+// What differs between voters and in-sync replicas in the texts of an incident.
+struct ReplicaWords {
+  const char *members, *record, *records, *of_elections, *on_return;
+};
+ReplicaWords replica_words(const Played& played);
+
 }  // namespace nines::scenarios

@@ -55,7 +55,7 @@ const char* cause_of(world::Phase phase, const Played& played) {
     case world::Phase::election: return "election";
     case world::Phase::quorum:
     case world::Phase::recovery: return "no quorum";
-    case world::Phase::pause: return played.world.clusters[played.incident.cluster].in_sync ? "replica stalls" : "leader stalls";
+    case world::Phase::pause: return played.world.clusters[played.incident.cluster].writes.waits_for_all ? "replica stalls" : "leader stalls";
     case world::Phase::access: return "leader refuses calls";
     case world::Phase::full_disk: return "disk full";
   }
@@ -81,9 +81,20 @@ std::string when_words(const Period& period, const Played& played, const char* b
   return std::string(" for ") + bound + analysis::time_said(seconds(period.length())) + ", from " + clock_text(period.from) + (is_open ? " to the end" : " on");
 }
 
-// " (numbers 1 and 4)". Empty if all partitions stop, or too many to name.
-std::string numbers_words(const std::vector<std::size_t>& partitions, std::size_t all) {
-  if (partitions.size() == all || partitions.size() > most_numbers) return {};
+std::string topics_words(const std::vector<std::size_t>& partitions, const std::vector<std::string>& topics) {
+  constexpr std::size_t most_names = 3;
+  std::vector<std::string> names;
+  for (const std::size_t partition : partitions)
+    if (names.empty() || names.back() != topics[partition]) names.push_back(topics[partition]);
+  if (names.size() > most_names) names = {names.front(), std::to_string(names.size() - 1) + " more"};
+  return " (of " + analysis::listed(names) + ')';
+}
+
+// " (numbers 1 and 4)", or their topics. Empty if all partitions stop, or too many to name.
+std::string numbers_words(const std::vector<std::size_t>& partitions, const Played& played) {
+  if (partitions.size() == played.deployment.partitions.size()) return {};
+  if (!played.topics.empty()) return topics_words(partitions, played.topics);
+  if (partitions.size() > most_numbers) return {};
   std::vector<std::string> numbers;
   numbers.reserve(partitions.size());
   for (const std::size_t partition : partitions) numbers.push_back(std::to_string(partition + 1));
@@ -102,7 +113,7 @@ std::string stalled_words(const Played& played, const Period& period, const anal
     if (completed[p] == 0) stalled.push_back(p);
   if (stalled.empty() || std::accumulate(completed.begin(), completed.end(), std::uint64_t{0}) < enough_to_tell * completed.size()) return {};
   return ": " + analysis::grouped(stalled.size()) + " of " + words.partitions(completed.size()) + (stalled.size() == 1 ? " answers" : " answer") +
-         " nothing" + numbers_words(stalled, completed.size());
+         " nothing" + numbers_words(stalled, played);
 }
 
 // The client library retries until a deadline, so its caller sees only the last attempt.
@@ -210,7 +221,7 @@ std::vector<OutageStatement> outage_statements(const Played& played, const Clust
     all.push_back({{gap.from, gap.to}, About::cluster, analysis::time_said(seconds(gap.length())) + " without any answer, from " + clock_text(gap.from) + " on"});
   if (const auto stopped = stopped_partitions(played); stopped && adds_news(*stopped)) {
     const std::size_t partitions = played.deployment.partitions.size();
-    const std::string when = when_words(*stopped, played, stopped->are_alike ? "" : "up to ") + numbers_words(stopped->partitions, partitions);
+    const std::string when = when_words(*stopped, played, stopped->are_alike ? "" : "up to ") + numbers_words(stopped->partitions, played);
     const std::string words = stopped_words(stopped->partitions.size(), partitions, product_of(cluster).words, played.incident.load.routing, when);
     all.insert(all.begin(), {{stopped->from, stopped->to}, About::partitions, words});
   }

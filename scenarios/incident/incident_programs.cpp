@@ -9,6 +9,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "models/services/watch.hpp"
 #include "models/world/clients/read_outages.hpp"
+#include "models/world/clients/requests.hpp"
 #include "models/world/site.hpp"
 #include "models/world/clients/ways.hpp"
 #include "scenarios/incident/incident_changes.hpp"
@@ -103,6 +104,16 @@ class Programs {
     }
   }
 
+  // The leaders that hold their clients' requests from a cut link on.
+  std::set<BrokerId> stranded_at(Instant cut) const {
+    std::set<BrokerId> all;
+    for (const world::Outage& outage : record_.outages) {
+      if (outage.start != cut) continue;
+      if (const auto leader = world::stranded_leader(world_.clusters[incident_.cluster], record_, outage)) all.insert(*leader);
+    }
+    return all;
+  }
+
   // When brokers are cut off from clients, and standalone gateways from brokers.
   void add_cuts(std::vector<workload::Change>& changes) const {
     using Kind = workload::Change::Kind;
@@ -115,9 +126,10 @@ class Programs {
     for (const failure::ScriptedFault& fault : incident_.script) {
       if (!failure::is_cut(failure::effect_of(fault, world_.modes))) continue;
       const failure::Element cut = world::seen_by_clients(world_, incident_.cluster, failure::find_element(site_, fault.on).element, failure::Effect::cut);
+      const std::set<BrokerId> stranded = stranded_at(time_of(fault).from);
       for (std::size_t b = 0; b < ours.size(); ++b) {
         const world::Server broker = world::server_of(world_, BrokerId{ours[b]});
-        if (!failure::is_link(cut.scope) && is_inside(site_, broker, cut.scope, cut.a))
+        if (failure::is_link(cut.scope) ? stranded.contains(BrokerId{ours[b]}) : is_inside(site_, broker, cut.scope, cut.a))
           add(time_of(fault), Kind::broker_hidden, Kind::broker_seen, b, 0);
         for (std::size_t g = 0; g < gateways.size() && failure::is_link(cut.scope); ++g)
           if (separates(site_, cut, gateways[g], broker)) add(time_of(fault), Kind::gateway_link_cut, Kind::gateway_link_heals, g, b);

@@ -153,7 +153,8 @@ analysis::Sheet outcome_sheet(const Played& played) {
                                     {"without_quorum", "", "1"},
                                     {"client_retries", played.incident.load.retries.are_made() ? "retries" : "", "1"},
                                     {"completed_by_retry", "", "1"},
-                                    {"load_amplification", "", "1"}},
+                                    {"load_amplification", "", "1"},
+                                    {"lost_acknowledged", "", "1"}},
                         .rows = {},
                         .notes = {}};
   const auto add = [&](const std::string& what, const workload::Timeline& timeline) {
@@ -180,7 +181,8 @@ analysis::Sheet outcome_sheet(const Played& played) {
                           count_cell(n.without_quorum),
                           count_cell(n.client_retries),
                           count_cell(n.completed_by_retry),
-                          rate_cell(amplification_of(timeline).overall)});
+                          rate_cell(amplification_of(timeline).overall),
+                          count_cell(lost_acknowledged(played))});
   };
   add(limiter_of(played.options.flow), played.timeline);
   if (played.unlimited) add("off, same load", *played.unlimited);

@@ -22,7 +22,7 @@ std::vector<PlayedStart> played_starts(const Played& played, Duration least) {
   failure::Site site = world::site_of(world);
   site.starts = world::start_table_of(world, site);
   failure::Timeline timeline(world.modes, world.script, site, Streams(played.seed));
-  const bool scans = world.clusters[played.incident.cluster].in_sync.has_value();
+  const bool scans = world.clusters[played.incident.cluster].start.scan_s > 0;
   std::vector<PlayedStart> starts;
   for (failure::Change change = timeline.next(Instant{}); change.at != never; change = timeline.next(change.at)) {
     const Instant from = change.at - change.start.counts();

@@ -148,9 +148,9 @@ std::vector<PageMetric> page_metrics(const std::vector<DesignRow>& rows) {
 
 Json metric_json(const PageMetric& metric) {
   // In the order of analysis::Quantity.
-  constexpr std::array quantities{"uptime",           "level", "share", "chance", "nines", "duration", "per_year",
-                                  "minutes_per_year", "rate",  "money", "count"};
-  static_assert(quantities.size() == static_cast<std::size_t>(analysis::Quantity::count) + 1);
+  constexpr std::array quantities{"uptime",           "level", "share", "chance", "nines",    "duration", "per_year",
+                                  "minutes_per_year", "rate",  "money", "count",  "byte_rate"};
+  static_assert(quantities.size() == static_cast<std::size_t>(analysis::Quantity::byte_rate) + 1);
   const std::string_view common = analysis::without_cluster(metric.name);
   return {{"name", metric.name},
           {"cluster", common == metric.name ? "" : metric.name.substr(0, metric.name.size() - common.size() - 1)},

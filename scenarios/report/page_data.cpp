@@ -29,6 +29,7 @@
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/figures/load_study.hpp"
+#include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -121,10 +122,10 @@ Json place_json(const world::Options& world, std::size_t broker, const std::stri
   return {{"name", name}, {"region", world.topology.regions[zone.region.index()].name}, {"zone", zone.name}, {"node", node.name}};
 }
 
-Json controllers_json(const world::Options& world, const world::InSync& in_sync) {
+Json controllers_json(const world::Options& world, std::span<const BrokerId> controllers) {
   Json all = Json::array();
-  for (const BrokerId controller : in_sync.controllers) all.push_back(place_json(world, controller.index(), std::to_string(all.size())));
-  return {{"needed", quorum::WriteRule{}.needed(static_cast<int>(in_sync.controllers.size()))}, {"places", std::move(all)}};
+  for (const BrokerId controller : controllers) all.push_back(place_json(world, controller.index(), std::to_string(all.size())));
+  return {{"needed", quorum::WriteRule{}.needed(static_cast<int>(controllers.size()))}, {"places", std::move(all)}};
 }
 
 Json places_json(const Findings& found, std::size_t cluster, const workload::Deployment& deployment, PageDetail detail) {
@@ -154,7 +155,8 @@ Json places_json(const Findings& found, std::size_t cluster, const workload::Dep
                   {{"region", outages_json(found, failure::Scope::region)},
                    {"zone", outages_json(found, failure::Scope::zone)},
                    {"node", outages_json(found, failure::Scope::node)}}}};
-  if (const auto& in_sync = found.world.clusters[cluster].in_sync) places["controllers"] = controllers_json(found.world, *in_sync);
+  if (const auto controllers = found.world.clusters[cluster].controllers(); !controllers.empty())
+    places["controllers"] = controllers_json(found.world, controllers);
   return places;
 }
 
@@ -184,6 +186,7 @@ Json clusters_json(const Findings& found, PageDetail detail) {
                    {"demand", demand_of(cluster)},
                    {"is_task_assumed", cluster.load.is_task_assumed},
                    {"commands", command_words(cluster)},
+                   {"command_bytes", command_bytes_of(cluster)},
                    {"promise", level ? Json(*level) : Json(nullptr)},
                    {"capacities", capacities_json(found, c)},
                    {"explained_minutes", value_json(designs.empty() ? nullptr : find(designs.front().metrics, prefix + analysis::named::downtime))},

@@ -184,8 +184,8 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
     lines.push_back({analysis::total_title, "an hour in which a third of the requests fail counts as 20 min. Lost data and overload have no price."});
   if (const analysis::AnswerLine causes = analysis::causes_line(first.figures, 3); !causes.words.empty())
     lines.push_back({"Downtime from", causes.words});
-  for (const auto line_of : {analysis::retention_line, analysis::in_sync_line, analysis::power_loss_line, analysis::unsealing_line,
-                             analysis::evidence_line, analysis::extrapolation_line})
+  for (const auto line_of : {analysis::retention_line, analysis::standby_line, analysis::in_sync_line, analysis::power_loss_line,
+                             analysis::unsealing_line, analysis::evidence_line, analysis::extrapolation_line})
     if (const analysis::AnswerLine line = line_of(first.figures); !line.words.empty())
       lines.push_back({line.figure, without_instructions(line.words)});
   lines.push_back(

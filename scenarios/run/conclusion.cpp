@@ -13,7 +13,7 @@
 #include "models/world/full_disks.hpp"
 #include "scenarios/run/figures/design_scope.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
-#include "scenarios/run/figures/self_defeating.hpp"
+#include "scenarios/run/figures/kafka/self_defeating.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/figures/recovery.hpp"

@@ -10,8 +10,8 @@ namespace {
 
 // The solver leaves controllers out, but they are part of the cut sets.
 void add_controllers(const world::Cluster& cluster, analysis::ModelCluster& model) {
-  if (!cluster.in_sync) return;
-  for (const BrokerId controller : cluster.in_sync->controllers) model.controllers.push_back(controller.value);
+  if (cluster.controllers().empty()) return;
+  for (const BrokerId controller : cluster.controllers()) model.controllers.push_back(controller.value);
   model.brokers.clear();
   for (const BrokerId broker : world::brokers_in(cluster)) model.brokers.push_back(broker.value);
 }

@@ -6,7 +6,7 @@
 
 #include "scenarios/catalog/reader/hardware.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 #include "scenarios/schema/writes.hpp"
 
 namespace nines::scenarios {
@@ -47,7 +47,7 @@ double backup_bytes(const Scenario& scenario, const Cluster& cluster) {
   if (scenario.costs.backups && scenario.costs.backups->bytes && scenario.clusters.size() == 1)
     return static_cast<double>(*scenario.costs.backups->bytes);
   const double log_s = backup != nullptr && backup->continuous ? seconds(backup->every) : uncompacted_log_s(cluster);
-  const double retained_s = product_of(cluster).backup == BackupContent::retained_log ? mean_retained_s(cluster) : 0;
+  const double retained_s = product_of(cluster).backup == BackupContent::retained_log ? mean_readable_s(cluster) : 0;
   return state + std::max(log_s, retained_s) * log_bytes_per_s(cluster.load);
 }
 

@@ -15,8 +15,10 @@ namespace {
 constexpr double one_of_three = 1.0 / 3;
 
 ClientWait client_wait(const clients::Rules& rules, const clients::Disruption& disruption) {
-  const Duration requests = clients::Departures(rules, disruption).last();
-  return {requests, std::max(requests, clients::wait_of_workers(rules, disruption).longest)};
+  const clients::Departures departures(rules, disruption);
+  const clients::WorkerWait workers = clients::wait_of_workers(rules, disruption);
+  const Duration all = std::max(departures.last(), workers.longest);
+  return {departures.last(), all, std::max(departures.latest(), workers.longest + workers.beyond) > all};
 }
 
 double mean_stay_s(const ClientChoice& choice) { return clients::Departures(rules_of(choice), {.servers = one_of_three}).stayed_s(clients::forever); }

@@ -11,7 +11,8 @@ namespace nines::scenarios {
 // Until the last client has left one of three servers, or of three regions.
 struct ClientWait {
   Duration requests{0};
-  Duration all{0};  // With job workers.
+  Duration all{0};              // With job workers.
+  bool is_lower_bound = false;  // Of `all`.
 
   bool is_shorter_than(ClientWait other) const { return all != other.all ? all < other.all : requests < other.requests; }
 };

@@ -22,7 +22,7 @@ clients::Rules client_rules_of(const Cluster& cluster) {
   const Duration timeout = cluster.profile.client_timeout;
   const ClientLibrary* library = product.client.library.get();
   clients::Rules rules{.keep_alive = product.keep_alive.value_or(clients::KeepAlive{timeout, timeout}),
-                       .retries = library != nullptr ? library->retries : product.in_sync.has_value(),
+                       .retries = library != nullptr ? library->retries : product.retries,
                        .library = {.worker_connections = library != nullptr ? std::min(1, library->worker_connections) : 0},
                        .via = product.client.via};
   if (product.has_timers_of_library()) rules = rules_of(product.client);

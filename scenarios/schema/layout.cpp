@@ -12,7 +12,7 @@
 #include "models/broker/zone_use.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
@@ -245,7 +245,7 @@ broker::Partitions placement_of_topic(Cluster cluster, const Topic& topic, const
 bool is_placed_at_random(const Cluster& cluster) { return has_rule(cluster, PlacementRule::random) && cluster.brokers > cluster.replication; }
 
 broker::ZoneChance chance_of_surviving_zones(const Cluster& cluster, const topology::Topology& places) {
-  if (product_of(cluster).in_sync) return chance_with_controllers(cluster, places);
+  if (cluster.controllers > 0) return chance_with_controllers(cluster, places);
   if (cluster.spread == Spread::scheduler && !is_placed_at_random(cluster)) {
     const Scheduled choices = scheduled(cluster, places, nodes_of(cluster, places));
     return broker::chance_of_draws(choices.draws, choices.partitions);

@@ -59,7 +59,7 @@ bool adds_members(const Scenario& scenario, std::size_t cluster) {
 
 // Kafka's ProducerConfig requires a delivery.timeout.ms of at least request.timeout.ms.
 void reject_producers(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
-  if (!product.in_sync) return;
+  if (!product.has_topics()) return;
   if (product.client_way != clients::Way::leader)
     all.push_back({"clients", {"client.way"}, product.words.name + "'s producers write to the leader, so these figures describe no real cluster"});
   const Duration attempt = client_rules_of(cluster).keep_alive.most;
@@ -169,7 +169,7 @@ analysis::ProductWords table_words_of(const Scenario& scenario) {
   return words;
 }
 
-double command_bytes_of(const Cluster& cluster) { return product_of(cluster).in_sync ? static_cast<double>(cluster.load.bytes) : 0; }
+double command_bytes_of(const Cluster& cluster) { return product_of(cluster).batch_bytes() ? static_cast<double>(cluster.load.bytes) : 0; }
 
 std::string release_said(const Cluster& cluster) {
   const Product& product = product_of(cluster);

@@ -14,10 +14,7 @@ namespace nines::scenarios {
 inline const Product& product_of(const Cluster& cluster) { return product_or_default(cluster.product); }
 
 // How many replicas a write to the cluster needs.
-inline quorum::WriteRule write_rule_of(const Cluster& cluster) {
-  const std::optional<InSyncProduct>& in_sync = product_of(cluster).in_sync;
-  return in_sync ? in_sync->rules.write_rule() : quorum::WriteRule{};
-}
+inline quorum::WriteRule write_rule_of(const Cluster& cluster) { return product_of(cluster).write_rule(); }
 
 // A value of a cluster with which its product does not start, or that it does not have. The file stays valid.
 struct Rejection {

@@ -9,7 +9,7 @@
 
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/schema/resolve/in_sync.hpp"
+#include "scenarios/schema/kafka/in_sync.hpp"
 #include "scenarios/schema/resolve/members.hpp"
 #include "scenarios/schema/resolve/no_effect.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"

@@ -63,6 +63,7 @@ struct Disk {
   double bytes_per_s = 0;  // Write throughput; 0: no limit.
   bool is_on_network{};    // The machine's limits for disks apply too.
   bool is_fsync_given{};   // By the scenario, not by the catalogue.
+  DiskType::Size largest{};
 };
 
 // A machine type that the scenario defines.
@@ -277,6 +278,8 @@ struct Standby {
   } kind = Kind::cold;
   Law decision, machines, storage, reroute;
   Duration behind{0};
+  std::optional<Duration> moves_after{};  // People also move to a hot one in an outage that has lasted so long.
+  bool is_lag_given{};
   // Mean seconds until brokers can start in the standby region, or restore a backup there. With `exports`, the secondary storage must be ready first.
   double takes_s(bool exports) const { return decision.mean_s() + machines.mean_s() + (exports ? storage.mean_s() : 0) + reroute.mean_s(); }
 };

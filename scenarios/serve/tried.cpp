@@ -70,7 +70,10 @@ analysis::ProductWords words_of_tried(const TriedDesign& design) {
 
 analysis::ShortAnswer tried_differences(const TriedDesign& pinned, const TriedDesign& shown) {
   const analysis::ProductWords product = words_of_tried(shown);
-  const auto card_of = [&](const TriedDesign& design) { return analysis::scorecard_of({.metrics = &design.row.metrics, .words = product}); };
+  const auto card_of = [&](const TriedDesign& design) {
+    return analysis::scorecard_of(
+        {.metrics = &design.row.metrics, .words = product, .command_bytes = analysis::command_bytes_in(design.row.metrics, "")});
+  };
   const analysis::Scorecard was = card_of(pinned), is = card_of(shown);
   const analysis::DesignStanding before(pinned.row.metrics, {}), after(shown.row.metrics, {});
   const auto line_at = [&](std::size_t r) -> AnswerLine {
@@ -78,7 +81,8 @@ analysis::ShortAnswer tried_differences(const TriedDesign& pinned, const TriedDe
     if (was[r].is_known && is[r].is_known && was[r].unit != is[r].unit) return {"", "cannot be compared with " + was[r].text};
     if (is[r].unit == "1/s" && pinned.commands != shown.commands) return {"", "cannot be compared with " + pinned.commands};
     if (was[r].text == is[r].text) return {"", "the same"};
-    const std::string words = change_said(was[r], is[r], shown.commands);
+    const bool is_in_bytes = is[r].unit == "1/s" && analysis::command_bytes_in(shown.row.metrics, "") > 0;
+    const std::string words = is_in_bytes ? "was " + was[r].text : change_said(was[r], is[r], shown.commands);
     if (is_cost && pinned.bill_lacks != shown.bill_lacks) return {"", words + ", but the bills cover different parts"};
     const analysis::Ahead who = ahead_in(r, after, before);
     if (who == analysis::Ahead::neither) return {"", was[r].is_known && is[r].is_known ? words + ": about the same" : words};

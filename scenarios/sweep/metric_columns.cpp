@@ -66,6 +66,7 @@ analysis::AnswerTable::Heading column_heading(std::string_view name, std::string
     case analysis::Quantity::uptime: heading.unit = "%"; break;
     case analysis::Quantity::per_year: heading.unit = "a year"; break;
     case analysis::Quantity::minutes_per_year: heading.unit = "min/year"; break;
+    case analysis::Quantity::byte_rate: heading.unit = "MB/s"; break;
     case analysis::Quantity::rate: heading.unit = "per s"; break;
     case analysis::Quantity::money:
       heading.unit = unit.empty() ? "a " + analysis::money_period(name) : std::string(unit);
@@ -93,6 +94,7 @@ std::string column_cell(const analysis::Metric& metric) {
     case analysis::Quantity::uptime: return bound + without_unit(analysis::percent_up(value), ' ');
     case analysis::Quantity::per_year:
     case analysis::Quantity::minutes_per_year: return bound + analysis::said(value);
+    case analysis::Quantity::byte_rate: return bound + analysis::rate_number(value / 1e6);
     case analysis::Quantity::rate: return bound + (value < 1e-8 ? "0" : without_unit(analysis::rate_said(value), '/'));
     case analysis::Quantity::money: return bound + without_unit(analysis::money_said(value, ""), ' ');
     case analysis::Quantity::duration: return bound + (value == 0 ? "0 s" : analysis::time_said(value));

@@ -45,7 +45,7 @@ double least_failures(const world::Options& world, std::size_t cluster) {
   world::Options sure = world;
   // In-sync replicas, and clusters that heal themselves, can recover lost disks sooner than the solver does.
   const world::Cluster& own = world.clusters[cluster];
-  if (own.writes != quorum::WriteRule{} || own.members.healing.acts())
+  if (!own.writes.is_majority() || own.members.healing.acts())
     std::erase_if(sure.modes, [](const failure::Mode& mode) { return traits(mode.effect).damages_disks(); });
   const Reduced reduced = reduce(sure);
   if (std::ranges::any_of(reduced.omitted, may_shorten_outages)) return 0;

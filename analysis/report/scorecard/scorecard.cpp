@@ -32,15 +32,19 @@ std::optional<LossOutcome> outcome_in(const ScoreRow::Loss& loss, const Metric& 
     const Metric* metric = find(metrics, in_cluster(cluster, loss_metric(loss.kind, figure)));
     return metric != nullptr ? metric->value.value_or(0) : 0;
   };
+  // A few clients can dial a lost server again and again, so such a wait is the least of its range.
+  const auto is_least = [](const Metric* wait) { return wait != nullptr && wait->low == wait->value && wait->high > wait->value; };
+  const bool is_of_dials = time.detail == words_of(FailureCause::keep_alive).name && is_least(&time);
   return LossOutcome{.seconds = *time.value,
                      .share = share->value.value_or(1),
                      .lost_s = data->value.value_or(without_end),
                      .per_year = often != nullptr ? often->value.value_or(0) : 0,
-                     .is_lower_bound = time.bound() == Bound::at_least,
+                     .is_lower_bound = time.bound() == Bound::at_least || is_of_dials,
                      .cause = time.detail,
                      .reason = data->detail,
                      .worker_wait_s = of_workers("worker_wait"),
-                     .worker_share = of_workers("worker_share")};
+                     .worker_share = of_workers("worker_share"),
+                     .may_workers_wait_longer = is_least(find(metrics, in_cluster(cluster, loss_metric(loss.kind, "worker_wait"))))};
 }
 
 // A cluster in one zone has no metric for its throughput without that zone.
@@ -176,7 +180,7 @@ std::string failing_said(const LossOutcome& loss, std::string_view verb) {
 std::string workers_said(const LossOutcome& loss) {
   if (loss.worker_wait_s <= loss.seconds) return {};
   const std::string share = loss.worker_share < 0.005 ? "< 1" : fixed(100 * loss.worker_share, 0);
-  return share + " % of job workers get no job for " + time_said(loss.worker_wait_s);
+  return share + " % of job workers get no job for " + (loss.may_workers_wait_longer ? "over " : "") + time_said(loss.worker_wait_s);
 }
 
 std::string lost_said(const LossOutcome& loss) {
@@ -249,6 +253,7 @@ std::string figure_text(const Metric& metric, const Subject::Cluster& cluster) {
   switch (known->quantity) {
     case Quantity::uptime: return availability_said(metric);
     case Quantity::per_year: return bound + frequency_said(value);
+    case Quantity::byte_rate: return bound + carried_said(value, 1);
     case Quantity::rate: return bound + load_said(value, cluster.command_bytes, cluster.commands);
     case Quantity::money: return bound + money_said(value, metric.unit.substr(0, metric.unit.find('/')));
     case Quantity::duration: return bound + (value == 0 ? "0 s" : time_said(value));

@@ -22,6 +22,7 @@ struct LossOutcome {
   std::string cause{};          // The name of a FailureCause.
   std::string reason{};         // Why all data are lost: "no backup".
   double worker_wait_s = 0, worker_share = 0;
+  bool may_workers_wait_longer = false;
 };
 // "21 % of job workers get no job for 2.4 min". Empty unless they wait longer than the requests.
 std::string workers_said(const LossOutcome& loss);

@@ -117,7 +117,7 @@ class ClusterImpacts {
     const world::Cluster& cluster = plan_.options.clusters[cluster_];
     const bool can_be_unseated = cluster.profile.pre_vote == raft::PreVote::off && cluster.profile.vote_lease == raft::VoteLease::off;
     const bool ends_early = impact.time.value > 0 && impact.time.value < world::mean_repair_s(mode);
-    return can_be_unseated && !cluster.in_sync && ends_early && failure::is_pair(hit.element.scope);
+    return can_be_unseated && cluster.writes.is_majority() && ends_early && failure::is_pair(hit.element.scope);
   }
 
   // With the preferred leaders.
@@ -187,6 +187,9 @@ class ClusterImpacts {
     const double share = time_s > 0 ? std::min(1.0, history.failed_s() / time_s) : 0;
     impact.time = {time_s, time_s, time_s};
     impact.share = {share, share, share};
+    for (const world::LostServer& lost : history.lost_servers())
+      if (const clients::Departures departures(rules(), lost.disruption); departures.latest() > departures.last())
+        impact.time.high = std::max(impact.time.high, seconds(std::min(departures.latest(), lost.disruption.length)));
     return impact;
   }
 

@@ -78,7 +78,7 @@ void add_way_back(const world::Consequence& hit, std::size_t cluster, Instant at
   const auto add = [&](Step::Of procedure, Step::What what) { record.steps.push_back({at, static_cast<std::uint16_t>(cluster), procedure, what}); };
   if (hit.by == world::RecoveryBy::restore) return add(Step::Of::restore, Step::What::restored);
   if (hit.by == world::RecoveryBy::last_replica) return add(Step::Of::last_replica, Step::What::forced);
-  if (hit.lost == world::DataLost::all)
+  if (hit.lost == world::DataLost::all || hit.lost == world::DataLost::since_copy)
     for (const world::Outage& outage : record.outages) record.data_losses.push_back({outage.partition, at});
   else if (!record.procedures.empty())
     add(Step::Of::failover, Step::What::forced);

@@ -12,7 +12,7 @@ namespace nines::analysis {
 using world::Replica;
 
 std::vector<BrokerId> possible_leaders(const world::Cluster& cluster) {
-  if (cluster.partitions.size() > 1 || cluster.in_sync || cluster.profile.priority_election || cluster.profile.rebalance != raft::Rebalance::none)
+  if (cluster.partitions.size() > 1 || !cluster.writes.is_majority() || cluster.profile.priority_election || cluster.profile.rebalance != raft::Rebalance::none)
     return {};
   std::vector<Replica> voters = cluster.partitions.front();
   std::ranges::stable_sort(voters, std::greater(), &Replica::priority);
@@ -73,7 +73,7 @@ std::ptrdiff_t Successions::entrances_without(const Replica& one) const {
 
 // Raft paper 5.4.1: under load, a follower that still hears the old leader has a longer log, and does not vote for one that is cut off from it.
 bool Successions::is_outdated(const Replicas& replicas, const Replica& leader, const Replica& one) const {
-  if (!traits(effect_).cuts || cluster_.in_sync || cluster_.load.appends_per_second <= 0 || !are_apart(leader, one)) return false;
+  if (!traits(effect_).cuts || !cluster_.writes.is_majority() || cluster_.load.appends_per_second <= 0 || !are_apart(leader, one)) return false;
   const auto votes = [&](const Replica& other) { return are_apart(leader, other) && !are_apart(one, other); };
   return std::ranges::count_if(replicas, votes) < quorum::majority(static_cast<int>(replicas.size()));
 }

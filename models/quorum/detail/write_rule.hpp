@@ -12,6 +12,8 @@ struct WriteRule {
   int least = 0;               // Writes stop with fewer replicas than this, the leader included. 0: a majority.
   bool waits_for_all = false;  // A write also waits for each further replica that is in sync.
 
+  // Any two majorities share a replica. Votes, and the formulas for lost data, rest on that.
+  constexpr bool is_majority() const { return least == 0; }
   // For a partition with so many replicas that vote.
   constexpr int needed(int replicas) const { return least == 0 ? majority(replicas) : std::min(least, replicas); }
   constexpr int tolerated(int replicas) const { return replicas == 0 ? 0 : replicas - needed(replicas); }

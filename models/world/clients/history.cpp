@@ -67,12 +67,11 @@ void ClientHistory::add_outages(const Plan& plan, std::size_t cluster,
                                 std::span<const failure::Change> changes, const Record& record) {
   const std::uint32_t first = first_partition_of(plan.options, cluster);
   const auto is_ours = [&](const Outage& outage) { return outage.partition.value - first < partitions_; };
-  const auto& in_sync = plan.options.clusters[cluster].in_sync;
-  const bool waits_for_replicas = in_sync.has_value();
+  const Duration longest_stall = plan.options.clusters[cluster].longest_stall();
+  const bool waits_for_replicas = longest_stall > 0ns;
   const auto cause_of = [&](const Outage& outage) {
     // A silent replica has long left the in-sync set by then, so the leader reaches too few.
-    const bool is_long =
-        in_sync && outage.end - outage.start > 2 * (in_sync->rules.lag + in_sync->rules.session);
+    const bool is_long = waits_for_replicas && outage.end - outage.start > 2 * longest_stall;
     if (is_long && (outage.phase == Phase::election || outage.phase == Phase::pause)) return Cause::no_quorum;
     switch (outage.phase) {
       case Phase::election:

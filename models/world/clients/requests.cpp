@@ -84,6 +84,10 @@ class Ways {
               .is_region = is_region};
     }
   };
+  struct CutLink {
+    failure::Element link;
+    Instant start, end = never;
+  };
   // A disruption, and the commands that it affects.
   struct Affected {
     Kind kind = Kind::leaderless;
@@ -128,7 +132,15 @@ class Ways {
            silent.start + clients::Departures(rules_, silent.disruption()).last() > now_;
   }
 
+  void note_cut_link(const Change& change) {
+    if (change.stage == Stage::begin) return cut_links_.push_back({change.element, change.at});
+    const auto is_open = [&](const CutLink& one) { return one.link == change.element && one.end == never; };
+    const auto open = std::find_if(cut_links_.rbegin(), cut_links_.rend(), is_open);
+    if (open != cut_links_.rend()) open->end = change.at;
+  }
+
   void note_cut(const Change& change) {
+    if (failure::is_link(change.element.scope)) note_cut_link(change);
     if (change.stage == Stage::begin) return cuts_.push_back(change.element);
     if (const auto found = std::find(cuts_.begin(), cuts_.end(), change.element); found != cuts_.end())
       cuts_.erase(found);
@@ -246,13 +258,26 @@ class Ways {
       obstacles_.push_back(obstacle_of(one.kind, one.start, stretch, one.share, one.mode));
   }
 
+  void add_stranded_leader(const Outage& outage) {
+    const auto cut = std::ranges::lower_bound(cut_links_, outage.start, {}, &CutLink::start);
+    if (cut == cut_links_.end() || cut->start != outage.start) return;
+    if (!stranded_leader(plan_.options.clusters[cluster_], record_, outage)) return;
+    const Duration length = cut->end != never ? cut->end - cut->start : clients::forever;
+    add({Kind::unreached,
+         outage.start,
+         1.0 / partitions_,
+         outage.mode,
+         {Disruption::Kind::leader_silent, length}},
+        outage.end - outage.start);
+  }
+
   // Clients that talk to leaders learn of the new one only when they leave the old one.
   void add_stale_leader(const Outage& outage, std::span<const Leadership> leaders) {
     const auto next = std::ranges::upper_bound(leaders, outage.start, {}, &Leadership::from);
     if (next == leaders.begin()) return;
     std::size_t s = brokers_[(next - 1)->leader.index()].silence;
     while (s != none && silences_[s].start > outage.start) s = silences_[s].earlier;
-    if (s == none || silences_[s].end <= outage.start) return;
+    if (s == none || silences_[s].end <= outage.start) return add_stranded_leader(outage);
     const Silent& silent = silences_[s];
     Disruption disruption{Disruption::Kind::leader_silent, silent.disruption().length};
     // A machine that returns has lost the open requests. A client that keeps them sends no later ones first.
@@ -316,6 +341,7 @@ class Ways {
   std::vector<State> brokers_, gateways_;
   std::size_t answering_, running_;  // Of the entrances.
   std::vector<failure::Element> cuts_;
+  std::vector<CutLink> cut_links_;  // By start, also those that have ended.
   std::vector<Silent> silences_;
   std::vector<std::size_t> recent_;  // The silences that may still have clients.
   std::vector<Obstacle> obstacles_;
@@ -344,6 +370,14 @@ std::vector<Obstacle> obstacles_of(const Plan& plan, std::size_t cluster, std::s
     obstacles.push_back({Kind::barrier, barrier.start, barrier.end, failed, {}, barrier.mode, cause});
   }
   return obstacles;
+}
+
+std::optional<BrokerId> stranded_leader(const Cluster& cluster, const Record& record, const Outage& outage) {
+  if (!cluster.writes.waits_for_all) return std::nullopt;
+  const std::span<const Leadership> leaders = of_partition(record.leaderships, outage.partition.value);
+  const auto next = std::ranges::upper_bound(leaders, outage.start, {}, &Leadership::from);
+  if (next == leaders.begin() || next == leaders.end() || next->from > outage.end) return std::nullopt;
+  return next->leader != (next - 1)->leader ? std::optional((next - 1)->leader) : std::nullopt;
 }
 
 std::uint32_t first_partition_of(const Options& options, std::size_t cluster) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -48,5 +49,9 @@ std::span<const Entry> of_partition(const std::vector<Entry>& all, std::uint32_t
 
 // A record numbers the partitions of all clusters in one sequence.
 std::uint32_t first_partition_of(const Options& options, std::size_t cluster);
+
+// The leader that is replaced in an outage which a cut link has begun. If it waits for all replicas, it holds
+// the requests of its clients as a silent one does. Otherwise this is absent.
+std::optional<BrokerId> stranded_leader(const Cluster& cluster, const Record& record, const Outage& outage);
 
 }  // namespace nines::world

@@ -35,10 +35,12 @@ struct InSyncRules {
   Duration stop_timeout = 30s;     // An orderly stop waits so long for a controller. Then the broker is killed.
   Duration consumer_timeout{0};    // Consumers stay so long with a silent leader.
   Duration metadata_age = 300s;    // metadata.max.age.ms: clients stay so long with a leader that does not know that it is replaced.
+  Duration group_session = 45s;    // session.timeout.ms of consumers
 
   // The controller looks for expired sessions at this interval, and a leader for followers that lag at that one.
   Duration session_check() const { return session / 8; }
   Duration lag_check() const { return lag / 2; }
+  Duration longest_stall() const { return std::max(session + session_check(), lag + lag_check()); }
   quorum::WriteRule write_rule() const { return acks == Acks::all ? quorum::WriteRule{min_replicas, true} : quorum::WriteRule{1, false}; }
 };
 

@@ -8,9 +8,22 @@
 
 #include "models/world/in_sync/replication.hpp"
 #include "models/world/in_sync/waiting_stops.hpp"
+#include "models/world/recovery_times.hpp"
 #include "models/world/world.hpp"
 
 namespace nines::world {
+namespace {
+
+// What is still missing of a whole log when people have written its backup into the partition.
+double unrestored_s(const Options& options, std::size_t cluster, const in_sync::LostRecords& lost) {
+  const BackupRestore* restore = restore_of(options, cluster);
+  if (restore == nullptr) return seconds(lost.of_writes);
+  const failure::Mode* mode = mode_at(options, lost.mode);
+  const RestoreFrom from = mode != nullptr ? restore_from(options, *restore, mode->scope, *mode) : restore_from(options, *restore, failure::Scope::region);
+  return std::min(seconds(lost.of_writes), from == RestoreFrom::nothing ? infinity : lost_work(*restore, from).mean_s);
+}
+
+}  // namespace
 
 struct InSyncClusters::One {
   std::uint16_t cluster = 0;
@@ -213,9 +226,10 @@ void InSyncClusters::add_data_losses(const World& world, const GroupPlan& partit
   const std::uint32_t number = partition.partition.value - one.first_partition;
   const in_sync::Layout& layout = one.replication.layout();
   for (const in_sync::LostRecords& lost : one.replication.partition(number).losses()) {
-    const double expected = per_s * seconds(lost.of_writes);
+    const bool is_whole = lost.of_writes >= layout.assignments[layout.of_partition[number]].topic.retention;
+    const double expected = per_s * (is_whole ? unrestored_s(world.plan().options, partition.cluster, lost) : seconds(lost.of_writes));
     const bool has_none = arrivals.uniform({.index = static_cast<std::uint64_t>(count_ns(lost.at))}) < std::exp(-expected);
-    if (has_none && lost.of_writes < layout.assignments[layout.of_partition[number]].topic.retention) continue;
+    if (has_none && !is_whole) continue;
     losses.push_back({partition.partition, lost.at, static_cast<std::uint64_t>(std::max(1.0, std::round(expected))), lost.mode});
   }
 }

@@ -2,6 +2,8 @@
 // answers without knowing of its successor.
 #pragma once
 
+#include <algorithm>
+
 #include "models/world/in_sync/sessions.hpp"
 
 namespace nines::world::in_sync {
@@ -15,13 +17,17 @@ class KnownLeader {
   Duration review(Instant now, raft::Member leader, const Assignment& assignment, const Sessions& sessions, const InSyncRules& rules);
 
   raft::Member member() const { return member_; }
-  Instant due() const { return due_; }  // When the last consumer asks for the new leader, or never.
+  bool is_rejoining() const { return rejoins_ != never; }   // The groups that it coordinates have lost their sessions.
+  Instant due() const { return std::min(due_, rejoins_); }  // When the last consumer asks for the new leader, or never.
 
  private:
+  void review_session(Instant now, const InSyncRules& rules);
+
   raft::Member member_;
   Instant silent_since_ = never;
   Instant unaware_since_ = never;
   Instant due_ = never;
+  Instant rejoins_ = never;
 };
 
 }  // namespace nines::world::in_sync

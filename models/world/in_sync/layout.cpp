@@ -37,11 +37,13 @@ Layout::Layout(const Options& options, std::size_t cluster) : brokers(brokers_in
   for (const BrokerId broker : brokers) keys.push_back(stream_key("session", options.brokers[broker.index()].name));
 
   const std::vector<TopicRules>& topics = options.clusters[cluster].topics;
-  std::map<std::tuple<std::vector<std::uint32_t>, std::vector<raft::Member>, std::uint16_t>, std::uint32_t> known;
-  const auto add = [&](const std::vector<Replica>& replicas) {
+  std::map<std::tuple<std::vector<std::uint32_t>, std::vector<raft::Member>, std::uint16_t, bool>, std::uint32_t> known;
+  const auto add = [&](const std::vector<Replica>& replicas, bool holds_offsets) {
     Assignment assignment = assignment_of(replicas, *this);
+    assignment.holds_offsets = holds_offsets;
     const std::uint16_t topic = replicas.front().topic;
-    const auto [found, is_new] = known.try_emplace({assignment.brokers, assignment.preference, topic}, static_cast<std::uint32_t>(known.size()));
+    const auto [found, is_new] =
+        known.try_emplace({assignment.brokers, assignment.preference, topic, holds_offsets}, static_cast<std::uint32_t>(known.size()));
     if (!is_new) return found->second;
     assignment.topic = topics.empty() ? TopicRules{rules.min_replicas, rules.unclean_election, given.retention} : topics[topic];
     assignment.topic.retention = std::max<Duration>(assignment.topic.retention, 1s);
@@ -51,8 +53,8 @@ Layout::Layout(const Options& options, std::size_t cluster) : brokers(brokers_in
     assignments.push_back(std::move(assignment));
     return found->second;
   };
-  for (const std::vector<Replica>& replicas : options.clusters[cluster].partitions) of_partition.push_back(add(replicas));
-  for (const std::vector<Replica>& replicas : options.clusters[cluster].offsets) add(replicas);
+  for (const std::vector<Replica>& replicas : options.clusters[cluster].partitions) of_partition.push_back(add(replicas, false));
+  for (const std::vector<Replica>& replicas : options.clusters[cluster].offsets) add(replicas, true);
 }
 
 std::uint32_t Layout::index_of(BrokerId broker) const {

@@ -15,6 +15,7 @@ struct Assignment {
   std::vector<raft::Member> preference;  // All members. The first is the preferred leader.
   Duration round_trip{0};                // The mean between the first two.
   TopicRules topic{};                    // Its retention is above 0.
+  bool holds_offsets = false;            // Its leader coordinates consumer groups.
 };
 
 struct Layout {

@@ -268,7 +268,7 @@ void Partition::review(const Context& c) {
   const bool commits = c.now >= commits_from_ && in_sync_ - fetch == 0 && count(in_sync_) >= least_in_sync(c);
   const bool is_writable = serves && (commits || !waits_for_all);
   review_clients(c);
-  is_readable_ = serves && commits && known_.member() == leader_;
+  is_readable_ = serves && commits && known_.member() == leader_ && !known_.is_rejoining();
   ledger_.note_quorum(c.now, cause_, is_writable ? Ledger::Quorum::complete : quorum(c, fetch));
   ledger_.note_writer(c.now, cause_, is_writable ? leader_ : nobody, epoch_);
   if (keep_ == Keep::in_sync_sets) ledger_.note_voters(c.now, in_sync_);

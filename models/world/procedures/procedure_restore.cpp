@@ -38,11 +38,7 @@ Instant RestoreProcedure::last_backup(const Controls& world, Instant t) const {
 bool RestoreProcedure::begin(const Controls& world, const failure::Change& change) {
   const BackupRestore& restore = world.options().restores[index_];
   if (world.quorums_emptied(cluster_) == team_.majorities_lost || world.is_recovering(cluster_)) return false;
-  const std::vector<failure::Mode>& modes = world.options().modes;
-  const std::vector<failure::ScriptedFault>& script = world.options().script;
-  const failure::Mode* mode = change.mode < modes.size()                   ? &modes[change.mode]
-                              : change.mode - modes.size() < script.size() ? failure::mode_of(script[change.mode - modes.size()], modes)
-                                                                           : nullptr;
+  const failure::Mode* mode = mode_at(world.options(), change.mode);
   const RestoreFrom from = mode != nullptr ? restore_from(world.options(), restore, change.element.scope, *mode)
                                            : restore_from(world.options(), restore, change.element.scope);
   if (from == RestoreFrom::nothing) {

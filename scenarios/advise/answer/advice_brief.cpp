@@ -16,6 +16,7 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/advice_answer.hpp"
 #include "scenarios/advise/answer/advice_total.hpp"
+#include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/advise/answer/advice_scorecards.hpp"
@@ -117,6 +118,7 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   answer.losses = analysis::loss_table({&own, 1}, analysis::ScoreDetail::brief);
   for (const AnswerLine& line : whole.lines)
     if (line.figure == gives_up_figure) lines.add(line);
+  lines.add(tiered_storage_line(*advice.choice, advice.needs));
   lines.add(disaster_line(advice));
   lines.add(backup_line(advice));
   lines.add(library_line(advice));

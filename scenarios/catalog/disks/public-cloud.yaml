@@ -8,13 +8,15 @@ disks:
   gp3:
     fsync: {lognormal: {median: 0.66ms, sigma: 0.33}, min: 0.33ms, max: 5.1ms}
     iops: 3000/s
-    throughput: 125MB/s
+    throughput: 125MiB/s
+    largest: {upTo: 64Ti, iops: 80000/s, throughput: 2000MiB/s}
     network: true
-    source: "besthub.dev, fio with 2,300-byte writes on m6i.xlarge: mean 0.70 ms, sd 0.24, min 0.327, max 5.09; IOPS and throughput: what every volume has, cloudonaut 2021"
+    source: "besthub.dev, fio with 2,300-byte writes on m6i.xlarge: mean 0.70 ms, sd 0.24, min 0.327, max 5.09; IOPS and throughput: what every volume has; these and the largest: EC2's CreateVolume, botocore 1.45.11"
   gp2:
     fsync: {lognormal: {median: 1.38ms, sigma: 0.28}, min: 0.5ms, max: 10ms}
     iopsPerGiB: 3/s
     maxIops: 16000/s
+    largest: {upTo: 16Ti}
     throughput: 250MB/s
     sizes: [{upTo: 33Gi, iops: 100/s, throughput: 128MB/s}, {upTo: 333Gi, throughput: 128MB/s}]
     network: true

@@ -28,7 +28,7 @@ discounts:
   - {purchase: reserved-3y, share: 57%, source: commitment}
   - {purchase: spot, share: 65%, source: commitment}
 disks:
-  - {type: gp3, perGiBMonth: {us-east-1: 0.08}, iopsIncluded: 3000, perIopsMonth: 0.005, MBpsIncluded: 125, perMBpsMonth: 0.04, source: infracost-ebs}
+  - {type: gp3, perGiBMonth: {us-east-1: 0.08}, iopsIncluded: 3000, perIopsMonth: 0.005, MBpsIncluded: 125, perMBpsMonth: 0.04, inMiB: true, source: infracost-ebs}
   - {type: gp2, perGiBMonth: {us-east-1: 0.10}, source: infracost-ebs}
   - {type: io1, perGiBMonth: {us-east-1: 0.125}, perIopsMonth: 0.065, source: infracost-ebs}
   - {type: io2, perGiBMonth: {us-east-1: 0.125}, perIopsMonth: 0.065, source: infracost-ebs}

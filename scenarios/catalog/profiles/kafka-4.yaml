@@ -55,6 +55,8 @@ inSync:
   sendBuffer: {value: 100KiB, source: "Kafka SocketServerConfigs, socket.send.buffer.bytes"}
   fetchers: {value: 1, source: "Kafka ReplicationConfigs, num.replica.fetchers"}
   metadataAge: {value: 300s, source: "Kafka CommonClientConfigs, metadata.max.age.ms"}
+  groupSession: {value: 45s, source: "Kafka ConsumerConfig, session.timeout.ms"}
+  tiered: {value: false, source: "Kafka TopicConfig, remote.storage.enable"}
 raft:
   heartbeat: {value: 500ms, source: "Kafka raft/KafkaRaftClient.java, MAX_FETCH_WAIT_MS"}
   heartbeatOnlyWhenIdle: {value: true, source: "Kafka raft/KafkaRaftClient.java: a fetch is answered when there is something, or after the wait"}
@@ -133,6 +135,9 @@ flowControl:
   requests: {value: off, source: "assumption: no quota of requests"}
   writes: {value: off, source: "assumption: no quota of bytes"}
 measured:
-  total: {value: 0/s, source: "no published test is known that counts batches"}
+  total: {value: 36926/s, source: "assumption: the throughput below, in batches of 16 KiB"}
+  throughput: {value: 605MB/s, source: "confluent.io/blog/kafka-fastest-messaging-system: 605 MB/s at the peak; p99 5 ms from producer to consumer at 200 MB/s"}
 support:
   hotStandby: {value: MirrorMaker 2, source: "Kafka docs, Geo-Replication"}
+  hotStandbyNote: {value: "it synchronises no offsets of consumers by default", source: "Kafka MirrorCheckpointConfig, sync.group.offsets.enabled"}
+  hotStandbyWorker: {value: 50MB/s, source: "assumption"}

@@ -59,6 +59,8 @@ struct AppendCosts {
 struct MeasuredThroughput {
   double total = 0;                                         // 0: no test is known.
   double per_broker = 0, per_broker_without_exporting = 0;  // 0: as the one before.
+  double bytes_per_s{};                                     // Of the test behind `total`; 0: not known.
+  std::string source{};                                     // Of `bytes_per_s`.
 };
 
 // The name and the text of a file in the catalogue or the library.
@@ -83,6 +85,8 @@ struct VendorSupport {
   int two_region_replicas{};          // A round-robin cluster in two regions needs this replication, and as many brokers in each; 0: no rule.
   std::vector<std::string> multi_region_platforms{};  // The platforms for a cluster in several regions; empty: all.
   std::string hot_standby{};                          // What keeps a second cluster up to date; empty: nothing is known.
+  std::string hot_standby_note{};                     // What users must know before they move to it.
+  double worker_bytes_per_s{};                        // What one of its workers copies; 0: none are billed.
 };
 
 // What a product needs of disks and memory, in bytes. 0: it has no such rule.
@@ -148,6 +152,7 @@ struct DiskType {
   };
   std::vector<Size> sizes{};  // Ascending. The first that is large enough decides.
   bool is_on_network{};       // The machine's limits for disks apply.
+  Size largest{};             // The most that can be bought; 0: no limit.
 };
 
 struct ClientLibrary;  // See client_library.hpp.

@@ -16,6 +16,7 @@ struct DiskTypeDocument {
   Written<Law> fsync;
   Written<double> iops, throughput, iops_per_gib, throughput_per_gib, most_iops, most_throughput;
   std::vector<DiskSizeDocument> sizes;
+  std::optional<DiskSizeDocument> largest;
   Written<bool> network;
   Written<std::string> source;
 };
@@ -71,6 +72,7 @@ struct Table<DiskTypeDocument> {
         optional_field<Rate, &DiskTypeDocument::most_iops>("maxIops", "The most at any size."),
         optional_field<Bandwidth, &DiskTypeDocument::most_throughput>("maxThroughput", "The most at any size."),
         optional_field<List<Object<DiskSizeDocument>>, &DiskTypeDocument::sizes>("sizes", "Sizes with limits of their own."),
+        optional_field<Object<DiskSizeDocument>, &DiskTypeDocument::largest>("largest", "The most that can be bought."),
         optional_field<Flag, &DiskTypeDocument::network>("network", "Whether it is attached over the network, so that the machine limits it."),
         required<Text, &DiskTypeDocument::source>("source", "Who measured it."),
     };
@@ -147,6 +149,7 @@ void add_disks(const Node& root, Catalogs& catalogs, Context& context) {
       if (!type.sizes.empty() && *size.up_to <= type.sizes.back().up_to_bytes) context.error(size.up_to.place, "sizes must be in ascending order");
       type.sizes.push_back({*size.up_to, given_or_zero(size.iops), given_or_zero(size.throughput)});
     }
+    if (const auto& most = disk.largest) type.largest = {*most->up_to, given_or_zero(most->iops), given_or_zero(most->throughput)};
     catalogs.disks.push_back(std::move(type));
   }
 }

@@ -49,6 +49,11 @@ constexpr auto in_sync_fields() {
       optional_field<Wrap<Integer<1, 1000>>, &D::fetchers>("fetchers", "The connections of a follower to each other broker."),
       optional_field<Wait, &D::consumer_timeout>("consumerTimeout", "How long consumers stay with a silent leader. 0: as long as producers."),
       optional_field<Timer, &D::metadata_age>("metadataAge", "How long clients stay with a leader that does not know that it is replaced."),
+      optional_field<Timer, &D::group_session>("groupSession",
+                                               "A consumer that has not heard its coordinator for so long must join its group again."),
+      optional_field<Wrap<Flag>, &D::is_tiered>("tiered", "Whether closed segments are copied to an object storage."),
+      optional_field<Wrap<Time<0, 3650 * day_ns>>, &D::local_retention>("localRetention",
+                                                                        "How long the disks keep tiered segments. 0: the whole retention."),
   };
 }
 
@@ -91,6 +96,9 @@ void apply(const InSyncDocument& document, InSyncProduct& product, Context& cont
   lay(document.retention_bytes, product.retention_bytes);
   lay(document.receive_buffer_bytes, product.receive_buffer_bytes);
   lay(document.send_buffer_bytes, product.send_buffer_bytes);
+  lay(document.group_session, rules.group_session);
+  lay(document.is_tiered, product.is_tiered);
+  lay(document.local_retention, product.local_retention);
   lay(document.fetchers, product.fetchers);
   lay(document.followers_serve, product.followers_serve);
   lay(document.segment_bytes, product.segment_bytes);

@@ -52,6 +52,7 @@ class Books {
                           .mbps_included = *row.mbps_included,
                           .per_mbps_month = *row.per_mbps_month,
                           .source = source(row.source)};
+    price.counts_mebibytes = *row.counts_mebibytes;
     for (const auto& tier : *row.tiers) {
       const std::int64_t gib = *tier.size >> 30;
       if (!price.tiers.empty() && gib <= price.tiers.back().gib) good_ = context_.error(tier.size.place, "tiers ascend");

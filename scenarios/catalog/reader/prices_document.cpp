@@ -123,6 +123,7 @@ struct Table<DiskRow> {
         optional_field<Integer<0, 1'000'000>, &D::mbps_included>("MBpsIncluded",
                                                                  "The throughput in megabytes per second that the price of a disk includes."),
         optional_field<Decimal, &D::per_mbps_month>("perMBpsMonth", "The price of each further megabyte per second, per month."),
+        optional_field<Flag, &D::counts_mebibytes>("inMiB", "Whether these two count mebibytes."),
         required<Name, &D::source>("source", of_source),
     };
     return all;

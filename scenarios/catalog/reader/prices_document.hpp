@@ -55,6 +55,7 @@ struct DiskRow {
   std::vector<Written<std::string>> regions;
   Written<std::int64_t> per_iops_month, per_mbps_month;
   Written<int> iops_included, mbps_included;
+  Written<bool> counts_mebibytes{};
 };
 struct TransferRow {
   Written<cost::Scope> scope;

@@ -100,6 +100,8 @@ struct InSyncProduct {
   std::int64_t retention_bytes{};                            // Of each partition; 0: no limit.
   std::int64_t receive_buffer_bytes{}, send_buffer_bytes{};  // Of the sockets between brokers; 0: Linux chooses.
   int fetchers = 1;                                          // The connections of a follower to each other broker.
+  bool is_tiered = false;                                    // These two are as in Topic.
+  Duration local_retention{0};
 };
 
 struct Product {
@@ -141,6 +143,7 @@ struct Product {
   std::optional<clients::KeepAlive> keep_alive{};  // It replaces the timers of the library. Without both: the timeout of a command.
   bool is_keep_alive_assumed = true;
   bool are_sizes_assumed = false;
+  bool retries = false;            // Of clients without a library.
   bool resends = false;            // See clients::Rules.
   Duration token_lifetime = 300s;  // Keycloak's DEFAULT_ACCESS_TOKEN_LIFESPAN. 0: commands carry no token.
 
@@ -153,6 +156,11 @@ struct Product {
 
   std::optional<InSyncProduct> in_sync{};  // In a Cluster, the scenario's choices replace its values.
 
+  quorum::WriteRule write_rule() const { return in_sync ? in_sync->rules.write_rule() : quorum::WriteRule{}; }
+  bool has_topics() const { return in_sync.has_value(); }  // Producers write to them, and consumers read them.
+  bool do_followers_serve() const { return in_sync && in_sync->followers_serve; }
+  // The usual size of an append, if people measure the load in bytes.
+  std::optional<std::int64_t> batch_bytes() const { return in_sync ? std::optional(in_sync->batch_bytes) : std::nullopt; }
   bool has_timers_of_library() const { return client.library && !keep_alive; }
   bool counts_instances() const { return load == LoadUnit::process_instances; }
 };

@@ -26,11 +26,12 @@ struct SupportDocument {
   Cited<Duration> most_round_trip;
   Cited<int> optimize_regions, two_region_replicas;
   Cited<std::vector<std::string>> multi_region_platforms;
-  Cited<std::string> hot_standby;
+  Cited<std::string> hot_standby, hot_standby_note;
+  Cited<double> worker_bytes_per_s;
 };
 
 struct LargestTestsDocument {
-  Cited<double> total, per_broker, per_broker_without_exporting;
+  Cited<double> total, per_broker, per_broker_without_exporting, bytes_per_s;
 };
 
 struct ProfileCatalogDocument {
@@ -100,6 +101,8 @@ struct Table<SupportDocument> {
             "The replication of a round-robin cluster in two regions, which then needs an even number of brokers. Default: any."),
         optional_field<Sourced<List<Name>>, &D::multi_region_platforms>("multiRegionPlatforms", "The platforms for several regions. Default: all."),
         optional_field<Sourced<Text>, &D::hot_standby>("hotStandby", "What keeps a second cluster up to date. Default: nothing does."),
+        optional_field<Sourced<Text>, &D::hot_standby_note>("hotStandbyNote", "What users must know before they move to it."),
+        optional_field<Sourced<Bandwidth>, &D::worker_bytes_per_s>("hotStandbyWorker", "What one of its workers copies. Default: it has none."),
     };
     return all;
   }
@@ -114,6 +117,7 @@ struct Table<LargestTestsDocument> {
         required<Sourced<Rate>, &D::total>("total", "The most appends that a published test has reached."),
         optional_field<Sourced<Rate>, &D::per_broker>("perBroker", "The same, divided by the number of brokers."),
         optional_field<Sourced<Rate>, &D::per_broker_without_exporting>("perBrokerWithoutExporting", "The same without a secondary storage."),
+        optional_field<Sourced<Bandwidth>, &D::bytes_per_s>("throughput", "The most bytes that a published test has reached."),
     };
     return all;
   }
@@ -172,11 +176,15 @@ void add_profile(const Node& root, Catalogs& catalogs, Context& context) {
   lay(document.support.two_region_replicas, entry.support.two_region_replicas);
   lay(document.support.multi_region_platforms, entry.support.multi_region_platforms);
   lay(document.support.hot_standby, entry.support.hot_standby);
+  lay(document.support.hot_standby_note, entry.support.hot_standby_note);
+  lay(document.support.worker_bytes_per_s, entry.support.worker_bytes_per_s);
   lay(document.flushes_each_append, entry.costs.flushes_each_append);
-  entry.measured = {*document.measured.total, *document.measured.per_broker, *document.measured.per_broker_without_exporting};
+  entry.measured = {*document.measured.total, *document.measured.per_broker, *document.measured.per_broker_without_exporting,
+                    *document.measured.bytes_per_s, document.measured.bytes_per_s.source};
   for (const auto& alias : document.metadata.aliases) entry.aliases.push_back(*alias);
   Product product = to_product(document.product, entry, context);
   if (document.in_sync) apply(*document.in_sync, product.in_sync.emplace(), context);
+  product.retries = document.in_sync.has_value();
   entry.product = std::make_shared<const Product>(std::move(product));
   for (const char* section : {"raft", "inSync", "service", "start", "footprint", "product"}) {
     const Node* values = root.find(section);

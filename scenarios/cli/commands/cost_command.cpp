@@ -17,7 +17,7 @@
 #include "scenarios/run/bill/bill_metrics.hpp"
 #include "scenarios/run/bill/bill_of.hpp"
 #include "scenarios/run/bill/bill_sheets.hpp"
-#include "scenarios/run/figures/self_defeating.hpp"
+#include "scenarios/run/figures/kafka/self_defeating.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "analysis/report/sheets.hpp"

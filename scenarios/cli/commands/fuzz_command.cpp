@@ -123,7 +123,8 @@ Exit fuzz(const Arguments& arguments) {
   nines::fuzz::Campaign campaign;
   std::vector<std::string> names;
   for (const ProfileEntry& entry : catalogs.profiles) {
-    if (!product_or_default(entry.product).in_sync) campaign.profiles.push_back(entry.profile);  // Its controllers have a profile too.
+    if (product_or_default(entry.product).write_rule().is_majority())
+      campaign.profiles.push_back(entry.profile);  // Its controllers have a profile too.
     names.push_back(entry.profile.name);
   }
   if (!arguments.profile.empty()) {

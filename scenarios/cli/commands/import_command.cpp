@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/helm_files.hpp"
@@ -20,7 +21,7 @@
 #include "scenarios/import/gitops/repository.hpp"
 #include "scenarios/import/kubernetes/kubectl.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
-#include "scenarios/run/figures/self_defeating.hpp"
+#include "scenarios/run/figures/kafka/self_defeating.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/text/encoding.hpp"
@@ -71,7 +72,7 @@ Result<Deployment> read_files(const std::string& form, const std::vector<SourceF
 }
 
 // The import gives a load of its own only to products whose load is counted in appends.
-Result<void> set_load(Deployment& deployment, const ImportOptions& options) {
+Result<void> set_load(Deployment& deployment, const ImportOptions& options, const Catalogs& catalogs) {
   const auto is_load = [](const ImportedSetting& setting) { return setting.key == "cluster.load"; };
   const bool counts_appends = std::any_of(deployment.settings.begin(), deployment.settings.end(), is_load);
   const std::optional<StatedLoad>& load = options.load;
@@ -84,6 +85,11 @@ Result<void> set_load(Deployment& deployment, const ImportOptions& options) {
     return {};
   }
   const std::string rate = number_text(load->count / load->unit_s) + (load->counts_tasks ? " tasks/s" : "/s");
+  const ProfileEntry* entry = catalogs.profile(deployment.profile.value);
+  if (const auto bytes = entry != nullptr ? product_or_default(entry->product).batch_bytes() : std::nullopt) {
+    set_key(deployment, "cluster.load", {fmt::format("{{appends: {}, size: {}B}}", rate, *bytes), "--load counts batches, not records"});
+    return {};
+  }
   const std::string tasks = options.tasks ? ", tasksPerInstance: " + number_text(*options.tasks) : "";
   set_key(deployment, "cluster.load",
           {counts_appends ? fmt::format("{{appends: {}, size: 1KiB}}", rate) : fmt::format("{{processInstances: {}{}, payload: 0.5KiB}}", rate, tasks),
@@ -126,7 +132,7 @@ Exit import_deployment(const Arguments& arguments) {
   }
   auto deployment = read_with_cities(settings, catalogs, [&](const ImportSettings& named) { return read_files(first, files, named, catalogs); });
   if (!deployment) return refuse(deployment.error());
-  if (const auto set = set_load(*deployment, arguments.import_options); !set) {
+  if (const auto set = set_load(*deployment, arguments.import_options, catalogs); !set) {
     log_errors(set.error());
     return Exit::usage;
   }

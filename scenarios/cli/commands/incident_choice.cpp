@@ -5,6 +5,8 @@
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/words.hpp"
 #include "scenarios/incident/incident.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/schema/writes.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -40,7 +42,9 @@ void lay_over(const IncidentOptions& options, Scenario& scenario, Incident& inci
   }
   if (options.rate) {
     if (load.kind != workload::Load::Kind::spaced) load.kind = workload::Load::Kind::poisson;
-    load.rates = {{Instant{}, *options.rate}};
+    const Cluster& cluster = scenario.clusters[incident.cluster];
+    const double each = demand_of(cluster) > 0 ? std::max(1.0, log_bytes_per_s(cluster.load) / demand_of(cluster)) : 1024;
+    load.rates = {{Instant{}, options.rate->count / (options.rate->counts_bytes ? each : 1)}};
   }
   if (options.clients) {
     if (load.kind != workload::Load::Kind::closed) load.think = 0s;

@@ -91,7 +91,7 @@ struct IncidentOptions {
   std::string name;     // Empty: the first incident of the scenario. If it has none, a zone is lost.
   SingleFault fault{};  // If it has a mode, it replaces the incidents of the scenario.
   std::optional<Duration> length;
-  std::optional<double> rate;
+  std::optional<StatedLoad> rate;
   std::optional<int> clients;
   bool without_flow_control = false;
 };

@@ -95,12 +95,16 @@ OptionValue availability(std::optional<double>& out, double least, double most, 
   return value;
 }
 
-OptionValue rate(std::optional<double>& out, double most, const std::string& expected) {
-  const auto read = [](std::string_view text) {
+OptionValue sent_load(std::optional<StatedLoad>& out) {
+  const auto read = [&out](const std::string& text) {
     const auto stated = read_load(text);
-    return stated && !stated->counts_tasks && !read_rate(text) ? std::optional(stated->count / stated->unit_s) : read_rate(text);
+    const auto per_s = stated && !stated->counts_tasks && !read_rate(text) ? std::optional(stated->count / stated->unit_s) : read_rate(text);
+    out = {.count = per_s.value_or(read_byte_rate(text).value_or(0)), .counts_bytes = !per_s};
+    return out->count >= std::numeric_limits<double>::min() && out->count <= (per_s ? 1e6 : 1e10);
   };
-  return number(out, read, std::numeric_limits<double>::min(), most, expected, "/s");
+  return {.read = read, .expected = "a rate above 0 and up to 1,000,000/s, such as 100/s, or bytes such as 1MB/s", .stored = [&out] {
+            return out ? Texts{analysis::shortest(out->count) + (out->counts_bytes ? "B/s" : "/s")} : Texts();
+          }};
 }
 
 OptionValue budget(std::optional<cost::Money>& out) {

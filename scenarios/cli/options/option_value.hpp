@@ -41,7 +41,7 @@ OptionValue list(std::vector<std::string>& out, bool (*is_valid)(std::string_vie
 // Numbers from `least` to `most`. A share is a fraction, a rate is per second.
 OptionValue share(std::optional<double>& out, double least, double most, const std::string& expected);
 OptionValue availability(std::optional<double>& out, double least, double most, const std::string& expected);  // A share, recorded in percent.
-OptionValue rate(std::optional<double>& out, double most, const std::string& expected);
+OptionValue sent_load(std::optional<StatedLoad>& out);                                                         // Commands or bytes, in one second.
 OptionValue duration(std::optional<Duration>& out, Duration least, Duration most, const std::string& expected);
 std::string seconds_text(Duration duration);  // "60s"
 OptionValue budget(std::optional<cost::Money>& out);

@@ -18,7 +18,7 @@
 #include "scenarios/import/products/members.hpp"
 #include "scenarios/import/products/rules.hpp"
 #include "scenarios/import/products/table.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 #include "scenarios/text/quantity.hpp"
 #include "scenarios/text/release.hpp"
 

@@ -7,7 +7,7 @@
 
 #include "scenarios/import/kafka/plain_files.hpp"
 #include "scenarios/import/products/lookup.hpp"
-#include "scenarios/schema/shorthand/kafka_names.hpp"
+#include "scenarios/schema/kafka/names.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {

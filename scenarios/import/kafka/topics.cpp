@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/import/kafka/settings.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
@@ -21,8 +21,11 @@ constexpr int most_topic_partitions = 20'000;
 constexpr const char* minimum_key = "inSync.minReplicas";
 constexpr const char* unclean_key = "inSync.uncleanElection";
 constexpr const char* size_key = "inSync.retentionBytes";
+constexpr const char* tiered_key = "inSync.tiered";
+constexpr const char* local_key = "inSync.localRetention";
 // A topic of a scenario has the last part of these.
-constexpr std::array<std::string_view, 4> keys_of_a_topic{minimum_key, unclean_key, retention_key, size_key};
+constexpr std::array<std::string_view, 6> keys_of_a_topic{minimum_key, unclean_key, retention_key,
+                                                          size_key,    tiered_key,  local_key};
 
 struct ReadTopic {
   Topic topic;  // With the values that it takes from the brokers.
@@ -32,7 +35,7 @@ struct ReadTopic {
 
   auto kind() const {
     return std::tie(topic.replication, topic.min_replicas, topic.unclean_election, topic.retention,
-                    topic.retention_bytes);
+                    topic.retention_bytes, topic.is_tiered, topic.local_retention);
   }
 };
 
@@ -155,6 +158,8 @@ class TopicsReader {
     topic.min_replicas =
         std::min(topic.replication, static_cast<int>(read_whole(text_for(read, minimum_key)).value_or(1)));
     topic.unclean_election = text_for(read, unclean_key) == "true";
+    topic.is_tiered = text_for(read, tiered_key) == "true";
+    topic.local_retention = from_seconds(read_seconds(text_for(read, local_key)).value_or(0));
     const std::string time = text_for(read, retention_key, "168h");
     topic.retention =
         time == unlimited_retention ? Duration::max() : from_seconds(read_seconds(time).value_or(0));

@@ -10,6 +10,7 @@
 #include "scenarios/catalog/reader/places.hpp"
 #include "scenarios/run/bill/bill_of_draft.hpp"
 #include "scenarios/schema/backup.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 #include "scenarios/schema/writes.hpp"
 #include "scenarios/text/decode.hpp"
 
@@ -56,6 +57,15 @@ void add_backups(Draft& draft) {
               draft.measured("operations.backup", history / bytes_per_gib));
   if (taken->place == Backup::Place::another_region || has_standby(draft, Standby::Kind::warm))
     send_backups(draft, (backups.bytes ? bytes : copied) / seconds(taken->every) + new_history_per_s);
+}
+
+// The object storage has one copy of each closed segment. A mirrored cluster has its own.
+void add_tiered_storage(Draft& draft) {
+  double bytes = 0;
+  for (const Cluster& cluster : draft.scenario.clusters) bytes += (is_mirrored(draft, cluster) ? 2 : 1) * tiered_bytes(cluster);
+  if (bytes <= 0) return;
+  constexpr const char* path = "cluster.inSync.tiered";
+  draft.buy(path, Category::storage, "object-storage", "object storage, tiered log", draft.measured(path, bytes * draft.costs.traffic.mean_load / bytes_per_gib));
 }
 
 void add_platform(Draft& draft) {
@@ -158,6 +168,8 @@ Result<Priced> finished(Draft draft, std::optional<double> down) {
   add_backups(draft);
   if (has_standby(draft, Standby::Kind::hot)) send_log_to_standby(draft);
   add_standby_machines(draft);
+  add_mirror_workers(draft);
+  add_tiered_storage(draft);
   add_log_traffic(draft);
   add_platform(draft);
   add_transit_gateways(draft);

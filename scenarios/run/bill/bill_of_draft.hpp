@@ -68,4 +68,8 @@ void add_transit_gateways(Draft& draft);
 void add_compression(Draft& draft);
 bool has_log(const Draft& draft);
 
+// Whether workers copy the cluster to a hot standby.
+bool is_mirrored(const Draft& draft, const Cluster& cluster);
+void add_mirror_workers(Draft& draft);
+
 }  // namespace nines::scenarios::billing

@@ -9,6 +9,7 @@
 #include "scenarios/run/bill/bill_of_draft.hpp"
 #include "scenarios/schema/resolve/evictions.hpp"
 #include "scenarios/schema/resolve/machines.hpp"
+#include "scenarios/schema/writes.hpp"
 
 namespace nines::scenarios::billing {
 namespace {
@@ -111,6 +112,12 @@ void rent(Draft& draft, const std::string& path, const BilledPlaces& places, con
   draft.put(path, std::move(item));
 }
 
+// Empty if the standby has the prices of the cluster's own region.
+std::string priced_recovery_region(const Draft& draft) {
+  const std::string there = draft.scenario.operations.value_or(Operations{}).recovery_region;
+  return has_own_sites(draft.scenario) || cost::find_region(draft.book, there) != nullptr ? there : "";
+}
+
 // All counts in one region, unless its name is empty.
 ByRegion moved_to(const std::string& region, ByRegion counts) {
   if (region.empty()) return counts;
@@ -175,7 +182,10 @@ void store(Draft& draft, const std::string& path, const BilledPlaces& places, co
     item(text + ": " + speed_of + " above " + std::to_string(included) + " each", draft.measured(path, more * static_cast<double>(count)), unit, price, row->source);
   };
   above(speed.iops, row->iops_included, row->per_iops_month, "IOPS", "IOPS-month");
-  above(speed.bytes_per_s / 1e6, row->mbps_included, row->per_mbps_month, "MB/s", "MB/s-month");
+  if (row->counts_mebibytes)
+    above(speed.bytes_per_s / 0x1p20, row->mbps_included, row->per_mbps_month, "MiB/s", "MiB/s-month");
+  else
+    above(speed.bytes_per_s / 1e6, row->mbps_included, row->per_mbps_month, "MB/s", "MB/s-month");
 }
 
 // On Kubernetes and ECS, each broker has its own volume. On other platforms, and in pools without brokers, each machine has a disk.
@@ -221,10 +231,29 @@ bool needs_standby_machines(const Draft& draft) {
   return true;
 }
 
+bool is_mirrored(const Draft& draft, const Cluster& cluster) {
+  return has_standby(draft, Standby::Kind::hot) && cluster.support.worker_bytes_per_s > 0;
+}
+
+void add_mirror_workers(Draft& draft) {
+  const std::string there = priced_recovery_region(draft), region = there.empty() ? draft.regions().front() : there;
+  for (const Cluster& cluster : draft.scenario.clusters) {
+    if (!is_mirrored(draft, cluster)) continue;
+    const NodePool& pool = *std::ranges::find(draft.scenario.topology.pools, cluster.pools.front(), &NodePool::name);
+    const double each = cluster.support.worker_bytes_per_s;
+    const std::int64_t count = 1 + std::llround(std::max(1.0, std::ceil(log_bytes_per_s(cluster.load) / each)));
+    const BilledPlaces what{"worker", cluster.support.hot_standby};
+    if (pool.month)
+      put_own_price(draft, "operations.standby.kind", what, pool.type, region, count, *pool.month);
+    else if (!pool.type.empty())
+      rent(draft, "operations.standby.kind", what, pool.type, region, count, purchase_of(draft.costs, pool));
+    draft.note(fmt::format("{} is assumed to need a broker's machine for each {:g} MB/s, and a spare one.", what.owner, each / 1e6));
+  }
+}
+
 void add_standby_machines(Draft& draft) {
   if (!needs_standby_machines(draft)) return;
-  std::string there = draft.scenario.operations.value_or(Operations{}).recovery_region;
-  if (!has_own_sites(draft.scenario) && cost::find_region(draft.book, there) == nullptr) there.clear();
+  const std::string there = priced_recovery_region(draft);
   for (const NodePool& pool : draft.scenario.topology.pools) {
     if (!serves(draft, pool)) continue;
     add_machines(draft, pool, "the standby of pool", there);

@@ -75,7 +75,8 @@ bool exports(const Draft& draft) { return draft.costs.traffic.exporter || has_se
 struct Rates {
   double log = 0, clients = 0, exporter = 0, snapshots = 0;
   double consumers = 0;
-  bool has_in_sync_replicas = false;
+  bool has_consumers = false;
+  bool is_mirrored = false;      // A standby of the same shape gets the log as from a producer.
   bool followers_serve = false;  // Consumers read from a replica in their own zone, if there is one.
 };
 
@@ -90,9 +91,9 @@ Rates rates_of(const Draft& draft, std::size_t cluster, int partitions) {
                                               : client_bytes_per_s(own.load) * draft.costs.traffic.mean_load * part;
   rates.exporter = !exports(draft) ? 0 : draft.costs.traffic.exporter ? *draft.costs.traffic.exporter * share : written;
   rates.consumers = written * own.load.consumer_groups;
-  const std::optional<InSyncProduct>& in_sync = product_of(own).in_sync;
-  rates.has_in_sync_replicas = in_sync.has_value();
-  rates.followers_serve = in_sync && in_sync->followers_serve;
+  rates.has_consumers = product_of(own).has_topics();
+  rates.followers_serve = product_of(own).do_followers_serve();
+  rates.is_mirrored = is_mirrored(draft, own);
   rates.snapshots = draft.costs.traffic.snapshots * share;
   return rates;
 }
@@ -119,7 +120,11 @@ void add_partitions(const Draft& draft, cost::Traffic& traffic, const Rates& rat
   const std::vector<cost::Site> followers(sites.begin() + 1, sites.end());
   cost::replicate(traffic, replication_flow, leader, followers, rates.log);
   cost::replicate(traffic, "snapshots", leader, followers, rates.snapshots);
-  if (rates.has_in_sync_replicas)
+  if (rates.is_mirrored) {
+    cost::replicate(traffic, "replication in the standby", leader, followers, rates.log);
+    traffic.send_within("writes to the standby", leader.region, zones.at(leader.region).size(), rates.log);
+  }
+  if (rates.has_consumers)
     add_producers_and_consumers(traffic, rates, sites, zones);
   else
     traffic.send_within("clients", leader.region, zones.at(leader.region).size(), rates.clients);

@@ -46,8 +46,10 @@ void add_via_parts(const ClientChoice& choice, ClientParts& all, ClientParts& fe
 
 void put_client_words(const Product& product, analysis::Subject::Cluster& cluster) {
   constexpr std::size_t one_line = 64;
-  if (!product.has_timers_of_library()) return;
   const ClientChoice& choice = product.client;
+  if (choice.library && product.keep_alive)
+    cluster.clients = cluster.short_clients = "leave a silent server within " + client_time_said(product.keep_alive->most) + " (client.keepAlive)";
+  if (!product.has_timers_of_library()) return;
   const ClientLibrary& library = *choice.library;
   ClientParts all, few;
   for (ClientParts* parts : {&all, &few}) parts->of(choice.is_library_given).push_back(library.title);

@@ -49,9 +49,6 @@ void add_impact(const std::string& family, const FaultImpacts::OfMode& of, analy
 const char* why_all_is_lost(LossKind kind, const world::Options& world, std::size_t cluster) {
   const world::BackupRestore* restore = world::restore_of(world, cluster);
   if (restore == nullptr || !restore->has_backups) return "no backup";
-  // Without majorities, single partitions can be lost, and only whole clusters are restored.
-  const bool keeps_backups = kind == LossKind::disk || kind == LossKind::zone_destroyed || (kind == LossKind::region_destroyed && !restore->is_lost_with_region);
-  if (keeps_backups && world.clusters[cluster].writes != quorum::WriteRule{}) return "not restored";
   return kind == LossKind::deletion ? "backups too new" : "backups too";
 }
 
@@ -77,7 +74,7 @@ void add_workers(const std::string& family, const std::vector<LossCase>& cases, 
   if (!worst.impact->workers) return;
   const double wait_s = seconds(wait_of(worst).longest), share = wait_s > 0 ? wait_of(worst).mean_s / wait_s : 0;
   const char* how = "by the timers of the library, at the worst place";
-  out.push_back(calculated_figure(family + "worker_wait", {wait_s, wait_s, wait_s}, "s", how));
+  out.push_back(calculated_figure(family + "worker_wait", {wait_s, wait_s, wait_s + seconds(wait_of(worst).beyond)}, "s", how));
   out.push_back(calculated_figure(family + "worker_share", {share, share, share}, "1", how));
 }
 

@@ -86,7 +86,7 @@ void add_band(const Cluster& cluster, double on_fastest, Metric& metric) {
 
 // The workload knows no controllers. Without their quorum, partitions stop although they have enough replicas.
 workload::Loss with_controllers(workload::Loss loss, failure::Scope scope, const world::Options& world, std::size_t cluster) {
-  if (loss.left.per_s <= 0 || world.clusters[cluster].writes == quorum::WriteRule{}) return loss;
+  if (loss.left.per_s <= 0 || world.clusters[cluster].controllers().empty()) return loss;
   const world::Consequences consequences(world, cluster);
   const std::size_t places = scope == failure::Scope::zone ? world.topology.zones.size() : world.topology.regions.size();
   for (std::uint32_t place = 0; place < places; ++place) {
@@ -142,12 +142,14 @@ Metrics solve(const Scenario& scenario, const world::Options& world, std::size_t
 
 Metric most_measured(const std::string& at, const Cluster& cluster) {
   const double per_s = most_measured_per_s(cluster);
+  const bool is_cited = !cluster.measured.source.empty() && !cluster.calibration;
+  const std::string test = is_cited ? cluster.measured.source : "the largest load test of the profile or the scenario, for so many brokers";
   return {.name = at + named::throughput_measured,
           .value = per_s,
           .low = per_s,
           .high = per_s,
           .unit = "1/s",
-          .method = per_s > 0 ? "the largest load test of the profile or the scenario, for so many brokers" : "no load test of this product is known",
+          .method = per_s > 0 ? test : "no load test of this product is known",
           .exact = true,
           .origin = Origin::calculated};
 }
@@ -220,6 +222,18 @@ Metric demand_met(const std::string& at, const Metric& up, const analysis::Estim
   return metric;
 }
 
+void add_bytes(double command_bytes, Metrics& metrics) {
+  for (Metric metric : Metrics(metrics)) {
+    if (metric.unit != "1/s") continue;
+    metric.name = analysis::in_bytes(metric.name);
+    metric.unit = "B/s";
+    metric.method = "the figure in batches, of " + analysis::grouped(static_cast<std::uint64_t>(command_bytes)) + " bytes each";
+    for (std::optional<double>* part : {&metric.value, &metric.low, &metric.high, &metric.band_low, &metric.band_high})
+      if (*part) **part *= command_bytes;
+    metrics.push_back(std::move(metric));
+  }
+}
+
 // While exports have stopped, a throttled cluster stays up but rejects most of its load.
 void subtract_throttling(double share, Metric& met) {
   if (share <= 0 || met.exact) return;
@@ -256,7 +270,8 @@ LoadAnswer::LoadAnswer(const Scenario& scenario, const world::Options& world) {
                          .worst_per_s = worst,
                          .integrates = deployment.partitions.size() <= most_integrated,
                          .may_be_too_slow = may_be_too_slow,
-                         .throttled_share = analysis::FullDisks(world, c).throttled_share()});
+                         .throttled_share = analysis::FullDisks(world, c).throttled_share(),
+                         .command_bytes = command_bytes_of(scenario.clusters[c])});
     partitions += deployment.partitions.size();
   }
 }
@@ -300,6 +315,7 @@ void LoadAnswer::put_into(Metrics& metrics) const {
     for (Metric& metric : mine)
       if (metric.name == cluster.prefix + named::demand_met) subtract_throttling(cluster.throttled_share, metric);
     mine.insert(mine.end(), cluster.others.begin(), cluster.others.end());
+    if (cluster.command_bytes > 0) add_bytes(cluster.command_bytes, mine);
     analysis::add_to_cluster(metrics, cluster.prefix, std::move(mine));
   }
 }

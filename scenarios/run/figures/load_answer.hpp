@@ -46,6 +46,7 @@ class LoadAnswer {
     bool integrates = true;        // False for many partitions, where recalculating the capacity at every change takes too long.
     bool may_be_too_slow = false;  // Only slow links or disks can keep it from carrying the demand.
     double throttled_share = 0;    // Of time, while exports have stopped.
+    double command_bytes = 0;      // Above 0, each throughput is also given in bytes.
   };
   std::vector<Cluster> clusters_;
   double longest_s_ = 0;

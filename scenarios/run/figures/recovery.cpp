@@ -329,7 +329,7 @@ void put_usual_recoveries(const world::Options& world, analysis::Metrics& simula
 LostDataMetrics lost_data_metrics(const std::string& prefix, const world::Options& world, std::size_t cluster) {
   if (replays_lost_disks(world)) return {};
   const auto loss = analysis::data_loss_of(world, cluster);
-  if (!loss && world.clusters[cluster].writes != quorum::WriteRule{}) return {.rate = {}, .work = work_lost_by_single_faults(prefix, world, cluster)};
+  if (!loss && !world.clusters[cluster].writes.is_majority()) return {.rate = {}, .work = work_lost_by_single_faults(prefix, world, cluster)};
   if (!loss || loss->lost.unexamined > 0) return {};
   return {.rate = loss_rate_metric(prefix, world, cluster, *loss), .work = lost_work_metric(prefix, world, cluster, *loss)};
 }

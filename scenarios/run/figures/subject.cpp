@@ -17,7 +17,7 @@
 #include "scenarios/run/figures/site_loss.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 
 namespace nines::scenarios {
 
@@ -90,6 +90,16 @@ void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, co
                          seconds(failure::mean_wait(start.key_holders))};
 }
 
+std::string standby_said(const Scenario& scenario, const Cluster& cluster) {
+  const std::optional<Standby> standby = scenario.operations ? scenario.operations->standby : std::nullopt;
+  if (!standby || standby->kind != Standby::Kind::hot || cluster.support.hot_standby.empty()) return {};
+  const auto time = [](Duration length) { return analysis::exact_time_said(seconds(length)); };
+  std::string words = cluster.support.hot_standby + ", " + time(standby->behind) + (standby->is_lag_given ? " behind" : " behind (assumed)");
+  if (!cluster.support.hot_standby_note.empty()) words += "; " + cluster.support.hot_standby_note;
+  return analysis::plain(words) + (standby->moves_after ? "; people move to it after an outage of " + time(*standby->moves_after)
+                                                        : "; to use it in outages too, set operations.standby.movesAfter");
+}
+
 // The largest items that the bill lacks: ", without secondary storage and licence".
 std::string exclusions(const Scenario& scenario, const Priced& priced) {
   std::vector<std::string> items;
@@ -136,7 +146,7 @@ analysis::Subject::Cluster described_cluster(const Cluster& written, const world
   }
   // A broker without replicas still counts if it is a controller.
   for (std::size_t b = 0; written.controller_pool.empty() && std::cmp_less(b, written.controllers); ++b)
-    zones.insert(world.topology.nodes[world.brokers[world.clusters[index].in_sync.value().controllers[b].index()].node.index()].zone.index());
+    zones.insert(world.topology.nodes[world.brokers[world.clusters[index].controllers()[b].index()].node.index()].zone.index());
   cluster.is_load_assumed = written.load.is_assumed;
   cluster.nodes = nodes.size();
   cluster.zones = zones.size();
@@ -157,6 +167,7 @@ analysis::Subject::Cluster with_layout(analysis::Subject::Cluster cluster, const
   cluster.layout = layout_behind_figures(scenario, world, index);
   // For a cluster in one zone, the answer gives the throughput after a node fails.
   cluster.has_fragile_storage = storage_stops_with(cluster.zones > 1 ? &StorageNode::zone : &StorageNode::host, scenario, world, index);
+  cluster.standby = standby_said(scenario, scenario.clusters[index]);
   // Flushing does not help data in memory. It has an alarm instead.
   const std::vector<std::string>& pools = scenario.clusters[index].pools;
   const auto is_in_memory = [&](const NodePool& pool) { return pool.disk.type == "memory" && std::count(pools.begin(), pools.end(), pool.name) > 0; };

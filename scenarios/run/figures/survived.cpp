@@ -54,10 +54,9 @@ bool survives_each(const world::Consequences& consequences, Scope scope, std::si
 
 // How many machines may fail without costing the controllers their quorum and a partition a replica. Absent for Raft.
 std::optional<std::size_t> spare_by_controllers(const world::Options& world, std::size_t cluster, const world::Consequences& consequences) {
-  const std::optional<world::InSync>& in_sync = world.clusters[cluster].in_sync;
-  if (!in_sync) return std::nullopt;
   std::vector<world::Replica> controllers;
-  for (const BrokerId controller : in_sync->controllers) controllers.push_back({.broker = controller});
+  for (const BrokerId controller : world.clusters[cluster].controllers()) controllers.push_back({.broker = controller});
+  if (controllers.empty()) return std::nullopt;
   std::vector<std::uint32_t> gone;
   std::size_t failed = 0;
   for (const auto& machine : places_of(world, controllers, Scope::node)) {

@@ -19,7 +19,7 @@
 #include "scenarios/run/translate/thresholds.hpp"
 #include "scenarios/schema/backup.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 #include "scenarios/schema/writes.hpp"
 
 namespace nines::scenarios {
@@ -92,6 +92,21 @@ std::optional<std::string> disks_in_memory(const Scenario& scenario, const world
           "The brokers of pool {} keep their data in memory and lose all of them whenever a machine stops or loses power; the figures count that "
           "at most for zones and regions. Use disks.",
           analysis::plain(pool.name));
+  return std::nullopt;
+}
+
+std::optional<std::string> unsold_disks(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
+  const auto exceeds = [](auto value, auto limit) { return limit > 0 && value > limit; };
+  for (const NodePool& pool : scenario.topology.pools) {
+    const Disk& disk = pool.disk;
+    std::vector<std::string> limits;
+    if (exceeds(disk.size_bytes, disk.largest.up_to_bytes)) limits.push_back(size_said(static_cast<double>(disk.largest.up_to_bytes)));
+    if (exceeds(disk.iops, disk.largest.iops)) limits.push_back(analysis::said(disk.largest.iops) + " IOPS");
+    if (exceeds(disk.bytes_per_s, disk.largest.bytes_per_s)) limits.push_back(analysis::said(disk.largest.bytes_per_s / 0x1p20) + " MiB/s");
+    if (!limits.empty() && std::ranges::count(scenario.clusters[index].pools, pool.name) > 0)
+      return fmt::format("A {} volume has at most {}, and the disks of pool {} have more. Use more brokers, or several volumes for each.",
+                         analysis::plain(disk.type), analysis::listed(limits), analysis::plain(pool.name));
+  }
   return std::nullopt;
 }
 
@@ -212,6 +227,8 @@ constexpr ObstacleRule obstacle_rules[] = {
     {"hard_disks", log_on_hard_disks},
     // Camunda 8.6, "Zeebe deployment": NFS can corrupt data. Camunda 8.8 supports EFS, and other NFS under conditions that files do not show.
     {"network_file_system", log_on_network_file_system},
+    // The catalogue of disks has the sources.
+    {"largest_disk", nullptr, unsold_disks},
     // Kubernetes, "Volumes": an emptyDir is deleted with its pod.
     {"storage_volumes", storage_without_volumes},
     // The profile's `footprint`, which cites each value.

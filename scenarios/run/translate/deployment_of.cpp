@@ -7,7 +7,7 @@
 #include "models/workload/admission.hpp"
 #include "models/workload/sharing.hpp"
 #include "scenarios/run/translate/deployment_at.hpp"
-#include "scenarios/run/translate/socket_limits.hpp"
+#include "scenarios/run/translate/kafka/socket_limits.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
 #include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/product_rules.hpp"

@@ -9,7 +9,7 @@
 #include "models/workload/backlog.hpp"
 #include "models/world/recovery_times.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 #include "scenarios/schema/writes.hpp"
 
 namespace nines::scenarios {

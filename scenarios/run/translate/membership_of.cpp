@@ -12,7 +12,7 @@
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
@@ -186,7 +186,7 @@ void put_membership(const Scenario& scenario, std::size_t cluster, const failure
   world::Membership& members = placed.members;
   members.healing = healing_of(scenario, from, shift);
   members.replaces_empty = replaced_by(scenario, from) != ReplacedBy::nobody;
-  members.log_copy = product_of(from).in_sync ? 0ns : log_copy_of(from, world, cluster, 1);
+  members.log_copy = write_rule_of(from).is_majority() ? log_copy_of(from, world, cluster, 1) : 0ns;
   members.least_voters = members.healing.removes_after ? rules.least_voters : 1;
   members.most_learners = std::max(rules.most_learners, from.learners);
   members.joins_as_voter = rules.joins_as_voter;
@@ -234,12 +234,12 @@ void put_member_procedures(const Scenario& scenario, const failure::Shift& shift
     const Cluster& cluster = scenario.clusters[c];
     // Where empty brokers vote, they are filled by themselves, or elect one of them. People who have a backup watch for that, and lose less by forcing.
     const bool refills = cluster.profile.match_may_fall, can_be_forced = cluster.profile.membership != raft::Membership::fixed;
-    const std::optional<world::InSync>& in_sync = world.clusters[c].in_sync;
-    const int voters = in_sync ? cluster.controllers : cluster.replication;
+    const bool do_replicas_vote = world.clusters[c].writes.is_majority();
+    const int voters = do_replicas_vote ? cluster.replication : cluster.controllers;
     if (can_be_forced && voters > (refills ? 2 : 1) && (is_prepared || !refills || world::restore_of(world, c) != nullptr))
       world.last_replicas.push_back({c, shift, steps.detection, steps.decision, steps.force, !is_prepared});
     const ReplacedBy by = replaced_by(scenario, cluster);
-    const Duration copy = in_sync ? 0ns : refill_of(cluster, world, c);  // In-sync replicas copy while their broker runs.
+    const Duration copy = do_replicas_vote ? refill_of(cluster, world, c) : 0ns;  // In-sync replicas copy while their broker runs.
     if (by == ReplacedBy::nobody || (by == ReplacedBy::product && copy == 0ns) || voters < 3) continue;
     using By = world::MemberReplacement::By;
     world.member_replacements.push_back({.cluster = c,

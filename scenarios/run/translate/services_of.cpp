@@ -83,8 +83,8 @@ class Builder {
   void add_metadata_group(const Cluster& cluster, std::uint32_t index, const std::vector<BrokerId>& brokers) {
     const std::string& capability = product_of(cluster).metadata_capability;
     if (capability.empty()) return;
-    const std::optional<world::InSync>& in_sync = world_.clusters[index].in_sync;
-    const std::vector<BrokerId>& members = in_sync ? in_sync->controllers : brokers;
+    const auto controllers = world_.clusters[index].controllers();
+    const std::vector<BrokerId> members = controllers.empty() ? brokers : std::vector(controllers.begin(), controllers.end());
     services::Component group{.name = cluster.name + ".metadata",
                               .brokers = members,
                               .needed = needed_of(Enough::majority, members.size()),
@@ -94,7 +94,6 @@ class Builder {
   }
 
   void add_consumers(std::uint32_t cluster) {
-    if (!world_.clusters[cluster].in_sync) return;
     const services::Expression readable{.kind = services::Expression::Kind::every_partition, .index = cluster};
     made_.capabilities.push_back({.name = "consume", .cluster = cluster, .works = readable, .reads = true});
   }
@@ -236,7 +235,7 @@ services::Services services_of(const Scenario& scenario, const world::Options& w
     std::vector<BrokerId> brokers;
     for (int b = 0; b < cluster.brokers; ++b) brokers.push_back(BrokerId{first + static_cast<std::size_t>(b)});
     first += brokers.size();
-    builder.add_consumers(c);
+    if (product_of(scenario.clusters[c]).has_topics()) builder.add_consumers(c);
     builder.add_metadata_group(cluster, c, brokers);
     if (!cluster.has_services) {
       builder.add_clients(cluster, c, brokers, {});

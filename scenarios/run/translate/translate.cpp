@@ -13,9 +13,10 @@
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/run/translate/disks.hpp"
-#include "scenarios/run/translate/in_sync_of.hpp"
+#include "scenarios/run/translate/kafka/in_sync_of.hpp"
 #include "scenarios/run/translate/membership_of.hpp"
 #include "scenarios/run/translate/services_of.hpp"
+#include "scenarios/run/translate/standby.hpp"
 #include "scenarios/schema/backup.hpp"
 #include "scenarios/schema/hours.hpp"
 #include "scenarios/schema/layout.hpp"
@@ -108,36 +109,6 @@ bool are_near(const world::Options& world, Duration within) {
              return std::all_of(regions.begin(), regions.end(), [&](const auto& b) { return a == b || trip_s(a.second, b.second) <= seconds(within); });
            });
   });
-}
-
-// Whether failovers deal with every quorum that the fault costs, so that nobody needs the standby.
-bool is_left_to_failovers(const world::Options& world, const failure::Mode& mode) {
-  if (world.failovers.empty()) return false;
-  for (std::size_t c = 0; c < world.clusters.size(); ++c)
-    for (const world::Consequence& hit : world::Consequences(world, c).of(mode))
-      if (hit.loses_quorum() && !hit.given_up()) return false;
-  return true;
-}
-
-bool can_cost_a_quorum(const world::Options& world, const failure::Mode& mode) {
-  for (std::size_t c = 0; c < world.clusters.size(); ++c)
-    for (const world::Consequence& hit : world::Consequences(world, c).of(mode))
-      if (hit.loses_quorum()) return true;
-  return false;
-}
-
-// A cluster that loses its region, or a zone with a majority of its replicas, starts again at the standby site. Only the mean duration matters,
-// because no second fault of this kind occurs meanwhile.
-void move_to_standby(const Scenario& scenario, world::Options& world) {
-  const auto exports = [](const Cluster& cluster) { return cluster.exports(); };
-  const double takes_s = scenario.operations->standby->takes_s(std::any_of(scenario.clusters.begin(), scenario.clusters.end(), exports));
-  for (failure::Mode& mode : world.modes)
-    if (loses(mode, failure::Scope::region) || loses(mode, failure::Scope::cluster) || (loses(mode, failure::Scope::zone) && can_cost_a_quorum(world, mode))) {
-      // Nobody moves if the machines are back sooner.
-      if (is_left_to_failovers(world, mode) || world::mean_repair_s(mode) <= takes_s + seconds(failure::mean_wait(mode.repair.shift))) continue;
-      mode.duration = Law::fixed(from_seconds(takes_s));
-      mode.repair.people = mode.repair.people || !mode.repair.shift.always();  // The decision waits for working hours.
-    }
 }
 
 bool keeps_all_data_in_memory(const Scenario& scenario) {
@@ -273,6 +244,7 @@ world::Options to_world(const Scenario& scenario) {
   world.trace = trace_of(scenario, world);
   world.script = scenario.script;
   put_member_steps(scenario.member_steps, scenario, world);
+  bridge_outages(scenario, world);
   if (scenario.operations)
     for (failure::ScriptedFault& fault : world.script) fault.most_unavailable = scenario.operations->max_unavailable;
   world.horizon = Duration{std::llround(scenario.simulation.years * static_cast<double>(year.count()))};

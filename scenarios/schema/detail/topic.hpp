@@ -21,6 +21,8 @@ struct Topic {
   Duration retention{0};             // Duration::max() if the user's files set no limit.
   std::int64_t retention_bytes = 0;  // Of each partition; 0: no limit.
   std::vector<Place> places{};       // Of these values in the user's files. That of the name comes first.
+  bool is_tiered = false;            // Closed segments are copied to an object storage.
+  Duration local_retention{0};       // Then the disks keep them only so long; 0: as `retention`.
 
   bool holds_offsets() const { return name == offsets_topic; }
   int tolerated() const { return replication - min_replicas; }

@@ -294,6 +294,8 @@ struct Table<TopicDocument> {
         optional_field<Flag, &D::unclean_election>("uncleanElection", "Whether a replica that is behind may lead. Default: as in 'inSync'."),
         optional_field<AnyTime, &D::retention>("retention", "How long it keeps records. Default: as in 'footprint'."),
         optional_field<Bytes, &D::retention_bytes>("retentionBytes", "The most that each partition keeps. Default: as in 'inSync'."),
+        optional_field<Flag, &D::is_tiered>("tiered", "Whether closed segments are copied to an object storage. Default: as in 'inSync'."),
+        optional_field<Time<0, 10 * count_ns(year)>, &D::local_retention>("localRetention", "How long the disks keep them. Default: as in 'inSync'."),
     };
     return all;
   }

@@ -151,6 +151,8 @@ struct TopicDocument {
   Written<bool> unclean_election;
   Written<Duration> retention;
   Written<std::int64_t> retention_bytes;
+  Written<bool> is_tiered;
+  Written<Duration> local_retention;
 };
 
 struct HistoryDocument {
@@ -249,6 +251,7 @@ struct StandbyDocument {
   Written<Standby::Kind> kind;
   Written<Law> decision, machines, storage, reroute;
   Written<Duration> behind;
+  Written<Duration> moves_after{};
 };
 struct UpgradesDocument {
   Written<Duration> every, pause;

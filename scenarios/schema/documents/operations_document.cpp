@@ -122,6 +122,9 @@ struct Table<StandbyDocument> {
                                                    "Only for hot: the delay of the copy. Data of this length of time are lost."),
         field<LawText, &D::decision>("decision", "30min", "assumption: people first wait whether the region returns",
                                      "The time from the loss of the region until people have decided to move."),
+        optional_field<Time<0, count_ns(year)>, &D::moves_after>("movesAfter",
+                                                                 "Only for hot: people also move when an outage of a zone or a region has stopped "
+                                                                 "the cluster for so long. Default: they wait for its end."),
         optional_field<LawText, &D::machines>("machines",
                                               "The time until machines run in the other region. Default: 40min if cold (Camunda docs, resilience "
                                               "tiers, Tier 1: 20 to 60 min, less than 10 min if machines are reserved there), else 0s."),

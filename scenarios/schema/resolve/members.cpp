@@ -74,7 +74,7 @@ std::optional<world::MemberStep> step_on(const std::string& name, const Scenario
 // Empty if the cluster can take such a step.
 std::string obstacle_to(world::MemberStep::What what, const Cluster& cluster) {
   const Product& product = product_of(cluster);
-  if (product.in_sync) return no_member_changes;
+  if (!product.write_rule().is_majority()) return no_member_changes;
   if (cluster.partitions > 1 || cluster.brokers > most_members)
     return fmt::format("single members can be changed in a cluster with one partition and at most {} brokers; write 'do: scale' for others", most_members);
   if (cluster.profile.membership == raft::Membership::fixed) return "the members are fixed; set raft.membership to single or joint";
@@ -85,7 +85,7 @@ std::string obstacle_to(world::MemberStep::What what, const Cluster& cluster) {
 // Empty if the cluster can be scaled to `brokers`, after `earlier` such steps.
 std::string obstacle_to_scaling(const Cluster& cluster, int brokers, int earlier) {
   const Product& product = product_of(cluster);
-  if (product.in_sync) return no_member_changes;
+  if (!product.write_rule().is_majority()) return no_member_changes;
   if (product.is_one_group)
     return fmt::format("every {} of {} has a replica; write 'do: add' or 'do: remove' for each", product.words.broker, product.words.name);
   if (cluster.profile.membership == raft::Membership::fixed) return "the members are fixed; set raft.membership to single or joint";

@@ -119,7 +119,7 @@ void review_standby(const WrittenKey& written, const Standby& standby, const Sce
     return loses(mode, failure::Scope::zone) || loses(mode, failure::Scope::region) || loses(mode, failure::Scope::cluster);
   };
   if (standby.kind != Standby::Kind::hot) {
-    written["behind"].has_no_effect("unless the standby is hot");
+    for (const char* key : {"behind", "movesAfter"}) written[key].has_no_effect("unless the standby is hot");
     if (!holds_for_any(scenario.faults, loses_site)) written.has_no_effect("on uptime: no failure mode destroys a zone or a region");
   }
   if (!holds_for_any(scenario.clusters, [](const Cluster& one) { return one.exports(); }))

@@ -8,7 +8,7 @@
 #include "scenarios/catalog/reader/profile_names.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/schema/resolve/in_sync.hpp"
+#include "scenarios/schema/kafka/in_sync.hpp"
 #include "scenarios/schema/resolve/members.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
 #include "scenarios/schema/resolve/resolve_client.hpp"
@@ -170,12 +170,16 @@ LoadDocument with_unit(LoadDocument load, const Cluster& cluster, Context& conte
 }
 
 void resolve_appends(const LoadDocument& load, Cluster& cluster, Context& context) {
-  const std::optional<InSyncProduct>& in_sync = product_of(cluster).in_sync;
-  cluster.load.bytes = load.size.ok ? *load.size : in_sync ? in_sync->batch_bytes : append_bytes;
+  const std::optional<std::int64_t> batch_bytes = product_of(cluster).batch_bytes();
+  cluster.load.bytes = load.size.ok ? *load.size : batch_bytes.value_or(append_bytes);
   cluster.load.appends_per_s = load.throughput.given ? *load.throughput / std::max(1.0, static_cast<double>(cluster.load.bytes)) : *load.appends;
   cluster.load.is_stated_in_bytes = load.throughput.given;
   if (load.size.ok) return;
-  if (in_sync)
+  if (batch_bytes && !load.throughput.given && cluster.load.appends_per_s > 0)
+    context.warning(load.appends.place,
+                    fmt::format("this rate counts batches of {:g} KiB, not records, so it is {:.3g} MB/s; give the load in MB/s, or its size",
+                                static_cast<double>(*batch_bytes) / 1024, log_bytes_per_s(cluster.load) / 1e6));
+  if (batch_bytes)
     context.explain_default(cluster.path + ".load.size", std::to_string(cluster.load.bytes) + 'B', "inSync.batch");
   else
     context.explain_default(cluster.path + ".load.size", "1KiB", "assumption");
@@ -304,7 +308,7 @@ void check_replication(const ClusterDocument& written, const Cluster& cluster, c
   if (pool != nullptr)
     for (const auto& zone : pool->zones) regions.insert(zone.substr(0, zone.find('/')));
   const bool is_dual_region = cluster.replication == 4 && regions.size() == 2;  // Camunda recommends four replicas for two regions.
-  if (cluster.replication % 2 == 0 && !is_dual_region && !product_of(cluster).needs_odd_replicas && !product_of(cluster).in_sync)
+  if (cluster.replication % 2 == 0 && !is_dual_region && !product_of(cluster).needs_odd_replicas && write_rule_of(cluster).is_majority())
     context.warning(written.replication.place, std::to_string(cluster.replication) + " replicas tolerate no more failures than " +
                                                    std::to_string(cluster.replication - 1) + "; an odd number costs less");
   if (pool != nullptr && pool->nodes > 0 && cluster.brokers > pool->nodes)

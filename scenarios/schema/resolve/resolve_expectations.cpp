@@ -1,11 +1,12 @@
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
 
 namespace nines::scenarios {
 
 namespace {
 
-enum class ValueKind : std::uint8_t { fraction, seconds, number, rate, money };
+enum class ValueKind : std::uint8_t { fraction, seconds, number, yearly, rate, byte_rate, money };
 
 ValueKind value_kind_of(const analysis::KnownMetric& metric) {
   using enum analysis::Quantity;
@@ -16,10 +17,11 @@ ValueKind value_kind_of(const analysis::KnownMetric& metric) {
     case chance: return ValueKind::fraction;
     case duration: return ValueKind::seconds;
     case rate: return ValueKind::rate;
+    case byte_rate: return ValueKind::byte_rate;
+    case per_year: return ValueKind::yearly;
     case money: return ValueKind::money;
     case nines:
     case count:
-    case per_year:
     case minutes_per_year: break;
   }
   return ValueKind::number;
@@ -36,12 +38,27 @@ const analysis::KnownMetric* find_metric(std::string_view name) {
   return analysis::without_cluster(name) == name ? analysis::known_metric(name) : nullptr;
 }
 
+std::optional<double> read_yearly(std::string_view text) {
+  for (const std::string_view unit : {"/year", " a year"})
+    if (text.ends_with(unit)) return read_number(trimmed(text.substr(0, text.size() - unit.size())));
+  const std::optional<double> per_s = read_number(text) ? std::nullopt : read_rate(text);
+  return per_s ? std::optional(*per_s * seconds(year)) : read_number(text);
+}
+
+// A throughput that is typed in bytes means the metric in bytes, if its clusters have that.
+bool means_bytes(const Expectation& line, std::string_view value, const Scenario& scenario) {
+  const auto counts_bytes = [&](const Cluster& one) { return command_bytes_of(one) > 0 || (!line.cluster.empty() && line.cluster != one.name); };
+  return !read_rate(value) && read_byte_rate(value) && std::ranges::all_of(scenario.clusters, counts_bytes);
+}
+
 bool read_value(std::string_view text, ValueKind unit, Expectation& out) {
   std::optional<double> value;
   switch (unit) {
     case ValueKind::fraction: value = read_fraction(text); break;
     case ValueKind::seconds: value = read_seconds(text); break;
     case ValueKind::number: value = read_number(text); break;
+    case ValueKind::yearly: value = read_yearly(text); break;
+    case ValueKind::byte_rate: value = read_byte_rate(text); break;
     case ValueKind::rate: value = read_rate(text); break;
     case ValueKind::money:
       if (const auto money = read_money(text); money && (money->per.empty() || money->per == analysis::money_period(out.metric))) {
@@ -59,6 +76,8 @@ const char* example(ValueKind unit) {
     case ValueKind::fraction: return "a fraction such as '99.95%'";
     case ValueKind::seconds: return "a duration such as '10s'";
     case ValueKind::number: return "a number such as '4.5'";
+    case ValueKind::yearly: return "a number a year such as '4.5' or '4.5/year'";
+    case ValueKind::byte_rate: return "bytes a second such as '50MB/s'";
     case ValueKind::rate: return "a rate such as '100/s'";
     case ValueKind::money: return "money a month such as '1500 USD'";
   }
@@ -117,6 +136,11 @@ void read_expectation(const Written<std::string>& written, Scenario& scenario, C
     return;
   }
   const std::string_view value = trimmed(text.substr(at + (has_equals ? 2 : 1)));
+  if (metric->quantity == analysis::Quantity::rate && means_bytes(expectation, value, scenario)) {
+    metric = find_metric(analysis::in_bytes(std::string(name)));
+    name = metric->name;
+    expectation.metric = analysis::in_bytes(expectation.metric);
+  }
   if (!read_value(value, value_kind_of(*metric), expectation)) {
     const bool is_yearly_cost = value_kind_of(*metric) == ValueKind::money && analysis::money_period(name) == "year";
     context.error(written.place, "expected " + std::string(is_yearly_cost ? "money a year such as '20000 USD'" : example(value_kind_of(*metric))) +

@@ -103,7 +103,9 @@ void resolve_standby(const StandbyDocument& written, Operations& operations, Con
                                .machines = given_or(written.machines, 40min),
                                .storage = given_or(written.storage, 30min),
                                .reroute = *written.reroute,
-                               .behind = *written.behind};
+                               .behind = *written.behind,
+                               .is_lag_given = written.behind.given};
+  if (written.moves_after.ok && *written.kind == Standby::Kind::hot) operations.standby->moves_after = *written.moves_after;
   if (*written.kind != Standby::Kind::hot && !operations.backup)
     context.warning(
         written.decision.place,

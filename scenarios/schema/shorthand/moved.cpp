@@ -4,7 +4,7 @@
 #include <map>
 
 #include "scenarios/schema/resolve/resolve.hpp"
-#include "scenarios/schema/shorthand/kafka_names.hpp"
+#include "scenarios/schema/kafka/names.hpp"
 #include "scenarios/schema/shorthand/shorthand.hpp"
 
 namespace nines::scenarios {

@@ -10,7 +10,7 @@
 #include "scenarios/catalog/reader/places.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
-#include "scenarios/schema/shorthand/kafka_names.hpp"
+#include "scenarios/schema/kafka/names.hpp"
 #include "scenarios/schema/shorthand/shape.hpp"
 #include "scenarios/schema/shorthand/tree.hpp"
 

@@ -85,11 +85,17 @@ class Bridge(Hosts):
     def inside(self, node: int, command: Sequence[str]) -> list[str]:
         return ["nsenter", f"--net=/run/netns/node{node}", *command]
 
-    def silence(self, node: int) -> None:
-        """Drops all IP packets of a node. ARP still answers, so no sender gets an error."""
-        chains = [f"add chain ip dead {hook} {{ type filter hook {hook} priority 0; policy drop; }}"
-                  for hook in ("input", "output")]
-        run(*self.inside(node, ["nft", "; ".join(["add table ip dead", *chains])]))
+    def silence(self, node: int, spares_client: bool = False) -> None:
+        """Drops the IP packets of a node. ARP still answers, so no sender gets an error."""
+        rules = ["add table ip dead"]
+        for hook, peer in ("input", "saddr"), ("output", "daddr"):
+            rules.append(f"add chain ip dead {hook} {{ type filter hook {hook} priority 0; policy drop; }}")
+            if spares_client:
+                rules.append(f"add rule ip dead {hook} ip {peer} {address(CLIENT)} accept")
+        run(*self.inside(node, ["nft", "; ".join(rules)]))
+
+    def end_silence(self, node: int) -> None:
+        run(*self.inside(node, ["nft", "delete table ip dead"]))
 
 
 class Network(Hosts):

@@ -13,7 +13,7 @@ from tests.real.kafka.cluster import BROKER_PORT, HERE, URGENT, Kafka, Layout, a
 LAYOUT = Layout([0, 1, 2], [0])
 PARTITIONS = 6
 ROUND_TRIPS_MS = [30, 60]
-BUFFERS = [(65536, 102400), (196608, 196608)]  # To receive and to send. The first are Kafka's defaults.
+BUFFERS = [(65536, 102400), (196608, 196608), (524288, 524288)]  # To receive and to send. Defaults first.
 LIMIT_S = 900
 
 

@@ -36,7 +36,7 @@ const partition_of = replica => partitions.get(data.replicas.partition[replica])
 data.roles.at.forEach((at, i) => {
   const one = partition_of(data.roles.replica[i]),
     role = data.roles.names[data.roles.role[i]];
-  if (role === 'leader') {
+  if (role === 'leader' || role === 'stalls') {
     one.at.push(at);
     one.leader.push(data.roles.replica[i]);
   }

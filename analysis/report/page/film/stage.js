@@ -170,11 +170,13 @@ function draw_rest(pen) {
   const y = height - foot + 0.4 * em,
     room = width - left - 20,
     side = Math.max(3, Math.min(em * 0.9, room / rest.length - 2));
-  const lost = rest.filter(one => role_of(last_leader(one, state.now), state.now) !== 'leader').length;
+  const lost = rest.filter(one => role_of(last_leader(one, state.now), state.now) !== 'leader').length,
+    stalled = rest.filter(one => role_of(last_leader(one, state.now), state.now) === 'stalls').length,
+    troubles = [lost > stalled && `${lost - stalled} without a leader`, stalled && `${stalled} waiting for replicas`].filter(Boolean);
   text(
     pen,
     [
-      `${rest.length} more partitions: ${lost ? lost + ' without a leader' : 'all work'}`,
+      `${rest.length} more partitions: ${troubles.join(', ') || 'all work'}`,
       `${rest.length} more: ${lost ? lost + ' down' : 'all work'}`,
     ],
     left,
@@ -199,6 +201,7 @@ const role_words = {
   gone: 'down',
   alone: 'cut-off leader',
   paused: 'paused',
+  stalls: 'leader waits',
 };
 function draw_replicas(pen) {
   const c = state.colours,
@@ -212,6 +215,7 @@ function draw_replicas(pen) {
     asks: [c.paper, c.ink, c.ink],
     gone: [c.fill, c.soft, c.soft],
     alone: [c.lost, c.lost, c.paper],
+    stalls: [c.works_soft, c.lost, c.ink],
     paused: [c.fill, c.lost, c.lost],
   };
   const role = [];

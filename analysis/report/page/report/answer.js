@@ -13,8 +13,13 @@ const rows_of = key => found.causes?.[cluster.prefix ? `${key}.${cluster.name}` 
 const currency = () => (found.run.metrics['cost.month']?.unit ?? 'USD/month').split('/')[0];
 const faults = mode => found.words?.[mode] ?? mode.replaceAll('-', ' ');
 // "100/s needed, assuming one task in each process"
-const needed_words = unit => `${rate(cluster.demand)}${unit} needed${cluster.is_task_assumed ? ', assuming one task in each process' : ''}`;
+const needed_words = unit => `${load_said(cluster.demand, unit)} needed${cluster.is_task_assumed ? ', assuming one task in each process' : ''}`;
 const commands = () => cluster.commands ?? 'commands';
+// A cluster with a size of commands counts its load in MB/s.
+const load_scale = () => cluster.command_bytes / 1e6 || 1;
+const load_unit = usual => (cluster.command_bytes ? 'MB/s' : usual);
+const load_number = per_s => rate(per_s && per_s * load_scale());
+const load_said = (per_s, unit = '/s') => load_number(per_s) + (cluster.command_bytes ? '\u00a0MB/s' : unit);
 
 // The service level that is expected, or else the one that can be promised.
 const promise = () => cluster.promise ?? value_of('uptime.promise');

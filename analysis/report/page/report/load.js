@@ -7,26 +7,26 @@ function load_section() {
   const lost = capacities.at(-1),
     after_failover = lost.lost === 'region' && lost.capacity > 0 && cluster.places?.failover,
     gone = after_failover ? 'after a failover' : lost.lost ? `without a ${lost.lost}` : 'with all nodes';
-  const carried = `Throughput ${gone}: ${lost.capacity === 0 ? 'none' : rate(lost.capacity) + '/s'}`;
+  const carried = `Throughput ${gone}: ${lost.capacity === 0 ? 'none' : load_said(lost.capacity)}`;
   return section(
     'load',
     'Load',
     el('h2', null, carried + (demand > 0 ? `; ${needed_words('/s')}` : '')),
-    el('p', null, `${capital(commands())} a second until the first resource is used up.`),
+    el('p', null, `${load_unit(capital(commands()) + ' a second')} until the first resource is used up.`),
     bars(
       capacities.map(row => ({
         name: row.lost ? `One ${row.lost} lost` : 'Healthy',
         note: row.capacity > 0 ? `limit: ${row.limit}${row.beyond_measured ? '; higher than in any load test' : ''}` : 'a partition has no leader',
         to: row.capacity,
-        value: `${rate(row.capacity)}/s`,
+        value: load_said(row.capacity),
       })),
-      {rule: demand > 0 ? {at: demand, text: `${rate(demand)}/s needed`} : undefined},
+      {rule: demand > 0 ? {at: demand, text: `${load_said(demand)} needed`} : undefined},
     ),
     behind(
       'Table: throughput by state',
       [
         {title: 'State', key: 'state'},
-        {title: 'Throughput', unit: 'a second', right: true, show: row => rate(row.capacity)},
+        {title: 'Throughput', unit: load_unit('a second'), right: true, show: row => load_number(row.capacity)},
         {title: 'Limit', key: 'binding'},
         {title: 'Median latency', right: true, show: row => duration(row.p50)},
         {title: 'p99', right: true, show: row => duration(row.p99)},
@@ -46,12 +46,12 @@ function latency_part() {
     limit = +enough.toPrecision(1),
     within = curve.filter(row => row.p99 <= limit && !row.rejects).pop() ?? curve[0];
   return [
-    el('h3', null, `Latency stays below ${duration(limit)} up to ${rate(within.load)} ${commands().replace('process ', '')}/s`),
+    el('h3', null, `Latency stays below ${duration(limit)} up to ${load_said(within.load, ` ${commands().replace('process ', '')}/s`)}`),
     el(
       'p',
       null,
       is_number(usual) && cluster.demand > 0
-        ? `Latency (p99) at the load of ${rate(cluster.demand)}/s: ${duration(usual)}.`
+        ? `Latency (p99) at the load of ${load_said(cluster.demand)}: ${duration(usual)}.`
         : 'This is the p99: one command in 100 takes longer.',
     ),
     ...cluster.latency.notes.map(note => el('p', null, note)),
@@ -60,7 +60,7 @@ function latency_part() {
     behind(
       'Table: latency by load',
       [
-        {title: 'Load', unit: 'a second', right: true, show: row => rate(row.load)},
+        {title: 'Load', unit: load_unit('a second'), right: true, show: row => load_number(row.load)},
         {title: 'Median latency', right: true, show: row => duration(row.p50)},
         {title: 'p90', right: true, show: row => duration(row.p90)},
         {title: 'p99', right: true, show: row => duration(row.p99)},
@@ -76,7 +76,7 @@ function latency_chart(width, curve, top) {
     narrow = width < 500,
     pad = {left: 62, right: narrow ? 12 : 28, top: 54, bottom: 48},
     limit = value_of('throughput.healthy') ?? curve.at(-1).load;
-  const across = ticks(Math.max(limit, cluster.demand ?? 0), narrow ? 3 : 6),
+  const across = ticks(Math.max(limit, cluster.demand ?? 0) * load_scale(), narrow ? 3 : 6).map(tick => tick / load_scale()),
     up = ticks(top, 4),
     highest = up.at(-1);
   const x = load => pad.left + ((width - pad.left - pad.right) * load) / across.at(-1);
@@ -108,15 +108,15 @@ function latency_chart(width, curve, top) {
       width,
       height,
       pad,
-      {at: x, ticks: across, text: whole, title: `${commands()} a second`},
+      {at: x, ticks: across, text: load_number, title: load_unit(`${commands()} a second`)},
       {at: y, ticks: up, text: tick => (tick ? duration(tick) : '0'), title: ''},
     ),
-    ...mark(end, `limit ${rate(limit)}/s`, 'limit', 0, width - end < 60 ? 'end' : 'middle'),
+    ...mark(end, `limit ${load_said(limit)}`, 'limit', 0, width - end < 60 ? 'end' : 'middle'),
     ...(demand === null
       ? []
       : mark(
           demand,
-          `${rate(cluster.demand)}/s needed`,
+          `${load_said(cluster.demand)} needed`,
           'rule',
           Math.abs(demand - end) < 150 ? 1 : 0,
           demand < 90 ? 'start' : width - demand < 90 ? 'end' : 'middle',

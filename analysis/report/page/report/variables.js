@@ -43,6 +43,7 @@ function notation_of({quantity, unit}) {
   if (quantity === 'minutes_per_year') return with_unit('min a year', rounded);
   if (quantity === 'per_year') return with_unit('a year', rounded);
   if (quantity === 'rate') return {unit: 'a second', cell: rate, said: value => rate(value) + '/s'};
+  if (quantity === 'byte_rate') return with_unit('MB/s', bytes => rate(bytes / 1e6));
   if (quantity === 'duration') return alone(duration);
   if (quantity === 'uptime') return alone(availability);
   if (quantity === 'level') return alone(level);

@@ -23,7 +23,8 @@ struct InSyncDocument {
   Cited<std::int64_t> segment_bytes, fetch_bytes, batch_bytes;
   Cited<std::int64_t> retention_bytes{}, receive_buffer_bytes{}, send_buffer_bytes{};
   Cited<int> fetchers{};
-  Cited<Duration> consumer_timeout{}, metadata_age{};
+  Cited<Duration> consumer_timeout{}, metadata_age{}, group_session{}, local_retention{};
+  Cited<bool> is_tiered{};
 };
 
 template <>

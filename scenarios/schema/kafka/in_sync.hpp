@@ -12,7 +12,8 @@ void resolve_in_sync_rules(const ClusterDocument& written, Cluster& cluster, Con
 void resolve_topics(const ClusterDocument& written, Cluster& cluster, Context& context);
 
 // Call it when the cluster's profile, numbers, load and placement are resolved. For other products, these keys are errors.
-void resolve_in_sync(const ClusterDocument& written, const Scenario& scenario, Cluster& cluster, Context& context);
+void resolve_in_sync(const ClusterDocument& written, const Scenario& scenario, Cluster& cluster,
+                     Context& context);
 
 // Refuses the operations that such a cluster does not have.
 void check_operations_of_in_sync(const Scenario& scenario, Context& context);

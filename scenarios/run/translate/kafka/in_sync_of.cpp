@@ -1,4 +1,4 @@
-#include "scenarios/run/translate/in_sync_of.hpp"
+#include "scenarios/run/translate/kafka/in_sync_of.hpp"
 
 #include <algorithm>
 
@@ -9,7 +9,7 @@
 #include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -20,12 +20,14 @@ const NodePool& pool_called(const Scenario& scenario, const std::string& name) {
 
 std::vector<BrokerId> place_controllers(const Scenario& scenario, std::size_t index, world::Options& world) {
   const Cluster& cluster = scenario.clusters[index];
-  const std::size_t first = cluster.controller_pool.empty() ? first_broker(scenario, index) : world.brokers.size();
+  const std::size_t first =
+      cluster.controller_pool.empty() ? first_broker(scenario, index) : world.brokers.size();
   if (!cluster.controller_pool.empty())
     for (const NodeId node : nodes_of_controllers(cluster, world.topology, {}))
-      world.brokers.push_back({.name = controller_prefix(cluster) + std::to_string(world.brokers.size() - first),
-                               .node = node,
-                               .flush = pool_called(scenario, cluster.controller_pool).disk.fsync});
+      world.brokers.push_back(
+          {.name = controller_prefix(cluster) + std::to_string(world.brokers.size() - first),
+           .node = node,
+           .flush = pool_called(scenario, cluster.controller_pool).disk.fsync});
   std::vector<BrokerId> controllers(static_cast<std::size_t>(cluster.controllers));
   for (std::size_t c = 0; c < controllers.size(); ++c) controllers[c] = BrokerId{first + c};
   return controllers;
@@ -35,24 +37,30 @@ std::vector<BrokerId> place_controllers(const Scenario& scenario, std::size_t in
 // average. It is read as fast as the disk allows, and at most at the profile's rate of opening a state.
 double scan_of_a_replica_s(const Scenario& scenario, const Cluster& cluster, const InSyncProduct& product) {
   if (product.rules.writeback == 0ns) return 0;
-  const double until_closed = log_bytes_per_s(cluster.load) / cluster.partitions * seconds(product.segment_age);
+  const double until_closed =
+      log_bytes_per_s(cluster.load) / cluster.partitions * seconds(product.segment_age);
   double bytes_per_s = cluster.start.costs.open_bytes_per_s;
   for (const std::string& name : cluster.pools) {
     const NodePool& pool = pool_called(scenario, name);
-    bytes_per_s = lower_limit(lower_limit(bytes_per_s, pool.disk.bytes_per_s), pool.disk.is_on_network ? pool.machine.disk_bytes_per_s : 0);
+    bytes_per_s = lower_limit(lower_limit(bytes_per_s, pool.disk.bytes_per_s),
+                              pool.disk.is_on_network ? pool.machine.disk_bytes_per_s : 0);
   }
-  return bytes_per_s > 0 ? std::min(until_closed, static_cast<double>(product.segment_bytes)) / 2 / bytes_per_s : 0;
+  return bytes_per_s > 0
+             ? std::min(until_closed, static_cast<double>(product.segment_bytes)) / 2 / bytes_per_s
+             : 0;
 }
 
 // `copy` is the time to copy that much of the log.
 Duration catch_up_on(Duration log, Duration copy) {
   if (log <= 0ns) return copy;
-  return std::min<Duration>(year, from_seconds(seconds(log) * world::catch_up_share(seconds(copy) / seconds(log))));
+  return std::min<Duration>(year,
+                            from_seconds(seconds(log) * world::catch_up_share(seconds(copy) / seconds(log))));
 }
 
 std::uint16_t index_of_kind(const Topic& topic, Duration retention, world::Cluster& cluster) {
   const world::TopicRules rules{topic.min_replicas, topic.unclean_election, retention};
-  const auto index = static_cast<std::uint16_t>(std::ranges::find(cluster.topics, rules) - cluster.topics.begin());
+  const auto index =
+      static_cast<std::uint16_t>(std::ranges::find(cluster.topics, rules) - cluster.topics.begin());
   if (index == cluster.topics.size()) cluster.topics.push_back(rules);
   return index;
 }
@@ -73,10 +81,12 @@ void put_offsets(const Scenario& scenario, std::size_t index, world::Options& wo
   if (topic == cluster.topics.end()) return;
   world::Cluster& target = world.clusters[index];
   const std::uint16_t kind = index_of_kind(*topic, 0ns, target);
-  for (const broker::Partition& partition : placement_of_topic(cluster, *topic, world.topology, nodes_of_brokers(cluster, world.topology))) {
+  for (const broker::Partition& partition :
+       placement_of_topic(cluster, *topic, world.topology, nodes_of_brokers(cluster, world.topology))) {
     std::vector<world::Replica>& replicas = target.offsets.emplace_back();
     for (const broker::Assignment& one : partition)
-      replicas.push_back({BrokerId{first_broker(scenario, index) + static_cast<std::size_t>(one.broker)}, one.priority, kind});
+      replicas.push_back({BrokerId{first_broker(scenario, index) + static_cast<std::size_t>(one.broker)},
+                          one.priority, kind});
   }
 }
 
@@ -95,8 +105,10 @@ void put_in_sync_clusters(const Scenario& scenario, world::Options& world) {
                           .retention = retention,
                           .refill = catch_up_on(retention, refill_of(cluster, world, c))};
     if (in_sync.rules.consumer_timeout == 0ns)
-      in_sync.rules.consumer_timeout = clients::Departures(client_rules_of(cluster), {clients::Disruption::Kind::leader_silent}).last();
-    if (scenario.operations && scenario.operations->rebalance == RebalanceWhen::never) in_sync.rules.balances_every = 0ns;
+      in_sync.rules.consumer_timeout =
+          clients::Departures(client_rules_of(cluster), {clients::Disruption::Kind::leader_silent}).last();
+    if (scenario.operations && scenario.operations->rebalance == RebalanceWhen::never)
+      in_sync.rules.balances_every = 0ns;
     world.clusters[c].in_sync = std::move(in_sync);
     world.clusters[c].start.scan_s = scan_of_a_replica_s(scenario, cluster, *product);
   }

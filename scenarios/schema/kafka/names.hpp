@@ -15,7 +15,8 @@ struct KafkaSetting {
 
   std::string_view name;
   Of of = Of::broker;
-  std::string_view key{};    // Below the cluster. Empty if the setting changes the answer, and a scenario does not have it.
+  std::string_view
+      key{};  // Below the cluster. Empty if the setting changes the answer, and a scenario does not have it.
   std::string_view unit{};   // Of a bare number.
   std::string_view why{};    // Without a key: what is left out, or what to write instead.
   std::string_view usual{};  // Without a key: the value that changes nothing.

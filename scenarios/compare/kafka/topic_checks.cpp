@@ -1,4 +1,4 @@
-#include "scenarios/compare/topic_checks.hpp"
+#include "scenarios/compare/kafka/topic_checks.hpp"
 
 #include <algorithm>
 #include <map>
@@ -13,7 +13,7 @@
 #include "scenarios/compare/steps.hpp"
 #include "scenarios/import/kafka/cluster.hpp"
 #include "scenarios/run/source/source.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -66,10 +66,14 @@ struct Weakening {
   std::string was, is;
 };
 
-std::string copies_said(const Topic& topic) { return fmt::format("{} of {}", topic.min_replicas, topic.replication); }
+std::string copies_said(const Topic& topic) {
+  return fmt::format("{} of {}", topic.min_replicas, topic.replication);
+}
 
 std::optional<Weakening> weakening_of(const Topic& was, const Topic& is) {
-  const auto time = [](const Topic& one) { return one.retention == Duration::max() ? "no limit" : analysis::exact_time_said(seconds(one.retention)); };
+  const auto time = [](const Topic& one) {
+    return one.retention == Duration::max() ? "no limit" : analysis::exact_time_said(seconds(one.retention));
+  };
   const auto size = [](const Topic& one) {
     return one.retention_bytes == 0        ? "no limit"
            : one.retention_bytes < 1 << 20 ? "one segment"
@@ -79,9 +83,13 @@ std::optional<Weakening> weakening_of(const Topic& was, const Topic& is) {
   if (is.replication < was.replication) return of_copies("has fewer replicas");
   if (is.min_replicas < was.min_replicas) return of_copies("has a lower min.insync.replicas");
   if (is.tolerated() == 0 && was.tolerated() > 0) return of_copies("stops with every restart of a broker");
-  if (is.tolerated() < was.tolerated() && was.min_replicas > 1) return of_copies("tolerates fewer failed brokers");
-  if (is.unclean_election && !was.unclean_election) return Weakening{"may elect a leader that lacks records", "clean", "unclean"};
+  if (is.tolerated() < was.tolerated() && was.min_replicas > 1)
+    return of_copies("tolerates fewer failed brokers");
+  if (is.unclean_election && !was.unclean_election)
+    return Weakening{"may elect a leader that lacks records", "clean", "unclean"};
   if (is.holds_offsets()) return std::nullopt;
+  if (was.is_tiered && !is.is_tiered)
+    return Weakening{"loses the records in its object storage", "tiered", "not tiered"};
   if (is.retention < was.retention) return Weakening{"deletes records earlier", time(was), time(is)};
   if (is.retention_bytes > 0 && (was.retention_bytes == 0 || is.retention_bytes < was.retention_bytes))
     return Weakening{"keeps fewer bytes", size(was), size(is)};
@@ -99,17 +107,23 @@ std::optional<Weakening> weakness_of_new(const Topic& is) {
 }
 
 Check check_of_topic(const Topic& topic, const std::string& of, const Weakening& change) {
-  const std::string name = (!topic.name.empty() ? topic_said(topic) : topic.partitions == 0 ? "any new topic" : "the usual topic") + of;
-  Check check = failed_check(name + " is as safe as it was", name + ' ' + change.what, fmt::format("BASE has {}, and HEAD {}", change.was, change.is),
+  const std::string name = (!topic.name.empty()     ? topic_said(topic)
+                            : topic.partitions == 0 ? "any new topic"
+                                                    : "the usual topic") +
+                           of;
+  Check check = failed_check(name + " is as safe as it was", name + ' ' + change.what,
+                             fmt::format("BASE has {}, and HEAD {}", change.was, change.is),
                              {analysis::capitalized(name), change.was, change.is});
   if (!topic.places.empty()) check.gate.place = topic.places.front();
   return check;
 }
 
 // A name that only one side has may be among the other side's partitions without a name, if it has more of those.
-void add_weaker_topics(const TopicsByName& before, const TopicsByName& after, const std::string& of, std::map<std::string, Check>& failed) {
+void add_weaker_topics(const TopicsByName& before, const TopicsByName& after, const std::string& of,
+                       std::map<std::string, Check>& failed) {
   const auto unnamed = [](const TopicsByName& all) { return all.contains("") ? all.at("").partitions : 0; };
-  const auto counterpart = [&](const Topic& topic, const TopicsByName& own, const TopicsByName& other) -> const Topic* {
+  const auto counterpart = [&](const Topic& topic, const TopicsByName& own,
+                               const TopicsByName& other) -> const Topic* {
     if (other.contains(topic.name)) return &other.at(topic.name);
     return unnamed(other) > unnamed(own) && !topic.holds_offsets() ? &other.at("") : nullptr;
   };
@@ -123,7 +137,9 @@ void add_weaker_topics(const TopicsByName& before, const TopicsByName& after, co
   for (const auto& [name, topic] : before) {
     if (after.contains(name) || name.empty() || topic.holds_offsets()) continue;
     const Topic* now = counterpart(topic, before, after);
-    add({.name = name}, now != nullptr ? weakening_of(topic, *now) : Weakening{"is no longer declared, and may be deleted", copies_said(topic), "-"});
+    add({.name = name},
+        now != nullptr ? weakening_of(topic, *now)
+                       : Weakening{"is no longer declared, and may be deleted", copies_said(topic), "-"});
   }
 }
 
@@ -134,7 +150,9 @@ bool names_all_topics(const Side& side, std::size_t cluster) {
   if (basis == nullptr) return std::ranges::all_of(topics_of(own), holds_data);
   int partitions = 0;
   for (const Topic& topic : basis->topics) partitions += holds_data(topic) ? topic.partitions : 0;
-  const auto is_usual = [&](const Topic& topic) { return holds_data(topic) && topic.replication == own.replication; };
+  const auto is_usual = [&](const Topic& topic) {
+    return holds_data(topic) && topic.replication == own.replication;
+  };
   return own.controllers > 0 && partitions == own.partitions && std::ranges::any_of(basis->topics, is_usual);
 }
 
@@ -157,36 +175,72 @@ Checks topic_checks(const Side& base, const Side& head, const ClusterPair& pair)
   TopicsByName before = topics_of_scenario(base, pair.base);
   const TopicsByName after = topics_of_scenario(head, pair.head);
   // An import lists the offsets as soon as another topic is stronger.
-  if (has_files && !before.empty()) before.try_emplace(offsets_topic, topics_of_files(base).at(offsets_topic));
+  if (has_files && !before.empty())
+    before.try_emplace(offsets_topic, topics_of_files(base).at(offsets_topic));
   if (!compare(before, after) && !has_files) return {};
   Checks checks;
   for (const bool is_of_users : {true, false})
     for (const auto& [name, check] : failed)
       if (is_of_users == (!name.empty() && name != offsets_topic)) checks.push_back(check);
   if (checks.empty())
-    checks.push_back(passed_check("each topic" + pair.of + " is as safe as it was", "none is weaker", {"Weaker topics" + pair.of, "-", "none"}));
+    checks.push_back(passed_check("each topic" + pair.of + " is as safe as it was", "none is weaker",
+                                  {"Weaker topics" + pair.of, "-", "none"}));
   return checks;
 }
 
 void put_steps_of_topics(const Side& base, const Side& head, const ClusterPair& pair, Transitions& all) {
   const std::string& path = head.scenario->clusters[pair.head].path;
   if (names_all_topics(base, pair.base) && names_all_topics(head, pair.head))
-    std::erase_if(all, [&](const Transition& step) { return step.setting == path + ".partitions" || step.setting == path + ".replication"; });
+    std::erase_if(all, [&](const Transition& step) {
+      return step.setting == path + ".partitions" || step.setting == path + ".replication";
+    });
   const TopicsByName before = topics_by_name(base, pair.base);
   for (const Topic& is : declared_topics(head, pair.head)) {
     const auto old = before.find(is.name);
     if (old == before.end() || is.name.empty()) continue;
     // The side may describe only the controllers, whose procedures are others.
-    const StepProcedures& steps = embedded_catalogs().profile(std::string(kafka_partitions_profile))->product->steps;
+    const StepProcedures& steps =
+        embedded_catalogs().profile(std::string(kafka_partitions_profile))->product->steps;
     const Topic& was = old->second;
-    const auto add = [&](const char* confirmation, const char* label, int Topic::*number, const std::optional<std::string>& how) {
-      all.push_back({confirmation, label + is.name, std::to_string(was.*number), std::to_string(is.*number), {}, how});
+    const auto add = [&](const char* confirmation, const char* label, int Topic::*number,
+                         const std::optional<std::string>& how) {
+      all.push_back(
+          {confirmation, label + is.name, std::to_string(was.*number), std::to_string(is.*number), {}, how});
       if (!is.places.empty()) all.back().place = is.places.front();
     };
-    if (is.partitions < was.partitions) add("fewer-partitions", "Fewer partitions of ", &Topic::partitions, steps.fewer_partitions);
-    if (is.partitions > was.partitions) add("", "More partitions of ", &Topic::partitions, steps.more_partitions);
-    if (is.replication != was.replication) add("replication", "Another replication of ", &Topic::replication, steps.replication);
+    if (is.partitions < was.partitions)
+      add("fewer-partitions", "Fewer partitions of ", &Topic::partitions, steps.fewer_partitions);
+    if (is.partitions > was.partitions)
+      add("", "More partitions of ", &Topic::partitions, steps.more_partitions);
+    if (is.replication != was.replication)
+      add("replication", "Another replication of ", &Topic::replication, steps.replication);
   }
+}
+
+// The worst RPO does not show these settings, because a destroyed region takes more in any case.
+std::optional<Check> in_sync_check(const world::Cluster& before, const world::Cluster& after,
+                                   const std::string& of) {
+  if (!before.in_sync || !after.in_sync) return std::nullopt;
+  const auto risk_of = [](const world::Cluster& cluster) -> std::pair<int, std::string> {
+    const world::InSyncRules& rules = cluster.in_sync.value().rules;
+    if (rules.acks == world::Acks::leader) return {3, "acks=1"};
+    if (cluster.topics.empty() ? rules.unclean_election
+                               : std::ranges::any_of(cluster.topics, &world::TopicRules::unclean_election))
+      return {2, "unclean election"};
+    const auto needs_one = [&](const std::vector<world::Replica>& replicas) {
+      return cluster.needed_of(replicas) < 2;
+    };
+    return std::ranges::any_of(cluster.partitions, needs_one) ? std::pair{1, "min. ISR 1"}
+                                                              : std::pair{0, "none"};
+  };
+  const auto [was, is] = std::pair{risk_of(before), risk_of(after)};
+  const std::string text = "acknowledged records" + of + " are as safe as they were";
+  const analysis::Gate::Row row{"Risk to records" + of, was.second, is.second};
+  if (is.first <= was.first)
+    return passed_check(text, "HEAD adds no risk", row,
+                        is.first < was.first ? Check::Finding::better : Check::Finding::same);
+  return failed_check(text, "acknowledged records" + of + " can be lost more easily", "HEAD has " + is.second,
+                      row);
 }
 
 }  // namespace nines::scenarios

@@ -1,4 +1,4 @@
-#include "scenarios/schema/shorthand/kafka_names.hpp"
+#include "scenarios/schema/kafka/names.hpp"
 
 #include <algorithm>
 #include <array>
@@ -16,13 +16,14 @@ namespace {
 
 using Of = KafkaSetting::Of;
 
-constexpr KafkaSetting omitted(std::string_view name, Of of, std::string_view why, std::string_view usual = {}) {
+constexpr KafkaSetting omitted(std::string_view name, Of of, std::string_view why,
+                               std::string_view usual = {}) {
   return {.name = name, .of = of, .why = why, .usual = usual};
 }
 
 constexpr std::string_view no_compaction = "compaction is not modelled, so the log may have another size";
 constexpr std::string_view no_flush_timer = "set cluster.inSync.writeback if it is below 30 s";
-constexpr std::string_view no_tiers = "tiered storage is not modelled";
+constexpr std::string_view no_local_size = "give the time for which the disks keep tiered segments";
 constexpr std::string_view no_transactions = "transactions are not modelled";
 constexpr std::string_view offsets_are_a_topic = "give the topic __consumer_offsets under cluster.topics";
 
@@ -57,6 +58,10 @@ constexpr std::array kafka_names{
     KafkaSetting{"retention.ms", Of::topic, "footprint.retention", "ms"},
     KafkaSetting{"log.retention.bytes", Of::broker, "inSync.retentionBytes", "B"},
     KafkaSetting{"retention.bytes", Of::topic, "inSync.retentionBytes", "B"},
+    KafkaSetting{"remote.storage.enable", Of::topic, "inSync.tiered"},
+    KafkaSetting{"log.local.retention.ms", Of::broker, "inSync.localRetention", "ms"},
+    KafkaSetting{"local.retention.ms", Of::topic, "inSync.localRetention", "ms"},
+    KafkaSetting{"session.timeout.ms", Of::option, "inSync.groupSession", "ms"},
     KafkaSetting{"message.max.bytes", Of::broker, "footprint.maxWrite", "B"},
     KafkaSetting{"max.message.bytes", Of::topic, "footprint.maxWrite", "B"},
     KafkaSetting{"broker.rack", Of::option, "placement"},
@@ -68,21 +73,24 @@ constexpr std::array kafka_names{
     omitted("cleanup.policy", Of::topic, no_compaction, "delete"),
     omitted("log.flush.interval.ms", Of::broker, no_flush_timer),
     omitted("flush.ms", Of::topic, no_flush_timer),
-    omitted("remote.log.storage.system.enable", Of::broker, no_tiers, "false"),
-    omitted("remote.storage.enable", Of::topic, no_tiers, "false"),
+    omitted("log.local.retention.bytes", Of::broker, no_local_size, "-2"),
+    omitted("local.retention.bytes", Of::topic, no_local_size, "-2"),
+    omitted("remote.log.copy.disable", Of::topic, "the disks then keep all new segments", "false"),
+    omitted("remote.log.storage.system.enable", Of::option, "set remote.storage.enable"),
     omitted("transaction.state.log.replication.factor", Of::broker, no_transactions, "3"),
     omitted("transaction.state.log.min.isr", Of::broker, no_transactions, "2"),
     omitted("controlled.shutdown.enable", Of::broker, "without it, every planned stop is a crash", "true"),
     omitted("offsets.topic.replication.factor", Of::option, offsets_are_a_topic),
     omitted("offsets.topic.num.partitions", Of::option, offsets_are_a_topic),
-    omitted("linger.ms", Of::option, "the wait of producers is not modelled; give the size of their batches as batch.size"),
+    omitted("linger.ms", Of::option,
+            "the wait of producers is not modelled; give the size of their batches as batch.size"),
     omitted("compression.type", Of::option, "compression is not modelled; give the load in compressed bytes"),
     omitted("enable.idempotence", Of::option, "duplicates are not modelled"),
     omitted("buffer.memory", Of::option, "producers have unlimited buffers here"),
-    omitted("session.timeout.ms", Of::option, "the rebalancing of consumer groups is not modelled"),
     omitted("max.poll.interval.ms", Of::option, "the rebalancing of consumer groups is not modelled"),
     omitted("controller.quorum.fetch.timeout.ms", Of::option, "set cluster.raft.electionTimeout"),
-    omitted("controller.quorum.election.timeout.ms", Of::option, "set cluster.raft.voteTimeoutMin and voteTimeoutMax"),
+    omitted("controller.quorum.election.timeout.ms", Of::option,
+            "set cluster.raft.voteTimeoutMin and voteTimeoutMax"),
 };
 
 // The settings whose values are words.
@@ -96,6 +104,8 @@ constexpr std::array kafka_words{
     KafkaWord{"acks", "1", "leader"},
     KafkaWord{"unclean.leader.election.enable", "true", "true"},
     KafkaWord{"unclean.leader.election.enable", "false", "false"},
+    KafkaWord{"remote.storage.enable", "true", "true"},
+    KafkaWord{"remote.storage.enable", "false", "false"},
     KafkaWord{"eligible.leader.replicas.version", "0", "false"},
     KafkaWord{"eligible.leader.replicas.version", "1", "true"},
     KafkaWord{"auto.leader.rebalance.enable", "true", "300s"},
@@ -142,16 +152,21 @@ std::optional<Node> value_of_kafka_name(std::string_view name, Node value, Conte
     return value;
   }
   if (!allowed.empty()) {
-    context.error(value.place, fmt::format("{} can be {} here, not '{}'", name, fmt::join(allowed, " or "), shortened(value.text)));
+    context.error(value.place, fmt::format("{} can be {} here, not '{}'", name, fmt::join(allowed, " or "),
+                                           shortened(value.text)));
     return std::nullopt;
   }
   if (value.text == "-1" && setting.key == "footprint.retention") {
-    context.error(value.place, "a log without a limit has no size; give the time for which you plan, such as 365days");
+    context.error(value.place,
+                  "a log without a limit has no size; give the time for which you plan, such as 365days");
     return std::nullopt;
   }
   // No limit is -1 in Kafka, and 0 in a scenario.
-  if (setting.key == "inSync.retentionBytes" && value.text == "0") value.text = "1";
-  if ((setting.key == "inSync.retentionBytes" || setting.key.ends_with("Buffer")) && value.text == "-1") value.text = "0";
+  const bool is_local = setting.key == "inSync.localRetention";
+  if ((setting.key == "inSync.retentionBytes" || is_local) && value.text == "0") value.text = "1";
+  if (is_local && (value.text == "-1" || value.text == "-2")) value.text = "0";
+  if ((setting.key == "inSync.retentionBytes" || setting.key.ends_with("Buffer")) && value.text == "-1")
+    value.text = "0";
   if (read_whole(value.text)) value.text += setting.unit;
   return value;
 }

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <vector>
 
+#include "models/world/options.hpp"
 #include "scenarios/compare/check.hpp"
 #include "scenarios/compare/transition.hpp"
 
@@ -14,6 +15,10 @@ std::vector<Topic> declared_topics(const Side& side, std::size_t cluster);
 
 // One check that fails for each topic that is weaker in HEAD, or else one that passes. None unless both sides have topics.
 Checks topic_checks(const Side& base, const Side& head, const ClusterPair& pair);
+
+// Whether acknowledged records are as safe as before. Absent unless both sides have topics.
+std::optional<Check> in_sync_check(const world::Cluster& before, const world::Cluster& after,
+                                   const std::string& of);
 
 // Adds the steps of single topics. If both sides name all topics, they replace those of the cluster's partitions and replicas.
 void put_steps_of_topics(const Side& base, const Side& head, const ClusterPair& pair, Transitions& all);

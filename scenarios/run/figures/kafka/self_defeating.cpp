@@ -1,4 +1,4 @@
-#include "scenarios/run/figures/self_defeating.hpp"
+#include "scenarios/run/figures/kafka/self_defeating.hpp"
 
 #include <algorithm>
 #include <array>
@@ -18,7 +18,7 @@
 #include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/schema/topics.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -28,7 +28,9 @@ struct InSyncDesign {
   const world::InSyncRules& rules;
   const topology::Topology& places;
   std::vector<world::PartitionCounts> without_zone{};  // For each zone that holds replicas.
-  double carried_per_s = 0, unbuffered_per_s = 0;      // With its socket buffers and with those of Linux. 0 unless replication is a near limit.
+  double carried_per_s = 0,
+         unbuffered_per_s =
+             0;  // With its socket buffers and with those of Linux. 0 unless replication is a near limit.
 };
 
 // The first topic with a flaw, and the start of a sentence that names it. That is empty if the cluster names no topics.
@@ -37,45 +39,56 @@ std::optional<std::pair<Topic, std::string>> flawed_topics(const Cluster& cluste
   std::vector<Topic> all = topics_of(cluster);
   std::erase_if(all, std::not_fn(has_flaw));
   if (all.empty()) return std::nullopt;
-  if (all.front().name.empty() && all.front().partitions == cluster.partitions) return std::pair(all.front(), "");
+  if (all.front().name.empty() && all.front().partitions == cluster.partitions)
+    return std::pair(all.front(), "");
   const std::string more = all.size() > 1 ? fmt::format(" and {} more", all.size() - 1) : "";
   return std::pair(all.front(), analysis::capitalized(topic_said(all.front())) + more + ": ");
 }
 
 std::optional<std::string> one_replica(const InSyncDesign& design) {
-  const auto flawed = flawed_topics(design.cluster, [](const Topic& topic) { return topic.replication == 1; });
+  const auto flawed =
+      flawed_topics(design.cluster, [](const Topic& topic) { return topic.replication == 1; });
   if (!flawed) return std::nullopt;
   return flawed->second + (flawed->second.empty() ? "With" : "with") +
-         " one replica, every restart of a broker stops its partitions, and a lost disk loses them. Use 3 replicas and min.insync.replicas=2.";
+         " one replica, every restart of a broker stops its partitions, and a lost disk loses them. Use 3 "
+         "replicas and min.insync.replicas=2.";
 }
 
 std::optional<std::string> minimum_of_all(const InSyncDesign& design) {
-  const auto flawed = flawed_topics(design.cluster, [](const Topic& topic) { return topic.replication > 1 && topic.tolerated() == 0; });
+  const auto flawed = flawed_topics(
+      design.cluster, [](const Topic& topic) { return topic.replication > 1 && topic.tolerated() == 0; });
   if (!flawed) return std::nullopt;
   const int replicas = flawed->first.replication;
-  return fmt::format("{}min.insync.replicas equals the {} replicas, so every restart of a broker stops the {} of its partitions. {}.", flawed->second,
-                     replicas, design.rules.acks == world::Acks::all ? "producers" : "consumers",
-                     replicas == 2 ? "Use 3 replicas" : fmt::format("Set it to {}", replicas - 1));
+  return fmt::format(
+      "{}min.insync.replicas equals the {} replicas, so every restart of a broker stops the {} of its "
+      "partitions. {}.",
+      flawed->second, replicas, design.rules.acks == world::Acks::all ? "producers" : "consumers",
+      replicas == 2 ? "Use 3 replicas" : fmt::format("Set it to {}", replicas - 1));
 }
 
 std::optional<std::string> fragile_offsets(const InSyncDesign& design) {
   const auto offsets = std::ranges::find_if(design.cluster.topics, &Topic::holds_offsets);
   if (offsets == design.cluster.topics.end() || offsets->tolerated() > 0) return std::nullopt;
-  return "The topic of offsets can spare no replica, so every restart of a broker stops consumer groups. Give it 3 replicas and "
+  return "The topic of offsets can spare no replica, so every restart of a broker stops consumer groups. "
+         "Give it 3 replicas and "
          "min.insync.replicas=2.";
 }
 
 std::optional<std::string> small_buffers(const InSyncDesign& design) {
   constexpr double worth_an_alarm = 2;
-  if (design.unbuffered_per_s < worth_an_alarm * design.carried_per_s || design.carried_per_s <= 0) return std::nullopt;
+  if (design.unbuffered_per_s < worth_an_alarm * design.carried_per_s || design.carried_per_s <= 0)
+    return std::nullopt;
   const double bytes = command_bytes_of(design.cluster);
   return fmt::format(
-      "Over this distance, socket buffers limit replication to {}. For {}, set replica.socket.receive.buffer.bytes=-1 and "
+      "Over this distance, socket buffers limit replication to {}. For {}, set "
+      "replica.socket.receive.buffer.bytes=-1 and "
       "socket.send.buffer.bytes=-1.",
-      analysis::carried_said(design.carried_per_s, bytes), analysis::carried_said(design.unbuffered_per_s, bytes));
+      analysis::carried_said(design.carried_per_s, bytes),
+      analysis::carried_said(design.unbuffered_per_s, bytes));
 }
 
-void put_capacities(const Scenario& scenario, const world::Options& world, std::size_t index, InSyncDesign& design) {
+void put_capacities(const Scenario& scenario, const world::Options& world, std::size_t index,
+                    InSyncDesign& design) {
   const auto capacity_of = [&](const Scenario& tried) {
     const workload::Deployment deployment = deployment_of(tried, world, index);
     return workload::capacity(deployment, workload::healthy(deployment));
@@ -95,27 +108,37 @@ void put_capacities(const Scenario& scenario, const world::Options& world, std::
 
 std::optional<std::string> too_few_racks(const InSyncDesign& design) {
   const Cluster& cluster = design.cluster;
-  if (design.without_zone.size() != 2 || is_placed_at_random(cluster) || design.rules.min_replicas >= cluster.replication) return std::nullopt;
+  if (design.without_zone.size() != 2 || is_placed_at_random(cluster) ||
+      design.rules.min_replicas >= cluster.replication)
+    return std::nullopt;
   std::uint32_t stopped = 0;
-  for (const world::PartitionCounts& counts : design.without_zone) stopped = std::max(stopped, counts.no_quorum - counts.without_controllers);
-  if (stopped == 0 || lacks_pinning(cluster, design.places)) return std::nullopt;  // Another alarm is about pinning.
+  for (const world::PartitionCounts& counts : design.without_zone)
+    stopped = std::max(stopped, counts.no_quorum - counts.without_controllers);
+  if (stopped == 0 || lacks_pinning(cluster, design.places))
+    return std::nullopt;  // Another alarm is about pinning.
   return fmt::format(
-      "Two racks hold {} replicas, so the loss of one takes {} of {} partitions below min.insync.replicas. Use a third zone, or {} replicas.",
+      "Two racks hold {} replicas, so the loss of one takes {} of {} partitions below min.insync.replicas. "
+      "Use a third zone, or {} replicas.",
       cluster.replication, stopped, cluster.partitions, 2 * design.rules.min_replicas);
 }
 
 // If racks alone would let it survive every zone, another alarm says so.
 std::optional<std::string> no_racks(const InSyncDesign& design) {
   const Cluster& cluster = design.cluster;
-  if (design.without_zone.size() < 2 || cluster.replication == 1 || !is_placed_at_random(cluster) || lacks_pinning(cluster, design.places))
+  if (design.without_zone.size() < 2 || cluster.replication == 1 || !is_placed_at_random(cluster) ||
+      lacks_pinning(cluster, design.places))
     return std::nullopt;
-  return "Without broker.rack, replicas are placed without regard to zones. Set it, then write 'placement: across-zones'.";
+  return "Without broker.rack, replicas are placed without regard to zones. Set it, then write 'placement: "
+         "across-zones'.";
 }
 
 std::optional<std::string> controllers_in_one_zone(const InSyncDesign& design) {
-  const auto only_lacks_controllers = [](const world::PartitionCounts& counts) { return counts.without_controllers > 0; };
+  const auto only_lacks_controllers = [](const world::PartitionCounts& counts) {
+    return counts.without_controllers > 0;
+  };
   if (std::ranges::none_of(design.without_zone, only_lacks_controllers)) return std::nullopt;
-  return "One zone holds the controllers' quorum, so its loss stops partitions that have enough replicas elsewhere. Spread the controllers over "
+  return "One zone holds the controllers' quorum, so its loss stops partitions that have enough replicas "
+         "elsewhere. Spread the controllers over "
          "three zones.";
 }
 
@@ -124,12 +147,15 @@ std::optional<std::string> short_timers(const InSyncDesign& design) {
   constexpr Duration fetch_wait = 500ms;  // Kafka's ReplicationConfigs, replica.fetch.wait.max.ms.
   constexpr Duration usual_pause = 1s;    // An assumption.
   if (design.rules.lag < fetch_wait)
-    return "Kafka does not start if replica.lag.time.max.ms is below replica.fetch.wait.max.ms, which is 500 by default.";
+    return "Kafka does not start if replica.lag.time.max.ms is below replica.fetch.wait.max.ms, which is 500 "
+           "by default.";
   if (design.rules.session < 2 * design.rules.heartbeat)
-    return "One lost heartbeat fences a healthy broker, which the figures leave out. Make broker.session.timeout.ms at least twice "
+    return "One lost heartbeat fences a healthy broker, which the figures leave out. Make "
+           "broker.session.timeout.ms at least twice "
            "broker.heartbeat.interval.ms.";
   if (client_rules_of(design.cluster).keep_alive.most < usual_pause)
-    return "With a request.timeout.ms below 1000, producers also give up on healthy brokers, which the figures leave out.";
+    return "With a request.timeout.ms below 1000, producers also give up on healthy brokers, which the "
+           "figures leave out.";
   return std::nullopt;
 }
 
@@ -158,12 +184,15 @@ std::vector<analysis::Alarm> self_defeating_alarms(const Scenario& scenario, con
     put_capacities(scenario, world, c, design);
     const world::Consequences consequences(world, c);
     for (std::uint32_t zone = 0; zone < world.topology.zones.size(); ++zone)
-      if (const auto counts = consequences.without(consequences.inside(failure::Scope::zone, zone)); counts.affected() > 0)
+      if (const auto counts = consequences.without(consequences.inside(failure::Scope::zone, zone));
+          counts.affected() > 0)
         design.without_zone.push_back(counts);
-    const std::string prefix = scenario.clusters.size() > 1 ? analysis::plain(design.cluster.name) + ": " : "";
+    const std::string prefix =
+        scenario.clusters.size() > 1 ? analysis::plain(design.cluster.name) + ": " : "";
     for (const SelfDefeat& rule : self_defeats)
       if (const auto sentence = rule.sentence(design))
-        alarms.push_back({analysis::Alarm::Kind::self_defeating, design.cluster.name, prefix + *sentence, {rule.subject}});
+        alarms.push_back(
+            {analysis::Alarm::Kind::self_defeating, design.cluster.name, prefix + *sentence, {rule.subject}});
   }
   return alarms;
 }
