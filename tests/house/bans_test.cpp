@@ -35,6 +35,21 @@ TEST(Bans, NoCodeReadsARuleFromTheNameOfAProfile) {
   EXPECT_EQ(found("scenarios/run/a.cpp", "bool f() { return entry.profile.name == name; }"), 0u);
 }
 
+// Others ask what they need to know: WriteRule, the controllers, or the product.
+TEST(Bans, FewFilesOutsideItsFoldersAskForKafka) {
+  Findings asking;
+  for (const auto& [path, text] : ours()) {
+    const bool is_own = path.find("/kafka/") != std::string::npos || path.find("/in_sync/") != std::string::npos;
+    if (is_own || !is_source(path) || is_below(path, "tests") || is_below(path, "bench")) continue;
+    for (const char* question : {".in_sync", "->in_sync", "(in_sync ", "in_sync ?", "_kafka_partitions("}) {
+      const std::size_t at = text.find(question);
+      if (at != std::string::npos && (asking.empty() || asking.back().path != path)) asking.push_back({path, line_at(text, at), question});
+    }
+  }
+  EXPECT_FALSE(asking.empty());
+  EXPECT_LE(asking.size(), 25U) << listed(asking);
+}
+
 TEST(Bans, CommandsDoNotDecideWhatAFaultDoes) {
   for (const char* test : {"up >= quorum::majority(all)", "mode.effect == wanted", "what != failure::Effect::stop"}) {
     const std::string code = std::string("bool f() { return ") + test + "; }\n";

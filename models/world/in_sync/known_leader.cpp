@@ -19,7 +19,7 @@ bool is_silent_broker(const Sessions& sessions, std::uint32_t broker) {
 
 }  // namespace
 
-// In the trial runs of tests/real/kafka/groups, librdkafka's groups read again after two to three sessions.
+// In tests/real/kafka/groups, librdkafka's groups read again after two to three sessions.
 void KnownLeader::review_session(Instant now, const InSyncRules& rules) {
   if (silent_since_ != never && std::min(now - silent_since_, rules.consumer_timeout) > rules.group_session)
     rejoins_ = silent_since_ + 5 * rules.group_session / 2;

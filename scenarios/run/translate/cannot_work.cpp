@@ -104,7 +104,7 @@ std::optional<std::string> unsold_disks(const Scenario& scenario, const world::O
     if (exceeds(disk.iops, disk.largest.iops)) limits.push_back(analysis::said(disk.largest.iops) + " IOPS");
     if (exceeds(disk.bytes_per_s, disk.largest.bytes_per_s)) limits.push_back(analysis::said(disk.largest.bytes_per_s / 0x1p20) + " MiB/s");
     if (!limits.empty() && std::ranges::count(scenario.clusters[index].pools, pool.name) > 0)
-      return fmt::format("A {} volume has at most {}, and the disks of pool {} have more. Use more brokers, or several volumes for each.",
+      return fmt::format("A {} volume has at most {}, and the disks of pool {} have more. Use more brokers, or another type.",
                          analysis::plain(disk.type), analysis::listed(limits), analysis::plain(pool.name));
   }
   return std::nullopt;

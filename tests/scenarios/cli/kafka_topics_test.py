@@ -157,6 +157,14 @@ class KafkaFiles(unittest.TestCase):
             for form in FORMS[1:]:
                 self.assertEqual(self.imported(form(cluster)), first, form(cluster))
 
+    def test_all_forms_have_tiered_topics(self):
+        cluster = changed(drawn(2), "wide", **{"remote.storage.enable": "true", "local.retention.ms": HOUR_MS})
+        for form in FORMS:
+            wide = next(topic for topic in self.imported(form(cluster))["topics"] if topic["name"] == "wide")
+            self.assertEqual((wide["tiered"], wide["localRetention"]), (True, "3600000ms"))
+        base, head = self.saved(strimzi(cluster)), self.saved(strimzi(drawn(2)))
+        self.assertIn("object storage", self.said("compare", base, head, *GATE, *SHORT, code=5))
+
     def test_files_from_windows_or_a_terminal_mean_the_same(self):
         files = properties(drawn(1))
         for change in [lambda text: "\ufeff" + text.replace("\n", "\r\n"), lambda text: "# cat\n" + text.expandtabs()]:

@@ -14,12 +14,11 @@ def main():
     real = [Seen(*json.loads(line)) for line in RECORDED.read_text().splitlines() if not line.startswith("#")]
     rows = [(trial, seen, predict(os.environ["NINES"], trial)) for (trial, _), seen in zip(read_plan(), real, strict=True)]
     for trial, seen, predicted in rows:
-        print("    " if agree(seen, predicted, 0) else "miss", *vars(trial).values(), tuple(seen), tuple(predicted))
-    strictly, nearly = (sum(agree(seen, predicted, least) for _, seen, predicted in rows) for least in (0, 1))
-    print(f"{strictly} of {TRIALS} agree; {nearly} if no lost record counts as one")
-    if strictly < ENOUGH:
+        print("    " if agree(seen, predicted) else "miss", *vars(trial).values(), tuple(seen), tuple(predicted))
+    agreeing = sum(agree(seen, predicted) for _, seen, predicted in rows)
+    if agreeing < ENOUGH:
         sys.exit(f"Fewer than {ENOUGH} agree.")
-    if f"**{strictly} of {TRIALS}**" not in (HERE.parent / "README.md").read_text():
+    if f"**{agreeing} of {TRIALS}**" not in (HERE.parent / "README.md").read_text():
         sys.exit("README.md has another number.")
 
 

@@ -59,11 +59,9 @@ def predict(nines: str, trial: Trial) -> Seen:
     return Seen(round(outcome["latency_max"], 1), round(max(waits, default=0), 1), outcome["lost_acknowledged"])
 
 
-def agree(real: Seen, predicted: Seen, least_lost: int) -> bool:
-    """Fewer lost records than `least_lost` count as so many."""
+def agree(real: Seen, predicted: Seen) -> bool:
     are_near = all(abs(ours - theirs) <= max(3, theirs / 4) for theirs, ours in zip(real[:2], predicted[:2]))
-    fewer, more = sorted(max(least_lost, one.lost) for one in (real, predicted))
-    return are_near and more <= 2 * fewer
+    return are_near and real.lost / 2 <= predicted.lost <= real.lost * 2
 
 
 def read_plan() -> list[tuple[Trial, Seen]]:

@@ -106,3 +106,19 @@
       - {at: 70min, fault: planned-stop, on: broker-1, for: 1h}
       - {at: 80min, fault: planned-stop, on: broker-2, for: 5h}
   changes: {cluster.topics.0.uncleanElection: true}
+- base: kafka
+  figures: formulas
+  with:
+    cluster.inSync: {minReplicas: 3, tiered: true, localRetention: 1h, segmentAge: 1min}
+    cluster.topics: [{name: a, partitions: 1}]
+  changes:
+    cluster.inSync.tiered: false
+    cluster.inSync.localRetention: 1min
+    cluster.topics.0.tiered: false
+    cluster.topics.0.localRetention: 1min
+- base: kafka
+  figures: run
+  with:
+    cluster.topics: [{name: __consumer_offsets, partitions: 3}]
+    script: [{at: 1h, fault: pause, on: broker-0, for: 1h}]
+  changes: {cluster.inSync.groupSession: 20s}

@@ -28,6 +28,7 @@
     operations.standby.kind: hot
   changes:
     operations.standby.behind: 1min
+    operations.standby.movesAfter: 10min
     operations.standby.decision: 1h
     operations.standby.machines: 1h
     operations.standby.storage: 1h
