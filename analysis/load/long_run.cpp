@@ -108,6 +108,8 @@ void LongRun::add(const world::Record& record) {
       continue;
     }
     const Instant end = outage < outages_.size() ? std::min(until, outages_[outage].start) : until;
+    for (std::size_t p = 0; record.omitted && p < state_.leader.size(); ++p)
+      state_.leader[p] = state_.leader[record.omitted->first[place_.first_partition + p] - place_.first_partition];
     const double length = seconds(end - now), per_s = capacity();
     carried += per_s * length;
     if (per_s < demand_per_s_)

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "models/world/consequences.hpp"
-#include "models/world/in_sync/layout.hpp"
 #include "models/world/plan.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
@@ -84,22 +83,6 @@ Duration start_at_most(const std::vector<failure::StartSteps>& slowest, Duration
   for (const failure::StartSteps& steps : slowest)
     longest_s = std::max(longest_s, std::max(steps.until_joined_s() + steps.replay_s, steps.mean_s(Law::fixed(mean)) + steps.snapshot_s));
   return from_seconds(std::min(longest_s, seconds(year)));
-}
-
-// Raft groups draw their own timeouts, so only partitions with in-sync replicas can be alike.
-std::vector<std::uint32_t> copies_by_partition(const world::Options& options) {
-  std::vector<std::uint32_t> copies;
-  for (std::size_t c = 0; c < options.clusters.size(); ++c) {
-    if (!options.clusters[c].in_sync) {
-      copies.insert(copies.end(), options.clusters[c].partitions.size(), 1);
-      continue;
-    }
-    const world::in_sync::Layout layout(options, c);
-    std::vector<std::uint32_t> counts(layout.assignments.size());
-    for (const std::uint32_t assignment : layout.of_partition) ++counts[assignment];
-    for (const std::uint32_t assignment : layout.of_partition) copies.push_back(std::exchange(counts[assignment], 0));
-  }
-  return copies;
 }
 
 Duration capped(LongDuration time) { return Duration{static_cast<Duration::rep>(std::min<LongDuration>(time, Duration::max()).count())}; }
@@ -180,7 +163,7 @@ RepairTimes::RepairTimes(const world::Options& options) : election_(election_all
 Duration RepairTimes::mean(std::uint16_t mode) const { return mode < means_.size() ? means_[mode] : longest_; }
 
 Reducer::Reducer(const world::Options& options)
-    : layout_(options), repairs_(options), copies_(copies_by_partition(options)), clusters_(layout_.clusters.size()) {
+    : layout_(options), repairs_(options), copies_(world::twins_of(options).copies), clusters_(layout_.clusters.size()) {
   downs_.resize(layout_.clusters.size());
   for (ClusterEpisodes& cluster : clusters_) cluster.clients.resize(layout_.zones.size());
 }

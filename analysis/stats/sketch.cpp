@@ -41,6 +41,14 @@ void Sketch::add(Duration value) {
   if (values_.size() > capacity_) spill();
 }
 
+void Sketch::add(Duration value, std::uint64_t times) {
+  for (; times > 1 && exact(); --times) add(value);
+  if (times > 0) add(value);
+  if (times <= 1) return;
+  count_ += times - 1;
+  add_to_bucket(bucket_of(value.count()), times - 1);
+}
+
 void Sketch::add_to_bucket(std::size_t bucket, std::uint64_t number) {
   if (bucket >= buckets_.size()) buckets_.resize(bucket + 1);
   buckets_[bucket] += number;

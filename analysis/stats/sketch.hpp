@@ -17,6 +17,7 @@ class Sketch {
   explicit Sketch(std::size_t capacity = default_capacity) : capacity_(capacity) {}
 
   void add(Duration value);  // Not negative.
+  void add(Duration value, std::uint64_t times);
   std::uint64_t count() const { return count_; }
   Duration largest() const { return largest_; }
   bool exact() const { return buckets_.empty(); }  // Otherwise values are off by at most 0.05 %.

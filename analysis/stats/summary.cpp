@@ -133,11 +133,11 @@ void Summary::add(const world::Record& record) {
   }
   // Failovers and client outages one by one: their quantiles are of what a partition sees.
   for (const world::Failover& failover : record.failovers) {
-    clusters_[reducer_.layout().cluster_of(failover.partition.value)].failovers.add(failover.duration);
+    clusters_[reducer_.layout().cluster_of(failover.partition.value)].failovers.add(failover.duration, record.copies_of(failover.partition));
   }
   for (const world::ClientOutage& outage : record.client_outages) {
     Cluster& cluster = clusters_[reducer_.layout().cluster_of(outage.partition.value)];
-    cluster.clients[outage.zone.index()].outages.add(outage.end - outage.start);
+    cluster.clients[outage.zone.index()].outages.add(outage.end - outage.start, record.copies_of(outage.partition));
   }
   capabilities_.add(record, totals_.replications < EventSum::enough_replications);
   procedures_.add(record, reducer_.layout());

@@ -50,7 +50,7 @@ void add_age_of_copy(const world::BackupRestore& restore, const failure::Mode& m
   const bool is_bridged = restore.standby && std::ranges::count(restore.standby->bridges, mode.name) > 0;
   if (!is_bridged && recovery.loss != Recovery::Loss::since_copy) return;
   const double age_s = world::lost_work(restore, hit.from).mean_s;
-  recovery.lost = {std::max(recovery.lost.value, age_s), is_bridged ? 0 : age_s, std::max(recovery.lost.high, age_s)};
+  recovery.lost = {std::max(recovery.lost.value, age_s), recovery.loss == Recovery::Loss::since_copy ? age_s : 0, std::max(recovery.lost.high, age_s)};
   if (recovery.loss == Recovery::Loss::nothing) recovery.loss = Recovery::Loss::last_writes;
 }
 

@@ -119,8 +119,11 @@ Record World::outages_by(Instant horizon) {
   record.lockouts = entrances_.lockouts(horizon);
   in_sync_.close_books(*this, horizon);
   record.read_outages = in_sync_.read_outages();
-  in_sync_.reserve_in(record);
+  // Capabilities of several clusters, and full disks, need the outages of every partition.
+  if (whole_->omits_twins && whole_->options.clusters.size() == 1 && whole_->options.services.exporters.empty()) record.omitted = whole_->twins;
+  if (!record.omitted) in_sync_.reserve_in(record);
   for (std::uint32_t p = 0; p < whole_->groups.size(); ++p) {
+    if (record.copies_of(PartitionId{p}) == 0) continue;
     const std::uint32_t g = whole_->raft_group_of(p);
     if (g == Plan::no_raft_group) {
       add_partition_outages(in_sync_.ledger_of(whole_->groups[p]), *whole_, whole_->groups[p], entrances_, record);
@@ -160,13 +163,14 @@ Record World::finish(Instant horizon, std::uint64_t faults) {
     } else {
       history.add(in_sync_.ledger_of(plan).history());
       in_sync_.add_data_losses(*this, plan, record.data_losses);
-      add_leaders_and_members(in_sync_.ledger_of(plan), plan, record);
+      if (record.copies_of(plan.partition) > 0) add_leaders_and_members(in_sync_.ledger_of(plan), plan, record);
     }
   }
   const std::vector<Instant> silences = silences_in(broker_changes_);
   record.client_outages.reserve(record.outages.size() * plan_->options.topology.zones.size());
   for (std::uint32_t zone = 0; zone < plan_->options.topology.zones.size(); ++zone)
     for (const GroupPlan& plan : whole_->groups) {
+      if (record.copies_of(plan.partition) == 0) continue;
       const auto add = [&](const auto& books) {
         add_client_outages(books, entrances_.closed_leaders(plan, books.tenures(), horizon), *whole_, plan.partition, zone, silences, record);
       };

@@ -131,6 +131,7 @@ void plan_in_sync_clusters(Plan& plan) {
   raft->brokers_of = plan.brokers_of;
   raft->site = plan.site;
   plan.raft = std::move(raft);
+  plan.twins = std::make_shared<const Twins>(twins_of(plan.options));
   std::uint32_t raft_groups = 0;
   for (std::size_t c = 0; c < clusters.size(); ++c) {
     const bool is_raft = !clusters[c].in_sync;
@@ -141,6 +142,22 @@ void plan_in_sync_clusters(Plan& plan) {
 }
 
 }  // namespace
+
+// Raft groups draw their own timeouts, so only partitions with in-sync replicas can be alike.
+Twins twins_of(const Options& options) {
+  Twins twins;
+  for (std::size_t c = 0; c < options.clusters.size(); ++c) {
+    const std::vector<std::uint32_t> kinds = options.clusters[c].in_sync ? in_sync::Layout(options, c).of_partition : std::vector<std::uint32_t>{};
+    std::map<std::uint32_t, std::uint32_t> first_of_kind;
+    for (std::size_t p = 0; p < options.clusters[c].partitions.size(); ++p) {
+      const auto own = static_cast<std::uint32_t>(twins.first.size());
+      twins.first.push_back(kinds.empty() ? own : first_of_kind.try_emplace(kinds[p], own).first->second);
+    }
+  }
+  twins.copies.resize(twins.first.size());
+  for (const std::uint32_t first : twins.first) ++twins.copies[first];
+  return twins;
+}
 
 std::vector<BrokerId> brokers_in(const Cluster& cluster) {
   std::vector<BrokerId> all(cluster.controllers().begin(), cluster.controllers().end());

@@ -11,6 +11,7 @@
 #include "models/raft/types.hpp"
 #include "models/services/watch.hpp"
 #include "models/world/options.hpp"
+#include "models/world/record.hpp"
 #include "models/world/site.hpp"
 #include "sim/base/random.hpp"
 
@@ -118,10 +119,12 @@ struct Plan {
   std::shared_ptr<const services::Watch> watch;                  // Of the services, where there are capabilities.
   // Polled every few thousand events, on each thread that simulates. May be empty.
   std::function<bool()> stopped{};
-  // These three are only set if some cluster has in-sync replicas. Its partitions are among `groups`, but no Group runs them.
+  // These four are only set if some cluster has in-sync replicas. Its partitions are among `groups`, but no Group runs them.
   std::shared_ptr<const Plan> raft{};                             // The same world, in which such a cluster has one partition: its controllers.
   std::vector<std::uint32_t> raft_groups{};                       // By partition: its index into raft->groups, or no_raft_group.
   std::vector<std::shared_ptr<const in_sync::Layout>> layouts{};  // By cluster; null for Raft.
+  std::shared_ptr<const Twins> twins{};
+  bool omits_twins = false;  // Whoever reads the records can deal with Record::omitted.
 
   static constexpr std::uint32_t no_raft_group = ~std::uint32_t{0};
   std::uint32_t raft_group_of(std::uint32_t partition) const { return raft ? raft_groups[partition] : partition; }
@@ -136,6 +139,8 @@ struct Plan {
     return links[group.links[static_cast<std::size_t>(from) * group.members + to]];
   }
 };
+
+Twins twins_of(const Options& options);
 
 // Sets GroupPlan::drift of all groups.
 void plan_drift(Plan& plan);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <vector>
 
 #include "models/failure/change.hpp"
@@ -229,6 +230,12 @@ struct Slowdown {
   std::vector<std::uint32_t> second;  // Only of a pair: those at its other end.
 };
 
+// Partitions that do the same at all times. Both lists are by partition.
+struct Twins {
+  std::vector<std::uint32_t> first;   // The first one that does the same; maybe itself.
+  std::vector<std::uint32_t> copies;  // For how many it stands; 0 unless it is the first.
+};
+
 struct Record {
   Duration horizon{0};
   std::vector<Outage> outages;                                 // By partition, then by start.
@@ -264,6 +271,10 @@ struct Record {
   std::vector<Lockout> read_outages{};            // Consumers of in-sync replicas could not read all acknowledged records. By cluster.
 
   std::vector<DelayedCommands> delayed_commands{};  // By cluster, then by start.
+  // If it is set, only the first of these has outages, quorum losses, failovers, leaderships and voters. See Plan::omits_twins.
+  std::shared_ptr<const Twins> omitted{};
+
+  std::uint32_t copies_of(PartitionId partition) const { return omitted ? omitted->copies[partition.index()] : 1; }
 };
 
 }  // namespace nines::world

@@ -109,13 +109,19 @@ analysis::Sheet load(const std::vector<Line>& lines) {
                         .rows = {},
                         .shown = 1000,
                         .notes = {}};
+  // The numbers keep their unit, and the texts are in bytes if the product counts those.
+  const auto rate = [](const Line& line, const char* name) {
+    analysis::Cell one = cell(line.find(name));
+    if (const Metric* bytes = line.find(analysis::in_bytes(name))) one.text = cell(bytes).text;
+    return one;
+  };
   for (const Line& line : lines)
     sheet.rows.push_back({{line.name, {}},
-                          cell(line.find(named::throughput_healthy)),
+                          rate(line, named::throughput_healthy),
                           binding(line.find(named::throughput_healthy)),
-                          cell(line.find(named::throughput_long_run)),
-                          cell(line.find(named::throughput_node_lost)),
-                          cell(line.find(named::throughput_zone_lost)),
+                          rate(line, named::throughput_long_run),
+                          rate(line, named::throughput_node_lost),
+                          rate(line, named::throughput_zone_lost),
                           cell(line.find(named::latency_p99))});
   return sheet;
 }

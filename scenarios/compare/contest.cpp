@@ -34,6 +34,7 @@ void add_expected_metrics(const Evaluation& evaluation, Side& side) {
 Result<void> fill_side(Contender& one, Scenario scenario, Request request, Outcome& outcome) {
   analysis::Series series(to_world(scenario));
   request.also = [&](std::uint64_t, const world::Record& record) { series.add(record); };
+  request.also_weighs_twins = true;
   const Evaluation evaluation = Evaluator().evaluate(std::move(scenario), request);
   if (Errors refusal = evaluation.refusal(); !refusal.empty()) {
     refusal.push_back({{}, fmt::format("the {} method cannot express {}", word(request.method), one.side.operand)});

@@ -99,8 +99,13 @@ double share_of_value(double share, const Metric& was) {
   return share * (is_uptime ? 1 - *was.value : std::fabs(*was.value));
 }
 
-Allowance allowed_by(const Tolerance& tolerance, const Metric& was) {
-  return {tolerance.is_share ? share_of_value(tolerance.amount, was) : tolerance.amount, tolerance.text};
+// A throughput and its tolerance can each count commands or bytes.
+Allowance allowed_by(const Tolerance& tolerance, const Metric& was, const Side& base) {
+  if (tolerance.is_share) return {share_of_value(tolerance.amount, was), tolerance.text};
+  const bool is_in_bytes = read_byte_rate(tolerance.text) || without_cluster(tolerance.metric).starts_with("throughput_bytes.");
+  if (is_in_bytes == (was.unit == "B/s")) return {tolerance.amount, tolerance.text};
+  const double bytes = analysis::command_bytes_in(base.metrics, metric_prefix(was));
+  return {is_in_bytes && bytes > 0 ? tolerance.amount / bytes : tolerance.amount * bytes, tolerance.text};
 }
 
 // A tolerance also covers the default checks that restate its metric. Otherwise they would fail for the change that the user allowed.
@@ -109,14 +114,14 @@ Allowance inherited_allowance(const GateRules& rules, analysis::MetricName metri
   const auto tolerance_for = [&](const char* other) { return tolerance_of(rules, {std::string(metric.prefix()) + other, metric.cluster()}); };
   if (own == named::throughput_healthy || own == named::throughput_long_run) {
     const Tolerance* other = tolerance_for(own == named::throughput_healthy ? named::throughput_long_run : named::throughput_healthy);
-    return other != nullptr ? allowed_by(*other, was) : Allowance{};
+    return other != nullptr ? allowed_by(*other, was, base) : Allowance{};
   }
   if (!matches_glob(every_capability, own)) return {};
   const char* const leading = rules.policy ? named::requests_succeeded : named::downtime;
   const Tolerance* other = tolerance_for(leading);
   const Metric* figure = analysis::find(base.metrics, metric_prefix(was) + leading);
   if (other == nullptr || figure == nullptr) return {};
-  return {allowed_by(*other, *figure).amount / (rules.policy ? 1 : minutes_a_year) + default_allowance(rules, was).amount, other->text};
+  return {allowed_by(*other, *figure, base).amount / (rules.policy ? 1 : minutes_a_year) + default_allowance(rules, was).amount, other->text};
 }
 
 }  // namespace
@@ -198,7 +203,7 @@ Allowance default_allowance(const GateRules& rules, const Metric& was) {
 }
 
 Allowance allowance_of(const GateRules& rules, analysis::MetricName metric, const Metric& was, const Side& base) {
-  if (const Tolerance* tolerance = tolerance_of(rules, metric)) return allowed_by(*tolerance, was);
+  if (const Tolerance* tolerance = tolerance_of(rules, metric)) return allowed_by(*tolerance, was, base);
   if (!makes_default_checks(rules)) return {};
   const Allowance own = default_allowance(rules, was), inherited = inherited_allowance(rules, metric, was, base);
   return inherited.amount > own.amount ? inherited : own;
@@ -225,7 +230,7 @@ Result<Tolerance> read_tolerance(const std::string& text) {
   } else if (own.starts_with("throughput_bytes.")) {
     amount = read_byte_rate(out.text);
   } else if (own.starts_with("throughput.")) {
-    amount = read_rate(out.text);
+    amount = read_rate(out.text) ? read_rate(out.text) : read_byte_rate(out.text);
   } else if (own == analysis::named::downtime) {
     amount = read_seconds(out.text);
     if (amount) *amount /= 60;

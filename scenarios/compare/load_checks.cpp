@@ -51,6 +51,12 @@ std::string of_cluster(const std::string& prefix) { return prefix.empty() ? "" :
 
 double bytes_of(const Side& side, const Metric& healthy) { return analysis::command_bytes_in(side.metrics, metric_prefix(healthy)); }
 
+// How many commands of BASE one of HEAD is worth.
+double size_ratio(const Side& base, const Side& head, const Pair& healthy) {
+  const double was = bytes_of(base, *healthy.base), is = bytes_of(head, *healthy.head);
+  return was > 0 && is > 0 ? is / was : 1;
+}
+
 // What one cluster carries in one case.
 struct Carrying {
   const Metric* metric = nullptr;  // Null if the cluster has only one node, zone or region, so that it carries nothing without it.
@@ -134,7 +140,8 @@ std::optional<Check> capacity_check(const Side& base, const Side& head, const Pa
   const std::size_t before = cluster_index(base, *healthy.base), after = cluster_index(head, *healthy.head);
   if (base.scenario == nullptr || head.scenario == nullptr || !healthy.base->value || !healthy.head->value) return std::nullopt;
   const int replicas_before = base.scenario->clusters[before].replication, replicas = head.scenario->clusters[after].replication;
-  const double was = *healthy.base->value, is = *healthy.head->value, kept = std::min(1.0, static_cast<double>(replicas_before) / replicas);
+  const double was = *healthy.base->value, is = *healthy.head->value * size_ratio(base, head, healthy),
+               kept = std::min(1.0, static_cast<double>(replicas_before) / replicas);
   std::optional<Check> of_brokers = kept < 1 ? std::nullopt : brokers_check(base, head, healthy, rules);
   if (of_brokers) of_brokers->gate.row.note = unknown_load_note(of_brokers->gate.row.label);
   if (is >= was || (of_brokers && of_brokers->finding == Check::Finding::worse)) return of_brokers;
@@ -142,7 +149,7 @@ std::optional<Check> capacity_check(const Side& base, const Side& head, const Pa
   const double allowed = has_tolerance ? allowance_of(rules, *healthy.head, *healthy.base, base).amount : was * (1 - kept * (1 - large_loss));
   const std::string of = of_cluster(metric_prefix(*healthy.head)), text = "the capacity" + of + " is kept";
   analysis::Gate::Row row{"Capacity" + of, analysis::carried_said(was, bytes_of(base, *healthy.base)),
-                          analysis::carried_said(is, bytes_of(head, *healthy.head)), "", unknown_load_note("Capacity" + of)};
+                          analysis::carried_said(is, bytes_of(base, *healthy.base)), "", unknown_load_note("Capacity" + of)};
   const std::string because = row.base + " in BASE, " + row.head + " in HEAD, and no load is given";
   const std::string summary = "the capacity" + of + " falls from " + row.base + " to " + row.head;
   const bool is_worse = is < was - allowed;
@@ -166,13 +173,13 @@ std::optional<Check> request_check(const Side& base, const Side& head, const Pai
   const Cluster& cluster = head.scenario->clusters[after];
   const double cpu = cluster.request.cpu;
   if (cpu <= 0 || cpu >= base.scenario->clusters[before].request.cpu || (cluster.cpu_limit > 0 && cpu >= cluster.cpu_limit)) return std::nullopt;
-  const double was = guaranteed_per_s(*base.scenario, before), is = guaranteed_per_s(*head.scenario, after);
+  const double was = guaranteed_per_s(*base.scenario, before), is = guaranteed_per_s(*head.scenario, after) * size_ratio(base, head, healthy);
   if (!std::isfinite(was) || is >= was) return std::nullopt;
   const double tolerated = allowance_of(rules, *healthy.head, *healthy.base, base).amount / *healthy.base->value;
-  const bool is_worse = load ? is < *load && is < (1 - tolerated) * was : is < (1 - std::max(large_loss, tolerated)) * was;
+  const bool is_worse = load ? is < *load * size_ratio(base, head, healthy) && is < (1 - tolerated) * was : is < (1 - std::max(large_loss, tolerated)) * was;
   const std::string of = of_cluster(metric_prefix(*healthy.head)), text = "the requested CPU" + of + " is enough";
   analysis::Gate::Row row{"On busy nodes" + of, analysis::carried_said(was, bytes_of(base, *healthy.base)),
-                          analysis::carried_said(is, bytes_of(head, *healthy.head))};
+                          analysis::carried_said(is, bytes_of(base, *healthy.base))};
   const std::string because = "with only the CPU that the brokers request: " + row.base + " in BASE, " + row.head + " in HEAD";
   if (is_worse && !load) row.note = unknown_load_note(row.label);
   const std::string summary = "the brokers" + of + " request less CPU, so on busy nodes their capacity falls from " + row.base + " to " + row.head;

@@ -91,6 +91,18 @@ std::string row_label(MetricName name) {
 
 bool loses_all_data(const Metric& metric) { return without_cluster(metric).starts_with("rpo.") && !metric.value && metric.low && !metric.high; }
 
+// Two throughputs in batches may have batches of different sizes. The names stay.
+std::pair<Metric, Metric> in_bytes_if_known(const Side& base, const Side& head, const Pair& pair) {
+  if (pair.base->unit != "1/s") return {*pair.base, *pair.head};
+  const Metric* was = analysis::find(base.metrics, analysis::in_bytes(pair.base->name));
+  const Metric* is = analysis::find(head.metrics, analysis::in_bytes(pair.head->name));
+  if (was == nullptr || is == nullptr) return {*pair.base, *pair.head};
+  std::pair both{*was, *is};
+  both.first.name = pair.base->name;
+  both.second.name = pair.head->name;
+  return both;
+}
+
 std::string cell_text(const Metric& metric) {
   if (loses_all_data(metric)) return "all data";
   if (metric.value && metric.unit == "1/s") return analysis::rate_said(*metric.value);
@@ -252,7 +264,7 @@ std::optional<Check> MetricChecks::of_pair(MetricName name, Pair pair) {
     return check;
   };
   if (pair.base == nullptr || pair.head == nullptr) return incomparable(only_has(pair, name));
-  const Metric &was = *pair.base, &is = *pair.head;
+  const auto [was, is] = in_bytes_if_known(base_, head_, pair);
   const Change change = change_of(base_, head_, was, is);
   if (change.is_one_answer) return of_change(change);
   if (says_nothing(was) || says_nothing(is))

@@ -148,6 +148,7 @@ struct Deployment {
   // The topics of a Kafka with brokers, and otherwise empty. The one without a name has the defaults for new topics.
   std::vector<Topic> topics{};
   std::vector<Said<std::string>> topic_lines{};  // The items of `cluster.topics`, each as YAML on one line.
+  std::size_t volumes = 1;                       // `disk_bytes` is their sum.
 };
 
 // Sets a key of the scenario, such as "cluster.flowControl.writes.limit". It replaces an earlier value.

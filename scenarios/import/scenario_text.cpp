@@ -65,6 +65,8 @@ void write_topology(const Deployment& deployment, Page& page) {
     page.line("        type: " + type.value, type.how, type.place);
     const auto& disk = is_storage ? deployment.storage_disk_bytes : pool.disk_bytes.value ? pool.disk_bytes : deployment.disk_bytes;
     page.line("        size: " + size_text(disk.value.value_or(0x1p35)), disk.how, disk.place);
+    if (&disk == &deployment.disk_bytes && deployment.volumes > 1)
+      page.line(fmt::format("        volumes: {}", deployment.volumes), disk.how, disk.place);
   }
 }
 

@@ -83,7 +83,11 @@ void add_lost_data(const Played& played, analysis::ShortAnswer& answer) {
   if (restores) return;
   const std::uint64_t entries = lost_acknowledged(played);
   const std::string lost = analysis::number_of(entries, replica_words(played).record, replica_words(played).records);
-  if (entries > 0) answer.lines.push_back({"Data loss", empty_start_words(played).value_or(lost)});
+  const std::optional<std::string> emptied = emptied_partitions_words(played);
+  if (entries > 0)
+    answer.lines.push_back({"Data loss", empty_start_words(played).value_or(emptied ? lost + ": " + *emptied : lost)});
+  else if (emptied)
+    answer.lines.push_back({"Data loss", *emptied});
 }
 
 // "457 by back pressure", and how many of them were rejected while the cluster answered nothing.

@@ -11,6 +11,7 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "models/world/clients/requests.hpp"
+#include "models/world/consequences.hpp"
 #include "scenarios/incident/incident_picture.hpp"
 #include "scenarios/incident/step_words.hpp"
 #include "scenarios/schema/documents/incident_document.hpp"
@@ -172,7 +173,32 @@ workload::Deployment deployment_before(const Played& played, Instant at) {
 std::uint64_t lost_acknowledged(const Played& played) {
   std::uint64_t entries = 0;
   for (const world::DataLoss& loss : played.record.data_losses) entries += loss.entries;
-  return entries;
+  // Without Raft's log, the world counts them at the scenario's load. The incident may send another one.
+  const world::Cluster& cluster = played.world.clusters[played.incident.cluster];
+  const double usual_per_s = cluster.load.appends_per_second * static_cast<double>(cluster.partitions.size());
+  if (cluster.writes.is_majority() || usual_per_s <= 0) return entries;
+  const auto& rates = played.incident.load.rates;
+  const double sent_per_s = rates.size() == 1 ? rates.front().per_s : static_cast<double>(played.timeline.total.offered) / seconds(played.incident.length);
+  return static_cast<std::uint64_t>(std::llround(static_cast<double>(entries) * sent_per_s / usual_per_s));
+}
+
+std::optional<std::string> emptied_partitions_words(const Played& played) {
+  const world::Options& world = played.world;
+  if (world.clusters[played.incident.cluster].writes.is_majority()) return std::nullopt;
+  const world::Consequences consequences(world, played.incident.cluster);
+  const failure::Site site = world::site_of(world);
+  for (const failure::ScriptedFault& fault : world.script) {
+    const failure::Effect effect = failure::effect_of(fault, world.modes);
+    if (fault.at >= played.incident.length || !traits(effect).damages_disks()) continue;
+    const failure::Element place = failure::find_element(site, fault.on).element;
+    const failure::Mode* mode = failure::mode_of(fault, world.modes);
+    const world::Consequence hit = mode != nullptr ? consequences.of(place, *mode) : consequences.of(place, effect);
+    if (!hit.empties_all()) continue;
+    const std::string lost = analysis::number_of(hit.partitions.all_inside, "partition loses", "partitions lose") + " every replica";
+    if (hit.from == world::RestoreFrom::nothing) return lost + ", and all data";
+    return lost + (hit.from == world::RestoreFrom::backup ? "; people write the backup back" : "; people write the standby's copy back");
+  }
+  return std::nullopt;
 }
 
 ReplicaWords replica_words(const Played& played) {

@@ -43,6 +43,8 @@ analysis::Sheet members_sheet(const Played& played, const std::string& method);
 analysis::Sheet member_steps_sheet(const Played& played, const std::string& method);
 
 std::uint64_t lost_acknowledged(const Played& played);  // Entries of the log.
+// Partitions without a disk notice their loss only when a broker is back, which may be after the end.
+std::optional<std::string> emptied_partitions_words(const Played& played);
 
 // What differs between voters and in-sync replicas in the texts of an incident.
 struct ReplicaWords {

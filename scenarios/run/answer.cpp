@@ -89,7 +89,9 @@ Simulate simulation_of(const Question& question, const Work& work, const std::sh
   const auto whole_run = question.replications == 1 ? static_cast<std::uint64_t>(question.scenario->simulation.replications) : question.replications;
   if (!analysis::suits_episodes(question.world, whole_run))
     log_decision(question, "no episodes of rare faults: they need 100 years, 30 replications of 0.5 to 10 years, and no script or trace");
-  const auto simulator = std::make_shared<const Simulator>(stoppable_plan(question.world, work), seed, whole_run);
+  const auto plan = stoppable_plan(question.world, work);
+  plan->omits_twins = !question.also || question.also_weighs_twins;
+  const auto simulator = std::make_shared<const Simulator>(plan, seed, whole_run);
   return [simulator, waiting](std::uint64_t replication) { return waiting->keep(replication, (*simulator)(replication)); };
 }
 

@@ -48,6 +48,7 @@ struct Question {
   // Replaces world::simulate() for each replication, for example with recorded faults or in tests. If it is set, the whole answer comes from the
   // simulation and nothing is calculated exactly.
   std::function<world::Record(const world::Options&, std::uint64_t seed, std::uint64_t replication)> simulate{};
+  bool also_weighs_twins{};  // `also` can deal with Record::omitted.
 };
 
 struct Answer {

@@ -91,7 +91,8 @@ Question question_for(const Scenario& scenario, const Request& request) {
                     .level = request.level,
                     .interrupted = request.interrupted,
                     .progress = request.progress,
-                    .also = request.also};
+                    .also = request.also,
+                    .also_weighs_twins = request.also_weighs_twins};
   question.provenance.scenario = scenario.metadata.name;
   question.provenance.question = scenario.metadata.question;
   question.provenance.seed = scenario.simulation.seed;

@@ -47,6 +47,7 @@ struct Request {
   std::function<void(const Progress&)> progress{};
   Merge also{};
   bool judges_all{};  // `automatic` also simulates if the solver has no figure for a line of `expect:`.
+  bool also_weighs_twins{};
 };
 const char* word(Request::Method method);  // As in --method.
 

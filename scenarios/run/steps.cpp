@@ -18,7 +18,7 @@ Work work_for(const Question& question, WallTime start) {
   return work;
 }
 
-std::shared_ptr<const world::Plan> stoppable_plan(const world::Options& world, const Work& work) {
+std::shared_ptr<world::Plan> stoppable_plan(const world::Options& world, const Work& work) {
   auto plan = std::make_shared<world::Plan>(world);
   plan->stopped = [abandoned = work.abandoned] { return abandoned->load(std::memory_order_relaxed); };
   return plan;

@@ -24,7 +24,7 @@ struct Outcome {
 Work work_for(const Question& question, WallTime start);
 
 // A plan whose simulations end within milliseconds when replicate() abandons this work or a copy of it.
-std::shared_ptr<const world::Plan> stoppable_plan(const world::Options& world, const Work& work);
+std::shared_ptr<world::Plan> stoppable_plan(const world::Options& world, const Work& work);
 
 // Logs its lifetime at the level `debug`, which --verbose shows. Both arguments must outlive it.
 class TimedStep {

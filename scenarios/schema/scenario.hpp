@@ -58,12 +58,13 @@ topology::LinkLaw one_way(const RoundTrip& trip, double fixed_share);
 struct Disk {
   std::string type;
   std::int64_t size_bytes = 0;
-  Law fsync;               // The catalogue's value for the type, unless the scenario sets it.
-  double iops = 0;         // 0: no limit. The catalogue's value for the type, unless the scenario sets it.
-  double bytes_per_s = 0;  // Write throughput; 0: no limit.
-  bool is_on_network{};    // The machine's limits for disks apply too.
-  bool is_fsync_given{};   // By the scenario, not by the catalogue.
-  DiskType::Size largest{};
+  Law fsync;                 // The catalogue's value for the type, unless the scenario sets it.
+  double iops = 0;           // 0: no limit. The catalogue's value for the type, unless the scenario sets it.
+  double bytes_per_s = 0;    // Write throughput; 0: no limit.
+  bool is_on_network{};      // The machine's limits for disks apply too.
+  bool is_fsync_given{};     // By the scenario, not by the catalogue.
+  DiskType::Size largest{};  // Of each of its volumes.
+  int volumes = 1;
 };
 
 // A machine type that the scenario defines.

@@ -18,7 +18,7 @@ std::string keys_in(std::string_view path) {
 
 bool sets_load(const AxisPath& path) {
   const std::string keys = keys_in(path.path);
-  return keys.starts_with(".cluster.load.") || keys == ".load." || keys == ".tasks.";
+  return keys.starts_with(".cluster.load.") || keys == ".load." || keys == ".tasks." || keys == ".batch.size.";
 }
 
 bool sets_condition(const AxisPath& path) {

@@ -61,7 +61,9 @@ Point::Point(Scenario read) : scenario(fitted(std::move(read))), world(to_world(
 const std::shared_ptr<const world::Plan>& Point::plan() const {
   std::call_once(once_, [&] {
     plan_ = std::make_shared<const world::Plan>(world);
-    simulator_ = std::make_shared<const Simulator>(plan_, scenario.simulation.seed, static_cast<std::uint64_t>(scenario.simulation.replications));
+    const auto brief = plan_->twins ? std::make_shared<world::Plan>(*plan_) : nullptr;  // Other programs get plan().
+    if (brief) brief->omits_twins = true;
+    simulator_ = std::make_shared<const Simulator>(brief ? brief : plan_, scenario.simulation.seed, static_cast<std::uint64_t>(scenario.simulation.replications));
   });
   return plan_;
 }

@@ -51,7 +51,7 @@ void ClientHistory::add(const Obstacle& obstacle) {
   // of their own: they follow its failed requests, or coincide with the stall of its partitions.
   const bool is_of_outage =
       obstacle.kind == Obstacle::Kind::leaderless || obstacle.kind == Obstacle::Kind::solved;
-  const double share = obstacle.failed.mean() + obstacle.delayed.mean();
+  const double share = obstacle.copies * (obstacle.failed.mean() + obstacle.delayed.mean());
   if (is_of_outage || obstacle.cause == Cause::stall || share <= 0 || obstacle.end <= obstacle.start) return;
   troubles_.push_back({obstacle.start, std::min(obstacle.end, horizon_), share, obstacle.cause});
 }

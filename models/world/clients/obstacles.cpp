@@ -26,10 +26,11 @@ class Present {
   void change(const Obstacle& obstacle, clients::Ramp share, const Edge& edge) {
     Sum& sum = sums_[static_cast<std::size_t>(obstacle.kind)];
     const double per_s = (share.last - share.first) / seconds(obstacle.end - obstacle.start);
-    count_ += edge.sign;
-    sum.count += edge.sign;
-    sum.share += edge.sign * (share.first + per_s * seconds(edge.at - obstacle.start));
-    sum.per_s += edge.sign * per_s;
+    const int more = edge.sign * obstacle.copies;
+    count_ += more;
+    sum.count += more;
+    sum.share += more * (share.first + per_s * seconds(edge.at - obstacle.start));
+    sum.per_s += more * per_s;
     if (sum.count == 0) sum = {};
   }
 

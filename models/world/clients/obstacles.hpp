@@ -24,6 +24,7 @@ struct Obstacle {
   clients::Ramp failed{1, 1}, delayed{};
   std::uint16_t mode = no_mode;
   clients::Cause cause = clients::Cause::none;
+  int copies = 1;  // It stands for the same obstacle of so many partitions.
 };
 
 // The stretch of a disruption that began at `start`, and affects this share of the commands.

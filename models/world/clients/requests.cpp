@@ -46,7 +46,12 @@ class Ways {
     for (const Silent& silent : silences_)
       if (silent.share > 0)
         add({Kind::waiting, silent.start, silent.share, silent.mode, silent.disruption()});
-    for (std::uint32_t p = first_partition_; p < first_partition_ + partitions_; ++p) add_outages(p);
+    for (std::uint32_t p = first_partition_; p < first_partition_ + partitions_; ++p) {
+      if (copies_of(p) == 0) continue;
+      const std::size_t first = obstacles_.size();
+      add_outages(p);
+      for (Obstacle& one : std::span(obstacles_).subspan(first)) one.copies = copies_of(p);
+    }
     return std::move(obstacles_);
   }
 
@@ -99,6 +104,9 @@ class Ways {
     Instant end() const { return start + disruption.length; }
   };
 
+  int copies_of(std::uint32_t partition) const {
+    return plan_.twins ? static_cast<int>(plan_.twins->copies[partition]) : 1;
+  }
   bool brokers_are_entrances() const { return !has_gateways_ && !entrances_.empty(); }
 
   void apply(Change change) {
@@ -222,6 +230,7 @@ class Ways {
     });
     std::map<std::pair<std::uint32_t, std::uint32_t>, double> known;
     for (std::uint32_t p = first_partition_; p < first_partition_ + partitions_; ++p) {
+      if (copies_of(p) == 0) continue;
       const std::span<const Leadership> leaders = of_partition(record_.leaderships, p);
       auto lead = std::partition_point(leaders.begin(), leaders.end(),
                                        [&](const Leadership& one) { return one.from <= now_; });

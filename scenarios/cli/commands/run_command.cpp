@@ -135,6 +135,7 @@ Exit run_scenario(const Arguments& typed) {
   request.also = [&](std::uint64_t, const world::Record& record) {
     for (auto& [path, file] : *run_files) file.add(record);
   };
+  request.also_weighs_twins = run_files->empty();
   ProgressLine line(progress_kind(arguments), stderr);
   request.progress = [&](const Progress& progress) { line.show(progress); };
   const Evaluation evaluation = Evaluator().evaluate(*loaded->source, request);

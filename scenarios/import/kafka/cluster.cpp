@@ -159,6 +159,7 @@ void join_volumes(const SeenProgram& broker, const Lists& lists, Deployment& dep
       bytes += volume->bytes.value.value_or(0);
   if (claims.size() < 2 || bytes <= 0) return;
   deployment.disk_bytes.value = bytes;
+  deployment.volumes = claims.size();
   deployment.disk_bytes.how += fmt::format("; the sum of {} volumes", claims.size());
   deployment.warnings.push_back(
       {claims[1].place,

@@ -104,7 +104,8 @@ void choose_profile(const SeenProgram& member, const KnownProduct& product, Depl
                             (!images.vendor_repository.empty() && parts.repository.find(images.vendor_repository) != std::string::npos);
   // The tag of an image of another name is a release of the product only if it has the usual major number.
   const bool has_usual_major = parts.release.starts_with(product.profile.releases.substr(0, product.profile.releases.find('.') + 1));
-  const bool has_own_numbers = is_of_vendor || (software_of_image(parts).product != &product && !has_usual_major);
+  const KnownProduct* named = software_of_image(parts).product;
+  const bool has_own_numbers = is_of_vendor || ((named == nullptr || named->title != product.title) && !has_usual_major);
   const std::string release = has_own_numbers ? std::string() : parts.release, title(product.title);
   deployment.profile = {std::string(product.profile.name), assumed("the files name no release of ") + title};
   if (image == nullptr) return;

@@ -247,7 +247,9 @@ void add_mirror_workers(Draft& draft) {
       put_own_price(draft, "operations.standby.kind", what, pool.type, region, count, *pool.month);
     else if (!pool.type.empty())
       rent(draft, "operations.standby.kind", what, pool.type, region, count, purchase_of(draft.costs, pool));
-    draft.note(fmt::format("{} is assumed to need a broker's machine for each {:g} MB/s, and a spare one.", what.owner, each / 1e6));
+    draft.note(fmt::format(
+        "{} is assumed to need a broker's machine for each {:g} MB/s, and a spare one. The standby's traffic is priced like the cluster's own.",
+        what.owner, each / 1e6));
   }
 }
 

@@ -96,16 +96,17 @@ std::optional<std::string> disks_in_memory(const Scenario& scenario, const world
 }
 
 std::optional<std::string> unsold_disks(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
-  const auto exceeds = [](auto value, auto limit) { return limit > 0 && value > limit; };
   for (const NodePool& pool : scenario.topology.pools) {
     const Disk& disk = pool.disk;
+    const auto exceeds = [&](auto value, auto limit) { return limit > 0 && value / disk.volumes > limit; };
     std::vector<std::string> limits;
     if (exceeds(disk.size_bytes, disk.largest.up_to_bytes)) limits.push_back(size_said(static_cast<double>(disk.largest.up_to_bytes)));
     if (exceeds(disk.iops, disk.largest.iops)) limits.push_back(analysis::said(disk.largest.iops) + " IOPS");
     if (exceeds(disk.bytes_per_s, disk.largest.bytes_per_s)) limits.push_back(analysis::said(disk.largest.bytes_per_s / 0x1p20) + " MiB/s");
     if (!limits.empty() && std::ranges::count(scenario.clusters[index].pools, pool.name) > 0)
-      return fmt::format("A {} volume has at most {}, and the disks of pool {} have more. Use more brokers, or another type.",
-                         analysis::plain(disk.type), analysis::listed(limits), analysis::plain(pool.name));
+      return fmt::format(
+          "A {} volume has at most {}, and the disks of pool {} have more. Use more brokers, or several volumes for each (disk.volumes).",
+          analysis::plain(disk.type), analysis::listed(limits), analysis::plain(pool.name));
   }
   return std::nullopt;
 }

@@ -26,7 +26,7 @@ bool can_cost_a_quorum(const world::Options& world, const failure::Mode& mode) {
 
 bool is_worth_a_move(const world::Options& world, const failure::Mode& mode) {
   const bool is_of_place = mode.scope == failure::Scope::zone || mode.scope == failure::Scope::region;
-  if (!is_of_place || mode.recorded || !traits(mode.effect).crashes() || traits(mode.effect).damages_disks()) return false;
+  if (!is_of_place || mode.recorded || !traits(mode.effect).crashes()) return false;
   failure::Mode alone = mode;
   alone.escalation.reset();
   return can_cost_a_quorum(world, alone) && !is_left_to_failovers(world, alone);
@@ -54,10 +54,11 @@ void bridge_outages(const Scenario& scenario, world::Options& world) {
   if (!standby.moves_after) return;
   for (failure::Mode& mode : world.modes) {
     if (!is_worth_a_move(world, mode)) continue;
+    for (world::BackupRestore& restore : world.restores) restore.standby.value().bridges.push_back(mode.name);
+    if (traits(mode.effect).damages_disks()) continue;  // move_to_standby() has shortened it.
     const Duration for_people = mode.repair.people ? 0ns : failure::mean_wait(mode.repair.shift);
     const Duration moved = std::max<Duration>(1s, *standby.moves_after + for_people + from_seconds(standby.reroute.sample_mean_s()));
     mode.duration = mode.duration.truncated(std::min(mode.duration.minimum, moved), std::min(mode.duration.maximum, moved));
-    for (world::BackupRestore& restore : world.restores) restore.standby.value().bridges.push_back(mode.name);
   }
 }
 

@@ -73,6 +73,7 @@ struct DiskDocument {
   Written<std::int64_t> size;
   Written<Law> fsync;
   Written<double> iops, throughput;
+  Written<int> volumes{};
 };
 struct OwnMachineDocument {
   Written<std::string> name;

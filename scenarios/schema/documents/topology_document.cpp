@@ -93,6 +93,8 @@ struct Table<DiskDocument> {
                                          "The disk type in the catalogue. It determines how long an fsync takes."),
         field<Bytes, &DiskDocument::size>("size", "32Gi", "Camunda Helm chart 8.9 pvcSize",
                                           "The size of the disk. It determines the price, how much log and state fit, and for some types the IOPS."),
+        optional_field<Integer<1, 1000>, &DiskDocument::volumes>(
+            "volumes", "How many volumes make up the disk. It only lifts the limits of what is sold. Default: 1."),
         optional_field<LawText, &DiskDocument::fsync>("fsync", "How long an fsync takes. Default: as the disk type says."),
         optional_field<Rate, &DiskDocument::iops>("iops",
                                                   "The writes per second, such as 6000/s. The machine may sustain fewer. Default: by type and size."),

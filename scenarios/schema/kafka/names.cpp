@@ -23,7 +23,7 @@ constexpr KafkaSetting omitted(std::string_view name, Of of, std::string_view wh
 
 constexpr std::string_view no_compaction = "compaction is not modelled, so the log may have another size";
 constexpr std::string_view no_flush_timer = "set cluster.inSync.writeback if it is below 30 s";
-constexpr std::string_view no_local_size = "give the time for which the disks keep tiered segments";
+constexpr std::string_view no_local_size = "give a time instead, as local.retention.ms";
 constexpr std::string_view no_transactions = "transactions are not modelled";
 constexpr std::string_view offsets_are_a_topic = "give the topic __consumer_offsets under cluster.topics";
 

@@ -92,6 +92,7 @@ void take_limits(const PoolDocument& pool, const DiskType& type, Disk& disk, Con
   disk.bytes_per_s = limits.bytes_per_s;
   disk.is_on_network = type.is_on_network;
   disk.largest = type.largest;
+  if (pool.disk.volumes.ok) disk.volumes = *pool.disk.volumes;
   if (!follows_size(type)) return;
   const auto review = [&](const Written<double>& given, const char* key, double limit, const std::string& text) {
     if (!given.given) context.explain_default("topology.nodePools." + *pool.name + ".disk." + key, text, "by its size; " + type.source);

@@ -65,6 +65,7 @@ std::string unit_of(const KnownMetric& metric) {
     case Quantity::per_year: return "1/year";
     case Quantity::minutes_per_year: return "min/year";
     case Quantity::rate: return "1/s";
+    case Quantity::byte_rate: return "B/s";
     case Quantity::money: return "USD/" + money_period(metric.name);
   }
   return "";

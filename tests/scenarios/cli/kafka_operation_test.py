@@ -2,10 +2,13 @@
 import json
 import math
 import os
+import pathlib
 import random
 import subprocess
 import tempfile
 import unittest
+
+import yaml
 
 DESIGNS = 40 if os.environ.get("NINES_WHOLE_SAMPLES") else 6
 RUN = "run kafka-three-zones --replications 2 --years 0.001"
@@ -49,7 +52,9 @@ class KafkaOperation(unittest.TestCase):
         settings = ["replicas=1", "min.insync.replicas=1", "operations.backup={every: 1h, takes: 0s}"]
         self.assertEqual(self.figures(*settings)["loss.disk.data"], 3600)
         outcome = self.incident("--fault volume-loss --on broker-1 --for 1min --length 60min --rate 1/s", *settings)["outcome"]
-        self.assertEqual(outcome["rows"][0]["lost_acknowledged"], 1800 * 128 / 3)  # A third of 128 batches a second.
+        self.assertEqual(outcome["rows"][0]["lost_acknowledged"], 1800 / 3)  # The mean age, on one of three brokers.
+        early = self.said("incident kafka-three-zones --fault volume-loss --length 3min --rate 1/s", *settings)
+        self.assertIn("2 partitions lose every replica; people write the backup back", early)
 
     def test_people_move_to_the_mirror_only_if_the_scenario_says_when(self):
         plain, waits = self.figures(), self.figures(HOT)
@@ -91,6 +96,24 @@ class KafkaOperation(unittest.TestCase):
         self.call(RUN, "expect=[loss.zone.per_year <= 0.1 a year]", codes=(4,))
         self.assertEqual(*(self.incident(f"--length 2min --rate {rate}")["outcome"] for rate in ("160KiB/s", "10/s")))
         self.assertIn("counts batches of 16 KiB", self.said(RUN, "load=100/s"))
+
+    def test_the_gate_compares_bytes_whatever_the_size_of_a_batch(self):
+        head = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "head.yaml")
+        self.call(f"init kafka-three-zones -o {head}")
+        scenario = yaml.safe_load(head.read_text())
+        gate = f"compare kafka-three-zones {head} --gate --fail-on throughput.healthy --replications 2 --years 0.001"
+        for size, tolerance, code in [("256KiB", "1%", 0), ("1KiB", "50MB/s", 5), ("1KiB", "100MB/s", 0),
+                                      ("1KiB", "3000/s", 5), ("1KiB", "6000/s", 0)]:
+            scenario["cluster"]["load"]["size"] = size
+            head.write_text(yaml.safe_dump(scenario))
+            self.assertIn("131 MB/s", self.said(f"{gate} --tolerance throughput.healthy={tolerance}", codes=(code,)))
+
+    def test_equal_partitions_count_as_they_do_in_a_result_file(self):
+        for dice in map(random.Random, range(DESIGNS)):
+            settings = [f"brokers={dice.randint(3, 6)}", f"partitions={dice.randint(7, 60)}", "simulation.years=1",
+                        f"acks={dice.choice(['1', 'all'])}", f"cluster.topics=[{{name: a, partitions: 5, replication: {dice.randint(1, 3)}}}]"]
+            answers = [json.loads(self.call(RUN + " --format json" + more, *settings).stdout) for more in ("", " -o a.h5")]
+            self.assertEqual(answers[0]["metrics"], answers[1]["metrics"], settings)
 
     def test_a_disk_that_is_not_sold_is_an_alarm(self):
         for key, most, more in ("size", "64Ti", "65Ti"), ("iops", "80000/s", "80001/s"), ("throughput", "2000MiB/s", "3GB/s"):

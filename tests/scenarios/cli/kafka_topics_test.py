@@ -208,6 +208,11 @@ class KafkaFiles(unittest.TestCase):
             head.write_text(yaml.safe_dump(scenario))
             self.assertIn("Fewer partitions of wide", self.said("compare", base, head, *GATE, *SHORT, code=5))
 
+    def test_an_older_image_gets_its_own_defaults(self):
+        for form in compose, stateful_sets:
+            files = {name: text.replace(IMAGE, "bitnami/kafka:3.7.1-debian-12-r4") for name, text in form(drawn(1)).items()}
+            self.assertIs(self.imported(files)["inSync"]["eligibleLeaders"], False)
+
     def test_two_racks_are_two_zones(self):
         files = {f"{n}.properties": f"process.roles=broker,controller\nnode.id: {n}\n  broker.rack r{n // 2}\n" for n in range(3)}
         self.assertIn("3 brokers in 2 zones", self.said("run", self.saved(files), *SHORT))

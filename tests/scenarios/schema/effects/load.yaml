@@ -177,3 +177,7 @@
   figures: formulas
   with: {cluster.components.secondaryStorage: off}
   changes: {topology.machines.own.cores: 2, topology.machines.own.speed: 2, topology.machines.own.network: 1MB/s}
+- base: plain
+  figures: obstacles
+  with: {topology.nodePools.pool.disk: {type: gp3, size: 100Ti}}
+  changes: {topology.nodePools.pool.disk.volumes: 2}
