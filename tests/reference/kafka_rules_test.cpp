@@ -157,13 +157,13 @@ TEST(KafkaRules, AnOrderlyStopWaitsForAControllerUntilTheBrokerIsKilled) {
   EXPECT_THAT(stalls_s(stop_without_controller("10min", "10s"), 1h + 15s), AllOf(SizeIs(3), Each(Ge(584))));
 }
 
-// Each of three brokers writes the whole load to a disk of 125 MB/s.
+// Each of three brokers writes the whole load to a disk of 125 MiB/s.
 TEST(KafkaRules, AFollowerCatchesUpOnlyWithTheRateThatTheLoadLeaves) {
   for (const double mb_per_s : {10.0, 60.0, 110.0}) {
     const world::Record record = record_of(
         "{at: 1h, fault: planned-stop, on: broker-0, for: 10min}",
         {{"cluster.brokers", "3"}, {"cluster.load", fmt::format("{{throughput: {}MB/s}}", mb_per_s)}, {"cluster.start.addToFaults", "true"}});
-    const double expected_s = 600 * mb_per_s / (125 - mb_per_s);
+    const double expected_s = 600 * mb_per_s / (131.072 - mb_per_s);
     EXPECT_NEAR(seconds(record.voter_changes.back().at - Instant{70min}), expected_s, 0.05 * expected_s) << mb_per_s;
   }
 }
@@ -224,11 +224,11 @@ TEST_F(StretchedKafka, LosesNothingWithASiteOnlyIfTheMinimumSpansBoth) {
   EXPECT_THAT(with_minimum("3", apart + fire).data_losses, IsEmpty());
 }
 
-// A broker has 1,000 replicas, whose last segments are half full. Its disk reads 125 MB/s.
+// A broker has 1,000 replicas, whose last segments are half full. Its disk reads 125 MiB/s.
 TEST(KafkaRules, ABrokerThatHasCrashedReadsItsLastSegments) {
   const std::vector<Setting> large{{"cluster.partitions", "2000"}, {"cluster.load", "{throughput: 10MiB/s}"}, {"cluster.start.addToFaults", "true"}};
   const double scan_s = 1000 * world_with("{at: 1h, fault: stop, on: broker-0}", large).clusters.front().start.scan_s;
-  EXPECT_NEAR(scan_s, 1000 * 0.5 * 0x1p30 / 125e6, 1);
+  EXPECT_NEAR(scan_s, 1000 * 0.5 * 0x1p30 / (125 * 0x1p20), 1);
   const auto away_s = [&](const char* fault) {
     const world::Record record = record_of(fmt::format("{{at: 1h, fault: {}, on: broker-0, for: 1s}}", fault), large);
     return seconds(record.broker_changes.at(1).at - record.broker_changes.at(0).at);

@@ -227,7 +227,7 @@ void add_bytes(double command_bytes, Metrics& metrics) {
     if (metric.unit != "1/s") continue;
     metric.name = analysis::in_bytes(metric.name);
     metric.unit = "B/s";
-    metric.method = "the figure in batches, of " + analysis::grouped(static_cast<std::uint64_t>(command_bytes)) + " bytes each";
+    metric.method += "; batches have " + analysis::grouped(static_cast<std::uint64_t>(command_bytes)) + " bytes";
     for (std::optional<double>* part : {&metric.value, &metric.low, &metric.high, &metric.band_low, &metric.band_high})
       if (*part) **part *= command_bytes;
     metrics.push_back(std::move(metric));

@@ -118,9 +118,14 @@ void review_standby(const WrittenKey& written, const Standby& standby, const Sce
   const auto loses_site = [](const failure::Mode& mode) {
     return loses(mode, failure::Scope::zone) || loses(mode, failure::Scope::region) || loses(mode, failure::Scope::cluster);
   };
+  const auto stops_site = [](const failure::Mode& mode) {
+    return mode.effect == failure::Effect::stop && (mode.scope == failure::Scope::zone || mode.scope == failure::Scope::region);
+  };
   if (standby.kind != Standby::Kind::hot) {
     for (const char* key : {"behind", "movesAfter"}) written[key].has_no_effect("unless the standby is hot");
     if (!holds_for_any(scenario.faults, loses_site)) written.has_no_effect("on uptime: no failure mode destroys a zone or a region");
+  } else if (!holds_for_any(scenario.faults, stops_site)) {
+    written["movesAfter"].has_no_effect("on uptime: no failure mode stops a zone or a region for a while");
   }
   if (!holds_for_any(scenario.clusters, [](const Cluster& one) { return one.exports(); }))
     written["storage"].has_no_effect("without a secondary storage");

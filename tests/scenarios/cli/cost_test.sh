@@ -69,7 +69,7 @@ expect 0 "staff by the rule of thumb" "$NINES" cost golden.yaml -q --full --set 
 says out "share of a rotation on call, 24x7"
 expect 0 "reserved" "$NINES" cost golden.yaml -q --full --set costs.purchase=reserved-1y
 says out " 529.80 "
-expect 0 "faster disks" "$NINES" cost golden.yaml -q --full --set topology.nodePools.nodes.disk.iops=6000/s --set topology.nodePools.nodes.disk.throughput=250MB/s
+expect 0 "faster disks" "$NINES" cost golden.yaml -q --full --set topology.nodePools.nodes.disk.iops=6000/s --set topology.nodePools.nodes.disk.throughput=250MiB/s
 says out " 45.00 "
 says out " 15.00 "
 expect 0 "in euros" "$NINES" cost golden.yaml -q --full --set costs.currency=EUR --set "costs.exchange={USD: {rate: 0.92, date: 2026-07-01, source: a bank}}"

@@ -8,12 +8,21 @@ import subprocess
 import tempfile
 import unittest
 
-import yaml
-
 DESIGNS = 40 if os.environ.get("NINES_WHOLE_SAMPLES") else 6
 RUN = "run kafka-three-zones --replications 2 --years 0.001"
 TIERED = ["remote.storage.enable=true", "local.retention.ms=3600000"]
 HOT = "operations.standby.kind=hot"
+SCENARIO = """apiVersion: nines/v1
+kind: Scenario
+metadata: {name: mine}
+catalogs: {prices: aws}
+topology:
+  regions: [{name: us-east-1, zones: [a, b, c]}]
+  nodePools: {brokers: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {size: 4000Gi}}}
+cluster: {profile: kafka-4, brokers: 3, partitions: 7, replication: 3, inSync: {minReplicas: 2},
+          load: {throughput: %s, size: %s}}
+simulation: {replications: 2, years: 0.1}
+"""
 CONTAINED = [("broker", "node"), ("node", "zone"), ("zone", "region"), ("disk", "zone_destroyed"),
              ("zone", "zone_destroyed"), ("region", "region_destroyed"), ("zone_destroyed", "region_destroyed")]
 
@@ -29,6 +38,11 @@ class KafkaOperation(unittest.TestCase):
     def said(self, *arguments, codes=(0,)):
         done = self.call(*arguments, codes=codes)
         return " ".join((done.stdout + done.stderr).split())
+
+    def saved(self, load, size):
+        path = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "mine.yaml")
+        path.write_text(SCENARIO % (load, size))
+        return path
 
     def figures(self, *settings):
         metrics = json.loads(self.call(RUN + " --format json", *settings).stdout)["metrics"]
@@ -51,7 +65,7 @@ class KafkaOperation(unittest.TestCase):
     def test_a_lost_partition_is_filled_from_its_backup(self):
         settings = ["replicas=1", "min.insync.replicas=1", "operations.backup={every: 1h, takes: 0s}"]
         self.assertEqual(self.figures(*settings)["loss.disk.data"], 3600)
-        outcome = self.incident("--fault volume-loss --on broker-1 --for 1min --length 60min --rate 1/s", *settings)["outcome"]
+        outcome = self.incident("--fault volume-loss --for 1min --length 60min --rate 1/s", *settings)["outcome"]
         self.assertEqual(outcome["rows"][0]["lost_acknowledged"], 1800 / 3)  # The mean age, on one of three brokers.
         early = self.said("incident kafka-three-zones --fault volume-loss --length 3min --rate 1/s", *settings)
         self.assertIn("2 partitions lose every replica; people write the backup back", early)
@@ -82,9 +96,8 @@ class KafkaOperation(unittest.TestCase):
         self.assertLess(waits[1], waits[0] - 600)
 
     def test_advice_keeps_the_partitions_and_prices_tiered_storage(self):
-        advice = self.said("advise kafka-three-zones --machine m6i.xlarge --only brokers=3", "partitions=7", "load=5MB/s",
-                           "log.retention.hours=336", "topology.nodePools.brokers.disk.size=8000Gi",
-                           "simulation={replications: 2, years: 0.1}", codes=(0, 4, 7))
+        mine = self.saved("5MB/s", "16KiB")
+        advice = self.said(f"advise {mine} --machine m6i.xlarge --only brokers=3", codes=(0, 4, 7))
         self.assertRegex(advice, r"with 7 partitions.*USD a month with tiered storage")
 
     def test_figures_can_be_typed_as_they_are_printed(self):
@@ -98,15 +111,12 @@ class KafkaOperation(unittest.TestCase):
         self.assertIn("counts batches of 16 KiB", self.said(RUN, "load=100/s"))
 
     def test_the_gate_compares_bytes_whatever_the_size_of_a_batch(self):
-        head = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "head.yaml")
-        self.call(f"init kafka-three-zones -o {head}")
-        scenario = yaml.safe_load(head.read_text())
-        gate = f"compare kafka-three-zones {head} --gate --fail-on throughput.healthy --replications 2 --years 0.001"
+        gate = "--gate --fail-on throughput.healthy --tolerance throughput.healthy="
+        base = self.saved("1MB/s", "16KiB")
         for size, tolerance, code in [("256KiB", "1%", 0), ("1KiB", "50MB/s", 5), ("1KiB", "100MB/s", 0),
                                       ("1KiB", "3000/s", 5), ("1KiB", "6000/s", 0)]:
-            scenario["cluster"]["load"]["size"] = size
-            head.write_text(yaml.safe_dump(scenario))
-            self.assertIn("131 MB/s", self.said(f"{gate} --tolerance throughput.healthy={tolerance}", codes=(code,)))
+            head = self.saved("1MB/s", size)
+            self.assertIn("131 MB/s", self.said(f"compare {base} {head} {gate}{tolerance}", codes=(code,)))
 
     def test_equal_partitions_count_as_they_do_in_a_result_file(self):
         for dice in map(random.Random, range(DESIGNS)):

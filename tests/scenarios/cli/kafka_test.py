@@ -57,7 +57,7 @@ class Kafka(unittest.TestCase):
         table = nines("sweep", "kafka-three-zones", "--vary", "min.insync.replicas=2,3", "--vary", "acks=1,all", *FEW_YEARS)
         self.assertRegex(table.stdout, r"min\.insync\.replicas +acks")
         self.assertNotIn("also change", table.stderr)
-        self.assertIn("125 MB/s", " ".join(table.stdout.split()))
+        self.assertIn("131 MB/s", " ".join(table.stdout.split()))
         self.assertNotIn("all have about", table.stdout)  # A minimum of 3 is down a hundred times as long.
 
     def test_two_names_for_one_key_are_refused(self):

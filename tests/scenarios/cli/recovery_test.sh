@@ -12,7 +12,7 @@ done
 expect 0 "two drains" "$NINES" incident camunda-three-zones --length 6min --rate 5/s --set operations.maxUnavailable=1 \
   --set 'incidents={drains: [{at: 1min, fault: planned-stop, on: broker-0, for: 2min}, {at: 90s, fault: planned-stop, on: broker-1, for: 2min}]}'
 says out "delays 1 planned stop"
-says out "At 3:37"  # The first broker needs 7 s to start, and 30 s more until its probe passes.
+says out "At 3:36.9"  # The first broker needs 7 s to start, and 30 s more until its probe passes.
 
 cat >two.yaml <<'YAML'
 apiVersion: nines/v1

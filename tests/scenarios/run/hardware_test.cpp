@@ -158,7 +158,7 @@ TEST(DiskSpeed, AMachineWritesNoMoreThanItSustains) {
 
 TEST(DiskSpeed, TheVolumesOfANodeShareItsLimit) {
   const std::vector<Setting> six{{"cluster.brokers", "6"}, {"cluster.partitions", "6"}};
-  EXPECT_EQ(deployed(six).machines.front().disk_bytes_per_s, 156.25e6);  // Two volumes of 125 MB/s.
+  EXPECT_EQ(deployed(six).machines.front().disk_bytes_per_s, 156.25e6);  // Two volumes of 125 MiB/s.
   EXPECT_EQ(deployed({six[0], six[1], {"cluster.resources.cpu", "2"}}).machines.front().disk_bytes_per_s, 156.25e6 / 2);
 }
 

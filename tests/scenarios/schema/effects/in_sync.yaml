@@ -107,10 +107,11 @@
       - {at: 80min, fault: planned-stop, on: broker-2, for: 5h}
   changes: {cluster.topics.0.uncleanElection: true}
 - base: kafka
-  figures: formulas
+  figures: run
   with:
+    script: [{at: 1h, fault: replace, on: broker-0, for: 10min}]
     cluster.inSync: {minReplicas: 3, tiered: true, localRetention: 1h, segmentAge: 1min}
-    cluster.topics: [{name: a, partitions: 1}]
+    cluster.topics: [{name: a, partitions: 2}]
   changes:
     cluster.inSync.tiered: false
     cluster.inSync.localRetention: 1min

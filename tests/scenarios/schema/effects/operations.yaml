@@ -28,7 +28,6 @@
     operations.standby.kind: hot
   changes:
     operations.standby.behind: 1min
-    operations.standby.movesAfter: 10min
     operations.standby.decision: 1h
     operations.standby.machines: 1h
     operations.standby.storage: 1h
@@ -133,3 +132,9 @@
     faults.mistake: {scope: cluster, effect: replace, rate: 2/day, duration: 1min}
     operations: {backup: {every: 1h}, standby: {kind: hot}}
   changes: {faults.mistake.deletes: true}
+- base: plain
+  figures: run
+  with:
+    faults.outage: {scope: region, effect: stop, rate: 100/year, duration: 5h}
+    operations.standby.kind: hot
+  changes: {operations.standby.movesAfter: 10min}
