@@ -10,6 +10,7 @@
 #include "scenarios/run/figures/capacity_evidence.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/figures/load_study.hpp"
+#include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -17,20 +18,23 @@ namespace {
 using analysis::human_time;
 using analysis::significant;
 
-analysis::Cell rate(double per_s) {
+// The text is in MB/s if the product counts bytes. The number always counts commands.
+analysis::Cell rate(double per_s, const Cluster& cluster) {
   if (!std::isfinite(per_s)) return {"no limit", {}};
-  return {per_s >= 1000 ? analysis::grouped(static_cast<std::uint64_t>(std::llround(per_s))) : significant(per_s, 3), per_s};
+  const double bytes = command_bytes_of(cluster), shown = bytes > 0 ? per_s * bytes / 1e6 : per_s;
+  return {shown >= 1000 ? analysis::grouped(static_cast<std::uint64_t>(std::llround(shown))) : significant(shown, 3), per_s};
 }
+std::string load_unit(const Cluster& cluster, const std::string& usual) { return command_bytes_of(cluster) > 0 ? "MB/s" : usual; }
 analysis::Cell time(double s) { return std::isfinite(s) ? analysis::Cell{human_time(s, 3), s} : analysis::Cell{"-", {}}; }
 
-std::vector<analysis::Cell> state_row(const LoadStudy::State& state, double demand) {
+std::vector<analysis::Cell> state_row(const LoadStudy::State& state, double demand, const Cluster& cluster) {
   const auto& [what, capacity, latency] = state;
   const bool next = std::isfinite(capacity.next.per_s) && capacity.per_s > 0;
   const double over = demand > 0 && std::isfinite(capacity.per_s) ? capacity.per_s / demand - 1 : HUGE_VAL;
   // While a follower catches up, the capacity left for clients equals the demand, apart from rounding.
   const double margin = std::fabs(over) < 1e-9 ? 0 : over;
   return {{what, {}},
-          rate(capacity.per_s),
+          rate(capacity.per_s, cluster),
           {workload::name(capacity.binding.resource), {}},
           {next ? workload::name(capacity.next.resource) : "-", {}},
           next ? analysis::Cell{"+" + significant(100 * (capacity.next.per_s / capacity.per_s - 1), 2) + " %", capacity.next.per_s / capacity.per_s - 1}
@@ -57,10 +61,10 @@ analysis::Sheet states_sheet(const LoadStudy& study) {
   const Cluster& cluster = study.cluster();
   const double demand = study.demand();
   analysis::Sheet sheet{.key = "capacity",
-                        .title = std::string("What it carries: ") + command_words(cluster) + " a second, and what binds",
+                        .title = "What it carries: " + load_unit(cluster, command_words(cluster) + std::string(" a second")) + ", and what binds",
                         .method = "bottleneck law, commands spread evenly over the partitions; latency in closed form, an approximation",
                         .columns = {{"state", "when", ""},
-                                    {"capacity", "carries, 1/s", "1/s"},
+                                    {"capacity", "carries, " + load_unit(study.cluster(), "1/s"), "1/s"},
                                     {"binding", "binds", ""},
                                     {"next", "then", ""},
                                     {"next_margin", "at", "1"},
@@ -70,16 +74,18 @@ analysis::Sheet states_sheet(const LoadStudy& study) {
                         .rows = {},
                         .notes = {}};
   const LoadStudy::States states = study.states();
-  for (const LoadStudy::State& state : states.all) sheet.rows.push_back(state_row(state, demand));
+  for (const LoadStudy::State& state : states.all) sheet.rows.push_back(state_row(state, demand, cluster));
   if (states.catch_up_s && std::isfinite(*states.catch_up_s))
     sheet.notes.push_back("A follower that missed " + human_time(seconds(LoadStudy::missed), 2) + " of this load is back to date after " +
                           human_time(*states.catch_up_s, 2) + '.');
   else if (states.catch_up_s)
     sheet.notes.emplace_back("A follower that missed something never catches up at this load.");
   if (demand > 0)
-    sheet.notes.push_back("Demand: " + significant(demand, 3) + ' ' + command_words(cluster) + " a second. The worst of each kind is shown.");
+    sheet.notes.push_back("Demand: " + rate(demand, cluster).text + ' ' + load_unit(cluster, command_words(cluster) + std::string(" a second")) +
+                          ". The worst of each kind is shown.");
   if (const double measured = most_measured_per_s(cluster); states.all.front().capacity.per_s > measured)
-    sheet.notes.push_back(measured > 0 ? "Untested above " + rate(measured).text + " a second with so many brokers: more is extrapolated."
+    sheet.notes.push_back(measured > 0 ? "Untested above " + rate(measured, cluster).text + ' ' + load_unit(cluster, "a second") +
+                                             " with so many brokers: more is extrapolated."
                                        : "Untested: no load test of this product is known.");
   if (study.deployment().storage.is_assumed && states.all.front().capacity.binding.resource == workload::Resource::secondary_storage)
     sheet.notes.emplace_back("The size of the secondary storage is assumed: describe it under 'components.secondaryStorage'.");
@@ -93,7 +99,7 @@ analysis::Sheet curve_sheet(const LoadStudy& study, std::span<const double> shar
                         .title = "Latency against load",
                         .method = "closed form, an approximation: above 80 % of the capacity it is up to a third too high",
                         .columns = {{"share", "of capacity", "1"},
-                                    {"load", std::string(command_words(study.cluster())) + ", 1/s", "1/s"},
+                                    {"load", load_unit(study.cluster(), std::string(command_words(study.cluster())) + ", 1/s"), "1/s"},
                                     {"p50", "median", "s"},
                                     {"p90", "90 %", "s"},
                                     {"p99", "99 %", "s"},
@@ -103,14 +109,15 @@ analysis::Sheet curve_sheet(const LoadStudy& study, std::span<const double> shar
                         .notes = {}};
   for (const auto& [share, per_s, healthy, node_lost] : study.curve(shares)) {
     sheet.rows.push_back({{analysis::fixed(100 * share, 0) + " %", share},
-                          rate(per_s),
+                          rate(per_s, study.cluster()),
                           time(healthy.p50_s),
                           time(healthy.p90_s),
                           time(healthy.p99_s),
                           time(node_lost.p99_s),
                           {"", healthy.is_limited ? 1.0 : 0.0}});
     if (healthy.is_limited && sheet.notes.empty())
-      sheet.notes.push_back("From " + rate(per_s).text + " a second on, back pressure rejects some commands to keep the latency this low.");
+      sheet.notes.push_back("From " + rate(per_s, study.cluster()).text + ' ' + load_unit(study.cluster(), "a second") +
+                            " on, back pressure rejects some commands to keep the latency this low.");
   }
   return sheet;
 }
@@ -122,16 +129,16 @@ analysis::Sheet scale_sheet(const LoadStudy& study) {
                         .method = "bottleneck law; the same placement rule, partitions in proportion to brokers",
                         .columns = {{"change", "change", ""},
                                     {"cores", "cores", "1"},
-                                    {"capacity", "carries, 1/s", "1/s"},
-                                    {"per_core", "per core, 1/s", "1/s"},
+                                    {"capacity", "carries, " + load_unit(study.cluster(), "1/s"), "1/s"},
+                                    {"per_core", "per core, " + load_unit(study.cluster(), "1/s"), "1/s"},
                                     {"binding", "binds", ""}},
                         .rows = {},
                         .notes = {}};
   for (const auto& [title, cores, capacity] : study.sizes())
     sheet.rows.push_back({{title, {}},
                           {analysis::shortest(std::round(100 * cores) / 100), cores},
-                          rate(capacity.per_s),
-                          rate(capacity.per_s / cores),
+                          rate(capacity.per_s, study.cluster()),
+                          rate(capacity.per_s / cores, study.cluster()),
                           {workload::name(capacity.binding.resource), {}}});
   if (const workload::SecondaryStorage& storage = study.deployment().storage; storage.records_per_s > 0)
     sheet.method += storage.is_assumed ? "; the storage grows too" : "; the same storage";

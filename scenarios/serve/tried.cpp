@@ -70,10 +70,7 @@ analysis::ProductWords words_of_tried(const TriedDesign& design) {
 
 analysis::ShortAnswer tried_differences(const TriedDesign& pinned, const TriedDesign& shown) {
   const analysis::ProductWords product = words_of_tried(shown);
-  const auto card_of = [&](const TriedDesign& design) {
-    return analysis::scorecard_of(
-        {.metrics = &design.row.metrics, .words = product, .command_bytes = analysis::command_bytes_in(design.row.metrics, "")});
-  };
+  const auto card_of = [&](const TriedDesign& design) { return analysis::scorecard_of({.metrics = &design.row.metrics, .words = product}); };
   const analysis::Scorecard was = card_of(pinned), is = card_of(shown);
   const analysis::DesignStanding before(pinned.row.metrics, {}), after(shown.row.metrics, {});
   const auto line_at = [&](std::size_t r) -> AnswerLine {

@@ -90,6 +90,7 @@ class Scorer {
     Subject::Cluster unknown{};
     unknown.words = design_.words;
     unknown.command_bytes = design_.command_bytes;
+    if (unknown.command_bytes <= 0 && design_.metrics != nullptr) unknown.command_bytes = command_bytes_in(*design_.metrics, "");
     return unknown;
   }
 

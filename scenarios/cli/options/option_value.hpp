@@ -16,6 +16,7 @@
 #include "scenarios/schema/scenario.hpp"
 #include "scenarios/sweep/shard.hpp"
 #include "scenarios/text/decode.hpp"
+#include "scenarios/text/detail/stated_load.hpp"
 #include "sim/base/time.hpp"
 
 namespace nines::scenarios {

@@ -70,7 +70,7 @@ function designs_tables(scene) {
     scores = all_scores.filter(one => designs.kind !== 'advice' || one.unrecorded < designs.rows.length - 1),
     shared = scores.filter(one => one.texts.length === 1 && designs.rows.length > 1),
     differing = scores.filter(one => !shared.includes(one)),
-    metrics = [...new Set([downtime_variable, view.across, ...view.panels])].filter(one => one && !one.is_axis && !scores.some(score => score.metric === one.name));
+    metrics = [...new Set([downtime_variable, view.across, ...view.panels])].filter(one => one && !one.is_axis && !scores.some(score => score.metric === one.name.replace('_bytes.', '.')));
   const range = (title, from, to) => {
     const limits = row => [from, to].map(part => downtime_variable.figure(row)[part]),
       text = row => (limits(row).every(is_number) && new Set(limits(row).map(rounded)).size > 1 ? limits(row).map(rounded).join(' to ') : '–');

@@ -39,6 +39,7 @@ function axis_unit(variable, most) {
     const [size, unit] = time_unit(most);
     return [1 / size, unit];
   }
+  if (variable.quantity === 'byte_rate') return [1e-6, variable.unit];
   return ['share', 'chance'].includes(variable.quantity) ? [100, '%'] : [1, variable.unit];
 }
 

@@ -52,7 +52,9 @@ function notation_of({quantity, unit}) {
 
 function metric_variable(metric, column) {
   const common = metric.cluster ? metric.name.slice(metric.cluster.length + 1) : metric.name,
-    title = metric_titles[common] ?? common;
+    twin = common.replace('throughput.', 'throughput_bytes.'),
+    counts_batches = twin !== common && designs.metrics.some(one => one.name === twin),
+    title = (metric_titles[common.replace('throughput_bytes.', 'throughput.')] ?? common) + (counts_batches ? ', in appends' : '');
   const figure = row => {
     const [value = null, low = null, high = null, rare = null, frequent = null] = [row.figures[column]].flat();
     return {value, low, high, rare, frequent};
@@ -140,14 +142,18 @@ function name_of(row, axes = own_axes) {
 const requirement_word = designs?.kind === 'advice' ? 'requirement' : 'expectation';
 const verdict_words = {passed: 'Met', failed: 'Not met', undecided: 'Undecided', none: '–'};
 
+// The size of a design's commands, or 0 if its load is not counted in bytes.
+const command_bytes_of = row => metric_called('throughput_bytes.healthy')?.of(row) / metric_called('throughput.healthy')?.of(row) || 0;
+
 // A requirement as a line on a variable: {value, text}. Null if it concerns another one.
-function line_on(variable, limit) {
+function line_on(variable, limit, row) {
   if (variable.is_axis || (limit.currency && limit.currency !== variable.currency)) return null;
   const name = variable.cluster && limit.metric.startsWith(variable.cluster + '.') ? limit.metric.slice(variable.cluster.length + 1) : limit.metric;
   const {value, kind} = limit;
   if (kind !== 'expected') {
-    const applies = name === 'throughput.healthy' && variable.common.startsWith('throughput.');
-    return applies ? {value, text: `${rate(value)}/s ${kind === 'peak' ? 'with headroom' : 'needed'}`} : null;
+    const applies = name === 'throughput.healthy' && variable.common.startsWith('throughput'),
+      load = variable.quantity === 'byte_rate' ? value * command_bytes_of(row) : value;
+    return applies ? {value: load, text: `${variable.said(load)} ${kind === 'peak' ? 'with headroom' : 'needed'}`} : null;
   }
   if (name === 'uptime.all' && limit.minimum && variable.common === 'downtime.minutes_per_year')
     return {value: (1 - value) * minutes_a_year, text: `${level(value)} allows ${rounded((1 - value) * minutes_a_year)}\u00a0min`};
@@ -161,9 +167,9 @@ function lines_on(variable, rows) {
   // An advice for one of several clusters has only the metrics of that cluster.
   const only = all_metrics.filter(one => one.cluster && one.common === variable.common),
     subject = !variable.is_axis && !variable.cluster && only.length === 1 ? only[0] : variable;
-  const [first = [], ...others] = [...new Set(rows.map(row => row.limits))].map(set =>
-    designs.limits[set].map(limit => line_on(subject, limit)).filter(Boolean),
+  const [first = [], ...others] = [...new Map(rows.map(row => [row.limits, row]))].map(([set, row]) =>
+    designs.limits[set].map(limit => line_on(subject, limit, row)).filter(Boolean),
   );
-  const has = (lines, line) => lines.some(one => Math.abs(one.value - line.value) <= (subject.quantity === 'rate' ? 0.005 * line.value : 0));
+  const has = (lines, line) => lines.some(one => Math.abs(one.value - line.value) <= (['rate', 'byte_rate'].includes(subject.quantity) ? 0.005 * line.value : 0));
   return first.filter((line, i) => !has(first.slice(0, i), line) && others.every(lines => has(lines, line)));
 }

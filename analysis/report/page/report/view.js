@@ -14,7 +14,8 @@ function usual_across() {
 // Downtime, quorum losses and throughput. One that the axes do not change gives way to one that they do, such as the failover time for timers.
 function usual_panels() {
   const called = names => names.map(metric_called).filter(Boolean),
-    panels = called(['downtime.minutes_per_year', 'quorum_loss.cluster.per_year', 'throughput.healthy']),
+    throughput = designs.rows.every(command_bytes_of) ? 'throughput_bytes.healthy' : 'throughput.healthy',
+    panels = called(['downtime.minutes_per_year', 'quorum_loss.cluster.per_year', throughput]),
     traded = called(designs.traded_metrics).filter(varies);
   return [...panels.map((one, i) => (i === 0 || varies(one) ? one : (traded.shift() ?? one))), ...traded].slice(0, 3);
 }
