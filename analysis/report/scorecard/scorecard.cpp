@@ -32,9 +32,9 @@ std::optional<LossOutcome> outcome_in(const ScoreRow::Loss& loss, const Metric& 
     const Metric* metric = find(metrics, in_cluster(cluster, loss_metric(loss.kind, figure)));
     return metric != nullptr ? metric->value.value_or(0) : 0;
   };
-  // A few clients can dial a lost server again and again, so such a wait is the least of its range.
+  // The wait of job workers has a range only if a few can dial a lost server again and again.
   const auto is_least = [](const Metric* wait) { return wait != nullptr && wait->low == wait->value && wait->high > wait->value; };
-  const bool is_of_dials = time.detail == words_of(FailureCause::keep_alive).name && is_least(&time);
+  const bool is_of_dials = time.method.starts_with(method_without_late_dials);
   return LossOutcome{.seconds = *time.value,
                      .share = share->value.value_or(1),
                      .lost_s = data->value.value_or(without_end),

@@ -190,6 +190,7 @@ class ClusterImpacts {
     for (const world::LostServer& lost : history.lost_servers())
       if (const clients::Departures departures(rules(), lost.disruption); departures.latest() > departures.last())
         impact.time.high = std::max(impact.time.high, seconds(std::min(departures.latest(), lost.disruption.length)));
+    impact.omits_dials = impact.cause == FailureCause::keep_alive && impact.time.high > time_s;
     return impact;
   }
 

@@ -30,6 +30,7 @@ struct ClientImpact {
   // What makes `time` a lower bound: "people or parts". Empty if nothing does.
   std::string_view omitted_wait{};
   std::optional<clients::WorkerWait> workers{};  // For a silent server. Absent if the clients have no job workers.
+  bool omits_dials = false;                      // A few clients dial a lost server more often than `time.value` counts.
 
   bool may_last_longer() const { return !omitted_wait.empty(); }
   double failed_s() const { return share.value * time.value; }

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/report/scorecard/scorecard.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/figures/recovery.hpp"
@@ -37,6 +38,7 @@ void add_impact(const std::string& family, const FaultImpacts::OfMode& of, analy
   const ClientImpact& worst = of.impacts.front();
   analysis::Metric& time = out.emplace_back(calculated_figure(family + "seconds", worst.time, "s", of.method));
   time.detail = words_of(worst.cause).name;
+  if (worst.omits_dials) time.method = std::string(analysis::method_without_late_dials) + of.method;
   if (worst.may_last_longer()) {
     time.high.reset();
     time.exact = false;

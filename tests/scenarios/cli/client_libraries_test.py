@@ -167,7 +167,7 @@ class ClientLibraries(unittest.TestCase):
         self.assertRegex(self.text("run nats-three-zones --method exact"), r"network link [^(]* for over \d")
 
     def test_clients_that_can_dial_a_dead_server_many_times_wait_for_a_lower_bound(self):
-        for removed_s, is_bound in (10, False), (300, True):
+        for removed_s, is_bound in (1, False), (10, False), (20, False), (300, True):
             self.write("nats-2.14", "options: {PingInterval: 5s}, via: {kind: service, removesAfter: %ds}" % removed_s)
             wait = self.json("run c.yaml --method exact")["metrics"]["loss.node.seconds"]
             self.assertGreater(wait["high"], removed_s)
