@@ -124,7 +124,7 @@ struct Plan {
   std::vector<std::uint32_t> raft_groups{};                       // By partition: its index into raft->groups, or no_raft_group.
   std::vector<std::shared_ptr<const in_sync::Layout>> layouts{};  // By cluster; null for Raft.
   std::shared_ptr<const Twins> twins{};
-  bool omits_twins = false;  // Whoever reads the records can deal with Record::omitted.
+  bool omits_twins = false;  // Equal partitions are recorded once: see Record::omitted.
 
   static constexpr std::uint32_t no_raft_group = ~std::uint32_t{0};
   std::uint32_t raft_group_of(std::uint32_t partition) const { return raft ? raft_groups[partition] : partition; }
