@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "analysis/exact/detail/down_counts.hpp"
 #include "analysis/exact/detail/failover_times.hpp"
 #include "models/world/record.hpp"
 #include "sim/base/time.hpp"
@@ -20,9 +21,10 @@ struct Excess {
   std::vector<FailoverTimes::Sample> failover_times{};  // Each of them. add() leaves this list unchanged.
   double every_lost_s = 0;                              // No excess, but a measure for it: the time in which no partition has a quorum.
   double delayed_s = 0;                                 // The part of mean_s in which commands only wait for a leader.
-  // What a slice of the cluster misses of some_s and every_s (parts/slices.hpp). Only some lives measure it.
+  // Always 0 and false. Programs for earlier releases may read them.
   double missed_some_s = 0, missed_every_s = 0;
   bool measures_missed = false;
+  DownCounts down{};  // Only of a slice (parts/slices.hpp). add() leaves it unchanged.
   bool operator==(const Excess&) const = default;
   void add(const Excess& other, double times) {
     some_s += times * other.some_s;
@@ -32,8 +34,6 @@ struct Excess {
     failover_s += times * other.failover_s;
     every_lost_s += times * other.every_lost_s;
     delayed_s += times * other.delayed_s;
-    missed_some_s += times * other.missed_some_s;
-    missed_every_s += times * other.missed_every_s;
   }
 };
 

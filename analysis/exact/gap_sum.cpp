@@ -59,12 +59,6 @@ double variance_of_mean(double squares, std::uint64_t n) {
   return n < 2 ? 0 : squares / (lives - 1) / lives;
 }
 
-// How much longer than the others a rare second round of elections makes a failover, in seconds. 0 if the longest ones are not far from the rest.
-double second_round_s(const FailoverTimes& times) {
-  const auto usual = times.percentile(0.99), longest = times.percentile(0.9999);
-  return usual && longest && longest->value > 1.5 * usual->value ? longest->value - usual->value : 0;
-}
-
 }  // namespace
 
 // Those of a window count as few.
@@ -108,57 +102,46 @@ void GapSum::add(const std::vector<Excess>& life) {
     largest_.*field = std::max(largest_.*field, total.*field);
     smallest_.*field = lives_ == 1 ? total.*field : std::min(smallest_.*field, total.*field);
   }
-  if (!life.empty() && life.front().measures_missed) add_missed(life);
+  for (std::size_t m = 0; m < per_s_.size(); ++m) {
+    const DownCounts& down = life[m * clusters_ + cluster_].down;
+    if (down.slices() == 1) continue;
+    slices_ = down.slices();
+    down_.resize(per_s_.size());
+    unseen_.resize(per_s_.size());
+    down_[m].add(down, 1);
+    unseen_[m] = down_[m].unseen();
+  }
 }
 
 double GapSum::mean_of(std::size_t mode, double Excess::*what) const { return by_mode_[mode].at(position_of_field(what)); }
 
-void GapSum::add_missed(const std::vector<Excess>& life) {
-  ++whole_lives_;
-  const auto add = [&](double value, Missed& missed) { missed.squares += add_to_mean(value, whole_lives_, missed.mean); };
-  missed_by_mode_.resize(per_s_.size());
-  Excess total;
-  for (std::size_t m = 0; m < per_s_.size(); ++m) {
-    total.add(life[m * clusters_ + cluster_], per_s_[m]);
-    add(life[m * clusters_ + cluster_].missed_some_s * per_s_[m], missed_by_mode_[m]);
-  }
-  add(total.missed_some_s, missed_some_);
-  add(total.missed_every_s, missed_every_);
-
-  // The slices see many more elections than the few lives of the whole cluster, which may all lack a second round by chance. So the spread is at
-  // least as if one of the two faults of a mode in one life had had one.
-  const double later_s = second_round_s(failover_times_);
-  if (later_s <= 0) return;
-  std::vector<double> failovers(per_s_.size());
-  for (std::size_t m = 0; m < failovers.size(); ++m) failovers[m] = mean_of(m, &Excess::failovers);
-  const auto usual = static_cast<std::size_t>(std::max_element(failovers.begin(), failovers.end()) - failovers.begin());
-  double least_squares = 0;
-  for (std::size_t m = 0; m < failovers.size() && failovers[usual] > 0; ++m) {
-    const double with_elections_per_s = std::min(per_s_[m], per_s_[usual] * failovers[m] / failovers[usual]);
-    const double squares = std::pow(with_elections_per_s * later_s / 2, 2);
-    missed_by_mode_[m].squares = std::max(missed_by_mode_[m].squares, squares);
-    least_squares += squares;
-  }
-  missed_some_.squares = std::max(missed_some_.squares, least_squares);
+double GapSum::unseen(double DownCounts::Unseen::*what) const {
+  double sum = 0;
+  for (std::size_t m = 0; m < unseen_.size(); ++m) sum += per_s_[m] * unseen_[m].*what / static_cast<double>(lives_);
+  return sum;
 }
 
-// The two estimates are independent. The error of the second rests on few lives, so it counts by its own quantile of Student's t (Cochran 1964,
-// Biometrics 20, 191).
-GapSum::Mean GapSum::with(Mean mean, const Missed& missed) const {
-  if (whole_lives_ < 2) return mean;
-  const auto half_width = [](std::uint64_t lives) { return student(0, std::sqrt(static_cast<double>(lives)), lives, confidence).high; };
-  const double error = std::sqrt(variance_of_mean(missed.squares, whole_lives_)) * half_width(whole_lives_) / half_width(lives_);
-  const auto moved = [&](double value) { return std::max(0.0, value + missed.mean); };
-  return {moved(mean.value), std::hypot(mean.error, error), moved(mean.largest), moved(mean.smallest)};
+// The error allows for the approximation; tests/scenarios/run/slices_figures_test.cpp compares it with whole clusters. It also allows for one more
+// fault with a second round of elections, which the whole cluster would have once for each slice.
+GapSum::Mean GapSum::with_unseen(const Mean& sampled, double more) const {
+  if (slices_ == 1 || sampled.value <= 0) return sampled;
+  constexpr double of_unseen = 0.2, of_all = 0.01, most_for_second_rounds = 0.25;  // Standard errors.
+  const double value = std::max(0.0, sampled.value + more), times = value / sampled.value;
+  const double second_rounds = std::min(most_for_second_rounds, slices_ / std::max(1.0, static_cast<double>(faults())));
+  const double error = std::hypot(times * sampled.error, of_unseen * more, (of_all + second_rounds) * value);
+  return {value, error, times * sampled.largest, times * sampled.smallest};
 }
 
 std::size_t GapSum::bytes() const {
+  const std::size_t of_slices =
+      std::transform_reduce(down_.begin(), down_.end(), unseen_.size() * sizeof(DownCounts::Unseen), std::plus<>(), std::mem_fn(&DownCounts::bytes));
   return sizeof(*this) + per_s_.size() * (sizeof(by_mode_[0]) + 2 * sizeof(double) + sizeof(std::uint32_t)) +
-         failover_squares_.size() * sizeof(FailoverSquares) + failover_times_.bytes() + missed_by_mode_.size() * sizeof(Missed);
+         failover_squares_.size() * sizeof(FailoverSquares) + failover_times_.bytes() + of_slices;
 }
 
 void GapSum::forget_failover_times() {
   failover_times_ = {};
+  down_ = std::vector<DownCounts>();
   failover_squares_ = std::vector<FailoverSquares>();
 }
 
@@ -167,25 +150,12 @@ std::uint64_t GapSum::faults() const {
   return static_cast<std::uint64_t>(static_cast<double>(lives_) * each);
 }
 
-double GapSum::variance_of(double Excess::*what, double lives) const {
-  if (lives_ == 0) return 0;
-  double variance = variance_of_mean(total_squares_.*what, lives_) * (static_cast<double>(lives_) / lives);
-  for (std::size_t m = 0; m < by_mode_.size(); ++m) {
-    const double one = mean_of(m, what) / (lives * faults_on_average(times_[m]));
+GapSum::Mean GapSum::mean(double Excess::*what) const {
+  double variance = variance_of_mean(total_squares_.*what, lives_);
+  for (std::size_t m = 0; m < by_mode_.size() && lives_ > 0; ++m) {
+    const double one = mean_of(m, what) / (static_cast<double>(lives_) * faults_on_average(times_[m]));
     variance += one * one;
   }
-  return variance;
-}
-
-double GapSum::error_against(std::uint64_t whole_lives) const {
-  if (whole_lives_ < 2) return 0;
-  const auto lives = static_cast<double>(whole_lives);
-  const double variance = variance_of(&Excess::some_s, lives) + missed_some_.squares / static_cast<double>(whole_lives_ - 1) / lives;
-  return variance > 0 ? some().error / std::sqrt(variance) : 0;
-}
-
-GapSum::Mean GapSum::mean(double Excess::*what) const {
-  const double variance = variance_of(what, static_cast<double>(lives_));
   // The correction of a window may be negative, and by chance larger than all the rest.
   return {std::max(0.0, total_.*what), std::sqrt(variance), largest_.*what, std::max(0.0, smallest_.*what)};
 }
@@ -202,7 +172,7 @@ bool GapSum::is_very_rare(std::size_t mode) const { return is_rarer_than(very_ra
 
 GapSum::Mean GapSum::some_of(std::size_t mode) const {
   const Mean own{.value = std::max(0.0, mean_of(mode, &Excess::some_s)), .error = std::sqrt(variance_of_mean(some_squares_[mode], lives_))};
-  return missed_by_mode_.empty() ? own : with(own, missed_by_mode_[mode]);
+  return unseen_.empty() ? own : with_unseen(own, per_s_[mode] * unseen_[mode].more_some_s / static_cast<double>(lives_));
 }
 
 // The error of a ratio follows from the spread of time - ratio * number (Cochran, Sampling Techniques, 6.4).

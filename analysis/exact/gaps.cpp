@@ -27,16 +27,6 @@ constexpr Duration phases = 1min;             // Longer than the period of anyth
 constexpr Duration longest_wait = 100 * 24h;  // For what goes on at the sampled instant.
 constexpr Duration followed_at_least = 1min;  // So long each lossy link is followed: what that costs grows with its length.
 
-// With slices, some lives are followed by an independent one of the whole cluster, which has a number of its own. The first two lives are, so that
-// every estimate has an error. Where the first hundred are not enough, these few are mostly the reason, so they come more often from then on.
-constexpr std::uint64_t first_whole = 2 * first_pilot;
-std::optional<std::uint64_t> whole_life_after(std::uint64_t index) {
-  constexpr std::uint64_t first_lives = 100, apart = 24, apart_later = later_whole_lives_apart, early = 2 + first_lives / apart;
-  if (index < 2) return first_whole + index;
-  if (index >= first_pilot || index % (index <= first_lives ? apart : apart_later) != 0) return std::nullopt;
-  return first_whole + (index <= first_lives ? 1 + index / apart : early - 1 + (index - first_lives) / apart_later);
-}
-
 // Where leadership goes back to its first choice at intervals, what that costs belongs to the fault that moved it.
 Duration settled_in(const world::World& world) {
   Duration longest{0};
@@ -343,14 +333,6 @@ class GapSampler::Life {
   bool is_one_of(std::uint64_t apart, std::uint64_t purpose) const {
     return index_ % apart == Streams(sampler_.seed_).of(purpose, Purpose::injection).word({}) % apart;
   }
-  // What slices miss varies most where a pause ends during the elections, because then a few of thousands go wrong. So a life of the whole cluster
-  // draws more pauses, and keeps only one in so many of the other lengths.
-  static constexpr std::uint32_t more_pauses = 3;
-  std::uint64_t pauses_apart(Duration length) const {
-    const auto may_end_in_elections = [&](const world::Cluster& cluster) { return length < 3 * cluster.profile.election_timeout; };
-    const std::vector<world::Cluster>& clusters = sampler_.plan_->options.clusters;
-    return length < sampler_.harmless_ ? 12 : std::any_of(clusters.begin(), clusters.end(), may_end_in_elections) ? 1 : 6;
-  }
   // The same as strike(), in `scratch_`.
   void strike_scratch(Instant since, const Trial& trial, const failure::Mode& fault, Excess* sums);
 
@@ -373,7 +355,7 @@ GapSampler::Life::Life(const GapSampler& sampler, std::uint64_t index)
 }
 
 const std::shared_ptr<const world::Plan>& GapSampler::Life::plan() const {
-  if (sampler_.slices_ && index_ < first_whole) return sampler_.slices_->chosen_by(streams_.of(0, Purpose::injection).uniform({1, 0}));
+  if (sampler_.slices_) return sampler_.slices_->chosen_by(streams_.of(0, Purpose::injection).uniform({1, 0}));
   return window_ != nullptr ? window_->plan() : sampler_.plan_;
 }
 
@@ -382,8 +364,6 @@ const std::shared_ptr<const world::Plan>& GapSampler::Life::plan() const {
 std::vector<GapSampler::Trial> GapSampler::Life::draw(std::size_t m, std::uint32_t times, const failure::Mode& fault) const {
   const Stream stream = streams_.of(m + 1, Purpose::injection);
   const failure::Site& site = sampler_.plan_->site;
-  const bool picks_pauses = index_ >= first_whole && fault.effect == Effect::pause && lives_apart(times) == 1;
-  if (index_ >= first_whole && lives_apart(times) == 1) times = picks_pauses ? more_pauses * times : std::min(times, sampler_.is_rare(m) ? 1U : 2U);
   const double on_average = faults_on_average(times);
   if (lives_apart(times) > 1) times = is_one_of(lives_apart(times), m + 1) ? 1 : 0;
   std::vector<std::array<double, 4>> numbers(sampler_.elements_[m].empty() ? 0 : times);
@@ -414,11 +394,6 @@ std::vector<GapSampler::Trial> GapSampler::Life::draw(std::size_t m, std::uint32
     const failure::Element whole = fault.escalation ? failure::enclosing(site, element, fault.escalation->to) : element;
     // A lockout costs its own length and nothing else, so its mean length gives the mean cost without noise.
     const Duration length = fault.effect == Effect::cut_clients ? from_seconds(world::mean_repair_s(fault)) : fault.duration.sample(lasts);
-    if (picks_pauses) {
-      const std::uint64_t apart = pauses_apart(length), rank = static_cast<std::uint64_t>(lasts * times);
-      if (rank % apart != stream.word({3, 0}) % apart) continue;
-      weight *= static_cast<double>(apart);
-    }
     trials.push_back({m, element, failure::struck(fault, element, whole, grows), length, share_of(phases, phase), stream.uniform({2, i}), weight, is_wide});
   }
   return trials;
@@ -430,8 +405,6 @@ std::vector<GapSampler::Trial> GapSampler::Life::draw(const std::vector<std::uin
     const std::vector<Trial> own = draw(m, times[m], sampler_.plan_->options.modes[m]);
     trials.insert(trials.end(), own.begin(), own.end());
   }
-  // Faults of the same element find its groups in the processor's cache.
-  if (index_ >= first_whole) std::stable_sort(trials.begin(), trials.end(), [](const Trial& a, const Trial& b) { return a.grown.a < b.grown.a; });
   return trials;
 }
 
@@ -470,6 +443,7 @@ void GapSampler::Life::strike_scratch(Instant since, const Trial& trial, const f
                                              : trial.inject(*scratch_, at, fault, thinning.followed_until());
   const auto add = [&](const Excess& excess, Excess& sum) {
     sum.add(excess, trial.weight);
+    sum.down.add(excess.down, trial.weight);
     for (FailoverTimes::Sample sample : excess.failover_times) {
       sample.weight *= static_cast<float>(trial.weight);
       sum.failover_times.push_back(sample);
@@ -477,8 +451,7 @@ void GapSampler::Life::strike_scratch(Instant since, const Trial& trial, const f
   };
   const Observed seen{record, since, thinning};
   if (const Slices* slices = sampler_.slices_.get(); slices != nullptr) {
-    for (std::size_t c = 0; c < sampler_.clusters(); ++c)
-      add(index_ < first_whole ? slices->of_fault(seen, scratch_->plan(), c) : slices->missed_of_fault(seen, c), sums[c]);
+    for (std::size_t c = 0; c < sampler_.clusters(); ++c) add(slices->of_fault(seen, trial.lasts, scratch_->plan(), c), sums[c]);
     return;
   }
   if (window_ != nullptr) {
@@ -502,9 +475,7 @@ GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>&
   for (const Change& change : timeline.active())
     if (change.stage == Stage::begin) life.going.push_back(change);
   life.next = life.timeline.next(Instant{});
-  // What a slice misses is a small part of the gaps, and the history of the whole cluster is expensive.
-  const Duration mixed = index_ >= first_whole ? sampler_.longest_life_ / 2 : sampler_.longest_life_;
-  const Instant sampled = sampled_instant(options.horizon, mixed, streams_.of(0, Purpose::injection).uniform({}));
+  const Instant sampled = sampled_instant(options.horizon, sampler_.longest_life_, streams_.of(0, Purpose::injection).uniform({}));
   life.run(sampled);
 
   const auto take_out = [&](const auto& are_due) {
@@ -534,11 +505,6 @@ std::vector<Excess> GapSampler::life(std::uint64_t index, const std::vector<std:
   Rest rest = life.run(life.plan(), life.for_window(trials), result);
   if (std::vector<Trial> wide = life.for_whole(std::move(trials)); !wide.empty())
     rest.whole = std::make_shared<const Rest>(life.run(plan_, std::move(wide), result));
-  if (const auto next = whole_life_after(index); next && slices_) {
-    Life whole(*this, *next);
-    rest.whole = std::make_shared<const Rest>(whole.run(plan_, whole.draw(times), result));
-    for (Excess& one : result) one.measures_missed = true;
-  }
   if (kept != nullptr) *kept = std::make_unique<const Rest>(std::move(rest));
   return result;
 }
@@ -550,11 +516,6 @@ std::vector<Excess> GapSampler::again(const Rest& rest, std::uint64_t index, std
   for (const Trial& trial : life.for_window(trials)) life.strike(rest, trial, fault, result.data());
   if (!rest.whole) return result;
   for (const Trial& trial : life.for_whole(trials)) life.strike(*rest.whole, trial, fault, result.data());
-  if (const auto next = whole_life_after(index); next && slices_) {
-    Life whole(*this, *next);
-    for (const Trial& trial : whole.draw(m, times, fault)) whole.strike(*rest.whole, trial, fault, result.data());
-    for (Excess& one : result) one.measures_missed = true;
-  }
   return result;
 }
 

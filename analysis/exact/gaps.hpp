@@ -50,7 +50,7 @@ class GapSampler {
   struct Rest {
     world::World world;
     Instant since;
-    std::shared_ptr<const Rest> whole{};  // If `world` is a window or a slice: the whole cluster, in those lives that simulate it too.
+    std::shared_ptr<const Rest> whole{};  // If `world` is a window: the whole cluster, in those lives that simulate it too.
 
     std::size_t bytes() const { return world.bytes() + (whole ? whole->bytes() : 0); }
   };
@@ -99,6 +99,7 @@ class GapSum {
   std::size_t cluster() const { return cluster_; }
   std::uint64_t lives() const { return lives_; }
   std::uint64_t faults() const;
+  bool is_of_slices() const { return slices_ > 1; }
 
   struct Mean {
     double value = 0;  // Per second of time.
@@ -107,8 +108,10 @@ class GapSum {
     double error = 0;
     double largest = 0, smallest = 0;  // Of one life.
   };
-  Mean some() const { return with(mean(&Excess::some_s), missed_some_); }
-  Mean every() const { return with(mean(&Excess::every_s), missed_every_); }
+  Mean some() const { return with_unseen(sampled_some(), unseen(&DownCounts::Unseen::more_some_s)); }
+  Mean every() const { return with_unseen(mean(&Excess::every_s), -unseen(&DownCounts::Unseen::less_every_s)); }
+  // some() without what is calculated for other slices. More lives reduce only this error.
+  Mean sampled_some() const { return mean(&Excess::some_s); }
   Mean of_mean() const { return mean(&Excess::mean_s); }
   Mean delayed() const { return mean(&Excess::delayed_s); }
   Mean failovers() const { return mean(&Excess::failovers); }
@@ -121,8 +124,7 @@ class GapSum {
   double mean_of(std::size_t mode, double Excess::*what) const;  // One mode's part of a mean.
   Mean some_of(std::size_t mode) const;                          // One mode's part of some(); with the spread between lives only.
 
-  // With slices: the error of some(), as a multiple of what so many lives of the whole cluster would have left. Without them 0.
-  double error_against(std::uint64_t whole_lives) const;
+  double error_against(std::uint64_t /*whole_lives*/) const { return 0; }  // Only for programs of earlier releases.
 
   // Where no fault left a gap: at most so many of them did (rule of three, each mode by itself). Infinity before the first life.
   double unseen_per_s() const;
@@ -131,13 +133,9 @@ class GapSum {
   std::size_t bytes() const;
 
  private:
-  struct Missed {  // Over the lives that measure it: the running mean and the sum of squared deviations.
-    double mean = 0, squares = 0;
-  };
   Mean mean(double Excess::*what) const;
-  double variance_of(double Excess::*what, double lives) const;  // Of the mean of so many lives like these.
-  void add_missed(const std::vector<Excess>& life);
-  Mean with(Mean mean, const Missed& missed) const;
+  double unseen(double DownCounts::Unseen::*what) const;  // Per second of time.
+  Mean with_unseen(const Mean& sampled, double more) const;
 
   std::vector<double> per_s_;
   std::size_t cluster_, clusters_;
@@ -152,9 +150,10 @@ class GapSum {
   };
   std::vector<FailoverSquares> failover_squares_ = std::vector<FailoverSquares>(per_s_.size());
   FailoverTimes failover_times_;
-  std::uint64_t whole_lives_ = 0;
-  Missed missed_some_, missed_every_;
-  std::vector<Missed> missed_by_mode_;  // Of some(). Empty before the first life that measures it.
+  std::uint32_t slices_ = 1;
+  // Both by mode, summed over the lives, and empty without slices. The second follows from the first, and outlasts forget_failover_times().
+  std::vector<DownCounts> down_;
+  std::vector<DownCounts::Unseen> unseen_;
 };
 
 inline constexpr std::uint32_t least_faults = 1;  // Of each mode in a life; one more where gaps of the pilot matter.

@@ -9,7 +9,7 @@ namespace {
 bool from_leader(const Message& m) { return m.kind == Kind::heartbeat || m.kind == Kind::append || m.kind == Kind::snapshot; }
 
 // What a new wait for a leader began with: keys its draw when no message names it.
-enum Beginning : std::uint32_t { by_restart = 102, by_term = 103, by_defeat = 104, by_gossip = 106 };
+enum Beginning : std::uint32_t { by_restart = 102, by_term = 103, by_gossip = 106 };
 
 }  // namespace
 
@@ -246,16 +246,6 @@ void Core::adopt_term(Instant now, Term term, Member leader, Output& out) {
   out.changed = true;
   // etcd resets its timer with every new term; LogCabin and Zeebe let a follower's timer run on unless it grants its vote.
   if (!was_follower || profile_->redraw == Redraw::each_term) wait_for_leader(now, {term, 0, by_term});
-}
-
-void Core::become_follower(Instant now, Member leader, Output& out) {
-  role_ = Role::follower;
-  leader_ = leader;
-  committed_in_term_ = false;
-  quiescent_ = false;
-  votes_tried_ = 0;
-  wait_for_leader(now, {term_, attempt_, by_defeat});
-  out.changed = true;
 }
 
 void Core::on(Instant now, const Campaign&, Output& out) {

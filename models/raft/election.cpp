@@ -8,7 +8,7 @@ namespace nines::raft {
 
 namespace {
 
-enum Campaigning : std::uint32_t { by_vote = 100, by_campaign = 101, by_vote_round = 105, by_waiting = 107, by_redraw = 120 };
+enum Campaigning : std::uint32_t { by_vote = 100, by_campaign = 101, by_defeat = 104, by_vote_round = 105, by_waiting = 107, by_redraw = 120 };
 
 constexpr std::int64_t floor_div(std::int64_t a, std::int64_t b) { return a / b - ((a % b != 0 && (a < 0) != (b < 0)) ? 1 : 0); }
 
@@ -124,6 +124,16 @@ void Core::waited_in_vain(Instant now, Output& out) {
   campaign(now, out);
 }
 
+void Core::become_follower(Instant now, Member leader, Output& out) {
+  role_ = Role::follower;
+  leader_ = leader;
+  committed_in_term_ = false;
+  quiescent_ = false;
+  votes_tried_ = 0;
+  wait_for_leader(now, {term_, attempt_, by_defeat});
+  out.changed = true;
+}
+
 void Core::campaign(Instant now, Output& out) {
   if (profile_->pre_vote != PreVote::off) return start_pre_vote(now, out);
   start_election(now, false, out);
@@ -148,14 +158,26 @@ void Core::start_pre_vote(Instant now, Output& out) {
 }
 
 bool Core::polls_at_random() const {
-  return role_ == Role::pre_candidate && profile_->timeout_law == TimeoutLaw::uniform && profile_->pre_vote_timeout == 0ns && leader_ == nobody && electable();
+  if (profile_->pre_vote_timeout > 0ns && profile_->priority_election) return false;
+  return role_ == Role::pre_candidate && profile_->timeout_law == TimeoutLaw::uniform && leader_ == nobody && electable();
 }
 
 // What start_pre_vote() leaves behind once the next poll has overwritten the votes.
 void Core::skip_polls(Instant limit) {
-  while (deadline_ <= limit) {
-    last_contact_ = deadline_;
-    deadline_ += draw_timeout({term_, ++attempt_, by_campaign});
+  if (profile_->pre_vote_timeout == 0ns) {
+    while (deadline_ <= limit) {
+      last_contact_ = deadline_;
+      deadline_ += draw_timeout({term_, ++attempt_, by_campaign});
+    }
+    return;
+  }
+  // Between two polls, the member waits as a follower.
+  for (;;) {
+    const Duration wait = draw_timeout({term_, attempt_, by_defeat});
+    if (deadline_ + wait > limit) return;
+    ++attempt_;
+    last_contact_ = deadline_ + wait;
+    deadline_ = last_contact_ + profile_->pre_vote_timeout;
   }
 }
 

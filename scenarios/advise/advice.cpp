@@ -27,6 +27,7 @@
 #include "scenarios/explain/lever.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/run/conclusion.hpp"
+#include "scenarios/run/effort.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/figures/load_study.hpp"
 #include "scenarios/run/figures/parts.hpp"
@@ -100,13 +101,11 @@ Result<Space> space_of(const std::string& text, const Needs& needs, const Catalo
   return Space::of(std::move(source), catalogs);
 }
 
-// The replications with which a large design is simulated in bounded time, unless its scenario sets them. 0: no limit is needed.
-int bounded_replications(const Evaluation& evaluation, const Design& design, int fewest) {
+// A large design gets fewer, so that its time is bounded.
+std::uint64_t most_replications_of(const Simulation& simulation, const Design& design, int fewest) {
   constexpr double most_replica_years = 30'000;
-  const Simulation& simulation = evaluation.scenario().simulation;
   const double most = std::max<double>(fewest, most_replica_years / (design.partitions * design.copies * simulation.years));
-  const bool is_bounded = simulation.replications_given || most >= simulation.replications || evaluation.method() != Request::Method::simulate;
-  return is_bounded ? 0 : static_cast<int>(most);
+  return static_cast<std::uint64_t>(std::min<double>(most, simulation.replications));
 }
 
 }  // namespace
@@ -306,9 +305,14 @@ const Adviser::Confirmation& Adviser::confirm(std::uint64_t design) {
   if (const auto known = confirmations_.find(design); known != confirmations_.end()) return *known->second;
   Design written = choices_.design(design);
   Evaluation evaluation = judge_.in_full(source_of(needs_, offer_, written, *catalogs_));
-  constexpr int to_decide = 100, to_estimate = 16;  // A design that is too small fails whatever its uptime is.
-  written.replications = bounded_replications(evaluation, written, prices_->of(design).healthy >= needs_.peak() ? to_decide : to_estimate);
-  if (written.replications > 0) evaluation = judge_.in_full(source_of(needs_, offer_, written, *catalogs_));
+  if (const Simulation simulation = evaluation.scenario().simulation; !simulation.replications_given && evaluation.method() == Request::Method::simulate) {
+    constexpr int to_decide = 100, to_estimate = 16;  // A design that is too small fails whatever its uptime is.
+    Looks looks(most_replications_of(simulation, written, prices_->of(design).healthy >= needs_.peak() ? to_decide : to_estimate));
+    do {
+      written.replications = static_cast<int>(looks.replications());  // So `nines run` on the file repeats the figures.
+      evaluation = judge_.in_full(source_of(needs_, offer_, written, *catalogs_));
+    } while (looks.go_on(evaluation.scenario().expect, evaluation.report().metrics));
+  }
   std::vector<Expectation> lines = all_lines();
   std::copy(evaluation.scenario().expect.begin(), evaluation.scenario().expect.end(), lines.begin());  // With the bill's currency.
   Confirmation found{.evaluation = evaluation, .candidate = candidate(design, evaluation, judge_.availability_of(evaluation))};

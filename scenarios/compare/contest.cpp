@@ -6,9 +6,11 @@
 #include <fmt/format.h>
 
 #include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/stopping.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/compare/differences_sheet.hpp"
 #include "scenarios/run/conclusion.hpp"
+#include "scenarios/run/effort.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/translate.hpp"
 
@@ -31,7 +33,8 @@ void add_expected_metrics(const Evaluation& evaluation, Side& side) {
   }
 }
 
-Result<void> fill_side(Contender& one, Scenario scenario, Request request, Outcome& outcome) {
+// Returns whether the evaluation has stopped early.
+Result<bool> fill_side(Contender& one, Scenario scenario, Request request, Outcome& outcome) {
   analysis::Series series(to_world(scenario));
   request.also = [&](std::uint64_t, const world::Record& record) { series.add(record); };
   request.also_weighs_twins = true;
@@ -52,7 +55,43 @@ Result<void> fill_side(Contender& one, Scenario scenario, Request request, Outco
   one.side.horizon_s = series.horizon_s();
   one.side.signature() = signature_of(evaluation.scenario(), evaluation.world());
   one.side.seed = report.provenance.seed;
-  return {};
+  return evaluation.has_stopped_early();
+}
+
+constexpr std::uint64_t parts_of_a_gate = 5;  // Its early look has one of so many parts of the replications.
+
+bool may_look_early(const std::vector<Contender>& all, const Request& request) {
+  const auto may_be_shorter = [&](const Contender& one) {
+    if (one.is_stored || !one.source) return false;
+    if (request.method != Request::Method::simulate) return request.method == Request::Method::exact;
+    const Simulation& simulation = one.source->scenario().simulation;
+    return !simulation.replications_given && static_cast<std::uint64_t>(simulation.replications) >= parts_of_a_gate * analysis::Stopping::first_look;
+  };
+  return !request.max_time && !request.relative_error && std::ranges::all_of(all, may_be_shorter);
+}
+
+// Most changes are clearly harmless or clearly harmful. Returns whether a small sample has ended the contest.
+Result<bool> look_early(std::vector<Contender>& both, const Request& request, GateRules rules, Contest& contest) {
+  bool is_early = request.method == Request::Method::simulate;
+  for (Contender& one : both) {
+    Scenario scenario = *one.side.scenario;
+    Request own = request;
+    own.replications = static_cast<std::uint64_t>(scenario.simulation.replications);
+    if (request.method == Request::Method::simulate)
+      *own.replications /= parts_of_a_gate;
+    else
+      own.relative_error = decision_error;
+    keep_only_level(scenario, own);
+    Result<bool> is_rough = fill_side(one, std::move(scenario), std::move(own), contest.outcome);
+    if (!is_rough) return is_rough;
+    if (!contest.outcome.is_whole()) return true;
+    is_early = is_early || *is_rough;
+  }
+  if (is_early) rules.further = analysis::for_looking_again;
+  contest.gated = gate(both[0].side, both[1].side, rules);
+  const auto is_open = [](const Contender& one) { return has_open_line(one.side.scenario->expect, one.side.metrics); };
+  const bool is_decided = contest.gated.decided && analysis::worst(contest.gated.gates) != analysis::Verdict::undecided;
+  return !is_early || (is_decided && std::ranges::none_of(both, is_open));
 }
 
 }  // namespace
@@ -79,6 +118,11 @@ Result<Contest> hold_contest(std::vector<Contender>& all, const Request& request
     one.side.scenario = &one.source->scenario();
   }
   Contest contest;
+  if (two && rounds == Rounds::until_decided && may_look_early(all, request)) {
+    const Result<bool> has_ended = look_early(all, request, rules, contest);
+    if (!has_ended) return fail(has_ended.error());
+    if (*has_ended) return contest;
+  }
   for (std::uint64_t times = 1;; times *= 2) {
     const auto round_start = WallTime::clock::now();
     for (std::size_t i = 0; i < all.size(); ++i) {

@@ -23,7 +23,8 @@ struct Contest {
   Outcome outcome;  // After an interruption or a broken invariant, the sides are incomplete.
 };
 
-// `one` only compares, and `until_decided` applies the gate. With a deadline, two simulated designs are repeated with twice the replications until every gate is decided or the time is up.
+// `one` only compares, and `until_decided` applies the gate, first to a small sample.
+// With a deadline, two simulated designs are repeated with twice the replications until every gate is decided or the time is up.
 // Testing the same gate several times raises the chance of a false alarm, so from the second time on the limits are wider.
 enum class Rounds : std::uint8_t { one, until_decided };
 

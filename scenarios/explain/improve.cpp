@@ -18,6 +18,7 @@
 #include "scenarios/explain/explain_disks.hpp"
 #include "scenarios/explain/proposals.hpp"
 #include "scenarios/explain/variants.hpp"
+#include "scenarios/run/progress.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/disks.hpp"
 #include "scenarios/run/figures/parts.hpp"
@@ -64,7 +65,9 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
   std::vector<Improvement> proposals = proposals_for(base.scenario(), base.world(), cluster, catalogs);
   const std::optional<Protection> protection = protection_of(variants, cluster);
   if (protection) proposals.push_back({.what = protection->what, .settings = protection->settings, .is_protection = true});
-  for (Improvement& one : proposals) {
+  const TimedStep step(base.scenario(), "trying changes");
+  for (std::size_t tried = 0; Improvement & one : proposals) {
+    note_step_count(++tried, proposals.size());
     const auto variant = variants.with(one.settings, cluster);
     if (!variant || loses_its_load(base, *variant, cluster)) continue;
     // The bound spares most evaluations. It leaves out what only a simulation shows, so there a significant saving counts too.

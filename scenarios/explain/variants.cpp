@@ -7,7 +7,6 @@
 #include "analysis/exact/full_disks.hpp"
 #include "analysis/exact/kind.hpp"
 #include "analysis/stats/known_metrics.hpp"
-#include "scenarios/run/exact_answer.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -15,23 +14,6 @@
 #include "scenarios/run/uncertain_design.hpp"
 
 namespace nines::scenarios {
-namespace {
-
-// About how many times less the variant is down than the base, if elections cost both the same. The cluster that gains least counts.
-// A saving is no more precise than the base's downtime, so the variant's relative error may be so many times as large.
-double times_as_available(const Evaluation& base, const Evaluation& variant) {
-  if (base.method() != Request::Method::exact) return 1;
-  double times = infinity;
-  for (std::size_t c = 0; c < base.world().clusters.size(); ++c) {
-    const auto up = base.metric(c, analysis::named::uptime_all);
-    if (!up || !up->value) return 1;
-    const double down = 1 - *up->value, then = down - base.quorum_bound(c) + variant.quorum_bound(c);
-    times = std::min(times, then > 0 ? down / then : 1);
-  }
-  return times;
-}
-
-}  // namespace
 
 Variants::Variants(Evaluation base, Request request, Reread reread)
     : base_(std::move(base)), request_(std::move(request)), reread_(std::move(reread)), start_(WallTime::clock::now()) {
@@ -59,18 +41,14 @@ Evaluation Variants::of(Scenario changed) const {
 Evaluation Variants::evaluate(Scenario scenario, Request request) const {
   if (request.max_time) *request.max_time -= WallTime::clock::now() - start_;
   scenario.expect.clear();
-  return Evaluator().evaluate(std::move(scenario), request);
+  Evaluation variant = Evaluator().evaluate(std::move(scenario), request);
+  variant.compare_with(base_);
+  return variant;
 }
 
 const Evaluation& Variants::first_with_world_of(const Evaluation& variant) {
   const world::Options& world = variant.world();
-  const auto [known, is_new] = by_world_.try_emplace(analysis::content_of(world, world.modes) + analysis::content_of(world.services), variant);
-  if (is_new && !request_.relative_error && variant.method() == Request::Method::exact) {
-    Request request = request_;
-    request.relative_error = gaps_relative_error * times_as_available(base_, variant);
-    if (request.relative_error > gaps_relative_error) known->second = evaluate(variant.scenario(), request);
-  }
-  return known->second;
+  return by_world_.try_emplace(analysis::content_of(world, world.modes) + analysis::content_of(world.services), variant).first->second;
 }
 
 std::optional<Ranking> Variants::ranking(const Evaluation& variant, std::size_t cluster) {
@@ -92,8 +70,8 @@ std::optional<Variants::Saving> Variants::saving(const Evaluation& variant, std:
 std::optional<double> Variants::early_saving(const Evaluation& variant, std::size_t cluster, std::string_view uptime) {
   constexpr std::uint64_t parts = 5, fewest = 30;
   if (base_.method() != Request::Method::simulate || variant.method() != Request::Method::simulate || !outcome_.is_whole()) return std::nullopt;
-  const std::uint64_t replications = base_.report().provenance.replications / parts;
-  if (replications < fewest || request_.relative_error) return std::nullopt;
+  const std::uint64_t all = base_.report().provenance.replications, replications = std::max(fewest, all / parts);
+  if (3 * replications > all || request_.relative_error) return std::nullopt;
   const auto shortened = [&](Scenario scenario) {
     Request request = request_;
     if (request.replications) request.replications = replications;

@@ -1,4 +1,4 @@
-// Prices changes to a design. Each change is evaluated like the design itself, so a saving is the difference between two answers of `nines run`.
+// Prices changes to a design. A saving is the difference between two evaluations under the same random failures.
 #pragma once
 
 #include <cstddef>

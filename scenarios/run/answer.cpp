@@ -15,6 +15,7 @@
 #include "analysis/stats/stopping.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/conclusion.hpp"
+#include "scenarios/run/effort.hpp"
 #include "scenarios/run/exact_causes.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/gap_lives.hpp"
@@ -39,18 +40,6 @@ std::string stop_reason(Stop stop, std::uint64_t merged, double wanted, std::opt
   if (stop == Stop::budget && enough) return error + " reached after " + replications(merged);
   return std::string(word(stop)) + ": " + error + " after " + replications(merged) +
          (enough ? "" : ", not " + analysis::shortest(std::round(1e11 * wanted) / 1e9) + " %");
-}
-
-// The relative error of the cluster whose downtime is known least precisely. Absent if some cluster has no two-sided interval yet.
-std::optional<double> relative_error(const analysis::Metrics& metrics) {
-  std::optional<double> worst;
-  for (const analysis::Metric& metric : metrics) {
-    if (analysis::without_cluster(metric) != analysis::named::downtime) continue;
-    const std::optional<double> error = analysis::relative_error(metric);
-    if (!error) return std::nullopt;
-    worst = std::max(worst.value_or(0), *error);
-  }
-  return worst;
 }
 
 // Simulated years. For a shorter run, measuring gaps on single faults takes more time than the result is worth.
@@ -139,7 +128,7 @@ Answer answer(const Question& question) {
     answer.broken.insert(answer.broken.end(), std::make_move_iterator(step.broken.begin()), std::make_move_iterator(step.broken.end()));
     answer.report = tally.look(known);
     if (step.stop != Stop::budget) break;
-    if (stopping && !stopping->stop(relative_error(answer.report.metrics))) {
+    if (stopping && !stopping->stop(downtime_error(answer.report.metrics))) {
       wanted = stopping->next_look();
     } else {
       stopping.reset();
@@ -167,7 +156,7 @@ Answer answer(const Question& question) {
   else
     answer.report.expectations = judge(question.scenario->expect, answer.report.metrics);
   analysis::Provenance from = question.provenance;
-  from.stop_reason = question.relative_error ? stop_reason(answer.stop, merged, *question.relative_error, relative_error(answer.report.metrics))
+  from.stop_reason = question.relative_error ? stop_reason(answer.stop, merged, *question.relative_error, downtime_error(answer.report.metrics))
                                              : stop_reason(answer.stop, merged, wanted);
   tally.conclude(known, from, answer.report);
   answer.report.subject.asked_level = question.level;

@@ -16,6 +16,8 @@
 #include "models/cost/bill.hpp"
 #include "models/workload/capacity.hpp"
 #include "models/world/slowdown.hpp"
+#include "scenarios/run/effort.hpp"
+#include "scenarios/run/exact_answer.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -75,6 +77,16 @@ Request::Method method_for(const Scenario& scenario, const Request& request) {
   return std::ranges::any_of(scenario.expect, needs_years) ? Request::Method::simulate : request.method;
 }
 
+// The interval of a variant is not shown, so it may have fewer sampled runs. That saves time only with many partitions.
+bool has_costly_runs(const world::Options& world) {
+  constexpr std::size_t many = 12;
+  return std::ranges::any_of(world.clusters, [](const world::Cluster& cluster) { return cluster.partitions.size() > many; });
+}
+
+bool follows_decision(const Request& request) {
+  return request.method == Request::Method::automatic && request.effort == Request::Effort::full && !request.relative_error && !request.replications;
+}
+
 Question question_for(const Scenario& scenario, const Request& request) {
   constexpr std::uint64_t enough_to_rank = 100;
   auto replications = static_cast<std::uint64_t>(scenario.simulation.replications);
@@ -108,6 +120,8 @@ class Evaluation::State {
 
   std::shared_ptr<const void> owner;  // Keeps the question's scenario alive.
   bool may_be_shortened = false;      // fit_to_unrest() has not seen the scenario. It takes too long for designs that are only priced.
+  bool may_stop_early = false;
+  std::shared_ptr<State> base;  // See compare_with().
   const Question question;
   const std::shared_ptr<SharedWork> shared;
   const WallTime start = WallTime::clock::now();
@@ -193,12 +207,51 @@ class Evaluation::State {
     return metrics;
   }
 
+  bool has_stopped_early() {
+    if (is_solved()) return design().solved().is_rough;
+    report();
+    return has_fewer_years_;
+  }
+
  private:
   bool is_solved() { return chosen().method != Request::Method::simulate && chosen().refusal.empty(); }
 
   SolvedDesign& design() {
-    if (!design_) design_.emplace(question, chosen().method, effort_, start, *shared, outcome);
+    if (!design_) design_.emplace(question, solved_world(), effort_, start, *shared, outcome);
     return *design_;
+  }
+
+  SolvedWorld solved_world() {
+    const TimedStep step(question, "solving quorums and sampling elections");
+    if (chosen().method == Request::Method::rare) return estimate_rare(question, start, outcome);
+    if (effort_ == Request::Effort::ranking) return shared->solved(question);
+    if (base && base->gaps_of(0) != nullptr && have_same_gaps(base->question.world, question.world))
+      return solve_with_gaps_of(question, base->design().solved());
+    const auto known = shared->known_lives(question);
+    GapSampling sampling{.relative_error = question.relative_error.value_or(gaps_relative_error), .known = known.get()};
+    if (base && has_costly_runs(question.world)) sampling.share_of_least = 0.4;
+    if (!may_stop_early) return solve_world(question, start, outcome, sampling);
+    SolvedWorld early = solve_world(question, start, outcome, {decision_error, sampling.share_of_least, sampling.known});
+    const bool is_enough = !early.is_rough || !outcome.is_whole() || !has_open_line(question.scenario->expect, early.report.metrics);
+    return is_enough ? std::move(early) : solve_world(question, start, outcome, sampling);
+  }
+
+  // Question::also gets only the records of the look that counts.
+  Answer answer_in_looks(Question asked) {
+    const Merge also = std::exchange(asked.also, {});
+    Looks looks(asked.replications);
+    while (!looks.is_last()) {
+      asked.replications = looks.replications();
+      Answer early = answer(asked);
+      const bool is_whole = early.stop == Stop::budget && early.broken.empty();
+      if (is_whole && looks.go_on(asked.scenario->expect, early.report.metrics)) continue;
+      has_fewer_years_ = true;
+      if (!also) return early;
+      break;
+    }
+    asked.replications = looks.replications();
+    asked.also = also;
+    return answer(asked);
   }
 
   analysis::Report simulated_report() {
@@ -209,7 +262,10 @@ class Evaluation::State {
       fitted.world = to_world(scenario);
       fitted.replications = std::min(question.replications, static_cast<std::uint64_t>(scenario.simulation.replications));
     }
-    Answer simulated = answer(fitted);
+    const bool has_base_years = base && !base->is_solved();
+    if (has_base_years && base->has_stopped_early()) fitted.replications = std::min(fitted.replications, base->report().provenance.replications);
+    const bool is_length_given = has_base_years || question.scenario->simulation.replications_given || question.max_time;
+    Answer simulated = may_stop_early && !is_length_given ? answer_in_looks(std::move(fitted)) : answer(fitted);
     outcome.add(simulated.stop, simulated.broken);
     return std::move(simulated.report);
   }
@@ -245,6 +301,7 @@ class Evaluation::State {
 
   const Request::Method requested_;
   const Request::Effort effort_;
+  bool has_fewer_years_ = false;
   std::optional<ChosenMethod> chosen_;
   std::optional<CostAnswer> costs_;
   std::optional<SolvedDesign> design_;
@@ -274,6 +331,8 @@ const analysis::Metrics& Evaluation::availability() const { return state_->avail
 std::shared_ptr<const UncertainDesign> Evaluation::uncertain(std::size_t cluster) const { return state_->uncertain(cluster); }
 const Diagnosis& Evaluation::diagnosis() const { return state_->diagnosis(); }
 const analysis::Report& Evaluation::report() const { return state_->report(); }
+bool Evaluation::has_stopped_early() const { return state_->has_stopped_early(); }
+void Evaluation::compare_with(const Evaluation& base) { state_->base = base.state_; }
 Stop Evaluation::stop() const { return state_->outcome.stop; }
 const std::vector<Broken>& Evaluation::broken() const { return state_->outcome.broken; }
 
@@ -337,6 +396,8 @@ std::vector<analysis::Expectation> Evaluation::check(const std::vector<Expectati
   return judge(lines, state_->figures(metrics_named_by(lines)));
 }
 
+const char* repeating_method(const Evaluation& evaluation) { return evaluation.has_stopped_early() ? "auto" : word(evaluation.method()); }
+
 Evaluator::Evaluator() : shared_(std::make_shared<SharedWork>(std::vector<failure::Mode>{}, std::nullopt, ExactPoints::most_bytes)) {}
 
 Evaluator::Evaluator(const world::Options& base, std::uint64_t seed, std::size_t memory_bytes)
@@ -352,6 +413,7 @@ Evaluation Evaluator::evaluate(const Source& source, const Request& request) con
   if (inputs.trace) question.provenance.attachments.push_back({source.scenario().trace->file, inputs.trace->text});
   Evaluation evaluation = evaluate(std::move(question), method_for(source.scenario(), request), request.effort);
   evaluation.state_->owner = std::make_shared<const Source>(source);
+  evaluation.state_->may_stop_early = follows_decision(request);
   return evaluation;
 }
 
@@ -360,6 +422,7 @@ Evaluation Evaluator::evaluate(Scenario scenario, const Request& request) const 
   Evaluation evaluation = evaluate(question_for(*owned, request), method_for(*owned, request), request.effort);
   evaluation.state_->owner = owned;
   evaluation.state_->may_be_shortened = !request.replications;
+  evaluation.state_->may_stop_early = follows_decision(request);
   return evaluation;
 }
 

@@ -29,6 +29,7 @@ class UncertainDesign;
 
 struct Request {
   // `automatic` solves what the solver can express and simulates the rest. Only `exact` and `rare` can refuse a design.
+  // It stops as soon as the answer is enough for a decision (effort.hpp), unless replications or a relative error are given.
   enum class Method : std::uint8_t { automatic, simulate, exact, rare };
   // `full` gives the figures of `nines run` with the same method. `ranking` is for many designs: similar ones share their sampled elections,
   // `automatic` simulates fewer years, and a report has the slow figures only if `expect:` asks for them.
@@ -90,6 +91,12 @@ class Evaluation {
   // All figures, verdicts and alarms. The caller adds the program's version and its command line.
   const analysis::Report& report() const;
 
+  // Whether method() by itself would have sampled more.
+  bool has_stopped_early() const;
+  // Makes this a variant of `base`, of which only the difference matters. It simulates the same years, and takes over the sampled elections if
+  // the change leaves them alone. Call it before any figure is read.
+  void compare_with(const Evaluation& base);
+
   // Whether the work so far was cut short, and the replications that broke an invariant.
   Stop stop() const;
   const std::vector<Broken>& broken() const;
@@ -100,6 +107,9 @@ class Evaluation {
   explicit Evaluation(std::shared_ptr<State> state);
   std::shared_ptr<State> state_;
 };
+
+// The value of --method with which `nines run` repeats an automatic evaluation.
+const char* repeating_method(const Evaluation& evaluation);
 
 // Makes evaluations, and keeps the work that similar designs share. Copies share it too. Can be used on several threads at once. No figure depends on
 // what was evaluated before.

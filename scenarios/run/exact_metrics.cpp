@@ -71,7 +71,8 @@ void add_uptimes(const std::string& at, const std::string& approximation, const 
                  const analysis::PartitionGaps& full_disks, const analysis::MemberAway& away, analysis::Metrics& out) {
   const std::string method = (quorum.some.off > 0 ? approximation : "quorum exact") + ", gaps by t interval over " +
                              analysis::counted(sum.faults(), "single faults") + " in " + analysis::counted(sum.lives(), "samples") +
-                             with_other_rates(gaps) + (full_disks.some.value > 0 ? full_disks_method : "");
+                             with_other_rates(gaps) + (sum.is_of_slices() ? ", extrapolated from a part of the partitions" : "") +
+                             (full_disks.some.value > 0 ? full_disks_method : "");
   const double unseen = sum.unseen_per_s() * gaps.election_s;
   const std::size_t first = out.size();
   const auto down = [&](const analysis::Recurring& lost, const GapSum::Mean& mean) {

@@ -12,7 +12,6 @@ namespace nines::scenarios {
 namespace {
 
 constexpr double usual_runs = 84, fewest_runs = 32;
-constexpr std::uint64_t least_with_slices = 101;  // Six of them also simulate the whole cluster.
 
 }  // namespace
 
@@ -50,10 +49,9 @@ std::uint64_t GapLives::least(const world::Options& world) {
   return static_cast<std::uint64_t>(std::lround(runs));
 }
 
-// A window has only a few brokers and a slice only a few partitions, so their runs are cheap.
+// A window has only a few brokers, so its runs are cheap.
 std::uint64_t GapLives::least(const world::Options& world, const analysis::GapSampler& sampler) {
-  if (sampler.uses_windows()) return static_cast<std::uint64_t>(5 * usual_runs);
-  return sampler.uses_slices() ? std::max(least_with_slices, 3 * least(world) / 2) : least(world);
+  return sampler.uses_windows() ? static_cast<std::uint64_t>(5 * usual_runs) : least(world);
 }
 
 void GapLives::begin() {

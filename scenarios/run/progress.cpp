@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ctime>
 #include <system_error>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -49,13 +50,30 @@ void print_progress(ProgressLine::Kind kind, std::FILE* to, const std::string& t
   std::fflush(to);
 }
 
+struct RunningStep {
+  std::string_view what;
+  std::thread::id thread = std::this_thread::get_id();
+  std::uint64_t done = 0, of = 0;
+};
+
+// Returns "trying changes, 3 of 8: simulating the replications, 40 of 100".
+std::string running_steps_said(const std::vector<RunningStep>& steps) {
+  std::string text;
+  for (const RunningStep& step : steps) {
+    if (step.thread != steps.back().thread || (step.of == 0 && &step != &steps.back())) continue;
+    text += (text.empty() ? "" : ": ") + std::string(step.what);
+    if (step.of > 0) text += ", " + std::to_string(step.done) + " of " + std::to_string(step.of);
+  }
+  return text.empty() ? "working" : text;
+}
+
 // The progress line of standard error. The mutex guards all fields.
 struct StatusLine {
   std::mutex mutex;
   std::size_t columns = 0;  // The width of what the terminal shows.
   bool has_shown_progress = false;
-  WallTime last_output{};               // Of anything but the fallback.
-  std::vector<std::string_view> steps;  // Those that are running on any thread, the latest last.
+  WallTime last_output{};          // Of anything but the fallback.
+  std::vector<RunningStep> steps;  // Those that are running on any thread, the latest last.
 };
 
 // It is never destroyed, because abandoned threads may end their steps while the process exits.
@@ -80,7 +98,7 @@ void show_fallback(ProgressLine::Kind kind, const std::future<void>& ended) {
     if (used - before < least_work) continue;
     if (now - std::max(appended, line.last_output) < (line.has_shown_progress ? silence : first_silence)) continue;
     line.has_shown_progress = true;
-    const std::string step(line.steps.empty() ? "working" : line.steps.back());
+    const std::string step = running_steps_said(line.steps);
     print_progress(kind, stderr, "  " + step + ", " + analysis::human_time(seconds(now - start), 2), line.columns);
     if (!is_rewritten) appended = now;
   }
@@ -167,14 +185,23 @@ FallbackProgress::~FallbackProgress() {
 
 void note_step_begun(std::string_view what) {
   const std::lock_guard lock(status_line().mutex);
-  status_line().steps.push_back(what);
+  status_line().steps.push_back({what});
 }
 
 void note_step_ended(std::string_view what) {
   const std::lock_guard lock(status_line().mutex);
-  std::vector<std::string_view>& steps = status_line().steps;
-  const auto is_same = [&](std::string_view step) { return step.data() == what.data(); };
+  std::vector<RunningStep>& steps = status_line().steps;
+  const auto is_same = [&](const RunningStep& step) { return step.what.data() == what.data(); };
   if (const auto found = std::find_if(steps.begin(), steps.end(), is_same); found != steps.end()) steps.erase(found);
+}
+
+void note_step_count(std::uint64_t done, std::uint64_t of) {
+  const std::lock_guard lock(status_line().mutex);
+  std::vector<RunningStep>& steps = status_line().steps;
+  const auto latest = std::ranges::find(steps.rbegin(), steps.rend(), std::this_thread::get_id(), &RunningStep::thread);
+  if (latest == steps.rend()) return;
+  latest->done = done;
+  latest->of = of;
 }
 
 std::unique_lock<std::mutex> hide_progress() {

@@ -57,6 +57,8 @@ class FallbackProgress {
 // The fallback names the latest step that has begun and not ended. The text must stay valid until the step ends.
 void note_step_begun(std::string_view what);
 void note_step_ended(std::string_view what);
+// How far this thread's latest step has come. The fallback also names the steps around it that have such a count.
+void note_step_count(std::uint64_t done, std::uint64_t of);
 
 // Removes the line from the terminal. Hold the lock while writing to standard output or standard error.
 [[nodiscard]] std::unique_lock<std::mutex> hide_progress();

@@ -35,7 +35,8 @@ namespace {
 
 std::size_t bytes_of(const std::vector<analysis::Excess>& life) {
   std::size_t sum = sizeof(std::vector<analysis::Excess>);
-  for (const analysis::Excess& one : life) sum += sizeof(one) + one.failover_times.capacity() * sizeof(analysis::FailoverTimes::Sample);
+  for (const analysis::Excess& one : life)
+    sum += sizeof(one) + one.down.bytes() + one.failover_times.capacity() * sizeof(analysis::FailoverTimes::Sample);
   return sum;
 }
 

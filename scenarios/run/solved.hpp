@@ -21,15 +21,27 @@ struct SolvedWorld {
   std::vector<analysis::GapSum> gaps, first_gaps;
   double election_s = 0;                         // The length that is assumed for a gap if none was observed.
   std::vector<analysis::Disasters> disasters{};  // By cluster, if several designs may share this world.
+  bool is_rough = false;                         // `--method exact` by itself would have sampled more.
 
   void keep_gaps(const GapLives& lives);
 };
 
-// Both need a world that analysis::expressible() accepts. `known`: see GapLives.
-SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outcome, const analysis::Lives* known);
+struct GapSampling {
+  double relative_error = 0;               // Of the downtime.
+  double share_of_least = 1;               // Of GapLives::least(): the runs before the first look.
+  const analysis::Lives* known = nullptr;  // See GapLives.
+};
+
+// All three need a world that analysis::expressible() accepts.
+SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outcome, const GapSampling& sampling);
+// Takes the gaps from `other`, which must have some, and for whose world have_same_gaps() must hold.
+SolvedWorld solve_with_gaps_of(const Question& question, const SolvedWorld& other);
 // Estimates quorum losses by rare-event simulation. The world must also pass suits_rare().
 SolvedWorld estimate_rare(const Question& question, WallTime start, Outcome& outcome);
 Result<void> suits_rare(const world::Options& world);
+
+// Whether two worlds differ at most in their clients, programs and backups, and in when people repair machines. None of these changes an election.
+bool have_same_gaps(const world::Options& one, world::Options other);
 
 // The share of time in which some partition of the cluster has no quorum. The world must be expressible too.
 double time_without_quorum(const world::Options& world, std::size_t cluster);

@@ -41,16 +41,8 @@ double shortfall_to_downtime(const world::Options& world, analysis::Metrics metr
 
 }  // namespace
 
-SolvedDesign::SolvedDesign(const Question& question, Request::Method method, Request::Effort effort, WallTime start, SharedWork& shared, Outcome& outcome)
-    : question_(question), effort_(effort), start_(start), shared_(shared), outcome_(outcome) {
-  const TimedStep step(question, "solving quorums and sampling elections");
-  if (method == Request::Method::rare)
-    solved_ = estimate_rare(question, start, outcome);
-  else if (effort == Request::Effort::full)
-    solved_ = solve_world(question, start, outcome, shared.known_lives(question).get());
-  else
-    solved_ = shared.solved(question);
-}
+SolvedDesign::SolvedDesign(const Question& question, SolvedWorld solved, Request::Effort effort, WallTime start, SharedWork& shared, Outcome& outcome)
+    : question_(question), effort_(effort), start_(start), shared_(shared), outcome_(outcome), solved_(std::move(solved)) {}
 
 const std::vector<Causes>& SolvedDesign::causes() {
   if (!causes_) {

@@ -15,8 +15,8 @@ namespace nines::scenarios {
 
 class SolvedDesign {
  public:
-  // Solves the availability. `question`, `shared` and `outcome` must outlive the object.
-  SolvedDesign(const Question& question, Request::Method method, Request::Effort effort, WallTime start, SharedWork& shared, Outcome& outcome);
+  // `question`, `shared` and `outcome` must outlive the object.
+  SolvedDesign(const Question& question, SolvedWorld solved, Request::Effort effort, WallTime start, SharedWork& shared, Outcome& outcome);
 
   const SolvedWorld& solved() const { return solved_; }
   const std::vector<Causes>& causes();

@@ -6,6 +6,13 @@
 #include "sim/base/characters.hpp"
 
 namespace nines::scenarios {
+namespace {
+
+void log_about(const Scenario& scenario, std::string_view what) {
+  if (spdlog::should_log(spdlog::level::debug)) spdlog::debug("{}", safe_line(fmt::format("{}: {}", scenario.metadata.name, what)));
+}
+
+}  // namespace
 
 void Outcome::add(Stop of_step, const std::vector<Broken>& broken_in_step) {
   if (stop == Stop::budget || of_step == Stop::interrupted) stop = of_step;
@@ -24,17 +31,15 @@ std::shared_ptr<world::Plan> stoppable_plan(const world::Options& world, const W
   return plan;
 }
 
-TimedStep::TimedStep(const Question& question, std::string_view what) : question_(question), what_(what), start_(WallTime::clock::now()) {
+TimedStep::TimedStep(const Scenario& scenario, std::string_view what) : scenario_(scenario), what_(what), start_(WallTime::clock::now()) {
   note_step_begun(what_);
 }
 
 TimedStep::~TimedStep() {
   note_step_ended(what_);
-  log_decision(question_, fmt::format("{} took {:.3f} s", what_, std::chrono::duration<double>(WallTime::clock::now() - start_).count()));
+  log_about(scenario_, fmt::format("{} took {:.3f} s", what_, std::chrono::duration<double>(WallTime::clock::now() - start_).count()));
 }
 
-void log_decision(const Question& question, std::string_view what) {
-  if (spdlog::should_log(spdlog::level::debug)) spdlog::debug("{}", safe_line(fmt::format("{}: {}", question.scenario->metadata.name, what)));
-}
+void log_decision(const Question& question, std::string_view what) { log_about(*question.scenario, what); }
 
 }  // namespace nines::scenarios

@@ -29,13 +29,14 @@ std::shared_ptr<world::Plan> stoppable_plan(const world::Options& world, const W
 // Logs its lifetime at the level `debug`, which --verbose shows. Both arguments must outlive it.
 class TimedStep {
  public:
-  TimedStep(const Question& question, std::string_view what);
+  TimedStep(const Scenario& scenario, std::string_view what);
+  TimedStep(const Question& question, std::string_view what) : TimedStep(*question.scenario, what) {}
   TimedStep(const TimedStep&) = delete;
   TimedStep& operator=(const TimedStep&) = delete;
   ~TimedStep();
 
  private:
-  const Question& question_;
+  const Scenario& scenario_;
   std::string_view what_;
   WallTime start_;
 };

@@ -43,7 +43,7 @@ Designs advised_designs(Adviser& adviser, const Advice& advice, const analysis::
 }  // namespace
 
 std::string run_command_of(const Evaluation& evaluation, const std::string& file) {
-  return fmt::format("nines run {} --method {}", file, word(evaluation.method()));
+  return fmt::format("nines run {} --method {}", file, repeating_method(evaluation));
 }
 
 std::string quick_page_data(const Evaluation& evaluation) {

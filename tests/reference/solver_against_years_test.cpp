@@ -20,6 +20,7 @@
 #include "models/world/simulate.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/exact_answer.hpp"
 #include "scenarios/run/solved.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "tests/reference/drawn_scenario.hpp"
@@ -156,7 +157,7 @@ std::vector<std::string> misses_of(const Scenario& scenario, const world::Option
   question.provenance.seed = testing_worlds::test_seed();
   if (years.downtime.years < 100) question.relative_error = 1;  // Where years are so slow to simulate, single faults are too.
   Outcome outcome;
-  const SolvedWorld solved = solve_world(question, WallTime::clock::now(), outcome, nullptr);
+  const SolvedWorld solved = solve_world(question, WallTime::clock::now(), outcome, {.relative_error = question.relative_error.value_or(gaps_relative_error)});
   const analysis::GapSum& gaps = solved.gaps.at(0);
   const double minutes_a_year = seconds(year) / 60;
   Comparison comparison;

@@ -17,6 +17,33 @@ void keep_positions(std::vector<T>& list, const Keeps& keeps) {
   list = std::move(kept);
 }
 
+// Of the partitions first .. first + count - 1.
+std::vector<DownCounts::Stretch> down_stretches(const Observed& seen, std::uint32_t first, std::uint32_t count) {
+  struct Step {
+    Instant at;
+    int down = 0, without_quorum = 0;
+  };
+  std::vector<Step> steps;
+  const auto add = [&](const auto& list, int down, int without_quorum) {
+    for (const auto& one : list) {
+      if (one.start < seen.since || one.partition.value < first || one.partition.value >= first + count) continue;
+      steps.push_back({one.start, down, without_quorum});
+      steps.push_back({one.end, -down, -without_quorum});
+    }
+  };
+  add(seen.record.outages, 1, 0);
+  add(seen.record.quorum_losses, 0, 1);
+  std::ranges::sort(steps, {}, &Step::at);
+  std::vector<DownCounts::Stretch> stretches;
+  Step sum;
+  for (const Step& step : steps) {
+    if (sum.down > 0 && sum.without_quorum == 0 && step.at > sum.at)
+      stretches.push_back({sum.at, step.at, static_cast<std::uint32_t>(sum.down), seen.thinning.weight(step.at)});
+    sum = {step.at, sum.down + step.down, sum.without_quorum + step.without_quorum};
+  }
+  return stretches;
+}
+
 }  // namespace
 
 world::Plan with_partitions(world::Plan plan, const std::function<bool(std::size_t)>& keeps) {
@@ -37,7 +64,7 @@ world::Plan with_partitions(world::Plan plan, const std::function<bool(std::size
 }
 
 std::shared_ptr<const Slices> Slices::of(const world::Plan& whole) {
-  // With fewer partitions in a slice, the runs of the whole cluster vary too much. Fewer slices save less than those runs cost.
+  // With fewer partitions in a slice, too many brokers lead none. Fewer slices save too little for their approximation.
   constexpr std::size_t for_each_broker = 6, least_partitions = 24, least_slices = 4;
   if (!whole.options.member_steps.empty()) return nullptr;
   std::vector<std::uint32_t> counts;
@@ -50,17 +77,18 @@ std::shared_ptr<const Slices> Slices::of(const world::Plan& whole) {
 }
 
 // Partitions are dealt out in the order of their brokers, so that each slice gets its share of every placement.
-Slices::Slices(const world::Plan& whole, std::vector<std::uint32_t> counts) : counts_(std::move(counts)), first_{0}, slice_of_(whole.groups.size()) {
+Slices::Slices(const world::Plan& whole, std::vector<std::uint32_t> counts) : counts_(std::move(counts)), first_{0} {
+  std::vector<std::uint32_t> slice_of(whole.groups.size());
   for (std::size_t c = 0; c < counts_.size(); ++c) {
     std::vector<std::uint32_t> order(whole.options.clusters[c].partitions.size());
     std::iota(order.begin(), order.end(), first_.back());
     std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return whole.groups[a].brokers < whole.groups[b].brokers; });
-    for (std::uint32_t place = 0; place < order.size(); ++place) slice_of_[order[place]] = place % counts_[c];
+    for (std::uint32_t place = 0; place < order.size(); ++place) slice_of[order[place]] = place % counts_[c];
     first_.push_back(first_.back() + static_cast<std::uint32_t>(order.size()));
   }
   const std::uint32_t most = *std::max_element(counts_.begin(), counts_.end());
   for (std::uint32_t slice = 0; slice < most; ++slice) {
-    const auto keeps = [&](std::size_t p) { return slice_of_[p] == slice % counts_[whole.groups[p].cluster]; };
+    const auto keeps = [&](std::size_t p) { return slice_of[p] == slice % counts_[whole.groups[p].cluster]; };
     plans_.push_back(std::make_shared<const world::Plan>(with_partitions(whole, keeps)));
   }
 }
@@ -69,36 +97,15 @@ const std::shared_ptr<const world::Plan>& Slices::chosen_by(double u) const {
   return plans_[std::min(plans_.size() - 1, static_cast<std::size_t>(u * static_cast<double>(plans_.size())))];
 }
 
-Excess Slices::of_fault(const Observed& seen, const world::Plan& slice, std::size_t cluster) const {
+Excess Slices::of_fault(const Observed& seen, Duration lasts, const world::Plan& slice, std::size_t cluster) const {
   const auto size_of = [&](std::size_t c) { return static_cast<std::uint32_t>(slice.options.clusters[c].partitions.size()); };
   std::uint32_t first = 0;
   for (std::size_t c = 0; c < cluster; ++c) first += size_of(c);
-  return for_all_parts(excess_of(seen.record, seen.since, first, size_of(cluster), seen.thinning), counts_[cluster],
-                       static_cast<double>(size_of(cluster)) / (first_[cluster + 1] - first_[cluster]));
-}
-
-Excess Slices::missed_of_fault(const Observed& seen, std::size_t cluster) const {
-  const std::uint32_t first = first_[cluster], end = first_[cluster + 1], count = counts_[cluster];
-  std::vector<world::Record> parts(count);
-  const auto deal = [&](auto list) {
-    for (auto one : seen.record.*list) {
-      if (one.partition.value < first || one.partition.value >= end) continue;
-      world::Record& part = parts[slice_of_[one.partition.index()]];
-      one.partition = PartitionId{0U};
-      (part.*list).push_back(one);
-    }
-  };
-  deal(&world::Record::outages);
-  deal(&world::Record::quorum_losses);
-  const Excess all = excess_of(seen.record, seen.since, first, end - first, seen.thinning);
-  Excess missed{.missed_some_s = all.some_s, .missed_every_s = all.every_s};
-  for (std::uint32_t slice = 0; slice < count; ++slice) {
-    const std::uint32_t size = (end - first + count - 1 - slice) / count;
-    const Excess own = excess_of(parts[slice], seen.since, 0, size, seen.thinning);
-    missed.missed_some_s -= own.some_s / count;
-    missed.missed_every_s -= own.every_s / count;
-  }
-  return missed;
+  const std::uint32_t size = size_of(cluster), count = counts_[cluster];
+  const double share = static_cast<double>(size) / (first_[cluster + 1] - first_[cluster]);
+  Excess excess = for_all_parts(excess_of(seen.record, seen.since, first, size, seen.thinning), count, share);
+  if (count > 1) excess.down = DownCounts(down_stretches(seen, first, size), lasts, size, count);
+  return excess;
 }
 
 }  // namespace nines::analysis

@@ -2,9 +2,7 @@
 //
 // Partitions do not act on each other. They only share the faults, and their brokers' failure detectors. So a slice with the same brokers is a
 // sample of the cluster, and gives all sums over partitions. It does not give the time in which any or all of them are down: the longest of many
-// gaps is longer than the longest of a few, and a broker that leads few partitions may lead none of the slice. That difference is a few percent of
-// the gaps. It is measured in a few runs of the whole cluster, against the mean of all its slices. Together that is a two-level Monte Carlo
-// estimate without bias (Giles 2008, Operations Research 56, 607).
+// gaps is longer than the longest of a few, and a broker that leads few partitions may lead none of the slice. DownCounts estimates that difference.
 #pragma once
 
 #include <cstddef>
@@ -19,9 +17,6 @@
 
 namespace nines::analysis {
 
-// After the first hundred lives, one of so many is followed by a life of the whole cluster.
-inline constexpr std::uint64_t later_whole_lives_apart = 4;
-
 // The same world with only those partitions for whose number `keeps` is true. Its brokers take as long to start as with all of them.
 world::Plan with_partitions(world::Plan plan, const std::function<bool(std::size_t)>& keeps);
 
@@ -34,15 +29,12 @@ class Slices {
 
   const std::shared_ptr<const world::Plan>& chosen_by(double u) const;  // `u`: uniform in (0, 1).
 
-  // `seen` is from the world of `slice`. Estimates the cost of the fault for the whole cluster.
-  Excess of_fault(const Observed& seen, const world::Plan& slice, std::size_t cluster) const;
-  // `seen` is from the whole world. Returns what of_fault() misses on average.
-  Excess missed_of_fault(const Observed& seen, std::size_t cluster) const;
+  // `seen` is from the world of `slice`. Estimates the cost of a fault that `lasts` so long for the whole cluster.
+  Excess of_fault(const Observed& seen, Duration lasts, const world::Plan& slice, std::size_t cluster) const;
 
  private:
   std::vector<std::uint32_t> counts_;
-  std::vector<std::uint32_t> first_;     // By cluster: its first partition. The last entry is the number of all partitions.
-  std::vector<std::uint32_t> slice_of_;  // By partition.
+  std::vector<std::uint32_t> first_;  // By cluster: its first partition. The last entry is the number of all partitions.
   std::vector<std::shared_ptr<const world::Plan>> plans_;
 };
 

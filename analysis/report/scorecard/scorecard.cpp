@@ -34,13 +34,13 @@ std::optional<LossOutcome> outcome_in(const ScoreRow::Loss& loss, const Metric& 
   };
   // The wait of job workers has a range only if a few can dial a lost server again and again.
   const auto is_least = [](const Metric* wait) { return wait != nullptr && wait->low == wait->value && wait->high > wait->value; };
-  const bool is_of_dials = time.method.starts_with(method_without_late_dials);
+  const bool is_of_dials = time.detail == cause_with_late_dials;
   return LossOutcome{.seconds = *time.value,
                      .share = share->value.value_or(1),
                      .lost_s = data->value.value_or(without_end),
                      .per_year = often != nullptr ? often->value.value_or(0) : 0,
                      .is_lower_bound = time.bound() == Bound::at_least || is_of_dials,
-                     .cause = time.detail,
+                     .cause = is_of_dials ? std::string(words_of(FailureCause::keep_alive).name) : time.detail,
                      .reason = data->detail,
                      .worker_wait_s = of_workers("worker_wait"),
                      .worker_share = of_workers("worker_share"),

@@ -13,8 +13,8 @@ namespace nines::analysis {
 
 inline constexpr const char* not_recorded = "not recorded";  // A result of an earlier release, or of a search, lacks the figure.
 
-// Begins the method of a wait that a few clients exceed. Its range does not show this, because elections give ranges too.
-inline constexpr std::string_view method_without_late_dials = "lower bound, without the clients that dial a lost server again and again: ";
+// The cause of a wait that a few clients exceed, in Metric::detail. Its range does not show this, because elections give ranges too.
+inline constexpr std::string_view cause_with_late_dials = "keep-alive and late dials";
 
 // What one loss does.
 struct LossOutcome {

@@ -17,7 +17,7 @@ namespace {
 std::vector<std::string> repeating_commands(const PageSubject& subject, const Evaluation& evaluation, const Findings& found, const Arguments& arguments) {
   if (subject.operand.empty()) return {};
   const auto command = [&](const char* name) { return command_line(name, subject.operand, subject.settings); };
-  std::string run = command("run") + " --method " + word(evaluation.method());
+  std::string run = command("run") + " --method " + repeating_method(evaluation);
   if (arguments.level) run += fmt::format(" --slo {:.10g}%", 100 * *arguments.level);
   std::vector<std::string> all{run, command("explain")};
   if (!found.bill.empty()) all.push_back(command("cost"));

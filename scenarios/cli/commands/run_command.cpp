@@ -132,10 +132,10 @@ Exit run_scenario(const Arguments& typed) {
     return Exit::input_or_output;
   }
   Request request = request_of_run(arguments);
-  request.also = [&](std::uint64_t, const world::Record& record) {
-    for (auto& [path, file] : *run_files) file.add(record);
-  };
-  request.also_weighs_twins = run_files->empty();
+  if (!run_files->empty())
+    request.also = [&](std::uint64_t, const world::Record& record) {
+      for (auto& [path, file] : *run_files) file.add(record);
+    };
   ProgressLine line(progress_kind(arguments), stderr);
   request.progress = [&](const Progress& progress) { line.show(progress); };
   const Evaluation evaluation = Evaluator().evaluate(*loaded->source, request);

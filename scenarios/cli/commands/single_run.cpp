@@ -7,6 +7,7 @@
 #include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/request.hpp"
 #include "scenarios/import/from.hpp"
+#include "scenarios/run/effort.hpp"
 #include "scenarios/run/figures/expect.hpp"
 
 namespace nines::scenarios {
@@ -26,7 +27,13 @@ std::string first_words(const analysis::Report& report) {
 
 // Readers of a result take from its command whether it holds replications.
 Arguments with_chosen_method(Arguments arguments, const Evaluation& evaluation) {
-  if (arguments.method == Method::automatic) arguments.method = evaluation.method() == Request::Method::exact ? Method::exact : Method::simulate;
+  if (arguments.method != Method::automatic) return arguments;
+  arguments.method = evaluation.method() == Request::Method::exact ? Method::exact : Method::simulate;
+  if (arguments.relative_error || !evaluation.has_stopped_early()) return arguments;
+  if (arguments.method == Method::exact)
+    arguments.relative_error = decision_error;
+  else
+    arguments.settings.push_back({"simulation.replications", std::to_string(evaluation.report().provenance.replications)});
   return arguments;
 }
 

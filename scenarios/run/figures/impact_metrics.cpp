@@ -38,7 +38,10 @@ void add_impact(const std::string& family, const FaultImpacts::OfMode& of, analy
   const ClientImpact& worst = of.impacts.front();
   analysis::Metric& time = out.emplace_back(calculated_figure(family + "seconds", worst.time, "s", of.method));
   time.detail = words_of(worst.cause).name;
-  if (worst.omits_dials) time.method = std::string(analysis::method_without_late_dials) + of.method;
+  if (worst.omits_dials) {
+    time.detail = analysis::cause_with_late_dials;
+    time.method = "lower bound, without the clients that dial a lost server again and again: " + of.method;
+  }
   if (worst.may_last_longer()) {
     time.high.reset();
     time.exact = false;

@@ -48,31 +48,27 @@ TEST(Slices, GiveTheGapsOfRawSimulationsInRandomClusters) {
 }
 
 // NATS draws each timeout from a wide range, so the last of 64 elections ends much later than the last of a slice's eight.
-TEST(Slices, AreCorrectedByRunsOfTheWholeCluster) {
+TEST(Slices, GiveTheLongestElectionOfTheWholeCluster) {
   const Large large{.profile = "nats-2.14", .nodes = 3, .brokers = 3, .partitions = 192, .faults = fault("node", "node", "stop", 8, "2min")};
   const auto plan = large.plan();
   const GapSampler slices(plan, 1), whole(plan, 1, GapSampler::Extent::whole_cluster);
   ASSERT_TRUE(slices.uses_slices());
   ASSERT_FALSE(whole.uses_slices());
   const GapSum expected = sampled(whole, 40), corrected = sampled(slices, 240);
-  const GapSum uncorrected = analysis::sum_of(analysis::pilot_of(slices), slices.rates(), 1).front();
   for (const auto figure : {&GapSum::some, &GapSum::of_mean, &GapSum::failovers}) {
     const GapSum::Mean found = (corrected.*figure)(), wanted = (expected.*figure)();
     EXPECT_NEAR(found.value, wanted.value, 3 * std::hypot(found.error, wanted.error));
     EXPECT_LT(found.error, 0.05 * found.value);
   }
-  EXPECT_GT(sampled(slices, 2).error_against(40), 1);
-  EXPECT_LT(corrected.error_against(10), 1);
-  EXPECT_EQ(expected.error_against(10), 0);
   EXPECT_DOUBLE_EQ(corrected.some_of(0).value, corrected.some().value);
-  EXPECT_LT(uncorrected.some().value, 0.9 * expected.some().value);
+  EXPECT_LT(corrected.sampled_some().value, 0.9 * expected.some().value);
 }
 
-// In about one of five crashes, one of TiKV's partitions needs a second round. With this seed, no run of the whole cluster has one.
-TEST(Slices, AllowForSecondRoundsThatTheWholeClusterDidNotShow) {
+// In about one of five crashes, one of TiKV's partitions needs a second round.
+TEST(Slices, CountRareSecondRounds) {
   const GapSum::Mean found = sampled(GapSampler(random_cluster(42).plan(), 42), 120).some();
   const double simulated = 936 / seconds(year);  // The mean of 60 raw years, with a standard error of 14 s.
-  ASSERT_LT(found.value, 0.9 * simulated) << "choose a seed without second rounds";
+  EXPECT_LT(found.error, 0.06 * found.value);
   EXPECT_NEAR(found.value, simulated, 3 * found.error);
 }
 
@@ -84,11 +80,9 @@ TEST(Slices, GiveTheSameForAFaultThatIsMeasuredAgain) {
   for (const std::uint64_t index : {1U, 2U}) {
     std::unique_ptr<const GapSampler::Rest> rest;
     const Excess first = sampler.life(index, {12}, &rest).front(), again = sampler.again(*rest, index, 0, 12, plan->options.modes[0]).front();
-    EXPECT_EQ(first.measures_missed, index == 1);
-    EXPECT_EQ(first.missed_some_s > 0, index == 1);
-    EXPECT_EQ(again.measures_missed, first.measures_missed);
+    EXPECT_GT(first.down.unseen().more_some_s, 0);
     EXPECT_EQ(again.some_s, first.some_s);
-    EXPECT_NEAR(again.missed_some_s, first.missed_some_s, 1e-12);
+    EXPECT_TRUE(again.down == first.down);
   }
 }
 

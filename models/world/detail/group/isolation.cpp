@@ -32,7 +32,7 @@ class Campaigner {
     // A round may end early once enough members have refused. That depends on the delays, which must be simulated.
     const bool is_lost = quorum::vote_result(0, refusing, core_.configuration()) == quorum::Vote::lost;
     if (profile_.candidate_yields && is_lost) return 0ns;
-    return core_.polls_at_random() ? profile_.election_timeout_max : core_.polls_every();
+    return core_.polls_at_random() ? profile_.election_timeout_max + profile_.pre_vote_timeout : core_.polls_every();
   }
 
  private:
