@@ -69,6 +69,28 @@ def advice(per_second: int) -> str:
     return f"advise --region eu-central-1 --load {per_second}/s --uptime 99.95% --jobs 1"
 
 
+def partitioned(product: str, brokers: int, partitions: int, method: str) -> str:
+    return f"run {product}-three-zones --set brokers={brokers} --set partitions={partitions} --method {method} --jobs 1"
+
+
+def with_cuts(length: str) -> str:
+    fault = {"scope": "node", "effect": "cut", "rate": "5/year", "duration": length, "source": "assumption"}
+    return "run kafka-three-zones --replications 10 --jobs 1 --set faults.own=" + json.dumps(fault, separators=(",", ":"))
+
+
+def kafka(retention: str) -> str:
+    return f"""apiVersion: nines/v1
+kind: Scenario
+metadata: {{name: shop}}
+topology:
+  regions: [{{name: eu-west-1, zones: [a, b, c]}}]
+  nodePools: {{brokers: {{zones: eu-west-1/*, nodes: 3}}}}
+cluster: {{profile: kafka-4, brokers: 3, partitions: 12, replication: 3, topics: [{{name: payments, partitions: 3, retention: {retention}}}]}}
+"""
+
+
+DEMO = f"run camunda-three-zones {SOLVE}"
+
 # The widest intervals are those of sampling the whole cluster in every run, with each chunk of a snapshot.
 CASES = [
     Case("redpanda-3000", many_groups("redpanda-three-zones", "brokers", 9, 3000), 40, f"run redpanda-three-zones {SOLVE}", widest=1.14, most_mb=200),
@@ -84,6 +106,13 @@ CASES = [
     Case("advise-2000", advice(2000), 6, reference=advice(2)),
     Case("hung-disks", "run hung.yaml --replications 100 --jobs 1", 3, reference="run 3.yaml --replications 100 --jobs 1"),
     Case("incident-2000", "incident 2000.yaml", 12, reference="incident 200.yaml"),
+    Case("question-advise", "advise --profile kafka-4 --region us-east-1 --load 50MB/s --retention 7days --jobs 1", 30, DEMO),
+    Case("question-gate", "compare kafka-7days.yaml kafka-14days.yaml --policy safety --jobs 1", 10, DEMO),
+    Case("question-kafka", partitioned("kafka", 9, 200, "simulate"), 15, DEMO),
+    Case("question-nats", partitioned("nats", 6, 1500, "exact"), 20, DEMO),
+    *(Case(f"tenfold-{product}", partitioned(product, 6, 2000, "auto"), 3, partitioned(product, 6, 200, "auto"))
+      for product in ("nats", "redpanda", "kafka")),
+    Case("long-cuts", with_cuts("2days"), 3, with_cuts("1h")),
 ]
 
 
@@ -178,6 +207,7 @@ def main() -> int:
     os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
     with tempfile.TemporaryDirectory() as folder:
         files = {"hung": scenario(3) + HUNG_DISKS, "lost-disks": LOST_DISKS, "queues-60": far_queues(60), "queues-180": far_queues(180)}
+        files |= {f"kafka-{days}": kafka(days) for days in ("7days", "14days")}
         for name, text in (files | {str(size): scenario(size) for size in (3, *SIZES, 2000)}).items():
             with open(os.path.join(folder, f"{name}.yaml"), "w") as file:
                 file.write(text)

@@ -66,7 +66,10 @@ std::size_t GapSampler::simulated_brokers() const { return windows_ ? 1 : plan_-
 
 bool GapSampler::is_rare(std::size_t mode) const { return is_rarer_than(rare, rates_, mode); }
 
-std::uint64_t GapSampler::pilot_count() const { return simulated_brokers() < 9 ? pilot_lives : pilot_lives / 2; }
+std::uint64_t GapSampler::pilot_count() const {
+  const bool is_small = windows_ || (simulated_brokers() < 9 && plan_->groups.size() <= few_partitions);
+  return is_small ? pilot_lives : pilot_lives / 2;
+}
 
 std::vector<std::uint32_t> GapSampler::pilot_times() const {
   const auto usual = static_cast<std::uint32_t>(pilot_faults * pilot_lives / pilot_count());

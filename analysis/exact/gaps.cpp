@@ -27,6 +27,26 @@ constexpr Duration phases = 1min;             // Longer than the period of anyth
 constexpr Duration longest_wait = 100 * 24h;  // For what goes on at the sampled instant.
 constexpr Duration followed_at_least = 1min;  // So long each lossy link is followed: what that costs grows with its length.
 
+constexpr Duration cut_settled = 5min;
+
+// Members that are cut off campaign for as long as the cut lasts. Operators and the replacement of members depend on that length.
+bool may_be_shortened(const failure::Mode& fault, const world::Plan& plan) {
+  const auto is_quick = [](const world::Cluster& cluster) {
+    return 10 * cluster.profile.election_timeout <= cut_settled && cluster.members.learners.empty();
+  };
+  return fault.effect == Effect::cut && plan.groups.size() > few_partitions && plan.options.failovers.empty() &&
+         std::ranges::all_of(plan.options.clusters, is_quick);
+}
+
+// Whether exactly the partitions without a quorum are down from `from` to `to`, and nobody is about to act. Follows the world to `to`.
+bool is_settled_between(world::World& world, Instant from, Instant to) {
+  world.follow(to);
+  if (world.next_procedure() != never) return false;
+  const world::Record record = world::World(world).outages_by(to);
+  const auto goes_on = [&](const auto& one) { return one.end > from; };
+  return std::ranges::count_if(record.outages, goes_on) == std::ranges::count_if(record.quorum_losses, goes_on);
+}
+
 // Where leadership goes back to its first choice at intervals, what that costs belongs to the fault that moved it.
 Duration settled_in(const world::World& world) {
   Duration longest{0};
@@ -180,6 +200,9 @@ GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t se
   before_ = plan_->options.modes;
   for (failure::Mode& mode : before_)
     if (mode.effect == Effect::lossy && mode.duration.sample_mean_s() > seconds(followed_at_least)) mode.duration = Law::fixed(followed_at_least);
+  // A cut moves leaders when it begins and when it ends.
+  for (failure::Mode& mode : before_)
+    if (may_be_shortened(mode, *plan_) && mode.duration.sample_mean_s() > seconds(cut_settled)) mode.duration = Law::fixed(cut_settled);
   rates_ = fault_rates(plan_->site, plan_->options.modes);
   harmless_ = harmless_pause(*plan_);
   longest_life_ = time_to_mix(*plan_, rates_);
@@ -294,7 +317,11 @@ world::Record GapSampler::Trial::inject(world::World& world, Instant at, const f
     change.at += failure::notice;
   }
   world.apply(change);
-  const Instant end = change.at + lasts;
+  Instant end = change.at + lasts;
+  // TCP gives a connection up within `settled`. After that, the end of a cut costs the same whenever it comes.
+  const Instant checked = change.at + settled + cut_settled;
+  if (may_be_shortened(fault, world.plan()) && end > checked + cut_settled && is_settled_between(world, change.at + cut_settled, checked))
+    end = checked + lasts % cut_settled;
   if (fault.effect == Effect::cut_out && lasts > failure::widening) {
     change.at += failure::widening;
     change.stage = Stage::widen;
@@ -487,7 +514,7 @@ GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>&
   const auto sums_of = [&](const Trial& trial) { return &sums[trial.mode * sampler_.clusters()]; };
   const Instant since = life.rest_in(scratch_, sampled);
   Rest rest{scratch_.value(), since};
-  const bool needs_no_wait = sampler_.slices_ && is_always_balanced(options);
+  const bool needs_no_wait = window_ == nullptr && plan->groups.size() > few_partitions && is_always_balanced(options);
   for (const Trial& trial : take_out([&](const Trial& one) { return needs_no_wait || !comes_regularly(options.modes[one.mode]); }))
     strike(rest, trial, options.modes[trial.mode], sums_of(trial));
   for (; !trials.empty(); life.apply()) {

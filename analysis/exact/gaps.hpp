@@ -81,6 +81,9 @@ class GapSampler {
   std::shared_ptr<const Slices> slices_;
 };
 
+// With more partitions, a life has so many elections that fewer lives do, and long cuts are worth shortening.
+inline constexpr std::size_t few_partitions = 12;
+
 // Always as long after the last time, and so often that who leads where depends on it.
 bool comes_regularly(const failure::Mode& mode);
 

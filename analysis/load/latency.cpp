@@ -86,20 +86,15 @@ class Paths {
     if (!point.carried) return ways;
     const std::size_t step = step_over(point.partitions.size());
     const std::size_t looked_at = (point.partitions.size() + step - 1) / step;
-    std::map<std::vector<std::size_t>, TimeSpread> commits;  // By quorum and running replicas: all partitions have the same load.
+    std::map<std::vector<std::size_t>, std::optional<TimeSpread>> times_at_leader;  // By quorum and running replicas: all partitions have the same load.
     for (std::size_t p = 0; p < point.partitions.size(); p += step) {
       const PartitionLoad& partition = point.partitions[p];
       std::vector<std::size_t> kind{static_cast<std::size_t>(d_.partitions[partition.partition].quorum())};
       for (const ReplicaLoad& replica : partition.replicas) kind.push_back(replica.broker);
-      const auto [known, is_new] = commits.try_emplace(std::move(kind));
-      if (is_new) known->second = commit(point, partition);
-      TimeSpread rounds = written(point, partition);
-      add(rounds, known->second);
-      const double each_s = rounds.mean_s;
-      rounds = times(rounds, d_.service.rounds);
-      rounds.variance_s2 += same_queues(point, partition, each_s) + same_disks(point, partition, each_s);
-      if (!add_thread(point, partition, each_s, rounds)) return {};
-      add(rounds, client_);
+      std::optional<TimeSpread>& known = times_at_leader[std::move(kind)];
+      if (!known) known = without_gateway(point, partition);
+      if (!known) return {};
+      const TimeSpread rounds = *known;
       const std::size_t leader = partition.replicas[0].broker;
       const std::vector<std::size_t> at_leader = {leader};
       const std::vector<std::size_t>& gateways = d_.entrance == workload::Entrance::leader ? at_leader : running_;
@@ -117,6 +112,18 @@ class Paths {
   }
 
  private:
+  // Absent if the partition's thread cannot carry the load.
+  std::optional<TimeSpread> without_gateway(const OperatingPoint& point, const PartitionLoad& partition) {
+    TimeSpread rounds = written(point, partition);
+    add(rounds, commit(point, partition));
+    const double each_s = rounds.mean_s;
+    rounds = times(rounds, d_.service.rounds);
+    rounds.variance_s2 += same_queues(point, partition, each_s) + same_disks(point, partition, each_s);
+    if (!add_thread(point, partition, each_s, rounds)) return std::nullopt;
+    add(rounds, client_);
+    return rounds;
+  }
+
   // The first entry of a batch waits for the whole linger, and the others arrive evenly within it. The wait has no tail, so it is split into slices.
   std::vector<Way> with_linger(const std::vector<Way>& ways, double entries_per_s) const {
     constexpr int slices = 16;

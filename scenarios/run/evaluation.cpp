@@ -79,8 +79,7 @@ Request::Method method_for(const Scenario& scenario, const Request& request) {
 
 // The interval of a variant is not shown, so it may have fewer sampled runs. That saves time only with many partitions.
 bool has_costly_runs(const world::Options& world) {
-  constexpr std::size_t many = 12;
-  return std::ranges::any_of(world.clusters, [](const world::Cluster& cluster) { return cluster.partitions.size() > many; });
+  return std::ranges::any_of(world.clusters, [](const world::Cluster& cluster) { return cluster.partitions.size() > analysis::few_partitions; });
 }
 
 bool follows_decision(const Request& request) {
@@ -229,7 +228,7 @@ class Evaluation::State {
       return solve_with_gaps_of(question, base->design().solved());
     const auto known = shared->known_lives(question);
     GapSampling sampling{.relative_error = question.relative_error.value_or(gaps_relative_error), .known = known.get()};
-    if (base && has_costly_runs(question.world)) sampling.share_of_least = 0.4;
+    if (base && has_costly_runs(question.world)) sampling.share_of_least = 0.5;
     if (!may_stop_early) return solve_world(question, start, outcome, sampling);
     SolvedWorld early = solve_world(question, start, outcome, {decision_error, sampling.share_of_least, sampling.known});
     const bool is_enough = !early.is_rough || !outcome.is_whole() || !has_open_line(question.scenario->expect, early.report.metrics);

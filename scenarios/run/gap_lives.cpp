@@ -36,7 +36,7 @@ GapLives::GapLives(const Question& question, WallTime start, const analysis::Liv
 }
 
 // If a cluster has several partitions, the gaps depend on how many brokers lead them, and the extremes are rare. So more runs are needed. A cluster
-// with more brokers than replicas has several such states in each run.
+// with more brokers than replicas has several such states in each run, and many partitions average out the chance in elections.
 std::uint64_t GapLives::least(const world::Options& world) {
   double runs = fewest_runs;
   for (const world::Cluster& cluster : world.clusters) {
@@ -44,7 +44,8 @@ std::uint64_t GapLives::least(const world::Options& world) {
     for (const auto& partition : cluster.partitions)
       for (const world::Replica& replica : partition) brokers.insert(replica.broker);
     const double share = brokers.empty() ? 1 : static_cast<double>(cluster.partitions.front().size()) / static_cast<double>(brokers.size());
-    runs = std::max(runs, cluster.partitions.size() <= 1 ? usual_runs / 2 : usual_runs * std::sqrt(share));
+    const double of_many = std::min(1.0, analysis::few_partitions / static_cast<double>(cluster.partitions.size()));
+    runs = std::max(runs, cluster.partitions.size() <= 1 ? usual_runs / 2 : usual_runs * std::sqrt(share * of_many));
   }
   return static_cast<std::uint64_t>(std::lround(runs));
 }

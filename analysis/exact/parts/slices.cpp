@@ -8,13 +8,27 @@
 namespace nines::analysis {
 namespace {
 
-// Keeps the entries for whose position `keeps` is true.
-template <class T, class Keeps>
-void keep_positions(std::vector<T>& list, const Keeps& keeps) {
-  std::vector<T> kept;
-  for (std::size_t i = 0; i < list.size(); ++i)
-    if (keeps(i)) kept.push_back(std::move(list[i]));
-  list = std::move(kept);
+world::Plan without_partitions(world::Plan plan) {
+  for (world::Cluster& cluster : plan.options.clusters)
+    for (auto* list : {&cluster.partitions, &cluster.members.learners, &cluster.members.spares}) list->clear();
+  plan.groups.clear();
+  plan.groups_of_broker.assign(plan.groups_of_broker.size(), {});
+  return plan;
+}
+
+// Partitions must be added in the order of their numbers in `whole`.
+void add_partition_of(const world::Plan& whole, std::size_t partition, world::Plan& part) {
+  const auto number = static_cast<std::uint32_t>(part.groups.size());
+  world::GroupPlan& group = part.groups.emplace_back(whole.groups[partition]);
+  group.partition = PartitionId{number};
+  for (const BrokerId broker : group.brokers) part.groups_of_broker[broker.index()].push_back(number);
+  std::size_t own = partition;  // Within its cluster.
+  for (std::size_t c = 0; c < group.cluster; ++c) own -= whole.options.clusters[c].partitions.size();
+  const world::Cluster& from = whole.options.clusters[group.cluster];
+  world::Cluster& to = part.options.clusters[group.cluster];
+  to.partitions.push_back(from.partitions[own]);
+  if (own < from.members.learners.size()) to.members.learners.push_back(from.members.learners[own]);
+  if (own < from.members.spares.size()) to.members.spares.push_back(from.members.spares[own]);
 }
 
 // Of the partitions first .. first + count - 1.
@@ -46,33 +60,24 @@ std::vector<DownCounts::Stretch> down_stretches(const Observed& seen, std::uint3
 
 }  // namespace
 
-world::Plan with_partitions(world::Plan plan, const std::function<bool(std::size_t)>& keeps) {
-  std::size_t first = 0;
-  for (world::Cluster& cluster : plan.options.clusters) {
-    const std::size_t count = cluster.partitions.size();
-    for (auto* list : {&cluster.partitions, &cluster.members.learners, &cluster.members.spares})
-      keep_positions(*list, [&](std::size_t p) { return keeps(first + p); });
-    first += count;
-  }
-  keep_positions(plan.groups, keeps);
-  plan.groups_of_broker.assign(plan.groups_of_broker.size(), {});
-  for (std::uint32_t g = 0; g < plan.groups.size(); ++g) {
-    plan.groups[g].partition = PartitionId{g};
-    for (const BrokerId broker : plan.groups[g].brokers) plan.groups_of_broker[broker.index()].push_back(g);
-  }
-  return plan;
+world::Plan with_partitions(const world::Plan& whole, const std::function<bool(std::size_t)>& keeps) {
+  world::Plan part = without_partitions(whole);
+  for (std::size_t p = 0; p < whole.groups.size(); ++p)
+    if (keeps(p)) add_partition_of(whole, p, part);
+  return part;
 }
 
 std::shared_ptr<const Slices> Slices::of(const world::Plan& whole) {
-  // With fewer partitions in a slice, too many brokers lead none. Fewer slices save too little for their approximation.
-  constexpr std::size_t for_each_broker = 6, least_partitions = 24, least_slices = 4;
+  // With fewer partitions in a slice, too many brokers lead none.
+  constexpr std::size_t for_each_broker = 6, least_partitions = 24;
   if (!whole.options.member_steps.empty()) return nullptr;
   std::vector<std::uint32_t> counts;
   for (std::size_t c = 0; c < whole.options.clusters.size(); ++c) {
     const std::size_t size = std::max(least_partitions, for_each_broker * whole.brokers_of.cluster[c].size());
-    counts.push_back(static_cast<std::uint32_t>(std::bit_floor(std::max<std::size_t>(1, whole.options.clusters[c].partitions.size() / size))));
+    const std::size_t count = std::max<std::size_t>(1, whole.options.clusters[c].partitions.size() / size);
+    counts.push_back(static_cast<std::uint32_t>(whole.options.clusters.size() == 1 ? count : std::bit_floor(count)));
   }
-  if (std::none_of(counts.begin(), counts.end(), [](std::uint32_t count) { return count >= least_slices; })) return nullptr;
+  if (std::none_of(counts.begin(), counts.end(), [](std::uint32_t count) { return count > 1; })) return nullptr;
   return std::make_shared<const Slices>(whole, std::move(counts));
 }
 
@@ -87,10 +92,10 @@ Slices::Slices(const world::Plan& whole, std::vector<std::uint32_t> counts) : co
     first_.push_back(first_.back() + static_cast<std::uint32_t>(order.size()));
   }
   const std::uint32_t most = *std::max_element(counts_.begin(), counts_.end());
-  for (std::uint32_t slice = 0; slice < most; ++slice) {
-    const auto keeps = [&](std::size_t p) { return slice_of[p] == slice % counts_[whole.groups[p].cluster]; };
-    plans_.push_back(std::make_shared<const world::Plan>(with_partitions(whole, keeps)));
-  }
+  std::vector<world::Plan> parts(most, without_partitions(whole));
+  for (std::size_t p = 0; p < whole.groups.size(); ++p)
+    for (std::uint32_t slice = slice_of[p]; slice < most; slice += counts_[whole.groups[p].cluster]) add_partition_of(whole, p, parts[slice]);
+  for (world::Plan& part : parts) plans_.push_back(std::make_shared<const world::Plan>(std::move(part)));
 }
 
 const std::shared_ptr<const world::Plan>& Slices::chosen_by(double u) const {

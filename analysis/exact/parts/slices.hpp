@@ -18,7 +18,7 @@
 namespace nines::analysis {
 
 // The same world with only those partitions for whose number `keeps` is true. Its brokers take as long to start as with all of them.
-world::Plan with_partitions(world::Plan plan, const std::function<bool(std::size_t)>& keeps);
+world::Plan with_partitions(const world::Plan& whole, const std::function<bool(std::size_t)>& keeps);
 
 class Slices {
  public:

@@ -72,6 +72,25 @@ TEST(Slices, CountRareSecondRounds) {
   EXPECT_NEAR(found.value, simulated, 3 * found.error);
 }
 
+TEST(Slices, AddNothingForPartitionsThatFailOverTogether) {
+  const auto unseen_s = [](std::uint32_t down) {
+    analysis::DownCounts counts({{Instant{}, Instant{5s}, down}}, 1h, 24, 100);
+    counts.add(analysis::DownCounts({}, 1h, 24, 100), 1);  // A fault that hit no leader of the slice.
+    return counts.unseen().more_some_s;
+  };
+  EXPECT_EQ(unseen_s(8), 0);
+  EXPECT_NEAR(unseen_s(1), 5, 1);  // Then the second fault surely hit one of another slice.
+}
+
+// The solver ends such cuts early, and raw years do not.
+TEST(Slices, GiveTheGapsOfCutsThatLastForHours) {
+  for (const char* profile : {"redpanda-24", "nats-2.14", "camunda-8.9"}) {
+    const Large large{.profile = profile, .nodes = 3, .brokers = 3, .partitions = 48, .faults = fault("cut", "zone", "cut", 8, "2h")};
+    const auto plan = large.plan();
+    EXPECT_NEAR(expect_what_is_simulated(large, plan, GapSampler(plan, 1), 1), 0, 0.25) << profile;
+  }
+}
+
 // Sweeps measure the faults of one mode again in the lives that they have kept.
 TEST(Slices, GiveTheSameForAFaultThatIsMeasuredAgain) {
   const Large large{.profile = "redpanda-24", .nodes = 3, .brokers = 3, .partitions = 100, .faults = fault("pause", "node", "pause", 8, lognormal("3s"))};
@@ -113,8 +132,8 @@ TEST(Slices, AreOnlyUsedWithManyPartitionsOnEachBroker) {
   const auto has_slices = [](int brokers, int partitions) {
     return GapSampler(Large{.nodes = brokers, .brokers = brokers, .partitions = partitions}.plan(), 1).uses_slices();
   };
-  EXPECT_TRUE(has_slices(3, 96));
-  EXPECT_FALSE(has_slices(3, 95));
+  EXPECT_TRUE(has_slices(3, 48));
+  EXPECT_FALSE(has_slices(3, 47));
   EXPECT_FALSE(has_slices(48, 200));
 }
 
