@@ -110,8 +110,8 @@ CASES = [
     Case("question-gate", "compare kafka-7days.yaml kafka-14days.yaml --policy safety --jobs 1", 10, DEMO),
     Case("question-kafka", partitioned("kafka", 9, 200, "simulate"), 15, DEMO),
     Case("question-nats", partitioned("nats", 6, 1500, "exact"), 20, DEMO),
-    *(Case(f"tenfold-{product}", partitioned(product, 6, 2000, "auto"), 3, partitioned(product, 6, 200, "auto"))
-      for product in ("nats", "redpanda", "kafka")),
+    *(Case(f"tenfold-{product}", partitioned(product, 6, 2000, method), 3, partitioned(product, 6, 200, method))
+      for product, method in (("nats", "exact"), ("redpanda", "exact"), ("kafka", "auto"))),
     Case("long-cuts", with_cuts("2days"), 3, with_cuts("1h")),
 ]
 

@@ -59,6 +59,12 @@ double variance_of_mean(double squares, std::uint64_t n) {
   return n < 2 ? 0 : squares / (lives - 1) / lives;
 }
 
+// A relative standard error. It allows for one more fault with a second round of elections, which the whole cluster would have once for each slice.
+double error_of_second_rounds(std::uint32_t slices, std::uint64_t faults) {
+  constexpr double most = 0.25;
+  return slices == 1 ? 0 : std::min(most, slices / std::max(1.0, static_cast<double>(faults)));
+}
+
 }  // namespace
 
 // Those of a window count as few.
@@ -124,14 +130,18 @@ double GapSum::unseen(double DownCounts::Unseen::*what) const {
   return sum;
 }
 
-// The error allows for the approximation; tests/scenarios/run/slices_figures_test.cpp compares it with whole clusters. It also allows for one more
-// fault with a second round of elections, which the whole cluster would have once for each slice.
+GapSum::Mean GapSum::sampled_some() const {
+  Mean sampled = mean(&Excess::some_s);
+  sampled.error = std::hypot(sampled.error, error_of_second_rounds(slices_, faults()) * sampled.value);
+  return sampled;
+}
+
+// The error allows for the approximation. tests/scenarios/run/slices_figures_test.cpp compares it with whole clusters.
 GapSum::Mean GapSum::with_unseen(const Mean& sampled, double more) const {
   if (slices_ == 1 || sampled.value <= 0) return sampled;
-  constexpr double of_unseen = 0.2, of_all = 0.01, most_for_second_rounds = 0.25;  // Standard errors.
+  constexpr double of_unseen = 0.2, of_all = 0.01;  // Assumed standard errors.
   const double value = std::max(0.0, sampled.value + more), times = value / sampled.value;
-  const double second_rounds = std::min(most_for_second_rounds, slices_ / std::max(1.0, static_cast<double>(faults())));
-  const double error = std::hypot(times * sampled.error, of_unseen * more, (of_all + second_rounds) * value);
+  const double error = std::hypot(times * sampled.error, of_unseen * more, std::hypot(of_all, error_of_second_rounds(slices_, faults())) * value);
   return {value, error, times * sampled.largest, times * sampled.smallest};
 }
 

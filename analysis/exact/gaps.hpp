@@ -111,10 +111,10 @@ class GapSum {
     double error = 0;
     double largest = 0, smallest = 0;  // Of one life.
   };
-  Mean some() const { return with_unseen(sampled_some(), unseen(&DownCounts::Unseen::more_some_s)); }
+  Mean some() const { return with_unseen(mean(&Excess::some_s), unseen(&DownCounts::Unseen::more_some_s)); }
   Mean every() const { return with_unseen(mean(&Excess::every_s), -unseen(&DownCounts::Unseen::less_every_s)); }
   // some() without what is calculated for other slices. More lives reduce only this error.
-  Mean sampled_some() const { return mean(&Excess::some_s); }
+  Mean sampled_some() const;
   Mean of_mean() const { return mean(&Excess::mean_s); }
   Mean delayed() const { return mean(&Excess::delayed_s); }
   Mean failovers() const { return mean(&Excess::failovers); }

@@ -24,14 +24,16 @@ struct SolvedQuorums {
     for (std::size_t c = 0; c < world.clusters.size(); ++c) of.push_back(structure.solver(c).solve(laws));
   }
 
-  // The relative error of the downtime that more sampled runs can reduce. The worst cluster counts.
-  double sampling_error(const Gaps& gaps) const {
+  enum class Counted : std::uint8_t { all, of_sampling };  // More sampled runs do not reduce the margin of slices.
+
+  // The error of the gaps, relative to the downtime. The worst cluster counts.
+  double error_of(const Gaps& gaps, Counted which) const {
     double worst = 0;
     for (std::size_t c = 0; c < of.size(); ++c) {
       const analysis::Recurring& quorum = of[c].some;
       const analysis::GapSum& sum = gaps.of[c];
       const Share some = some_down(quorum, sum, gaps);
-      const double sampled = sum.some().error > 0 ? sum.sampled_some().error / sum.some().error : 1;
+      const double sampled = which == Counted::of_sampling && sum.some().error > 0 ? sum.sampled_some().error / sum.some().error : 1;
       if (some.value > 0) worst = std::max(worst, sampled * (some.high - quorum.unexamined - some.low - 2 * quorum.off) / 2 / some.value);
     }
     return worst;
@@ -43,7 +45,7 @@ struct SolvedQuorums {
     answer.report.warnings.push_back(assumed_of(question.world));
     answer.report.provenance.replications = gaps.lives();
     answer.report.provenance.stop_reason = gaps.lives() < 2 ? std::string("before gaps could be measured")
-                                                            : "gaps known to " + analysis::significant(100 * sampling_error(gaps), 2) +
+                                                            : "gaps known to " + analysis::significant(100 * error_of(gaps, Counted::all), 2) +
                                                                   " % of the downtime after " + std::to_string(gaps.lives()) + " samples";
   }
 };
@@ -94,7 +96,7 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
   const double asked = sampling.relative_error;
   double aim = asked;
   Gaps gaps{.of = lives.sums(), .election_s = lives.election_s()};
-  const auto precision = [&] { return quorums.sampling_error(gaps); };
+  const auto precision = [&] { return quorums.error_of(gaps, SolvedQuorums::Counted::of_sampling); };
   const auto first = static_cast<std::uint64_t>(sampling.share_of_least * static_cast<double>(lives.least()));
   for (std::uint64_t wanted = first; lives.run(wanted) && wanted < GapLives::most && precision() > aim;) {
     // The measurement stops as soon as the interval is narrow enough. Such an interval misses the true value slightly more often. Simulations have

@@ -79,7 +79,9 @@ TEST(Slices, AddNothingForPartitionsThatFailOverTogether) {
     return counts.unseen().more_some_s;
   };
   EXPECT_EQ(unseen_s(8), 0);
-  EXPECT_NEAR(unseen_s(1), 5, 1);  // Then the second fault surely hit one of another slice.
+  // With one, the second fault almost surely hits a leader of another slice. The last bin can prolong each of the two outages by a fifth.
+  EXPECT_GT(unseen_s(1), 4.9);
+  EXPECT_LT(unseen_s(1), 2 * 6 - 5);
 }
 
 // The solver ends such cuts early, and raw years do not.
