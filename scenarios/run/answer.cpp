@@ -19,6 +19,7 @@
 #include "scenarios/run/exact_causes.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/gap_lives.hpp"
+#include "scenarios/run/progress.hpp"
 #include "scenarios/run/simulator.hpp"
 #include "scenarios/run/tally.hpp"
 
@@ -116,6 +117,8 @@ Answer answer(const Question& question) {
       if (question.max_time) now.left = std::min(now.left, *question.max_time - now.elapsed);
       question.progress(now);
     };
+  } else {
+    work.progress = [&](std::uint64_t in_step) { note_step_count(merged + in_step, wanted); };
   }
 
   bool again = false;

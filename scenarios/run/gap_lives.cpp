@@ -6,6 +6,7 @@
 #include <set>
 
 #include "analysis/stats/replication.hpp"
+#include "scenarios/run/progress.hpp"
 #include "scenarios/run/steps.hpp"
 
 namespace nines::scenarios {
@@ -78,6 +79,7 @@ void GapLives::run(std::uint64_t first, std::uint64_t count) {
   Work work = work_;
   work.first = first;
   work.replications = count;
+  work.progress = [count](std::uint64_t done) { note_step_count(done, count); };
   const Simulate simulate = [lives, sampler = sampler_, times = times_, first](std::uint64_t index) {
     (*lives)[index - first] = sampler.life(index, times);
     return world::Record{};

@@ -7,7 +7,6 @@
 #include <variant>
 
 #include "scenarios/parallel/in_order.hpp"
-#include "scenarios/run/progress.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -56,7 +55,6 @@ Done replicate(const Simulate& simulate, const Merge& merge, const Work& work) {
     threads.emplace(OrderedWork::Range{.first = work.first, .end = work.first + work.replications, .ahead = ahead}, jobs, make);
   auto reported = std::chrono::steady_clock::now();
   while (done.merged < work.replications && !stopped()) {
-    note_step_count(done.merged, work.replications);
     if (const auto result = threads ? threads->next(tick) : make(work.first + done.merged)) {
       const std::uint64_t replication = work.first + done.merged++;
       if (const auto* record = std::get_if<world::Record>(&*result))

@@ -32,7 +32,7 @@ says() { grep -qF -- "$2" "$1" || fail "'$2' does not stand in $1"; }
 silent() {
   case "$1${last_call:-}" in
     *" -q "* | *" --quiet "*) ;;
-    "err "*) grep -qvE '^  ([a-z ,-]+, [0-9.]+ (s|min)$|[0-9,]+ of [0-9,]+ )' err || return 0 ;;
+    "err "*) grep -qvE '^  ([a-z0-9 :,-]+, [0-9.]+ (s|min)$|[0-9,]+ of [0-9,]+ )' err || return 0 ;;
   esac
   [ ! -s "$1" ] || fail "$1 is not empty"
 }
