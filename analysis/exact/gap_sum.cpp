@@ -136,10 +136,11 @@ GapSum::Mean GapSum::sampled_some() const {
   return sampled;
 }
 
-// The error allows for the approximation. tests/scenarios/run/slices_figures_test.cpp compares it with whole clusters.
+// The error allows for the approximation, which can miss half of what rare second rounds of elections add.
+// tests/scenarios/run/slices_figures_test.cpp compares it with whole clusters.
 GapSum::Mean GapSum::with_unseen(const Mean& sampled, double more) const {
   if (slices_ == 1 || sampled.value <= 0) return sampled;
-  constexpr double of_unseen = 0.2, of_all = 0.01;  // Assumed standard errors.
+  constexpr double of_unseen = 0.4, of_all = 0.01;  // Assumed standard errors.
   const double value = std::max(0.0, sampled.value + more), times = value / sampled.value;
   const double error = std::hypot(times * sampled.error, of_unseen * more, std::hypot(of_all, error_of_second_rounds(slices_, faults())) * value);
   return {value, error, times * sampled.largest, times * sampled.smallest};

@@ -58,7 +58,8 @@ TEST(Slices, GiveTheLongestElectionOfTheWholeCluster) {
   for (const auto figure : {&GapSum::some, &GapSum::of_mean, &GapSum::failovers}) {
     const GapSum::Mean found = (corrected.*figure)(), wanted = (expected.*figure)();
     EXPECT_NEAR(found.value, wanted.value, 3 * std::hypot(found.error, wanted.error));
-    EXPECT_LT(found.error, 0.05 * found.value);
+    EXPECT_NEAR(found.value, wanted.value, 0.1 * wanted.value);
+    EXPECT_LT(found.error, 0.1 * found.value);
   }
   EXPECT_DOUBLE_EQ(corrected.some_of(0).value, corrected.some().value);
   EXPECT_LT(corrected.sampled_some().value, 0.9 * expected.some().value);
