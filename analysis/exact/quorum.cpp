@@ -23,7 +23,7 @@ constexpr std::size_t most_on_a_node = 6;  // More brokers on one node are taken
 
 // A large part spends nearly all its time on states with many faults at once. It leaves out each state whose probability
 // is less than this share of the time in which some partition has no quorum. Smaller parts leave out nothing.
-constexpr double negligible_share = 1e-12;
+constexpr double negligible_share = 1e-12, roughly_negligible_share = 1e-8;
 constexpr std::uint64_t least_large_work = 1'000'000;
 // From so many states on, it pays to look for a partition with the same answer.
 constexpr std::uint64_t many_states = 128;
@@ -315,7 +315,8 @@ QuorumSolver::Taken<Number> QuorumSolver::walk(const Part& part, Frontier::Quest
   std::vector<std::uint8_t> stopped(part.broker_of.size(), 0);
   std::vector<Number> mass;
   const bool is_large = (part.states * part.nodes.size() << part.frontier.value().width()) > least_large_work;
-  double negligible = is_large ? negligible_share * least_value(taken.total) : 0;
+  const double share = is_rough_ ? roughly_negligible_share : negligible_share;
+  double negligible = is_large ? share * least_value(taken.total) : 0;
   // One partition in many regions has thousands of sets of cuts. They all share the law of its voters, so it is computed once.
   const bool is_alone =
       is_large && part.partitions.size() == 1 && part.broker_of.size() <= most_tabulated_voters && std::ranges::is_sorted(part.partitions.front());
@@ -328,7 +329,7 @@ QuorumSolver::Taken<Number> QuorumSolver::walk(const Part& part, Frontier::Quest
       for (std::size_t b = 0; b < stopped.size(); ++b) own.surely[b] = stopped[b] > 0;
       own.negligible = greatest_value(weight) > 0 ? negligible / greatest_value(weight) : 0;
       taken.lost += weight * (is_alone ? lost_alone(up_sets, cuts.broken.of(0), own.surely) : part.frontier->solve(own, cuts.broken, question, mass));
-      if (is_large) negligible = std::max(negligible, negligible_share * least_value(taken.lost));
+      if (is_large) negligible = std::max(negligible, share * least_value(taken.lost));
       return;
     }
     const bool is_cut = part.shared[at].kind != Switch::Kind::stops;

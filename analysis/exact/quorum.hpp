@@ -55,6 +55,8 @@ class QuorumSolver {
   Many some_lost(std::span<const Many> laws) const;
   // Makes that function much faster for most clusters, and exact to nine digits only. It is meant for hundreds of sets of laws.
   void prepare_for_many();
+  // Makes large clusters faster, and exact to about four digits only. It is meant for the inputs of approximations.
+  void leave_out_unlikely_states() { is_rough_ = true; }
 
   std::uint64_t states() const { return all_.states; }  // Of what is shared, that a solution walks through.
   std::uint64_t work() const;                           // About how many steps some_lost() takes.
@@ -116,6 +118,7 @@ class QuorumSolver {
   std::vector<std::uint32_t> unlike_of_;              // Per partition of the cluster.
   Part all_;
   std::string limits_;
+  bool is_rough_ = false;
   std::shared_ptr<const Expansion> expansion_;  // Of all_. Null before prepare_for_many().
 };
 

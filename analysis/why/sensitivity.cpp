@@ -5,6 +5,8 @@
 #include <numeric>
 #include <utility>
 
+#include <boost/math/tools/toms748_solve.hpp>
+
 #include "analysis/exact/quorum.hpp"
 #include "analysis/exact/uncertain.hpp"
 #include "analysis/why/attribution.hpp"
@@ -52,12 +54,11 @@ constexpr std::size_t most_together = 6;
 
 // The largest factor that meets the aim: the unavailability grows with it.
 double factor_for(const Trial& trial, const std::vector<std::uint16_t>& modes, double aim) {
-  double low = 0, high = 1;
-  for (int step = 0; step < 30; ++step) {
-    const double middle = (low + high) / 2;
-    (trial.with(modes, middle, 1) <= aim ? low : high) = middle;
-  }
-  return low;
+  const auto excess = [&](double factor) { return trial.with(modes, factor, 1) - aim; };
+  const auto is_precise = [](double low, double high) { return high - low < 1e-9; };
+  const double at_one = trial.with({}, 1, 1) - aim;
+  std::uintmax_t most_steps = 30;
+  return boost::math::tools::toms748_solve(excess, 0.0, 1.0, excess(0), at_one, is_precise, most_steps).first;
 }
 
 }  // namespace

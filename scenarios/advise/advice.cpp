@@ -128,6 +128,7 @@ Adviser::Adviser(const Catalogs& catalogs, Needs needs, Offer offer, Choices cho
       prices_(std::move(prices)),
       judge_(choices_, space_, prices_, std::move(solutions), options.jobs, options.interrupted),
       jobs_(options.jobs) {
+  if (options.earlier) judge_.keep_samples_in(options.earlier);
   // A scenario to improve, or --only, may leave no design without a warning.
   std::optional<std::size_t> fewest;
   for (std::uint64_t design = 0; design < choices_.designs() && fewest != 0U; ++design) {

@@ -127,6 +127,7 @@ class Adviser {
     std::function<bool()> interrupted{};     // Only for advice_for(), which handles the end of the search.
     std::function<void(Choices&)> narrow{};  // May remove layouts and disk types before they are priced.
     bool ignores_total{};                    // The bill decides, even with a cost of downtime.
+    std::shared_ptr<EarlierWork> earlier{};  // Keeps the samples for a later page.
   };
   static Result<std::unique_ptr<Adviser>> of(const Needs& needs, const Catalogs& catalogs, const Options& options);
 

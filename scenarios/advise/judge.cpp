@@ -12,6 +12,7 @@
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/reading.hpp"
+#include "scenarios/run/earlier_work.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/figures/expect.hpp"
@@ -84,6 +85,7 @@ struct Judge::Memory {
     double per_s = 0, allowed = 0;
   };
   Evaluator evaluator;
+  std::shared_ptr<EarlierWork> earlier = std::make_shared<EarlierWork>();
   std::vector<std::size_t> neighbours;
   std::map<std::size_t, Evaluation> layouts;
   std::map<std::size_t, double> upper_bounds;         // By layout.
@@ -140,6 +142,8 @@ Judge::Judge(const Choices& choices, const Space& space, std::shared_ptr<PriceLi
 
 Judge::~Judge() = default;
 
+void Judge::keep_samples_in(std::shared_ptr<EarlierWork> earlier) { memory_->earlier = std::move(earlier); }
+
 Scenario Judge::scenario(std::uint64_t design) const {
   auto scenario = space_.scenario(design);
   SIM_CHECK(scenario && *scenario, "a design that is judged is a valid scenario");
@@ -157,12 +161,13 @@ void Judge::stop_if_interrupted() const {
 
 Evaluation Judge::rank(Scenario scenario) const {
   stop_if_interrupted();
-  return memory_->evaluator.evaluate(std::move(scenario), {.effort = Request::Effort::ranking, .jobs = jobs_, .interrupted = interrupted_});
+  return memory_->evaluator.evaluate(std::move(scenario),
+                                     {.effort = Request::Effort::ranking, .jobs = jobs_, .interrupted = interrupted_, .earlier = memory_->earlier});
 }
 
 Evaluation Judge::in_full(const Source& source) const {
   stop_if_interrupted();
-  return memory_->evaluator.evaluate(source, {.jobs = jobs_, .interrupted = interrupted_});
+  return memory_->evaluator.evaluate(source, {.jobs = jobs_, .interrupted = interrupted_, .earlier = memory_->earlier});
 }
 
 const Evaluation& Judge::of_layout(std::uint64_t design) {

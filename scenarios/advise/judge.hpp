@@ -24,6 +24,7 @@
 
 namespace nines::scenarios {
 
+struct EarlierWork;
 class Evaluation;
 class PriceList;
 class Source;
@@ -70,6 +71,8 @@ class Judge {
   Judge(const Choices& choices, const Space& space, std::shared_ptr<PriceList> prices, std::map<std::size_t, Availability> solutions, int jobs,
         std::function<bool()> interrupted);
   ~Judge();
+
+  void keep_samples_in(std::shared_ptr<EarlierWork> earlier);
 
   // The cheapest design that meets the aim, among those for which `among` is true. Without prices, the first design in the order of the space.
   std::optional<std::uint64_t> cheapest(const Aim& aim, const Among& among);

@@ -19,6 +19,7 @@ Variants::Variants(Evaluation base, Request request, Reread reread)
     : base_(std::move(base)), request_(std::move(request)), reread_(std::move(reread)), start_(WallTime::clock::now()) {
   request_.progress = {};
   request_.also = {};
+  request_.earlier = {};
 }
 
 std::optional<Evaluation> Variants::with(const std::vector<Setting>& settings, std::size_t cluster) const {

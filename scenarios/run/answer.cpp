@@ -15,6 +15,7 @@
 #include "analysis/stats/stopping.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/conclusion.hpp"
+#include "scenarios/run/earlier_work.hpp"
 #include "scenarios/run/effort.hpp"
 #include "scenarios/run/exact_causes.hpp"
 #include "scenarios/run/figures/expect.hpp"
@@ -71,17 +72,20 @@ class WaitingEpisodes {
   std::map<std::uint64_t, analysis::EpisodeSums> waiting_;
 };
 
-Simulate simulation_of(const Question& question, const Work& work, const std::shared_ptr<WaitingEpisodes>& waiting) {
-  const std::uint64_t seed = question.provenance.seed;
-  if (question.simulate)
-    return [seed, options = question.world, by = question.simulate](std::uint64_t replication) { return by(options, seed, replication); };
+std::shared_ptr<const Simulator> simulator_of(const Question& question, const Work& work) {
   // A single replication repeats one of the scenario's run, with the same episodes, because an invariant may have broken in one of them.
   const auto whole_run = question.replications == 1 ? static_cast<std::uint64_t>(question.scenario->simulation.replications) : question.replications;
   if (!analysis::suits_episodes(question.world, whole_run))
     log_decision(question, "no episodes of rare faults: they need 100 years, 30 replications of 0.5 to 10 years, and no script or trace");
   const auto plan = stoppable_plan(question.world, work);
   plan->omits_twins = !question.also || question.also_weighs_twins;
-  const auto simulator = std::make_shared<const Simulator>(plan, seed, whole_run);
+  return std::make_shared<const Simulator>(plan, question.provenance.seed, whole_run);
+}
+
+Simulate simulation_of(const Question& question, const std::shared_ptr<const Simulator>& simulator, const std::shared_ptr<WaitingEpisodes>& waiting) {
+  const std::uint64_t seed = question.provenance.seed;
+  if (question.simulate)
+    return [seed, options = question.world, by = question.simulate](std::uint64_t replication) { return by(options, seed, replication); };
   return [simulator, waiting](std::uint64_t replication) { return waiting->keep(replication, (*simulator)(replication)); };
 }
 
@@ -94,21 +98,24 @@ Answer answer(const Question& question) {
 
   std::optional<analysis::Stopping> stopping;
   if (question.relative_error) stopping.emplace(*question.relative_error, question.replications);
-  std::uint64_t merged = 0, wanted = stopping ? stopping->next_look() : question.replications;
+  const EarlierYears earlier(question, tally);
+  const std::uint64_t reused = earlier.restore(tally);
+  std::uint64_t merged = reused, wanted = stopping ? stopping->next_look() : question.replications;
+  if (reused > 0) log_decision(question, "reusing " + replications(reused));
   Work work = work_for(question, start);
-  work.first = question.first;
-  work.replications = wanted;
   const auto waiting = std::make_shared<WaitingEpisodes>();
-  const Simulate simulate = simulation_of(question, work, waiting);
+  const auto simulator = question.simulate ? nullptr : simulator_of(question, work);
+  const Simulate simulate = simulation_of(question, simulator, waiting);
   const Merge merge = [&](std::uint64_t replication, const world::Record& record) {
     tally.add(record, waiting->take(replication));
+    if (simulator) earlier.offer(replication + 1, tally, *simulator);
     if (question.also) question.also(replication, record);
   };
   const Known known(*question.scenario, question.world, question.simulate ? Known::Solve::nothing : Known::Solve::what_can_be);
   if (question.progress) {
     work.progress = [&](std::uint64_t in_step) {
       Progress now{.merged = merged + in_step, .of = wanted, .elapsed = Clock::now() - start, .headline = tally.summary().headline(), .answer = tally.headline(known)};
-      double more = now.merged > 0 ? static_cast<double>(wanted - now.merged) / static_cast<double>(now.merged) : 0;
+      double more = now.merged > reused ? static_cast<double>(wanted - now.merged) / static_cast<double>(now.merged - reused) : 0;
       if (stopping) {  // The error falls with the square root of the number of replications.
         const double error = analysis::relative_error(now.answer).value_or(0) / *question.relative_error;
         more = std::max(0.0, error * error - 1);
@@ -124,6 +131,8 @@ Answer answer(const Question& question) {
   bool again = false;
   for (;;) {
     const TimedStep timed(question, "simulating the replications");
+    work.first = question.first + merged;
+    work.replications = wanted - merged;
     Done step = replicate(simulate, merge, work);
     merged += step.merged;
     answer.stop = step.stop;
@@ -140,8 +149,6 @@ Answer answer(const Question& question) {
       again = true;
       wanted = 2 * merged;
     }
-    work.first = question.first + merged;
-    work.replications = wanted - merged;
   }
   if (known.solutions && answer.stop == Stop::budget && answer.broken.empty() && tally.summary().totals().years >= enough_for_gaps) {
     const TimedStep timed(question, "sampling elections for the self-check and the causes");

@@ -18,6 +18,8 @@
 
 namespace nines::scenarios {
 
+struct EarlierWork;
+
 // The state of a run that is still going on.
 struct Progress {
   std::uint64_t merged = 0;
@@ -48,7 +50,8 @@ struct Question {
   // Replaces world::simulate() for each replication, for example with recorded faults or in tests. If it is set, the whole answer comes from the
   // simulation and nothing is calculated exactly.
   std::function<world::Record(const world::Options&, std::uint64_t seed, std::uint64_t replication)> simulate{};
-  bool also_weighs_twins{};  // `also` can deal with Record::omitted.
+  bool also_weighs_twins{};                // `also` can deal with Record::omitted.
+  std::shared_ptr<EarlierWork> earlier{};  // May be null. It changes no figure.
 };
 
 struct Answer {

@@ -33,16 +33,16 @@ bool has_open_line(const std::vector<Expectation>& lines, analysis::Metrics metr
 
 Looks::Looks(std::uint64_t most) : most_(most) { move_to(analysis::Stopping::first_look); }
 
-// A look that costs more than a third of the last one would waste more than it can save.
-void Looks::move_to(std::uint64_t replications) { replications_ = 3 * replications > most_ ? most_ : replications; }
+// A look that is close to the last one can save little, and is another chance of stopping too early.
+void Looks::move_to(std::uint64_t replications) { replications_ = growth * replications > most_ ? most_ : replications; }
 
 bool Looks::go_on(const std::vector<Expectation>& lines, const analysis::Metrics& metrics) {
   const double error = downtime_error(metrics).value_or(infinity);
   if (is_last() || (error <= decision_error && !has_open_line(lines, metrics))) return false;
   // At best, the error falls in proportion to the replications.
   const double needed = static_cast<double>(replications_) * error / decision_error;
-  move_to(3 * replications_);
-  while (!is_last() && static_cast<double>(replications_) < needed) move_to(3 * replications_);
+  move_to(growth * replications_);
+  while (!is_last() && static_cast<double>(replications_) < needed) move_to(growth * replications_);
   return true;
 }
 

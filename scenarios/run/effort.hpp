@@ -19,10 +19,12 @@ std::optional<double> downtime_error(const analysis::Metrics& metrics);
 // Whether more samples can change the verdict on a line. The limits are widened, because a later look is another chance of a wrong verdict.
 bool has_open_line(const std::vector<Expectation>& lines, analysis::Metrics metrics);
 
-// The lengths of the simulations that are tried: 100 replications, then three times as many each time, and at last `most`. Each is a
-// simulation of its own, so `--replications` repeats the answer.
+// The lengths of the simulations that are tried: 100 replications, then three times as many each time, and at last `most`. Each continues
+// the one before (earlier_work.hpp), and `--replications` repeats its answer.
 class Looks {
  public:
+  static constexpr std::uint64_t growth = 3;
+
   explicit Looks(std::uint64_t most);
 
   std::uint64_t replications() const { return replications_; }

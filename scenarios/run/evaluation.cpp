@@ -16,6 +16,7 @@
 #include "models/cost/bill.hpp"
 #include "models/workload/capacity.hpp"
 #include "models/world/slowdown.hpp"
+#include "scenarios/run/earlier_work.hpp"
 #include "scenarios/run/effort.hpp"
 #include "scenarios/run/exact_answer.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
@@ -103,7 +104,8 @@ Question question_for(const Scenario& scenario, const Request& request) {
                     .interrupted = request.interrupted,
                     .progress = request.progress,
                     .also = request.also,
-                    .also_weighs_twins = request.also_weighs_twins};
+                    .also_weighs_twins = request.also_weighs_twins,
+                    .earlier = request.earlier};
   question.provenance.scenario = scenario.metadata.name;
   question.provenance.question = scenario.metadata.question;
   question.provenance.seed = scenario.simulation.seed;
@@ -216,7 +218,7 @@ class Evaluation::State {
   bool is_solved() { return chosen().method != Request::Method::simulate && chosen().refusal.empty(); }
 
   SolvedDesign& design() {
-    if (!design_) design_.emplace(question, solved_world(), effort_, start, *shared, outcome);
+    if (!design_) design_.emplace(question, solved_world(), effort_, start, base ? *base->shared : *shared, outcome);
     return *design_;
   }
 
@@ -238,6 +240,7 @@ class Evaluation::State {
   // Question::also gets only the records of the look that counts.
   Answer answer_in_looks(Question asked) {
     const Merge also = std::exchange(asked.also, {});
+    if (!asked.earlier) asked.earlier = std::make_shared<EarlierWork>();
     Looks looks(asked.replications);
     while (!looks.is_last()) {
       asked.replications = looks.replications();

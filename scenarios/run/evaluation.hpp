@@ -49,6 +49,7 @@ struct Request {
   Merge also{};
   bool judges_all{};  // `automatic` also simulates if the solver has no figure for a line of `expect:`.
   bool also_weighs_twins{};
+  std::shared_ptr<EarlierWork> earlier{};
 };
 const char* word(Request::Method method);  // As in --method.
 

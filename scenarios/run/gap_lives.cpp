@@ -6,6 +6,9 @@
 #include <set>
 
 #include "analysis/stats/replication.hpp"
+#include "scenarios/run/content_keys.hpp"
+#include "scenarios/run/earlier_work.hpp"
+#include "scenarios/run/packed_world.hpp"
 #include "scenarios/run/progress.hpp"
 #include "scenarios/run/steps.hpp"
 
@@ -13,6 +16,12 @@ namespace nines::scenarios {
 namespace {
 
 constexpr double usual_runs = 84, fewest_runs = 32;
+
+std::string name_of_elections(const Question& question) { return digest_of(world_content(question.world, question.provenance.seed)); }
+
+std::shared_ptr<const EarlierWork::Elections> earlier_elections(const Question& question) {
+  return question.earlier ? question.earlier->elections.find(name_of_elections(question)) : nullptr;
+}
 
 }  // namespace
 
@@ -26,6 +35,11 @@ GapLives::GapLives(const Question& question, WallTime start, const analysis::Liv
       times_(known != nullptr ? known->times : sampler_.pilot_times()) {
   if (known != nullptr) {
     sums_ = analysis::sum_of(*known, sampler_.rates(), sampler_.clusters());
+    return;
+  }
+  if (const auto earlier = earlier_elections(question)) {
+    times_ = earlier->times;
+    begin();
     return;
   }
   // A pilot with a few faults of each mode determines how often each mode is injected in the runs that count.
@@ -66,8 +80,16 @@ bool GapLives::run(std::uint64_t lives) {
     if (stop_ == Stop::budget && broken.empty() && wanted > this->lives()) run(this->lives(), wanted - this->lives());
   };
   if (this->lives() <= least()) {
+    if (const auto earlier = earlier_elections(*question_); earlier && lives >= least()) {
+      if (this->lives() < least()) log_decision(*question_, "reusing " + std::to_string(least()) + " samples");
+      sums_ = earlier->sums;
+    }
     continue_to(std::min(lives, least()));
     first_ = sums_;
+    if (question_->earlier && this->lives() == least() && broken.empty())
+      question_->earlier->elections.get(name_of_elections(*question_), [&] {
+        return std::make_shared<const EarlierWork::Elections>(EarlierWork::Elections{times_, sums_});
+      });
   }
   continue_to(lives);
   return stop_ == Stop::budget && broken.empty();

@@ -30,6 +30,7 @@ class GapLives {
   bool run(std::uint64_t lives);
 
   const world::Options& options() const { return question_->world; }
+  bool uses_slices() const { return sampler_.uses_slices(); }
   std::uint64_t lives() const { return sums_.front().lives(); }
   const analysis::GapSum& of(std::size_t cluster) const { return sums_[cluster]; }
   const analysis::GapSum& first_of(std::size_t cluster) const { return first_[cluster]; }  // The same from the first least() runs only.

@@ -20,4 +20,8 @@ analysis::SampledReplication Simulator::operator()(std::uint64_t replication) co
   return {world::simulate(plan_, seed_, replication)};
 }
 
+analysis::EpisodeBudget Simulator::episode_budget() const {
+  return analysis::suits_episodes(plan_->options, replications_) ? sampler().budget() : analysis::EpisodeBudget();
+}
+
 }  // namespace nines::scenarios

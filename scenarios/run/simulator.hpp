@@ -17,6 +17,7 @@ class Simulator {
 
   // Several threads may call it at once. The first call runs the pilot, so that the pilot can be stopped like any replication.
   analysis::SampledReplication operator()(std::uint64_t replication) const;
+  analysis::EpisodeBudget episode_budget() const;
 
  private:
   const analysis::EpisodeSampler& sampler() const;

@@ -28,12 +28,14 @@ struct SolvedQuorums {
 
   // The error of the gaps, relative to the downtime. The worst cluster counts.
   double error_of(const Gaps& gaps, Counted which) const {
+    constexpr double minor_share = 0.5;  // Of the error. Below it, endless sampling would narrow the interval by only 13 %.
     double worst = 0;
     for (std::size_t c = 0; c < of.size(); ++c) {
       const analysis::Recurring& quorum = of[c].some;
       const analysis::GapSum& sum = gaps.of[c];
       const Share some = some_down(quorum, sum, gaps);
       const double sampled = which == Counted::of_sampling && sum.some().error > 0 ? sum.sampled_some().error / sum.some().error : 1;
+      if (sampled < minor_share) continue;
       if (some.value > 0) worst = std::max(worst, sampled * (some.high - quorum.unexamined - some.low - 2 * quorum.off) / 2 / some.value);
     }
     return worst;
@@ -97,6 +99,7 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
   double aim = asked;
   Gaps gaps{.of = lives.sums(), .election_s = lives.election_s()};
   const auto precision = [&] { return quorums.error_of(gaps, SolvedQuorums::Counted::of_sampling); };
+  const double most_times = lives.uses_slices() ? 1.5 : infinity;  // The margin of slices may end the sampling before the aim.
   const auto first = static_cast<std::uint64_t>(sampling.share_of_least * static_cast<double>(lives.least()));
   for (std::uint64_t wanted = first; lives.run(wanted) && wanted < GapLives::most && precision() > aim;) {
     // The measurement stops as soon as the interval is narrow enough. Such an interval misses the true value slightly more often. Simulations have
@@ -105,7 +108,7 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
     // The sampling error falls with the square root of the number of sampled runs, and the influence of the worst run falls in proportion to that
     // number. The exponent 1.5 lies between the two.
     const bool is_first = wanted == first;
-    const double times = std::max(is_first ? 1.2 : 1.1, std::pow(precision() / asked, 1.5));
+    const double times = std::max(is_first ? 1.2 : 1.1, std::min(most_times, std::pow(precision() / asked, 1.5)));
     // After the first step the aim is near, so later ones may be smaller. They overshoot it less, so they go on a little longer for the same width.
     if (!is_first) aim = 0.95 * asked;
     wanted = std::min(GapLives::most, static_cast<std::uint64_t>(std::ceil(times * static_cast<double>(wanted))));

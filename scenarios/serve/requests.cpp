@@ -15,6 +15,7 @@
 #include "scenarios/advise/helm/helm_values.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/report/answer_parts.hpp"
+#include "scenarios/run/earlier_work.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/serve/examples.hpp"
@@ -240,6 +241,7 @@ class Exchange {
 
   PageMaker maker() {
     PageMaker made{site_.version, site_.build, design_file, {.jobs = site_.jobs}, [this](const std::string& words) { step(words); }};
+    made.request.earlier = std::make_shared<EarlierWork>();
     made.request.progress = [this](const Progress& progress) {
       const auto now = std::chrono::steady_clock::now();
       if (progress.of == 0 || now - last_progress_ < 250ms) return;

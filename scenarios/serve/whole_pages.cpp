@@ -59,7 +59,7 @@ Result<std::string> report_page_of(const Source& source, const PageMaker& maker)
 }
 
 Result<AdvicePage> advice_page_of(const AdviceOrder& order, const PageMaker& maker) {
-  const auto adviser = Adviser::of(order.needs, embedded_catalogs(), maker.request.jobs);
+  const auto adviser = Adviser::of(order.needs, embedded_catalogs(), {.jobs = maker.request.jobs, .earlier = maker.request.earlier});
   if (!adviser) return fail(adviser.error());
   maker.on_step("Searching " + analysis::grouped((*adviser)->space().points()) + " designs");
   const Advice advice = (*adviser)->advise();

@@ -98,7 +98,9 @@ std::size_t Submodel::place_of(std::uint32_t fault) const {
 Submodel::Submodel(const Model& whole, std::size_t cluster, std::vector<std::vector<std::uint32_t>> partitions, std::vector<std::uint32_t> faults, Repairs repairs)
     : faults_(std::move(faults)),
       model_(std::make_shared<const Model>(with_only(whole, cluster, std::move(partitions), faults_, repairs))),
-      solver_(*model_, cluster) {}
+      solver_(*model_, cluster) {
+  solver_.leave_out_unlikely_states();
+}
 
 std::vector<Dual> Submodel::laws_in(const Derivation& derivation) const {
   std::vector<Dual> laws;

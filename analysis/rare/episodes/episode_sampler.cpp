@@ -133,12 +133,12 @@ EpisodeSampler::EpisodeSampler(std::shared_ptr<const world::Plan> plan, std::uin
   const double budget = episode_budget * plain.effort;
 
   // However few episodes a stratum gets, it needs those of the pilot and one in each series.
-  const double budget_of_run = budget * std::min(static_cast<double>(replications), usual_sampled_years / horizon_years);
+  budget_ = {budget, usual_sampled_years / horizon_years};
   std::vector<Stratum> rare;
   std::vector<PilotedStratum> all;
   for (const Stratum& stratum : candidates) {
     const double effort = effort_while_it_lasts(plan_, pilot_streams, stratum);
-    if (effort * (pilot_episodes + EpisodeSums::series) > budget_of_run) continue;
+    if (!budget_.admits(effort * (pilot_episodes + EpisodeSums::series), replications)) continue;
     rare.push_back(stratum);
     all.push_back({.faults = stratum.per_s * seconds(options.horizon), .effort = effort});
   }

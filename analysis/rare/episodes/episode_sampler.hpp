@@ -5,6 +5,7 @@
 #include <memory>
 #include <vector>
 
+#include "analysis/rare/detail/episode_budget.hpp"
 #include "analysis/rare/detail/episode_sums.hpp"
 #include "analysis/rare/episodes/strata.hpp"
 #include "analysis/stats/replication.hpp"
@@ -29,10 +30,12 @@ class EpisodeSampler {
   SampledReplication simulate(std::uint64_t seed, std::uint64_t replication) const;
 
   const std::vector<Stratum>& strata() const { return strata_; }  // Those that get episodes, the rarest first.
+  const EpisodeBudget& budget() const { return budget_; }
 
  private:
   std::shared_ptr<const world::Plan> plan_;
   Reducer reducer_;
+  EpisodeBudget budget_;
   std::vector<Stratum> strata_;
   std::vector<double> per_replication_;  // The mean number of episodes of each stratum.
 };

@@ -30,6 +30,7 @@
 #include "scenarios/cli/view.hpp"
 #include "scenarios/report/paper.hpp"
 #include "scenarios/report/sweep_designs.hpp"
+#include "scenarios/run/earlier_work.hpp"
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/sweep/result.hpp"
 #include "scenarios/text/render.hpp"
@@ -205,6 +206,7 @@ Exit advise(const Arguments& typed) {
   inputs->options.jobs = arguments.threads();
   const SharedCatalogs catalogs = catalogs_with(embedded_catalogs(), relocated.catalogs);
   inputs->options.interrupted = stop_asked;
+  inputs->options.earlier = EarlierWork::of_process();
   listen_to_signals();
   try {
     auto adviser = Adviser::of(*needs, *catalogs, inputs->options);

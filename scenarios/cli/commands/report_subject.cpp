@@ -10,6 +10,7 @@
 #include "scenarios/cli/recall.hpp"
 #include "scenarios/cli/request.hpp"
 #include "scenarios/cli/view.hpp"
+#include "scenarios/run/earlier_work.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -75,6 +76,7 @@ tl::expected<Loaded, Refusal> load_stored(const Arguments& again, const std::str
 MaybeReported evaluated(PageSubject subject, const Arguments& arguments) {
   Request request = request_of(arguments, Request::Method::automatic);
   request.method = Request::Method::automatic;
+  request.earlier = EarlierWork::of_process();
   const Evaluation evaluation = Evaluator().evaluate(subject.source, request);
   Outcome outcome;
   Findings found = findings_of(subject.source, evaluation, request, subject.incident, outcome);

@@ -29,6 +29,7 @@
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/summary.hpp"
 #include "scenarios/cli/view.hpp"
+#include "scenarios/run/earlier_work.hpp"
 #include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
@@ -132,6 +133,7 @@ Exit run_scenario(const Arguments& typed) {
     return Exit::input_or_output;
   }
   Request request = request_of_run(arguments);
+  if (writes(arguments, Format::html)) request.earlier = EarlierWork::of_process();
   if (!run_files->empty())
     request.also = [&](std::uint64_t, const world::Record& record) {
       for (auto& [path, file] : *run_files) file.add(record);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "analysis/report/layout.hpp"
 #include "analysis/report/rewording.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/replication.hpp"

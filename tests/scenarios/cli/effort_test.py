@@ -45,6 +45,18 @@ class Effort(unittest.TestCase):
         for options in f"--replications {count}", "--method auto -j3", "--method auto -o k.h5":
             self.assertEqual(self.answer(options), early, options)
 
+    def test_a_page_reuses_the_samples_of_its_run(self):
+        self.assertIn("reusing 100 replications", self.call("run k.yaml --replications 100 -o k.html --verbose").stderr)
+        self.assertRegex(self.call("run etcd-three-zones --method exact -o e.html --verbose").stderr, r"reusing \d+ samples")
+
+    def test_a_look_continues_the_one_before_and_gets_the_same_bits(self):
+        rare = "  region: {scope: region, effect: stop, rate: 0.1/year, duration: 10min}\n"
+        (self.folder / "k.yaml").write_text(KAFKA % 20 + rare)
+        self.assertIn("reusing 100 replications", self.call("run k.yaml --method auto --verbose").stderr)
+        early = count, metrics = self.answer("--method auto")
+        self.assertIn("episodes", metrics[DOWNTIME]["method"])
+        self.assertEqual(self.answer(f"--replications {count}"), early)
+
     def test_given_replications_and_plain_runs_keep_their_years(self):
         self.assertEqual(self.answer("--method auto --replications 950")[0], 950)
         self.assertEqual(self.answer("")[0], 1000)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cmath>
+#include <cstdio>
 #include <memory>
 #include <stdexcept>
 #include <string>
@@ -78,6 +79,11 @@ inline double expect_what_is_simulated(const Large& large, const std::shared_ptr
   };
   expect_near(sum.of_mean(), &Excess::mean_s, "mean");
   expect_near(sum.failovers(), &Excess::failovers, "failovers");
+  if (sum.is_of_slices()) {
+    const GapSum::Mean raw = mean_of(years, &Excess::some_s);
+    std::printf("relative to raw years, whose error is %.3f: %.3f in slices (%.3f), %.3f extrapolated (%.3f)\n", raw.error / raw.value,
+                sum.sampled_some().value / raw.value, sum.sampled_some().error / raw.value, sum.some().value / raw.value, sum.some().error / raw.value);
+  }
   return expect_near(sum.some(), &Excess::some_s, "some");
 }
 
