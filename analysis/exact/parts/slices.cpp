@@ -81,13 +81,19 @@ std::shared_ptr<const Slices> Slices::of(const world::Plan& whole) {
   return std::make_shared<const Slices>(whole, std::move(counts));
 }
 
-// Partitions are dealt out in the order of their brokers, so that each slice gets its share of every placement.
+// Partitions are dealt out in the order of their brokers and priorities, so that each slice gets its share of every placement. A kind that a
+// slice lacks cannot be extrapolated from it.
 Slices::Slices(const world::Plan& whole, std::vector<std::uint32_t> counts) : counts_(std::move(counts)), first_{0} {
   std::vector<std::uint32_t> slice_of(whole.groups.size());
   for (std::size_t c = 0; c < counts_.size(); ++c) {
     std::vector<std::uint32_t> order(whole.options.clusters[c].partitions.size());
     std::iota(order.begin(), order.end(), first_.back());
-    std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return whole.groups[a].brokers < whole.groups[b].brokers; });
+    const auto& partitions = whole.options.clusters[c].partitions;
+    const auto traits = [](const world::Replica& replica) { return std::pair(replica.broker, replica.priority); };
+    std::ranges::stable_sort(order, [&](std::uint32_t a, std::uint32_t b) {
+      if (whole.groups[a].brokers != whole.groups[b].brokers) return whole.groups[a].brokers < whole.groups[b].brokers;
+      return std::ranges::lexicographical_compare(partitions[a - first_.back()], partitions[b - first_.back()], {}, traits, traits);
+    });
     for (std::uint32_t place = 0; place < order.size(); ++place) slice_of[order[place]] = place % counts_[c];
     first_.push_back(first_.back() + static_cast<std::uint32_t>(order.size()));
   }

@@ -73,6 +73,16 @@ TEST(Slices, CountRareSecondRounds) {
   EXPECT_NEAR(found.value, simulated, 3 * found.error);
 }
 
+// Zeebe alternates the second priority, so every second partition alone would have only one of the two orders.
+TEST(Slices, HaveEveryOrderOfPriorities) {
+  for (const int partitions : {48, 72, 96}) {
+    const Large large{
+        .profile = "camunda-8.9", .nodes = 3, .brokers = 3, .partitions = partitions, .faults = fault("node", "node", "stop", 24, "2min")};
+    const auto plan = large.plan();
+    EXPECT_NEAR(expect_what_is_simulated(large, plan, GapSampler(plan, 1), 1, 30), 0, 0.08) << partitions;
+  }
+}
+
 TEST(Slices, AddNothingForPartitionsThatFailOverTogether) {
   const auto unseen_s = [](std::uint32_t down) {
     analysis::DownCounts counts({{Instant{}, Instant{5s}, down}}, 1h, 24, 100);
