@@ -240,6 +240,9 @@ AnswerLine recovery_line(const ClusterFigures& figures) {
                        : loses_s > 0           ? "RPO " + time_said(loses_s)
                                                : "RPO 0") +
                       " if " + place(*destruction) + " is destroyed";
+  constexpr double notably = 1.2;
+  const double clients_s = std::max(figures.value("loss.zone_destroyed.seconds").value_or(0), figures.value("loss.region_destroyed.seconds").value_or(0));
+  if (destruction->takes_s && clients_s > notably * *destruction->takes_s) words += " (clients need " + time_said(clients_s) + ')';
   std::vector<std::string> others;
   if (outage && outage->takes_s) others.push_back("an outage of " + place(*outage) + " takes " + time_said(*outage->takes_s));
   if (deletion && deletion->takes_s)

@@ -13,10 +13,13 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/advice_file.hpp"
+#include "scenarios/advise/claims/claim_words.hpp"
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/layouts.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
+#include "scenarios/advise/plan/growth.hpp"
+#include "scenarios/advise/plan/plan_words.hpp"
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/reading.hpp"
@@ -146,7 +149,7 @@ Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& needs, const Catalogs&
   return of(needs, catalogs, {.jobs = jobs, .detail = detail, .points = points});
 }
 
-Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& given, const Catalogs& catalogs, const Options& options) {
+Result<std::unique_ptr<Adviser>> Adviser::for_one_load(const Needs& given, const Catalogs& catalogs, const Options& options) {
   auto offer = offer_of(catalogs, given);
   if (!offer) return fail(std::move(offer.error()));
   Needs needs = given;
@@ -183,7 +186,7 @@ Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& given, const Catalogs&
   if (given.doubled_programs.empty()) more.doubled_programs = adviser->programs_to_double();
   if (more.doubled_programs == given.doubled_programs) more.least_disk_gib = adviser->paying_disk_gib().value_or(given.least_disk_gib);
   if (more.doubled_programs == given.doubled_programs && more.least_disk_gib == given.least_disk_gib) return adviser;
-  auto again = of(more, catalogs, options);
+  auto again = for_one_load(more, catalogs, options);
   if (again) std::ranges::copy(adviser->weighed_, std::back_inserter((*again)->with_smaller_disks_));
   return again;
 }
@@ -206,6 +209,8 @@ Aim Adviser::aim() const {
 }
 
 bool Adviser::is_allowed(std::uint64_t design) const {
+  if (needs_.lasting && !can_grow_into(choices_.design(design), *needs_.lasting)) return false;
+  if (choices_.layout_of(design).brokers == 1 && !may_advise_one_broker(needs_)) return false;
   const bool fills_zones = choices_.layout_of(design).brokers >= needs_.least_zones();  // Else some zones stay empty.
   return fills_zones && is_included(design) && is_site_allowed(choices_.site_of(design), needs_) && is_sound(design);
 }
@@ -330,7 +335,8 @@ const Adviser::Confirmation& Adviser::confirm(std::uint64_t design) {
   if (design_warnings(evaluation.scenario()).size() > fewest_warnings_) found.fits = false;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (verdicts[i].verdict != analysis::Verdict::passed) found.open.emplace_back(lines[i], verdicts[i]);
-    found.fits = found.fits && is_met(lines[i], verdicts[i].verdict);
+    const bool is_promised = needs_.promise && name_of(lines[i]).own() == analysis::named::requests_succeeded;  // --slo accepts no doubt.
+    found.fits = found.fits && (is_promised ? verdicts[i].verdict == analysis::Verdict::passed : is_met(lines[i], verdicts[i].verdict));
   }
   return *confirmations_.emplace(design, std::make_shared<const Confirmation>(std::move(found))).first->second;
 }
@@ -435,6 +441,29 @@ std::vector<std::string> Adviser::missed_by(const Confirmation& found) const {
   return missed;
 }
 
+void Adviser::add_reasons(Advice& advice) {
+  const Candidate& choice = advice.choice.value();
+  Reasons reasons(*this);
+  if (advice.fits) {
+    advice.reasons = reasons.for_choice(choice);
+    advice.rankings = reasons.rankings();
+    advice.claims = limits_of(choice);
+    advice.changes = limits_said(advice.claims, needs_);
+  }
+  if (advice.fits && needs_.growth) {
+    advice.plan = plan_for(advice);
+    advice.warnings = plan_warnings(advice);
+  }
+  advice.alternatives = reasons.alternatives(choice);
+  advice.alternatives.insert(advice.alternatives.begin() + 1, other_platforms_.begin(), other_platforms_.end());
+  add_whole(advice);
+  if (hourly_ && advice.fits) add_break_evens(advice);
+  const Source source = source_of(needs_, offer_, choice.design, *catalogs_);
+  advice.lever = largest_lever(source, choices_.cluster, advice.report.metrics);
+  advice.main_cause = main_cause_said(source, *choice.evaluation, choices_.cluster);
+  add_stated_figures(advice);
+}
+
 Advice Adviser::advise(Detail detail) {
   choice_ = choose();
   Advice advice;
@@ -442,12 +471,11 @@ Advice Adviser::advise(Detail detail) {
   advice.place = advised_place(needs_, offer_);
   advice.currency = offer_.currency;
   advice.designs = choices_.designs();
-  Reasons reasons(*this);
   advice.fits = choice_.has_value();
   if (choice_)
     advice.choice = confirmed(*choice_);
   else
-    advice.ways_out = reasons.ways_out(advice.choice);
+    advice.ways_out = Reasons(*this).ways_out(advice.choice);
   if (!advice.choice) return advice;
   const Confirmation& found = confirm(advice.choice->index);
   const LoadStudy study(found.evaluation.scenario(), found.evaluation.world(), choices_.cluster);
@@ -466,17 +494,7 @@ Advice Adviser::advise(Detail detail) {
   judge_.stop_if_interrupted();  // The choice is only valid if all of its evaluations are complete.
   try {
     Advice whole = advice;
-    if (detail == Detail::reasons && advice.fits) {
-      whole.reasons = reasons.for_choice(*advice.choice);
-      whole.rankings = reasons.rankings();
-      whole.changes = reasons.changes(*advice.choice);
-    }
-    if (detail == Detail::reasons) {
-      whole.alternatives = reasons.alternatives(*advice.choice);
-      add_whole(whole);
-      if (hourly_ && advice.fits) whole.break_even = break_even_of(whole);
-      whole.lever = largest_lever(source_of(needs_, offer_, advice.choice->design, *catalogs_), choices_.cluster, advice.report.metrics);
-    }
+    if (detail == Detail::reasons) add_reasons(whole);
     add_warnings(whole);
     judge_.stop_if_interrupted();
     advice = std::move(whole);

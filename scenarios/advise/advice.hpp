@@ -16,6 +16,7 @@
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/report.hpp"
 #include "scenarios/advise/choices.hpp"
+#include "scenarios/advise/detail/claim.hpp"
 #include "scenarios/advise/figures.hpp"
 #include "scenarios/advise/judge.hpp"
 #include "scenarios/advise/needs.hpp"
@@ -70,6 +71,17 @@ struct Alternative {
   std::string scenario;   // Its file.
   std::string objection;  // A sentence that says why it is out of the question; empty if it meets all requirements.
   std::string options{};  // As in Reason.
+  // Why it is listed. Candidate::index of a `platform` or a `break_even` may be that of another search.
+  enum class Kind : std::uint8_t { location, platform, single, break_even } kind{};
+  bool is_named{};  // By a sentence of the advice.
+};
+
+// The design for the load at the end of a year.
+struct PlannedYear {
+  int number = 1;
+  Candidate candidate;
+  std::string scenario;
+  std::vector<Claim> limits;  // The nearest comes first.
 };
 
 struct Advice {
@@ -100,6 +112,9 @@ struct Advice {
   std::string place{};                  // As the user named it: "Frankfurt (eu-central-1)".
   std::string break_even{};             // A clause on the costs of downtime at which the choice changes. Empty without such a cost.
   std::string lever{};                  // A clause on the change that avoids the most failed requests. It may be empty.
+  std::string main_cause{};             // Likewise on the failure that fails the most requests, with its remedy.
+  std::vector<Claim> claims{};          // The limit of the load comes first.
+  std::vector<PlannedYear> plan{};      // Only with growth. It ends with the last year for which a design fits.
 };
 
 // What a result file says about a design space.
@@ -144,6 +159,18 @@ class Adviser {
   Adviser(const Catalogs& catalogs, Needs needs, Offer offer, Choices choices, std::string text, Space space, std::shared_ptr<PriceList> prices,
           std::map<std::size_t, Availability> solutions, const Options& options);
 
+  // Like of(), for Needs::platform and without a look at later years.
+  static Result<std::unique_ptr<Adviser>> for_one_load(const Needs& given, const Catalogs& catalogs, const Options& options);
+  // Implemented in plan/searches.cpp.
+  static Result<Needs> of_first_year(Needs needs, const Catalogs& catalogs, const Options& options);
+  static Result<std::unique_ptr<Adviser>> for_first_year(Needs& needs, const Catalogs& catalogs, const Options& options);
+  std::optional<Alternative> best_of_platform();
+  std::vector<Claim> limits_of_load(const Candidate& design);
+  std::vector<Claim> limits_of(const Candidate& design);
+  std::optional<PlannedYear> year_after(const PlannedYear& before) const;
+  std::vector<PlannedYear> plan_for(const Advice& advice) const;
+
+  void add_reasons(Advice& advice);
   Aim aim() const;
   bool is_included(std::uint64_t design) const;  // See --only and --without.
   // Whether a design meets the requirements that depend on its site only.
@@ -175,7 +202,8 @@ class Adviser {
   void weigh_dearer_designs();
   std::uint64_t lowest_total(std::uint64_t cheapest);
   std::optional<int> paying_disk_gib();
-  std::string break_even_of(const Advice& advice) const;
+  void add_break_evens(Advice& advice);
+  Alternative listed_rival(Candidate rival, Advice& advice);
   // Implemented in advice_whole.cpp.
   void add_whole(Advice& advice);
   // The programs of the installation that need a second replica for their capabilities to reach the target.
@@ -207,6 +235,7 @@ class Adviser {
   std::optional<double> hourly_;                       // The cost of an hour of downtime in the bill's currency, if the yearly total decides.
   std::vector<Candidate> weighed_;                     // The designs among which the total has decided.
   std::vector<Candidate> with_smaller_disks_;          // The same of the searches before the disks were enlarged.
+  std::vector<Alternative> other_platforms_;
 };
 
 }  // namespace nines::scenarios

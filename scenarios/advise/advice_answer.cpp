@@ -18,9 +18,13 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/answer/advice_total.hpp"
+#include "scenarios/advise/claims/claim_words.hpp"
 #include "scenarios/advise/clients/client_plan.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
+#include "scenarios/advise/plan/growth.hpp"
+#include "scenarios/advise/plan/option_words.hpp"
+#include "scenarios/advise/plan/plan_words.hpp"
 #include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/catalog/reader/product.hpp"
@@ -51,6 +55,8 @@ std::string recommendation(const Advice& advice) {
     words += (design.partitions > 1 ? " and " : ", with ") + std::to_string(design.copies) + " replicas of " + (design.partitions > 1 ? "each" : "the data");
   words += ", on " + analysis::number_of(static_cast<std::size_t>(machines), "machine", "machines") + " of type " + design.machine;
   words += advice.needs.least_disk_gib > 0 ? fmt::format(" with disks of {} GiB.", design.disk_gib) : ".";
+  if (is_one_machine(design)) words += " It also runs the storage and all other programs.";
+  if (!advice.needs.platforms.empty()) words += " Use " + platform_called(Enum<Platform>::word(advice.needs.runs_on())) + '.';
   const int all = machines_of(*advice.choice);
   return all > machines && !start ? fmt::format("{} In all, it needs {} machines.", words, all) : words;
 }
@@ -90,9 +96,7 @@ void add_scorecard(const Advice& advice, analysis::ClusterFigures figures, analy
     const std::string& metric = score.row->metric;
     if (!score.is_known) continue;
     if (metric == named::cost_month && std::isfinite(advice.choice.value().figures.cost)) score.words = cost_words(advice);
-    if (metric == named::throughput_healthy)
-      score.words = analysis::throughput_line(figures).words + ", " +
-                    (command_bytes_of(needs) > 0 ? load_amount(needs.peak(), needs) : analysis::rate_number(needs.peak())) + " at peaks";
+    if (metric == named::throughput_healthy) score.words = analysis::throughput_line(figures).words + "; " + needed_said(needs);
     if (metric == named::latency_p99 && needs.business.latency)
       score.words += "; " + analysis::time_said(seconds(*needs.business.latency)) + " allowed";
   }
@@ -121,7 +125,7 @@ void add_obstacles(const Advice& advice, std::vector<std::string>& alarms) {
 std::vector<const Alternative*> strategies_of(const Advice& advice) {
   std::vector<const Alternative*> all;
   for (const Alternative& one : advice.alternatives)
-    if (is_strategy(one.candidate.design.site, advice.needs)) all.push_back(&one);
+    if (one.kind <= Alternative::Kind::platform && is_strategy(one.candidate.design.site, advice.needs)) all.push_back(&one);
   const auto size = [](const Alternative* one) {
     const Site& site = one->candidate.design.site;
     return std::tuple(site.regions.size(), site.has_standby(), site.fallback, site.zones());
@@ -208,7 +212,7 @@ void add_figures(const Advice& advice, analysis::ShortAnswer& answer) {
   std::vector<AnswerLine>& lines = answer.lines;
   const Needs& needs = advice.needs;
   const analysis::ClusterFigures figures = figures_of_choice(advice);
-  add_lines(business_lines(needs), lines);
+  add_lines(business_lines(as_stated(needs)), lines);
   if (advice.whole && advice.choice->design.installation != nullptr) add_lines(installation_lines(*advice.whole, needs), lines);
   add_lines(product_lines(*advice.choice, needs), lines);
   add_scorecard(advice, figures, answer);
@@ -300,14 +304,20 @@ AnswerLine disaster_line(const Advice& advice) {
 }
 
 AnswerLine backup_line(const Advice& advice) {
-  const std::optional<Operations>& operations = advice.choice.value().evaluation->scenario().operations;
+  const Scenario& scenario = advice.choice.value().evaluation->scenario();
+  const std::optional<Operations>& operations = scenario.operations;
   const analysis::ClusterFigures figures = figures_of_choice(advice);
   const auto& retention = figures.cluster.disasters.retention;
   if (!operations || !operations->backup || !retention || !retention->kept_s || !retention->is_enough) return analysis::retention_line(figures);
-  const std::string place = with_nouns(operations->backup->place == Backup::Place::same_region ? "the same {region}" : "another {region}", {}, figures.places);
+  std::string place =
+      operations->recovery_region.empty() ? with_nouns("another {region}", {}, figures.places) : region_said(scenario, operations->recovery_region);
+  if (operations->backup->place == Backup::Place::same_region) {
+    const std::vector<std::string>& regions = figures.cluster.regions;
+    place = analysis::plain(analysis::listed(regions)) +
+            with_nouns(regions.size() > 1 ? "; each {region} needs a copy" : "; they are lost with that {region}", {}, figures.places);
+  }
   return {"Backups", fmt::format("every {}, kept for {}, in {}", analysis::exact_time_said(seconds(operations->backup->every)),
-                                 analysis::time_said(*retention->kept_s),
-                                 operations->recovery_region.empty() ? place : analysis::plain(operations->recovery_region))};
+                                 analysis::time_said(*retention->kept_s), place)};
 }
 
 AnswerLine keep_alive_line(const Needs& needs) { return {"Keep-alive", client_plan(needs, 1).words}; }
@@ -322,8 +332,8 @@ std::string with_options(const Reason& reason) {
 }
 
 std::string advice_title(const Advice& advice) {
-  return "Advice for " + load_said(advice.needs) + (advice.needs.has_own_sites() ? " at " : " in ") +
-         (advice.place.empty() ? advice.needs.region : advice.place) + analysis::scope_said({&product_of(advice.needs).words, 1});
+  return "Advice for " + load_said(as_stated(advice.needs)) + (advice.needs.has_own_sites() ? " at " : " in ") +
+         (advice.place.empty() ? advice.needs.region : advice.place) + growth_said(advice.needs) + analysis::scope_said({&product_of(advice.needs).words, 1});
 }
 
 analysis::Book book_of(const Advice& advice) {
@@ -349,7 +359,11 @@ analysis::Book book_of(const Advice& advice) {
   add_figures(advice, answer);
   if (advice.needs.start || !advice.needs.clients.empty()) analysis::add_clients(advice.report.subject, answer);
   add_lines(fits ? advice.reasons : advice.ways_out, answer.lines);
+  if (lacks_one_machine(advice)) answer.lines.push_back({"One machine?", no_single_machine});
   analysis::add_line({"Largest lever", analysis::plain(advice.lever)}, answer.lines);
+  analysis::add_line({"Main cause", analysis::plain(advice.main_cause)}, answer.lines);
+  for (AnswerLine& line : year_lines(advice)) answer.lines.push_back(std::move(line));
+  analysis::add_line(reserves_line(advice), answer.lines);
   if (!advice.changes.empty()) {
     std::string changes = "the advice changes if " + advice.changes.front();
     for (std::size_t i = 1; i < advice.changes.size(); ++i) changes += (i + 1 == advice.changes.size() ? ", or if " : ", if ") + advice.changes[i];
@@ -367,6 +381,8 @@ analysis::Book book_of(const Advice& advice) {
   if (!advice.alternatives.empty()) book.sheets.push_back(options_sheet(advice));
   if (has_totals(advice)) book.sheets.push_back(totals_sheet(advice));
   if (!advice.rankings.empty()) book.sheets.push_back(ranking_sheet(advice.rankings));
+  if (!advice.claims.empty()) book.sheets.push_back(claims_sheet(advice));
+  if (!advice.plan.empty()) book.sheets.push_back(plan_sheet(advice));
   if (!advice.whole) return book;
   book.sheets.push_back(installation_sheet(*advice.whole, advice.needs));
   if (const Priced* priced = advice.whole->evaluation->costs().bill())

@@ -8,6 +8,8 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/advise/plan/growth.hpp"
+#include "scenarios/advise/plan/plan_words.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/evaluation.hpp"
@@ -29,6 +31,8 @@ std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
   std::vector<std::string> lines{"A cluster for " + rate_text(advice.needs.load()) + " (" + load_words(advice.needs) + ") " + place +
                                  analysis::scope_said({&words, 1}) + ", found by 'nines advise' among " + analysis::grouped(advice.designs) +
                                  " designs."};
+  if (advice.needs.growth)
+    lines.push_back("That is the load in a year. Today it is " + load_said(as_stated(advice.needs)) + growth_said(advice.needs) + '.');
   for (const std::string& missed : advice.missed) lines.push_back("ATTENTION: " + missed);
   for (const analysis::Alarm& alarm : advice.report.raised) lines.push_back("ATTENTION: " + alarm.text);
   for (const std::string& warning : advice.warnings) lines.push_back("Note: " + warning);

@@ -131,6 +131,7 @@ std::optional<double> Adviser::cost_with_usual_tasks(const Design& choice) const
   needs.business.tasks = Business::usual_tasks;
   needs.only.clear();  // They describe a cluster for one task.
   needs.without.clear();
+  needs.lasting.reset();
   const auto narrow = [&](Choices& choices) {
     choices.keep([&](const Arrangement& layout) {
       const Site& site = choices.sites[layout.site];
@@ -138,7 +139,7 @@ std::optional<double> Adviser::cost_with_usual_tasks(const Design& choice) const
     });
     choices.disks = {choice.disk};
   };
-  const auto other = of(needs, *catalogs_, {.jobs = jobs_, .interrupted = judge_.interrupted_, .narrow = narrow});
+  const auto other = for_one_load(needs, *catalogs_, {.jobs = jobs_, .interrupted = judge_.interrupted_, .narrow = narrow});
   if (!other) return std::nullopt;
   Adviser& adviser = **other;
   const Aim aim{.per_s = adviser.needs_.load(), .peak_per_s = adviser.needs_.least_capacity(), .carries = Aim::Carries::always};

@@ -173,7 +173,8 @@ int replicas_in_memory(const MachineType& type, const Footprint& footprint) {
   return static_cast<int>(is_limited ? std::min(any, type.memory_bytes / footprint.memory_per_replica) : any);
 }
 
-// Gives each layout its installation and the memory of its brokers. Own machines get further layouts, in which all programs share them.
+// Gives each layout its installation and the memory of its brokers. Own machines and single brokers get further layouts, in which all
+// programs share their machines.
 void add_installations(const Needs& needs, const InstallationSizer& sizer, const VendorSupport& support, Choices& choices) {
   for (const Site& site : choices.sites) choices.installations.push_back(std::make_shared<const Installation>(sizer.on_own_nodes(site)));
   const int most_cores = *std::max_element(choices.cores.begin(), choices.cores.end());
@@ -183,7 +184,9 @@ void add_installations(const Needs& needs, const InstallationSizer& sizer, const
     const std::int64_t memory = support.memory_per_replica * layout.most_replicas;
     if (!needs.start) layout.resources.memory_bytes = std::max(least_broker_memory, ((memory - 1) / (1 << 30) + 1) << 30);
     all.push_back(layout);
-    const auto together = needs.has_own_sites() ? sizer.next_to_brokers(choices.sites[layout.site], layout.brokers) : std::nullopt;
+    const auto together = layout.brokers == 1 && !needs.start ? sizer.on_one_machine(choices.sites[layout.site])
+                          : needs.has_own_sites()             ? sizer.next_to_brokers(choices.sites[layout.site], layout.brokers)
+                                                              : std::nullopt;
     if (!together) continue;
     layout.installation = choices.installations.size();
     choices.installations.push_back(std::make_shared<const Installation>(*together));

@@ -11,6 +11,7 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/promise.hpp"
+#include "scenarios/advise/claims/promise.hpp"
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/requirement_words.hpp"
@@ -51,7 +52,7 @@ Concession less_uptime(const Candidate& design, const Needs& needs) {
 }
 
 Concession lower_promise(double level) {
-  return {"less uptime", "a promise of " + analysis::level_text(level), " --promise " + percent_text(level), 1, [level](Needs& changed) {
+  return {"less uptime", "a promise of " + analysis::level_text(level), " --promise " + percent_text(level), 2 - level, [level](Needs& changed) {
             drop_lines(Requirement::promise, changed);
             changed.promise = level;
           }};
@@ -73,6 +74,10 @@ std::optional<Concession> concession_on(const analysis::Expectation& line, const
   if (line.metric == named::uptime_all || line.metric == named::demand_met)
     return std::isfinite(design.down_minutes) ? std::optional(less_uptime(design, needs)) : std::nullopt;
   if (line.metric == named::uptime_promise && line.value) return lower_promise(*line.value);
+  if (line.metric == named::requests_succeeded && line.value && needs.promise == line.limit) {
+    constexpr double of_approximation = 1.25;
+    return lower_promise(usual_level_up_to(std::min(1 - of_approximation * (1 - *line.value), std::nextafter(line.limit, 0.0))));
+  }
   if (line.metric == named::zones && line.value)
     return Concession{"fewer zones", analysis::number_of(static_cast<std::size_t>(*line.value), "zone", "zones"),
                       fmt::format(" --zones {:.0f}", *line.value), 3, [zones = static_cast<int>(*line.value)](Needs& changed) {
@@ -132,7 +137,10 @@ bool add_supports(const Site& site, const Needs& needs, const Catalogs& catalogs
   if (needs.business.covers_whole()) use.storage = Enum<StorageKind>::word(storage_for(needs, support, site));
   for (const Excess& excess : excesses_of(profile, support, use)) {
     if (excess.subject == "platform")
-      all.push_back({"Kubernetes", "Kubernetes", " --platform kubernetes", 1, [](Needs& changed) { changed.platform = Platform::kubernetes; }});
+      all.push_back({"Kubernetes", "Kubernetes", " --platform kubernetes", 1, [](Needs& changed) {
+                       changed.platform = Platform::kubernetes;
+                       changed.platforms.clear();
+                     }});
     if (excess.subject == "optimize") {
       std::vector<std::string> rest = needs.business.with;
       std::erase(rest, "optimize");

@@ -44,7 +44,7 @@ std::string Site::words() const {
   const std::string standby = fallback == Fallback::hot_standby ? ", with a hot standby" : ", with a warm standby";
   const std::string there = fallback_site.empty() ? "" : " in " + fallback_site;
   if (is_own && regions.size() == 1) return regions.front().name + (there.empty() ? "" : (has_standby() ? standby : ", with backups") + there);
-  if (has_small_third) return regions[0].name + " and " + regions[1].name + ", with a small third site in " + regions[2].name;
+  if (has_small_third) return regions[0].name + ", " + regions[1].name + " and the small site " + regions[2].name;
   if (regions.size() == 1) {
     const std::size_t zones = regions.front().zones.size();
     return (zones == 1 ? "one zone" : std::to_string(zones) + " zones") + " of " + regions.front().name + (has_standby() ? standby + there : "");
@@ -55,19 +55,27 @@ std::string Site::words() const {
   return analysis::listed(names);
 }
 
+bool is_one_machine(const Design& design) { return design.brokers == 1 && design.installation != nullptr && design.installation->shares_machines(); }
+
+bool may_advise_one_broker(const Needs& needs) {
+  const auto asks_for_it = [](const std::string& one) { return one == "replicas=1" || one == "copies=1" || one == "brokers=1" || one == "machines=1"; };
+  return !needs.has_own_sites() || std::ranges::any_of(needs.only, asks_for_it);
+}
+
 std::string words_of(const Design& design, const Needs& needs) {
   return product_of(needs).words.brokers(static_cast<std::size_t>(design.brokers)) + " in " + design.site.words();
 }
 
 namespace {
 
-constexpr std::array<std::string_view, 11> properties{"replicas",   "zones",  "regions", "sites", "standby",  "brokers",
-                                                      "partitions", "copies", "machine", "disk",  "disk-size"};
+constexpr std::array<std::string_view, 12> properties{"machines", "replicas",   "zones",  "regions", "sites", "standby",
+                                                      "brokers",  "partitions", "copies", "machine", "disk",  "disk-size"};
 
 std::string value_of(const Design& design, std::string_view property) {
   if (property == "zones") return std::to_string(design.site.zones());
   if (property == "regions" || property == "sites") return std::to_string(design.site.regions.size());
   if (property == "standby") return !design.site.has_standby() ? "no" : design.site.fallback == Site::Fallback::hot_standby ? "hot" : "warm";
+  if (property == "machines") return design.brokers == 1 && (design.installation == nullptr || is_one_machine(design)) ? "1" : "several";
   if (property == "disk-size") return std::to_string(design.disk_gib);
   if (property == "brokers") return std::to_string(design.brokers);
   if (property == "partitions") return std::to_string(design.partitions);
@@ -99,7 +107,7 @@ Result<void> check_restrictions(const Needs& needs) {
       if (one.find('=') != std::string::npos && std::find(properties.begin(), properties.end(), name) != properties.end()) continue;
       return fail(Place{},
                   "--only and --without need PROPERTY=VALUE with one of zones, regions, sites, standby, brokers, partitions, replicas, machine, "
-                  "disk and disk-size, not '" +
+                  "machines, disk and disk-size, not '" +
                       one.substr(0, 80) + "'");
     }
   }

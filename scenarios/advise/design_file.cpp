@@ -218,7 +218,7 @@ const char* remark_on(const Expectation& line, const Remarks& remarks) {
                                                                       {named::uptime_all, "Every partition accepts writes."},
                                                                       {named::demand_met, remarks.uptime.c_str()},
                                                                       {named::cost_month, remarks.budget.c_str()},
-                                                                      {named::throughput_healthy, "The peak load, with a margin."},
+                                                                      {named::requests_succeeded, "The promise holds for requests too."},
                                                                       {named::recommended_size, "Of the size that the vendor recommends."},
                                                                       {named::rto, "After the permanent loss of any one zone or region."},
                                                                       {zone_outage_metric, "Until clients are served again. Assumed."},
@@ -343,7 +343,10 @@ std::string scenario_text(const Needs& needs, const Offer& offer, const Design& 
     page.line("");
   }
   page.line("expect:");
-  for (const Expectation& line : written_lines(needs, offer)) page.line("  - " + line.text, remark_on(line, remarks));
+  for (const Expectation& line : written_lines(needs, offer)) {
+    const bool is_on_peak = line.metric == analysis::named::throughput_healthy;
+    page.line("  - " + line.text, is_on_peak ? "The peak of " + load_amount(needs.peak(), needs) + ", with a margin." : remark_on(line, remarks));
+  }
   return page.take();
 }
 

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "analysis/report/words.hpp"
+#include "scenarios/advise/plan/growth.hpp"
 #include "scenarios/catalog/reader/hardware.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
 #include "scenarios/schema/history.hpp"
@@ -78,13 +79,15 @@ struct InstallationSizer::Demand {
   double cores = 0, iops = 0;  // Cores of speed 1.
   double data_bytes = 0;
   double restore_s = 0;  // The most that a restore may take; 0: any time.
+  double reserve = 1;    // A factor on the disks.
 
   bool is_relational() const { return kind == StorageKind::rdbms; }
   // Every server of a relational database has all data and takes all writes. Nodes of Elasticsearch share two copies.
   double share(int nodes) const { return is_relational() ? 1 : 1.0 / nodes; }
-  double disk_bytes(int nodes) const { return history_disk_bytes(data_bytes, is_relational() ? 1 : 2) * share(nodes); }
+  double disk_bytes(int nodes) const { return reserve * history_disk_bytes(data_bytes, is_relational() ? 1 : std::min(2, nodes)) * share(nodes); }
   int memory_gib(int nodes) const {
-    return is_relational() ? least_database_gib : std::max(least_store_gib, static_cast<int>(std::ceil(disk_gib_for(disk_bytes(nodes)) / disk_per_memory)));
+    return is_relational() ? least_database_gib
+                           : std::max(least_store_gib, static_cast<int>(std::ceil(disk_gib_for(disk_bytes(nodes) / reserve) / disk_per_memory)));
   }
   Store store(Hosting hosting, int nodes, double vcpus) const {
     return {kind, hosting, nodes, vcpus, memory_gib(nodes), disk_gib_for(disk_bytes(nodes)), {}, data_bytes};
@@ -159,7 +162,8 @@ InstallationSizer::Demand InstallationSizer::demand_on(StorageKind kind, bool se
           .cores = records_per_s * storage_cpu_s(cluster),
           .iops = records_per_s * storage_operations(cluster.storage),
           .data_bytes = (serves_operate ? operate_bytes(cluster.load, per_day, business.kept(), running) : 0) +
-                        (serves_optimize ? optimize_bytes(cluster.load, per_day, business.kept_in_optimize()) : 0)};
+                        (serves_optimize ? optimize_bytes(cluster.load, per_day, business.kept_in_optimize()) : 0),
+          .reserve = disk_reserve(needs_)};
 }
 
 double InstallationSizer::largest_disk(const std::string& machine) const {
@@ -227,8 +231,8 @@ Store InstallationSizer::managed_store(const Demand& demand, const Site& site) c
 }
 
 // The programs with the requests of the release's chart. Kubernetes moves a lost pod; elsewhere, and in several regions, a second process stands by.
-Installation InstallationSizer::without_nodes(const Site& site) const {
-  Installation installation{.disk = offer_.disk, .has_own_database = offer_.is_own, .is_in_cloud = !offer_.is_own};
+Installation InstallationSizer::without_nodes(const Site& site, Hosting of_log_ins) const {
+  Installation installation{.disk = offer_.disk, .has_own_database = of_log_ins == Hosting::own, .is_in_cloud = !offer_.is_own};
   const ServiceCatalog* catalog = catalogs_.services_of(cluster_.profile.name);
   if (catalog == nullptr || (needs_.start && needs_.start->has_components)) return installation;
   installation.storage = Store{.kind = storage_for(needs_, cluster_.support, site)};
@@ -308,7 +312,7 @@ void InstallationSizer::place_programs(const Site& site, Installation& installat
 }
 
 Installation InstallationSizer::on_own_nodes(const Site& site, std::optional<Duration> restores_in) const {
-  Installation installation = without_nodes(site);
+  Installation installation = without_nodes(site, offer_.is_own ? Hosting::own : Hosting::managed);
   if (!installation.storage) return installation;
   const StorageKind kind = installation.storage->kind;
   const bool has_optimize = needs_.business.has("optimize"), is_relational = kind == StorageKind::rdbms;
@@ -321,16 +325,29 @@ Installation InstallationSizer::on_own_nodes(const Site& site, std::optional<Dur
   return installation;
 }
 
+Store InstallationSizer::shared_store(StorageKind kind, int nodes) const {
+  const Demand demand = demand_on(kind, true, needs_.business.has("optimize") && kind != StorageKind::rdbms);
+  double slowest = std::numeric_limits<double>::infinity();
+  for (const MachineType& machine : offer_.machines) slowest = std::min(slowest, Processor(machine).speed(machine.cores));
+  return demand.store(Hosting::own, nodes, std::max(2.0, std::ceil(demand.cores * demand.share(nodes) / slowest)));
+}
+
+std::optional<Installation> InstallationSizer::on_one_machine(const Site& site) const {
+  Installation installation = without_nodes(site, Hosting::own);
+  if (!installation.storage || needs_.business.hosting == Hosting::managed) return std::nullopt;
+  if (installation.storage->kind == StorageKind::rdbms && needs_.business.has("optimize")) return std::nullopt;  // It needs a second storage.
+  for (Program& program : installation.programs) program.replicas = 1;
+  installation.storage = shared_store(installation.storage->kind, 1);
+  return installation;
+}
+
 std::optional<Installation> InstallationSizer::next_to_brokers(const Site& site, int brokers) const {
   Installation installation = on_own_nodes(site);
   if (!installation.storage || installation.storage->hosting == Hosting::managed) return std::nullopt;
   const bool is_relational = installation.storage->kind == StorageKind::rdbms;
   const int nodes = is_relational ? least_store_nodes : brokers / storage_copies(site);
   if (nodes < least_store_nodes || nodes * storage_copies(site) > brokers) return std::nullopt;
-  const Demand demand = demand_on(installation.storage->kind, true, needs_.business.has("optimize") && !is_relational);
-  double slowest = std::numeric_limits<double>::infinity();
-  for (const MachineType& machine : offer_.machines) slowest = std::min(slowest, Processor(machine).speed(machine.cores));
-  installation.storage = demand.store(Hosting::own, nodes, std::max(2.0, std::ceil(demand.cores * demand.share(nodes) / slowest)));
+  installation.storage = shared_store(installation.storage->kind, nodes);
   installation.storage->nodes *= storage_copies(site);
   installation.machine.clear();
   installation.nodes = 0;

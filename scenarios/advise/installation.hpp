@@ -74,12 +74,15 @@ class InstallationSizer {
   Installation on_own_nodes(const Site& site, std::optional<Duration> restores_in = {}) const;
   // With all pods on the machines of the brokers. Absent if the storage cannot be spread over so many.
   std::optional<Installation> next_to_brokers(const Site& site, int brokers) const;
+  // Everything runs once, on the machine of the only broker. Absent if the requirements ask for a part that cannot.
+  std::optional<Installation> on_one_machine(const Site& site) const;
   // Whether the brokers of a design, and the pods that share their machines, fit on this type.
   bool fits(const Design& design, const MachineType& machine) const;
 
  private:
   struct Demand;
-  Installation without_nodes(const Site& site) const;
+  Installation without_nodes(const Site& site, Hosting of_log_ins) const;
+  Store shared_store(StorageKind kind, int nodes) const;
   Demand demand_on(StorageKind kind, bool serves_operate, bool serves_optimize) const;
   Store own_store(const Demand& demand, const Site& site) const;
   Store managed_store(const Demand& demand, const Site& site) const;

@@ -144,6 +144,7 @@ void keep_own_services(const std::vector<ServiceCount>& own, std::vector<FileKey
 InstallationKeys keys_of(const Installation& installation, const Needs& needs, const Site& site, const std::string& pool) {
   InstallationKeys keys{.pools = pool_keys(installation, site)};
   std::vector<FileKey> services{{"load-balancer", std::to_string(site.regions.size() - (site.has_small_third ? 1 : 0))}};
+  if (installation.shares_machines() && installation.storage.value().nodes == 1) services.clear();  // One machine needs no load balancer.
   // A NAT gateway of Google serves a whole region.
   if (installation.is_in_cloud) services.push_back({"nat-gateway", std::to_string(needs.cloud == "gcp" ? site.regions.size() : site.zones())});
   if (installation.storage) {
@@ -159,7 +160,7 @@ InstallationKeys keys_of(const Installation& installation, const Needs& needs, c
                                                             installation.disk, store.disk_gib)});
   }
   if (needs.start) keep_own_services(needs.start->services, services);
-  keys.costs.push_back({.name = "services", .below = services});
+  if (!services.empty()) keys.costs.push_back({.name = "services", .below = services});
   return keys;
 }
 

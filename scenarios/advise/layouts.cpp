@@ -7,6 +7,7 @@
 
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/locations.hpp"
+#include "scenarios/advise/plan/growth.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/text/quantity.hpp"
 
@@ -43,8 +44,8 @@ int most_replicas_by_region(int brokers, int partitions, int copies) {
 }
 
 // The size for the broker with the most replicas, in steps of `least_disk_gib`.
-int disk_gib(const Measured& measured, int partitions, int replicas) {
-  const double log = measured.log_bytes_per_s / partitions * measured.kept_log_s;
+int disk_gib(const Measured& measured, int partitions, int replicas, double reserve) {
+  const double log = measured.log_bytes_per_s / partitions * std::max(measured.kept_log_s, reserve * seconds(measured.footprint.retention));
   const double state = measured.running > 0 ? stored_bytes(measured, partitions) : static_cast<double>(measured.state_bytes);
   const double bytes = replicas * (log + state) + static_cast<double>(measured.footprint.free_for_commands);
   return static_cast<int>(std::min<double>(most_disk_gib, least_disk_gib * std::ceil(bytes / 0x1p30 / least_disk_gib)));
@@ -85,7 +86,11 @@ class Layouts {
   std::vector<Arrangement> take() { return std::move(all_); }
 
   void add(std::size_t index, const Site& site) {
-    if (!needs_.start) return add_usual(index, site);
+    if (!needs_.start) {
+      add_usual(index, site);
+      if (needs_.lasting && needs_.lasting->location == site.words()) add_lasting(index, *needs_.lasting);
+      return;
+    }
     const Start& start = *needs_.start;
     if (start.keeps >= Start::Keeps::brokers) {
       add_one(index, start.brokers, start.partitions, start.copies);
@@ -105,6 +110,14 @@ class Layouts {
   }
 
  private:
+  // The usual numbers of brokers, with the partitions of the last year.
+  void add_lasting(std::size_t index, const Needs::Lasting& last) {
+    for (const Arrangement& usual : std::vector(all_))
+      if (usual.site == index && usual.copies == last.copies && last.partitions % usual.brokers == 0)
+        add_one(index, usual.brokers, last.partitions, last.copies);
+    add_one(index, last.most_brokers, last.partitions, last.copies);
+  }
+
   // Sizes that fill the zones evenly.
   void add_across_regions(std::size_t index, const Site& site, int copies) {
     if (!measured_.has_partitions) return add(index, copies, copies);
@@ -117,7 +130,7 @@ class Layouts {
       for (const int brokers : {5, 3}) add(index, brokers, brokers);
       return;
     }
-    if (site.is_own ? site.regions.size() == 1 && only_replicas(needs_) == 1 : site.zones() == 1) add(index, 1, 1);
+    if (site.is_own ? site.regions.size() == 1 && (!site.has_standby() || may_advise_one_broker(needs_)) : site.zones() == 1) add(index, 1, 1);
     if (!measured_.has_partitions && !site.fails_over()) {
       for (const int copies : {3, 5}) add(index, copies, copies);
       return;
@@ -160,7 +173,7 @@ class Layouts {
     if (std::any_of(all_.begin(), all_.end(), is_same)) return;
     const int replicas =
         has_leading_region(needs_, sites_[site]) ? most_replicas_by_region(brokers, partitions, copies) : most_replicas(brokers, partitions, copies);
-    const int gib = needs_.start && needs_.start->disk_gib > 0 ? needs_.start->disk_gib : disk_gib(measured_, partitions, replicas);
+    const int gib = needs_.start && needs_.start->disk_gib > 0 ? needs_.start->disk_gib : disk_gib(measured_, partitions, replicas, disk_reserve(needs_));
     all_.push_back({.site = site,
                     .brokers = brokers,
                     .partitions = partitions,

@@ -83,7 +83,9 @@ std::vector<Expectation> required_lines(const Needs& needs, const Offer& offer) 
   const std::string prefix = cluster_of(needs).empty() ? "" : cluster_of(needs) + '.';
   if (const double uptime = needs.asked_uptime(); uptime > 0)
     for (const char* metric : {named::uptime_all, named::demand_met}) add(prefix + metric, at_least, uptime, percent_text(uptime));
-  if (needs.promise) add(prefix + named::uptime_promise, at_least, *needs.promise, percent_text(*needs.promise));
+  if (needs.promise)
+    for (const char* metric : {named::uptime_promise, named::requests_succeeded})
+      add(prefix + metric, at_least, *needs.promise, percent_text(*needs.promise));
   if (!needs.start || needs.peak_per_s) {
     const double digit = std::pow(10, std::floor(std::log10(needs.least_capacity())) - 3), per_s = digit * std::floor(needs.least_capacity() / digit + 1e-9);
     add(prefix + named::throughput_healthy, at_least, per_s, fmt::format("{:.10g}/s", per_s));
@@ -116,6 +118,7 @@ std::vector<Expectation> written_lines(const Needs& needs, const Offer& offer) {
   for (Expectation& line : required_lines(needs, offer)) {
     const Requirement stated = requirement_of(line, start.name);
     if (stated == Requirement::uptime && !needs.uptime) continue;
+    if (std::ranges::find(lines, line.text, &Expectation::text) != lines.end()) continue;
     const auto states_it = [&](const Expectation& own) { return requirement_of(own, start.name) == stated; };
     if (stated == Requirement::other || std::none_of(start.expect.begin(), start.expect.end(), states_it)) lines.push_back(std::move(line));
   }

@@ -8,9 +8,14 @@
 
 #include "analysis/report/scorecard/standing.hpp"
 #include "analysis/report/scorecard/ties.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/answer/advice_scorecards.hpp"
+#include "scenarios/advise/locations.hpp"
+#include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/advise/price_list.hpp"
+#include "scenarios/advise/reading.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/run/evaluation.hpp"
@@ -43,14 +48,18 @@ std::uint64_t safest_of_lowest(std::vector<Candidate> designs, const Needs& need
 }
 
 // Names what sets the design apart from the choice.
-std::string rival_said(const Design& rival, const Design& choice, const Needs& needs) {
-  const Product& product = product_of(needs);
-  std::string words = words_of(rival, needs);
-  if (words != words_of(choice, needs)) return words;
-  if (rival.copies != choice.copies) return fmt::format("{} replicas", rival.copies);
-  if (rival.partitions != choice.partitions) return product.words.partitions(static_cast<std::size_t>(rival.partitions));
-  return rival.disk_gib != choice.disk_gib ? fmt::format("disks of {} GiB", rival.disk_gib) : rival.machine;
+std::string rival_title(const Design& rival, const Design& choice, const Needs& needs) {
+  const analysis::ProductWords& words = product_of(needs).words;
+  const std::string brokers = words.brokers(static_cast<std::size_t>(rival.brokers));
+  if (is_one_machine(rival) != is_one_machine(choice) && rival.brokers == 1) return option_title(rival, needs);
+  if (rival.site != choice.site) return brokers + ", " + site_words(rival.site);
+  if (rival.copies != choice.copies) return analysis::number_of(static_cast<std::size_t>(rival.copies), "replica", "replicas");
+  if (rival.brokers != choice.brokers) return brokers;
+  if (rival.partitions != choice.partitions) return words.partitions(static_cast<std::size_t>(rival.partitions));
+  return rival.disk_gib != choice.disk_gib ? fmt::format("Disks of {} GiB", rival.disk_gib) : rival.machine;
 }
+
+std::string option_named(const Alternative& one) { return "the option “" + one.title + "”"; }
 
 }  // namespace
 
@@ -129,7 +138,19 @@ std::optional<int> Adviser::paying_disk_gib() {
   return larger && larger->total < choice.total && larger->figures.cost <= aim().cost ? std::optional(larger->design.disk_gib) : std::nullopt;
 }
 
-std::string Adviser::break_even_of(const Advice& advice) const {
+// Each design that a sentence names is among the options.
+Alternative Adviser::listed_rival(Candidate rival, Advice& advice) {
+  const auto is_it = [&](const Alternative& one) { return one.candidate == rival && one.candidate.figures.cost == rival.figures.cost; };
+  if (const auto known = std::ranges::find_if(advice.alternatives, is_it); known != advice.alternatives.end()) {
+    known->is_named = true;
+    return *known;
+  }
+  rival.evaluation = std::make_shared<const Evaluation>(judge_.rank(source_of(needs_, offer_, rival.design, *catalogs_).scenario()));
+  return advice.alternatives.emplace_back(Alternative{rival_title(rival.design, advice.choice.value().design, needs_), rival,
+                                                      scenario_text(needs_, offer_, rival.design), "", "", Alternative::Kind::break_even});
+}
+
+void Adviser::add_break_evens(Advice& advice) {
   const Candidate& choice = advice.choice.value();
   std::vector<Candidate> rivals = weighed_;
   rivals.insert(rivals.end(), with_smaller_disks_.begin(), with_smaller_disks_.end());
@@ -139,12 +160,21 @@ std::string Adviser::break_even_of(const Advice& advice) const {
     if (reason.row && reason.row->design && reason.row->verdict.is_met()) rivals.push_back(*reason.row->design);
   const auto lowest = std::ranges::min_element(rivals, {}, &Candidate::total);
   const bool is_higher = lowest != rivals.end() && lowest->total < choice.total && totals_tie(*lowest, choice);
-  if (is_higher && is_safer(standing_in_tie(choice, needs_), standing_in_tie(*lowest, needs_)))
-    return "the total is about the same with " + rival_said(lowest->design, choice.design, needs_) + ", but that is less safe";
+  if (is_higher && is_safer(standing_in_tie(choice, needs_), standing_in_tie(*lowest, needs_))) {
+    advice.break_even = "the total is about the same with " + option_named(listed_rival(*lowest, advice)) + ", but that is less safe";
+    return;
+  }
   std::vector<analysis::CostLine> lines(rivals.size());
   std::ranges::transform(rivals, lines.begin(), cost_line_of);
-  const auto name_of_rival = [&](std::size_t i) { return rival_said(rivals[i].design, choice.design, needs_); };
-  return break_even_said(break_evens(cost_line_of(choice), lines), name_of_rival, offer_.currency);
+  const analysis::BreakEvens evens = break_evens(cost_line_of(choice), lines);
+  for (const std::optional<analysis::BreakEven>& even : {evens.below, evens.above}) {
+    if (!even) continue;
+    const Alternative rival = listed_rival(rivals[even->rival], advice);
+    advice.claims.push_back({Claim::Kind::break_even, option_named(rival), "operations.downtimeCost", even->hourly, offer_.currency + "/h",
+                             even->hourly / hourly_.value(), analysis::named::cost_total_year, cost_line_of(choice).total(even->hourly), rival.scenario});
+  }
+  advice.break_even = break_even_said(
+      evens, [&](std::size_t i) { return option_named(listed_rival(rivals[i], advice)); }, offer_.currency);
 }
 
 }  // namespace nines::scenarios

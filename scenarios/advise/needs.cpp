@@ -55,8 +55,10 @@ void add_assumed_places(const Needs& needs, std::vector<std::string>& all) {
     const std::vector<Premises::Machine>& machines = needs.premises.machines;
     if (!needs.lost_data) all.emplace_back("a daily backup");
     if (std::any_of(machines.begin(), machines.end(), [](const Premises::Machine& one) { return !one.has_speed; }))
-      all.emplace_back("processors as slow as Google's n2");
+      all.emplace_back("processors of about 2019");
     all.emplace_back(needs.premises.disk_price ? "fast SSDs" : "fast SSDs that are part of the machines' prices");
+    all.emplace_back("a host and disks of its own for each machine (no shared hosts, no SAN)");
+    if (needs.premises.sites.size() > 1) all.emplace_back("no redundant lines between the sites");
     all.emplace_back("typical prices for load balancers, backups and lines");
     all.emplace_back("typical failure rates of own data centres");
     return;

@@ -57,6 +57,16 @@ struct Needs {
   bool no_margin = false;                       // The estimate of the capacity is enough.
   double least_size{};                          // The adviser sets it: the machines' least share of the vendor's size. 0: no rule.
   int least_disk_gib{};                         // The adviser sets it if larger disks lower the yearly total.
+  std::vector<Platform> platforms{};            // Empty, or several to compare. The adviser then sets `platform` to the best one.
+  std::optional<double> growth{};               // Of the load in a year: 0.4 is 40 %.
+  // The adviser sets these two. With growth, the loads above are so many times those of today.
+  double grown_by{1};
+  // What is hard to change later, as the last year of the plan needs it.
+  struct Lasting {
+    std::string location;
+    int partitions = 0, copies = 0, most_brokers = 0;
+  };
+  std::optional<Lasting> lasting{};
 
   static constexpr double usual_load = 100;
   // Near saturation, commands have long queueing times.

@@ -1,7 +1,6 @@
 #include "scenarios/advise/reasons.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <limits>
 #include <map>
@@ -11,10 +10,12 @@
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/words.hpp"
+#include "scenarios/advise/claims/claim_words.hpp"
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/layouts.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
+#include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/advise/requirement_words.hpp"
@@ -31,13 +32,6 @@ namespace {
 constexpr double any_price = std::numeric_limits<double>::infinity();
 
 std::string minutes_said(double minutes) { return analysis::time_said(60 * minutes); }
-
-// Rounded down, so that the text never promises too much.
-std::string rate_below(double per_s, const Needs& needs) {
-  const double unit = std::max(1.0, command_bytes_of(needs));
-  const double digit = std::pow(10, std::floor(std::log10(std::max(1e-9, per_s * unit))) - 1);
-  return load_amount(digit * std::floor(per_s * unit / digit) / unit, needs);
-}
 
 Reasons::Number number_of(const Candidate& candidate) { return candidate.design.brokers == 1 ? Reasons::Number::one : Reasons::Number::many; }
 
@@ -187,6 +181,8 @@ std::string Reasons::options_for(const Candidate& other) const {
     options += !site.has_standby()                            ? " --only standby=no"
                : site.fallback == Site::Fallback::hot_standby ? " --only standby=hot"
                                                               : " --only standby=warm";
+  if (other.design.installation != nullptr && site.zones() == 1 && !needs.start && may_advise_one_broker(needs))
+    options += is_one_machine(other.design) ? " --only machines=1" : " --without machines=1";
   // A site that is allowed has more sizes.
   if (!is_site_allowed(site, needs) && other.design.brokers > 4 && !adviser_.hourly_)
     options += fmt::format(" --only brokers={}", other.design.brokers);
@@ -321,7 +317,10 @@ const std::optional<Reasons::Elsewhere>& Reasons::cheapest_at(std::size_t site) 
   const bool has_too_few_zones = there.zones() < static_cast<std::size_t>(adviser_.needs_.least_zones());
   const bool is_pointless = !there.is_own && there.regions.size() == 1 && there.zones() == 2 && adviser_.needs_.least_zones() != 2;
   if (!is_new || is_pointless) return found;
-  const auto among = [&](std::uint64_t design) { return adviser_.choices_.layout_of(design).site == site; };
+  const auto among = [&](std::uint64_t design) {
+    const Arrangement& layout = adviser_.choices_.layout_of(design);
+    return layout.site == site && (layout.brokers > 1 || (may_advise_one_broker(adviser_.needs_) && !is_one_machine(adviser_.choices_.design(design))));
+  };
   Aim aim = usual_aim();
   // These are searched as the choice was, so that the options lead to the same design.
   if (has_too_few_zones || adviser_.needs_.plans_recovery()) aim.carries = Aim::Carries::often_enough;
@@ -355,7 +354,7 @@ std::string Reasons::objection_to(const Candidate& other) const {
   if (!words.empty()) words += ' ';
   const char* place = site.is_own ? "site" : "region";
   if (site.regions.size() == 2 && !site.has_failover) return words + fmt::format("Two {}s cannot keep a majority after either fails.", place);
-  if (*needs.lost_data == 0s) return words + fmt::format("It loses data with its {}.", place);
+  if (*needs.lost_data == 0s) return words + fmt::format("If its {} is destroyed, the latest data are lost.", place);
   if (site.regions.size() > 1 || site.fallback == Site::Fallback::hot_standby) return analysis::verdict_said(other.verdict);
   const Scenario scenario = adviser_.judge_.scenario(other.index);
   const Duration takes = std::max(least_backup_time, copy_time(scenario, scenario.clusters[adviser_.choices_.cluster], *needs.lost_data));
@@ -366,8 +365,7 @@ std::string Reasons::objection_to(const Candidate& other) const {
 std::vector<Alternative> Reasons::alternatives(const Candidate& choice) {
   const Needs& needs = adviser_.needs_;
   const bool fits = adviser_.choice_.has_value();
-  const auto title = [&](const Site& site) { return analysis::capitalized(is_strategy(site, needs) ? strategy_words(site) : site_words(site)); };
-  std::vector<Alternative> all{{title(choice.design.site), choice, {}, fits ? "" : objection_to(choice)}};
+  std::vector<Alternative> all{{option_title(choice.design, needs), choice, {}, fits ? "" : objection_to(choice)}};
   if (!fits && all.front().objection.empty()) all.front().objection = "It has too little reserve.";
   if (!fits && !needs.has_own_sites() && !needs.plans_recovery()) return all;
   for (std::size_t i = 0; i < adviser_.choices_.sites.size(); ++i) {
@@ -375,10 +373,34 @@ std::vector<Alternative> Reasons::alternatives(const Candidate& choice) {
     if (!other) continue;
     Candidate& candidate = other->candidate;
     candidate.evaluation = std::make_shared<const Evaluation>(adviser_.judge_.rank(adviser_.judge_.scenario(candidate.index)));
-    all.push_back({title(candidate.design.site), candidate, scenario_text(needs, adviser_.offer_, candidate.design), objection_to(candidate),
+    all.push_back({option_title(candidate.design, needs), candidate, scenario_text(needs, adviser_.offer_, candidate.design), objection_to(candidate),
                    other->is_enough ? options_for(candidate) : ""});
   }
+  const auto is_single = [](const Alternative& one) { return matches(one.candidate.design, "machines=1"); };
+  if (std::optional<Alternative> single = std::ranges::any_of(all, is_single) ? std::nullopt : one_machine()) all.push_back(std::move(*single));
   return all;
+}
+
+// The cheapest single machine that carries the load, whatever else it misses.
+std::optional<Alternative> Reasons::one_machine() {
+  const Needs& needs = adviser_.needs_;
+  const Choices& choices = adviser_.choices_;
+  const Aim load{.per_s = needs.load(), .peak_per_s = needs.least_capacity(), .carries = Aim::Carries::always, .excludes_obstacles = true};
+  const auto design = adviser_.judge_.cheapest(load, [&](std::uint64_t one) {
+    return choices.layout_of(one).brokers == 1 && matches(choices.design(one), "machines=1") && adviser_.is_included(one);
+  });
+  if (!design) return std::nullopt;
+  Candidate single = adviser_.option(*design);
+  single.verdict = adviser_.verdict_at(*design);
+  single.evaluation = std::make_shared<const Evaluation>(adviser_.judge_.rank(adviser_.judge_.scenario(*design)));
+  std::string objection = objection_to(single);
+  if (objection.empty() && !may_advise_one_broker(needs)) objection = "At own sites, one machine is advised only on request.";
+  return Alternative{option_title(single.design, needs),
+                     single,
+                     scenario_text(needs, adviser_.offer_, single.design),
+                     objection,
+                     objection.empty() ? options_for(single) : "",
+                     Alternative::Kind::single};
 }
 
 void Reasons::add_sites(const Candidate& choice, const std::optional<Candidate>& better, std::vector<Reason>& reasons) {
@@ -440,7 +462,7 @@ void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons
 }
 
 void Reasons::add_platform(const Candidate& choice, std::vector<Reason>& reasons) {
-  if (adviser_.needs_.start || adviser_.needs_.has_own_sites()) return;
+  if (adviser_.needs_.start || adviser_.needs_.has_own_sites() || !adviser_.needs_.platforms.empty()) return;
   Needs needs = adviser_.needs_;
   const bool is_on_kubernetes = needs.has_pods();
   needs.platform = is_on_kubernetes ? Platform::vm : Platform::kubernetes;
@@ -474,30 +496,7 @@ std::vector<Reason> Reasons::for_choice(const Candidate& choice) {
 }
 
 std::vector<std::string> Reasons::changes(const Candidate& choice) {
-  constexpr double most = 10;  // Failure rates are uncertain by less than this factor.
-  constexpr std::size_t shown = 2;
-  // down_with() starts from the downtime by which the design was ranked, which differs a little from that of its full evaluation.
-  const double offset = (adviser_.judge_.availability(choice.index).down_minutes() - choice.down_minutes) / minutes_a_year;
-  const double allowed = 1 - std::max(adviser_.needs_.asked_uptime(), adviser_.needs_.promise.value_or(0)) + offset;
-  static constexpr std::array<const char*, 7> modes{"zone-outage",     "region-outage", "site-loss",    "operator-error",
-                                                    "common-software", "node-loss",     "node-patching"};
-  std::vector<std::pair<double, std::string>> found;
-  for (const char* mode : modes) {
-    if (adviser_.judge_.down_with(choice.index, mode, most) <= allowed) continue;
-    double low = 1, high = most;
-    for (int step = 0; step < 8; ++step) {
-      const double middle = std::sqrt(low * high);
-      (adviser_.judge_.down_with(choice.index, mode, middle) <= allowed ? low : high) = middle;
-    }
-    found.emplace_back(low, analysis::faults_called(mode) + " are more than " + analysis::said(low) + " times as frequent as assumed");
-  }
-  std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
-  std::vector<std::string> changes;
-  for (std::size_t i = 0; i < std::min(shown, found.size()); ++i) changes.push_back(found[i].second);
-  double load = adviser_.judge_.highest_load(choice.index, adviser_.aim());
-  if (!adviser_.needs_.peak_per_s) load = std::min(load, choice.figures.healthy * adviser_.needs_.load() / adviser_.needs_.least_capacity());
-  if (std::isfinite(load)) changes.push_back("the load passes " + rate_below(load, adviser_.needs_));
-  return changes;
+  return limits_said(adviser_.limits_of(adviser_.confirmed(choice.index)), adviser_.needs_);
 }
 
 }  // namespace nines::scenarios

@@ -51,6 +51,7 @@ class Reasons {
     bool is_enough = false;  // It meets the requirements, apart from its price and its location.
   };
   const std::optional<Elsewhere>& cheapest_at(std::size_t site);
+  std::optional<Alternative> one_machine();
   std::string objection_to(const Candidate& other) const;
   bool add_larger_disks(const Candidate& choice, std::vector<Reason>& reasons);
   Judge::Among near_in_size(const Candidate& choice);

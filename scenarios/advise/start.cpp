@@ -62,15 +62,7 @@ void take_load(const Cluster& cluster, Start& start, Needs& needs) {
   if (cluster.load.kind == Load::Kind::appends) needs.business.entry_bytes = std::max<std::int64_t>(1, cluster.load.bytes);
   settle_load(needs);
   if (!needs.per_s && demand_of(cluster) > 0) needs.per_s = demand_of(cluster);
-  if (needs.load() == demand_of(cluster)) return;
-  const std::string path = cluster.path + ".load", rate = load_value(needs.load(), cluster.load.busy_hours);
-  if (cluster.load.is_stated_in_bytes)
-    start.load = Setting{path + ".throughput", fmt::format("{:.0f}B/s", std::ceil(needs.load() * static_cast<double>(cluster.load.bytes)))};
-  else if (cluster.load.kind != Load::Kind::none)
-    start.load = Setting{path + (cluster.load.kind == Load::Kind::appends ? ".appends" : ".processInstances"), rate};
-  else
-    start.load = Setting{path, product_of(cluster).counts_instances() ? fmt::format("{{processInstances: {}}}", rate)
-                                                                      : fmt::format("{{appends: {}, size: 1KiB}}", rate)};
+  if (needs.load() != demand_of(cluster)) start.load = load_setting(cluster, needs.load());
 }
 
 std::string region_name(const std::string& zone) { return zone.substr(0, zone.find('/')); }
@@ -184,6 +176,14 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
   take_expectations(scenario, start, needs);
   needs.start = std::move(start);
   return {};
+}
+
+Setting load_setting(const Cluster& cluster, double per_s) {
+  const std::string path = cluster.path + ".load", rate = load_value(per_s, cluster.load.busy_hours);
+  if (cluster.load.is_stated_in_bytes)
+    return {path + ".throughput", fmt::format("{:.0f}B/s", std::ceil(per_s * static_cast<double>(cluster.load.bytes)))};
+  if (cluster.load.kind != Load::Kind::none) return {path + (cluster.load.kind == Load::Kind::appends ? ".appends" : ".processInstances"), rate};
+  return {path, product_of(cluster).counts_instances() ? fmt::format("{{processInstances: {}}}", rate) : fmt::format("{{appends: {}, size: 1KiB}}", rate)};
 }
 
 std::vector<Setting> settings_of(const Start& start, const Design& design) {

@@ -54,6 +54,8 @@ struct Start {
 // no cluster of the name in `needs`. If the scenario replays a trace, the caller sets Start::trace afterwards.
 Result<void> start_from(const Scenario& scenario, const std::string& text, Needs& needs);
 
+Setting load_setting(const Cluster& cluster, double per_s);
+
 // The settings that turn the scenario into this design.
 std::vector<Setting> settings_of(const Start& start, const Design& design);
 

@@ -155,6 +155,17 @@ void add_practice(const DowntimeSplit& split, const std::vector<Improvement>& im
     lines.push_back({"Best change", "none: more replicas or zones gain less than 5 %, let no fewer requests fail, or break a requirement"});
 }
 
+// Otherwise a small change would pass for the answer to the failure that causes most of the failed requests.
+analysis::AnswerLine no_remedy_line(const RequestLosses& losses, const DowntimeSplit& split, const std::vector<Improvement>& improvements) {
+  constexpr double most = 0.5, notable = 0.2;
+  double all = 0;
+  for (const auto& [mode, share] : losses.by_mode) all += share;
+  const auto main = std::ranges::find_if(losses.by_mode, [&](const auto& one) { return one.second > most * all; });
+  if (main == losses.by_mode.end() || (split.practice && split.practice->mode == main->first)) return {};
+  if (std::ranges::any_of(improvements, [&](const Improvement& one) { return one.failed_share > notable * main->second / all; })) return {};
+  return {"Remedy", "none known for " + analysis::faults_called(main->first) + ", the main cause of failed requests"};
+}
+
 void add_misses(const analysis::Report& report, const std::optional<Improvement>& remedy, const std::string& currency, analysis::ShortAnswer& answer) {
   const analysis::DesignVerdict verdict = analysis::verdict_of(report.expectations, {});
   if (verdict.kind != analysis::DesignVerdict::Kind::missed) return;
@@ -190,7 +201,8 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     const analysis::ClusterFigures figures{&report.metrics, metric_prefix(evaluation.world(), c), report.subject.clusters[c]};
     std::vector<analysis::AnswerLine> lines{analysis::availability_and_requests_line(figures)};
     if (figures.find(analysis::named::downtime) == nullptr) lines.front().words = "not known yet: the work was stopped too early";
-    if (const auto causes = request_causes(request_losses(evaluation, c)); !causes.empty())
+    const RequestLosses losses = request_losses(evaluation, c);
+    if (const auto causes = request_causes(losses); !causes.empty())
       lines.push_back({"Requests fail", "roughly from " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});
     if (const analysis::AnswerLine causes = analysis::causes_line(figures, most_causes); !causes.words.empty())
       lines.push_back({"Downtime", "from " + causes.words});
@@ -213,6 +225,8 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
       analysis::add_line(analysis::site_loss_line(figures), lines);
     add_changes(c < improvements.size() ? improvements[c] : std::vector<Improvement>(), protection, remedy, currency, lines);
     if (c < improvements.size() && !remedy && split) add_practice(*split, improvements[c], scenario.clusters[c], figures.cluster.words, lines);
+    if (c < improvements.size() && split && protection == nullptr && !analysis::verdict_of(report.expectations, {}).is_ruled_out())
+      analysis::add_line(no_remedy_line(losses, *split, improvements[c]), lines);
     if (auto assumed = analysis::assumed_said(figures.find(analysis::named::downtime_assumed))) lines.push_back(std::move(*assumed));
     analysis::add_line(analysis::evidence_line(figures), lines);
     if (auto untested = analysis::extrapolation_line(figures); !untested.words.empty() && figures.cluster.demand_per_s > 0) {

@@ -1,18 +1,26 @@
 #include "scenarios/explain/lever.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "analysis/exact/clients/failures.hpp"
+#include "analysis/exact/full_disks.hpp"
+#include "analysis/exact/gaps.hpp"
 #include "analysis/report/cluster_lines.hpp"
+#include "analysis/report/scorecard/frequency.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "analysis/stats/text.hpp"
+#include "models/world/site.hpp"
 #include "scenarios/explain/downtime_split.hpp"
 #include "scenarios/explain/proposals.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/run/figures/parts.hpp"
+#include "scenarios/run/request_losses.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -58,14 +66,62 @@ std::string lever_said(const Lever& lever, const Scenario& scenario) {
   return words + (lever.needs_people ? "; the people's work is not priced" : scenario.prices ? ", and adds nothing to the bill" : "");
 }
 
-}  // namespace
-
-std::string largest_lever(const Source& source, std::size_t cluster, const analysis::Metrics& metrics) {
+Variants variants_of(const Source& source) {
   const auto reread = [&](const std::vector<Setting>& settings) -> Result<Scenario> {
     const Source::Loaded changed = source.with(settings);
     return changed ? Result<Scenario>(changed->scenario()) : fail(changed.error().errors);
   };
-  const Variants variants(Evaluator().evaluate(source), {}, reread);
+  return {Evaluator().evaluate(source), {}, reread};
+}
+
+// The part of calculated_failures() that would vanish with a failure mode.
+double failures_by(const std::string& name, const Evaluation& design, std::size_t cluster) {
+  constexpr double rarer = 1000;
+  world::Options without = design.world();
+  for (failure::Mode& mode : without.modes)
+    if (mode.name == name) mode.up_time = mode.up_time.stretched(rarer);
+  return calculated_failures(design, cluster) - analysis::estimated_failures(without, cluster) - analysis::full_disk_shares(without, cluster).mean.value;
+}
+
+// The change that avoids the most of the share `failed` of all requests, which the mode fails.
+std::string remedy_for(const std::string& mode, double failed, const Source& source, std::size_t cluster, const analysis::ClusterFigures& figures) {
+  constexpr double notable = 0.2;
+  const Variants variants = variants_of(source);
+  const Evaluation& base = variants.base();
+  const double before = failures_by(mode, base, cluster);
+  std::vector<Lever> levers = possible_levers(variants, cluster, figures, source.catalogs());
+  for (Lever& lever : levers) lever.saved = before - failures_by(mode, lever.design, cluster);
+  std::ranges::stable_sort(levers, std::greater(), &Lever::saved);
+  const auto best = std::ranges::find_if(levers, [&](const Lever& lever) {
+    const bool helps = lever.saved > notable * failed && calculated_failures(lever.design, cluster) < calculated_failures(base, cluster);
+    return helps && !loses_its_load(base, lever.design, cluster) && !breaks_a_requirement(base, lever.design);
+  });
+  return best == levers.end() ? "none known for this design" : best->what;
+}
+
+}  // namespace
+
+std::string main_cause_said(const Source& source, const Evaluation& evaluation, std::size_t cluster) {
+  const world::Options& world = evaluation.world();
+  const analysis::ClusterFigures figures{&evaluation.report().metrics, metric_prefix(world, cluster)};
+  double all = 0, most = 0;
+  std::string name;
+  for (const auto& [mode, share] : request_losses(evaluation, cluster).by_mode) {
+    all += share;
+    if (share > most) name = mode;
+    most = std::max(most, share);
+  }
+  if (most <= 0) return {};
+  const std::vector<double> rates = analysis::fault_rates(world::site_of(world), world.modes);
+  double per_year = 0;
+  for (std::size_t m = 0; m < rates.size(); ++m) per_year += world.modes[m].name == name ? rates[m] * seconds(year) : 0;
+  const std::string often = per_year > 0 ? " (" + analysis::frequency_said(per_year) + ')' : "";
+  return analysis::faults_called(name) + often + ": about " + analysis::said(5 * std::round(20 * most / all)) +
+         " % of the failed requests. Remedy: " + remedy_for(name, most, source, cluster, figures);
+}
+
+std::string largest_lever(const Source& source, std::size_t cluster, const analysis::Metrics& metrics) {
+  const Variants variants = variants_of(source);
   const Evaluation& base = variants.base();
   const analysis::ClusterFigures figures{&metrics, metric_prefix(base.world(), cluster)};
   const double failed = 1 - figures.value(analysis::named::requests_succeeded).value_or(1);

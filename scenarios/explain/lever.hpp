@@ -14,4 +14,9 @@ namespace nines::scenarios {
 // gains 5 %.
 std::string largest_lever(const Source& source, std::size_t cluster, const analysis::Metrics& metrics);
 
+class Evaluation;
+
+// "cut links (4 times a year): about 90 % of the failed requests. Remedy: none known". `evaluation` is that of the source.
+std::string main_cause_said(const Source& source, const Evaluation& evaluation, std::size_t cluster);
+
 }  // namespace nines::scenarios

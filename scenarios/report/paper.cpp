@@ -18,7 +18,9 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/report/paper_answers.hpp"
+#include "scenarios/report/paper_differences.hpp"
 #include "scenarios/report/paper_losses.hpp"
 #include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
@@ -51,10 +53,23 @@ PaperColumn paper_column(const PaperOption& option, const analysis::PlaceWords& 
 }
 
 Paper::Cell verdict_cell(const PaperOption& option, const analysis::Score& score) {
-  if (option.verdict.is_met() && option.objection.empty()) return {score.text, option.standing};
+  if (option.verdict.is_met() && option.objection.empty())
+    return {score.text + (option.caveat.empty() ? "" : ", but " + option.caveat), option.standing};
   const bool is_bad = option.verdict.kind != analysis::DesignVerdict::Kind::undecided;
   return {option.verdict.is_met() ? "warned of" : score.text,
           without_instructions(option.objection.empty() ? analysis::verdict_said(option.verdict) : option.objection), is_bad, is_bad};
+}
+
+// "9 machines with Kubernetes"
+std::string machines_said(const Scenario& scenario) {
+  std::size_t count = 0;
+  for (const NodePool& pool : scenario.topology.pools) count += static_cast<std::size_t>(pool.nodes);
+  if (scenario.operations && scenario.operations->platform == "vm") return analysis::number_of(count, "virtual machine", "virtual machines");
+  return analysis::number_of(count, "machine", "machines") + " (" + platform_of(scenario) + ')';
+}
+
+Paper::Cell manual_work_cell(const PaperColumn& column) {
+  return {column.world ? manual_work_said(*column.option->scenario, column.option->cluster) : ""};
 }
 
 Paper::Cell design_cell(const PaperColumn& column) {
@@ -63,7 +78,8 @@ Paper::Cell design_cell(const PaperColumn& column) {
   const std::string where =
       cluster.regions.size() == 1 ? fmt::format("{} {}{} of ", cluster.zones, column.figures.places.zone, cluster.zones > 1 ? "s" : "") : "";
   return {cluster.words.brokers(cluster.brokers) + " in " + where + analysis::listed(cluster.regions) + analysis::scope_said({&cluster.words, 1}),
-          (column.option->prefix.empty() ? "" : "cluster " + cluster.name + ": ") + analysis::groups_said(cluster)};
+          (column.option->prefix.empty() ? "" : "cluster " + cluster.name + ": ") + analysis::groups_said(cluster) + "; " +
+              machines_said(*column.option->scenario)};
 }
 
 Paper::Cell score_cell(const PaperColumn& column, std::size_t row) {
@@ -99,23 +115,31 @@ void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::Pla
     for (const PaperColumn& column : columns) row.cells.push_back(cell_of(column));
     return row;
   };
-  const auto add_if_known = [](Paper::Row row, std::vector<Paper::Row>& rows) {
-    if (std::ranges::any_of(row.cells, [](const Paper::Cell& cell) { return !cell.text.empty(); })) rows.push_back(std::move(row));
+  std::vector<KeyedRow> all;
+  const auto add = [&](KeyedRow keyed, std::vector<Paper::Row>& rows) {
+    if (std::ranges::all_of(keyed.row.cells, [](const Paper::Cell& cell) { return cell.text.empty(); })) return;
+    rows.push_back(keyed.row);
+    all.push_back(std::move(keyed));
   };
   std::vector<analysis::NamedScorecard> cards;
   cards.reserve(columns.size());
   for (const PaperColumn& column : columns) cards.push_back({column.option->title, column.card});
   for (const analysis::JoinedRows& joined : analysis::joined_rows(cards)) {
     const analysis::ScoreRow& row = analysis::score_rows()[joined.row];
-    (row.loss ? paper.losses : paper.figures).push_back(row_of(row.metric == analysis::named::cost_month ? paper_cost_label : joined.title, [&](const PaperColumn& column) {
-      return score_cell(column, joined.row);
-    }));
-    if (row.is_verdict()) add_if_known(row_of("Design", design_cell), paper.figures);
-    if (row.metric == analysis::named::cost_month) add_if_known(row_of(analysis::total_title, yearly_total_cell), paper.figures);
+    const bool is_cost = row.metric == analysis::named::cost_month;
+    const auto cell_of = [&](const PaperColumn& column) { return score_cell(column, joined.row); };
+    add({std::string(row.key), row_of(is_cost ? paper_cost_label : joined.title, cell_of), analysis::joined_per_year(cards, joined.row)},
+        row.loss ? paper.losses : paper.figures);
+    if (row.is_verdict()) add({"design", row_of("Design", design_cell)}, paper.figures);
+    if (is_cost) add({"total", row_of(analysis::total_title, yearly_total_cell)}, paper.figures);
   }
+  add({"by_hand", row_of("People must", manual_work_cell)}, paper.figures);
+  const auto major = std::ranges::count_if(columns, [](const PaperColumn& column) { return !column.option->is_minor; });
+  for (KeyedRow& keyed : all) keyed.row.cells.resize(static_cast<std::size_t>(major));
+  paper.differences = main_differences(all);
   paper.losses_title = "Which requests fail, and which data are lost";
   const auto log_ins = [](const PaperColumn& column) { return column.world ? log_in_cell(*column.world, column.option->cluster) : Paper::Cell{}; };
-  add_if_known(row_of(fmt::format("Log-ins when a {} fails", places.zone), log_ins), paper.losses);
+  add({"", row_of(fmt::format("Log-ins when a {} fails", places.zone), log_ins)}, paper.losses);
 }
 
 // A service is on the bill by its key in the price catalogue.
@@ -264,6 +288,7 @@ Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole
                           ") is lost too.");
   if (!others.empty()) paper.notes.push_back("Also weighed, but without a column: " + analysis::listed(others) + '.');
   paper.assumptions = assumption_lines(columns.front());
+  if (!options.front().lever.empty()) paper.assumptions.insert(paper.assumptions.begin(), {"Largest lever", options.front().lever});
   if (whole.scenario == nullptr) return paper;
   paper.picture = picture_of(*whole.scenario, to_world(*whole.scenario), whole.metrics);
   paper.sizes = machine_lines(*whole.scenario);

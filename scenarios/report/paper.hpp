@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -55,6 +56,7 @@ struct Paper {
   std::string title{}, author{};  // The user's own.
   std::string losses_title = "Mean time to recover, and data lost";  // That of papers which earlier releases stored.
   std::vector<Line> answers{};                                       // On the first page: what the first option costs, survives and can promise.
+  std::vector<Row> differences{};  // The first page has only these rows, which may lack the last options. The third has `figures` and `losses`.
 };
 
 // A design whose figures are known. Making a paper of it neither solves nor simulates anything.
@@ -68,12 +70,15 @@ struct PaperOption {
   analysis::DesignVerdict verdict{};
   std::string objection{};            // If the verdict's own words do not say why it is ruled out.
   std::string break_even{}, lever{};  // Only of the first option. They may be empty.
+  std::string caveat{};               // Of a verdict that is met.
+  std::optional<double> promise{};    // The service level that the user wants.
+  bool is_minor{};                    // The first page leaves it out. Such options come last.
 };
 
 inline constexpr std::size_t most_paper_options = 5;  // More columns do not fit on A4.
 inline constexpr const char* paper_cost_label = "Cost a month";
 
-// The tables of both pages, without the recommendation. `options` must not be empty. `whole` is the first one, with all that runs next to its brokers.
+// The tables of all pages, without the recommendation. `options` must not be empty. `whole` is the first one, with all that runs next to its brokers.
 Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole);
 
 // Adds the requirements that go without saying, if they rule out an option: a design must work, and its vendor must support it.
@@ -87,7 +92,7 @@ std::string year_said(double month, const std::string& currency);  // "25,320 US
 
 std::shared_ptr<const Paper> signed_paper(Paper paper, const std::string& title, const std::string& author);
 
-std::string markdown(const Paper& paper);  // Both pages.
+std::string markdown(const Paper& paper);
 
 // `answer` is what the command prints. The advice must have alternatives.
 Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer);

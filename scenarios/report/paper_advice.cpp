@@ -16,8 +16,12 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/advice_answer.hpp"
 #include "scenarios/advise/answer/advice_total.hpp"
+#include "scenarios/advise/claims/claim_words.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
+#include "scenarios/advise/plan/growth.hpp"
+#include "scenarios/advise/plan/option_words.hpp"
+#include "scenarios/advise/plan/plan_words.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/report/paper.hpp"
 #include "scenarios/report/paper_answers.hpp"
@@ -40,6 +44,7 @@ PaperOption alternative_option(const Alternative& alternative, const Needs& need
   option.metrics = scorecard_metrics(alternative.candidate, needs);
   option.verdict = as_required(alternative.candidate.verdict);
   option.objection = alternative.objection;
+  option.caveat = requests_caveat(alternative.candidate, needs);
   return option;
 }
 
@@ -47,11 +52,22 @@ PaperOption alternative_option(const Alternative& alternative, const Needs& need
 std::vector<PaperOption> advised_options(const Advice& advice) {
   std::vector<Alternative> others(advice.alternatives.begin() + 1, advice.alternatives.end());
   if (advice.needs.plans_recovery())
-    std::erase_if(others, [&](const Alternative& one) { return !is_strategy(one.candidate.design.site, advice.needs); });
-  const auto rank = [](const Alternative& one) {
-    return std::tuple(!one.objection.empty(), std::isfinite(one.candidate.figures.cost) ? one.candidate.figures.cost : 0);
+    std::erase_if(others, [&](const Alternative& one) { return !is_asked_about(one) && !is_strategy(one.candidate.design.site, advice.needs); });
+  const bool has_one_machine = std::ranges::any_of(advice.alternatives, [](const Alternative& one) { return is_one_machine(one.candidate.design); });
+  const auto is_minor = [&](const Alternative& one) {
+    const Design& design = one.candidate.design;
+    return advice.fits && !is_asked_about(one) && (!design.site.unsupported.empty() || (has_one_machine && design.brokers == 1));
+  };
+  const auto rank = [&](const Alternative& one) {
+    return std::tuple(is_minor(one), !one.objection.empty(), std::isfinite(one.candidate.figures.cost) ? one.candidate.figures.cost : 0);
   };
   std::stable_sort(others.begin(), others.end(), [&](const Alternative& a, const Alternative& b) { return rank(a) < rank(b); });
+  for (std::size_t i = others.size(), kept = i; i-- > 0 && kept >= most_paper_options;) {  // Those that get no column move to the end.
+    if (is_asked_about(others[i])) continue;
+    const auto spare = others.begin() + static_cast<std::ptrdiff_t>(i);
+    std::rotate(spare, spare + 1, others.end());
+    --kept;
+  }
   std::vector<PaperOption> options{option_without_figures(advice.alternatives.front().title, advice.alternatives.front().candidate, advice.needs)};
   options.front().metrics = advice.report.metrics;
   options.front().standing = advice.fits ? "Recommended" : "Closest";
@@ -59,7 +75,9 @@ std::vector<PaperOption> advised_options(const Advice& advice) {
   options.front().objection = advice.alternatives.front().objection;
   options.front().break_even = advice.break_even;
   options.front().lever = advice.lever;
-  for (const Alternative& other : others) options.push_back(alternative_option(other, advice.needs));
+  options.front().caveat = requests_caveat(advice.choice.value(), advice.needs);
+  options.front().promise = advice.needs.promise;
+  for (const Alternative& other : others) options.emplace_back(alternative_option(other, advice.needs)).is_minor = is_minor(other);
   return options;
 }
 
@@ -67,9 +85,10 @@ std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
   std::vector<Paper::Line> lines;
   for (const Reason& line : business_lines(needs)) lines.push_back({line.subject, without_instructions(line.words)});
   if (lines.empty() || lines.front().label != "Load") lines.insert(lines.begin(), {"Load", load_said(needs)});
-  lines.front().words += "; " + load_amount(needs.peak(), needs) + " at peaks" + (load.is_task_assumed ? "; one task in each process is assumed" : "");
+  lines.front().words += "; " + needed_said(needs) + (load.is_task_assumed ? "; one task in each process is assumed" : "");
+  if (needs.growth) lines.push_back({"Growth", fmt::format("{:g} % a year; the options are sized for the end of year 1", 100 * *needs.growth)});
   if (needs.asked_uptime() > 0) lines.push_back({"Availability", analysis::level_text(needs.asked_uptime()) + (needs.uptime ? "" : " (assumed)")});
-  if (needs.promise) lines.push_back({"Service level", analysis::level_text(*needs.promise) + " in 95 of 100 months"});
+  if (needs.promise) lines.push_back({"Service level", analysis::level_text(*needs.promise) + " in 95 of 100 months, and of all requests"});
   if (needs.least_zones() > 1)
     lines.push_back({analysis::capitalized(place_words(needs).zone) + 's',
                      fmt::format("at least {}{}{}", needs.least_zones(),
@@ -92,7 +111,8 @@ std::vector<std::string> further_requirements(const Advice& advice, const std::v
   namespace named = analysis::named;
   const Needs& needs = advice.needs;
   std::set<std::string_view> listed{named::uptime_all, named::demand_met, named::uptime_promise, named::zones, named::cost_month};
-  if (!needs.start) listed.insert({named::rto, named::rpo, named::latency_p99, named::regions_outside, zone_outage_metric});
+  if (!needs.start)
+    listed.insert({named::rto, named::rpo, named::latency_p99, named::regions_outside, named::requests_succeeded, named::throughput_healthy, zone_outage_metric});
   std::vector<std::string> all;
   const auto add = [&](const std::string& words) {
     if (std::ranges::find(all, words) == all.end()) all.push_back(words);
@@ -132,13 +152,41 @@ void describe_whole(const Advice& advice, Paper& paper) {
   paper.bill.left_out = left_off_the_bill(whole, advice.needs);
   if (!has_larger_whole(advice)) return;
   const char* scope = advised_scope(advice.needs);
-  for (Paper::Row& row : paper.figures)
-    if (row.label == paper_cost_label) row.label += fmt::format(", only {}", scope);
+  for (std::vector<Paper::Row>* rows : {&paper.figures, &paper.differences})
+    for (Paper::Row& row : *rows)
+      if (row.label == paper_cost_label) row.label += fmt::format(", only {}", scope);
   for (Paper::Line& line : paper.answers)
     if (line.label == paper_year_label) line.words.insert(0, fmt::format("for {}, ", scope));
   paper.alarms.insert(paper.alarms.begin(),
                       fmt::format("This page covers only {}. The whole installation has {} machines and costs {} a month, or {}.", scope,
                                   machines_of(whole), paper.bill.total, year_said(whole.figures.cost, advice.currency)));
+}
+
+std::string reason_for_choice(const Advice& advice) {
+  const Needs& needs = advice.needs;
+  std::string words = has_totals(advice) ? "Within 1 %, it has the lowest yearly total of the designs that meet every requirement"
+                                         : "It is the cheapest design that meets every requirement";
+  if (!needs.start && !needs.allows_more_regions()) words += " in one region";
+  words += needs.lasting ? ", with the layout that the third year needs." : ".";
+  if (requests_caveat(advice.choice.value(), needs).empty()) return words;
+  return words + product_of(needs).words.say(" But only its {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +
+         ": fewer requests than that succeed.";
+}
+
+void add_outlook(const Advice& advice, Paper& paper) {
+  const auto lines_of = [](const std::vector<analysis::AnswerLine>& all) {
+    std::vector<Paper::Line> lines;
+    for (const analysis::AnswerLine& line : all)
+      if (!line.words.empty()) lines.push_back({line.figure, without_instructions(line.words)});
+    return lines;
+  };
+  const std::string gives_up = choice_gives_up(advice);
+  const std::vector<Paper::Line> next = lines_of({yearly_bills_line(advice), next_step_line(advice)});
+  paper.answers.insert(paper.answers.begin() + (paper.answers.empty() ? 0 : 1), next.begin(), next.end());
+  std::ranges::copy(lines_of({backup_line(advice), {"Main cause", advice.main_cause}}), std::back_inserter(paper.answers));
+  std::ranges::copy(lines_of(year_lines(advice)), std::back_inserter(paper.sizes));
+  std::ranges::copy(lines_of({reserves_line(advice), library_line(advice), {gives_up_figure, gives_up.empty() ? "" : "it is " + gives_up}}),
+                    std::back_inserter(paper.sizes));
 }
 
 }  // namespace
@@ -153,27 +201,27 @@ Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
   }
   Paper paper = paper_of(options, whole);
   const Cluster& cluster = options.front().scenario->clusters[whole.cluster];
-  paper.subject = fmt::format("{} for {} {} {}{}", release_said(cluster), load_said(needs), needs.has_own_sites() ? "at" : "in", advice.place,
-                              analysis::scope_said({&product_of(needs).words, 1}));
-  std::string title = options.front().title;
+  paper.subject = fmt::format("{} for {} {} {}{}", release_said(cluster), load_said(as_stated(needs)), needs.has_own_sites() ? "at" : "in",
+                              advice.place, analysis::scope_said({&product_of(needs).words, 1}));
+  Needs on_one_platform = needs;
+  on_one_platform.platforms.clear();
+  std::string title = option_title(advice.choice->design, on_one_platform);
   title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
   if (const Site& site = advice.choice->design.site; is_strategy(site, needs) && site.regions.size() == 1 && !site.is_own)
     title = site_words({.regions = site.regions}) + ", with " + title;
+  if (!needs.platforms.empty()) title += ", on " + platform_called(Enum<Platform>::word(needs.runs_on()));
   paper.headline = advice.fits ? "Recommended: " + title : "No design meets every requirement";
   paper.sentences = {answer.sentences.front()};
-  if (const std::string gives_up = choice_gives_up(advice); advice.fits && std::isfinite(advice.choice->figures.cost))
-    paper.sentences.push_back((has_totals(advice) ? "Within 1 %, it has the lowest yearly total of the designs that meet every requirement"
-                                                  : "It is the cheapest design that meets every requirement") +
-                              (gives_up.empty() ? "" : "; but it is " + gives_up) + '.');
+  if (advice.fits && std::isfinite(advice.choice->figures.cost)) paper.sentences.push_back(reason_for_choice(advice));
+  if (lacks_one_machine(advice)) paper.notes.emplace_back(no_single_machine);
   paper.alarms = paper_alarms(advice);
-  paper.requirements = required_lines(needs, cluster.load);
+  paper.requirements = required_lines(as_stated(needs), cluster.load);
   if (const std::vector<std::string> further = further_requirements(advice, options); !further.empty())
     paper.requirements.push_back({"Also", analysis::listed(further)});
   add_obstacle_rules(options, paper);
   add_terms(*options.front().scenario, paper);
-  for (const analysis::AnswerLine& line : {backup_line(advice), library_line(advice)})
-    if (!line.words.empty()) paper.answers.push_back({line.figure, without_instructions(line.words)});
   if (advice.whole) describe_whole(advice, paper);
+  add_outlook(advice, paper);
   for (const Reason& way : advice.ways_out) paper.ways_out.push_back({way.subject, way.words});
   std::vector<Paper::Line> own;
   if (const auto assumed = assumptions_of(needs); !assumed.empty()) own.push_back({"Defaults", analysis::listed(assumed)});

@@ -11,7 +11,10 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/promise.hpp"
+#include "scenarios/advise/answer/advice_scorecards.hpp"
+#include "scenarios/advise/claims/promise.hpp"
 #include "scenarios/advise/lines.hpp"
+#include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
 
@@ -27,8 +30,8 @@ std::string yearly_cost_said(const PaperOption& option) {
     return words + ", and " + total + " with the expected failed requests" + (range.empty() ? "" : " (" + range + ')');
   const std::string currency = month->unit.substr(0, month->unit.find('/'));
   if (const std::optional<double> hours = charged_hours(nullptr, metrics).value_or(analysis::Metric{}).value)
-    words += fmt::format(". Add {} for each 1,000 {} that an hour of downtime costs you around the clock",
-                         analysis::rough_money_said(1000 * *hours, currency), currency);
+    words += fmt::format(". If an hour of downtime costs you 1,000 {}, failed requests add {} a year", currency,
+                         analysis::rough_money_said(1000 * *hours, currency));
   return words;
 }
 
@@ -68,17 +71,26 @@ std::string survival_said(const analysis::ClusterFigures& figures, const analysi
                      workers.empty() ? "" : ", and " + workers, beyond);
 }
 
-// The highest usual level that 95 of 100 months keep, and that the requests reach on average.
-std::string promise_said(const analysis::ClusterFigures& figures) {
+std::string promise_said(const analysis::ClusterFigures& figures, std::optional<double> wanted) {
   const analysis::Metric* promise = figures.find(analysis::named::uptime_promise);
   if (promise == nullptr || !promise->value) return {};
-  const double most = std::min(promise->low.value_or(*promise->value), figures.value(analysis::named::requests_succeeded).value_or(1));
-  double level = 0;
-  for (const double usual : analysis::usual_levels)
-    if (usual <= most) level = usual;
+  const double level = promisable_level(figures, wanted);
   if (level == 0) return "no usual level of availability";
   return fmt::format("{} availability a month, which allows {} of downtime. At least 19 of 20 months are expected to keep that",
                      analysis::level_text(level), analysis::time_said((1 - level) * seconds(analysis::month)));
+}
+
+// Empty unless the regions are those of a cloud.
+std::string places_said(const Scenario& scenario) {
+  std::vector<std::string> all;
+  for (const Region& region : scenario.topology.regions)
+    if (std::string words = region_said(scenario, region.name); words != region.name) all.push_back(std::move(words));
+  return all.empty() ? "" : "it runs in " + analysis::listed(all);
+}
+
+std::string certainty_said(const analysis::ClusterFigures& figures) {
+  const double share = figures.value(analysis::named::downtime_assumed).value_or(0);
+  return share < 0.005 ? "" : fmt::format("{:.0f} % of the expected downtime rests on failure rates or durations that are assumed, not measured", 100 * share);
 }
 
 }  // namespace
@@ -89,8 +101,10 @@ std::vector<Paper::Line> answer_lines(const PaperOption& option, const analysis:
   std::vector<Paper::Line> lines{{paper_year_label, cost},
                                  {"Break-even", option.break_even},
                                  {"It survives", survival_said(figures, card)},
-                                 {"You can promise", promise_said(figures)},
-                                 {"Largest lever", option.lever}};
+                                 {"Worst failure", worst_failure_said(card)},
+                                 {"You can promise", promise_said(figures, option.promise)},
+                                 {"Assumed", certainty_said(figures)},
+                                 {"Place", option.scenario == nullptr ? "" : places_said(*option.scenario)}};
   std::erase_if(lines, [](const Paper::Line& line) { return line.words.empty(); });
   return lines;
 }

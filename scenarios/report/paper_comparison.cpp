@@ -10,6 +10,7 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/compare/decision.hpp"
 #include "scenarios/explain/lever.hpp"
 #include "scenarios/report/paper.hpp"
@@ -39,11 +40,14 @@ std::vector<std::string> traits_of(const PaperOption& option) {
   const auto standby = scenario.operations ? scenario.operations->standby : std::nullopt;
   return {cluster.regions.size() > 1 ? fmt::format("{} {}s", cluster.regions.size(), is_own ? "site" : "region")
                                      : analysis::number_of(cluster.zones, is_own ? "hall" : "zone", is_own ? "halls" : "zones"),
+          platform_of(scenario),
           !standby                               ? ""
           : standby->kind == Standby::Kind::cold ? "cold standby"
           : standby->kind == Standby::Kind::warm ? "warm standby"
                                                  : "hot standby",
-          cluster.words.brokers(cluster.brokers), analysis::number_of(cluster.copies, "replica", "replicas"), cluster.words.partitions(cluster.partitions)};
+          cluster.words.brokers(cluster.brokers),
+          analysis::number_of(cluster.copies, "replica", "replicas"),
+          cluster.words.partitions(cluster.partitions)};
 }
 
 // Designs whose scenarios have one name are called by their files. Returns the shortest descriptions that tell them apart; empty if there are none.

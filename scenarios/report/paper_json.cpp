@@ -23,7 +23,7 @@ void from_json(const nlohmann::json& in, Paper::Cell& cell) {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Row, label, cells)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Bill, currency, items, total, parts, left_out, dates)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper, subject, headline, sentences, alarms, requirements, options, figures, losses, notes, picture, sizes, bill,
-                                   assumptions, first, ways_out, title, author, losses_title, answers)
+                                   assumptions, first, ways_out, title, author, losses_title, answers, differences)
 
 std::string paper_json(const Paper& paper) { return nlohmann::json(paper).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace); }
 

@@ -1,4 +1,4 @@
-// The decision paper as Markdown, in the order in which paper.js lays it out.
+// The decision paper as Markdown.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -28,6 +28,7 @@ std::string bullets(const std::vector<Paper::Line>& lines) {
 std::string options_markdown(const std::vector<std::string>& options, const std::vector<Paper::Row>& rows) {
   analysis::AnswerTable table{.headings = {{""}}};
   for (const std::string& option : options) table.headings.push_back({option});
+  if (!rows.empty()) table.headings.resize(1 + rows.front().cells.size());
   for (const Paper::Row& row : rows) {
     std::vector<std::string>& cells = table.rows.emplace_back(1, row.label);
     for (const Paper::Cell& cell : row.cells) cells.push_back(cell.note.empty() ? cell.text : cell.text + " – " + cell.note);
@@ -77,6 +78,7 @@ std::string markdown(const Paper& paper) {
   out += "**" + escaped(fmt::format("{}", fmt::join(paper.sentences, " "))) + "**\n\n" + bullets(paper.answers);
   for (const std::string& alarm : paper.alarms) out += "> **" + escaped(alarm) + "**\n\n";
   out += under_heading("Requirements", bullets(paper.requirements));
+  if (paper.options.size() > 1) out += under_heading("Where the options differ", options_markdown(paper.options, paper.differences));
   out += under_heading(paper.options.size() > 1 ? "Options" : "The design", options_markdown(paper.options, paper.figures));
   out += under_heading(paper.losses_title, options_markdown(paper.options, paper.losses));
   out += under_heading("Ways out", bullets(paper.ways_out));

@@ -14,13 +14,13 @@ async function printed_pages(page, hidden) {
   return pdf.match(/\/Type \/Page\b/g).length;
 }
 
-async function check_two_pages(page, least_points) {
-  is(page, await printed_pages(page, 'script'), 2, 'the printed pages of the paper');
+async function check_pages(page, least_points) {
+  is(page, await printed_pages(page, 'script'), 3, 'the printed pages of the paper');
   const points = await page.$$eval('.sheet', sheets => sheets.map(sheet => parseFloat(sheet.style.getPropertyValue('--printed'))));
-  check(points.length === 2 && points.every(size => size >= least_points), `${page.title_of_test}: the paper is printed in ${points} points`);
+  check(points.length === 3 && points.every(size => size >= least_points), `${page.title_of_test}: the paper is printed in ${points} points`);
 }
 
-const row = (page, label) => texts(page, `.options tr:has(> th:text-is("${label}")) td`);
+const row = (page, label) => texts(page, `.whole tr:has(> th:text-is("${label}")) td`);
 async function row_says(page, label, ...patterns) {
   const cells = await row(page, label);
   check(
@@ -31,32 +31,34 @@ async function row_says(page, label, ...patterns) {
 
 async function advice() {
   const page = await open(browser, `${folder}/advice.html`);
-  await check_two_pages(page, 8);
+  await check_pages(page, 8);
   await shows(page, '#paper h1', /^Recommended: 3 zones$/);
   await shows(page, '#paper .lead', /^Take 3 brokers in 3 zones of us-east-1/);
   await shows(page, '#paper .alarms li', /The whole installation has \d+ machines and costs [\d,]+ USD a month, or [\d,]+ USD a year\./);
-  await shows(page, '#paper dd', /^100 instances\/s; 125\/s at peaks; one task in each process is assumed$/, /^1,200 USD a month$/, /people on call/);
+  await shows(page, '#paper dd', /^100 instances\/s; 125\/s at peaks, 154\/s with the margin; one task in each process is assumed$/, /^1,200 USD a month$/, /people on call/);
   await shows(page, '#paper .title', /^Camunda 8\.9 for 100 instances\/s in us-east-1$/);
   await row_says(page, 'Verdict', /^✓ metRecommended/);
   await row_says(page, 'Cost a month, only the brokers', /^\d+ USD[\d,]+ USD a year$/);
   await row_says(page, 'Region destroyed', /^all fail for [\d.]+ (min|h) \(restore\)up to 24 h of data lost$/);
-  is(page, await page.locator('.options td:nth-child(2) .bad').count(), 0, 'red figures of a design that misses nothing');
+  is(page, await page.locator('.whole td:nth-child(2) .bad').count(), 0, 'red figures of a design that misses nothing');
   await shows(page, '#paper .area > b', /^Region us-east-2$/);
   await shows(page, '#paper .area li', /^Backups$/, /^Broker$/, /Elasticsearch$/, /Connectors$/);
   await shows(page, '#paper .pair td', /m7i\.xlarge/, /^User tasks$/);
-  await shows(page, '#paper .foot', /on \d{4}-\d\d-\d\d\. Calculated by nines \d.* Catalogue prices of \d{4}-\d\d-\d\d.*Page 2 of 2$/);
+  await shows(page, '#paper .foot', /on \d{4}-\d\d-\d\d\. Calculated by nines \d.* Catalogue prices of \d{4}-\d\d-\d\d.*Page 2 of 3$/);
 }
 
 async function both() {
   const page = await open(browser, `${folder}/both.html`);
-  await check_two_pages(page, 8);
+  await check_pages(page, 8);
   await page.evaluate(() => document.body.classList.add('with-details'));
-  is(page, await printed_pages(page, 'script'), 2 + (await printed_pages(page, '#paper')), 'the pages of the paper and the details');
+  is(page, await printed_pages(page, 'script'), 3 + (await printed_pages(page, '#paper')), 'the pages of the paper and the details');
   await shows(page, '#paper h1', /^Recommended: three-zones$/);
-  is(page, await texts(page, '.options thead th'), ['three-zones', 'one-zone'], 'the columns');
+  is(page, await texts(page, '.whole thead th'), ['three-zones', 'one-zone'], 'the columns');
   await row_says(page, 'Verdict', /^✓ metRecommended/, /^✗ not metIt misses an availability of at least 99\.985 % by .* a year\.$/);
+  const differences = await page.$$eval('.differences tbody tr', rows => rows.map(one => [...one.querySelectorAll('td')].map(cell => cell.textContent)));
+  check(differences.length >= 4 && differences.length <= 8 && differences.every(([one, other]) => one !== other), `the first page has ${differences}`);
   await row_says(page, 'Zone destroyed', /^\d+ % fail for [\d.]+ s; jobs wait [\d.]+ min$/, /all data lost$/);
-  await shows(page, '.options .group', /No data are lost unless a cell says so\.$/);
+  await shows(page, '.whole .group', /No data are lost unless a cell says so\.$/);
   await row_says(page, 'Region destroyed', /\(restore\)up to 6 h of data lost$/, /all data lost$/);
   is(page, await page.locator('.choose option:checked').textContent(), 'three-zones', 'the design in the details');
 }
@@ -75,10 +77,10 @@ async function long_texts() {
   changed_page(`${folder}/both.html`, `${folder}/long.html`, data => {
     const paper = (data.paper = changed(data.paper));
     paper.alarms = paper.sentences = paper.notes = Array(9).fill(markup.repeat(30));
-    for (const list of [paper.options, ...[...paper.figures, ...paper.losses].map(one => one.cells)]) list.push(...list);
+    for (const list of [paper.options, ...[...paper.figures, ...paper.losses, ...paper.differences].map(one => one.cells)]) list.push(...list);
   });
   const page = await open(browser, `${folder}/long.html`, {width: 390});
-  await check_two_pages(page, 4.5); // The type stops shrinking at 4 points.
+  await check_pages(page, 4.5); // The type stops shrinking at 4 points.
   await check_layout(page);
   is(page, await page.locator('#paper img, #paper b:text-is("bold")').count(), 0, 'elements from texts');
   for (const part of ['h1', 'thead th', '.parts li', '.bill td', 'dd']) await shows(page, `#paper ${part}`, /<img src=x><\/script>/);
@@ -87,9 +89,9 @@ async function long_texts() {
 
 async function sites() {
   const page = await open(browser, `${folder}/sites.html`);
-  await check_two_pages(page, 8);
+  await check_pages(page, 8);
   await shows(page, '#paper h1', /^Recommended: two sites and a small third$/);
-  is(page, (await texts(page, '.options thead th')).length, 4, 'the columns');
+  is(page, (await texts(page, '.whole thead th')).length, 5, 'the columns');
   await row_says(page, 'Site destroyed', /% fail for \d+ s \([^)]+\)$/, /\(failover\)/, /of data lost$/);
   await shows(page, '#paper .area > :is(b, span)', /^Site leipzig$/, /^Hall 1$/);
   check(!(await texts(page, '#paper th, #paper .area')).some(text => /\b(zone|region)/i.test(text)), 'own sites are called regions or zones');

@@ -160,7 +160,7 @@ std::string given_up_said(const DesignStanding& chosen, const DesignStanding& ot
   const std::vector<std::string> all = given_up(chosen, other);
   std::string words;
   for (std::size_t i = 0; i < std::min(most, all.size()); ++i) words += (i == 0 ? "" : "; ") + all[i];
-  return all.size() > most ? words + "; and more" : words;
+  return all.size() > most ? words + " (" + std::to_string(most) + " of " + std::to_string(all.size()) + " differences)" : words;
 }
 
 std::optional<std::size_t> safest_rival(const DesignStanding& chosen, std::span<const DesignStanding> rivals) {

@@ -70,14 +70,20 @@ std::vector<std::vector<std::size_t>> equal_losses(std::span<const NamedScorecar
   return groups;
 }
 
-// "node or disk", "zone, even for good". `fails` is the verb for losses that end.
+// "node or disk", "zone (or destroyed)". `fails` is the verb for losses that end.
 std::string losses_called(const Scorecard& card, const std::vector<std::size_t>& rows, const std::string& fails = {}) {
   const auto ends = [&](std::size_t r) { return card[r].row->loss.value().verb == "fails"; };
   if (!ends(rows.front())) return in_sentence(card[rows.front()].title);
-  if (!ends(rows.back())) return noun_of(card[rows.front()]) + fails + ", even for good";
+  if (!ends(rows.back())) return noun_of(card[rows.front()]) + (fails.empty() ? " (or destroyed)" : fails + " or is destroyed");
   std::string words;
   for (const std::size_t r : rows) words += (r == rows.front() ? "" : r == rows.back() ? " or " : ", ") + noun_of(card[r]);
   return words + fails;
+}
+
+double per_year_of(const Scorecard& card, const std::vector<std::size_t>& rows) {
+  double sum = 0;
+  for (const std::size_t r : rows) sum += card[r].loss.value_or(LossOutcome{}).per_year;
+  return sum;
 }
 
 // "12 days", "5 months", "500 years"
@@ -100,9 +106,7 @@ std::vector<std::vector<std::string>> loss_cells(const Scorecard& card, ScoreDet
   for (const std::vector<std::size_t>& group : groups) {
     const std::optional<LossOutcome>& loss = card[group.front()].loss;
     if (!loss) return {{"any", "-", not_recorded, not_recorded}};
-    double per_year = 0;
-    for (const std::size_t r : group) per_year += card[r].loss.value().per_year;
-    rows.push_back({losses_called(card, group), interval_said(per_year),
+    rows.push_back({losses_called(card, group), interval_said(per_year_of(card, group)),
                     failing_said(*loss, "") + (loss->cause.empty() ? "" : " (" + loss->cause + ')'), lost_said(*loss)});
   }
   return rows;
@@ -185,6 +189,12 @@ std::vector<JoinedRows> joined_rows(std::span<const NamedScorecard> designs) {
   for (const std::vector<std::size_t>& group : equal_losses(designs))
     all.push_back({capitalized(losses_called(first, group, " fails")), group.front()});
   return all;
+}
+
+double joined_per_year(std::span<const NamedScorecard> designs, std::size_t row) {
+  for (const std::vector<std::size_t>& group : equal_losses(designs))
+    if (group.front() == row) return per_year_of(designs.front().card, group);
+  return 0;
 }
 
 AnswerTable side_by_side(std::span<const NamedScorecard> designs) {

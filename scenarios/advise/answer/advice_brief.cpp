@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -16,6 +17,8 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/advice_answer.hpp"
 #include "scenarios/advise/answer/advice_total.hpp"
+#include "scenarios/advise/clients/client_plan.hpp"
+#include "scenarios/advise/plan/plan_words.hpp"
 #include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/run/evaluation.hpp"
@@ -58,6 +61,8 @@ std::vector<std::string> all_assumptions(const Advice& advice, analysis::Cluster
 std::string verdict_cell(const OptionRow& row, const Advice& advice) {
   const analysis::DesignVerdict verdict = as_required(row.verdict);
   const bool names_one = verdict.obstacles.empty() && !verdict.missed.empty();
+  if (verdict.is_met() && 1 - row.failed_minutes / minutes_a_year < advice.needs.asked_uptime())
+    return analysis::verdict_text(verdict) + ", not by requests";
   const std::string safety = verdict.is_met() && row.design ? safety_said(*row.design, advice) : "";
   return analysis::verdict_text(verdict) + (names_one        ? ": " + analysis::requirement_named(verdict.missed.front())
                                             : safety.empty() ? ""
@@ -74,7 +79,9 @@ analysis::AnswerTable options_table(const Advice& advice) {
                                    known(row.down_minutes, analysis::time_said(60 * row.down_minutes)),
                                    known(row.failed_minutes, analysis::percent_up(1 - row.failed_minutes / minutes_a_year)), verdict};
     if (has_totals(advice)) cells[2] = total_cell(row.design.value_or(advice.choice.value()), advice).text;
-    const auto is_same = [&](const std::vector<std::string>& other) { return std::equal(cells.begin() + 1, cells.end(), other.begin() + 1); };
+    const auto is_same = [&](const std::vector<std::string>& other) {
+      return other == cells || (advice.needs.platforms.empty() && std::equal(cells.begin() + 1, cells.end(), other.begin() + 1));
+    };
     if (std::none_of(table.rows.begin(), table.rows.end(), is_same)) table.rows.push_back(std::move(cells));
   };
   const auto add_site = [&](const Alternative& one) {
@@ -86,6 +93,8 @@ analysis::AnswerTable options_table(const Advice& advice) {
   };
   if (advice.alternatives.empty()) return {};
   add_site(advice.alternatives.front());
+  for (const Alternative& one : std::span(advice.alternatives).subspan(1))
+    if (is_asked_about(one)) add_site(one);
   // A design that can be had is of more use than one that is ruled out.
   for (const bool is_met : {true, false}) {
     for (const Reason& reason : advice.reasons)
@@ -95,7 +104,7 @@ analysis::AnswerTable options_table(const Advice& advice) {
   }
   for (const Reason& reason : advice.reasons)
     if (reason.row && reason.options.empty()) add(*reason.row, verdict_cell(*reason.row, advice));
-  table.rows.resize(std::min(table.rows.size(), most_options + 1));
+  table.rows.resize(std::min(table.rows.size(), most_options));
   return table.rows.size() > 1 ? table : analysis::AnswerTable{};
 }
 
@@ -105,7 +114,9 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   if (!advice.choice) return whole;
   analysis::ShortAnswer answer = whole;
   answer.title = advice_title(advice);
-  answer.next.emplace_back("More: --full");
+  answer.losses = {};
+  if (answer.next.empty()) answer.next.emplace_back();
+  answer.next.front() += answer.next.front().empty() ? "More: --full" : ". More: --full";
   if (answer.table.rows.empty() && advice.fits) answer.table = options_table(advice);
   const analysis::ClusterFigures figures = figures_of_choice(advice);
   using enum analysis::BriefLines::Need;
@@ -114,20 +125,23 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   for (analysis::Score& score : own.card)
     if (score.row->metric == analysis::named::cost_month && std::isfinite(advice.choice->figures.cost)) score.words = brief_cost_words(advice);
   for (AnswerLine& line : analysis::score_lines({&own, 1}, analysis::ScoreDetail::brief)) lines.add(std::move(line));
-  for (AnswerLine& line : total_lines(advice)) lines.add(std::move(line));
-  answer.losses = analysis::loss_table({&own, 1}, analysis::ScoreDetail::brief);
-  for (const AnswerLine& line : whole.lines)
-    if (line.figure == gives_up_figure) lines.add(line);
-  lines.add(tiered_storage_line(*advice.choice, advice.needs));
-  lines.add(disaster_line(advice));
-  lines.add(backup_line(advice));
-  lines.add(library_line(advice));
-  lines.add(analysis::power_loss_line(figures));
+  lines.add(yearly_bills_line(advice));
+  const bool must_set_clients = !client_plan(advice.needs, advice.choice->design.site.regions.size()).words.empty();
+  lines.add(library_line(advice), must_set_clients ? always : useful);
+  lines.add(next_step_line(advice), important);
+  lines.add({"Break-even", analysis::plain(advice.break_even)}, important);
+  lines.add({"Worst case", worst_failure_said(own.card)}, important);
   lines.add(analysis::unsealing_line(figures), important);
+  lines.add(tiered_storage_line(*advice.choice, advice.needs), important);
+  for (const AnswerLine& line : whole.lines)
+    if (line.figure == gives_up_figure) lines.add(line, useful);
+  for (const AnswerLine& line : {disaster_line(advice), backup_line(advice), analysis::power_loss_line(figures)}) lines.add(line, useful);
   lines.assume(all_assumptions(advice, figures));
   if (!advice.fits)
     for (const Reason& way : advice.ways_out) lines.add({way.subject, with_options(way)});
+  const std::vector<std::string> files = answer.next;
   lines.fit_into(answer, analysis::most_lines_of_an_advice);
+  answer.next = files;  // They never give way.
   return answer;
 }
 

@@ -7,7 +7,10 @@
 #include <vector>
 
 #include "analysis/report/brief_answer.hpp"
+#include "analysis/report/format.hpp"
+#include "analysis/report/scorecard/frequency.hpp"
 #include "analysis/report/scorecard/standing.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/run/conclusion.hpp"
@@ -36,7 +39,51 @@ analysis::NamedScorecard scorecard_of_choice(const Advice& advice) {
     if (score.row->is_verdict())
       score.words = !verdict.is_met() && verdict.missed.empty() ? score.text + ": see above"
                                                                 : verdict_words(verdict, advice.report.expectations, analysis::requirement_named);
+  const std::string caveat = requests_caveat(advice.choice.value(), advice.needs);
+  for (analysis::Score& score : card) {
+    if (score.row->is_verdict() && !caveat.empty()) score.words += "; but " + caveat;
+    if (score.row->metric == analysis::named::throughput_healthy && score.is_known)
+      score.words += "; " + needed_said(advice.needs) + (advice.needs.growth ? " (in a year)" : "");
+  }
   return {{}, std::move(card)};
+}
+
+bool lacks_one_machine(const Advice& advice) {
+  const Needs& needs = advice.needs;
+  const bool needs_second_store =
+      needs.business.hosting == Hosting::managed || (needs.business.storage == StorageKind::rdbms && needs.business.has("optimize"));
+  if (!advice.fits || advice.alternatives.empty() || needs.start || !needs.only.empty() || !needs.without.empty() || needs_second_store) return false;
+  return std::ranges::none_of(advice.alternatives, [](const Alternative& one) { return matches(one.candidate.design, "machines=1"); });
+}
+
+std::string requests_caveat(const Candidate& design, const Needs& needs) {
+  const bool do_requests_miss = design.verdict.is_met() && 1 - design.failed_minutes / minutes_a_year < needs.asked_uptime();
+  return do_requests_miss ? "requests miss " + analysis::level_text(needs.asked_uptime()) : "";
+}
+
+std::string needed_said(const Needs& needs) {
+  const std::string with_margin = load_amount(needs.least_capacity(), needs), peak = load_amount(needs.peak(), needs);
+  return peak + " at peaks" + (with_margin == peak ? "" : ", " + with_margin + " with the margin");
+}
+
+std::string worst_failure_said(const analysis::Scorecard& card) {
+  const auto weight = [](const analysis::Score& score) {
+    const analysis::LossOutcome loss = score.loss.value_or(analysis::LossOutcome{});
+    return std::tuple(loss.lost_s, loss.share * loss.seconds, loss.per_year);
+  };
+  const analysis::Score worst = std::ranges::max(card, {}, weight);
+  if (!worst.loss) return {};
+  const auto called = [](const analysis::Score& score) {
+    const double per_year = score.loss.value().per_year;
+    std::string title = score.title;
+    title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
+    return title + (per_year > 0 ? " (" + analysis::frequency_said(per_year) + "): " : ": ");
+  };
+  std::string words = called(worst) + analysis::lost_work_said(worst.loss->lost_s) + "; " + failing_said(*worst.loss, " of the requests fail");
+  const analysis::Score longest = std::ranges::max(card, {}, [&](const analysis::Score& score) { return std::get<1>(weight(score)); });
+  if (longest.loss && std::get<1>(weight(longest)) > std::get<1>(weight(worst)))
+    words += ". Longest outage: " + called(longest) + failing_said(*longest.loss);
+  return words;
 }
 
 analysis::Metrics scorecard_metrics(const Candidate& design, const Needs& needs) {

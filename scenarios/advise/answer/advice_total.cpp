@@ -1,5 +1,6 @@
 #include "scenarios/advise/answer/advice_total.hpp"
 
+#include <algorithm>
 #include <cmath>
 
 #include "analysis/report/layout.hpp"
@@ -38,6 +39,8 @@ analysis::Sheet totals_sheet(const Advice& advice) {
   const auto money = [&](double amount) { return analysis::Cell{analysis::money_said(amount, advice.currency), amount}; };
   const auto add = [&](const std::string& title, const Candidate& design, const char* fits, const std::string& options) {
     if (!std::isfinite(design.total)) return;
+    const auto is_same = [&](const std::vector<analysis::Cell>& row) { return row[0].text == title && row[3].value == design.total; };
+    if (std::ranges::any_of(sheet.rows, is_same)) return;
     const double bill = 12 * design.figures.cost;
     sheet.rows.push_back({{title}, money(bill), money(design.total - bill), money(design.total), {fits}, {options.empty() ? "" : options.substr(1)}});
   };

@@ -227,6 +227,7 @@ Result<void> check_helm_needs(const Needs& needs, const Catalogs& catalogs) {
   const ProfileEntry* entry = catalogs.profile(needs.profile);
   if (entry == nullptr) return {};  // The search reports it, with the names that would be right.
   if (auto checked = check_helm_chart(product_or_default(entry->product), needs.profile, needs.has_pods()); !checked) return checked;
+  if (!needs.platforms.empty()) return no_values("they are for one platform, and --platform names several");
   if (needs.start && needs.start->keeps >= Start::Keeps::brokers) return no_values(uneven_layout);
   return {};
 }

@@ -4,6 +4,8 @@
 #include <cmath>
 #include <vector>
 
+#include "scenarios/advise/design.hpp"
+#include "scenarios/cli/options/words.hpp"
 #include "scenarios/schema/hours.hpp"
 #include "scenarios/text/quantity.hpp"
 
@@ -89,6 +91,47 @@ OptionValue downtime_cost(std::optional<cost::Money>& out) {
 OptionValue hours_of_week(std::string& out) {
   const auto is_valid = [](std::string_view written) { return read_hours(written).has_value(); };
   return text(out, is_valid, hours_expected);
+}
+
+OptionValue yearly_growth(std::optional<double>& out) {
+  const auto read = [&out](std::string text) {
+    constexpr double most_percent = 500;
+    std::erase(text, ' ');
+    const std::size_t sign = text.find('%');
+    if (sign == std::string::npos || !has_word("% %/year %ayear", text.substr(sign))) return false;
+    const double percent = read_count(text.substr(0, sign)).value_or(-1);
+    out = percent > 0 ? std::optional(percent / 100) : std::nullopt;
+    return percent >= 0 && percent <= most_percent;
+  };
+  const auto stored = [&out] { return out ? std::vector{percent_text(*out)} : std::vector<std::string>(); };
+  return {.read = read, .expected = "a yearly growth from 0% to 500%, such as 40%", .stored = stored};
+}
+
+OptionValue platforms(Needs& out) {
+  OptionValue value = choice(out.platform, "kubernetes openshift vm bare-metal");
+  value.read = [&out, read_one = value.read](const std::string& text) {
+    out.platforms.clear();
+    for (const std::string& name : comma_separated(text)) {
+      if (!read_one(name)) return false;
+      if (std::ranges::count(out.platforms, out.runs_on()) == 0) out.platforms.push_back(out.runs_on());
+    }
+    if (out.platforms.empty()) return false;
+    out.platform = out.platforms.front();
+    if (out.platforms.size() == 1) out.platforms.clear();
+    return true;
+  };
+  value.stored = [&out, one = value.stored] {
+    std::string names;
+    for (const Platform platform : out.platforms) names += (names.empty() ? "" : ",") + std::string(Enum<Platform>::word(platform));
+    return names.empty() ? one() : std::vector{names};
+  };
+  return value;
+}
+
+OptionValue storage_kind(std::optional<StorageKind>& out) {
+  OptionValue value = choice(out, "elasticsearch opensearch rdbms");
+  value.read = [read = value.read](const std::string& text) { return read(text == "postgresql" ? "rdbms" : text); };
+  return value;
 }
 
 OptionValue disk_price(Premises& out) {

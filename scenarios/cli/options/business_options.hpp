@@ -16,6 +16,9 @@ OptionValue hours(std::optional<double>& out);                                  
 OptionValue payload(std::optional<std::int64_t>& out);
 OptionValue downtime_cost(std::optional<cost::Money>& out);  // "4000EUR", "4,000 EUR/h"
 OptionValue hours_of_week(std::string& out);                 // "Mon-Fri 8-18"
+OptionValue yearly_growth(std::optional<double>& out);       // "40%". 0% is none.
+OptionValue platforms(Needs& out);                           // "kubernetes,vm"
+OptionValue storage_kind(std::optional<StorageKind>& out);
 OptionValue disk_price(Premises& out);
 // A value in YAML. `text` is the member in which `read` keeps it.
 OptionValue yaml(Premises& out, Errors (*read)(const Node&, Premises&), std::string Premises::*text, const std::string& expected);

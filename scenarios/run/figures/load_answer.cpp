@@ -122,20 +122,26 @@ Metrics solve(const Scenario& scenario, const world::Options& world, std::size_t
     lost(
         named::throughput_node_lost, [](const Deployment& d) { return workload::node_lost(d); },
         [&](const workload::Loss& loss) { return lost_node(deployment, loss); });
-  if (std::set<std::uint16_t>(deployment.zone_of.begin(), deployment.zone_of.end()).size() > 1)
+  const std::size_t zones = std::set(deployment.zone_of.begin(), deployment.zone_of.end()).size();
+  const std::size_t regions = std::set(deployment.region_of.begin(), deployment.region_of.end()).size();
+  const bool fails_over = world::failover_of(world, index) != nullptr;
+  const auto region_said = [&](const workload::Loss& loss) {
+    return (fails_over ? "after a failover, " : "") + world.topology.regions[static_cast<std::size_t>(loss.which)].name;
+  };
+  if (zones > 1 && zones == regions && fails_over)  // Each zone is a whole region.
+    lost(
+        named::throughput_zone_lost, [](const Deployment& d) { return workload::region_lost_with_failover(d); }, region_said);
+  else if (zones > 1)
     lost(
         named::throughput_zone_lost, [&](const Deployment& d) { return with_controllers(workload::zone_lost(d), failure::Scope::zone, world, index); },
         [&](const workload::Loss& loss) { return world.topology.zones[static_cast<std::size_t>(loss.which)].name; });
-  if (std::set<std::uint16_t>(deployment.region_of.begin(), deployment.region_of.end()).size() > 1) {
-    const bool fails_over = world::failover_of(world, index) != nullptr;
+  if (regions > 1) {
     lost(
         named::throughput_region_lost,
         [&](const Deployment& d) {
           return fails_over ? workload::region_lost_with_failover(d) : with_controllers(workload::region_lost(d), failure::Scope::region, world, index);
         },
-        [&](const workload::Loss& loss) {
-          return (fails_over ? "after a failover, " : "") + world.topology.regions[static_cast<std::size_t>(loss.which)].name;
-        });
+        region_said);
   }
   return out;
 }

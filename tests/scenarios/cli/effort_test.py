@@ -50,12 +50,14 @@ class Effort(unittest.TestCase):
         self.assertRegex(self.call("run etcd-three-zones --method exact -o e.html --verbose").stderr, r"reusing \d+ samples")
 
     def test_a_look_continues_the_one_before_and_gets_the_same_bits(self):
-        rare = "  region: {scope: region, effect: stop, rate: 0.1/year, duration: 10min}\n"
-        (self.folder / "k.yaml").write_text(KAFKA % 20 + rare)
-        self.assertIn("reusing 100 replications", self.call("run k.yaml --method auto --verbose").stderr)
-        early = count, metrics = self.answer("--method auto")
-        self.assertIn("episodes", metrics[DOWNTIME]["method"])
-        self.assertEqual(self.answer(f"--replications {count}"), early)
+        scenario = KAFKA % 20 + "  region: {scope: region, effect: stop, rate: 0.1/year, duration: 30min}\n"
+        (self.folder / "k.yaml").write_text(scenario)
+        down = self.answer("--method auto")[1][DOWNTIME]
+        self.assertIn("episodes", down["method"])
+        (self.folder / "k.yaml").write_text(scenario + f"expect: [{DOWNTIME} <= {down['value']:.4f}]\n")
+        self.assertIn("reusing 100 replications", self.call("run k.yaml --method auto --verbose", (0, 4, 7)).stderr)
+        continued = self.answer("--method auto", (0, 4, 7))
+        self.assertEqual(self.answer(f"--replications {continued[0]}", (0, 4, 7)), continued)
 
     def test_given_replications_and_plain_runs_keep_their_years(self):
         self.assertEqual(self.answer("--method auto --replications 950")[0], 950)

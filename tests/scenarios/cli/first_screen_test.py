@@ -67,13 +67,13 @@ class FirstScreen(unittest.TestCase):
         self.assertRegex(text, r"Verdict +✗ cannot work")
         self.assertIn("2,000 needed", " ".join(text.split()))
 
-    def test_an_advice_takes_at_most_36_lines(self):
+    def test_an_advice_takes_at_most_24_lines(self):
         for call in first(2, ("--region frankfurt --load 20,000/day --tasks 10 --retention 30days --uptime 99.95% --budget 2500EUR --helm values.yaml",
                               "--profile etcd-3.6 --region frankfurt --load 500/s --rto 1h --rpo 5min --latency 200ms --budget 5000EUR",
                               "--profile nats-2.14 --region us-east-1")):
             with self.subTest(call):
                 text = self.nines("advise " + call)
-                self.assertLessEqual(len(without_alarms(text)), 36, text)
+                self.assertLessEqual(len(without_alarms(text)), 24, text)
                 self.assertEqual(labels(text)[:2], ["Verdict", "Cost"])
                 self.assertRegex(text, r"Verdict +✓ met: ")
                 self.assertRegex(text, r"Option +A month +Down a year")

@@ -54,7 +54,7 @@ class Retention(unittest.TestCase):
         said = self.nines(HOSPITAL + " --write plan.yaml --helm values.yaml -o paper.md")
         self.assertRegex(said, r"Backups +every 14 min, kept for 3 days, in germanynorth")
         self.assertIn("germanynorth, which has no zones", said)
-        self.assertRegex(said, r"zone, even for good .* for [\d.]+ s \(election\)", "a lost zone must not take the only identity provider")
+        self.assertRegex(said, r"zone (or destroyed) .* for [\d.]+ s \(election\)", "a lost zone must not take the only identity provider")
         self.assertRegex(said, r"data deleted .* up to 15 min")
         self.assertNotRegex((self.folder / "paper.md").read_text(), r"(?m)^\|$")
         of_values = json.loads(self.nines("run values.nines.yaml --method exact --format json"))

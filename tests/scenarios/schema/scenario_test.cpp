@@ -488,7 +488,7 @@ TEST(Scenario, WhatIsProbablyNotMeantIsWarnedOf) {
   EXPECT_EQ(warning("brokers: 3\n", "brokers: 6\n"), "6 brokers share 3 nodes; one node's loss takes several");
   EXPECT_EQ(warning("nodes: 3", "nodes: 2"), "2 nodes for 3 zones; some zones stay empty");
   EXPECT_EQ(warning("  load: {appends: 10/s, size: 1KiB}\n", ""),
-            "no load: a cluster that carries nothing elects a little otherwise; write 'load: none' if that is meant");
+            "no load: elections take a slightly different time in an idle cluster; write 'load: none' if that is meant");
   EXPECT_EQ(warning("  load: {appends: 10/s, size: 1KiB}\n", "  load: none\n"), "none");
   const std::string shares =
       "  placement: {zoneAware: [{zone: us-east-1/a, replicas: 1, priority: 3}, {zone: us-east-1/b, replicas: 1, priority: 2}, {zone: us-east-1/c, "

@@ -1,8 +1,8 @@
 'use strict';
-// The decision paper: two sheets before the details of an advice or a comparison. scenarios/report/paper.hpp has its words.
+// The decision paper: three sheets before the details of an advice or a comparison. scenarios/report/paper.hpp has its words.
 const paper = data.paper ?? null;
 
-// No text may push the paper onto a third page. The details have the whole texts.
+// No text may push the paper onto a fourth page. The details have the whole texts.
 const paper_words = (text, most = 420) => shortened(expected(text), most);
 const paper_name = text => shortened(text, 60);
 
@@ -46,19 +46,19 @@ function loss_row({label, cells}) {
   return el('tr', null, el('th', {scope: 'row'}, label), cells.map(loss_cell));
 }
 
-function options_table() {
-  const usual = paper.losses.some(row => row.cells.some(cell => cell.note === usual_loss_note)) && el('small', null, ' No data are lost unless a cell says so.'),
+function options_table({name, label, figures, losses}) {
+  const usual = losses.some(row => row.cells.some(cell => cell.note === usual_loss_note)) && el('small', null, ' No data are lost unless a cell says so.'),
     heading = el('th', {scope: 'rowgroup', colspan: paper.options.length + 1}, el('span', null, paper.losses_title), usual);
-  const titles = paper.options.map(title => el('th', {scope: 'col'}, paper_name(title)));
+  const titles = paper.options.slice(0, figures[0]?.cells.length).map(title => el('th', {scope: 'col'}, paper_name(title)));
   return el(
     'div',
-    {class: 'scroll', tabindex: 0, role: 'region', 'aria-label': 'Table of the options'},
+    {class: 'scroll', tabindex: 0, role: 'region', 'aria-label': label},
     el(
       'table',
-      {class: 'options', style: `--options:${paper.options.length}`},
+      {class: `options ${name}`, style: `--options:${titles.length}`},
       el('thead', null, el('tr', null, el('td'), titles)),
-      el('tbody', null, paper.figures.map(figure_row)),
-      paper.losses.length > 0 && el('tbody', {class: 'impacts'}, el('tr', {class: 'group'}, heading), paper.losses.map(loss_row)),
+      el('tbody', null, figures.map(figure_row)),
+      losses.length > 0 && el('tbody', {class: 'impacts'}, el('tr', {class: 'group'}, heading), losses.map(loss_row)),
     ),
   );
 }
@@ -124,7 +124,7 @@ function paper_sheet(number, program, ...content) {
       'div',
       {class: 'foot'},
       el('span', null, el('span', {class: 'screen'}, 'Viewed'), el('span', {class: 'printed'}, 'Printed'), ' on ', paper_date(), `. Calculated by ${program}.`, prices),
-      el('span', null, `Page ${number} of 2`),
+      el('span', null, `Page ${number} of 3`),
     ),
   );
 }
@@ -138,6 +138,7 @@ function print_with_details() {
 
 // `program` names the version that calculated the figures.
 function paper_section(program) {
+  const differences = paper.differences?.length > 0 ? paper.differences : paper.figures.slice(0, 8); // Earlier releases stored none.
   const first = paper_sheet(
     1,
     program,
@@ -145,24 +146,31 @@ function paper_section(program) {
     el('p', {class: 'title'}, paper.title && el('b', null, shortened(paper.title, 160)), el('span', null, paper_words(paper.subject, 200))),
     el('h1', null, shortened(paper.headline, 120)),
     el('p', {class: 'lead'}, paper_words(paper.sentences.join(' '), 800)),
+    paper.picture.zones.length > 0 ? el('div', {class: 'layout'}, places_picture(paper.picture)) : el('p', null, 'Its result does not contain the scenario.'),
     paper.answers?.length > 0 && el('div', {class: 'answers'}, paper_facts(paper.answers)),
     paper_alarms(),
     paper.requirements.length > 0 && el('div', {class: 'required'}, el('h2', null, 'Requirements'), paper_requirements()),
-    el('h2', null, paper.options.length > 1 ? 'Options' : 'The design'),
-    options_table(),
+    el('h2', null, paper.options.length > 1 ? 'Where the options differ' : 'The design'),
+    options_table({name: 'differences', label: 'Main differences of the options', figures: differences, losses: []}),
     paper.ways_out?.length > 0 && [el('h2', null, 'Ways out'), paper_facts(paper.ways_out.slice(0, 4))],
-    paper.notes.slice(0, 4).map(note => el('p', {class: 'remark'}, paper_words(note, 240))),
     el('p', {class: 'signature'}, el('span', null, 'Approved by'), el('span', null, 'Date and signature')),
   );
   const second = paper_sheet(
     2,
     program,
     el('h2', null, `The installation: ${paper_name(paper.options[0])}`),
-    paper.picture.zones.length > 0 ? installation_picture(paper.picture) : el('p', null, 'Its result does not contain the scenario.'),
+    other_parts(paper.picture),
     paper.sizes.length > 0 && paper_facts(paper.sizes),
     el('div', {class: 'pair'}, paper_bill(), paper_functions()),
     el('h2', null, 'Assumptions and methods'),
     paper_facts(paper.assumptions),
+  );
+  const third = paper_sheet(
+    3,
+    program,
+    el('h2', null, 'All figures'),
+    options_table({name: 'whole', label: 'Table of the options', figures: paper.figures, losses: paper.losses}),
+    paper.notes.slice(0, 4).map(note => el('p', {class: 'remark'}, paper_words(note, 240))),
   );
   const tools = el(
     'div',
@@ -171,14 +179,14 @@ function paper_section(program) {
     el('button', {type: 'button', onclick: () => print()}, 'Print'),
     el('button', {type: 'button', onclick: print_with_details}, 'Print with details'),
   );
-  return el('section', {id: 'paper', 'aria-label': 'Decision paper'}, tools, first, second);
+  return el('section', {id: 'paper', 'aria-label': 'Decision paper'}, tools, first, second, third);
 }
 
 // Finds the largest type with which each sheet fits on A4. The class `measured` gives the sheets their printed width, see paper.css.
 function fit_to_a4(node) {
   const most_px = (264 * 96) / 25.4; // Of 273 mm between the margins. Printers break lines a little differently.
   const readable_points = 8,
-    [first, second] = node.querySelectorAll('.sheet');
+    [first, second, third] = node.querySelectorAll('.sheet');
   function fit(sheet) {
     for (let points = 9.5; ; points -= 0.25) {
       sheet.style.setProperty('--printed', points + 'pt');
@@ -186,11 +194,9 @@ function fit_to_a4(node) {
     }
   }
   node.classList.add('measured');
-  // If the options crowd the first sheet, the second takes the requirements and the signature.
-  if (fit(first) < readable_points && fit(second) > readable_points) {
-    second.prepend(...first.querySelectorAll('.required'));
-    second.querySelector('.foot').before(...first.querySelectorAll('.signature'));
-  }
-  [first, second].forEach(fit);
+  // If the options crowd the first sheet, the second takes the signature, and then the picture.
+  if (fit(first) < readable_points) second.querySelector('.foot').before(...first.querySelectorAll('.signature'));
+  if (fit(first) < readable_points) second.querySelector('h2').after(...first.querySelectorAll('.layout'));
+  [first, second, third].forEach(fit);
   node.classList.remove('measured');
 }

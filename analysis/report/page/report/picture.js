@@ -28,7 +28,7 @@ function other_parts(picture, zones = []) {
 }
 
 // Shows a limited number of regions and zones, so that it fits on the paper.
-function installation_picture(picture) {
+function places_picture(picture) {
   const zones = picture.zones.slice(0, 9),
     left_out = picture.zones.length - zones.length;
   const zone_box = zone => el('div', {class: 'area'}, el('span', null, zone_title(picture, zone.name)), part_list(zone.parts));
@@ -45,9 +45,10 @@ function installation_picture(picture) {
   return [
     el('div', {class: 'areas'}, [...new Set(zones.map(zone => zone.region))].map(region_box), second),
     left_out > 0 && el('p', {class: 'remark'}, `Not shown: ${counted(left_out, 'more ' + zone_word(picture), `more ${zone_word(picture)}s`)}.`),
-    other_parts(picture),
   ];
 }
+
+const installation_picture = picture => [...places_picture(picture), other_parts(picture)];
 
 function functions_table(functions) {
   return table(

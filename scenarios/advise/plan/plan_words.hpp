@@ -1,0 +1,19 @@
+// The plan for three years, and the next step of any advice, in words. A line without words does not apply.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "analysis/report/sheets.hpp"
+#include "scenarios/advise/advice.hpp"
+
+namespace nines::scenarios {
+
+std::string growth_said(const Needs& needs);  // ", growing 40 % a year"; empty without growth.
+analysis::AnswerLine next_step_line(const Advice& advice);
+analysis::AnswerLine yearly_bills_line(const Advice& advice);
+std::vector<analysis::AnswerLine> year_lines(const Advice& advice);
+std::vector<std::string> plan_warnings(const Advice& advice);
+analysis::Sheet plan_sheet(const Advice& advice);
+
+}  // namespace nines::scenarios
