@@ -89,6 +89,7 @@ cluster: {{profile: kafka-4, brokers: 3, partitions: 12, replication: 3, topics:
 """
 
 
+SHOP = "advise --region frankfurt --load 20,000/day --tasks 8 --jobs 1"
 DEMO = f"run camunda-three-zones {SOLVE}"
 
 # The widest intervals are those of sampling the whole cluster in every run, with each chunk of a snapshot.
@@ -112,6 +113,7 @@ CASES = [
     Case("question-nats", partitioned("nats", 6, 1500, "exact"), 20, DEMO),
     *(Case(f"tenfold-{product}", partitioned(product, 6, 2000, method), 3, partitioned(product, 6, 200, method))
       for product, method in (("nats", "exact"), ("redpanda", "exact"), ("kafka", "auto"))),
+    Case("advise-growth", f"{SHOP} --growth 40% --platform kubernetes,vm", 3, SHOP),
     Case("long-cuts", with_cuts("2days"), 3, with_cuts("1h")),
 ]
 

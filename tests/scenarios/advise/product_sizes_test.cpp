@@ -42,7 +42,7 @@ TEST(ProductSizes, DisksOfEtcdDoNotGrowWithTheLoad) {
     EXPECT_EQ(layout.disk_gib, least_disk_gib);
 }
 
-// Redpanda's sizing use cases: 75 MB/s for three days need three disks of 20 TB.
+// Redpanda's sizing use cases: 75 MB/s for three days need three disks of 20 TB. The advice adds a reserve of a fifth, if a disk can be that large.
 TEST(ProductSizes, DisksOfRedpandaHoldTheRetention) {
   Needs needs{.region = "us-east-1", .profile = "redpanda-24", .machine = "m6i.large", .per_s = 300};
   needs.business.payload_bytes = 250'000;
@@ -50,7 +50,8 @@ TEST(ProductSizes, DisksOfRedpandaHoldTheRetention) {
   int seen = 0;
   for (const Arrangement& layout : choices(needs).layouts) {
     if (layout.copies != 3 || layout.brokers == 1) continue;
-    EXPECT_NEAR(layout.brokers * (layout.disk_gib * 0x1p30) / 60e12, 1, 0.05) << layout.brokers;
+    const double wanted = std::min(1.2 * 60e12 / layout.brokers, most_disk_gib * 0x1p30);
+    EXPECT_NEAR(layout.disk_gib * 0x1p30 / wanted, 1, 0.05) << layout.brokers;
     ++seen;
   }
   EXPECT_GT(seen, 0);

@@ -89,12 +89,12 @@ class BusinessCase(unittest.TestCase):
 
     def test_fewer_zones_than_the_scenario_has_are_ruled_out_whatever_their_total(self):
         totals = self.nines("advise three.yaml --machine m6i.large --downtime-cost 1EUR --format json")["totals"]["rows"]
-        self.assertEqual({row["option"]: row["fits"] for row in totals if row["total"] < totals[0]["total"]}, {"One zone": "no"})
+        self.assertEqual({row["option"]: row["fits"] for row in totals if row["total"] < totals[0]["total"]}, {"One machine": "no"})
 
     def test_larger_disks_are_advised_from_their_break_even_on(self):
         call = "advise --region frankfurt --machine m7i.xlarge --only regions=1 --only brokers=3 --only partitions=3 --downtime-cost "
-        even = amount(r"with disks of \d+ GiB\..*less than # USD, the total is lowest with disks of", self.nines(call + "100000"))
-        self.assertRegex(self.nines(f"{call}{0.9 * even:.0f}"), r"type m7i.xlarge\. .*more than .* with disks of")
+        even = amount(r"with disks of \d+ GiB\..*less than # USD, the total is lowest with the option “Disks of", self.nines(call + "100000"))
+        self.assertRegex(self.nines(f"{call}{0.9 * even:.0f}"), r"type m7i.xlarge\. .*more than .* with the option “Disks of")
 
     def test_a_sweep_recommends_the_lowest_total_and_writes_the_lowest_bill(self):
         said = self.nines("sweep three.yaml --vary members=1,3 --set 'expect=uptime.all >= 99%' --write best.yaml")
@@ -106,12 +106,13 @@ class BusinessCase(unittest.TestCase):
         self.nines(COMPARE + " -o compared.md")
         on_call = [self.metrics(f"three.yaml --method exact --set operations.coverage={hours}")["cost.total_year"]["value"] for hours in ("8x5", "24x7")]
         for name in ("advice.md", "compared.md"):
-            first_page = (self.folder / name).read_text().replace("\\", "").split("### The installation")[0]
-            for words in ("without downtime", "Break-even", "the loss of a node or a zone", "You can promise", "8x5", "on call around the clock"):
+            first_page, later_pages = (self.folder / name).read_text().replace("\\", "").split("### The installation")
+            for words in ("without downtime", "Break-even", "the loss of a node or a zone", "You can promise", "8x5"):
                 self.assertIn(words, first_page, name)
+            self.assertIn("on call around the clock", later_pages, name)
             self.assertNotIn("draws", first_page)
             self.assertAlmostEqual(amount("and # USD with the expected", first_page) / on_call[0], 1, delta=0.01)
-            self.assertAlmostEqual(amount("worth # USD", first_page) / (on_call[0] - on_call[1]), 1, delta=0.05)
+            self.assertAlmostEqual(amount("worth # USD", later_pages) / (on_call[0] - on_call[1]), 1, delta=0.05)
 
     def test_an_advice_names_the_keep_alive_that_its_zones_need(self):
         said = self.nines("advise --region frankfurt --profile nats-2.14 --machine m6i.xlarge -o paper.md")

@@ -51,10 +51,10 @@ class Retention(unittest.TestCase):
         self.assertRegex(said, r"(?s)every: (1h|60min).*kept: 48")
 
     def test_an_advice_keeps_its_promises_also_in_the_scenario_of_its_values(self):
-        said = self.nines(HOSPITAL + " --write plan.yaml --helm values.yaml -o paper.md")
+        said = self.nines(HOSPITAL + " --write plan.yaml --helm values.yaml -o paper.md --full")
         self.assertRegex(said, r"Backups +every 14 min, kept for 3 days, in germanynorth")
         self.assertIn("germanynorth, which has no zones", said)
-        self.assertRegex(said, r"zone (or destroyed) .* for [\d.]+ s \(election\)", "a lost zone must not take the only identity provider")
+        self.assertRegex(said, r"zone destroyed .* for [\d.]+ s \(election\)", "a lost zone must not take the only identity provider")
         self.assertRegex(said, r"data deleted .* up to 15 min")
         self.assertNotRegex((self.folder / "paper.md").read_text(), r"(?m)^\|$")
         of_values = json.loads(self.nines("run values.nines.yaml --method exact --format json"))
