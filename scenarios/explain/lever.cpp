@@ -10,7 +10,6 @@
 #include "analysis/exact/full_disks.hpp"
 #include "analysis/exact/gaps.hpp"
 #include "analysis/report/cluster_lines.hpp"
-#include "analysis/report/scorecard/frequency.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"

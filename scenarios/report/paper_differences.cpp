@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "analysis/report/scorecard/frequency.hpp"
+#include "analysis/report/cluster_lines.hpp"
 
 namespace nines::scenarios {
 

@@ -9,7 +9,6 @@
 #include <fmt/format.h>
 
 #include "analysis/report/cluster_lines.hpp"
-#include "analysis/report/scorecard/frequency.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/why/recovery.hpp"
@@ -24,6 +23,11 @@ using failure::DiskDamage;
 
 std::array<std::pair<failure::Scope, const char*>, 3> kinds_of_places(const analysis::PlaceWords& places) {
   return {{{failure::Scope::node, "node"}, {failure::Scope::zone, places.zone}, {failure::Scope::region, places.region}}};
+}
+
+std::string mode_frequency_said(const failure::Mode& mode) {
+  const double per_year = seconds(year) / mode.up_time.mean_s();
+  return per_year < 0.5 ? analysis::once_in(per_year) : analysis::said(per_year) + " times a year";
 }
 
 }  // namespace
@@ -45,7 +49,7 @@ std::string failure_rates_said(const world::Options& world, std::size_t cluster,
     for (const auto& [damage, verb] :
          {std::pair{DiskDamage::none, "fails "}, {DiskDamage::all, scope == failure::Scope::node ? "loses its disk " : "is destroyed "}})
       if (const failure::Mode* mode = usual_fault(world, cluster, scope, damage); mode != nullptr && std::isfinite(mode->up_time.mean_s()))
-        faults.push_back(verb + analysis::frequency_said(seconds(year) / mode->up_time.mean_s()));
+        faults.push_back(verb + mode_frequency_said(*mode));
     if (!faults.empty()) words += fmt::format("{}a {} {}", words.empty() ? "" : "; ", name, analysis::listed(faults));
   }
   return words;

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "analysis/report/brief_answer.hpp"
+#include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/format.hpp"
-#include "analysis/report/scorecard/frequency.hpp"
 #include "analysis/report/scorecard/standing.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
