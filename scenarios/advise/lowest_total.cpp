@@ -50,7 +50,7 @@ std::uint64_t safest_of_lowest(std::vector<Candidate> designs, const Needs& need
 // Names what sets the design apart from the choice.
 std::string rival_title(const Design& rival, const Design& choice, const Needs& needs) {
   const analysis::ProductWords& words = product_of(needs).words;
-  const std::string brokers = words.brokers(static_cast<std::size_t>(rival.brokers));
+  std::string brokers = words.brokers(static_cast<std::size_t>(rival.brokers));
   if (is_one_machine(rival) != is_one_machine(choice) && rival.brokers == 1) return option_title(rival, needs);
   if (rival.site != choice.site) return brokers + ", " + site_words(rival.site);
   if (rival.copies != choice.copies) return analysis::number_of(static_cast<std::size_t>(rival.copies), "replica", "replicas");
