@@ -38,18 +38,23 @@ std::string grown_load_said(const Needs& needs, double times) {
 std::string reserve_said(const std::vector<Claim>& claims, const std::vector<std::string>& subjects) {
   const auto limit = std::ranges::find_first_of(claims, subjects, {}, &Claim::subject);
   if (limit == claims.end()) return fmt::format("over {:.0f} times", widest_limit);
-  return fmt::format("{:g} times", limit->times < 2 ? rounded_down(limit->times) : std::floor(10 * limit->times) / 10);
+  return fmt::format("{:g} times",
+                     limit->times < 2 ? rounded_down(limit->times) : std::floor(10 * limit->times) / 10);
 }
 
 }  // namespace
 
 std::string shortage_said(const Claim& limit, const Needs& needs) {
   static const std::map<std::string, const char*> of_part{
-      {"brokers", "the {broker}s lack their margin for peaks"}, {"storage", "the secondary storage lacks its margin for peaks"},
-      {"overload", "a failure can overload the {broker}s"},     {"disk", "the {broker}s' disks are too small"},
-      {"history", "the storage's disks are too small"},         {"backup_interval", "backups take too long"},
+      {"brokers", "the {broker}s lack their margin for peaks"},
+      {"storage", "the secondary storage lacks its margin for peaks"},
+      {"overload", "a failure can overload the {broker}s"},
+      {"disk", "the {broker}s' disks are too small"},
+      {"history", "the storage's disks are too small"},
+      {"backup_interval", "backups take too long"},
       {"catch_up", "a restarted {broker} cannot catch up"}};
-  if (const auto found = of_part.find(limit.subject); found != of_part.end()) return product_of(needs).words.say(found->second);
+  if (const auto found = of_part.find(limit.subject); found != of_part.end())
+    return product_of(needs).words.say(found->second);
   if (limit.metric == analysis::named::recommended_size) return "the vendor recommends larger machines";
   if (limit.metric == analysis::named::cost_month) return "the bill exceeds the budget";
   if (limit.subject != "requirement") return "the design cannot work";
@@ -62,19 +67,26 @@ std::string claim_said(const Claim& claim, const Needs& needs) {
   switch (claim.kind) {
     case load_limit:
     case reserve:
-      return fmt::format("the usual load passes {}{} (then {})", grown_load_said(needs, claim.times),
-                         needs.peak_per_s ? " and its peaks " + load_amount(rounded_down(claim.times * needs.peak()), needs) : "", shortage_said(claim, needs));
+      return fmt::format(
+          "the usual load passes {}{} (then {})", grown_load_said(needs, claim.times),
+          needs.peak_per_s ? " and its peaks " + load_amount(rounded_down(claim.times * needs.peak()), needs)
+                           : "",
+          shortage_said(claim, needs));
     case peak_limit: return "peaks alone pass " + load_amount(rounded_down(claim.value), needs);
     case fault_limit:
-      return fmt::format("{} are more than {:g} times as frequent as assumed", analysis::faults_called(claim.subject), rounded_down(claim.times));
+      return fmt::format("{} are more than {:g} times as frequent as assumed",
+                         analysis::faults_called(claim.subject), rounded_down(claim.times));
     case promise: return "you can promise " + analysis::level_text(claim.value);
     case break_even:
-      return fmt::format("if an hour of downtime costs {} than {}, the total is lowest with {}", claim.times < 1 ? "less" : "more",
-                         analysis::rough_money_said(claim.value, currency), claim.subject);
-    case option: return fmt::format("{}: {} a month", claim.subject, analysis::money_said(claim.bound, currency));
+      return fmt::format("if an hour of downtime costs {} than {}, the total is lowest with {}",
+                         claim.times < 1 ? "less" : "more", analysis::rough_money_said(claim.value, currency),
+                         claim.subject);
+    case option:
+      return fmt::format("{}: {} a month", claim.subject, analysis::money_said(claim.bound, currency));
     case recovery: break;
   }
-  return fmt::format("{}: clients are served again after {}", claim.subject, analysis::time_said(claim.bound));
+  return fmt::format("{}: clients are served again after {}", claim.subject,
+                     analysis::time_said(claim.bound));
 }
 
 std::vector<std::string> limits_said(const std::vector<Claim>& claims, const Needs& needs) {
@@ -82,7 +94,8 @@ std::vector<std::string> limits_said(const std::vector<Claim>& claims, const Nee
   std::vector<std::string> all;
   for (const Claim& claim : claims) {
     const bool is_further_peak = claim.kind == peak_limit && claim.times > claims.front().times;
-    if (claim.kind == load_limit || claim.kind == fault_limit || is_further_peak) all.push_back(claim_said(claim, needs));
+    if (claim.kind == load_limit || claim.kind == fault_limit || is_further_peak)
+      all.push_back(claim_said(claim, needs));
   }
   return all;
 }
@@ -90,9 +103,10 @@ std::vector<std::string> limits_said(const std::vector<Claim>& claims, const Nee
 analysis::AnswerLine reserves_line(const Advice& advice) {
   const std::vector<Claim>& claims = advice.claims;
   if (claims.empty() || claims.front().kind != Claim::Kind::load_limit) return {};
-  std::string words =
-      fmt::format("the throughput suffices for {} the load{}, {} for {}", reserve_said(claims, {"brokers", "storage", "overload"}),
-                  advice.needs.growth ? " of year 1" : "", product_of(advice.needs).words.say("the {broker}s' disks"), reserve_said(claims, {"disk"}));
+  std::string words = fmt::format(
+      "the throughput suffices for {} the load{}, {} for {}",
+      reserve_said(claims, {"brokers", "storage", "overload"}), advice.needs.growth ? " of year 1" : "",
+      product_of(advice.needs).words.say("the {broker}s' disks"), reserve_said(claims, {"disk"}));
   if (advice.choice.value().design.installation != nullptr && !advice.needs.start)
     words += ", the storage's disks for " + reserve_said(claims, {"history"});
   return {"Reserves", words};
@@ -101,10 +115,19 @@ analysis::AnswerLine reserves_line(const Advice& advice) {
 void add_stated_figures(Advice& advice) {
   using enum Claim::Kind;
   if (const double level = promisable_level(figures_of_choice(advice), advice.needs.promise); level > 0)
-    advice.claims.push_back({.kind = promise, .setting = "slo", .value = level, .unit = "1", .metric = analysis::named::requests_succeeded, .bound = level});
+    advice.claims.push_back({.kind = promise,
+                             .setting = "slo",
+                             .value = level,
+                             .unit = "1",
+                             .metric = analysis::named::requests_succeeded,
+                             .bound = level});
   for (const analysis::Score& score : scorecard_of_choice(advice).card)
     if (score.loss && !score.loss->is_lower_bound)
-      advice.claims.push_back({.kind = recovery, .subject = score.title, .unit = "s", .metric = score.row->metric, .bound = score.loss->seconds});
+      advice.claims.push_back({.kind = recovery,
+                               .subject = score.title,
+                               .unit = "s",
+                               .metric = score.row->metric,
+                               .bound = score.loss->seconds});
   for (const Alternative& one : advice.alternatives)
     if (std::isfinite(one.candidate.figures.cost))
       advice.claims.push_back({.kind = option,
@@ -116,24 +139,29 @@ void add_stated_figures(Advice& advice) {
 }
 
 analysis::Sheet claims_sheet(const Advice& advice) {
-  constexpr std::array kinds{"load_limit", "reserve", "peak_limit", "fault_limit", "promise", "break_even", "option", "recovery"};
-  analysis::Sheet sheet{.key = "claims",
-                        .title = {},
-                        .method = "each can be replayed with 'nines run'; limits are found by bisection, and are up to 1.5 % too low",
-                        .columns = {{"kind", "", ""},
-                                    {"subject", "", ""},
-                                    {"setting", "", ""},
-                                    {"value", "", "see unit"},
-                                    {"unit", "", ""},
-                                    {"times", "", "1"},
-                                    {"metric", "", ""},
-                                    {"bound", "", "that of the metric"},
-                                    {"words", "", ""},
-                                    {"scenario", "", ""}},
-                        .rows = {},
-                        .notes = {}};
+  constexpr std::array kinds{"load_limit", "reserve",    "peak_limit", "fault_limit",
+                             "promise",    "break_even", "option",     "recovery"};
+  analysis::Sheet sheet{
+      .key = "claims",
+      .title = {},
+      .method =
+          "each can be replayed with 'nines run'; limits are found by bisection, and are up to 1.5 % too low",
+      .columns = {{"kind", "", ""},
+                  {"subject", "", ""},
+                  {"setting", "", ""},
+                  {"value", "", "see unit"},
+                  {"unit", "", ""},
+                  {"times", "", "1"},
+                  {"metric", "", ""},
+                  {"bound", "", "that of the metric"},
+                  {"words", "", ""},
+                  {"scenario", "", ""}},
+      .rows = {},
+      .notes = {}};
   for (const Claim& one : advice.claims) {
-    const auto of_setting = [&](double number) { return analysis::Cell{"", one.setting.empty() ? std::nullopt : std::optional(number)}; };
+    const auto of_setting = [&](double number) {
+      return analysis::Cell{"", one.setting.empty() ? std::nullopt : std::optional(number)};
+    };
     sheet.rows.push_back({{kinds.at(static_cast<std::size_t>(one.kind))},
                           {one.subject},
                           {one.setting},

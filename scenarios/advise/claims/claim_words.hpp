@@ -10,7 +10,8 @@
 namespace nines::scenarios {
 
 // `needs` are those that the design was sized for.
-std::string claim_said(const Claim& claim, const Needs& needs);     // "the usual load passes 24,100 instances a day (then ...)"
+std::string claim_said(const Claim& claim,
+                       const Needs& needs);  // "the usual load passes 24,100 instances a day (then ...)"
 std::string shortage_said(const Claim& limit, const Needs& needs);  // "the storage's disks are too small"
 std::vector<std::string> limits_said(const std::vector<Claim>& claims, const Needs& needs);
 analysis::AnswerLine reserves_line(const Advice& advice);

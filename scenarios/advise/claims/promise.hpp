@@ -24,7 +24,8 @@ inline double promisable_level(const analysis::ClusterFigures& figures, std::opt
     const analysis::Metric* metric = figures.find(name);
     return metric != nullptr && metric->value ? metric->low.value_or(*metric->value) : otherwise;
   };
-  const double most = std::min(least(analysis::named::uptime_promise, 0), least(analysis::named::requests_succeeded, 1));
+  const double most =
+      std::min(least(analysis::named::uptime_promise, 0), least(analysis::named::requests_succeeded, 1));
   return std::max(usual_level_up_to(most), wanted && *wanted <= most ? *wanted : 0);
 }
 

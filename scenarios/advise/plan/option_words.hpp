@@ -15,6 +15,7 @@ std::string platform_of(const Scenario& scenario);   // Likewise.
 std::string option_title(const Design& design, const Needs& needs);
 // The work that nothing automates: "replace failed machines; restore a lost disk".
 std::string manual_work_said(const Scenario& scenario, std::size_t cluster);
-std::string region_said(const Scenario& scenario, const std::string& name);  // "eu-central-2 (Zurich, Switzerland)"
+std::string region_said(const Scenario& scenario,
+                        const std::string& name);  // "eu-central-2 (Zurich, Switzerland)"
 
 }  // namespace nines::scenarios

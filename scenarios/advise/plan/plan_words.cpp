@@ -18,15 +18,21 @@ namespace {
 
 // One text for each part that can change from year to year.
 std::vector<std::string> sizes_said(const Design& design, const Needs& needs) {
-  const auto on = [](const std::string& machine, double vcpus) { return machine.empty() ? fmt::format("{:g} vCPU", vcpus) : machine; };
+  const auto on = [](const std::string& machine, double vcpus) {
+    return machine.empty() ? fmt::format("{:g} vCPU", vcpus) : machine;
+  };
   const std::string brokers = product_of(needs).words.brokers(static_cast<std::size_t>(design.brokers));
-  const std::string cores = design.resources.cpu > 0 ? fmt::format("{:g} vCPU of ", design.resources.cpu) : "";
-  std::vector<std::string> all{fmt::format("{} on {}{} with {} disks of {} GiB", brokers, cores, design.machine, design.disk, design.disk_gib)};
-  if (design.backup_every > 0s) all.push_back("a backup every " + analysis::exact_time_said(seconds(design.backup_every)));
+  const std::string cores =
+      design.resources.cpu > 0 ? fmt::format("{:g} vCPU of ", design.resources.cpu) : "";
+  std::vector<std::string> all{fmt::format("{} on {}{} with {} disks of {} GiB", brokers, cores,
+                                           design.machine, design.disk, design.disk_gib)};
+  if (design.backup_every > 0s)
+    all.push_back("a backup every " + analysis::exact_time_said(seconds(design.backup_every)));
   if (design.installation == nullptr) return all;
   for (const std::optional<Store>& store : {design.installation->storage, design.installation->reports})
     if (store)
-      all.push_back(fmt::format("{} on {} x {} with disks of {} GiB", storage_called(*store), store->nodes, on(store->machine, store->vcpus), store->disk_gib));
+      all.push_back(fmt::format("{} on {} x {} with disks of {} GiB", storage_called(*store), store->nodes,
+                                on(store->machine, store->vcpus), store->disk_gib));
   return all;
 }
 
@@ -42,8 +48,9 @@ std::string step_after(const PlannedYear& year_of_plan, const Advice& advice) {
 
 // The budget is that of the first year, so it is no reason for a step.
 const Claim* first_shortage(const PlannedYear& year_of_plan) {
-  const auto found =
-      std::ranges::find_if(year_of_plan.limits, [](const Claim& one) { return one.setting == "load" && !one.metric.starts_with("cost."); });
+  const auto found = std::ranges::find_if(year_of_plan.limits, [](const Claim& one) {
+    return one.setting == "load" && !one.metric.starts_with("cost.");
+  });
   return found == year_of_plan.limits.end() ? nullptr : &*found;
 }
 
@@ -61,16 +68,20 @@ std::string running_out_said(const PlannedYear& year_of_plan, const Advice& advi
   if (limit == nullptr) return "no limit is known";
   if (months > horizon_months) return "nothing runs out within ten years";
   const std::string step = step_after(year_of_plan, advice);
-  return fmt::format("in {:.0f} months, {}{}", months, shortage_said(*limit, advice.needs), step.empty() ? ": plan again before that" : ": by then, have " + step);
+  return fmt::format("in {:.0f} months, {}{}", months, shortage_said(*limit, advice.needs),
+                     step.empty() ? ": plan again before that" : ": by then, have " + step);
 }
 
 }  // namespace
 
-std::string growth_said(const Needs& needs) { return needs.growth ? fmt::format(", growing {:g} % a year", 100 * *needs.growth) : ""; }
+std::string growth_said(const Needs& needs) {
+  return needs.growth ? fmt::format(", growing {:g} % a year", 100 * *needs.growth) : "";
+}
 
 analysis::AnswerLine next_step_line(const Advice& advice) {
   for (const PlannedYear& one : advice.plan)
-    if (&one == &advice.plan.back() || !step_after(one, advice).empty()) return {"Next step", running_out_said(one, advice)};
+    if (&one == &advice.plan.back() || !step_after(one, advice).empty())
+      return {"Next step", running_out_said(one, advice)};
   const auto limit = std::ranges::find(advice.claims, Claim::Kind::load_limit, &Claim::kind);
   if (limit == advice.claims.end()) return {};
   return {"Next step", "plan again before " + claim_said(*limit, advice.needs)};
@@ -80,7 +91,9 @@ analysis::AnswerLine yearly_bills_line(const Advice& advice) {
   std::vector<std::string> bills;
   for (const PlannedYear& one : advice.plan)
     if (one.number > 1 && std::isfinite(one.candidate.figures.cost))
-      bills.push_back(fmt::format("{}{} in year {}", analysis::money_said(one.candidate.figures.cost, advice.currency), bills.empty() ? " a month" : "", one.number));
+      bills.push_back(fmt::format("{}{} in year {}",
+                                  analysis::money_said(one.candidate.figures.cost, advice.currency),
+                                  bills.empty() ? " a month" : "", one.number));
   return {"Later", analysis::listed(bills)};
 }
 
@@ -88,10 +101,13 @@ std::vector<analysis::AnswerLine> year_lines(const Advice& advice) {
   std::vector<analysis::AnswerLine> lines;
   for (const PlannedYear& one : advice.plan) {
     const double cost = one.candidate.figures.cost;
-    lines.push_back({fmt::format("Year {}", one.number), fmt::format("for {}: {}{}. {}", load_said(at_end_of_year(advice.needs, one.number)),
-                                                                     analysis::listed(sizes_said(one.candidate.design, advice.needs)),
-                                                                     std::isfinite(cost) ? "; " + analysis::money_said(cost, advice.currency) + " a month" : "",
-                                                                     analysis::capitalized(running_out_said(one, advice)))});
+    lines.push_back(
+        {fmt::format("Year {}", one.number),
+         fmt::format(
+             "for {}: {}{}. {}", load_said(at_end_of_year(advice.needs, one.number)),
+             analysis::listed(sizes_said(one.candidate.design, advice.needs)),
+             std::isfinite(cost) ? "; " + analysis::money_said(cost, advice.currency) + " a month" : "",
+             analysis::capitalized(running_out_said(one, advice)))});
   }
   return lines;
 }
@@ -100,9 +116,12 @@ std::vector<std::string> plan_warnings(const Advice& advice) {
   const Needs& needs = advice.needs;
   std::vector<std::string> all;
   if (const int missing = advice.plan.back().number + 1; missing <= planned_years)
-    all.push_back(fmt::format("The plan ends early: no enlargement of this design meets the requirements in year {}, with {}.", missing,
-                              load_said(at_end_of_year(needs, missing))));
-  const auto is_too_dear = [&](const PlannedYear& one) { return needs.budget && one.candidate.figures.cost > cost::value_of(needs.budget->micros); };
+    all.push_back(fmt::format(
+        "The plan ends early: no enlargement of this design meets the requirements in year {}, with {}.",
+        missing, load_said(at_end_of_year(needs, missing))));
+  const auto is_too_dear = [&](const PlannedYear& one) {
+    return needs.budget && one.candidate.figures.cost > cost::value_of(needs.budget->micros);
+  };
   if (const auto dear = std::ranges::find_if(advice.plan, is_too_dear); dear != advice.plan.end())
     all.push_back(fmt::format("In year {}, the bill of {} a month exceeds the budget.", dear->number,
                               analysis::money_said(dear->candidate.figures.cost, advice.currency)));
@@ -110,19 +129,20 @@ std::vector<std::string> plan_warnings(const Advice& advice) {
 }
 
 analysis::Sheet plan_sheet(const Advice& advice) {
-  analysis::Sheet sheet{.key = "plan",
-                        .title = {},
-                        .method = "each year is sized and billed for the load at its end; months count from today",
-                        .columns = {{"year", "", "1"},
-                                    {"load", "", "1/s"},
-                                    {"sizes", "", ""},
-                                    {"cost", "", advice.currency + "/month"},
-                                    {"runs_out", "", ""},
-                                    {"months", "", "month"},
-                                    {"step", "", ""},
-                                    {"scenario", "", ""}},
-                        .rows = {},
-                        .notes = {}};
+  analysis::Sheet sheet{
+      .key = "plan",
+      .title = {},
+      .method = "each year is sized and billed for the load at its end; months count from today",
+      .columns = {{"year", "", "1"},
+                  {"load", "", "1/s"},
+                  {"sizes", "", ""},
+                  {"cost", "", advice.currency + "/month"},
+                  {"runs_out", "", ""},
+                  {"months", "", "month"},
+                  {"step", "", ""},
+                  {"scenario", "", ""}},
+      .rows = {},
+      .notes = {}};
   for (const PlannedYear& one : advice.plan) {
     const Claim* limit = first_shortage(one);
     const double cost = one.candidate.figures.cost;

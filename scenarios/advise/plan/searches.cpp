@@ -15,29 +15,38 @@ namespace nines::scenarios {
 namespace {
 
 Adviser::Options for_choice_only(const Adviser::Options& options) {
-  return {.jobs = options.jobs, .detail = Adviser::Detail::choice, .interrupted = options.interrupted, .earlier = options.earlier};
+  return {.jobs = options.jobs,
+          .detail = Adviser::Detail::choice,
+          .interrupted = options.interrupted,
+          .earlier = options.earlier};
 }
 
-double deciding_cost(const Candidate& design) { return std::isfinite(design.total) ? design.total : design.figures.cost; }
+double deciding_cost(const Candidate& design) {
+  return std::isfinite(design.total) ? design.total : design.figures.cost;
+}
 
 }  // namespace
 
 // The last year decides what is hard to change. The budget is that of the first year.
 Result<Needs> Adviser::of_first_year(Needs needs, const Catalogs& catalogs, const Options& options) {
   if (!needs.growth) return needs;
-  if (needs.start) return fail(Place{}, "--growth plans a new installation: for a scenario, give the future load with --load");
+  if (needs.start)
+    return fail(Place{},
+                "--growth plans a new installation: for a scenario, give the future load with --load");
   settle_product(needs, catalogs);
   settle_load(needs);
   needs.lasting.reset();
   Needs last = at_end_of_year(needs, planned_years);
   last.budget.reset();
   if (const auto adviser = for_one_load(last, catalogs, for_choice_only(options)))
-    if (const std::optional<std::uint64_t> design = (*adviser)->choose()) needs.lasting = lasting_part_of((*adviser)->choices_.design(*design));
+    if (const std::optional<std::uint64_t> design = (*adviser)->choose())
+      needs.lasting = lasting_part_of((*adviser)->choices_.design(*design));
   return at_end_of_year(needs, 1);
 }
 
 // Gives up the layout of the last year if the first year cannot have it, for example within its budget.
-Result<std::unique_ptr<Adviser>> Adviser::for_first_year(Needs& needs, const Catalogs& catalogs, const Options& options) {
+Result<std::unique_ptr<Adviser>> Adviser::for_first_year(Needs& needs, const Catalogs& catalogs,
+                                                         const Options& options) {
   auto adviser = for_one_load(needs, catalogs, options);
   if (!needs.lasting || (adviser && (*adviser)->choose())) return adviser;
   needs.lasting.reset();
@@ -47,11 +56,14 @@ Result<std::unique_ptr<Adviser>> Adviser::for_first_year(Needs& needs, const Cat
 // If nothing fits, it is the cheapest design that carries the load.
 std::optional<Alternative> Adviser::best_of_platform() {
   const std::optional<std::uint64_t> fitting = choose();
-  const Aim load{.per_s = needs_.load(), .peak_per_s = needs_.least_capacity(), .carries = Aim::Carries::always};
-  const auto design = fitting ? fitting : judge_.cheapest(load, [&](std::uint64_t one) { return is_allowed(one); });
+  const Aim load{
+      .per_s = needs_.load(), .peak_per_s = needs_.least_capacity(), .carries = Aim::Carries::always};
+  const auto design =
+      fitting ? fitting : judge_.cheapest(load, [&](std::uint64_t one) { return is_allowed(one); });
   if (!design) return std::nullopt;
   const Candidate best = confirmed(*design);
-  const std::string objection = best.verdict.is_met() ? "It has too little reserve." : analysis::verdict_said(best.verdict);
+  const std::string objection =
+      best.verdict.is_met() ? "It has too little reserve." : analysis::verdict_said(best.verdict);
   return Alternative{option_title(best.design, needs_),
                      best,
                      scenario_text(needs_, offer_, best.design),
@@ -60,7 +72,8 @@ std::optional<Alternative> Adviser::best_of_platform() {
                      Alternative::Kind::platform};
 }
 
-Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& needs, const Catalogs& catalogs, const Options& given) {
+Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& needs, const Catalogs& catalogs,
+                                             const Options& given) {
   Options options = given;
   if (!options.earlier) options.earlier = std::make_shared<EarlierWork>();
   std::vector<std::pair<Needs, Alternative>> bests;
@@ -70,23 +83,28 @@ Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& needs, const Catalogs&
     Result<Needs> first = of_first_year(own, catalogs, options);
     auto adviser = first ? for_first_year(*first, catalogs, for_choice_only(options)) : fail(first.error());
     if (!adviser) return adviser;
-    if (std::optional<Alternative> best = (*adviser)->best_of_platform()) bests.emplace_back(*first, std::move(*best));
+    if (std::optional<Alternative> best = (*adviser)->best_of_platform())
+      bests.emplace_back(*first, std::move(*best));
   }
-  std::ranges::stable_sort(
-      bests, {}, [](const auto& one) { return std::tuple(!one.second.objection.empty(), !one.first.lasting, deciding_cost(one.second.candidate)); });
+  std::ranges::stable_sort(bests, {}, [](const auto& one) {
+    return std::tuple(!one.second.objection.empty(), !one.first.lasting, deciding_cost(one.second.candidate));
+  });
   Result<Needs> first = bests.empty() ? of_first_year(needs, catalogs, options) : bests.front().first;
   auto adviser = first ? for_first_year(*first, catalogs, options) : fail(first.error());
-  for (std::size_t i = 1; adviser && i < bests.size(); ++i) (*adviser)->other_platforms_.push_back(bests[i].second);
+  for (std::size_t i = 1; adviser && i < bests.size(); ++i)
+    (*adviser)->other_platforms_.push_back(bests[i].second);
   return adviser;
 }
 
 std::vector<Claim> Adviser::limits_of_load(const Candidate& design) {
-  return load_limits({needs_, offer_, *catalogs_, design, choices_.cluster, std::bind_front(&Judge::rank, &judge_)});
+  return load_limits(
+      {needs_, offer_, *catalogs_, design, choices_.cluster, std::bind_front(&Judge::rank, &judge_)});
 }
 
 std::vector<Claim> Adviser::limits_of(const Candidate& design) {
   std::vector<Claim> all = limits_of_load(design);
-  for (Claim& limit : fault_limits({needs_, offer_, *catalogs_, design, choices_.cluster, std::bind_front(&Judge::rank, &judge_)}))
+  for (Claim& limit : fault_limits(
+           {needs_, offer_, *catalogs_, design, choices_.cluster, std::bind_front(&Judge::rank, &judge_)}))
     all.push_back(std::move(limit));
   return all;
 }
@@ -103,20 +121,24 @@ std::optional<PlannedYear> Adviser::year_after(const PlannedYear& before) const 
   needs.least_disk_gib = earlier.disk_gib;
   const auto narrow = [&](Choices& choices) {
     choices.keep([&](const Arrangement& layout) {
-      const bool has_size = layout.partitions == earlier.partitions && layout.copies == earlier.copies && layout.brokers >= earlier.brokers;
+      const bool has_size = layout.partitions == earlier.partitions && layout.copies == earlier.copies &&
+                            layout.brokers >= earlier.brokers;
       return has_size && choices.sites[layout.site].words() == earlier.site.words();
     });
   };
-  const auto search = for_one_load(needs, *catalogs_, {.jobs = jobs_, .interrupted = judge_.interrupted_, .narrow = narrow});
+  const auto search =
+      for_one_load(needs, *catalogs_, {.jobs = jobs_, .interrupted = judge_.interrupted_, .narrow = narrow});
   const std::optional<std::uint64_t> design = search ? (*search)->choose() : std::nullopt;
   if (!design) return std::nullopt;
   Adviser& adviser = **search;
   const Candidate best = adviser.confirmed(*design);
-  return PlannedYear{before.number + 1, best, scenario_text(adviser.needs_, adviser.offer_, best.design), adviser.limits_of_load(best)};
+  return PlannedYear{before.number + 1, best, scenario_text(adviser.needs_, adviser.offer_, best.design),
+                     adviser.limits_of_load(best)};
 }
 
 std::vector<PlannedYear> Adviser::plan_for(const Advice& advice) const {
-  std::vector<PlannedYear> plan{{1, advice.choice.value(), scenario_text(needs_, offer_, advice.choice->design), advice.claims}};
+  std::vector<PlannedYear> plan{
+      {1, advice.choice.value(), scenario_text(needs_, offer_, advice.choice->design), advice.claims}};
   while (plan.back().number < planned_years) {
     std::optional<PlannedYear> next = year_after(plan.back());
     if (!next) break;

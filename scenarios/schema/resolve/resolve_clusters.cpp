@@ -4,6 +4,8 @@
 #include <numeric>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "models/broker/spread.hpp"
 #include "scenarios/catalog/reader/profile_names.hpp"
 #include "scenarios/schema/layout.hpp"
