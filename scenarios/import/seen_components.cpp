@@ -203,6 +203,12 @@ class ComponentFinder {
   Errors errors_;
 };
 
+void repeat_component(int regions, ImportedComponent& component) {
+  if (regions <= 1 || component.replicas == 0) return;
+  component.replicas = std::min(most_seen_replicas, component.replicas * regions);
+  component.how += ", in each region";
+}
+
 }  // namespace
 
 bool has_search_role(const SeenProgram& nodes, const std::string& role) {
@@ -260,18 +266,17 @@ Result<bool> read_seen_storage(const std::vector<SeenProgram>& programs, const C
     if (Errors errors = finder.take_errors(); !errors.empty()) return fail(std::move(errors));
     if (!storage.on) break;
     component = std::move(storage);
+    repeat_component(static_cast<int>(deployment.regions.size()), component);
     return true;
   }
   return false;
 }
 
+// Optimize, Identity and the management plane run in one region only (camunda-docs, dual-region.md).
 void repeat_components(int regions, Deployment& deployment) {
-  for (ImportedComponent& component : deployment.components) {
-    const bool is_in_each = component.name == "secondaryStorage" || component.name == "gateway" || component.name == "connectors";
-    if (regions == 1 || !is_in_each || component.replicas == 0) continue;
-    component.replicas = std::min(most_seen_replicas, component.replicas * regions);
-    component.how += ", in each region";
-  }
+  for (ImportedComponent& component : deployment.components)
+    for (const char* name : {"secondaryStorage", "gateway", "connectors", "operate", "tasklist"})
+      if (component.name == name) repeat_component(regions, component);
 }
 
 }  // namespace nines::scenarios

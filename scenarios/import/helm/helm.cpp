@@ -217,8 +217,8 @@ void check_brokers_run(Asked& asked, const std::string& base) {
   }
   Said<std::string> mode;
   asked.word("global.topology.mode", mode);
-  if (mode.value == "hub")
-    asked.error(mode.place, "global.topology.mode is hub: this release has no brokers; import the values of an orchestration cluster");
+  if (mode.value == "hub" || mode.value == "optimize")
+    asked.error(mode.place, "global.topology.mode is " + mode.value + ": this release has no brokers; import the values of an orchestration cluster");
 }
 
 Result<ChartValues> merged_values(const std::vector<const SourceFile*>& files, const Followed& followed, const Catalogs& catalogs) {

@@ -62,11 +62,10 @@ Said<std::string> storage_in_chart(Asked& asked, const ChartDefaults& chart) {
 
 void read_own_elasticsearch(Asked& asked, ImportedComponent& component, Deployment& deployment) {
   Said<int> masters, data;
-  const auto regions = static_cast<int>(deployment.regions.size());
   asked.whole("elasticsearch.master.replicaCount", 0, most_component_replicas, masters);
   asked.whole("elasticsearch.data.replicaCount", 0, most_component_replicas, data);
-  component.replicas = std::min(most_component_replicas, (masters.value + data.value) * regions);
-  component.how = masters.how + (regions > 1 ? ", in each region" : "");
+  component.replicas = std::min(most_component_replicas, masters.value + data.value);
+  component.how = masters.how;
   if (masters.is_given) component.place = masters.place;
   if (data.value == 0) {  // Otherwise the data nodes take the records, and they have other resources.
     Said<std::optional<double>> cpu;
@@ -229,13 +228,13 @@ void read_helm_components(Asked& asked, const ChartDefaults& chart, const std::s
   if (chart.brokers == "zeebe") {
     Said<int> gateways{.value = 1};
     asked.whole("zeebeGateway.replicas", 0, most_component_replicas, gateways);
-    const auto regions = static_cast<int>(deployment.regions.size());
-    deployment.components.push_back(
-        {"gateway", gateways.value > 0, {}, std::min(most_component_replicas, gateways.value * regions), gateways.how + (regions > 1 ? ", in each region" : "")});
+    deployment.components.push_back({"gateway", gateways.value > 0, {}, gateways.value, gateways.how});
     deployment.components.back().place = gateways.place;
     if (gateways.value == 1) deployment.warnings.push_back({gateways.place, "zeebeGateway.replicas 1: clients are cut off while it is replaced"});
-    add_plain(asked, "operate", "operate.enabled", "", deployment);
-    add_plain(asked, "tasklist", "tasklist.enabled", "", deployment);
+    for (const std::string name : {"operate", "tasklist"}) {
+      add_plain(asked, name, name + ".enabled", "", deployment);
+      if (ImportedComponent& added = deployment.components.back(); added.on && deployment.regions.size() > 1) added.replicas = 1;
+    }
     add_identity_of_old(asked, deployment);
   } else {
     deployment.components.push_back({"gateway", true, {}, 0, "chart " + version + ": in every broker"});
@@ -250,10 +249,7 @@ void read_helm_components(Asked& asked, const ChartDefaults& chart, const std::s
   if (chart.brokers != "zeebe") switch_off_readers_of_storage(asked, deployment);
   add_plain(asked, "connectors", "connectors.enabled", "connectors.replicas", deployment);
   deployment.components.back().lacks_inbound = lacks_inbound_in_chart(asked, chart);
-  if (ImportedComponent& connectors = deployment.components.back(); connectors.replicas > 0 && deployment.regions.size() > 1) {
-    connectors.replicas = std::min(most_component_replicas, connectors.replicas * static_cast<int>(deployment.regions.size()));
-    connectors.how += ", in each region";
-  }
+  repeat_components(static_cast<int>(deployment.regions.size()), deployment);
   add_management(asked, deployment);
   if (keycloak.value && !knows(chart, "identityKeycloak.enabled"))
     deployment.warnings.push_back({keycloak.place, "the chart of " + version + " brings no Keycloak with it: identityKeycloak.enabled has no effect"});

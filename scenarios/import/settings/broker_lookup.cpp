@@ -79,8 +79,26 @@ std::optional<Bearing> bearing_of_export(const std::string& name, const std::str
   return Bearing::small;
 }
 
+std::string levels_of(const BrokerProperty& property) {
+  std::string name = property.name;
+  if (property.source == BrokerProperty::Source::variable) std::replace(name.begin(), name.end(), '_', '.');
+  return levels_of(name);
+}
+
+struct TenantSetting {
+  std::string tenant, name;  // The name of the cluster's setting that it overrides.
+};
+
+std::optional<TenantSetting> of_tenant(const BrokerProperty& property) {
+  const std::string name = levels_of(property);
+  for (const std::string_view prefix : {"camunda.physicaltenants.", "camunda.physical.tenants."})
+    if (const std::size_t end = name.find('.', prefix.size()); name.starts_with(prefix) && end != std::string::npos)
+      return TenantSetting{name.substr(prefix.size(), end - prefix.size()), "camunda" + name.substr(end)};
+  return std::nullopt;
+}
+
 std::optional<Bearing> bearing_of(const BrokerProperty& property) {
-  const std::string name = flat_name(property.name);
+  const std::string name = flat_name(of_tenant(property).value_or(TenantSetting{{}, property.name}).name);
   if (name.empty()) return property.obstacle.empty() ? std::nullopt : std::optional(Bearing::large);  // A whole file.
   for (const char* secret : {"password", "secret", "token", "credential", "accesskey"})
     if (name.find(secret) != std::string::npos) return std::nullopt;
@@ -136,12 +154,17 @@ const BrokerProperty* BrokerLookup::find(const SettingNames& names) {
 std::vector<std::string> BrokerLookup::prefixes_of(std::string_view end) const {
   std::vector<std::string> prefixes;
   for (const BrokerProperty& property : properties_) {
-    std::string name = property.name;
-    if (property.source == BrokerProperty::Source::variable) std::replace(name.begin(), name.end(), '_', '.');
-    name = levels_of(name);
+    const std::string name = levels_of(property);
     if (name.ends_with(end)) prefixes.push_back(name.substr(0, name.size() - end.size()));
   }
   return prefixes;
+}
+
+std::map<std::string, const BrokerProperty*> BrokerLookup::physical_tenants() const {
+  std::map<std::string, const BrokerProperty*> all;
+  for (const BrokerProperty& property : properties_)
+    if (const auto setting = of_tenant(property)) all.emplace(setting->tenant, &property);
+  return all;
 }
 
 void BrokerLookup::leave_unread(const BrokerProperty& property, std::string advice, Bearing bearing) {

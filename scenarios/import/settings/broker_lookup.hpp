@@ -24,6 +24,7 @@ class BrokerLookup {
   const BrokerProperty* find(const SettingNames& names);
   // What precedes `end` in the names of properties that have it: "zeebe.broker.exporters.mine." for "args.url".
   std::vector<std::string> prefixes_of(std::string_view end) const;
+  std::map<std::string, const BrokerProperty*> physical_tenants() const;  // The first property of each.
   void leave_unread(const BrokerProperty& property, std::string advice, Bearing bearing = Bearing::large);
   void name_the_rest();  // Call it last.
 

@@ -160,7 +160,31 @@ class TableReader {
     return errors;
   }
 
+  // From 8.10 on, each physical tenant has partitions of its own, the default one too (camunda-docs, sizing-physical-tenants.md).
+  void read_tenants() {
+    auto tenants = lookup_.physical_tenants();
+    if (tenants.empty() || release_.size() == 3) return;
+    const BrokerProperty& first = *tenants.begin()->second;
+    tenants.emplace("default", nullptr);
+    Said<int>& partitions = deployment_.partitions;
+    double sum = 0;
+    for (const auto& tenant : tenants) {
+      const std::string name = "camunda.physical-tenants." + tenant.first + ".cluster.partition-count";
+      const BrokerProperty* own = lookup_.find({name});
+      const std::optional<double> count = own == nullptr ? std::nullopt : checked(table::partitions, *own);
+      if (own != nullptr && !count) lookup_.leave_unread(*own, expected_of(table::partitions));
+      sum += count.value_or(std::max(1, partitions.value));
+    }
+    constexpr double most_partitions = 20'000;
+    if (!deployment_.replicas.value.empty() || sum > most_partitions)
+      return lookup_.leave_unread(first, "add the partitions of all physical tenants");
+    partitions = {static_cast<int>(sum), first.how + fmt::format(": the sum of {} physical tenants", tenants.size()), first.place, true};
+    deployment_.warnings.push_back(
+        {first.place, fmt::format("{} physical tenants have {} partitions together; the scenario spreads the load evenly over them", tenants.size(), sum)});
+  }
+
   void read_settings() {
+    read_tenants();
     read_elections();
     read_flush();
     for (const NumberSetting& setting : table::direct) write(setting, number(setting));
