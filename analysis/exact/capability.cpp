@@ -192,6 +192,7 @@ class Builder {
       if (used.size() > 1 && used.contains(model_.atoms[a].cluster)) sum += doubt * failed_[first_atom + a];
     return sum;
   }
+  const std::string& name_of(std::size_t index) const { return mode(index).name; }
   bool take_approximate() { return std::exchange(approximate_, false); }
   const std::vector<double>& failed() const { return failed_; }
   // The same where a mode never happens.
@@ -430,11 +431,32 @@ class Builder {
     return any(std::move(faults));
   }
 
+  // The mean time between two stops of a component's only instance.
+  Duration between_stops(const services::Component& component) const {
+    const NodeId node = component.processes.empty() ? NodeId{} : options_.services.processes[component.processes.front()].node;
+    double per_s = 1 / seconds(100 * year);
+    const auto count = [&](std::uint32_t element) {
+      const failure::Mode& of = mode(mode_of_[element]);
+      if (traits(of.effect).stops) per_s += 1 / of.up_time.mean_s();
+    };
+    if (!node.exists() && component.brokers.empty()) return from_seconds(1 / per_s);
+    for (const std::uint32_t atom : node.exists() ? at_node_[node.index()] : at_broker_[component.brokers.front().index()])
+      if (model_.atoms[atom - first_atom].role == Atom::Role::fault) count(atom);
+    for (const auto& [element, index] : own_)
+      if (node.exists() && element.scope == Scope::component && element.a == number_[component.processes.front()]) count(index);
+    return from_seconds(1 / per_s);
+  }
+
   Structure without(const services::Component& component, std::uint32_t partition, Grace longer) {
     std::vector<Structure> down;
     for (const std::uint32_t p : component.processes) down.push_back(process_down(p, component, longer));
     for (Structure& broker : brokers_down(component, longer)) down.push_back(std::move(broker));
     std::vector<Structure> ways{missing(component.needed, std::move(down)), without(component.needs, partition, longer)};
+    // The chance of a restart grows with the age of an outage, as that of an expired token does. Several instances hardly ever all restart in one.
+    if (component.start_needs.k > 0 && component.processes.size() + component.brokers.size() == 1) {
+      approximate_ = true;
+      ways.push_back(without(component.start_needs, partition, {between_stops(component), true}));
+    }
     if (component.is_group)
       for (const std::uint32_t link : cuts_of_group_[component.name]) ways.push_back(fault(link, longer));
     return Structure::any_of(std::move(ways));
@@ -537,8 +559,9 @@ std::vector<std::optional<CapabilityAnswer>> capabilities_of(const Model& model,
     for (std::size_t m = 0; m < options.modes.size() + options.services.modes.size(); ++m) {
       const double gained = answer.without - mean(builder.failed_without(m)) + (m < lockouts.size() ? rest * lockouts[m] : 0);
       if (gained <= 0 || answer.fraction() <= 0) continue;
-      answer.causes.push_back(
-          {m < options.modes.size() ? options.modes[m].name : options.services.modes[m - options.modes.size()].name, gained / answer.fraction()});
+      const std::string& name = builder.name_of(m);  // Updates have a mode for the brokers and one for the components.
+      const auto known = std::ranges::find(answer.causes, name, &Cause::mode);
+      (known != answer.causes.end() ? *known : answer.causes.emplace_back(Cause{name, 0})).share += gained / answer.fraction();
     }
     if (const auto mode = world::full_disk_mode(options, cluster); mode && full_disks.value > 0)
       answer.causes.push_back({options.modes[*mode].name, rest * full_disks.value / answer.fraction()});

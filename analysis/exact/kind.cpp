@@ -193,8 +193,8 @@ class WorldContent : public Content<WorldContent> {
     add(kind, index, k, parts, grace, fades);
   }
   void put(const services::Component& component) {
-    const auto& [name, processes, brokers, needed, needs, region, storages, is_group, waits_for_disks] = component;
-    add(name, processes, brokers, needed, needs, region.value_or(RegionId{}), storages, is_group, waits_for_disks);
+    const auto& [name, processes, brokers, needed, needs, region, storages, is_group, waits_for_disks, start_needs] = component;
+    add(name, processes, brokers, needed, needs, region.value_or(RegionId{}), storages, is_group, waits_for_disks, start_needs);
   }
   void put(const services::Capability& capability) {
     const auto& [name, cluster, works, load_share, reads] = capability;

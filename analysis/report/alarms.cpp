@@ -49,8 +49,9 @@ std::vector<Alarm> load_alarms(const Report& report) {
     const auto metric = [&](const char* name) { return find(report.metrics, several ? cluster.name + '.' + name : name); };
     const std::string of = several ? plain(cluster.name) + ": " : std::string();
     const Metric *carried = metric(named::throughput_healthy), *met = metric(named::demand_met);
-    if (carried != nullptr && carried->value && *carried->value < cluster.demand_per_s)
-      alarms.push_back({Alarm::Kind::too_small, cluster.name, of + too_small(*carried->value, cluster.demand_per_s, cluster.command_bytes)});
+    const double needed = std::max(cluster.demand_per_s, cluster.peak_per_s);
+    if (carried != nullptr && carried->value && *carried->value < needed)
+      alarms.push_back({Alarm::Kind::too_small, cluster.name, of + too_small(*carried->value, needed, cluster.command_bytes)});
     else if (is_often_overloaded(metric(named::uptime_all), met))
       alarms.push_back(overload_alarm(cluster, of, *met->value));
   }

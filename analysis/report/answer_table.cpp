@@ -124,11 +124,8 @@ class TablePart {
   bool wraps_cells_ = false;
 };
 
-}  // namespace
-
-std::string text(const AnswerTable& table, std::size_t columns) {
-  if (table.rows.empty()) return {};
-  std::string out;
+std::vector<std::string> printed_parts(const AnswerTable& table, std::size_t columns) {
+  std::vector<std::string> out;
   const std::vector<ColumnCells> cells = cells_by_column(table);
   std::size_t next = std::min(table.keys, table.headings.size());
   std::vector<std::size_t> keys(next);
@@ -141,8 +138,31 @@ std::string text(const AnswerTable& table, std::size_t columns) {
       part.pop_back();
       break;
     }
-    out += '\n' + TablePart(table, cells, part, columns).text();
+    out.push_back(TablePart(table, cells, part, columns).text());
   }
+  return out;
+}
+
+AnswerTable transposed(const AnswerTable& table) {
+  AnswerTable turned{.headings = std::vector<AnswerTable::Heading>(table.rows.size() + 1)};
+  for (std::size_t c = 0; c < table.headings.size(); ++c) {
+    const AnswerTable::Heading& heading = table.headings[c];
+    std::vector<std::string>& cells = turned.rows.emplace_back(1, heading.unit.empty() ? heading.title : heading.title + ", " + heading.unit);
+    for (const std::vector<std::string>& row : table.rows) cells.push_back(row[c]);
+  }
+  return turned;
+}
+
+}  // namespace
+
+std::string text(const AnswerTable& table, std::size_t columns) {
+  if (table.rows.empty()) return {};
+  constexpr std::size_t most_parts = 4;
+  std::vector<std::string> parts = printed_parts(table, columns);
+  if (parts.size() > std::max(most_parts, table.rows.size()))
+    if (std::vector<std::string> turned = printed_parts(transposed(table), columns); turned.size() == 1) parts = std::move(turned);
+  std::string out;
+  for (const std::string& part : parts) out += '\n' + part;
   for (const std::string& note : table.notes) out += wrapped(plain(note), "  ", columns);
   return out;
 }

@@ -167,6 +167,7 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
     line.words += "; limited by the secondary storage" + (limit->place.empty() ? "" : " of " + limit->place);
   if (demand > 0)
     line.words += "; " + number_for(demand) + " needed" + (figures.cluster.is_load_assumed ? " (assumed)" : "") +
+                  (figures.cluster.peak_per_s > 0 ? ", " + number_for(figures.cluster.peak_per_s) + " at peaks" : "") +
                   (says_all && figures.cluster.is_task_assumed ? ", assuming one task each" : "");
   if (left && !left->stopped.empty())
     line.words += "; after a " + left->place + " fails, " + left->stopped.substr(0, says_all ? std::string::npos : left->stopped.find(';'));
@@ -175,6 +176,7 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
     line.words += measured > 0 ? "; untested above " + carried_said(measured, bytes) : "; untested";
   }
   const double least = left ? left->per_s : *healthy;
+  if (*healthy < figures.cluster.peak_per_s) line.mark = AnswerLine::Mark::bad;
   if (least < demand && (least <= 0 || !figures.cluster.is_load_assumed)) line.mark = AnswerLine::Mark::bad;
   return line;
 }
@@ -243,16 +245,14 @@ AnswerLine recovery_line(const ClusterFigures& figures) {
   constexpr double notably = 1.2;
   const double clients_s = std::max(figures.value("loss.zone_destroyed.seconds").value_or(0), figures.value("loss.region_destroyed.seconds").value_or(0));
   if (destruction->takes_s && clients_s > notably * *destruction->takes_s) words += " (clients need " + time_said(clients_s) + ')';
-  std::vector<std::string> others;
-  if (outage && outage->takes_s) others.push_back("an outage of " + place(*outage) + " takes " + time_said(*outage->takes_s));
+  if (outage && outage->takes_s) words += "; if " + place(*outage) + " only fails, writes resume after " + time_said(*outage->takes_s);
   if (deletion && deletion->takes_s)
-    others.push_back("data destroyed by mistake take " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s) +
-                     (retention && retention->is_enough ? ", plus the work since" : ""));
+    words += "; if data are deleted, writes resume after " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s) +
+             (retention && retention->is_enough ? ", plus the work since" : "");
   if (const std::string stopped = region_takes_line(figures).words; !stopped.empty())
-    others.push_back(stopped + ", whose programs run in one " + region);
+    words += "; the RTO does not cover " + stopped + ", whose programs run in one " + region;
   else if (figures.cluster.has_lone_optimize)
-    others.push_back(std::string("Optimize, which runs in one ") + region);
-  for (const std::string& other : others) words += (&other == &others.front() ? "; not covered: " : "; ") + other;
+    words += std::string("; the RTO does not cover Optimize, which runs in one ") + region;
   if (figures.cluster.is_history_unknown) words += "; the size of the history is not known, and a large one takes longer";
   return {.figure = "Recovery", .words = words};
 }

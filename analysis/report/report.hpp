@@ -103,6 +103,7 @@ struct Subject {
     double command_bytes = 0;                // Above 0, throughput is said in bytes a second.
     std::string clients{}, short_clients{};  // Their library and its settings. Empty without a library.
     std::string standby{};                   // What feeds its hot standby, and when people use it.
+    double peak_per_s = 0;                   // 0: the scenario names none above its load.
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

@@ -51,7 +51,10 @@ class Order : public boost::dfs_visitor<> {
 
 Result<std::vector<std::uint32_t>> in_order_of_need(const std::vector<Component>& components) {
   Graph graph(components.size());
-  for (std::uint32_t c = 0; c < components.size(); ++c) add_needs(components[c].needs, c, graph);
+  for (std::uint32_t c = 0; c < components.size(); ++c) {
+    add_needs(components[c].needs, c, graph);
+    add_needs(components[c].start_needs, c, graph);
+  }
   std::vector<std::uint32_t> finished, path, circle;
   boost::depth_first_search(graph, boost::visitor(Order(finished, path, circle)));
   if (circle.empty()) return finished;

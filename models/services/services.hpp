@@ -63,6 +63,8 @@ struct Component {
   // Its `brokers` form a Raft group: one of them must reach `needed`, itself included. Those that stand still for long do not count.
   bool is_group{};
   bool waits_for_disks{};  // A member of the group also stands still while its disk hangs.
+  // After a stop, a process or broker counts again only once this holds. It has no graces.
+  Expression start_needs = all_of({});
 };
 
 // What a user can do while `works` holds.

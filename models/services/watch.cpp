@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "models/failure/standstill.hpp"
+#include "models/services/readiness.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::services {
@@ -127,6 +128,34 @@ struct Watch::Run {
         works(of.services_.components.size(), true),
         away_since(of.graces_.size(), never) {
     for (const Process& process : of.services_.processes) node_of.push_back(process.node);
+    for (const Component& one : of.services_.components) readiness.emplace_back(one.processes.size() + one.brokers.size());
+  }
+
+  void note_stops(const Inside& inside, bool is_planned) {
+    const auto has = [](const std::vector<std::uint32_t>& sorted, std::uint32_t one) { return std::ranges::binary_search(sorted, one); };
+    for (std::size_t c = 0; c < readiness.size(); ++c) {
+      const Component& component = watch.services_.components[c];
+      if (component.start_needs.k == 0) continue;
+      const std::vector<std::uint32_t>& processes = component.processes;
+      for (std::size_t i = 0; i < processes.size(); ++i)
+        if (has(inside.processes, processes[i]) || has(inside.nodes, node_of[processes[i]].value)) readiness[c].stop(i, is_planned);
+      for (std::size_t i = 0; i < component.brokers.size(); ++i)
+        if (has(inside.brokers, component.brokers[i].value)) readiness[c].stop(processes.size() + i, is_planned);
+    }
+  }
+  // A component that needs no instance to run still fails if all that run are waiting.
+  bool has_enough(std::uint32_t c) {
+    const Component& component = watch.services_.components[c];
+    const bool can_start = holds(component.start_needs, {});
+    const std::size_t processes = component.processes.size();
+    std::size_t running = 0, ready = 0;
+    for (std::size_t i = 0; i < processes + component.brokers.size(); ++i) {
+      if (i < processes ? !runs(component.processes[i]) : broker_away[component.brokers[i - processes].index()] > 0) continue;
+      readiness[c].run(i, can_start);
+      ++running;
+      ready += readiness[c].is_ready(i) ? 1u : 0u;
+    }
+    return ready >= component.needed && (ready > 0 || running == 0);
   }
 
   void change_brokers(const Inside& inside, int sign) {
@@ -255,11 +284,8 @@ struct Watch::Run {
     move();
     for (const std::uint32_t c : watch.order_) {
       const Component& component = watch.services_.components[c];
-      std::size_t running = 0;
-      for (const std::uint32_t p : component.processes) running += runs(p) ? 1u : 0u;
-      for (const BrokerId b : component.brokers) running += broker_away[b.index()] == 0 ? 1u : 0u;
       note_graces(component.needs, patience);
-      works[c] = (component.region && region_away[component.region->index()] > 0) || (running >= component.needed && holds(component.needs, {}));
+      works[c] = (component.region && region_away[component.region->index()] > 0) || (has_enough(c) && holds(component.needs, {}));
       if (component.is_group) works[c] = works[c] && has_quorum(component);
     }
     for (const Capability& capability : watch.services_.capabilities) note_graces(capability.works, patience);
@@ -316,7 +342,8 @@ struct Watch::Run {
   std::vector<std::uint32_t> away_of_cluster;
   std::vector<int> lockouts;  // By cluster.
   std::vector<bool> works;
-  std::vector<Instant> away_since;  // By grace.
+  std::vector<Readiness> readiness;  // By component.
+  std::vector<Instant> away_since;   // By grace.
   Instant instant{};
 };
 
@@ -392,6 +419,7 @@ std::vector<CapabilityOutage> Watch::outages(std::span<const Change> world, std:
   };
   const auto change = [&](const Edge& edge) {
     const Change& of = edge.index < world.size() ? world[edge.index] : own[edge.index - world.size()];
+    if (edge.sign > 0 && traits(of.effect).stops) run.note_stops(*inside(of.element), traits(of.effect).planned);
     if (edge.what != Edge::What::machines) run.change_brokers(*inside(of.element), edge.sign);
     if (edge.what == Edge::What::brokers) return;
     run.change_machines(*inside(of.element), edge.sign, traits(of.effect).planned);

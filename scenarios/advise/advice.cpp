@@ -459,7 +459,15 @@ void Adviser::add_reasons(Advice& advice) {
   add_whole(advice);
   if (hourly_ && advice.fits) add_break_evens(advice);
   const Source source = source_of(needs_, offer_, choice.design, *catalogs_);
-  advice.lever = largest_lever(source, choices_.cluster, advice.report.metrics);
+  const LargestLever lever = largest_lever(source, choices_.cluster, advice.report.metrics);
+  advice.lever = lever.words;
+  if (!lever.what.empty())
+    advice.claims.push_back({.kind = Claim::Kind::saving,
+                             .subject = lever.what,
+                             .unit = "1",
+                             .metric = analysis::named::requests_succeeded,
+                             .bound = lever.saved,
+                             .changes = lever.changes});
   advice.main_cause = main_cause_said(source, *choice.evaluation, choices_.cluster);
   add_stated_figures(advice);
 }

@@ -62,6 +62,7 @@ struct Reason {
   std::string options{};           // With these, `nines advise` gives the design that the words describe. May be empty.
   std::optional<double> cost{};    // Of that design, for a month.
   std::optional<OptionRow> row{};  // That design, if it is at the location of the choice.
+  std::optional<Claim> claim{};    // The words are made from it.
 };
 
 // A design at one of the locations that the advice weighed.

@@ -141,10 +141,11 @@ analysis::Sheet strategies_sheet(const Advice& advice) {
                         .columns = {{"strategy", "Option", ""},
                                     {"cost", "A month", advice.currency + "/month"},
                                     {"downtime", "Down a year", "min/year"},
-                                    {"rto", "RTO", "s"},
+                                    {"rto", "RTO of the cluster", "s"},
                                     {"rpo", "RPO", "s"},
                                     {"verdict", "Verdict", ""},
-                                    {"options", "", ""}},
+                                    {"options", "", ""},
+                                    {"rto_of_clients", "", "s"}},
                         .rows = {},
                         .notes = {}};
   for (const Alternative* one : strategies_of(advice)) {
@@ -154,6 +155,9 @@ analysis::Sheet strategies_sheet(const Advice& advice) {
       if (!metric || !metric->value) return analysis::Cell{metric ? "all data" : "-", {}};
       return analysis::Cell{*metric->value == 0 ? "0" : analysis::time_said(*metric->value), metric->value};
     };
+    analysis::Cell of_clients = time(analysis::named::rto);
+    for (const char* loss : {"loss.zone_destroyed.seconds", "loss.region_destroyed.seconds"})
+      if (analysis::Cell cell = time(loss); of_clients.value && cell.value > of_clients.value) of_clients = std::move(cell);
     std::string verdict(analysis::key_of(design.verdict.kind));
     std::replace(verdict.begin(), verdict.end(), '_', ' ');
     if (design.verdict.is_met() && !one->objection.empty()) verdict = "warned of";
@@ -167,7 +171,8 @@ analysis::Sheet strategies_sheet(const Advice& advice) {
          time(analysis::named::rto),
          time(analysis::named::rpo),
          {verdict},
-         {one->options.empty() ? "" : one->options.substr(1)}});
+         {one->options.empty() ? "" : one->options.substr(1)},
+         of_clients});
   }
   return sheet;
 }
@@ -183,10 +188,12 @@ analysis::AnswerTable strategies_table(const Advice& advice, const analysis::She
     for (std::size_t c = 0; c < table.headings.size(); ++c) cells.push_back(row[c].text);
   }
   if (has_totals(advice)) table.headings[2].title = analysis::total_title;  // It takes the place of the downtime, which it includes.
+  table.headings[3].title = "RTO";
   const std::vector<const Alternative*> all = strategies_of(advice);
   for (std::size_t r = 0; r < all.size(); ++r) {
     const analysis::DesignVerdict verdict = as_required(all[r]->candidate.verdict);
     if (!verdict.is_met() || all[r]->objection.empty()) table.rows[r].back() = analysis::verdict_text(verdict);
+    table.rows[r][3] = sheet.rows[r].back().text;  // The RTO is over when clients are served again.
     if (has_totals(advice)) table.rows[r][2] = total_cell(all[r]->candidate, advice).text;
   }
   return table;

@@ -115,6 +115,7 @@ std::vector<FileKey> load_keys(const Needs& needs, const Remarks& remarks) {
   const bool counts_instances = product_of(needs).counts_instances();
   std::vector<FileKey> keys{{counts_instances ? "processInstances" : "appends", load_value(needs.load(), profile.hours),
                              counts_instances && !business.describes_process() ? remarks.load : ""}};
+  if (needs.peak_per_s) keys.push_back({"peak", load_value(needs.peak(), 24)});
   if (profile.hours < 24) keys.push_back({"busyHours", analysis::shortest(profile.hours), "The load arrives in these hours of a day."});
   if (profile.days < 365) keys.push_back({"workingDays", analysis::shortest(profile.days)});
   if (!counts_instances) {

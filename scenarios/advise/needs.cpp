@@ -84,6 +84,10 @@ void add_assumed_process(const Needs& needs, std::vector<std::string>& all) {
 
 }  // namespace
 
+std::string newer_release_said(const Needs& needs) {
+  return needs.start || needs.profile != Needs{}.profile ? "" : fmt::format("{} (newer: {})", needs.profile, newest_camunda);
+}
+
 std::vector<std::string> assumptions_of(const Needs& needs) {
   std::vector<std::string> all;
   if (!needs.per_s && !needs.peak_per_s) all.push_back(load_amount(Needs::usual_load, needs) + " of load");
@@ -92,6 +96,7 @@ std::vector<std::string> assumptions_of(const Needs& needs) {
   if (!needs.zones && !needs.has_own_sites())
     all.push_back("three zones" + (product.three_zones_by.empty() ? "" : " (" + product.three_zones_by + ')'));
   if (needs.start) return all;  // The scenario says the rest.
+  if (std::string release = newer_release_said(needs); !release.empty()) all.push_back(std::move(release));
   add_assumed_places(needs, all);
   if (!needs.platform) all.emplace_back("Kubernetes");
   if (needs.clients.empty() && !needs.has_own_sites()) all.emplace_back("clients inside the region");

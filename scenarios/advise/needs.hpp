@@ -90,6 +90,10 @@ struct Needs {
   bool has_own_sites() const { return !premises.sites.empty(); }
 };
 
+inline constexpr const char* newest_camunda = "camunda-8.10";
+// "camunda-8.9 (newer: camunda-8.10)" for the default profile, which stays because scripts install its values. Otherwise empty.
+std::string newer_release_said(const Needs& needs);
+
 // Sets `per_s` and `peak_per_s` from the loads that the business states. A second call changes nothing.
 void settle_load(Needs& needs);
 LoadProfile profile_of(const Needs& needs);

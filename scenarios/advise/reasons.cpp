@@ -10,6 +10,7 @@
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "scenarios/advise/claims/claim_words.hpp"
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/layouts.hpp"
@@ -480,7 +481,13 @@ void Reasons::add_reserved(const Candidate& choice, std::vector<Reason>& reasons
   if (scenario.costs.purchase != cost::Purchase::on_demand) return;
   scenario.costs.purchase = cost::Purchase::reserved_1y;
   const double saved = choice.figures.cost - figures_of(scenario).cost;
-  if (saved >= 1) reasons.push_back({"Reserved?", "Machines that you reserve for a year save " + money(saved) + " a month."});
+  const Claim claim{.kind = Claim::Kind::saving,
+                    .subject = "Machines that you reserve for a year",
+                    .unit = adviser_.offer_.currency + "/month",
+                    .metric = analysis::named::cost_month,
+                    .bound = saved,
+                    .changes = "costs.purchase=reserved-1y"};
+  if (saved >= 1) reasons.push_back({.subject = "Reserved?", .words = claim_said(claim, adviser_.needs_) + '.', .claim = claim});
 }
 
 std::vector<Reason> Reasons::for_choice(const Candidate& choice) {

@@ -62,6 +62,7 @@ void take_load(const Cluster& cluster, Start& start, Needs& needs) {
   if (cluster.load.kind == Load::Kind::appends) needs.business.entry_bytes = std::max<std::int64_t>(1, cluster.load.bytes);
   settle_load(needs);
   if (!needs.per_s && demand_of(cluster) > 0) needs.per_s = demand_of(cluster);
+  if (!needs.peak_per_s && cluster.load.peak_per_s > needs.load()) needs.peak_per_s = cluster.load.peak_per_s;
   if (needs.load() != demand_of(cluster)) start.load = load_setting(cluster, needs.load());
 }
 

@@ -45,7 +45,7 @@ void add_advice_form(serve::Site& site) {
                                   .help = help_on_page(option.help),
                                   .kind = is_product ? serve::FormField::Kind::choice : serve::FormField::Kind::text,
                                   .example = asked.example});
-    site.advice_values.push_back(is_product ? serve::FieldValue{asked.option, Needs{}.profile, serve::product_choices(embedded_catalogs())}
+    site.advice_values.push_back(is_product ? serve::FieldValue{asked.option, newest_camunda, serve::product_choices(embedded_catalogs())}
                                             : serve::FieldValue{asked.option, asked.first_value});
   }
 }

@@ -427,7 +427,7 @@ void add_worth(const std::vector<Line>& all_lines, analysis::ShortAnswer& answer
   answer.table = scorecards_of(by_cost);
   answer.table.rows.push_back(std::move(cells));
   if (ruled_out.empty() && has_possible)
-    answer.sentences.push_back((worth_it.size() == 1 ? "No other is as cheap or as available as " : "No other is both cheaper and more available than ") +
+    answer.sentences.push_back((worth_it.size() == 1 ? "The cheapest and most available is " : "More money buys more availability, in this order: ") +
                                analysis::listed(worth_it) +
                                (safer.empty() ? "" : "; but " + analysis::listed(safer) + (safer.size() == 1 ? " is safer" : " are safer")) + '.');
 }

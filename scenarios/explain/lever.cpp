@@ -27,6 +27,7 @@ namespace {
 struct Lever {
   std::string what;
   Evaluation design;
+  std::vector<Setting> settings;
   bool needs_people = false;  // Its price is on no bill.
   double saved = 0;           // Of the charged time, as a share of the whole time.
   double price = 0;           // Of a year.
@@ -37,10 +38,15 @@ std::optional<Lever> better_practice(const Variants& variants, std::size_t clust
   const std::optional<DowntimeSplit> split = downtime_split(variants.base().world(), cluster, figures);
   if (!split || !split->practice) return std::nullopt;
   Scenario changed = variants.base().scenario();
-  for (failure::Mode& mode : changed.faults)
-    if (mode.name == split->practice->mode) mode.duration = mode.duration.stretched(0.5);
+  std::vector<Setting> settings;  // They keep only the mean of the duration.
+  for (failure::Mode& mode : changed.faults) {
+    if (mode.name != split->practice->mode) continue;
+    mode.duration = mode.duration.stretched(0.5);
+    settings.push_back(
+        {mode.rollout ? "operations.upgrades.restart" : "faults." + mode.name + ".duration", analysis::fixed(mode.duration.sample_mean_s(), 3) + 's'});
+  }
   const std::string verb = split->practice->is_planned ? "finish " : "detect and repair ";
-  return Lever{verb + analysis::faults_called(split->practice->mode) + " in half the time", variants.of(std::move(changed)), true};
+  return Lever{verb + analysis::faults_called(split->practice->mode) + " in half the time", variants.of(std::move(changed)), settings, true};
 }
 
 std::vector<Lever> possible_levers(const Variants& variants, std::size_t cluster, const analysis::ClusterFigures& figures, const Catalogs& catalogs) {
@@ -51,7 +57,7 @@ std::vector<Lever> possible_levers(const Variants& variants, std::size_t cluster
   std::vector<Lever> levers;
   for (const Improvement& one : proposals)
     if (const auto variant = one.kind == Improvement::Kind::timer ? std::nullopt : variants.with(one.settings, cluster))
-      levers.push_back({one.what, *variant, one.kind == Improvement::Kind::staff});
+      levers.push_back({one.what, *variant, one.settings, one.kind == Improvement::Kind::staff});
   if (std::optional<Lever> practice = better_practice(variants, cluster, figures)) levers.push_back(std::move(*practice));
   return levers;
 }
@@ -119,7 +125,7 @@ std::string main_cause_said(const Source& source, const Evaluation& evaluation, 
          " % of the failed requests. Remedy: " + remedy_for(name, most, source, cluster, figures);
 }
 
-std::string largest_lever(const Source& source, std::size_t cluster, const analysis::Metrics& metrics) {
+LargestLever largest_lever(const Source& source, std::size_t cluster, const analysis::Metrics& metrics) {
   const Variants variants = variants_of(source);
   const Evaluation& base = variants.base();
   const analysis::ClusterFigures figures{&metrics, metric_prefix(base.world(), cluster)};
@@ -142,7 +148,10 @@ std::string largest_lever(const Source& source, std::size_t cluster, const analy
     const bool pays = !hourly || *hourly * hours_in_a_year * lever.saved >= lever.price;
     return lever.saved > notable * before && pays && !loses_its_load(base, lever.design, cluster) && !breaks_a_requirement(base, lever.design);
   });
-  return largest == levers.end() ? "" : lever_said(*largest, base.scenario());
+  if (largest == levers.end()) return {};
+  std::string changes;
+  for (const Setting& setting : largest->settings) changes += setting.path + '=' + setting.value + '\n';
+  return {largest->what, lever_said(*largest, base.scenario()), changes, calculated_failures(base, cluster) - calculated_failures(largest->design, cluster)};
 }
 
 }  // namespace nines::scenarios

@@ -10,9 +10,15 @@
 
 namespace nines::scenarios {
 
-// "keep people on call around the clock: about 4.4 h a year less of failed requests, ...". `metrics` are those of the source. Empty if no change
-// gains 5 %.
-std::string largest_lever(const Source& source, std::size_t cluster, const analysis::Metrics& metrics);
+struct LargestLever {
+  std::string what{};     // Empty if no change gains 5 %.
+  std::string words{};    // "keep people on call around the clock; that avoids about 4.4 h of failed requests a year, ..."
+  std::string changes{};  // Values for --set, one in each line.
+  double saved = 0;       // The share of all requests that no longer fail.
+};
+
+// `metrics` are those of the source.
+LargestLever largest_lever(const Source& source, std::size_t cluster, const analysis::Metrics& metrics);
 
 class Evaluation;
 

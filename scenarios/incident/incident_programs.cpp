@@ -68,6 +68,7 @@ class Programs {
       if (change.what != stopped && change.what != started) continue;
       changes.push_back({.at = change.at,
                          .element = {failure::Scope::broker, change.broker.value, 0},
+                         .effect = failure::Effect::planned_stop,  // The script says which stops are crashes.
                          .stage = change.what == stopped ? failure::Stage::begin : failure::Stage::end});
     }
     std::vector<services::PartitionDown> downs;

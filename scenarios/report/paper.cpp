@@ -179,7 +179,7 @@ Paper::Bill paper_bill(const Scenario& scenario) {
       rest += items[i].amount.micros;
   }
   if (rest > 0) bill.items.push_back({fmt::format("{} other items", items.size() - shown), amount(rest)});
-  bill.dates = dates_of_prices(priced.bill).value_or("");
+  bill.dates = dates_for_readers(priced.bill);
   return bill;
 }
 

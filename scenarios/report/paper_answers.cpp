@@ -65,7 +65,7 @@ std::string survival_said(const analysis::ClusterFigures& figures, const analysi
     if (kind != zone_destroyed) survived.push_back(place);
     if (loss.share * loss.seconds >= worst.share * worst.seconds) worst = loss;
   }
-  if (survived.empty()) return beyond.empty() ? "" : "not even the loss of a node" + beyond;
+  if (survived.empty()) return beyond.empty() ? "" : "no lost node without an outage" + beyond;
   const std::string workers = workers_said(worst);
   return fmt::format("the loss of {}: {}{}; no data lost{}", fmt::join(survived, " or "), failing_said(worst, " of the requests fail"),
                      workers.empty() ? "" : ", and " + workers, beyond);

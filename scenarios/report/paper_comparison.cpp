@@ -138,7 +138,7 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
 
   options.front().break_even = decision.break_even;
   if (const Side& best = *decision.sides.front().side; best.source != nullptr)
-    options.front().lever = largest_lever(*best.source, options.front().cluster, best.metrics);
+    options.front().lever = largest_lever(*best.source, options.front().cluster, best.metrics).words;
   Paper paper = paper_of(options, options.front());
   paper.first = static_cast<std::size_t>(decision.sides.front().side - sides.data());
   paper.subject = fmt::format("Comparison of {} designs{}", sides.size(), releases.empty() ? "" : " for " + analysis::listed(releases));

@@ -162,11 +162,13 @@ const LoadAnswer& SolvedDesign::load_for_alarms() {
   const auto shortfall = [&](std::uint64_t replications) {
     return shortfall_to_downtime(question_.world, solved_.report.metrics, load_over(replications));
   };
-  // A cluster that has enough capacity without any one place is only overloaded when its leaders gather. A few years show whether they do.
+  // A cluster that has enough capacity without any one place is only overloaded when its leaders gather. With few partitions, that can take a
+  // decade and then last for days.
   constexpr double negligible = 0.02, obvious = 10;
-  const std::uint64_t enough = enough_replications(), few = std::max<std::uint64_t>(1, enough / 25);
-  if (!calculated.exceeds_what_is_left() && shortfall(few) < negligible) return calculated;
-  const std::uint64_t some = std::max(fewest_for_an_interval, enough / 6);
+  constexpr std::uint64_t few_partitions = 12;
+  const std::uint64_t enough = enough_replications(), some = std::max(fewest_for_an_interval, enough / 6);
+  const bool has_few = std::ranges::all_of(question_.world.clusters, [](const auto& one) { return one.partitions.size() <= few_partitions; });
+  if (!calculated.exceeds_what_is_left() && shortfall(enough / (has_few ? 6 : 25)) < negligible) return calculated;
   return load_over(effort_ == Request::Effort::ranking && shortfall(some) > obvious ? some : enough);
 }
 

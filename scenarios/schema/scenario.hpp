@@ -135,6 +135,7 @@ struct Load {
   bool is_assumed{};                   // The cluster was imported from files that name no load.
   double consumer_groups{};            // Each reads every append. Only products with in-sync replicas have them.
   bool is_stated_in_bytes{};           // The scenario has `throughput`.
+  double peak_per_s{};                 // Of instances or appends; 0: not given.
 };
 
 // How brokers compress what they send to each other.
@@ -161,6 +162,7 @@ struct Component {
   double cpu_limit{};                               // Of each process in cores; 0: none.
   std::int64_t memory_limit_bytes{}, heap_bytes{};  // Of each process; 0: not given.
   bool is_persistent = true;                        // Its data are on volumes that outlive the pods.
+  bool stops_in_updates() const { return spec.stops_in_updates && spec.runs == Runs::process && !of_management; }
 };
 
 // The start of a broker after a stop.

@@ -237,7 +237,7 @@ Overview::Reason Overview::reason() const {
   const Figures& picked = figures_at(pick_.value().point);
   if (!pick_.value().missed.empty()) return {"it misses the fewest expectations", true};
   if (picked.verdict == analysis::DesignVerdict::Kind::unsupported) return {"it misses no expectation, but is not supported", true};
-  if (picked.verdict != analysis::DesignVerdict::Kind::met) return {"it misses no expectation, but cannot work", true};
+  if (picked.verdict != analysis::DesignVerdict::Kind::met) return {"it cannot work either", true};
   const std::string where = has_conditions() ? " under all conditions" : "";
   const auto that = [&](const char* works, const char* meets) {
     if (lines_.empty()) return std::string(" that ") + works;

@@ -24,6 +24,7 @@ struct AnswerTable {
 };
 
 // Fits the table into `columns`. Headings wrap first, then cells, then the gaps narrow. A table that is still too wide is printed in parts, and each part repeats the keys.
+// A few rows that would need many parts are printed as columns.
 // All three functions return nothing for a table without rows.
 std::string text(const AnswerTable& table, std::size_t columns);
 std::string markdown(const AnswerTable& table);

@@ -83,6 +83,26 @@ class Scorer {
     return score;
   }
 
+  // Where each site has one hall, the rows of the sites also count the failures of their halls, unless those are worse.
+  void join_halls(Scorecard& card) const {
+    const Subject::Cluster cluster = cluster_called(design_.cluster);
+    if (design_.places.zone != std::string_view(own_places.zone) || cluster.zones == 0 || cluster.zones != cluster.regions.size()) return;
+    const auto of = [&](LossKind kind) {
+      return std::ranges::find_if(card, [&](const Score& one) { return one.row->loss && one.row->loss->kind == kind; });
+    };
+    using enum LossKind;
+    constexpr double alike = 1.1;
+    for (const auto& [part, whole] : {std::pair{zone, region}, std::pair{zone_destroyed, region_destroyed}}) {
+      std::optional<LossOutcome>&hall = of(part)->loss, &site = of(whole)->loss;
+      if (!hall || !site || hall->share * hall->seconds > alike * site->share * site->seconds || hall->lost_s > site->lost_s) continue;
+      site->per_year += hall->per_year;
+      if (of(part)->mark == Mark::bad) of(whole)->mark = Mark::bad;
+      *of(part) = {.row = of(part)->row, .title = of(part)->title, .text = "see the site", .words = "see the site"};
+    }
+    for (Score& score : card)
+      if (score.row->metric == named::throughput_zone_lost) score.title = "Without a site";
+  }
+
  private:
   Subject::Cluster cluster_called(std::string_view name) const {
     const auto found = std::ranges::find_if(subject_.clusters, [&](const Subject::Cluster& one) { return name.empty() || one.name == name; });
@@ -141,6 +161,8 @@ class Scorer {
   void put_loss(const ScoreRow::Loss& names, Score& score) const {
     score.title += ' ' + std::string(names.verb);
     score.loss = outcome_of(*score.row, *design_.metrics, design_.cluster);
+    if (!score.loss && names.kind == LossKind::link && cluster_called(design_.cluster).zones == 1)
+      score.text = std::string("none: it has one ") + design_.places.zone;
     if (!score.loss) return;
     const LossOutcome& loss = *score.loss;
     const std::string data = loss.reason == "possibly" ? "all data can be lost" : lost_work_said(loss.lost_s);
@@ -199,6 +221,7 @@ Scorecard scorecard_of(const ScoredDesign& design) {
   Scorecard card;
   card.reserve(score_rows().size());
   for (const ScoreRow& row : score_rows()) card.push_back(scorer.score(row));
+  scorer.join_halls(card);
   return card;
 }
 

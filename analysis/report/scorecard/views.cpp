@@ -185,7 +185,11 @@ std::vector<JoinedRows> joined_rows(std::span<const NamedScorecard> designs) {
   if (designs.empty()) return all;
   const Scorecard& first = designs.front().card;
   for (std::size_t r = 0; r < first.size(); ++r)
-    if (!first[r].row->loss) all.push_back({first[r].title, r});
+    if (!first[r].row->loss) {
+      // "Without a hall" is also true of a design that calls its only hall a site.
+      const auto other = std::ranges::find_if(designs, [&](const NamedScorecard& one) { return one.card[r].title.ends_with(own_places.zone); });
+      all.push_back({(other == designs.end() ? first : other->card)[r].title, r});
+    }
   for (const std::vector<std::size_t>& group : equal_losses(designs))
     all.push_back({capitalized(losses_called(first, group, " fails")), group.front()});
   return all;

@@ -50,6 +50,7 @@ std::vector<std::string> all_assumptions(const Advice& advice, analysis::Cluster
   const Needs& needs = advice.needs;
   std::vector<std::string> all;
   if (!needs.per_s && !needs.peak_per_s && !needs.start) all.push_back(load_amount(Needs::usual_load, needs) + " of load");
+  if (std::string release = newer_release_said(needs); !release.empty()) all.push_back(std::move(release));
   if (!needs.uptime && !needs.promise) all.push_back(analysis::level_text(needs.asked_uptime()) + " is enough");
   figures.cluster.is_task_assumed = figures.cluster.is_task_assumed && needs.start;  // Otherwise a warning says it.
   for (std::string& one : analysis::assumptions_of(figures, advice.report.subject)) all.push_back(std::move(one));

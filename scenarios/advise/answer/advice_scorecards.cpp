@@ -33,8 +33,9 @@ analysis::DesignVerdict verdict_of_choice(const Advice& advice) {
 
 analysis::NamedScorecard scorecard_of_choice(const Advice& advice) {
   const analysis::DesignVerdict verdict = verdict_of_choice(advice);
-  analysis::Scorecard card =
-      analysis::scorecard_of({&advice.report.metrics, verdict, &advice.report.subject, cluster_of(advice.needs), place_words(advice.needs)});
+  analysis::Subject subject = advice.report.subject;
+  for (analysis::Subject::Cluster& cluster : subject.clusters) cluster.peak_per_s = 0;  // It follows below, with its margin.
+  analysis::Scorecard card = analysis::scorecard_of({&advice.report.metrics, verdict, &subject, cluster_of(advice.needs), place_words(advice.needs)});
   for (analysis::Score& score : card)
     if (score.row->is_verdict())
       score.words = !verdict.is_met() && verdict.missed.empty() ? score.text + ": see above"
@@ -110,8 +111,13 @@ analysis::Sheet options_sheet(const Advice& advice) {
   const auto add = [&](const std::string& title, const Candidate& design, const analysis::DesignVerdict& verdict) {
     if (std::ranges::find(options, title, &analysis::NamedScorecard::name) != options.end()) return;
     const analysis::Metrics metrics = scorecard_metrics(design, advice.needs);
-    options.push_back(
-        {title, analysis::scorecard_of({&metrics, as_required(verdict), &advice.report.subject, cluster_of(advice.needs), place_words(advice.needs)})});
+    analysis::Subject subject = advice.report.subject;
+    for (analysis::Subject::Cluster& cluster : subject.clusters) {
+      if (!cluster_of(advice.needs).empty() && cluster.name != cluster_of(advice.needs)) continue;
+      cluster.zones = static_cast<std::size_t>(design.design.site.zones());
+      cluster.regions.resize(design.design.site.regions.size());  // Only their number counts here.
+    }
+    options.push_back({title, analysis::scorecard_of({&metrics, as_required(verdict), &subject, cluster_of(advice.needs), place_words(advice.needs)})});
   };
   for (const Alternative& one : std::span(advice.alternatives).subspan(1)) add(one.title, one.candidate, one.candidate.verdict);
   for (const Reason& reason : advice.reasons)

@@ -83,6 +83,12 @@ std::string claim_said(const Claim& claim, const Needs& needs) {
                          claim.subject);
     case option:
       return fmt::format("{}: {} a month", claim.subject, analysis::money_said(claim.bound, currency));
+    case saving:
+      return claim.metric == analysis::named::cost_month
+                 ? fmt::format("{} save {} a month", claim.subject,
+                               analysis::money_said(claim.bound, currency))
+                 : fmt::format("{}: about {} less of failed requests a year", claim.subject,
+                               analysis::time_said(claim.bound * seconds(year)));
     case recovery: break;
   }
   return fmt::format("{}: clients are served again after {}", claim.subject,
@@ -128,6 +134,8 @@ void add_stated_figures(Advice& advice) {
                                .unit = "s",
                                .metric = score.row->metric,
                                .bound = score.loss->seconds});
+  for (const Reason& reason : advice.reasons)
+    if (reason.claim) advice.claims.push_back(*reason.claim);
   for (const Alternative& one : advice.alternatives)
     if (std::isfinite(one.candidate.figures.cost))
       advice.claims.push_back({.kind = option,
@@ -139,8 +147,8 @@ void add_stated_figures(Advice& advice) {
 }
 
 analysis::Sheet claims_sheet(const Advice& advice) {
-  constexpr std::array kinds{"load_limit", "reserve",    "peak_limit", "fault_limit",
-                             "promise",    "break_even", "option",     "recovery"};
+  constexpr std::array kinds{"load_limit", "reserve", "peak_limit", "fault_limit", "promise",
+                             "break_even", "option",  "recovery",   "saving"};
   analysis::Sheet sheet{
       .key = "claims",
       .title = {},
@@ -155,7 +163,8 @@ analysis::Sheet claims_sheet(const Advice& advice) {
                   {"metric", "", ""},
                   {"bound", "", "that of the metric"},
                   {"words", "", ""},
-                  {"scenario", "", ""}},
+                  {"scenario", "", ""},
+                  {"changes", "", ""}},
       .rows = {},
       .notes = {}};
   for (const Claim& one : advice.claims) {
@@ -171,7 +180,8 @@ analysis::Sheet claims_sheet(const Advice& advice) {
                           {one.metric},
                           {"", one.bound},
                           {claim_said(one, advice.needs)},
-                          {one.scenario}});
+                          {one.scenario},
+                          {one.changes}});
   }
   return sheet;
 }

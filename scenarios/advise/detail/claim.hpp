@@ -16,6 +16,7 @@ struct Claim {
     break_even,   // At this cost of downtime, the design and `scenario` have the same yearly total.
     option,       // `scenario` has this bill.
     recovery,     // Clients are served again after this time.
+    saving,       // With `changes`, the metric is better by `bound`.
   };
   Kind kind = Kind::load_limit;
   std::string subject{};  // The part that runs out, the failure mode, or the other design.
@@ -26,6 +27,7 @@ struct Claim {
   std::string metric{};  // What decides. "alarm.history" stands for the alarm with that subject.
   double bound = 0;
   std::string scenario{};  // The file of the other design.
+  std::string changes{};   // Values for --set, one in each line.
 };
 
 }  // namespace nines::scenarios

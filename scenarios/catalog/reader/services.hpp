@@ -48,7 +48,9 @@ struct ComponentSpec {
   Need needs;
   std::string loss;
   std::string source;
-  Resources request{};  // Of each process.
+  Resources request{};                     // Of each process.
+  std::vector<std::string> start_needs{};  // A restarted process is not ready without these components, if the scenario runs them.
+  bool stops_in_updates = false;           // Each process stops for as long as a broker does.
 };
 struct CapabilitySpec {
   std::string name;

@@ -100,6 +100,8 @@ struct Table<ComponentEntry> {
         field<Flag, &E::management>("management", "false", "it is a cluster's", "The component belongs to the management cluster."),
         field<Flag, &E::optional>("optional", "false", "it is always there", "The component exists only if the scenario names it."),
         optional_field<NeedText, &E::needs>("needs", "The components that this one needs to work."),
+        optional_field<List<Sited<Name>, 1>, &E::start_needs>("startNeeds", "A restarted process is not ready until these components work."),
+        optional_field<Flag, &E::stops_in_updates>("stopsInUpdates", "An update stops each process for as long as a broker. Default: false."),
         optional_field<Name, &E::managed_as>("managedAs",
                                              "The component of the management cluster that can replace this one. Default: the one of the same name."),
         optional_field<Object<RequestsDocument>, &E::requests>("requests", "What each pod requests on Kubernetes. Default: nothing."),
@@ -188,6 +190,13 @@ ServiceCatalog to_services(const ServicesDocument& document, Context& context) {
                                   .source = *entry.source});
     apply(entry.requests, catalog.components.back().request);
     graph.push_back({.name = *entry.name, .needs = over(catalog.components.back().needs, numbers)});
+    catalog.components.back().stops_in_updates = *entry.stops_in_updates;
+    for (const Written<std::string>& name : entry.start_needs) {
+      const Need need{.name = *name, .place = name.place};
+      check_names(need, {known.begin() + std::ssize(partition_words), known.end()}, context);
+      catalog.components.back().start_needs.push_back(*name);
+      graph.back().start_needs.parts.push_back(over(need, numbers));
+    }
   }
   if (const auto order = services::in_order_of_need(graph); !order) context.error(document.metadata.name.place, order.error().front().what);
   for (const auto& entry : document.capabilities) {

@@ -49,6 +49,8 @@ struct ComponentEntry {
   Written<Need> needs;
   Written<std::string> managed_as, loss, source;
   RequestsDocument requests{};
+  std::vector<Written<std::string>> start_needs{};
+  Written<bool> stops_in_updates{};
 };
 struct CapabilityEntry {
   Written<std::string> name;

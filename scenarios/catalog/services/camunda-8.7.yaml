@@ -9,6 +9,7 @@ profiles: [zeebe-8.5, zeebe-8.6, zeebe-8.7]
 # Requests are the defaults in values.yaml of camunda-platform-helm; Web Modeler has the sum of its pods. Those of PostgreSQL are assumed, and so are
 # those of components that this release runs in the brokers or does not install.
 brokerRequests: {cpu: 0.8, memory: 1200Mi}
+# The web applications are away in updates (camunda/camunda-docs#4486). The other programs are assumed to be replaced without a gap.
 components:
   gateway:
     {runs: process, stateless: true, replicas: 2, requests: {cpu: 0.4, memory: 800Mi}, loss: "At once: clients reach no broker.", source: "camunda-platform-helm 8.7: two gateways; camunda-docs: stateless"}
@@ -23,11 +24,11 @@ components:
   identity:
     {runs: process, stateless: true, needs: [identityProvider], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody changes users and rights.", source: "camunda-platform-helm 8.7, identity; camunda-docs reference-architecture.md"}
   operate:
-    {runs: process, stateless: true, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody sees or mends process instances.", source: "camunda-docs reference-architecture.md: stateless web application over the secondary storage"}
+    {runs: process, stateless: true, stopsInUpdates: true, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody sees or mends process instances.", source: "camunda-docs reference-architecture.md: stateless web application over the secondary storage"}
   tasklist:
-    {runs: process, stateless: true, needs: [secondaryStorage], requests: {cpu: 0.4, memory: 1024Mi}, loss: "At once: nobody works on user tasks.", source: "camunda-docs reference-architecture.md: stateless web application over the secondary storage"}
+    {runs: process, stateless: true, stopsInUpdates: true, needs: [secondaryStorage], requests: {cpu: 0.4, memory: 1024Mi}, loss: "At once: nobody works on user tasks.", source: "camunda-docs reference-architecture.md: stateless web application over the secondary storage"}
   optimize:
-    {runs: process, stateless: true, needs: [secondaryStorage, identity], requests: {cpu: 0.6, memory: 1024Mi}, loss: "At once: no reports; nothing is lost.", source: "camunda-docs reference-architecture.md: needs Elasticsearch and management Identity"}
+    {runs: process, stateless: true, stopsInUpdates: true, needs: [secondaryStorage, identity], requests: {cpu: 0.6, memory: 1024Mi}, loss: "At once: no reports; nothing is lost.", source: "camunda-docs reference-architecture.md: needs Elasticsearch and management Identity"}
   optimizeImporter:
     {runs: process, stateless: true, single: true, needs: [optimize], loss: "After a backlog: reports fall behind.", source: "camunda-docs reference-architecture.md: active on one process only"}
   connectors:

@@ -10,21 +10,23 @@ profiles: [zeebe-8.8, zeebe-8.9]
 # Requests are the defaults in values.yaml of camunda-platform-helm; Web Modeler has the sum of its pods. Those of PostgreSQL are assumed, and so are
 # those of components that this release runs in the brokers or does not install.
 brokerRequests: {cpu: 1, memory: 1500Mi}
+# The web applications are away in updates (camunda/camunda-docs#4486). The other programs are assumed to be replaced without a gap.
+# A process with a gateway sets up the schema of the secondary storage before it is ready (camunda/camunda#35465 and #60500).
 components:
   gateway:
-    {runs: brokers, stateless: true, requests: {cpu: 0.4, memory: 800Mi}, loss: "At once: clients reach no broker. Any broker is a gateway.", source: "camunda-docs reference-architecture.md: the orchestration cluster is one program"}
+    {runs: brokers, stateless: true, startNeeds: [secondaryStorage], requests: {cpu: 0.4, memory: 800Mi}, loss: "At once: clients reach no broker. Any broker is a gateway.", source: "camunda-docs reference-architecture.md: the orchestration cluster is one program"}
   secondaryStorage:
     {runs: process, replicas: 3, needed: majority, requests: {cpu: 1, memory: 2048Mi}, loss: "Reads and REST queries fail at once. Brokers keep running and store unexported records until their disks are full. A new cluster does not start.", source: "camunda-platform-helm 8.9: three Elasticsearch nodes; camunda-docs data-flow.md"}
   operate:
-    {runs: brokers, stateless: true, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody sees or mends process instances.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
+    {runs: brokers, stateless: true, stopsInUpdates: true, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody sees or mends process instances.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
   tasklist:
-    {runs: brokers, stateless: true, needs: [secondaryStorage], requests: {cpu: 0.4, memory: 1024Mi}, loss: "At once: nobody works on user tasks.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
+    {runs: brokers, stateless: true, stopsInUpdates: true, needs: [secondaryStorage], requests: {cpu: 0.4, memory: 1024Mi}, loss: "At once: nobody works on user tasks.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster, over the secondary storage"}
   identity:
     {runs: brokers, stateless: true, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 400Mi}, loss: "At once: nobody changes users and rights.", source: "camunda-docs reference-architecture.md: part of the orchestration cluster"}
   identityProvider:
     {runs: brokers, stateless: true, managedAs: managementProvider, needs: [secondaryStorage], requests: {cpu: 1, memory: 1024Mi}, loss: "At once: nobody logs in. Who holds a token, or a session, goes on until it expires.", source: "camunda-docs: users and sessions of basic authentication lie in the secondary storage; with OIDC say where it runs"}
   optimize:
-    {runs: process, stateless: true, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 1024Mi}, loss: "At once: no reports; nothing is lost.", source: "camunda-docs reference-architecture.md: needs Elasticsearch or OpenSearch, and management Identity"}
+    {runs: process, stateless: true, stopsInUpdates: true, needs: [secondaryStorage], requests: {cpu: 0.6, memory: 1024Mi}, loss: "At once: no reports; nothing is lost.", source: "camunda-docs reference-architecture.md: needs Elasticsearch or OpenSearch, and management Identity"}
   optimizeImporter:
     {runs: process, stateless: true, single: true, needs: [optimize], loss: "After a backlog: reports fall behind.", source: "camunda-docs reference-architecture.md: active on one process only"}
   connectors:

@@ -81,20 +81,38 @@ PriceInWords in_words(const Scenario& scenario, const Priced& priced) {
   return words;
 }
 
-std::optional<std::string> dates_of_prices(const cost::Bill& bill) {
-  std::optional<cost::Date> first, last;
+namespace {
+
+struct PriceSources {
+  std::string dates{};  // Empty if the scenario has all prices itself.
   cost::Confidence best = cost::Confidence::c, worst = cost::Confidence::a;
+};
+
+PriceSources price_sources_of(const cost::Bill& bill) {
+  PriceSources all;
+  std::vector<cost::Date> dates;
   for (const cost::Source& source : cost::used_sources(bill)) {
     if (source.key == "scenario") continue;
-    first = first ? std::min(*first, source.date) : source.date;
-    last = last ? std::max(*last, source.date) : source.date;
-    best = std::min(best, source.confidence);
-    worst = std::max(worst, source.confidence);
+    dates.push_back(source.date);
+    all.best = std::min(all.best, source.confidence);
+    all.worst = std::max(all.worst, source.confidence);
   }
-  if (!first) return std::nullopt;
-  std::string out = "of " + cost::text(*first) + (*first == *last ? "" : " to " + cost::text(*last)) + ", confidence " + cost::letter(best);
-  if (worst != best) out += std::string(" to ") + cost::letter(worst);
-  return out;
+  const auto [first, last] = std::minmax_element(dates.begin(), dates.end());
+  if (!dates.empty()) all.dates = "of " + cost::text(*first) + (*first == *last ? "" : " to " + cost::text(*last));
+  return all;
+}
+
+}  // namespace
+
+std::optional<std::string> dates_of_prices(const cost::Bill& bill) {
+  const auto [dates, best, worst] = price_sources_of(bill);
+  if (dates.empty()) return std::nullopt;
+  return dates + ", confidence " + cost::letter(best) + (worst == best ? "" : std::string(" to ") + cost::letter(worst));
+}
+
+std::string dates_for_readers(const cost::Bill& bill) {
+  const auto [dates, best, worst] = price_sources_of(bill);
+  return worst != cost::Confidence::c ? dates : dates + (best == worst ? "; they" : "; some") + " are estimates";
 }
 
 std::string provenance_of(const cost::Bill& bill) {

@@ -33,6 +33,7 @@ PriceInWords in_words(const Scenario& scenario, const Priced& priced);
 std::string provenance_of(const cost::Bill& bill);
 // The same without the first word. Absent if no price comes from a catalogue.
 std::optional<std::string> dates_of_prices(const cost::Bill& bill);
+std::string dates_for_readers(const cost::Bill& bill);  // With words in place of the grades. May be empty.
 
 // The price sources of the bill that are more than half a year old on the day `as_of`.
 std::vector<cost::Source> old_sources(const cost::Bill& bill, const cost::Date& as_of);

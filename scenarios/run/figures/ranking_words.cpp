@@ -19,8 +19,8 @@ const char* verdict_word(const Ranking& ranking) {
 
 // The share is rounded down, so that it never reaches a limit that the ranking misses.
 std::string draws_said(const Ranking& ranking) {
-  if (ranking.wins == ranking.draws) return fmt::format("all {} draws of the failure rates", ranking.draws);
-  return fmt::format("{} % of {} draws of the failure rates", 100 * ranking.wins / ranking.draws, analysis::grouped(ranking.draws));
+  if (ranking.wins == ranking.draws) return "all trials with plausible failure rates";
+  return fmt::format("{} % of trials with plausible failure rates", 100 * ranking.wins / ranking.draws);
 }
 
 std::string input_said(const Ranking::Decider& decider) {

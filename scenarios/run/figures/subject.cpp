@@ -148,6 +148,7 @@ analysis::Subject::Cluster described_cluster(const Cluster& written, const world
   // A broker without replicas still counts if it is a controller.
   for (std::size_t b = 0; written.controller_pool.empty() && std::cmp_less(b, written.controllers); ++b)
     zones.insert(world.topology.nodes[world.brokers[world.clusters[index].controllers()[b].index()].node.index()].zone.index());
+  if (written.load.peak_per_s > cluster.demand_per_s) cluster.peak_per_s = written.load.peak_per_s;
   cluster.is_load_assumed = written.load.is_assumed;
   cluster.nodes = nodes.size();
   cluster.zones = zones.size();

@@ -10,6 +10,7 @@
 #include "models/world/consequences.hpp"
 #include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/schema/resolve/platform_procedures.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
@@ -71,6 +72,7 @@ class Builder {
     for (std::size_t c = 0; c < own.size(); ++c) made_.components[first + c].needs = expression_of(own[c]->spec.needs, numbers, cluster);
     for (std::size_t c = 0; c < own.size(); ++c)
       if (own[c]->spec.name == "secondaryStorage") split_storage(first + c, own[c]->spec.needed, brokers, cluster);
+    for (std::size_t c = 0; c < own.size(); ++c) made_.components[first + c].start_needs = start_needs_of(own[c]->spec, numbers);
     return numbers;
   }
 
@@ -129,6 +131,18 @@ class Builder {
   services::Expression append(services::Component component) {
     made_.components.push_back(std::move(component));
     return services::component(static_cast<std::uint32_t>(made_.components.size() - 1));
+  }
+
+  // Of the storages of two regions, one is taken to be enough.
+  services::Expression start_needs_of(const ComponentSpec& spec, const Numbers& numbers) const {
+    std::vector<services::Expression> all;
+    for (const std::string& name : spec.start_needs) {
+      const auto found = numbers.find(name);
+      if (found == numbers.end() || spec.runs == Runs::external) continue;
+      services::Expression& either = all.emplace_back(services::any_of({}));
+      for (const std::uint32_t one : storages_of(made_, found->second)) either.parts.push_back(services::component(one));
+    }
+    return services::all_of(std::move(all));
   }
 
   // Each region of a dual-region cluster has a storage of its own (camunda-docs, dual-region). Users need that of the region that serves them. When a
@@ -223,6 +237,22 @@ void add_all_clusters(std::size_t clusters, services::Services& made) {
   made.capabilities.push_back({.name = std::string(analysis::named::some_cluster), .works = services::any_of(each)});
 }
 
+// Components are updated as often and as long as brokers, but at times of their own.
+void add_component_updates(const Scenario& scenario, services::Services& made) {
+  const auto of_brokers = std::ranges::find(scenario.faults, upgrade_mode, &failure::Mode::name);
+  if (of_brokers == scenario.faults.end() || of_brokers->scope != failure::Scope::broker || of_brokers->effect != failure::Effect::planned_stop)
+    return;
+  failure::Mode mode = *of_brokers;
+  mode.scope = failure::Scope::component;
+  mode.pools.clear();
+  mode.rollout.reset();
+  mode.recorded = false;
+  for (const Cluster& cluster : scenario.clusters)
+    for (const Component& component : cluster.components)
+      if (component.stops_in_updates()) mode.components.push_back(component.spec.name);
+  if (!mode.components.empty()) made.modes.push_back(std::move(mode));
+}
+
 }  // namespace
 
 services::Services services_of(const Scenario& scenario, const world::Options& world, const std::map<std::string, std::vector<NodeId>>& nodes) {
@@ -263,6 +293,7 @@ services::Services services_of(const Scenario& scenario, const world::Options& w
     if (std::any_of(made.processes.begin(), made.processes.end(), [&](const services::Process& each) { return each.node.exists() != external; }))
       made.modes.push_back(mode);
   }
+  add_component_updates(scenario, made);
   return made;
 }
 

@@ -177,6 +177,8 @@ struct Table<LoadDocument> {
                                                                            "Only for Kafka: how often each entry is read. Default: 1."),
         optional_field<LoadRate, &LoadDocument::stated_rate>(
             "rate", "What --load sets if there is no load: processInstances for Camunda, otherwise appends."),
+        optional_field<Rate, &LoadDocument::peak>("peak",
+                                                  "The highest rate of instances or appends. The cluster must carry it while everything runs."),
         optional_field<Real<10, 24'000>, &LoadDocument::busy_hours>(
             "busyHours", "The hours of a day in which the load arrives. A load per day, week, month or year is divided among them. Default: 24."),
         optional_field<Real<1000, 366'000>, &LoadDocument::working_days>(

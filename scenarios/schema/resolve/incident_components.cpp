@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/schema/client_rules.hpp"
+#include "scenarios/schema/resolve/platform_procedures.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
 #include "scenarios/schema/script_terms.hpp"
 
@@ -32,6 +33,7 @@ class ComponentFaults {
       return true;
     }
     if (!is_complete) return false;
+    if (*fault.fault == upgrade_mode && *fault.on->front() == cluster_.name && fault.lasts.ok) add_updates(fault);
     const failure::Mode* mode = component_mode(*fault.fault);
     if (std::none_of(fault.on->begin(), fault.on->end(), [&](const auto& name) { return names_a_component(*name); })) {
       if (mode != nullptr) context_.error(fault.on.place, "'" + *fault.fault + "' hits a component, such as 'secondaryStorage' or 'gateway/0'");
@@ -52,6 +54,17 @@ class ComponentFaults {
   }
 
  private:
+  // All components begin at once, and each takes one process after the other.
+  void add_updates(const ScriptDocument& fault) {
+    const Duration each = duration_of(fault);
+    for (const Component& component : cluster_.components) {
+      const ComponentSpec& spec = component.spec;
+      Duration at = *fault.at;
+      for (int p = 0; component.stops_in_updates() && p < spec.replicas && at < year; ++p, at += each)
+        incident_.component_stops.push_back({.at = at, .duration = each, .on = fmt::format("{}/{}", spec.name, p), .component = spec.name, .process = p});
+    }
+  }
+
   void add_export_stop(const ScriptDocument& fault) {
     if (fault.on->size() != 1 || *fault.on->front() != cluster_.name)
       context_.error(fault.on.place, "an export-stop hits the cluster whose commands are simulated: '" + cluster_.name + "'");

@@ -193,6 +193,7 @@ void resolve_load(const ClusterDocument& written, Cluster& cluster, Context& con
   cluster.load.kind = load.kind;
   const Written<double>& rate = load.kind == Load::Kind::appends ? load.appends : load.process_instances;
   cluster.load.is_assumed = load.assumed.ok && rate.given && *rate == load.assumed->count / load.assumed->unit_s;
+  if (load.peak.ok) cluster.load.peak_per_s = *load.peak;
   if (load.busy_hours.ok) cluster.load.busy_hours = *load.busy_hours;
   if (load.working_days.ok) cluster.load.working_days = *load.working_days;
   switch (load.kind) {

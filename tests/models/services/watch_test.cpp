@@ -64,6 +64,24 @@ TEST_F(Watching, AComponentIsThereWhileEnoughOfItsProcessesRun) {
   EXPECT_EQ(outages[0].mode, 3);
 }
 
+TEST_F(Watching, RestartedInstancesWaitForWhatTheirStartNeeds) {
+  options.services.components[3].start_needs = all_of({component(2)});
+  const auto after = [&](Effect effect, std::uint32_t brokers, Duration from) {
+    std::vector<Change> changes;
+    for (std::uint32_t b = 0; b < brokers; ++b)
+      for (const Change& one : down(Scope::broker, b, 100s * (b + 1), 100s * (b + 1) + 10s, effect)) changes.push_back(one);
+    return seen(component(3), changes, down(Scope::external, 0, from, 500s));
+  };
+  const auto outages = after(Effect::stop, 3, 105s);
+  ASSERT_EQ(outages.size(), 1u);
+  EXPECT_EQ(outages[0].start, at(300s));
+  EXPECT_EQ(outages[0].end, at(500s));
+  EXPECT_TRUE(after(Effect::stop, 3, 115s).empty()) << "the first one has started in time";
+  EXPECT_TRUE(after(Effect::stop, 2, 50s).empty());
+  EXPECT_TRUE(after(Effect::cut, 3, 50s).empty()) << "a cut restarts nothing";
+  EXPECT_TRUE(after(Effect::planned_stop, 3, 50s).empty()) << "an update halts at the first one";
+}
+
 TEST_F(Watching, WhatNeedsWhatIsGoneIsGone) {
   const auto outages = seen(component(1), {}, [&] {
     auto two = down(Scope::component, 0, 10s, 30s, Effect::stop, 1);

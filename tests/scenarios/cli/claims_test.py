@@ -42,7 +42,7 @@ REQUIREMENTS = (
     "--profile kafka-4 --region frankfurt --load 5MB/s --retention 1day",
 )
 # What grows with the load in a written scenario.
-GROWING = re.compile(r"(?m)^( +(?:(?:processInstances|appends|instancesPerDay|running|state):|- throughput.healthy >=) )([\d.]+)(Gi|Mi)?")
+GROWING = re.compile(r"(?m)^( +(?:(?:processInstances|appends|peak|instancesPerDay|running|state):|- throughput.healthy >=) )([\d.]+)(Gi|Mi)?")
 
 
 def with_load(scenario, times):
@@ -90,6 +90,12 @@ class Claims(unittest.TestCase):
         elif kind == "break_even":
             wins = [self.figure(scenario, metric, *setting(times)) < self.figure(claim["scenario"], metric, *setting(times)) for times in (0.9, 1.1)]
             self.assertEqual(wins, [claim["times"] > 1, claim["times"] < 1])
+        elif kind == "saving":
+            gain = self.figure(scenario, metric, *(f"--set={line}" for line in claim["changes"].splitlines())) - metrics[metric]["value"]
+            if metric == "cost.month":
+                self.assertAlmostEqual(-gain, claim["bound"], places=3)
+            else:  # The sentence says "about".
+                self.assertAlmostEqual(gain / claim["bound"], 1, delta=0.25)
         elif metric.startswith("alarm."):
             alarms = [self.replay(with_load(scenario, times * claim["times"]))["alarms"] for times in (0.95, 1.1)]
             self.assertEqual([any(claim["subject"] in alarm["subjects"] for alarm in some) for some in alarms], [False, True])

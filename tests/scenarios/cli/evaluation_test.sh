@@ -70,5 +70,5 @@ expect: [failover.p99 <= 60s, uptime.promise >= 99%, budget.exhausted_month <= 5
 sweep: {axes: {cluster.load: [{processInstances: 200/s}]}}
 YAML
 expect 4 "slow figures in a solved sweep" "$NINES" sweep small.yaml --method exact
-says out "it misses no expectation, but cannot work"
+says out "it cannot work either"
 finish

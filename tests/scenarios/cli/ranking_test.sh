@@ -16,7 +16,7 @@ says_in_a_line "Clients inside the region"
 
 expect 0 "advise" "$NINES" advise --region eu-central-1 --machine m6i.xlarge --only partitions=3 --clients outside --write advised.yaml --full
 says_in_a_line "Assumed fault rates or durations behind"
-says_in_a_line "draws of the failure rates"
+says_in_a_line "plausible failure rates"
 says_in_a_line "Clients outside the region"
 says advised.yaml "clients: outside"
 

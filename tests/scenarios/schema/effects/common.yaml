@@ -1,7 +1,8 @@
-# Keys that only name or describe something. import/assumed_values_test.py tests what the last two do to alarms.
+# Keys that only name or describe something. import/assumed_values_test.py tests what the last two do to alarms,
+# and cli/camunda_test.py what the peak does.
 descriptive: [scenario.apiVersion, scenario.kind, scenario.metadata, sweepFile.apiVersion, sweepFile.kind, sweepFile.metadata, incidentFile.apiVersion,
   incidentFile.kind, incidentFile.metadata, metadata.name, metadata.question, fault.source, exchange.source, exchange.date, axis.labels,
-  scenario.unread, loadByRate.assumed, topology.assumedRegions]
+  scenario.unread, loadByRate.peak, loadByRate.assumed, topology.assumedRegions]
 # Keys that choose how the same figures are computed. The tests of tests/seeded and tests/scenarios/sweep compare the methods.
 methods: [simulation.fidelity, sweep.method, sweepFile.method]
 
