@@ -90,6 +90,7 @@ cluster: {{profile: kafka-4, brokers: 3, partitions: 12, replication: 3, topics:
 
 
 SHOP = "advise --region frankfurt --load 20,000/day --tasks 8 --jobs 1"
+DRILL = "incident etcd-three-zones --fault node-loss --observed"
 DEMO = f"run camunda-three-zones {SOLVE}"
 
 # The widest intervals are those of sampling the whole cluster in every run, with each chunk of a snapshot.
@@ -114,6 +115,7 @@ CASES = [
     *(Case(f"tenfold-{product}", partitioned(product, 6, 2000, method), 3, partitioned(product, 6, 200, method))
       for product, method in (("nats", "exact"), ("redpanda", "exact"), ("kafka", "auto"))),
     Case("advise-growth", f"{SHOP} --growth 40% --platform kubernetes,vm", 3, SHOP),
+    Case("observed-million", f"{DRILL} 1000000.csv", 12, f"{DRILL} 100000.csv", most_mb=500),
     Case("long-cuts", with_cuts("2days"), 3, with_cuts("1h")),
 ]
 
@@ -143,9 +145,19 @@ cluster: {{profile: rabbitmq-4, brokers: 3, partitions: 3, replication: 3, load:
 """
 
 
+def write_requests(folder: str, rows: int) -> None:
+    """Ten minutes in JMeter's form, with dates. A third of the clients fails for ten seconds."""
+    with open(os.path.join(folder, f"{rows}.csv"), "w") as file:
+        file.write("timeStamp,elapsed,threadName,success,URL\n")
+        for row in range(rows):
+            minute, second = divmod(600_000 * row // rows / 1000, 60)
+            fails = minute == 1 and second < 10 and row % 3 == 0
+            file.write(f"2026/12/31 10:{minute:02.0f}:{second:06.3f},12,Group 1-{row % 12},{not fails},{'/path' * 24}\n")
+
+
 def timed(program: str, command: str, folder: str) -> Run:
     with tempfile.TemporaryFile("w+") as out, tempfile.TemporaryDirectory(dir=folder) as own:  # For the files that it writes.
-        words = [os.path.join(folder, word) if word.endswith(".yaml") else word for word in command.split()]
+        words = [os.path.join(folder, word) if word.endswith((".yaml", ".csv")) else word for word in command.split()]
         process = subprocess.Popen([program, *words], cwd=own, stdout=out, stderr=subprocess.DEVNULL)
         _, status, usage = os.wait4(process.pid, 0)
         if os.waitstatus_to_exitcode(status) not in (0, 4, 7):
@@ -213,6 +225,8 @@ def main() -> int:
         for name, text in (files | {str(size): scenario(size) for size in (3, *SIZES, 2000)}).items():
             with open(os.path.join(folder, f"{name}.yaml"), "w") as file:
                 file.write(text)
+        for rows in (100_000, 1_000_000) if any(DRILL in case.command for case in cases) else ():
+            write_requests(folder, rows)
         return 0 if all([is_met(case, other, arguments.rounds, folder) for case in cases]) else 1
 
 

@@ -37,6 +37,7 @@ bool replaces(const NamedOutput& output, const std::string& path) {
 std::vector<NamedOutput> outputs_of(const Arguments& arguments) {
   std::vector<NamedOutput> all{{"--write", arguments.write},
                                {"--space", arguments.space},
+                               {"--drill", arguments.observed.drill},
                                {"--helm", arguments.helm},
                                {"--helm", scenario_next_to(arguments.helm)},
                                {"--out", arguments.out}};

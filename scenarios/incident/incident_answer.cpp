@@ -52,6 +52,10 @@ std::string recovery_words(const Played& played, const IncidentFault& fault, con
   }
   if (*normal <= not_before + finest_interval) return "not needed: latency and errors stay normal";
   if (*normal < fault.to) return "latency and errors are normal again after " + analysis::time_said(seconds(*normal - fault.from));
+  Instant over = fault.to;  // An earlier fault may outlast this one.
+  for (const IncidentFault& other : played.faults)
+    if (other.from < fault.from && other.to <= *normal) over = std::max(over, other.to);
+  if (over > fault.to) return "normal again " + analysis::time_said(seconds(*normal - over)) + " after the faults end";
   return "normal only " + (*normal > fault.to ? analysis::time_said(seconds(*normal - fault.to)) + " after" : "from") + " the end of the fault";
 }
 

@@ -142,7 +142,7 @@ std::optional<ExportLag> export_lag(const Played& played) {
   }
   const double in_a_second = records_written_per_s(played);
   for (const workload::Interval& interval : played.timeline.intervals) {
-    if (interval.export_backlog > lag.most_records)
+    if (interval.export_backlog > 0 && interval.export_backlog >= lag.most_records)
       lag = {lag.stopped, interval.export_backlog, interval.to, std::nullopt};
     else if (!lag.caught_up && static_cast<double>(interval.export_backlog) <= in_a_second && interval.export_backlog < lag.most_records)
       lag.caught_up = interval.to;

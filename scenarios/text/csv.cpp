@@ -209,7 +209,17 @@ Result<CsvTable> read_csv(std::string_view saved, const std::string& file) {
 
 Result<CsvTable> read_sheet(std::string_view saved, const std::string& file, const std::vector<std::string>& wanted) {
   if (saved.size() > csv_most_bytes) return fail(Place{file, 0, 0}, too_large);
-  const std::string text = as_utf8(std::string(saved));
+  std::vector<CsvRecord> records;
+  Result<CsvTable> table = visit_sheet(as_utf8(std::string(saved)), file, wanted, [&](const CsvTable&, CsvRecord& record) {
+    records.push_back(std::move(record));
+    return true;
+  });
+  if (table) table->records = std::move(records);
+  return table;
+}
+
+Result<CsvTable> visit_sheet(std::string_view text, const std::string& file, const std::vector<std::string>& wanted,
+                             const std::function<bool(const CsvTable&, CsvRecord&)>& visit) {
   if (text.starts_with("PK\x03\x04") || text.starts_with("\xd0\xcf\x11\xe0"))
     return fail(Place{file, 0, 0}, "this is a workbook; save the sheet as 'CSV UTF-8'");
   const Header header = find_header(text, file, wanted);
@@ -248,7 +258,7 @@ Result<CsvTable> read_sheet(std::string_view saved, const std::string& file, con
                        std::to_string(named) + (is_decimal ? "; a text or number with a comma needs double quotes" : ""));
       continue;
     }
-    table.records.push_back(std::move(record));
+    if (!visit(table, record)) break;
   }
   if (!reader.errors.empty()) return fail(std::move(reader.errors));
   return table;

@@ -1,6 +1,7 @@
 // Readers of comma-separated values with a header: a strict one (RFC 4180), and one for the tables that spreadsheets save.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,6 +34,10 @@ Result<CsvTable> read_csv(std::string_view text, const std::string& file);
 // Reads a table as spreadsheets save it. Columns are separated by commas, semicolons, tabs or bars. The header is the first line with most of the
 // `wanted` columns; lines above it and empty rows are ignored. White space around names and values is removed. Other columns need no name.
 Result<CsvTable> read_sheet(std::string_view text, const std::string& file, const std::vector<std::string>& wanted);
+
+// The same for UTF-8 of any length. It keeps no record: `visit` gets each one, and returns false to stop.
+Result<CsvTable> visit_sheet(std::string_view text, const std::string& file, const std::vector<std::string>& wanted,
+                             const std::function<bool(const CsvTable&, CsvRecord&)>& visit);
 
 // The names in the line that read_sheet() takes for the header. Only the beginning of the text is read.
 std::vector<std::string> sheet_columns(std::string_view text, const std::vector<std::string>& wanted);

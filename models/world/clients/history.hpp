@@ -25,6 +25,7 @@ class ClientHistory {
   clients::Cause cause_during(Instant from, Instant to) const;
   Duration disrupted_during(Instant from, Instant to) const;
 
+  const std::vector<Obstacle>& obstacles() const { return obstacles_; }
   const std::vector<LostServer>& lost_servers() const { return lost_servers_; }
 
  private:

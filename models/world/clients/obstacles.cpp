@@ -117,4 +117,23 @@ void add_up(const std::vector<Obstacle>& obstacles, const clients::Rules& rules,
   }
 }
 
+std::vector<double> hit_shares(const std::vector<Obstacle>& obstacles, const clients::Rules& rules,
+                               std::size_t partitions, Instant from, Instant to, Duration step) {
+  std::vector<double> shares(static_cast<std::size_t>(std::max<std::int64_t>(0, (to - from) / step)));
+  Present hit(rules, partitions);
+  Instant now{};
+  for (const Edge& edge : edges_of(obstacles, from + std::ssize(shares) * step)) {
+    while (now < edge.at) {
+      const std::int64_t index = now < from ? -1 : (now - from) / step;
+      const Duration span = std::min(edge.at, from + (index + 1) * step) - now;
+      const double hit_s = hit.pass(seconds(span)) * seconds(span);
+      if (index >= 0) shares[static_cast<std::size_t>(index)] += hit_s / seconds(step);
+      now += span;
+    }
+    const Obstacle& one = obstacles[edge.obstacle];
+    hit.change(one, {one.failed.first + one.delayed.first, one.failed.last + one.delayed.last}, edge);
+  }
+  return shares;
+}
+
 }  // namespace nines::world

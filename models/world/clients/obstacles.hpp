@@ -43,4 +43,8 @@ inline Obstacle obstacle_of(Obstacle::Kind kind, Instant start, const clients::S
 void add_up(const std::vector<Obstacle>& obstacles, const clients::Rules& rules, std::uint16_t cluster,
             std::size_t partitions, Record& record);
 
+// The mean share of the commands that fail or wait, in each whole step between `from` and `to`.
+std::vector<double> hit_shares(const std::vector<Obstacle>& obstacles, const clients::Rules& rules,
+                               std::size_t partitions, Instant from, Instant to, Duration step);
+
 }  // namespace nines::world

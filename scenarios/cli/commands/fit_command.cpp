@@ -6,6 +6,7 @@
 
 #include "scenarios/catalog/reader/mode_document.hpp"
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/commands/observed.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
@@ -98,16 +99,35 @@ Result<IncidentLog> read_log_to_fit(const std::string& text, const std::string& 
   return log;
 }
 
+enum class Quoting : std::uint8_t { lines, no_lines };
+
 // A file that is not recognised as a log may be one of a deployment, with secrets. The reader of tables would quote them as names of columns.
-std::string errors_of_log(const Errors& errors, const std::string& path, const std::string& saved, const IncidentColumns& columns) {
+std::string errors_of_log(const Errors& errors, const std::string& path, const std::string& saved, const IncidentColumns& columns,
+                          Quoting quoting = Quoting::lines) {
   const std::string text = log_text(saved);
   const bool has_settings = text.find(": ") != std::string::npos || text.find('=') != std::string::npos;
-  if (is_log(saved) || columns.start != IncidentColumns().start || lowered(path).ends_with(".csv")) return render(errors, text);
+  if (is_log(saved) || columns.start != IncidentColumns().start || lowered(path).ends_with(".csv"))
+    return render(errors, quoting == Quoting::lines ? text : "");
   if (begins_like_json(text) || !has_settings) return render(errors, std::string_view());
   return render({{errors.front().place, "this is no known kind of log; if it is a table, name its column of times: --column start=NAME"}}, std::string_view());
 }
 
 }  // namespace
+
+tl::expected<IncidentLog, Exit> outage_log(const std::string& path, const FitOptions& options) {
+  const auto text = read_text(path, csv_most_bytes);
+  if (!text) {
+    log_errors(text.error());
+    return tl::unexpected(Exit::input_or_output);
+  }
+  auto log = read_log(*text, path, options.columns, SettingStyle::option, {.window = options.window});
+  if (!log) {
+    log_plain(errors_of_log(log.error(), path, *text, options.columns, Quoting::no_lines));
+    return tl::unexpected(Exit::scenario_invalid);
+  }
+  log_warnings_of_log(log->warnings);
+  return *std::move(log);
+}
 
 Exit fit(const Arguments& arguments) {
   const FitOptions& options = arguments.fit;

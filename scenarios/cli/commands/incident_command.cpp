@@ -7,6 +7,7 @@
 #include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/commands/incident_choice.hpp"
+#include "scenarios/cli/commands/observed.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/signals.hpp"
@@ -54,6 +55,7 @@ Exit incident(const Arguments& arguments) {
   Scenario& scenario = loaded->scenario;
   auto incident = chosen_incident(scenario, loaded->source->catalogs(), arguments.incident);
   if (!incident) return Exit::usage;
+  if (arguments.observed.is_asked()) return answer_drill(arguments, *loaded->source, *incident);
   if (!incident->arrivals.empty()) {
     if (const auto read = load_arrivals(arguments, *loaded, *incident); !read) {
       log_plain(read.error().text);

@@ -15,6 +15,7 @@
 #include "scenarios/cli/batch/batch_command.hpp"
 #include "scenarios/cli/batch/batch_files.hpp"
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/commands/observed.hpp"
 #include "scenarios/cli/commands/report_page.hpp"
 #include "scenarios/cli/commands/single_run.hpp"
 #include "scenarios/cli/enforce.hpp"
@@ -122,6 +123,7 @@ Exit run_scenario(const Arguments& typed) {
   if (const Exit checked = check_sections(arguments.sections, all_sections()); checked != Exit::fine) return checked;
   const auto loaded = load(arguments);
   if (!loaded) return loaded.error();
+  if (!typed.observed.log.empty()) return answer_period(arguments, *loaded->source);
   const Scenario& scenario = loaded->scenario;
   if (const Exit written = write_helm_option(arguments, scenario, loaded->source->catalogs()); written != Exit::fine) return written;
 

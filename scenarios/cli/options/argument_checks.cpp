@@ -96,10 +96,27 @@ void check_batch(const Arguments& arguments, const Wrong& wrong) {
       if (arguments.has_typed(option)) wrong(std::string("--") + option + why);
   };
   if (!is_batch(arguments)) return refuse({"shard", "resume", "keep-journal"}, " is for a batch: give several scenarios, or a folder");
-  refuse({"helm", "only-replication", "section"}, " needs a single scenario, not a batch");
+  refuse({"helm", "only-replication", "section", "observed"}, " needs a single scenario, not a batch");
   refuse({"vary", "only", "pass"}, " is for a sweep, which has a single file");
   if (arguments.method == Method::adaptive) wrong("--method adaptive is for a sweep, which has a single file");
   check_sweep(arguments, wrong);
+}
+
+void check_observed(const Arguments& arguments, const Wrong& wrong) {
+  const ObservedOptions& observed = arguments.observed;
+  for (const char* option : {"fault-at", "shortest", "window", "column", "dates", "duration-unit", "gaps", "open-until", "time-format", "where"})
+    if (arguments.has_typed(option) && observed.log.empty()) wrong(std::string("--") + option + " needs --observed");
+  if (!observed.is_asked()) return;
+  const bool is_drill = arguments.command == Command::incident;
+  const std::string own = observed.log.empty() ? "--drill" : "--observed";
+  if (!observed.drill.empty() && !observed.log.empty()) wrong("either --drill or --observed");
+  if (is_drill && !arguments.has_typed("fault")) wrong(own + " needs --fault, such as --fault node-loss");
+  for (const char* option :
+       {"rate", "length", "flow-control", "method", "years", "relative-error", "max-time", "only-replication", "helm", "slo", "enforce"})
+    if (arguments.has_typed(option)) wrong(own + " does not take --" + option);
+  for (const Format format : {Format::hdf5, Format::jsonl, Format::junit, Format::github, Format::html})
+    if ((arguments.format == format || writes(arguments, format)) && (format != Format::html || !is_drill))
+      return wrong(own + " writes text, JSON, CSV or Markdown" + (is_drill ? ", or HTML" : ""));
 }
 
 }  // namespace
@@ -110,12 +127,14 @@ void check_arguments(const Arguments& arguments, Errors& errors) {
   for (std::string& what : wrong_answer_files(arguments)) wrong(std::move(what));
   switch (arguments.command) {
     case Command::run:
+      check_observed(arguments, wrong);
       check_batch(arguments, wrong);
       if (arguments.only_replication && arguments.method.value_or(Method::simulate) != Method::simulate)
         wrong("--only-replication repeats a simulated replication: --method simulate");
       break;
     case Command::compare: check_compare(arguments, wrong); break;
     case Command::incident:
+      check_observed(arguments, wrong);
       if (arguments.incident.rate && arguments.incident.clients) wrong("either --rate or --clients");
       if (arguments.has_typed("fault") && arguments.has_typed("incident")) wrong("either --fault or --incident");
       if (!arguments.has_typed("fault") && (arguments.has_typed("for") || arguments.has_typed("on")))

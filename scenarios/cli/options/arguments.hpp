@@ -96,6 +96,14 @@ struct IncidentOptions {
   bool without_flow_control = false;
 };
 
+// FitOptions say how the log is read.
+struct ObservedOptions {
+  std::string drill, log;  // Paths.
+  std::optional<Duration> fault_at, shortest;
+
+  bool is_asked() const { return !drill.empty() || !log.empty(); }
+};
+
 struct ReplayOptions {
   std::optional<std::uint64_t> outage;  // A row of the file's group `outages`, from 0.
 };
@@ -150,6 +158,7 @@ struct Arguments {
   std::string profile;
   FitOptions fit;
   IncidentOptions incident;
+  ObservedOptions observed;
   ReplayOptions replay;
   SweepOptions sweep;
   SubmitOptions submit;

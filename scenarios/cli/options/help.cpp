@@ -35,6 +35,7 @@ constexpr OptionHeading option_headings[] = {{0, "Options"},
                                              {Option::in_designs, "Designs to consider"},
                                              {Option::in_scenario, "Changes to the scenario"},
                                              {Option::in_method, "Method and effort"},
+                                             {Option::in_logs, "Logs of a real cluster"},
                                              {Option::in_output, "Output"},
                                              {Option::in_general, "General"}};
 

@@ -25,6 +25,7 @@ struct Option {
     in_method = 32,
     in_output = 64,
     in_general = 128,
+    in_logs = 256,
   };
   const char* name;         // The long and the short name: "out,o".
   const char* placeholder;  // The name of the value in help, such as FILE. Empty if the option has no value.

@@ -51,6 +51,7 @@ OptionValue budget(std::optional<cost::Money>& out);
 OptionValue setting(std::vector<Setting>& settings, const std::string& path, const std::string& words = "");
 OptionValue currency(std::vector<Setting>& settings);
 
+OptionValue request_columns(IncidentColumns& out);    // See read_requests_log().
 OptionValue columns(IncidentColumns& out);            // "start=begun"
 OptionValue gated_metrics(GateRules& out);            // "cost.month,failover.p99"
 OptionValue gate_policy(GateRules& out, bool& gate);  // It switches the gate on.

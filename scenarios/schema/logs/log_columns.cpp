@@ -105,6 +105,11 @@ std::vector<std::string> usual_names(ColumnRole role) {
     case ColumnRole::start_clock: return {"start_time", "startzeit", "time", "uhrzeit"};
     case ColumnRole::end_day: return {"end_date", "enddatum"};
     case ColumnRole::end_clock: return {"end_time", "endzeit"};
+    case ColumnRole::sent: return {"sent", "sent_at", "start", "start_time", "started_at", "started", "timestamp", "date_time", "time", "zeit"};
+    case ColumnRole::latency: return {"elapsed", "latency", "response_time", "duration", "took", "dauer", "latenz"};
+    case ColumnRole::result: return {"result", "success", "outcome", "ok", "status", "ergebnis"};
+    case ColumnRole::error: return {"error", "exception", "fehler"};
+    case ColumnRole::client: return {"client", "client_id", "thread_name", "thread", "worker"};
   }
   return {};
 }

@@ -25,6 +25,12 @@ enum class ColumnRole : std::uint8_t {
   start_clock,
   end_day,
   end_clock,
+  // Of a log of requests.
+  sent,
+  latency,
+  result,
+  error,  // It is empty after a success.
+  client,
 };
 
 // The usual names for a role, the best one first.

@@ -13,6 +13,7 @@ guide=$tree/scenarios/guide
 pages=$(find "$guide" -name '*.md' ! -name format.md | sort)   # format_test.sh checks the generated page.
 mkdir bin folder
 ln -s "$NINES" bin/nines
+xz -dc "$tree/tests/real/drills/recorded/nats-node-loss-10-tripled.csv.xz" >folder/requests.csv
 
 # run COMMAND: runs a line of a page in the folder. Its exit code is in $got.
 run() {
@@ -46,7 +47,7 @@ renew_block() {
   while IFS= read -r command; do
     run "${command#??}"
     printf '%s\n' "$command" >>renewed
-    case $got in 0) ;; 4 | 5) echo "[exit code $got]" >>out ;; *) fail "$page: $command: exit code $got" && return ;; esac
+    case $got in 0) ;; 4 | 5 | 7) echo "[exit code $got]" >>out ;; *) fail "$page: $command: exit code $got" && return ;; esac
     sed -n "1,${lines:-\$}p" out >>renewed
   done <commands
   [ -z "$lines" ] || echo ... >>renewed

@@ -1,0 +1,140 @@
+#include "scenarios/cli/commands/observed.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/report/whole_and_parts.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "models/world/simulate.hpp"
+#include "scenarios/cli/answer_files.hpp"
+#include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/log.hpp"
+#include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/request.hpp"
+#include "scenarios/cli/view.hpp"
+#include "scenarios/incident/observed/drill.hpp"
+#include "scenarios/incident/observed/drill_answer.hpp"
+#include "scenarios/incident/observed/period.hpp"
+#include "scenarios/text/files.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+Exit logged_as(Exit exit, const Errors& errors) {
+  if (errors.front().place.file.empty() || exit == Exit::input_or_output)
+    log_errors(errors);
+  else
+    log_plain(render(errors, std::string_view()));  // Without the lines of the log.
+  return exit;
+}
+
+Exit show_agreement(const Arguments& arguments, const analysis::Book& book, Agreement agreement, const std::string& page = {}) {
+  const auto text_in = [&](Format format) {
+    if (format == Format::html) return page;
+    if (format == Format::csv) return csv(book.sheets.front());
+    return format == Format::json ? json(book) : format == Format::markdown ? markdown(book) : text(book);
+  };
+  const Result<void> written = AnswerWriter(arguments).write(text_in);
+  const Format format = arguments.format.value_or(Format::table);
+  const Exit printed = format == Format::table ? print(book, arguments) : print(text_in(format));
+  if (!written) return logged_as(Exit::input_or_output, written.error());
+  if (printed != Exit::fine || agreement == Agreement::agrees) return printed;
+  return agreement == Agreement::differs ? Exit::expectation_failed : Exit::expectation_undecided;
+}
+
+Exit write_drill(const Arguments& arguments, const Scenario& scenario, const Drill& drill) {
+  const DrillForecast forecast(scenario, drill);
+  Sampling sampling = sampling_for(forecast);
+  if (arguments.incident.clients) sampling.clients = static_cast<std::uint32_t>(*arguments.incident.clients);
+  const std::string next = arguments.canonical() + " --observed requests.csv -o drill.html";
+  const auto written = analysis::write_file(arguments.observed.drill, drill_text(scenario, drill, forecast, sampling, next));
+  if (!written) return logged_as(Exit::input_or_output, written.error());
+  DrillAnswer answer = planned_drill(scenario, drill, forecast, sampling);
+  answer.book.answer.next = {"The instructions are in " + shown(arguments.observed.drill) + '.'};
+  return show_agreement(arguments, answer.book, answer.agreement, drill_page(answer));
+}
+
+// With the options that say how to read the log.
+std::string updating_command(const Arguments& arguments, const Scenario& scenario, Duration window) {
+  std::vector<std::string> words{"nines",   "fit", arguments.observed.log, "--window", fmt::format("{:g}days", seconds(window) / seconds(24h)),
+                                 "--update"};
+  const auto add = [&](const char* option, const std::string& prefix, const std::string& value, const std::string& usual = {}) {
+    if (value != usual) words.insert(words.end(), {option, prefix + value});
+  };
+  const IncidentColumns &columns = arguments.fit.columns, usual;
+  add("--catalog", "", scenario.catalogs.faults, FitOptions{}.catalog);
+  add("--column", "start=", columns.start, usual.start);
+  add("--column", "end=", columns.end, usual.end);
+  add("--column", "duration=", columns.duration);
+  for (const std::string& name : columns.element) add("--column", "element=", name, usual.element.front());
+  for (const std::string& name : columns.cause) add("--column", "cause=", name);
+  for (const auto& [name, value] : columns.where) add("--where", name, '=' + value);
+  add("--dates", "", columns.dates ? Enum<Dates>::word(*columns.dates) : "");
+  add("--gaps", "", columns.gaps ? Enum<MissingSamples>::word(*columns.gaps) : "");
+  add("--duration-unit", "", columns.duration_unit);
+  add("--open-until", "", columns.open_until);
+  add("--time-format", "", columns.time_format);
+  return shell_line(words);
+}
+
+// Returns false if a replication broke an invariant.
+bool add_forecast(const Arguments& arguments, const Source& source, ObservedPeriod& period) {
+  constexpr std::uint64_t fewest_periods = 200;
+  const Evaluation evaluation = Evaluator().evaluate(source, {.jobs = arguments.threads()});
+  world::Options world = evaluation.world();
+  const std::string_view uptime = world.clusters.size() > 1 ? analysis::whole_uptime : analysis::named::uptime_all;
+  if (const analysis::Metric* found = analysis::find(evaluation.availability(), uptime)) period.uptime = found->value;
+  world.horizon = period.window;
+  const auto plan = std::make_shared<const world::Plan>(std::move(world));
+  const auto& simulation = source.scenario().simulation;
+  const auto periods = static_cast<std::uint64_t>(static_cast<double>(simulation.replications) / std::max(1.0, years(period.window)));
+  const Done done = replicate([&](std::uint64_t number) { return world::simulate(plan, simulation.seed, number); },
+                              [&](std::uint64_t, const world::Record& record) { period.simulated.push_back(outages_in(record, period.shortest)); },
+                              {.replications = std::max(fewest_periods, periods), .jobs = arguments.threads()});
+  if (!done.broken.empty()) log_error("a replication broke an invariant of nines itself: " + done.broken.front().what);
+  return done.broken.empty();
+}
+
+}  // namespace
+
+Exit answer_drill(const Arguments& arguments, const Source& source, const Incident& incident) {
+  const ObservedOptions& options = arguments.observed;
+  const Result<Drill> drill = drill_of(source.scenario(), incident);
+  if (!drill) return logged_as(Exit::usage, drill.error());
+  if (!options.drill.empty()) return write_drill(arguments, source.scenario(), *drill);
+  Result<std::string> saved = read_text(options.log, request_log_most_bytes);
+  if (!saved) return logged_as(Exit::input_or_output, saved.error());
+  const Result<RequestLog> log = read_requests_log(std::move(*saved), options.log, arguments.fit.columns);
+  if (!log) return logged_as(Exit::scenario_invalid, log.error());
+  const auto clients = static_cast<std::uint32_t>(arguments.incident.clients.value_or(usual_drill_clients));
+  const auto fault_at_s = options.fault_at ? std::optional(seconds(*options.fault_at)) : std::nullopt;
+  const Observation seen = observation_of(*log, drill->fault_s(), fault_at_s, clients);
+  DrillAnswer answer = observed_drill(source, *drill, DrillForecast(source.scenario(), *drill), seen);
+  if (!writes(arguments, Format::html)) answer.book.answer.next = {"Both curves: -o drill.html"};
+  return show_agreement(arguments, answer.book, answer.agreement, drill_page(answer));
+}
+
+Exit answer_period(const Arguments& arguments, const Source& source) {
+  const Scenario& scenario = source.scenario();
+  if (source.inputs().trace) return logged_as(Exit::usage, {{{}, "--observed needs a forecast, and this scenario replays a trace"}});
+  const auto log = outage_log(arguments.observed.log, arguments.fit);
+  if (!log) return log.error();
+  const Duration window = arguments.fit.window.value_or(log->coverage.window.value_or(0s));
+  if (window <= 0s) return logged_as(Exit::usage, {{{}, "how long does the log cover, with the time without outages? Add --window, such as 92days"}});
+  const Duration shortest = arguments.observed.shortest.value_or(1min);
+  const Result<PeriodOutages> seen = outages_in(*log, window, shortest);
+  if (!seen) return logged_as(Exit::scenario_invalid, seen.error());
+  ObservedPeriod period{scenario.metadata.name, std::max<Duration>(1s, from_seconds(log->observed * seconds(window))), shortest, *seen};
+  if (!add_forecast(arguments, source, period)) return Exit::internal_error;
+  const PeriodVerdict verdict = verdict_on(period.seen, period.simulated);
+  analysis::Book book = book_of(period, verdict);
+  if (log->elements.size() > 1)
+    book.answer.alarms.push_back(fmt::format("The log has {} services, and all count as this cluster. Choose one with --where.", log->elements.size()));
+  const bool names_element = log->subject == IncidentLog::Subject::elements;
+  book.answer.next = {"Update the rates: " + updating_command(arguments, scenario, window) + (names_element ? " --scope cluster --elements 1" : "")};
+  return show_agreement(arguments, book, verdict.agreement);
+}
+
+}  // namespace nines::scenarios
