@@ -156,7 +156,9 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
   const auto number_for = [&](double per_s) { return rate_number(bytes > 0 ? per_s * bytes / 1e6 : per_s); };
   line.words = load_said(*healthy, bytes, figures.cluster.commands);
   std::optional<ThroughputLeft> left = throughput_left(figures);
-  if (left && !says_all && left->place == figures.places.zone && left->stopped.empty()) left.reset();  // The scorecard has a row for it.
+  const bool is_site_a_hall = figures.places.zone == std::string_view(own_places.zone) && figures.cluster.zones == figures.cluster.regions.size();
+  if (left && !says_all && (left->place == figures.places.zone || (is_site_a_hall && left->place == figures.places.region)) && left->stopped.empty())
+    left.reset();  // The scorecard has a row for it.
   if (left && left->stopped.empty()) {
     const std::string number = number_for(left->per_s);
     line.words += ", " + (number == number_for(*healthy) ? "also" : number == "0" ? "none" : number) + " after a " + left->place + " fails";

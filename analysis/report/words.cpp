@@ -43,6 +43,7 @@ std::string plural_of_mode(std::string_view mode) {
   static constexpr Naming own_words[] = {{"operator-error", "major operator errors"},
                                          {"data-deletion", "deletions of all data"},
                                          {"operator-slip", "minor operator errors"},
+                                         {"external-outage", "outages of managed services"},
                                          {"region-partition", "network cuts between regions"},
                                          {"zone-partition", "network cuts between zones"},
                                          {"site-loss", "lost regions"},

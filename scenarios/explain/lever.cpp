@@ -120,6 +120,9 @@ std::string main_cause_said(const Source& source, const Evaluation& evaluation, 
   const std::vector<double> rates = analysis::fault_rates(world::site_of(world), world.modes);
   double per_year = 0;
   for (std::size_t m = 0; m < rates.size(); ++m) per_year += world.modes[m].name == name ? rates[m] * seconds(year) : 0;
+  for (const failure::Mode& mode : world.services.modes)
+    if (mode.name == name && per_year == 0)
+      per_year = static_cast<double>(failure::elements_of(world::site_of(world), mode).size()) * seconds(year) / mode.up_time.mean_s();
   const std::string often = per_year > 0 ? " (" + analysis::frequency_said(per_year) + ')' : "";
   return analysis::faults_called(name) + often + ": about " + analysis::said(5 * std::round(20 * most / all)) +
          " % of the failed requests. Remedy: " + remedy_for(name, most, source, cluster, figures);

@@ -139,7 +139,8 @@ void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::Pla
   paper.differences = main_differences(all);
   paper.losses_title = "Which requests fail, and which data are lost";
   const auto log_ins = [](const PaperColumn& column) { return column.world ? log_in_cell(*column.world, column.option->cluster) : Paper::Cell{}; };
-  add({"", row_of(fmt::format("Log-ins when a {} fails", places.zone), log_ins)}, paper.losses);
+  const bool has_zones = std::ranges::count(all, "zone", &KeyedRow::key) > 0 || std::ranges::count(all, "region", &KeyedRow::key) == 0;
+  add({"", row_of(fmt::format("Log-ins when a {} fails", has_zones ? places.zone : places.region), log_ins)}, paper.losses);
 }
 
 // A service is on the bill by its key in the price catalogue.

@@ -71,7 +71,9 @@ std::string requirements_said(const JudgedSide& judged) {
   std::vector<std::string> all;
   for (const analysis::Expectation& line : judged.requirements) {
     const auto repeats = [&](const analysis::Expectation& other) { return other.metric == analysis::named::uptime_all && other.limit == line.limit; };
-    if (line.metric != analysis::named::demand_met || std::none_of(judged.requirements.begin(), judged.requirements.end(), repeats))
+    if (line.metric == analysis::named::throughput_healthy && line.text.find(">=") != std::string::npos)
+      all.push_back("room for a load of " + analysis::rate_said(line.limit));
+    else if (line.metric != analysis::named::demand_met || std::none_of(judged.requirements.begin(), judged.requirements.end(), repeats))
       all.push_back(analysis::requirement_said(line));
   }
   return analysis::listed(all);
@@ -154,9 +156,13 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
   if (const Scenario* scenario = options.front().scenario;
       scenario != nullptr && decision.has_one_load && demand_of(scenario->clusters[options.front().cluster]) > 0) {
     const Cluster& cluster = scenario->clusters[options.front().cluster];
-    paper.requirements.push_back({"Load", analysis::load_said(demand_of(cluster), command_bytes_of(cluster), command_words(cluster)) +
-                                              (cluster.load.is_task_assumed ? ", assuming one task each" : "")});
+    paper.requirements.push_back(
+        {"Load", analysis::load_said(demand_of(cluster), command_bytes_of(cluster), command_words(cluster)) +
+                     (cluster.load.peak_per_s > 0 ? ", " + analysis::carried_said(cluster.load.peak_per_s, command_bytes_of(cluster)) + " at peaks" : "") +
+                     (cluster.load.is_task_assumed ? ", assuming one task each" : "")});
   }
+  if (const Scenario* scenario = options.front().scenario; scenario != nullptr && scenario->operations && !scenario->operations->recovery_region.empty())
+    paper.answers.push_back({"Backups", "in " + region_said(*scenario, scenario->operations->recovery_region)});
   add_requirements(decision, paper);
   add_obstacle_rules(options, paper);
   if (options.front().scenario != nullptr) add_terms(*options.front().scenario, paper);

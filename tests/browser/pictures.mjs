@@ -25,6 +25,9 @@ await decision.emulateMedia({media: 'print'});
 await decision.locator('#paper .sheet').first().evaluate(sheet => (sheet.style.padding = '12mm'));
 await decision.locator('#paper .sheet').first().screenshot({path: `${folder}/paper.png`});
 
+const drill = await open(browser, `${folder}/drill.html`, {width: 1000});
+await drill.locator('figure').screenshot({path: `${folder}/drill.png`});
+
 // The page of nines serve after a few changes.
 const served = await open_served(browser, await start_server());
 for (const [name, value] of [['Brokers', '5'], ['Replicas', '5'], ['Partitions', '5']]) {

@@ -90,11 +90,14 @@ bool add_forecast(const Arguments& arguments, const Source& source, ObservedPeri
   const auto plan = std::make_shared<const world::Plan>(std::move(world));
   const auto& simulation = source.scenario().simulation;
   const auto periods = static_cast<std::uint64_t>(static_cast<double>(simulation.replications) / std::max(1.0, years(period.window)));
-  const Done done = replicate([&](std::uint64_t number) { return world::simulate(plan, simulation.seed, number); },
-                              [&](std::uint64_t, const world::Record& record) { period.simulated.push_back(outages_in(record, period.shortest)); },
-                              {.replications = std::max(fewest_periods, periods), .jobs = arguments.threads()});
-  if (!done.broken.empty()) log_error("a replication broke an invariant of nines itself: " + done.broken.front().what);
-  return done.broken.empty();
+  const auto add = [&](std::uint64_t more) {
+    const Done done = replicate([&](std::uint64_t number) { return world::simulate(plan, simulation.seed, number); },
+                                [&](std::uint64_t, const world::Record& record) { period.simulated.push_back(outages_in(record, period.shortest)); },
+                                {.first = period.simulated.size(), .replications = more, .jobs = arguments.threads()});
+    if (!done.broken.empty()) log_error("a replication broke an invariant of nines itself: " + done.broken.front().what);
+    return done.broken.empty();
+  };
+  return add(std::max(fewest_periods, periods)) && (!verdict_on(period.seen, period.simulated).is_close || add(4 * period.simulated.size()));
 }
 
 }  // namespace

@@ -27,12 +27,14 @@ class SettingSearch {
     constexpr double precise = 1.03;
     constexpr int few_histories = 4;
     const double wanted_s = seen_.figures.recovery_s - seen_.blur_s / 2;
+    const double least_s = knob.least_s;
     while (knob.most_s > precise * knob.least_s) {
       const double middle_s = std::sqrt(knob.least_s * knob.most_s);
       const auto tried = with(knob.path, middle_s, few_histories);
       (tried && tried->expected(seen_.sampling).recovery.median_s >= wanted_s ? knob.most_s : knob.least_s) =
           middle_s;
     }
+    if (knob.least_s == least_s) return std::nullopt;  // Any shorter time would do as well.
     const double digit = knob.most_s < 10 ? 0.1 : 1, value_s = digit * std::round(knob.most_s / digit);
     const auto best = with(knob.path, value_s, DrillForecast::usual_histories);
     if (!best) return std::nullopt;
@@ -93,7 +95,21 @@ DrillVerdict verdict_on(const Observation& seen, const DrillForecast& forecast, 
         undecided,
         recovered + ". Perhaps none of them was connected to the victim: repeat the drill with more clients.",
         expected};
-  return {agrees, recovered + ", which is within the predicted range.", expected};
+  if (seen.relapse_s)
+    return {undecided,
+            fmt::format("{}, but requests fail or wait again {:.0f} s after the fault began.", recovered,
+                        *seen.relapse_s),
+            expected};
+  constexpr double usual_timeout_s = 11;
+  if (seen.blur_s > std::max(usual_timeout_s, expected.recovery.median_s / 2))
+    return {undecided,
+            fmt::format(
+                "Clients waited {:.0f} s for a timeout, which hides when they could have recovered. Use 5 s.",
+                seen.blur_s),
+            expected};
+  const char* const but =
+      recovery_s > expected.recovery.high_s ? " without the wait for their last timeout" : "";
+  return {agrees, recovered + ", which is within the predicted range" + but + '.', expected};
 }
 
 std::vector<FittedSetting> fitting_settings(const Source& source, const Drill& drill,

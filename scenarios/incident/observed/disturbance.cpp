@@ -1,6 +1,8 @@
 #include "scenarios/incident/observed/disturbance.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <queue>
 
 #include <fmt/format.h>
 
@@ -12,6 +14,7 @@ constexpr double warm_up_s = 5;  // Clients connect in this time, which is no lo
 // Disturbed requests without a quiet time between them.
 struct Burst {
   double from_s = 0, to_s = 0, lost_s = 0;
+  bool is_notable = true;
 };
 
 std::vector<Burst> bursts_of(std::span<const DisturbedRequest> requests, double quiet_s) {
@@ -21,7 +24,40 @@ std::vector<Burst> bursts_of(std::span<const DisturbedRequest> requests, double 
     all.back().to_s = std::max(all.back().to_s, one.until_s);
     all.back().lost_s += one.lost_s;
   }
+  constexpr double notable = 0.1;  // Of the largest.
+  const double least_s = all.empty() ? 0 : notable * std::ranges::max(all, {}, &Burst::lost_s).lost_s;
+  for (Burst& one : all) one.is_notable = one.lost_s >= least_s;
   return all;
+}
+
+// Healthy clusters also have an error or a slow answer now and then. A request counts if it kept its client
+// waiting, or if another one and a hundredth of those around it were disturbed too.
+std::vector<DisturbedRequest> without_strays(const std::vector<DisturbedRequest>& all,
+                                             const Sampling& sampling) {
+  constexpr double kept_waiting_s = 2;
+  const double around_s = std::max(1.0, 3.5 * sampling.period_s);
+  const double least_s = 2 * around_s * std::min(0.01, 0.4 / sampling.clients);
+  std::vector<DisturbedRequest> kept;
+  std::size_t first = 0, last = 0;
+  double lost_s = 0;
+  for (const DisturbedRequest& one : all) {
+    while (last < all.size() && all[last].sent_s <= one.sent_s + around_s) lost_s += all[last++].lost_s;
+    while (all[first].sent_s < one.sent_s - around_s) lost_s -= all[first++].lost_s;
+    if ((last - first > 1 && lost_s >= least_s) || one.until_s - one.sent_s > kept_waiting_s)
+      kept.push_back(one);
+  }
+  return kept;
+}
+
+// More open requests than clients show that these do not wait for their answers.
+bool are_more_open_than(std::size_t clients, const std::vector<DisturbedRequest>& all) {
+  std::priority_queue<double, std::vector<double>, std::greater<>> ends_s;
+  for (const DisturbedRequest& one : all) {
+    while (!ends_s.empty() && ends_s.top() <= one.sent_s) ends_s.pop();
+    ends_s.push(one.until_s);
+    if (ends_s.size() > clients) return true;
+  }
+  return false;
 }
 
 double long_wait_in(const RequestLog& log) {
@@ -43,11 +79,18 @@ class LogObserver {
     seen_.sampling.clients = log.clients > 0 ? log.clients : clients;
     seen_.end_s = log.requests.back().sent_s;
     collect();
+    if (log.clients == 0 && are_more_open_than(clients, seen_.disturbed)) {
+      seen_.has_shares = true;
+      for (DisturbedRequest& one : seen_.disturbed)
+        one.until_s = std::min(one.until_s, one.sent_s + seen_.sampling.period_s);
+    }
+    seen_.disturbed = without_strays(seen_.disturbed, seen_.sampling);
   }
 
   Observation finish(double window_s, std::optional<double> fault_at_s) {
     is_dated_ = fault_at_s.has_value();
-    seen_.fault_at_s = is_dated_ ? fault_at_s : first_notable();
+    const std::optional<double> first_s = first_notable();
+    seen_.fault_at_s = is_dated_ ? fault_at_s : first_s;
     const double origin_s = seen_.fault_at_s.value_or(0);
     seen_.end_s -= origin_s;
     for (double& last_s : last_sent_s_) last_s -= origin_s;
@@ -64,7 +107,15 @@ class LogObserver {
     for (const DisturbedRequest& one : after)
       if (one.has_failed && one.until_s == seen_.figures.recovery_s) seen_.blur_s = one.until_s - one.sent_s;
     seen_.doubt = doubt_about_start(before, after, window_s);
+    if (!seen_.doubt.empty() && is_dated_ && first_s)
+      seen_.doubt += fmt::format(" The first disturbance is at second {:.0f}.", *first_s);
     if (seen_.doubt.empty()) seen_.doubt = doubt_about_end();
+    for (const Burst& one : bursts_of(after, seen_.sampling.quiet_s())) {
+      constexpr double usual_return_s = 15;  // Leaders move back.
+      const bool is_long =
+          one.to_s - one.from_s > usual_return_s || (one.is_notable && one.to_s > seen_.end_s - 1);
+      if (one.from_s > seen_.figures.recovery_s && is_long && !seen_.relapse_s) seen_.relapse_s = one.from_s;
+    }
     return seen_;
   }
 
@@ -99,23 +150,19 @@ class LogObserver {
     seen_.has_shares = waits == 0 || (log_.clients > 0 && overtaken >= waits / 2);
   }
 
-  // A stray slow request does not date the fault.
   std::optional<double> first_notable() const {
-    constexpr double notable = 0.1;
     const std::vector<Burst> bursts = bursts_of(seen_.disturbed, seen_.sampling.quiet_s());
-    if (bursts.empty() || (seen_.failed == 0 && seen_.late < 2)) return std::nullopt;
-    const double most_s = std::ranges::max(bursts, {}, &Burst::lost_s).lost_s;
-    return std::ranges::find_if(bursts, [&](const Burst& one) { return one.lost_s >= notable * most_s; })
-        ->from_s;
+    if (seen_.disturbed.size() < 2) return std::nullopt;
+    return std::ranges::find(bursts, true, &Burst::is_notable)->from_s;
   }
 
   std::string doubt_about_start(std::span<const DisturbedRequest> before,
                                 std::span<const DisturbedRequest> after, double window_s) const {
     constexpr double tolerated = 0.005;
-    if (seen_.failed == seen_.requests)
-      return "No request has succeeded. The result of a success must be 'ok' or 'true'.";
+    if (log_.requests.front().has_failed && 2 * seen_.failed > seen_.requests)
+      return "Most requests fail, even the first. The result of a success must be 'ok' or 'true'.";
     if (!seen_.fault_at_s || after.empty() || after.front().sent_s > seen_.sampling.quiet_s())
-      return fmt::format("The log shows no fault{}: requests neither fail nor wait longer than {:.2g} s.",
+      return fmt::format("The log shows no fault{}: hardly any request fails or waits longer than {:.2g} s.",
                          is_dated_ ? " at that time" : "", seen_.late_s);
     if (*seen_.fault_at_s < 2 * warm_up_s)
       return "Requests fail or wait in the first 10 s of the log. Let the clients run for a minute before "
@@ -123,8 +170,7 @@ class LogObserver {
     double lost_s = 0;
     for (const DisturbedRequest& one : before) lost_s += one.lost_s;
     if (before.size() > 1 && lost_s > tolerated * *seen_.fault_at_s)
-      return fmt::format("{} requests fail or wait before the fault, so the cluster was not healthy.",
-                         before.size());
+      return fmt::format("{} requests fail or wait before the fault.", before.size());
     const std::vector<Burst> bursts = bursts_of(after, seen_.sampling.quiet_s());
     const Burst largest = std::ranges::max(bursts, {}, &Burst::lost_s);
     const bool is_return = largest.from_s > window_s - warm_up_s && largest.from_s < window_s + 60;
@@ -168,7 +214,10 @@ double Sampling::quiet_s() const { return std::max(5.0, 4 * period_s); }
 Disturbance disturbance_of(std::span<const DisturbedRequest> requests, const Sampling& sampling,
                            double window_s) {
   if (requests.empty() || requests.front().sent_s >= window_s) return {};
-  Disturbance all{.recovery_s = bursts_of(requests, sampling.quiet_s()).front().to_s};
+  const std::vector<Burst> bursts = bursts_of(requests, sampling.quiet_s());
+  Disturbance all{.recovery_s = bursts.front().to_s};
+  for (const Burst& one : bursts)
+    if (one.is_notable && one.from_s < window_s - sampling.quiet_s()) all.recovery_s = one.to_s;
   for (const DisturbedRequest& one : requests) all.lost_s += one.sent_s < window_s ? one.lost_s : 0;
   return all;
 }

@@ -30,8 +30,8 @@ struct DisturbedRequest {
 };
 
 struct Disturbance {
-  double recovery_s = 0;  // From the fault until the first quiet time begins.
-  double lost_s = 0;      // The disturbed share of the requests, times how long.
+  double recovery_s = 0;  // From the fault to the end of the last notable burst that begins during it.
+  double lost_s = 0;      // The disturbed share of the requests, multiplied by its duration.
 };
 
 // The requests are in order, and their times count from the fault. Only those before `window_s` add to the lost time.
@@ -47,6 +47,7 @@ struct Observation {
   double end_s = 0;                                // Of the log, since the fault.
   std::vector<DisturbedRequest> disturbed{};       // Their times count from the fault.
   Disturbance figures{};
+  std::optional<double> relapse_s{};  // When a long disturbance began after the recovery.
   double blur_s = 0;        // The recovery may have been so much earlier: a client waited for a timeout.
   bool has_shares = false;  // Clients went on sending while they waited.
 };

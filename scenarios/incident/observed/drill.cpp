@@ -10,6 +10,7 @@
 #include "models/world/site.hpp"
 #include "scenarios/catalog/reader/mode_document.hpp"
 #include "scenarios/incident/incident_changes.hpp"
+#include "scenarios/incident/incident_programs.hpp"
 #include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {
@@ -22,7 +23,7 @@ constexpr const char* drill_form = R"(# Drill for {title}
 | | predicted | means |
 |---|---|---|
 | Recovery | {recovery} | from the fault until requests no longer fail or wait |
-| Lost time | {lost} | the share of those requests, times how long |
+| Lost time | {lost} | a third of the requests for 30 s would be 10 s |
 
 The range allows for {clients} clients, for chance in elections and for the error of the model. {untested}
 
@@ -32,7 +33,7 @@ The range allows for {clients} clients, for chance in elections and for the erro
 2. Check that all replicas are up to date, that leaders are balanced, and that no update runs.
 3. Start {clients} clients with **your application's own library and settings** ({library}), on other machines.
    A load tool measures only its own connections. Connect them as the application does.
-4. Let each send two usual writes a second, with a timeout and without waiting for earlier answers.
+4. Let each send two usual writes a second, with a timeout of 5 s and without waiting for earlier answers.
 5. Log each request to `requests.csv`, from a minute before the fault until {watch} after it begins:
 
 ```csv
@@ -57,7 +58,7 @@ Abort if another server fails, if real users are hurt, or if requests still fail
 
 ## Afterwards
 
-Check that all replicas are up to date again. Then compare:
+Check that the victims run and are up to date, and switch their automatic restarts on again. Then compare:
 
 ```sh
 {next}
@@ -78,8 +79,8 @@ RULES
 )";
 
 constexpr const char* chaos_form =
-    R"(With Chaos Mesh, replace `NAMESPACE` and `STATEFULSET`, check that these pods are the victims, and apply the file.
-{note} To abort, delete the resource.
+    R"(With Chaos Mesh 2.8, replace `NAMESPACE` and `STATEFULSET`, check that these pods are the victims, and apply the file.
+{where}{note}
 
 ```yaml
 apiVersion: chaos-mesh.org/v1alpha1
@@ -106,19 +107,19 @@ std::string linux_steps(const Drill& drill) {
   const auto later = [&](const char* command, const char* variable) {
     script += fmt::format("setsid -f sh -c 'sleep {}; {} \"$1\"' - \"${}\" </dev/null >/dev/null 2>&1\n",
                           length_s, command, variable);
-    undo.push_back(fmt::format("`{} \"${}\"`", command, variable));
+    undo.push_back(fmt::format("kill the `sleep {}` that it has started", length_s));
   };
   if (!does.cuts) {
     need("PID", "the server's process");
     script += "test \"$PID\" -gt 1; kill -0 \"$PID\"\n";  // 0 and -1 stand for many processes.
   }
   if (drill.symptom() == world::Symptom::silence) {
-    need("PORTS", "its ports for clients and peers (with commas)");
+    need("PORTS", "its ports for clients and peers (with commas; all programs on that machine lose them)");
     script += fmt::format(drop_form, length_s);
-    undo.emplace_back("`nft delete table inet nines_drill`");
+    undo.emplace_back("run `nft delete table inet nines_drill`");
   }
   if (does.stops) {
-    need("START", "the command that starts it unless it runs");
+    need("START", "its start command, such as `systemctl start NAME`");
     later("sh -c", "START");
   }
   if (does.pauses) later("kill -CONT", "PID");
@@ -131,21 +132,42 @@ std::string linux_steps(const Drill& drill) {
       checks, script, analysis::listed(undo));
 }
 
-std::string kubernetes_steps(const Drill& drill, const std::vector<std::size_t>& victims) {
+// Each region has a StatefulSet of its own, whose pods count from 0.
+std::vector<std::ptrdiff_t> ordinals_of(const std::vector<std::size_t>& victims,
+                                        const std::vector<RegionId>& regions) {
+  std::vector<std::ptrdiff_t> all;
+  all.reserve(victims.size());
+  for (const std::size_t victim : victims)
+    all.push_back(std::ranges::count(std::span(regions).first(victim), regions[victim]));
+  return all;
+}
+
+std::string kubernetes_steps(const Drill& drill, const Played& played,
+                             const std::vector<std::size_t>& victims) {
+  std::vector<RegionId> regions;
+  for (const BrokerId broker : played.world.services.clients[played.incident.cluster].brokers)
+    regions.push_back(world::region_of(played.world, broker));
+  const std::string region =
+      analysis::escaped(played.world.topology.regions[regions[victims.front()].index()].name);
+  const std::string where =
+      played.world.topology.regions.size() > 1 ? "The pods are those of " + region + ". " : "";
   if (drill.symptom() == world::Symptom::standstill)
     return "Chaos Mesh cannot freeze a process. Use the commands above on the pod's node, with the process's "
            "number there.\n";
   const auto manifest = [&](const char* kind, const std::string& action, const char* note) {
-    return fmt::format(chaos_form, fmt::arg("note", note), fmt::arg("kind", kind), fmt::arg("action", action),
-                       fmt::arg("pods", fmt::to_string(fmt::join(victims, ", STATEFULSET-"))));
+    return fmt::format(
+        chaos_form, fmt::arg("where", where), fmt::arg("note", note), fmt::arg("kind", kind),
+        fmt::arg("action", action),
+        fmt::arg("pods", fmt::to_string(fmt::join(ordinals_of(victims, regions), ", STATEFULSET-"))));
   };
   const std::string duration = fmt::format("\n  duration: {:.0f}s", drill.fault_s());
   if (drill.symptom() == world::Symptom::silence)
-    return manifest(
-        "NetworkChaos", "  action: partition\n  direction: both" + duration,
-        "It ends by itself. The node stays ready, so only the pod's probe takes it out of a Service.");
+    return manifest("NetworkChaos", "  action: partition\n  direction: both" + duration,
+                    "It ends by itself, or when you delete it. The node stays ready, so only the pod's probe "
+                    "takes it out of a Service.");
   if (traits(drill.effect).planned)
-    return manifest("PodChaos", "  action: pod-failure" + duration, "It ends by itself.");
+    return manifest("PodChaos", "  action: pod-failure" + duration,
+                    "It ends by itself, or when you delete it.");
   return manifest("PodChaos", "  action: pod-kill\n  gracePeriod: 0",
                   "Kubernetes starts the pod again at once: give the time that this took as `--for` below.");
 }
@@ -188,8 +210,8 @@ std::string victims_said(const Product& product, const Drill& drill, const Playe
                          victims.size() > 1 ? "s" : "", fmt::join(victims, ", "));
   words += drill.hits_leader ? "; look up the real leader just before the drill." : ".";
   if (const std::vector<std::string> others = bystanders_in(played); !others.empty())
-    words +=
-        " The prediction also takes down " + analysis::listed(others) + ", so treat them as victims too.";
+    words += " The prediction also takes down " + analysis::listed(others) +
+             ", so treat them as victims too, and add their pods to a manifest.";
   return analysis::escaped(words);
 }
 
@@ -222,7 +244,14 @@ std::vector<std::string> drill_dangers(const Scenario& scenario, const Drill& dr
     all.emplace_back("This fault can lose acknowledged data in this design. Do not cause it in production.");
   if (forecast.loses_quorum())
     all.emplace_back(
-        "This design loses its quorum in this drill: writes stop until the fault ends or people step in.");
+        "This design loses its quorum in this drill: writes stop until the fault ends. Do not fail over "
+        "meanwhile.");
+  std::vector<std::string> lost;
+  for (const LostCapability& one : lost_capabilities(scenario, forecast.example()))
+    if (seconds(one.length) > std::max(15.0, drill.fault_s() / 2))
+      lost.push_back(analysis::function_called(one.name));
+  if (!lost.empty() && !forecast.loses_quorum())
+    all.push_back("This drill stops " + analysis::listed(lost) + " for most of its time.");
   return all;
 }
 
@@ -254,7 +283,7 @@ std::string drill_text(const Scenario& scenario, const Drill& drill, const Drill
   const std::vector<std::size_t> victims = victims_in(forecast.example());
   std::string dangers;
   for (const std::string& danger : drill_dangers(scenario, drill, forecast))
-    dangers += "> **Warning.** " + danger + "\n\n";
+    dangers += "> **Warning.** " + analysis::escaped(danger) + "\n\n";
   const double watch_s = std::max(drill.fault_s(), expected.recovery.high_s) + 60;
   return fmt::format(
       drill_form, fmt::arg("title", analysis::escaped(drill_title(scenario, drill))),
@@ -269,7 +298,7 @@ std::string drill_text(const Scenario& scenario, const Drill& drill, const Drill
       fmt::arg("linux", linux_steps(drill)),
       fmt::arg("kubernetes", victims.empty()
                                  ? "The fault hits no server of this cluster, so there is no manifest.\n"
-                                 : kubernetes_steps(drill, victims)),
+                                 : kubernetes_steps(drill, forecast.example(), victims)),
       fmt::arg("abort", in_minutes(std::min(4 * expected.recovery.high_s, watch_s))),
       fmt::arg("next", analysis::plain(next)));
 }

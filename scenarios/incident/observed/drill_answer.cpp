@@ -95,8 +95,8 @@ DrillAnswer with_forecast(const std::string& title, const DrillForecast& forecas
   all.book.answer.table = {
       .headings = {{""}, {"Recovery"}, {"Lost time"}},
       .rows = {{"Predicted", expected_said(expected.recovery), expected_said(expected.lost)}},
-      .notes = {fmt::format("Lost time is the share of the requests that fail or wait, times how long. "
-                            "Ranges allow for {}, elections and the model's error.",
+      .notes = {fmt::format("Lost time is the share of the requests that fail or wait, multiplied by its "
+                            "duration. Ranges allow for {}, elections and the model's error.",
                             analysis::number_of(seen.sampling.clients, "client", "clients"))}};
   all.book.sheets = {curves_sheet(all.curves), drill_figures(expected, seen)};
   return all;
@@ -132,9 +132,9 @@ void add_fits(const Source& source, const Drill& drill, const DrillForecast& for
   const std::string& path = source.scenario().clusters[drill.incident.cluster].path;
   std::vector<analysis::AnswerLine>& lines = book.answer.lines;
   if (fits.empty())
-    lines.push_back(
-        {"Would fit",
-         "no single timer. Check which servers failed, which of them led, and how the clients were spread"});
+    lines.push_back({"Would fit",
+                     "no single timer. Check which servers failed, which of them led, and whether any client "
+                     "was connected to them"});
   if (!fits.empty() && fits.front().timer_s > 0)
     lines.push_back(
         {"Would fit", fmt::format("clients that leave the victim after up to {}; the scenario has {}",
@@ -176,8 +176,9 @@ DrillAnswer planned_drill(const Scenario& scenario, const Drill& drill, const Dr
   DrillAnswer all = with_forecast("Drill for " + drill_title(scenario, drill), forecast,
                                   forecast.expected(sampling), {.sampling = sampling});
   all.book.answer.alarms = drill_dangers(scenario, drill, forecast);
-  all.book.answer.sentences = {"The clients should recover after " +
-                               analysis::time_said(all.recovery.median_s) + '.'};
+  all.book.answer.sentences = {all.recovery.median_s > 0 ? "The clients should recover after " +
+                                                               analysis::said(all.recovery.median_s) + " s."
+                                                         : "The clients should notice nothing."};
   if (const std::string untested = untested_timer(drill, forecast); !untested.empty())
     all.book.answer.sentences.push_back(untested);
   return all;
@@ -200,8 +201,9 @@ DrillAnswer observed_drill(const Source& source, const Drill& drill, const Drill
                   analysis::grouped(seen.failed), analysis::grouped(seen.late), seen.late_s);
   if (seen.fault_at_s) {
     log += fmt::format("; the fault is at second {:.1f}", *seen.fault_at_s);
-    answer.table.rows.push_back({"Observed", analysis::said(seen.figures.recovery_s) + " s",
-                                 analysis::said(seen.figures.lost_s) + " s"});
+    if (seen.doubt.empty())
+      answer.table.rows.push_back({"Observed", analysis::said(seen.figures.recovery_s) + " s",
+                                   analysis::said(seen.figures.lost_s) + " s"});
   }
   answer.lines.push_back({"Log", log});
   if (const std::string rest = not_judged_said(drill, seen); !rest.empty() && seen.doubt.empty())

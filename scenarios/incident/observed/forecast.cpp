@@ -38,8 +38,8 @@ Result<Drill> drill_of(const Scenario& scenario, Incident incident) {
       "--fault broker-crash, process-pause, node-loss or zone-outage";
   if (incident.script.size() != 1 || incident.script.front().on.size() != 1) return fail(Place{}, known);
   failure::ScriptedFault& fault = incident.script.front();
-  if (fault.duration < 30s || fault.duration > 1h)
-    return fail(Place{}, "a drill lasts from 30 s to an hour, such as --for 5min");
+  if (fault.duration < 5s || fault.duration > 1h)
+    return fail(Place{}, "a drill lasts from 5 s to an hour, such as --for 5min");
   const world::Options world = world_of(scenario, incident);
   const auto* leader = std::ranges::find(leader_places, fault.on.front(), &LeaderPlace::name);
   Drill drill{.incident = {},
@@ -61,7 +61,8 @@ Result<Drill> drill_of(const Scenario& scenario, Incident incident) {
 
 DrillForecast::DrillForecast(const Scenario& scenario, const Drill& drill, int histories)
     : fault_s_(drill.fault_s()) {
-  const world::Options world = world_of(scenario, drill.incident);
+  world::Options world = world_of(scenario, drill.incident);
+  world.failovers.clear();  // A drill ends by itself.
   for (int h = 0; h < histories; ++h) {
     Played played;
     played.incident = drill.incident;

@@ -49,8 +49,7 @@ std::string rarity_said(const ObservedPeriod& period, const PeriodVerdict& verdi
   const auto one_in = [&](double share, const char* what) {
     if (share * static_cast<double>(period.simulated.size()) < 1)
       return fmt::format("none of {} simulated periods {}", analysis::grouped(period.simulated.size()), what);
-    return share > 0.5 ? fmt::format("a usual {} {}",
-                                     std::string_view(noun).starts_with("such") ? "period" : noun, what)
+    return share > 0.5 ? std::string("that is usual")
                        : fmt::format("one {} in {} {}", noun, analysis::said(std::round(1 / share)), what);
   };
   if (verdict.as_many < unusual_share && verdict.as_long >= unusual_share)
@@ -84,7 +83,9 @@ Result<PeriodOutages> outages_in(const IncidentLog& log, Duration window, Durati
   if (!all.empty() && last->start - first->start > window)
     return fail(place, "the outages span " + analysis::time_said(seconds(last->start - first->start)) +
                            ", which is more than --window");
-  return summed_up(std::move(all), shortest);
+  const PeriodOutages sum = summed_up(std::move(all), shortest);
+  if (sum.down_s > seconds(window)) return fail(place, "the outages last longer than --window");
+  return sum;
 }
 
 PeriodVerdict verdict_on(const PeriodOutages& seen, const std::vector<PeriodOutages>& simulated) {
@@ -100,9 +101,12 @@ PeriodVerdict verdict_on(const PeriodOutages& seen, const std::vector<PeriodOuta
                         .as_good = std::min(share(down, -1), share(count, -1)),
                         .unseen_factor = (percentile_over(simulated, count, 1 - unusual_share) + 1) /
                                          std::max(1 / periods, mean_over(simulated, count))};
-  if (std::min({verdict.as_long, verdict.as_many, verdict.as_good}) < unusual_share)
+  const double rarest = std::min({verdict.as_long, verdict.as_many, verdict.as_good});
+  verdict.is_close = std::fabs(rarest - unusual_share) < 2 * std::sqrt(unusual_share / periods);
+  verdict.has_many_short = share(&PeriodOutages::unlogged_s, 1) < unusual_share;
+  if (rarest < unusual_share)
     verdict.agreement = Agreement::differs;
-  else if (verdict.unseen_factor <= telling_factor)
+  else if (verdict.unseen_factor <= telling_factor && !verdict.has_many_short)
     verdict.agreement = Agreement::agrees;
   return verdict;
 }
@@ -117,7 +121,7 @@ analysis::Book book_of(const ObservedPeriod& period, const PeriodVerdict& verdic
                                 : mean_over(all, down);
   const std::string seen =
       period.seen.count == 0
-          ? "No outage"
+          ? "No outage of at least " + analysis::exact_time_said(seconds(period.shortest))
           : time_said(period.seen.down_s) + " in " +
                 analysis::number_of(static_cast<std::size_t>(period.seen.count), "outage", "outages");
   analysis::Book book;
@@ -127,7 +131,11 @@ analysis::Book book_of(const ObservedPeriod& period, const PeriodVerdict& verdic
   book.answer.sentences = {
       fmt::format("{}; {} were expected; {}.", seen, time_said(expected_s), rarity_said(period, verdict)),
       headline_of(verdict.agreement)};
-  if (verdict.agreement == Agreement::undecided)
+  if (verdict.has_many_short)
+    book.answer.alarms.push_back(fmt::format(
+        "The log has {} in short outages, far more than predicted. To count them, lower --shortest.",
+        time_said(period.seen.unlogged_s)));
+  else if (verdict.agreement == Agreement::undecided)
     book.answer.sentences.back() += " The log fits the forecast, but is too short to confirm it.";
   book.answer.lines = {
       {"Forecast",

@@ -26,7 +26,9 @@ struct PeriodVerdict {
   double as_long = 1,
          as_many = 1;  // The shares of the simulated periods with at least this downtime, and this count.
   double as_good = 1;  // The smaller of the shares with at most as much.
-  double unseen_factor = 1;  // Outages must be so many times as frequent before a usual period differs.
+  double unseen_factor = 1;     // Outages must be so many times as frequent before a usual period differs.
+  bool is_close = false;        // More periods could change the verdict.
+  bool has_many_short = false;  // The outages that are left out of the log are unusual.
 };
 PeriodVerdict verdict_on(const PeriodOutages& seen, const std::vector<PeriodOutages>& simulated);
 

@@ -41,6 +41,11 @@ bool means_success(const std::string& cell) {
          (cell.size() == 3 && cell.starts_with("20"));
 }
 
+bool means_no_error(const std::string& cell) {
+  const auto words = {"", "0", "false", "falsch", "none", "null", "nil", "ok"};
+  return std::ranges::find(words, hyphenated(cell)) != words.end();
+}
+
 // A time since 1970 shows its unit by its size.
 double unit_of_timestamp(double number) {
   return number > 1e17 ? 1e-9 : number > 1e14 ? 1e-6 : number > 1e11 ? 1e-3 : 1;
@@ -64,7 +69,7 @@ class RequestReader {
       return refuse(row.line, "more than 2 million requests; keep only the minutes of the drill");
     const std::string& result = row.fields[result_];
     if (result.empty() && !has_only_errors_) return refuse(row.line, result_, "ok, or the name of an error");
-    LoggedRequest request{.has_failed = has_only_errors_ ? !result.empty() : !means_success(result)};
+    LoggedRequest request{.has_failed = has_only_errors_ ? !means_no_error(result) : !means_success(result)};
     const std::string& latency = row.fields[latency_];
     if (!latency.empty() || !request.has_failed)
       request.latency_s = latency_unit_s_ * number_in_log(latency, separator_, latency_unit_s_).value_or(-1);
@@ -197,9 +202,11 @@ Result<RequestLog> read_requests_log(std::string saved, const std::string& file,
     const std::string text = as_utf8(std::move(saved));  // It is freed before the dates are read.
     if (begins_like_json(text) || text.starts_with("<?xml"))
       return fail(Place{file, 1, 1}, "expected CSV with the columns sent_s, latency_s, result and client");
-    const auto table = visit_sheet(text, file, reader.wanted(), [&](const CsvTable& head, CsvRecord& row) {
-      return reader.add(head, row);
-    });
+    auto table = visit_sheet(text, file, reader.wanted(),
+                             [&](const CsvTable& head, CsvRecord& row) { return reader.add(head, row); });
+    if (!table && !text.ends_with('\n') &&
+        table.error().back().place.line == std::ranges::count(text, '\n') + 1)
+      table.error().back().what += "; if the last line was cut off, delete it";
     if (!table) return fail(table.error());
   }
   return reader.finish();

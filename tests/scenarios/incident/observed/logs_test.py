@@ -3,6 +3,7 @@ import datetime
 import json
 import os
 import pathlib
+import random
 import re
 import shlex
 import subprocess
@@ -74,9 +75,16 @@ class Observed(unittest.TestCase):
         self.assertIn("Not judged the lost time", self.nines(NATS, 0, plain(requests((60, 87), waits=True))))
         self.assertIn("PingInterval", self.nines(NATS, 4, plain(requests((60, 140), waits=True))))
 
+    def test_stray_errors_change_no_verdict(self):
+        for seed in range(5):
+            draw = random.Random(seed).random
+            self.nines(NATS, 0, plain((s, t, ok and draw() > 0.001, c) for s, t, ok, c in requests((60, 87))))
+
     def test_doubtful_logs_are_undecided(self):
         for rows, options, reason in (
                 (requests(), "", "no fault"), (requests((60, 87), until=80), "", "ends too early"),
+                (requests((60, 60.01)), "", "no fault"), (requests((60, 87), (180, 200)), "", "wait again"),
+                (requests((60, 87), (105, 200), waits=True), "--fault-at 60s", "ends too early"),
                 (requests((0, 87)), "", "first 10 s"), (requests((20, 30), (60, 87)), "", "--fault-at"),
                 (requests((20, 30), (60, 87)), "--fault-at 60s", "before the fault"),
                 (requests((60, 87)), "--fault-at 30s", "no fault at that time"),
@@ -101,6 +109,8 @@ class Observed(unittest.TestCase):
         self.assertEqual(fault, re.findall(r"(?s)```sh\n(.*?)```", self.drill("etcd-three-zones --fault node-loss"))[0])
         echoed = subprocess.check_output(["sh", "-c", "echo " + compare], text=True, cwd=self.folder)
         self.assertIn("$(touch x); `y`", echoed)
+        self.assertIn("This drill stops", self.drill("camunda-storage-one-node --fault zone-outage"))
+        self.assertIn("[STATEFULSET-0, STATEFULSET-1, STATEFULSET-2]", self.drill("camunda-two-regions-storage --fault region-outage"))
         self.assertIn("destroys no disk", self.nines("incident etcd-three-zones --fault volume-loss --drill x.md", 2))
 
     def test_manifests_are_valid_and_select_only_the_victims(self):
@@ -124,6 +134,9 @@ class Observed(unittest.TestCase):
         self.assertIn("No outage", self.nines(run, 7, "start,duration\n"))
         many = "start,duration\n" + "".join(f"2026-10-{day} 09:00,2min\n" for day in range(10, 20))
         self.assertEqual(json.loads(self.nines(run + " --format json", 4, many))["verdict"], "differs")
+        self.assertIn("lower --shortest", self.nines(run, 7, many.replace("2min", "59s")))
+        for wrong in f"1,2,{SECRET}\n", f"start,duration\n2026-10-07,{SECRET}\n":
+            self.nines(run, 3, wrong)
         self.assertIn("more than --window", self.nines(run.replace("92", "2"), 3, many))
         self.assertIn("several machines", self.nines(run, 3, "start,duration,host\n2026-10-07,1h,a\n2026-10-08,1h,b\n"))
 
