@@ -5,9 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "analysis/report/whole_and_parts.hpp"
-#include "analysis/stats/known_metrics.hpp"
-#include "models/world/simulate.hpp"
 #include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/log.hpp"
@@ -79,27 +76,6 @@ std::string updating_command(const Arguments& arguments, const Scenario& scenari
   return shell_line(words);
 }
 
-// Returns false if a replication broke an invariant.
-bool add_forecast(const Arguments& arguments, const Source& source, ObservedPeriod& period) {
-  constexpr std::uint64_t fewest_periods = 200;
-  const Evaluation evaluation = Evaluator().evaluate(source, {.jobs = arguments.threads()});
-  world::Options world = evaluation.world();
-  const std::string_view uptime = world.clusters.size() > 1 ? analysis::whole_uptime : analysis::named::uptime_all;
-  if (const analysis::Metric* found = analysis::find(evaluation.availability(), uptime)) period.uptime = found->value;
-  world.horizon = period.window;
-  const auto plan = std::make_shared<const world::Plan>(std::move(world));
-  const auto& simulation = source.scenario().simulation;
-  const auto periods = static_cast<std::uint64_t>(static_cast<double>(simulation.replications) / std::max(1.0, years(period.window)));
-  const auto add = [&](std::uint64_t more) {
-    const Done done = replicate([&](std::uint64_t number) { return world::simulate(plan, simulation.seed, number); },
-                                [&](std::uint64_t, const world::Record& record) { period.simulated.push_back(outages_in(record, period.shortest)); },
-                                {.first = period.simulated.size(), .replications = more, .jobs = arguments.threads()});
-    if (!done.broken.empty()) log_error("a replication broke an invariant of nines itself: " + done.broken.front().what);
-    return done.broken.empty();
-  };
-  return add(std::max(fewest_periods, periods)) && (!verdict_on(period.seen, period.simulated).is_close || add(4 * period.simulated.size()));
-}
-
 }  // namespace
 
 Exit answer_drill(const Arguments& arguments, const Source& source, const Incident& incident) {
@@ -130,7 +106,7 @@ Exit answer_period(const Arguments& arguments, const Source& source) {
   const Result<PeriodOutages> seen = outages_in(*log, window, shortest);
   if (!seen) return logged_as(Exit::scenario_invalid, seen.error());
   ObservedPeriod period{scenario.metadata.name, std::max<Duration>(1s, from_seconds(log->observed * seconds(window))), shortest, *seen};
-  if (!add_forecast(arguments, source, period)) return Exit::internal_error;
+  if (const Result<void> added = add_forecast(source, arguments.threads(), period); !added) return logged_as(Exit::internal_error, added.error());
   const PeriodVerdict verdict = verdict_on(period.seen, period.simulated);
   analysis::Book book = book_of(period, verdict);
   if (log->elements.size() > 1)

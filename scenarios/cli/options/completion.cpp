@@ -211,9 +211,15 @@ std::vector<std::string> choices(Command command, const Option& option, const Bu
   if (option.value.words == "@profiles") return names.profiles;
   std::vector<std::string> taken;
   const std::string name = "--" + std::string(long_name(option));
-  const std::size_t without = complaints({word(command)});
+  const auto is_taken_after = [&](std::vector<std::string> words, const std::string& choice) {
+    const std::size_t without = complaints(words);
+    words.insert(words.end(), {name, choice});
+    return complaints(words) <= without;
+  };
+  const bool reads_logs = option_named("observed", bit(command)) != nullptr;  // Some options say how to read that log, and need it.
   for (std::string& choice : split(option.value.words, ' '))
-    if (complaints({word(command), name, choice}) <= without) taken.push_back(std::move(choice));
+    if (is_taken_after({word(command)}, choice) || (reads_logs && is_taken_after({word(command), "--observed", "log.csv"}, choice)))
+      taken.push_back(std::move(choice));
   return taken;
 }
 

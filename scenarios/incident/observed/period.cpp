@@ -7,8 +7,13 @@
 #include <fmt/format.h>
 
 #include "analysis/report/layout.hpp"
+#include "analysis/report/whole_and_parts.hpp"
 #include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
+#include "models/world/simulate.hpp"
+#include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/replicate.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -109,6 +114,35 @@ PeriodVerdict verdict_on(const PeriodOutages& seen, const std::vector<PeriodOuta
   else if (verdict.unseen_factor <= telling_factor && !verdict.has_many_short)
     verdict.agreement = Agreement::agrees;
   return verdict;
+}
+
+Result<void> add_forecast(const Source& source, int jobs, ObservedPeriod& period) {
+  constexpr std::uint64_t fewest_periods = 200;
+  const Evaluation evaluation = Evaluator().evaluate(source, {.jobs = jobs});
+  world::Options world = evaluation.world();
+  const std::string_view uptime =
+      world.clusters.size() > 1 ? analysis::whole_uptime : analysis::named::uptime_all;
+  if (const analysis::Metric* found = analysis::find(evaluation.availability(), uptime))
+    period.uptime = found->value;
+  world.horizon = period.window;
+  const auto plan = std::make_shared<const world::Plan>(std::move(world));
+  const auto& simulation = source.scenario().simulation;
+  const auto periods = static_cast<std::uint64_t>(static_cast<double>(simulation.replications) /
+                                                  std::max(1.0, years(period.window)));
+  const auto add = [&](std::uint64_t more) -> Result<void> {
+    const Done done =
+        replicate([&](std::uint64_t number) { return world::simulate(plan, simulation.seed, number); },
+                  [&](std::uint64_t, const world::Record& record) {
+                    period.simulated.push_back(outages_in(record, period.shortest));
+                  },
+                  {.first = period.simulated.size(), .replications = more, .jobs = jobs});
+    if (done.broken.empty()) return {};
+    return tl::unexpected(
+        Errors{{{}, "a replication broke an invariant of nines itself: " + done.broken.front().what}});
+  };
+  const Result<void> added = add(std::max(fewest_periods, periods));
+  return added && verdict_on(period.seen, period.simulated).is_close ? add(4 * period.simulated.size())
+                                                                     : added;
 }
 
 analysis::Book book_of(const ObservedPeriod& period, const PeriodVerdict& verdict) {

@@ -7,6 +7,7 @@
 
 #include "analysis/report/sheets.hpp"
 #include "scenarios/incident/observed/agreement.hpp"
+#include "scenarios/run/source/source.hpp"
 #include "scenarios/schema/logs/incident_log.hpp"
 
 namespace nines::scenarios {
@@ -40,6 +41,8 @@ struct ObservedPeriod {
   std::optional<double>
       uptime{};  // As `nines run` has it. It includes outages that are too rare to be simulated.
 };
+// Sets `simulated` and `uptime`. Fails if a replication broke an invariant.
+Result<void> add_forecast(const Source& source, int jobs, ObservedPeriod& period);
 analysis::Book book_of(const ObservedPeriod& period, const PeriodVerdict& verdict);
 
 }  // namespace nines::scenarios

@@ -11,7 +11,7 @@ says_in_a_line "The ranking is certain: camunda-three-zones is down less in"
 
 expect 0 "explain" "$NINES" explain camunda-single-zone
 says_in_a_line "% of the downtime, mainly major operator errors"
-says_in_a_line "holds in all 400 draws"
+says_in_a_line "holds in all trials with plausible failure rates"
 says_in_a_line "Clients inside the region"
 
 expect 0 "advise" "$NINES" advise --region eu-central-1 --machine m6i.xlarge --only partitions=3 --clients outside --write advised.yaml --full

@@ -62,7 +62,7 @@ class Waits(unittest.TestCase):
     def test_a_stopped_sweep_prints_the_rows_that_it_has(self) -> None:
         with started("sweep etcd-three-zones --vary election-timeout=1s,5min") as terminal:
             self.assertEqual(terminal.interrupt_after("1 of 2 points"), INTERRUPTED)
-        self.assertRegex(terminal.shown, r"1 ?s .*99\.9")
+        self.assertRegex(terminal.shown, r"Availability +99\.9\d+ % +-")
         self.assertIn("some points have no figures", terminal.shown)
 
     def test_a_stopped_advice_says_so_and_writes_no_file(self) -> None:
@@ -75,7 +75,7 @@ class Waits(unittest.TestCase):
     def test_a_timeout_that_outlasts_the_sampled_faults_gets_a_reason(self) -> None:
         words = "sweep etcd-three-zones --vary election-timeout=1s,1h".split()
         answer = subprocess.run([NINES, *words], capture_output=True, text=True).stdout
-        self.assertRegex(answer, r"1 ?s .*99\.9")
+        self.assertRegex(answer, r"Availability +99\.9\d+ % +-")
         self.assertIn("election timeout above 5 min", " ".join(answer.split()))
 
 
