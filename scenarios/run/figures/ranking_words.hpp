@@ -9,9 +9,9 @@
 
 namespace nines::scenarios {
 
-// "The ranking is open: a is down less in 57 % of 400 draws of the failure rates." If it is open, a second sentence names what decides.
+// "The ranking is open: a is down less in 57 % of trials with plausible failure rates." If it is open, a second sentence names what decides.
 std::vector<std::string> ranking_sentences(const RankedPair& pair);
-// Continues a phrase that states a difference in downtime: " (holds in 97 % of 400 draws of the failure rates)".
+// Continues a phrase that states a difference in downtime: " (holds in 97 % of trials with plausible failure rates)".
 std::string ranking_suffix(const Ranking& ranking);
 analysis::Sheet ranking_sheet(const std::vector<RankedPair>& pairs);
 

@@ -47,7 +47,7 @@ renew_block() {
   while IFS= read -r command; do
     run "${command#??}"
     printf '%s\n' "$command" >>renewed
-    case $got in 0) ;; 4 | 5 | 7) echo "[exit code $got]" >>out ;; *) fail "$page: $command: exit code $got" && return ;; esac
+    case $got in 0) ;; 4 | 5) echo "[exit code $got]" >>out ;; *) fail "$page: $command: exit code $got" && return ;; esac
     sed -n "1,${lines:-\$}p" out >>renewed
   done <commands
   [ -z "$lines" ] || echo ... >>renewed
