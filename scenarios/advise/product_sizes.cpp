@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "analysis/report/words.hpp"
+#include "analysis/stats/text.hpp"
 #include "scenarios/advise/layouts.hpp"
 #include "scenarios/run/bill/bill_of.hpp"
 #include "scenarios/run/evaluation.hpp"
