@@ -21,9 +21,9 @@ TEST(Catalogues, HoldAProfileForEachSystemAndItsOtherName) {
     EXPECT_EQ(catalogs().profile(std::string("camunda-") + version), catalogs().profile(std::string("zeebe-") + version));
   }
   for (const char* name : {"etcd-3.4", "etcd-3.5", "raft-paper", "redpanda-24", "kafka-kraft-4", "consul-1", "nuraft", "tikv", "cockroachdb",
-                           "etcd-3.6", "nats-2.9", "nats-2.14", "rabbitmq-4", "vault", "nomad"})
+                           "etcd-3.6", "etcd-3.7", "nats-2.9", "nats-2.14", "nats-2.15", "rabbitmq-4", "vault", "nomad"})
     EXPECT_NE(catalogs().profile(name), nullptr) << name;
-  EXPECT_EQ(catalogs().profiles.size(), 22u);
+  EXPECT_EQ(catalogs().profiles.size(), 24u);
   EXPECT_EQ(catalogs().profile("zeebe-9"), nullptr);
 }
 

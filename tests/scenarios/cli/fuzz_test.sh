@@ -21,8 +21,8 @@ for jobs in 1 3; do
 done
 cmp -s json1 json3 || fail "the number of threads changes the answer"
 
-expect 2 "no such profile" "$NINES" fuzz --profile etcd-3.7
-says err "there is no profile 'etcd-3.7'"
+expect 2 "no such profile" "$NINES" fuzz --profile etcd-3.99
+says err "there is no profile 'etcd-3.99'"
 expect 2 "no such format" "$NINES" fuzz --format csv
 expect 2 "no seeds" "$NINES" fuzz --seeds 0
 expect 2 "a seed that is no number" "$NINES" fuzz --seed x

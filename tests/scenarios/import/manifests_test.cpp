@@ -227,6 +227,8 @@ TEST(ImportProducts, KnowsEveryProductThatHasAProfile) {
            {"image: 'cockroachdb/cockroach:v24.1.0'", "profile: cockroachdb"},
            {"image: 'redpandadata/redpanda:v24.2.1', args: [--set, redpanda.enable_rack_awareness=false]", "placement: random"},
            {"image: 'quay.io/coreos/etcd:v3.6.1'", "profile: etcd-3.6"},
+           {"image: 'quay.io/coreos/etcd:v3.7.4'", "profile: etcd-3.7"},
+           {"image: 'nats:2.15.3', args: [-js]", "profile: nats-2.15"},
            {"image: 'nats:2.9.25-alpine', args: [-js]", "profile: nats-2.9"},
            {"image: 'nats:2.12.1', args: [--jetstream, --sync_interval=always]", "flushDelay: 0s"},
            {"image: 'rabbitmq:4.1.3-management'", "profile: rabbitmq-4"},

@@ -225,10 +225,10 @@ TEST(Products, TheBackupOfAStreamHoldsItsRetentionAndIsNotReplayed) {
 }
 
 TEST(Products, AnUnknownReleaseLeadsToTheNearestOne) {
-  for (const auto& [name, meant] : {std::pair{"etcd-3.7", "etcd-3.6"},
+  for (const auto& [name, meant] : {std::pair{"etcd-3.8", "etcd-3.7"},
                                     {"etcd-3.5.21", "etcd-3.5"},
                                     {"nats-2.10", "nats-2.9"},
-                                    {"nats", "nats-2.14"},
+                                    {"nats", "nats-2.15"},
                                     {"kafka", "kafka-4"},
                                     {"rabbitmq-4.2", "rabbitmq-4"},
                                     {"camunda-8.11", "camunda-8.10"},
