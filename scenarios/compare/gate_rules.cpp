@@ -30,7 +30,7 @@ struct DefaultCheck {
   bool stops = true;   // False: it is only reported.
 };
 
-// scenarios/guide/ci.md has this table too.
+// scenarios/guide/gate.md has this table too.
 constexpr std::array default_checks{
     DefaultCheck{named::downtime, 2, 0.1},
     DefaultCheck{every_capability, 5, 1 / minutes_a_year},

@@ -22,6 +22,7 @@ run_example() {
   awk '/^```/ && inside { exit } inside { print } /^```python/ { inside = 1 }' "$NINES_SOURCE_DIR/scenarios/guide/python.md" >example.py
   cat >>example.py <<END
 import importlib.metadata, pathlib
+nines.open("result.h5")
 assert list(designs["verdict"]) == ["failed", "passed"] and 0.999 < designs["uptime.all"][1] < 1
 assert nines.__file__.startswith("$scratch/venv/") and pathlib.Path(nines.__file__).with_name("py.typed").exists()
 assert importlib.metadata.version("nines") == nines.__version__

@@ -58,7 +58,7 @@ SETS = {
 }
 
 # Camunda's sizes: camunda-docs, best-practices/architecture, sizing-self-managed.md@011ed0d, sizing-saas.md@01130ec and sizing-your-environment.md@01130ec.
-# Each figure is a function of the advised parts. The advice is within a factor of 1.5, or smaller where guide/advise.md says why.
+# Each figure is a function of the advised parts. The advice is within a factor of 1.5, or smaller where tests/README.md says why.
 WITHIN, GENEROUS = "within", "generous"
 LOAD_TEST = "--region us-east-1 --profile camunda-8.10 --load '100 tasks/s' --tasks 2 --payload 11KB --retention 1day --with optimize"
 SAAS = "--region us-east-1 --profile camunda-8.10 --tasks 20 --retention 11h"
