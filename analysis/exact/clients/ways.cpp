@@ -131,10 +131,15 @@ class Ways {
   // The mean response to a disruption that ends with its fault, `later` after it, or after `most`.
   Losses mean_response(const failure::Mode& mode, Disruption disruption, Duration most, Duration later = 0ns, Duration from = 0ns) const {
     clients::Response response;
+    std::vector<Losses>& known = responses_[{disruption.kind, disruption.servers, disruption.is_region, most, from}];
+    std::size_t step = 0;
     return mean_of(mode.duration, later, most, [&](Duration length) {
-      disruption.length = length;
-      clients::respond(clients_.rules, disruption, from, response);
-      return clients::losses_in(response);
+      if (step == known.size()) {
+        disruption.length = length;
+        clients::respond(clients_.rules, disruption, from, response);
+        known.push_back(clients::losses_in(response));
+      }
+      return known[step++];
     });
   }
 
@@ -266,6 +271,8 @@ class Ways {
   std::vector<std::vector<std::size_t>> partitions_of_;  // By broker.
   bool has_capabilities_ = false;
   std::map<std::pair<failure::Scope, std::uint32_t>, Held> held_;
+  // The losses at the lengths that mean_of() tries. These depend only on `most`, so failure modes share them.
+  mutable std::map<std::tuple<Disruption::Kind, double, bool, Duration, Duration>, std::vector<Losses>> responses_;
 };
 
 }  // namespace
