@@ -31,6 +31,8 @@ struct Lever {
   bool needs_people = false;  // Its price is on no bill.
   double saved = 0;           // Of the charged time, as a share of the whole time.
   double price = 0;           // Of a year.
+  double fewer = 0;           // The share of all requests that no longer fail.
+  bool is_checked = false;    // `fewer` needs no whole evaluation, or has had it.
 };
 
 // The design if the team halves the failure mode that it causes or ends, and that costs the most downtime.
@@ -77,6 +79,16 @@ Variants variants_of(const Source& source) {
     return changed ? Result<Scenario>(changed->scenario()) : fail(changed.error().errors);
   };
   return {Evaluator().evaluate(source), {}, reread};
+}
+
+// Such a program may fail with the brokers' machine, and then still stop the requests that more replicas seem to save.
+bool requests_need_programs(const Evaluation& design, std::size_t cluster) {
+  return std::ranges::any_of(design.world().services.capabilities,
+                             [&](const services::Capability& one) { return one.cluster == cluster && one.load_share > 0; });
+}
+
+double succeeded_share(const Evaluation& design, std::size_t cluster) {
+  return design.metric(cluster, analysis::named::requests_succeeded).value_or(analysis::Metric{}).value.value_or(0);
 }
 
 // The part of calculated_failures() that would vanish with a failure mode.
@@ -134,27 +146,36 @@ LargestLever largest_lever(const Source& source, std::size_t cluster, const anal
   const analysis::ClusterFigures figures{&metrics, metric_prefix(base.world(), cluster)};
   const double failed = 1 - figures.value(analysis::named::requests_succeeded).value_or(1);
   if (failed <= 0) return {};
-  const double unchanged = std::max(0.0, failed - calculated_failures(base, cluster));
-  const auto charged = [&](const Evaluation& design) {
-    return charged_time_of(design.scenario(), cluster).of(unchanged + calculated_failures(design, cluster));
+  const double calculated = calculated_failures(base, cluster), all = std::max(failed, calculated);
+  const double before = charged_time_of(base.scenario(), cluster).of(all);
+  const auto credit = [&](Lever& lever, double fewer) {
+    lever.fewer = fewer;
+    lever.saved = before - charged_time_of(lever.design.scenario(), cluster).of(std::max(0.0, all - fewer));
   };
-  const double before = charged(base);
   std::vector<Lever> levers = possible_levers(variants, cluster, figures, source.catalogs());
   for (Lever& lever : levers) {
-    lever.saved = before - charged(lever.design);
+    credit(lever, calculated - calculated_failures(lever.design, cluster));
     lever.price = 12 * variants.extra_price(lever.design).value_or(0);
+    lever.is_checked = lever.needs_people || !requests_need_programs(base, cluster);
   }
-  std::ranges::stable_sort(levers, std::greater(), &Lever::saved);
   const std::optional<double> hourly = hourly_cost_of(base.scenario());
-  const auto largest = std::ranges::find_if(levers, [&](const Lever& lever) {
-    constexpr double notable = 0.05;
-    const bool pays = !hourly || *hourly * hours_in_a_year * lever.saved >= lever.price;
-    return lever.saved > notable * before && pays && !loses_its_load(base, lever.design, cluster) && !breaks_a_requirement(base, lever.design);
-  });
+  const auto best = [&] {
+    std::ranges::stable_sort(levers, std::greater(), &Lever::saved);
+    return std::ranges::find_if(levers, [&](const Lever& lever) {
+      constexpr double notable = 0.05;
+      const bool pays = !hourly || *hourly * hours_in_a_year * lever.saved >= lever.price;
+      return lever.saved > notable * before && pays && !loses_its_load(base, lever.design, cluster) && !breaks_a_requirement(base, lever.design);
+    });
+  };
+  auto largest = best();
+  for (; largest != levers.end() && !largest->is_checked; largest = best()) {
+    credit(*largest, succeeded_share(largest->design, cluster) - succeeded_share(base, cluster));
+    largest->is_checked = true;
+  }
   if (largest == levers.end()) return {};
   std::string changes;
   for (const Setting& setting : largest->settings) changes += setting.path + '=' + setting.value + '\n';
-  return {largest->what, lever_said(*largest, base.scenario()), changes, calculated_failures(base, cluster) - calculated_failures(largest->design, cluster)};
+  return {largest->what, lever_said(*largest, base.scenario()), changes, largest->fewer};
 }
 
 }  // namespace nines::scenarios

@@ -1,5 +1,6 @@
 // The one change that avoids the most failed requests, for a decision paper. It is calculated in milliseconds, so it leaves out changes that only
-// shorten elections or help programs. `nines explain` evaluates all changes in full.
+// shorten elections or help programs. If requests need programs, a change of the design is confirmed by a whole evaluation.
+// `nines explain` evaluates all changes in full.
 #pragma once
 
 #include <cstddef>
