@@ -1,83 +1,214 @@
 #include "scenarios/cli/workbench.hpp"
 
+#include <algorithm>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/offer.hpp"
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/commands/requirements.hpp"
 #include "scenarios/cli/options/option_table.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/import/from.hpp"
+#include "scenarios/schema/shorthand/tree.hpp"
+#include "scenarios/text/quantity.hpp"
 #include "scenarios/text/thousands.hpp"
 
 namespace nines::scenarios {
 namespace {
 
-// The options of `nines advise` that the page asks for. None of them may name a file.
-struct AskedOption {
-  const char *option = "", *label = "", *example = "", *first_value = "";
-};
-constexpr AskedOption asked_options[] = {{"profile", "Product", ""},
-                                         {"region", "Region or city", "frankfurt", "frankfurt"},
-                                         {"load", "Load", "100/s", "20,000/day"},
-                                         {"peak", "Peak load", "5/s"},
-                                         {"tasks", "Tasks per instance", "10"},
-                                         {"retention", "History is kept for", "30days"},
-                                         {"uptime", "Availability", "99.9%", "99.95%"},
-                                         {"budget", "Budget a month", "2500EUR"},
-                                         {"downtime-cost", "An hour of downtime costs", "4000EUR"},
-                                         {"rpo", "Data loss (RPO)", "1h"},
-                                         {"rto", "Time to recover (RTO)", "4h"}};
+using FormValues = std::map<std::string, std::string>;
 
-// The page has no options: "than --load" becomes "than the load".
-std::string help_on_page(std::string help) {
-  if (const std::size_t at = help.find("--"); at != std::string::npos) help.replace(at, 2, "the ");
-  return analysis::capitalized(std::move(help));
+// A field of the form. Most are options of `nines advise`, and none may name a file. For `group`, see FormField.
+struct AskedOption {
+  const char *option = "", *group = "", *label = "", *example = "";
+  const char* help = nullptr;  // Null: that of the option.
+  const char* first_value = "";
+};
+constexpr AskedOption asked_options[] = {
+    {"profile", "", "Product", "", "The product and its release", newest_camunda},
+    {"place", "", "Where it runs", "", "nines knows the prices of AWS, Azure and Google", "cloud"},
+    {"region", "cloud", "Region or city", "frankfurt", "A region of a cloud, such as eu-central-1, or its city", "frankfurt"},
+    {"data-in", "cloud", "Data must stay in", "germany", "The EU or a country. It applies to backups too"},
+    {"sites", "own", "Data centres", "berlin, hamburg", "The names of up to three, with commas between them"},
+    {"halls", "own", "Halls in each", "2", "Rooms with their own power and cooling (default: 1)"},
+    {"round-trips", "own", "Round trip between them", "4ms", "What ping shows from one data centre to another"},
+    {"cores", "own", "vCPUs of a machine", "8", "Of the machines that you can get there"},
+    {"memory", "own", "Memory of a machine", "32GiB", "With its unit"},
+    {"price", "own", "Price of a machine", "250 EUR", "For a month, with its disks"},
+    {"load", "", "Load", "100/s", "Process instances, messages or bytes: 200/s, 20k/day, 20MB/s", "20,000/day"},
+    {"busy-hours", "", "Busy hours of a day", "8", "A day's load arrives in these hours (default: 8 for Camunda, else 24)"},
+    {"peak", "", "Peak load", "5/s", "The highest load (default: a quarter more than the usual one)"},
+    {"growth", "", "Growth in a year", "40%"},
+    {"tasks", "instances", "Tasks per instance", "10", "The steps that workers do in one process; if you do not know, take 10 (default: 1)"},
+    {"retention", "", "History is kept for", "30days"},
+    {"uptime", "", "Availability", "99.9%", nullptr, "99.95%"},
+    {"rpo", "", "Data loss (RPO)", "1h", "How much recent work a destroyed site may take; 0s for none (default: daily backups)"},
+    {"rto", "", "Time to recover (RTO)", "4h", "How long the recovery from a destroyed site may take on average"},
+    {"platform", "", "Platform", "", "What the brokers run on (default: Kubernetes)"},
+    {"budget", "", "Budget a month", "2500EUR"},
+    {"downtime-cost", "", "An hour of downtime costs", "4000EUR"},
+
+    {"promise", "more", "Promised service level", "99.9%"},
+    {"latency", "more", "Latency", "500ms"},
+    {"coverage", "more", "Hours on call"},
+    {"business-hours", "more", "Business hours", "8x5"},
+    {"maintenance-window", "more", "Maintenance window"},
+    {"clients", "more", "Place of the clients"},
+    {"currency", "more", "Currency", "EUR"},
+    {"zones", "more", "Fewest zones", "2"},
+    {"cloud", "more cloud", "Cloud"},
+    {"regions", "more cloud", "Other regions", "paris"},
+    {"machine", "more", "Machine type", "m7i.xlarge"},
+    {"machines", "more own", "Several kinds of machine", "",
+     "Instead of the one above: {small: {cores: 4, memory: 16GiB, price: 120 EUR/month}, ...}"},
+    {"disk-price", "more own", "Price of disks", "0.10 EUR"},
+    {"payload", "more", "Payload", "11KB", "The variables of one process instance, or the size of a message"},
+    {"busiest-day", "more", "Busiest day", "150k"},
+    {"working-days", "more", "Working days", "250"},
+    {"duration", "more instances", "An instance runs for", "5days"},
+    {"running", "more instances", "Running instances", "1M", "How many run at the same time, if you do not know how long they run"},
+    {"storage", "more instances", "Secondary storage"},
+    {"hosting", "more instances", "Hosting of the storage"},
+    {"with", "more instances", "Further programs", "optimize"},
+    {"optimize-retention", "more instances", "Optimize keeps", "180days", "How long Optimize keeps its history"},
+    {"no-margin", "more", "No margin"},
+    {"only", "more", "Only designs with", "replicas=3", "Properties, with semicolons between them"},
+    {"without", "more", "No designs with", "zones=2", "Properties, with semicolons between them"},
+    {"title", "more", "Title of the paper", "", "It stands above the recommendation"},
+    {"author", "more", "Author", "", "The name on the paper"}};
+
+// Empty for a field that takes a text. `option` may be null.
+std::vector<serve::Choice> asked_choices(const std::string& name, const Option* option) {
+  if (name == "profile") return serve::product_choices(embedded_catalogs());
+  if (name == "place") return {{"cloud", "In a cloud"}, {"own", "In own data centres"}};
+  if (option != nullptr && option->placeholder[0] == '\0') return {{"", "No"}, {"true", "Yes"}};
+  if (option == nullptr || option->value.words.empty()) return {};
+  std::vector<serve::Choice> all{{"", "Default"}};
+  for (const std::string& word : split(option->value.words, ' ')) all.push_back({word, word});
+  if (name == "platform") all.push_back({"kubernetes,vm", "Compare kubernetes and vm"});
+  return all;
 }
 
 void add_advice_form(serve::Site& site) {
   for (const AskedOption& asked : asked_options) {
-    const Option& option = *option_named(asked.option, bit(Command::advise));
-    const bool is_product = option.value.words == "@profiles";
+    const Option* option = option_named(asked.option, bit(Command::advise));
+    std::vector<serve::Choice> choices = asked_choices(asked.option, option);
     site.advice_fields.push_back({.name = asked.option,
                                   .label = asked.label,
-                                  .help = help_on_page(option.help),
-                                  .kind = is_product ? serve::FormField::Kind::choice : serve::FormField::Kind::text,
-                                  .example = asked.example});
-    site.advice_values.push_back(is_product ? serve::FieldValue{asked.option, newest_camunda, serve::product_choices(embedded_catalogs())}
-                                            : serve::FieldValue{asked.option, asked.first_value});
+                                  .help = analysis::capitalized(asked.help == nullptr && option != nullptr ? option->help : asked.help),
+                                  .kind = choices.empty() ? serve::FormField::Kind::text : serve::FormField::Kind::choice,
+                                  .example = asked.example,
+                                  .group = asked.group});
+    site.advice_values.push_back({asked.option, asked.first_value, std::move(choices)});
   }
 }
 
+// Turns the plain fields for own sites into the YAML of the options `sites` and `machines`.
+Errors fill_premises(FormValues& form) {
+  Errors errors;
+  const auto require = [&](bool holds, const char* field, const char* what) {
+    if (!holds) errors.push_back({{field, 0, 0}, what});
+  };
+  const auto as_yaml = [](const std::string& text) { return tree::scalar(text, {}).written(); };
+  require(!form["sites"].empty(), "sites", "name your data centres, such as berlin, hamburg");
+  if (!form["sites"].starts_with('{')) {
+    const std::int64_t halls = form["halls"].empty() ? 1 : read_whole(form["halls"]).value_or(0);
+    require(halls >= 1 && halls <= 9, "halls", "expected a number from 1 to 9");
+    std::vector<std::string> sites = comma_separated(form["sites"]);
+    require(sites.size() < 2 || !form["round-trips"].empty(), "round-trips", "expected a time such as 4ms");
+    for (std::string& site : sites) {
+      std::ranges::replace(site, ' ', '-');
+      site = fmt::format("{}: {{halls: {}}}", as_yaml(site), halls);
+    }
+    form["sites"] = fmt::format("{{{}}}", fmt::join(sites, ", "));
+  }
+  if (!form["machines"].empty()) return errors;
+  const cost::Money price = read_budget(form["price"]).value_or(cost::Money{});
+  require(read_whole(form["cores"]).has_value(), "cores", "expected a number such as 8");
+  require(read_bytes(form["memory"]).has_value(), "memory", "expected a size such as 32GiB");
+  require(!price.currency.empty(), "price", "expected an amount with its currency, such as 250 EUR");
+  form["machines"] = fmt::format("{{server: {{cores: {}, memory: {}, price: {} {}/month}}}}", form["cores"], as_yaml(form["memory"]),
+                                 cost::decimal(price.micros, 0), price.currency);
+  return errors;
+}
+
+// Returns what is wrong with the text, or nothing.
+std::string read_form_value(const OptionValue& value, const std::string& text) {
+  if (const auto root = parse_yaml("value: " + text, ""); value.read_node && root && root->entries.size() == 1) {
+    const Errors errors = value.read_node(root->entries.front().value);
+    return errors.empty() ? "" : errors.front().what;
+  }
+  for (std::string part : value.may_repeat ? split(text, ';') : std::vector{text})
+    if (!value.read(part.erase(0, part.find_first_not_of(' '))))
+      return "expected " + (value.expected.empty() ? "one of " + listed(split(value.words, ' ')) : value.expected);
+  return {};
+}
+
+std::optional<Error> wrong_region(const Needs& needs) {
+  if (needs.region.empty()) return Error{{"region", 0, 0}, "name a region or a city, such as eu-central-1 or frankfurt"};
+  if (const auto offer = offer_of(embedded_catalogs(), needs.cloud, needs.region); !offer) return Error{{"region", 0, 0}, offer.error().front().what};
+  if (const auto priced = offer_of(embedded_catalogs(), needs); !priced) {  // Only a currency can be wrong now.
+    const char* field = !needs.business.currency.empty() ? "currency" : needs.budget ? "budget" : "downtime-cost";
+    return Error{{field, 0, 0}, priced.error().front().what};
+  }
+  return std::nullopt;
+}
+
 // Reads the form as the options of `nines advise`.
-Result<AdviceOrder> read_advice_form(const std::vector<serve::FieldValue>& values) {
+Result<AdviceOrder> read_advice_form(FormValues form) {
+  const bool is_own = form["place"] == "own";
+  Errors errors = is_own ? fill_premises(form) : Errors();
+  if (!errors.empty()) return fail(std::move(errors));
   Arguments arguments;
   arguments.command = Command::advise;
   const std::vector<Option> table = options_into(arguments);
-  Errors errors;
   std::vector<std::string> warnings;
-  for (const serve::FieldValue& field : values) {
-    const OptionValue& value = option_named(field.name, bit(Command::advise), table)->value;
-    if (!field.value.empty() && !value.read(field.value)) errors.push_back({{field.name, 0, 0}, "expected " + value.expected});
-    for (std::string& warning : thousands_warnings(field.name, field.value)) warnings.push_back(std::move(warning));
+  for (const AskedOption& asked : asked_options) {
+    const Option* option = option_named(asked.option, bit(Command::advise), table);
+    const std::string& text = form[asked.option];
+    if (option == nullptr || text.empty()) continue;
+    if (const std::string wrong = read_form_value(option->value, text); !wrong.empty()) errors.push_back({{asked.option, 0, 0}, wrong});
+    for (std::string& warning : thousands_warnings(asked.option, text)) warnings.push_back(std::move(warning));
   }
-  if (arguments.needs.region.empty())
-    errors.push_back({{"region", 0, 0}, "name a region or a city, such as eu-central-1 or frankfurt"});
-  else if (const auto offer = offer_of(embedded_catalogs(), "", arguments.needs.region); !offer)
-    errors.push_back({{"region", 0, 0}, offer.error().front().what});
-  else if (const auto priced = offer_of(embedded_catalogs(), arguments.needs); !priced)  // Only a currency can be wrong now.
-    errors.push_back({{arguments.needs.budget ? "budget" : "downtime-cost", 0, 0}, priced.error().front().what});
+  if (const std::optional<Error> wrong = is_own ? std::nullopt : wrong_region(arguments.needs)) errors.push_back(*wrong);
   if (!errors.empty()) return fail(std::move(errors));
+  if (const auto checked = check_premises(arguments.needs.premises); !checked) return fail(checked.error());
   Business& business = arguments.needs.business;
   business.whole = is_camunda(arguments.needs) && !business.covers_whole();  // A paper has one price: that of the whole installation.
-  return AdviceOrder{arguments.needs, "nines advise " + shell_line(recorded_options(table, Command::advise)), std::move(warnings)};
+  return AdviceOrder{arguments.needs, "nines advise " + shell_line(recorded_options(table, Command::advise)), std::move(warnings),
+                     arguments.paper_title, arguments.paper_author};
+}
+
+Result<FormValues> form_of_requirements(const std::string& text) {
+  if (!is_requirements(text) || is_deployment_file({"pasted-text", text}, embedded_catalogs())) return FormValues();
+  auto arguments = with_requirements({}, text, "");
+  if (!arguments) return fail(arguments.error());
+  const Needs& needs = arguments->needs;
+  if (!needs.business.bpmn.empty()) return fail(Place{}, "the page cannot open the files of 'bpmn'. Write 'tasks: 10' with your own number instead");
+  const std::vector<Option> table = options_into(*arguments);
+  const Node root = parse_yaml(text, "").value_or(Node{});
+  FormValues form;
+  for (const AskedOption& asked : asked_options) {
+    const Option* option = option_named(asked.option, bit(Command::advise), table);
+    const std::vector<std::string> values = option == nullptr ? std::vector<std::string>() : option->value.stored();
+    const Node* written = values.empty() ? nullptr : root.find(asked.option);  // It has the user's own units.
+    form[asked.option] = written != nullptr && written->kind == Node::Kind::scalar ? written->text : fmt::format("{}", fmt::join(values, "; "));
+  }
+  form["profile"] = needs.profile;
+  form["place"] = needs.has_own_sites() ? "own" : "cloud";
+  return form;
 }
 
 }  // namespace
 
 serve::Site workbench_site(Source start, int jobs) {
-  serve::Site site{std::move(start), program_version(), program_sources(), jobs, {}, {}, read_advice_form};
+  serve::Site site{std::move(start), program_version(), program_sources(), jobs, {}, {}, read_advice_form, form_of_requirements, first_example};
   add_advice_form(site);
   return site;
 }

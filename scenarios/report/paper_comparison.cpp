@@ -138,6 +138,7 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
   const std::string headline = decision.headline(descriptions.empty() ? options.front().title : descriptions.front());
   for (std::size_t i = 0; i < descriptions.size(); ++i) options[i].title = descriptions[i] + " (" + options[i].title + ')';
 
+  if (sides.size() == 1) options.front().standing.clear();
   options.front().break_even = decision.break_even;
   if (const Side& best = *decision.sides.front().side; best.source != nullptr)
     options.front().lever = largest_lever(*best.source, options.front().cluster, best.metrics).words;
@@ -146,7 +147,7 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
   paper.subject = fmt::format("Comparison of {} designs{}", sides.size(), releases.empty() ? "" : " for " + analysis::listed(releases));
   paper.headline = headline;
   paper.sentences = {decision.reason};
-  if (!paper.sizes.empty() && decision.kind == Decision::Kind::recommended)
+  if (sides.size() > 1 && !paper.sizes.empty() && decision.kind == Decision::Kind::recommended)
     paper.answers.insert(paper.answers.begin(), {"What to buy", paper.sizes.front().words});
   add_findings(answer, decision, paper);
   std::transform(answer.alarms.begin(), answer.alarms.end(), std::back_inserter(paper.alarms), without_instructions);

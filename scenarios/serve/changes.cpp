@@ -2,18 +2,18 @@
 
 #include <utility>
 
-#include "scenarios/serve/fields.hpp"
+#include "scenarios/serve/field_change.hpp"
 #include "scenarios/serve/proposed_settings.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios::serve {
 namespace {
 
-// The second and third region can only be named once they exist. So their changes move behind the new number of regions, or are dropped.
+// The second and third region can only be named, and get a round trip, once they exist. So their changes move behind the new number of regions, or are dropped.
 void follow_regions(std::vector<FieldChange>& changes, const std::string& regions) {
   std::vector<FieldChange> names;
   std::erase_if(changes, [&](const FieldChange& one) {
-    const std::size_t index = region_index_of(one.field).value_or(0);
+    const std::size_t index = one.field == "rtt" ? 1 : region_index_of(one.field).value_or(0);
     if (index > 0 && std::cmp_less(index, read_whole(regions).value_or(0))) names.push_back(one);
     return index > 0;
   });

@@ -10,6 +10,8 @@
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/schema/documents/from_document.hpp"
 #include "scenarios/schema/rewrite.hpp"
+#include "scenarios/schema/shorthand/shorthand.hpp"
+#include "scenarios/serve/controls/keys.hpp"
 #include "scenarios/text/node.hpp"
 
 namespace nines::scenarios::serve {
@@ -41,25 +43,18 @@ std::vector<AssumedValue> assumed_values_of(const Deployment& deployment) {
   if (deployment.profile.how.is_assumed()) all.push_back({"product", deployment.profile.value});
   if (deployment.regions_how.is_assumed() && deployment.regions_place.line == 0)
     for (const ImportedRegion& region : deployment.regions) all.push_back({"region", "the region " + region.name});
+  for (const auto& [field, count] : {std::pair{"brokers", &deployment.brokers}, {"partitions", &deployment.partitions}, {"replicas", &deployment.replication}})
+    if (count->how.is_assumed()) all.push_back({field, analysis::counted(static_cast<std::uint64_t>(count->value), field)});
   for (const ImportedPool& pool : deployment.pools) {
     if (pool.use != PoolUse::brokers) continue;
-    if (pool.nodes_how.is_assumed()) all.push_back({"brokers", analysis::counted(static_cast<std::uint64_t>(pool.nodes), "nodes")});
+    const std::string keys = std::string(key_prefix) + "topology.nodePools." + pool.name;
+    if (pool.nodes_how.is_assumed()) all.push_back({keys + ".nodes", analysis::counted(static_cast<std::uint64_t>(pool.nodes), "nodes")});
     if (pool.type.how.is_assumed() && !pool.type.value.empty()) all.push_back({"machine", "the machine " + pool.type.value});
+    if (deployment.disk_type.how.is_assumed() && !deployment.disk_type.value.empty())
+      all.push_back({keys + ".disk.type", "disks of type " + deployment.disk_type.value});
+    if (deployment.disk_bytes.how.is_assumed()) all.push_back({keys + ".disk.size", "the size of the disks"});
   }
   return all;
-}
-
-// Without ImportSettings::access and a reader of neighbours, the import follows no reference.
-Result<OpenDesign> imported_design(const SourceFile& file, const Source& start) {
-  auto deployment = read_with_data({file}, {}, start.catalogs());
-  const auto imported = deployment ? imported_scenario(*deployment) : fail(deployment.error());
-  if (!imported) return fail(imported.error());
-  auto design = open_design(imported->text, start);
-  if (!design) return design;
-  for (const Error& warning : deployment->warnings) design->notes.push_back(warning.what);
-  design->notes.emplace_back("The comments in the scenario's text say which values were imported and which are assumed.");
-  design->assumed = assumed_values_of(*deployment);
-  return design;
 }
 
 Result<OpenDesign> design_with_basis(const SourceFile& file, const Node& from, const Source& start) {
@@ -77,10 +72,23 @@ Result<OpenDesign> design_with_basis(const SourceFile& file, const Node& from, c
 
 }  // namespace
 
+// Without ImportSettings::access and a reader of neighbours, the import follows no reference.
+Result<OpenDesign> imported_design(const std::vector<SourceFile>& files, const Source& start) {
+  auto deployment = read_with_data(files, {}, start.catalogs());
+  const auto imported = deployment ? imported_scenario(*deployment) : fail(deployment.error());
+  if (!imported) return fail(imported.error());
+  auto design = open_design(imported->text, start);
+  if (!design) return design;
+  for (const Error& warning : deployment->warnings) design->notes.push_back(warning.what);
+  design->notes.emplace_back("The comments in the scenario's text say which values were imported and which are assumed.");
+  design->assumed = assumed_values_of(*deployment);
+  return design;
+}
+
 Result<OpenDesign> open_design(const std::string& text, const Source& start) {
   const SourceFile file{design_file, text};
   // Under a usual name, such as values.yaml, the text could be taken for a file to which it refers.
-  if (is_deployment_file(file, start.catalogs())) return imported_design({"pasted-text", text}, start);
+  if (is_deployment_file(file, start.catalogs())) return imported_design({{"pasted-text", text}}, start);
   const auto root = parse_yaml(text, design_file);
   if (!root) return fail(root.error());
   if (const Node* from = root->find("from")) return design_with_basis(file, *from, start);
@@ -102,6 +110,13 @@ Result<OpenDesign> open_design(const std::string& text, const Source& start) {
     if (!incident.arrivals.empty() && std::find(allowed.begin(), allowed.end(), incident.arrivals) == allowed.end())
       return fail(incident.arrivals_place, file_refused);
   return OpenDesign{std::move(*source)};
+}
+
+Node tree_of(const Source& source) {
+  Node root = parse_yaml(source.inputs().scenario.text, design_file).value_or(Node{});
+  Context ignored;
+  apply_changes(root, parsed_settings(source.settings(), ignored), &source.catalogs(), ignored);
+  return root;
 }
 
 std::vector<std::string> files_named_by(const Source& source) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scenarios/run/source/source.hpp"
+#include "scenarios/text/node.hpp"
 #include "sim/base/result.hpp"
 
 namespace nines::scenarios::serve {
@@ -27,6 +28,9 @@ struct OpenDesign {
 
 // The text is a scenario, or a file that `nines import` reads. The text of the result has no `from:`, so it works without those files.
 Result<OpenDesign> open_design(const std::string& text, const Source& start);
+Result<OpenDesign> imported_design(const std::vector<SourceFile>& files, const Source& start);  // Later files override earlier ones.
+
+Node tree_of(const Source& source);  // With its short keys expanded and its settings applied.
 
 // The files that must lie next to the saved scenario.
 std::vector<std::string> files_named_by(const Source& source);

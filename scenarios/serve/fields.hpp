@@ -22,6 +22,9 @@ struct FormField {
   Kind kind = Kind::text;
   int most = 0;           // Of a count. The least is 1.
   std::string example{};  // For an empty text.
+  std::string usual{};    // The value that applies while a key is not written.
+  // Of the advice. Words that say when it is shown: for a `cloud`, for `own` sites, for a load of `instances`, and under `more`.
+  std::string group{};
 };
 
 struct FieldValue {
@@ -30,8 +33,9 @@ struct FieldValue {
   std::string said{};  // In the name of a design: "5 brokers".
 };
 inline constexpr const char* no_target_said = "no target";
+inline constexpr const char* no_choice = "none";
 
-std::vector<FormField> design_fields();  // With the descriptions and limits of the scenario's schema.
+std::vector<FormField> design_fields();  // With the limits of the scenario's schema.
 
 // Of the fields that apply to this design. Most need a scenario with one cluster.
 std::vector<FieldValue> field_values(const Source& source, const analysis::Subject& subject);
@@ -41,7 +45,12 @@ std::vector<Choice> product_choices(const Catalogs& catalogs);
 // Which of the cluster's regions a field names, counted from 0. Absent for all other fields.
 std::optional<std::size_t> region_index_of(const std::string& field);
 
-// Keys that belong together move together, as with `--set`. The comments of the text are lost. The field may also be `settings_field`.
-Result<OpenDesign> with_change(const OpenDesign& design, const std::string& field, const std::string& value, const Source& start);
+bool is_design_field(const std::string& name);
+
+// The parts of a scenario that the fields stand for.
+std::string usual_name(const ProfileEntry& entry);
+bool is_target(const Expectation& line);
+std::string rate_in(Node* load);
+bool joins_regions(const Node& distance);
 
 }  // namespace nines::scenarios::serve

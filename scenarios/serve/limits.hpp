@@ -1,4 +1,4 @@
-// What one server accepts. scenarios/guide/serve.md states these numbers.
+// What one server accepts. scenarios/guide/workbench.md states these numbers.
 #pragma once
 
 #include <chrono>
@@ -11,6 +11,7 @@ inline constexpr std::size_t most_connections = 64;
 inline constexpr std::size_t most_workers = 2;  // Further requests wait.
 inline constexpr std::size_t most_worker_bytes = std::size_t{2} << 30;
 inline constexpr std::size_t most_tried = 200;  // Designs in the chart.
+inline constexpr std::size_t most_found_keys = 12;
 
 // A client has so long to send its whole request, and to take each part of the response.
 inline constexpr std::chrono::seconds client_time{10};

@@ -16,6 +16,7 @@
 #include "scenarios/explain/remedy.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "scenarios/serve/controls/repair.hpp"
 #include "scenarios/serve/proposed_settings.hpp"
 
 namespace nines::scenarios::serve {
@@ -80,33 +81,58 @@ int brokers_in_use(const world::Options& world) {
   return static_cast<int>(brokers.size());
 }
 
+Variants variants_for(const Source& source, const Request& request) {
+  const auto reread = [source](const std::vector<Setting>& settings) -> Result<Scenario> {
+    const auto changed = source.with(settings);
+    if (!changed) return fail(changed.error().errors);
+    return changed->scenario();
+  };
+  return {Evaluator().evaluate(source, request), request, reread};
+}
+
+// Removes what the design cannot work with. If requirements are then still missed, their remedy is added.
+std::optional<NextStep> repair_step(const Source& source, const Variants& variants, const Request& request) {
+  std::optional<Improvement> repair = repair_of(source, variants.base().report());
+  if (!repair) return std::nullopt;
+  const Variants repaired = variants_for(source.with(repair->settings).value(), request);
+  const analysis::DesignVerdict verdict = analysis::verdict_of(repaired.base().report());
+  if (!verdict.obstacles.empty()) return std::nullopt;
+  repair->per_month = variants.extra_price(repaired.base());
+  const std::optional<Improvement> remedy = remedy_of(repaired, source.catalogs());
+  if (remedy) {
+    repair->what += ", and " + remedy->what;
+    repair->kind = remedy->kind;
+    repair->settings.insert(repair->settings.end(), remedy->settings.begin(), remedy->settings.end());
+    if (repair->per_month) *repair->per_month += remedy->per_month.value_or(0);
+  }
+  return next_step(*repair, verdict.is_ruled_out() && !remedy ? "works, but still misses a requirement" : "removes the ✗", source.scenario());
+}
+
 }  // namespace
 
 Result<NextSteps> next_steps_of(const Source& source, const Request& request) {
   const Scenario& scenario = source.scenario();
-  const Evaluation evaluation = Evaluator().evaluate(source, request);
+  Variants variants = variants_for(source, request);
+  const Evaluation& evaluation = variants.base();
   const analysis::Report& report = evaluation.report();
-  Variants variants(evaluation, request, [&](const std::vector<Setting>& settings) -> Result<Scenario> {
-    const auto changed = source.with(settings);
-    if (!changed) return fail(changed.error().errors);
-    return changed->scenario();
-  });
-  // An unstable cluster needs other timers or disks first.
-  const bool is_stable = std::ranges::count(report.raised, analysis::Alarm::Kind::unstable, &analysis::Alarm::kind) == 0;
-
   NextSteps found;
-  const std::optional<Improvement> remedy = is_stable ? remedy_of(variants, source.catalogs()) : std::nullopt;
+  if (!analysis::verdict_of(report).obstacles.empty()) {  // The figures leave obstacles out, so other gains would mean little.
+    if (std::optional<NextStep> step = repair_step(source, variants, request)) found.steps.push_back(std::move(*step));
+    found.lacks_remedy = found.steps.empty();
+    return found;
+  }
+  const std::optional<Improvement> remedy = remedy_of(variants, source.catalogs());
   if (remedy) found.steps.push_back(next_step(*remedy, "misses no requirement", scenario));
   found.lacks_remedy = !remedy && analysis::verdict_of(report.expectations, {}).kind == analysis::DesignVerdict::Kind::missed;
 
   std::vector<std::vector<Improvement>> improvements;
   std::vector<std::optional<Protection>> protections;
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
-    if (is_stable) improvements.push_back(improvements_of(variants, c, source.catalogs()));
+    improvements.push_back(improvements_of(variants, c, source.catalogs()));
     protections.push_back(protection_of(variants, c));
   }
   for (const std::size_t c : worst_cluster_first(evaluation)) {
-    for (NextStep& step : cluster_steps(is_stable ? improvements[c] : std::vector<Improvement>(), protections[c], scenario)) {
+    for (NextStep& step : cluster_steps(improvements[c], protections[c], scenario)) {
       if (scenario.clusters.size() > 1) step.what = "for " + scenario.clusters[c].name + ", " + step.what;
       if (std::ranges::count(found.steps, step.change, &NextStep::change) == 0) found.steps.push_back(std::move(step));
     }

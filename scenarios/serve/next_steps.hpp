@@ -21,11 +21,12 @@ struct NextStep {
 
 struct NextSteps {
   std::vector<NextStep> steps;  // A remedy for missed requirements comes first, then the order is that of `nines explain`.
-  bool lacks_remedy = false;    // A requirement is missed, and no change that was tried meets it.
+  bool lacks_remedy = false;    // The verdict is a ✗, and no change that was tried removes it.
   analysis::ShortAnswer explanation;
 };
 
 // The changes and the short answer of `nines explain`. Each change is evaluated, so this takes several times as long as the design.
+// A design that cannot work or is not supported gets only its repair.
 Result<NextSteps> next_steps_of(const Source& source, const Request& request);
 
 // Brokers that cost money and hold no replica.

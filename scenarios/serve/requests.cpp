@@ -4,6 +4,7 @@
 #include <array>
 #include <chrono>
 #include <exception>
+#include <map>
 #include <new>
 #include <utility>
 
@@ -14,12 +15,20 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/helm/helm_values.hpp"
 #include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/import/values.hpp"
 #include "scenarios/report/answer_parts.hpp"
 #include "scenarios/run/earlier_work.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
 #include "scenarios/run/source/resources.hpp"
+#include "scenarios/schema/rewrite.hpp"
+#include "scenarios/serve/candidates.hpp"
+#include "scenarios/serve/cells.hpp"
+#include "scenarios/serve/controls/deciding.hpp"
+#include "scenarios/serve/controls/keys.hpp"
+#include "scenarios/serve/demands.hpp"
 #include "scenarios/serve/examples.hpp"
 #include "scenarios/serve/faults.hpp"
+#include "scenarios/serve/field_change.hpp"
 #include "scenarios/serve/limits.hpp"
 #include "scenarios/serve/next_steps.hpp"
 #include "scenarios/serve/proposed_settings.hpp"
@@ -52,7 +61,37 @@ Json error_json(const Error& error) { return {{"what", error.what}, {"source", e
 Json field_json(const FormField& field) {
   constexpr std::array kinds{"text", "count", "choice"};
   const std::string kind = kinds.at(static_cast<std::size_t>(field.kind));
-  return {{"name", field.name}, {"label", field.label}, {"help", field.help}, {"kind", kind}, {"most", field.most}, {"example", field.example}};
+  return {{"name", field.name}, {"label", field.label},     {"help", field.help},   {"kind", kind},
+          {"most", field.most}, {"example", field.example}, {"usual", field.usual}, {"group", field.group}};
+}
+
+Json control_json(const KeyControl& one) { return {{"field", field_json(one.field)}, {"value", value_json(one.value)}}; }
+Json term_json(const ExplainedTerm& one) { return {{"name", one.name}, {"meaning", one.meaning}}; }
+
+// The page shows each list as a group of fields.
+Json controls_json(const Source& source, const analysis::Report& report) {
+  const Assumptions assumed = assumptions_with_keys(report, source.scenario());
+  const std::vector<std::string> deciding = deciding_keys(report, source.scenario()), usual = usual_keys(source.scenario());
+  std::vector<std::string> all = assumed.keys;
+  all.insert(all.end(), deciding.begin(), deciding.end());
+  all.insert(all.end(), usual.begin(), usual.end());
+  return {{"deciding", deciding}, {"assumed", assumed.keys}, {"assumptions", assumed.words}, {"usual", usual}, {"keys", list_of(key_controls(source, all), control_json)}};
+}
+
+Json required_json(const analysis::Report& report) {
+  Json all = Json::array();
+  for (const analysis::Expectation& line : report.expectations) all.push_back(analysis::requirement_said(line));
+  return all;
+}
+
+Json products_with_instances(const Catalogs& catalogs) {
+  Json names = Json::array();
+  for (const ProfileEntry& entry : catalogs.profiles) {
+    if (!product_or_default(entry.product).counts_instances()) continue;
+    names.push_back(entry.profile.name);
+    for (const std::string& alias : entry.aliases) names.push_back(alias);
+  }
+  return names;
 }
 
 Json step_json(const NextStep& step) {
@@ -72,15 +111,22 @@ std::vector<NamePart> name_parts(const std::vector<FieldValue>& values, const st
   std::vector<NamePart> parts;
   parts.reserve(values.size() + changes.size());
   for (const FieldValue& value : values) parts.push_back({value.name, value.said});
-  for (const FieldChange& change : changes)
-    if (change.field == settings_field) parts.push_back({change.value, settings_said(change.value)});
+  std::string changed;
+  for (const auto& [field, value] : changes) {
+    if (field == settings_field) parts.push_back({value, settings_said(value)});
+    if (field.starts_with(key_prefix))
+      parts.push_back({field, lowered(key_label(field.substr(key_prefix.size()))) + ' ' + (value.empty() || value.find_first_of("{[") == 0 ? "changed" : value)});
+    const auto part = std::ranges::find(parts, field == settings_field ? value : field, &NamePart::field);
+    if (part != parts.end() && !part->words.empty()) changed += (changed.empty() ? "" : ", ") + part->words;
+  }
+  parts.push_back({changes_part, changed.empty() && !changes.empty() ? "changed" : changed});
   return parts;
 }
 
 // The first half of the scorecard. Of several clusters, each figure is that of the worst one.
-Json tiles_json(const analysis::Report& report) {
+Json tiles_json(const analysis::Scorecard& card) {
   Json tiles = Json::array();
-  for (const analysis::Score& score : analysis::scorecard_of({&report.metrics, analysis::verdict_of(report), &report.subject}))
+  for (const analysis::Score& score : card)
     if (is_tile(*score.row))
       tiles.push_back({{"label", score.title + (score.cluster.empty() ? "" : " of " + score.cluster)}, {"figure", score.text}, {"note", score.note()}});
   return tiles;
@@ -99,6 +145,8 @@ class Exchange {
                 {"file", std::string(design_file)},
                 {"most_tried", static_cast<int>(most_tried)},
                 {"example", library_name_of(inputs.scenario.text)},
+                {"usual_example", site_.usual_example},
+                {"with_instances", products_with_instances(site_.start.catalogs())},
                 {"library", list_of(library_examples(), example_json)},
                 {"design_fields", list_of(design_fields(), field_json)},
                 {"advice_fields", list_of(site_.advice_fields, field_json)},
@@ -123,12 +171,14 @@ class Exchange {
       if ((value.name == "zones" || value.name == "regions") && is_not_as_asked(value))
         notes.push_back("Only the " + value.name + " that hold a replica count. For more of them, add replicas or partitions.");
     const bool are_about_change = has_changes() && (!notes.empty() || is_last_change_questioned());
-    for (const Error& warning : scenario.warnings) notes.push_back(warning.what);
+    for (const Error& warning : scenario.warnings)  // An unknown distance between own sites is among the assumptions.
+      if (!has_own_sites(scenario) || std::ranges::count(scenario.topology.unmeasured_trips, warning.what) == 0) notes.push_back(warning.what);
     // The terminal's last line takes room from the others. With it, the page has the same lines.
     analysis::ShortAnswer brief = analysis::brief_answer(report, {std::string("Why: nines explain ") + design_file, "All figures: --full"});
     // The verdict names a single missed requirement already.
     if (const auto verdict = analysis::verdict_of(report); verdict.kind == analysis::DesignVerdict::Kind::missed && verdict.missed.size() == 1)
       std::erase(brief.alarms, analysis::miss_said(verdict.missed.front()));
+    const analysis::Scorecard card = analysis::scorecard_of({&report.metrics, analysis::verdict_of(report), &report.subject});
     const auto has_chart = check_helm_product(scenario);
     return Json{{"text", opened.text()},
                 {"base", base->text()},
@@ -138,7 +188,13 @@ class Exchange {
                 {"title", analysis::title_of(scenario.clusters.size() == 1 ? values.front().said : scenario.metadata.name, report.subject)},
                 {"product", product_or_default(scenario.clusters.front().product).words.name},
                 {"values", list_of(values, value_json)},
-                {"tiles", tiles_json(report)},
+                {"tiles", tiles_json(card)},
+                {"terms", list_of(explained_terms(card), term_json)},
+                {"joined_losses", joined_losses(card)},
+                {"required", required_json(report)},
+                {"controls", controls_json(source, report)},
+                {"requirements", demands_as_requirements(source, report.subject, values)},
+                {"demands", list_of(demands_as_changes(source), change_json)},
                 {"brief", Json::parse(answer_json(brief))},
                 {"notes", list_of(notes, sentence_json)},
                 {"idle", idle_json(idle_brokers_of(source, evaluation.world()))},
@@ -149,6 +205,43 @@ class Exchange {
                 {"files", list_of(files_named_by(source), sentence_json)},
                 {"without_helm", has_chart ? "" : has_chart.error().front().what},
                 {"report", quick_page_data(evaluation)}};
+  }
+
+  Result<Json> files() {
+    std::vector<SourceFile> all;
+    for (const Json& file : asked_.at("files")) all.push_back({file.at("name").get<std::string>(), file.at("text").get<std::string>()});
+    const auto opened = all.empty() ? fail(Place{}, "no file is given") : imported_design(all, site_.start);
+    if (!opened) return fail(opened.error());
+    return Json{{"text", opened->text()}, {"imported", import_json(*opened)}};
+  }
+
+  Result<Json> requirements() {
+    const auto values = site_.read_requirements(text_at("text"));
+    if (!values) return fail(values.error());
+    return Json{{"values", values->empty() ? Json() : Json(*values)}};
+  }
+
+  Result<Json> keys() {
+    const auto opened = open_design(text_at("text"), site_.start);
+    if (!opened) return fail(opened.error());
+    std::vector<KeyControl> found = searched_keys(opened->source, text_at("query"));
+    const std::size_t count = found.size();
+    found.resize(std::min(count, most_found_keys));
+    return Json{{"keys", list_of(found, control_json)}, {"count", count}};
+  }
+
+  Result<Json> bare() { return file_json(rewritten(text_at("text"), design_file, {}, "")); }
+
+  Result<Json> candidates() {
+    std::vector<NamedDesign> all;
+    for (const Json& one : asked_.at("candidates")) {
+      auto opened = open_design(one.at("text").get<std::string>(), site_.start);
+      if (!opened) return fail(opened.error());
+      all.push_back({one.at("name").get<std::string>(), std::move(opened->source)});
+    }
+    const auto paper = all.empty() ? fail(Place{}, "there is no candidate") : candidates_paper(all, maker());
+    if (!paper) return fail(paper.error());
+    return Json{{"answer", Json::parse(answer_json(paper->answer))}, {"page", paper->page}, {"has_same_terms", paper->has_same_terms}};
   }
 
   Result<Json> explain() {
@@ -165,6 +258,7 @@ class Exchange {
     const auto compared = compare_tried(points, asked_.at("shown").get<std::size_t>(), asked_.at("pinned").get<std::size_t>());
     if (!compared) return fail(Place{}, "these are not the points of designs");
     return Json{{"differences", Json::parse(answer_json(compared->differences))},
+                {"losses", Json::parse(answer_json(compared->losses)).at("lines")},
                 {"names", list_of(compared->names, sentence_json)},
                 {"apart", list_of(compared->apart, sentence_json)},
                 {"designs", Json::parse(compared->designs)}};
@@ -185,11 +279,7 @@ class Exchange {
   }
 
   Result<Json> advice() {
-    std::vector<FieldValue> values;
-    for (const FormField& field : site_.advice_fields)
-      if (const Json& given = asked_.at("values"); given.contains(field.name))
-        values.push_back({field.name, given.at(field.name).get<std::string>()});
-    const auto order = site_.read_advice(values);
+    const auto order = site_.read_advice(asked_.at("values").get<std::map<std::string, std::string>>());
     const auto paper = order ? advice_page_of(*order, maker()) : fail(order.error());
     if (!paper) return fail(paper.error());
     return Json{{"page", paper->page}, {"scenario", paper->scenario}, {"command", order->command + " -o decision.html"}, {"notes", list_of(order->warnings, sentence_json)}};
@@ -213,8 +303,9 @@ class Exchange {
   bool has_changes() const { return asked_.contains("changes") && !asked_.at("changes").empty(); }
 
   bool is_last_change_questioned() const {
-    const Json& last = asked_.at("changes").back();
-    return !thousands_warnings(last.at("field").get<std::string>(), last.at("value").get<std::string>()).empty();
+    std::vector<FieldChange> all = changes();
+    if (all.back().field == hours_field) all.pop_back();
+    return !all.empty() && !thousands_warnings(all.back().field, all.back().value).empty();
   }
 
   bool is_not_as_asked(const FieldValue& field) const {
@@ -257,9 +348,19 @@ class Exchange {
   std::chrono::steady_clock::time_point last_progress_ = std::chrono::steady_clock::now();
 };
 
-constexpr std::pair<const char*, Result<Json> (Exchange::*)()> request_rows[] = {
-    {"start", &Exchange::start},   {"design", &Exchange::design}, {"compare", &Exchange::compare}, {"film", &Exchange::film},
-    {"advice", &Exchange::advice}, {"helm", &Exchange::helm},     {"page", &Exchange::page},       {"explain", &Exchange::explain}};
+constexpr std::pair<const char*, Result<Json> (Exchange::*)()> request_rows[] = {{"start", &Exchange::start},
+                                                                                 {"design", &Exchange::design},
+                                                                                 {"compare", &Exchange::compare},
+                                                                                 {"film", &Exchange::film},
+                                                                                 {"advice", &Exchange::advice},
+                                                                                 {"helm", &Exchange::helm},
+                                                                                 {"page", &Exchange::page},
+                                                                                 {"explain", &Exchange::explain},
+                                                                                 {"files", &Exchange::files},
+                                                                                 {"keys", &Exchange::keys},
+                                                                                 {"bare", &Exchange::bare},
+                                                                                 {"candidates", &Exchange::candidates},
+                                                                                 {"requirements", &Exchange::requirements}};
 
 }  // namespace
 

@@ -14,6 +14,7 @@
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/report/designs_json.hpp"
 #include "scenarios/report/sweep_designs.hpp"
+#include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/serve/fields.hpp"
 #include "scenarios/serve/tried_text.hpp"
 #include "scenarios/sweep/aims.hpp"
@@ -46,8 +47,10 @@ std::string tried_name(const TriedDesign& point, const std::vector<TriedDesign>&
   const TriedDesign& first = *std::ranges::find(points, point.scenario, &TriedDesign::scenario);
   std::string changes;
   for (const NamePart& part : point.parts)
-    if (!part.words.empty() && said_in(first, part.field) != part.words) changes += (changes.empty() ? "" : ", ") + part.words;
-  if (changes.empty()) return point.scenario;
+    if (part.field != changes_part && !part.words.empty() && said_in(first, part.field) != part.words)
+      changes += (changes.empty() ? "" : ", ") + part.words;
+  const std::string own = said_in(point, changes_part);
+  if (changes.empty()) return own.empty() ? point.scenario : point.scenario + ": " + own;
   return &first == &points.front() ? changes : point.scenario + ": " + changes;
 }
 
@@ -95,6 +98,33 @@ analysis::ShortAnswer tried_differences(const TriedDesign& pinned, const TriedDe
   return answer;
 }
 
+analysis::ShortAnswer loss_differences(const TriedDesign& pinned, const TriedDesign& shown) {
+  using enum AnswerLine::Mark;
+  const analysis::Scorecard was = analysis::scorecard_of({.metrics = &pinned.row.metrics, .words = words_of_tried(shown)});
+  analysis::ShortAnswer answer;
+  answer.lines.resize(2 * was.size());
+  for (std::size_t r = 0; r < was.size(); ++r) {
+    const std::optional<analysis::LossOutcome> old = was[r].loss, now = old ? outcome_of(*was[r].row, shown.row.metrics) : std::nullopt;
+    if (!old || !now) continue;
+    const double failed_before = old->share * old->seconds, failed = now->share * now->seconds;
+    if (was[r].row->matters.is_exceeded(failed, failed_before))
+      answer.lines[2 * r] = {was[r].title, "was " + failing_said(*old, ""), failed < failed_before ? good : bad};
+    if (lost_said(*old) != lost_said(*now) && old->lost_s != now->lost_s)
+      answer.lines[2 * r + 1] = {was[r].title, "was " + lost_said(*old), now->lost_s < old->lost_s ? good : bad};
+  }
+  return answer;
+}
+
+void use_currency_of(const TriedDesign& shown, TriedDesign& other) {
+  const Metric* bill = find(shown.row.metrics, named::cost_month);
+  if (bill == nullptr || shown.dollar <= 0 || other.dollar <= 0) return;
+  for (Metric& cost : other.row.metrics) {
+    if (cost.name != named::cost_month || cost.unit == bill->unit) continue;
+    cost = rescaled(cost, shown.dollar / other.dollar);
+    cost.unit = bill->unit;
+  }
+}
+
 Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown, const TriedComparison& comparison) {
   Designs designs{.name = "designs", .question = "The designs that were tried", .answer = {}, .axes = {"design"}, .all = {}, .chosen = 0};
   for (std::size_t i = 0; i < points.size(); ++i) {
@@ -136,6 +166,7 @@ std::string tried_point(const Scenario& scenario, const analysis::Report& report
       keep(metric_of(row, report.metrics), row.metric);
   }
   point.row.expectations = sweep_verdict(report.expectations);
+  point.dollar = rate_to_bill(scenario.costs, "USD").value_or(0);
   point.row.limits = limits_of(scenario);
   // The chart shows two alarms, and marks a design that one of them rules out.
   const std::vector<analysis::Alarm> obstacles = analysis::verdict_of(report).obstacles;
@@ -149,7 +180,9 @@ std::optional<TriedComparison> compare_tried(const std::vector<std::string>& poi
   for (const std::string& text : points)
     if (auto read = read_tried(text)) all.push_back(std::move(*read));
   if (all.size() != points.size() || shown >= all.size() || pinned >= all.size()) return std::nullopt;
+  for (TriedDesign& point : all) use_currency_of(all[shown], point);
   TriedComparison comparison{.differences = tried_differences(all[pinned], all[shown]), .names = {}, .apart = {}, .designs = {}};
+  comparison.losses = loss_differences(all[pinned], all[shown]);
   std::map<std::string, int> uses;  // Texts may differ in keys that have no field.
   for (const TriedDesign& point : all) {
     const std::string name = tried_name(point, all);

@@ -17,6 +17,7 @@ namespace nines::scenarios {
 struct NamePart {
   std::string field, words;
 };
+inline constexpr const char* changes_part = "changes";  // Its words are those of all fields that the user has changed.
 
 // What the chart needs of one design, as a text of about three kilobytes. The page stores it and sends it back.
 std::string tried_point(const Scenario& scenario, const analysis::Report& report, const std::vector<NamePart>& parts);
@@ -28,6 +29,8 @@ struct TriedComparison {
   // Of the shown design to the pinned one. Each tile has a line with words such as "310 USD more", and a mark. The alarms say in what the shown design
   // is less safe, and the sentences in what it is safer.
   analysis::ShortAnswer differences;
+  // For each row of the scorecard, two lines: for the requests that a loss fails, and for the data that it loses. Equal ones have no words.
+  analysis::ShortAnswer losses{};
   // For each point. A design is named by the fields in which it differs from the first one of its scenario.
   std::vector<std::string> names;
   std::vector<std::string> apart;  // For each point, why it does not compete with the shown one: "another load". Empty if it does.

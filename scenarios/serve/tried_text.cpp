@@ -44,6 +44,7 @@ TriedDesign tried_from(const Json& all) {
   TriedDesign point{.scenario = text_at(all, 0), .parts = {}, .row = {}, .commands = text_at(all, 6), .bill_lacks = text_at(all, 7), .broker = text_at(all, 9)};
   point.product = text_at(all, 10);
   point.load = text_at(all, 11);
+  point.dollar = all.at(12).get<double>();
   point.row.expectations = enum_at(all, 1, analysis::SweepVerdict::undecided);
   for (const Json& part : all.at(2)) point.parts.push_back({text_at(part, 0), text_at(part, 1)});
   for (const Json& one : all.at(3))
@@ -79,7 +80,7 @@ std::string tried_text(const TriedDesign& point) {
   for (const std::optional<analysis::LossOutcome>& one : point.losses)  // JSON has null for an infinite number.
     losses.push_back(one ? Json::array({one->seconds, one->share, one->lost_s, one->is_lower_bound, one->reason}) : Json());
   const Json all = Json::array({point.scenario, static_cast<int>(point.row.expectations), parts, metrics, alarms, limits, point.commands,
-                                point.bill_lacks, losses, point.broker, point.product, point.load});
+                                point.bill_lacks, losses, point.broker, point.product, point.load, point.dollar});
   return all.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

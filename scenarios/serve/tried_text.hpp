@@ -21,6 +21,7 @@ struct TriedDesign {
   std::string product{}, load{};  // They are only compared, never shown.
   // For each loss of the scorecard. They take less room than metrics, and read_tried() turns them into those of `row`.
   std::vector<std::optional<analysis::LossOutcome>> losses{};
+  double dollar = 0;  // One USD in the currency of its bill; 0: not known.
 };
 
 std::string tried_text(const TriedDesign& point);

@@ -31,12 +31,12 @@ Result<Findings> all_findings(const Source& source, const PageMaker& maker) {
   return found;
 }
 
-Designs advised_designs(Adviser& adviser, const Advice& advice, const analysis::Provenance& from) {
+Designs advised_designs(Adviser& adviser, const Advice& advice, const AdviceOrder& order, const analysis::Provenance& from) {
   StoredAdvice stored{.answer = book_of(advice).answer, .peak_per_s = advice.needs.least_capacity(), .point = advice.choice->index};
   const SweepResult result(adviser.space(), EachRow([&](const std::function<void(Row &&)>& to) { adviser.each_row(to); }));
   Designs designs = sweep_designs(adviser.space(), result.stream(from, adviser.text()), stored);
   designs.question = from.question;
-  if (!advice.alternatives.empty()) designs.paper = std::make_shared<const Paper>(advice_paper(advice, *stored.answer));
+  if (!advice.alternatives.empty()) designs.paper = signed_paper(advice_paper(advice, *stored.answer), order.title, order.author);
   return designs;
 }
 
@@ -71,7 +71,7 @@ Result<AdvicePage> advice_page_of(const AdviceOrder& order, const PageMaker& mak
   from.build = maker.build;
   from.scenario = "advice";
   from.question = "Which cluster meets the requirements?";
-  const Designs designs = advised_designs(**adviser, advice, from);
+  const Designs designs = advised_designs(**adviser, advice, order, from);
   const auto source = Source::of({.scenario = {maker.file, advice.scenario}});
   auto found = source ? all_findings(*source, maker) : fail(source.error().errors);
   if (!found) return fail(found.error());

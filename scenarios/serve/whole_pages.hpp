@@ -30,6 +30,7 @@ struct AdviceOrder {
   Needs needs;
   std::string command;  // The same as a line for a shell.
   std::vector<std::string> warnings{};
+  std::string title{}, author{};  // Of the paper.
 };
 
 struct AdvicePage {

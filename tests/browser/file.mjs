@@ -74,7 +74,7 @@ async function visit(browser, downloads) {
   copy.setDefaultTimeout(240_000);
   await copy.goto(pathToFileURL(`${downloads}/my nines (1).html`).href);
   await settled(copy);
-  is(page, await copy.getByRole('tab').count(), 4, 'tabs of a saved copy');
+  is(page, await copy.getByRole('tab').count(), 6, 'tabs of a saved copy');
 
   // Kafka is simulated, which must work without a thread too.
   const {answer, errors} = await copy.evaluate(() => ask('design', {library: 'kafka-three-zones', changes: [{field: 'set', value: 'simulation.replications=10'}]}));

@@ -23,3 +23,5 @@ fi
 offline env HOME="$saved" node "$here/file.mjs" "$saved"   # Firefox refuses a home folder of another user, as in containers.
 offline node "$here/file_figures.mjs"
 offline sh "$here/serve_test.sh"
+offline sh "$here/own_cluster_test.sh"
+offline env HOME="$saved" node "$here/serve_jobs.mjs" firefox

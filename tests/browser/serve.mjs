@@ -36,7 +36,7 @@ function by_keyboard(page) {
     press: control => with_key(control, 'Enter'),
     async open_view(name) {
       await reach(page.getByRole('tab', {selected: true}));
-      for (let i = 0; i < 4 && (await view_tab(page, name).getAttribute('aria-selected')) !== 'true'; ++i) await page.keyboard.press('ArrowRight');
+      for (let i = 0; i < 6 && (await view_tab(page, name).getAttribute('aria-selected')) !== 'true'; ++i) await page.keyboard.press('ArrowRight');
     },
     more_brokers: () => with_key(page.getByRole('spinbutton', {name: 'Brokers'}), 'ArrowUp'),
     type: (field, text) => with_key(field, 'Control+A').then(() => page.keyboard.type(text)),
@@ -84,6 +84,8 @@ async function meeting(page, user) {
   await check_saved_scenario(page, user);
 
   await user.open_view('Advise');
+  await user.type(page.getByLabel('Region or city'), 'frankfurt');
+  await user.type(page.locator('#advice-load'), '20,000/day');
   await user.type(page.getByLabel('Budget a month'), '2500EUR');
   await user.press(button(page, 'Get advice'));
   await page.locator('#work progress').waitFor();
@@ -93,7 +95,7 @@ async function meeting(page, user) {
   await shows(paper, '#paper .facts', /2,500 EUR/);
   const [cost] = (await texts(paper, '.options tr:has(th:text("Cost a month")) td span'));
   await user.press(button(page, 'Change this design further'));
-  await page.locator('#design h1', {hasText: 'eu-central-1'}).waitFor();
+  await page.locator('#design h1:visible', {hasText: 'eu-central-1'}).waitFor();
   is(page, (await tiles(page))[0], cost, 'the cost of the advised design');
   await user.more_brokers();
   await settled(page);
@@ -101,7 +103,7 @@ async function meeting(page, user) {
 }
 
 async function check_all_views(page) {
-  for (const name of ['Design', 'Break it', 'Advise', 'Take it away']) {
+  for (const name of ['Start', 'Design', 'Break it', 'Advise', 'Compare', 'Take it away']) {
     await view_tab(page, name).click();
     await (name === 'Design' ? proposed(page) : settled(page));
     // A theme changes only colours, so each width needs only one.

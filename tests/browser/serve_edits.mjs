@@ -6,7 +6,7 @@ import {loss_rows, open_served, reloaded, saved_file, settled, start_server, til
 const browser = await launch(),
   page = await open_served(browser, await start_server(), {motion: 'no-preference'}),
   button = name => page.getByRole('button', {name, exact: true}),
-  field = name => page.locator('#design').getByLabel(name, {exact: true}),
+  field = name => page.locator('#design .sidebar > :is(.start, .fields)').getByLabel(name, {exact: true}),
   done = async action => action.then(() => settled(page));
 const set = (name, value) => field(name).fill(value).then(() => field(name).press('Enter'));
 
@@ -18,13 +18,13 @@ const has_loss = async pattern => {
 // The first screen says what a design gains or gives up in safety.
 const first = await tiles(page);
 await done(field('Backups').selectOption('1h'));
-await shows(page, '.safety .good', /all data instead of up to 6\d min/);
+await shows(page, '.losses .was.good', /^was all, no backup$/);
 await has_loss(/^region destroyed .* up to 6\d min$/);
 check((await page.locator('#design .losses').evaluate(table => table.getBoundingClientRect().bottom + scrollY)) <= 900, 'the losses are not on the first screen');
 is(page, await texts(page, '.tried .figure text:has-text("Hollow")'), [], 'the key for designs that are beaten');
 await field('Backups').selectOption('none');
 await done(set('Zones in each', '1'));
-await shows(page, '.safety .bad', /less safe than the pinned design: .*if a zone fails, all requests fail for [\d.]+ h/);
+await shows(page, '#design .losses tr:has(.was.bad)', /^zone.*all for [\d.]+ h.*was \d+ % for [\d.]+ s/);
 await shows(page, '.tried .design-losses > *', /^What each failure does$/, /Zone fails.*1 zoneall for [\d.]+ h/);
 await done(set('Zones in each', '3'));
 

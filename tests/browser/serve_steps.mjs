@@ -8,7 +8,7 @@ const browser = await launch(),
   [home] = url.split('?'),
   page = await open_served(browser, url, {width: 1366, height: 768}),
   button = name => page.getByRole('button', {name, exact: true}),
-  field = name => page.locator('#design').getByLabel(name, {exact: true}),
+  field = name => page.locator('#design .sidebar > :is(.start, .fields)').getByLabel(name, {exact: true}),
   done = async action => action.then(() => settled(page)),
   set = (name, value) => done(field(name).fill(value).then(() => field(name).press('Enter')));
 const letters = () => page.locator('.tried .scores tbody tr').evaluateAll(rows => rows.map(row => `${row.cells[0].textContent} ${row.cells[1].textContent}`));
@@ -68,7 +68,7 @@ await done(button('Open').click());
 await shows(page, '.remarks details[open] p', /no spread over zones/);
 await set('Partitions', '2');
 await shows(page, '.remarks details p', /no spread over zones/);
-await shows(page, '.remarks .assumed', /us-east-1, 6 nodes and the machine m6i/);
+await shows(page, '.assumptions summary', /us-east-1, 6 nodes, the machine m6i/);
 const own = page.url();
 check(/^#own=\w{1,7}$/.test(own.slice(home.length)), `the address of pasted values is ${own}`);
 check(!(await page.evaluate(() => JSON.stringify(sessionStorage))).includes('hunter2'), 'the browser keeps a secret');

@@ -17,7 +17,7 @@ export async function start_server(...options) {
 }
 
 // Errors on the console are failures, except those about a refused design or a missing token. So are requests to any other server or file.
-export async function open_served(browser, url, {width = 1360, height = 900, theme = 'light', motion = 'reduce'} = {}) {
+export async function open_start(browser, url, {width = 1360, height = 900, theme = 'light', motion = 'reduce'} = {}) {
   const context = await browser.newContext({viewport: {width, height}, colorScheme: theme, reducedMotion: motion}),
     page = Object.assign(await context.newPage(), {title_of_test: `nines serve at ${width} pixels, ${theme}`}),
     {origin} = new URL(url);
@@ -31,6 +31,36 @@ export async function open_served(browser, url, {width = 1360, height = 900, the
   await page.goto(url);
   await settled(page);
   return page;
+}
+
+// The same, and it goes on to the first example.
+export async function open_served(browser, url, options) {
+  const page = await open_start(browser, url, options);
+  await user_of(page).tab('Design');
+  return page;
+}
+
+// Each action ends when the page has answered it.
+export function user_of(page) {
+  const press = name => page.getByRole('button', {name, exact: true}).click().then(() => settled(page));
+  return {
+    press,
+    tab: name => view_tab(page, name).click().then(() => settled(page)),
+    async paste(text) {
+      await press('Paste…');
+      await page.locator('dialog textarea').fill(text);
+      await press('Open');
+    },
+    // `values` are by the labels of the fields inside `part`.
+    async fill(part, values) {
+      for (const [label, value] of Object.entries(values)) {
+        const field = page.locator(part).getByLabel(label, {exact: true});
+        if (await field.evaluate(one => one.tagName === 'SELECT')) await field.selectOption(value);
+        else await field.fill(value).then(() => field.press('Tab'));
+        await settled(page);
+      }
+    },
+  };
 }
 
 // Resolves when the running request is stopped: its connection is closed, or its worker has ended.
@@ -50,7 +80,7 @@ export const proposed = page => settled(page).then(() => page.locator('.steps .s
 export const view_tab = (page, name) => page.getByRole('tab', {name, exact: true});
 export const tiles = page => texts(page, '.tiles .value');
 export const loss_rows = page =>
-  page.locator('#design .losses tbody tr').evaluateAll(rows => rows.map(row => [...row.cells].map(cell => cell.textContent.replaceAll('\u00a0', ' ')).join(' ')));
+  page.locator('#design .losses tbody tr').evaluateAll(rows => rows.map(row => [...row.cells].map(cell => (cell.firstChild?.data ?? '').replaceAll('\u00a0', ' ')).join(' ')));
 
 // Calls `act`, and stores the file that the page then saves. Returns its path.
 export async function saved_file(page, folder, act) {

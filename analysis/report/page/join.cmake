@@ -34,6 +34,20 @@ macro(take pattern)
   endforeach()
 endmacro()
 
+# The same for modules, which follow the other scripts, each after those that it imports. One script cannot import from itself, so each module becomes a
+# function. Only these forms are known, each on one line: import {a, b} from './name.mjs'; and, as the last line, export {a, b};
+macro(take_modules)
+  string(REGEX MATCHALL "<script src=\"[a-z_]+\\.mjs\" type=\"module\"></script>\n" elements "${html}")
+  foreach(element ${elements})
+    string(REPLACE "${element}" "" html "${html}")
+    string(REGEX REPLACE ".*\"([a-z_]+)\\.mjs.*" "\\1" module "${element}")
+    file(READ ${folder}/${module}.mjs text)
+    string(REGEX REPLACE "\nimport ({[^}]+}) from '\\./([a-z_]+)\\.mjs'" "\nconst \\1 = \\2_module" text "${text}")
+    string(REPLACE "\nexport {" "\nreturn {" text "${text}")
+    string(APPEND joined "const ${module}_module = (() => {\n${text}})();\n")
+  endforeach()
+endmacro()
+
 # Sets `html`, `style_hash` and `script_hash`. Two more arguments name a file of the page, and another one to use instead.
 function(join_page folder)
   file(READ ${folder}/index.html html)
@@ -43,6 +57,7 @@ function(join_page folder)
   take("<link rel=\"stylesheet\" href=\"[^\"]+\">\n")
   set(style "${joined}")
   take("<script src=\"[^\"]+\"></script>\n")
+  take_modules()
   set(script "${joined}")
   hash_of("${style}" style_hash)
   hash_of("${script}" script_hash)

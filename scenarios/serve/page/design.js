@@ -1,26 +1,6 @@
 'use strict';
 // The view "Design": the fields, the figures with their differences, their reasons, the best changes, the picture, and the designs that were tried.
 
-function paste_dialog() {
-  async function apply() {
-    const [, link] = editor.text().match(/^\s*\S*(#from=\S+)\s*$/) ?? [];
-    if (!(await open_design((link && read_address(link).recipe) || {text: editor.text()}, 'paste'))) return;
-    if (link) editor.discard();
-    dialog.close();
-  }
-  const editor = text_editor('paste', 'A scenario or Helm values', apply);
-  const dialog = el(
-    'dialog',
-    {'aria-labelledby': 'paste-title'},
-    el('h2', {id: 'paste-title'}, 'Paste a scenario or Helm values'),
-    el('p', {class: 'hint'}, 'Manifests, Compose files and links to designs work too. Only the values that bear on the answer are kept.'),
-    editor.node,
-    el('div', {class: 'buttons'}, action('Open', apply, {class: 'action main'}), action('Close', () => dialog.close())),
-  );
-  editor.base('');
-  return dialog;
-}
-
 // Its first entry stands for a design that is not in the library, so that the unchanged scenario can be chosen again.
 function library_menu() {
   const other = el('option', {value: ''}, 'Library…'),
@@ -44,11 +24,10 @@ function library_menu() {
   return select;
 }
 
-function design_sidebar() {
+function design_sidebar({paste, settings}) {
   const library = library_menu(),
-    dialog = paste_dialog(),
     form = form_of('design', setup.design_fields, 'hint', change_design),
-    several = el('p', {class: 'hint', hidden: true}, 'This scenario has several clusters. Change them in its text, under "Take it away".'),
+    several = el('p', {class: 'hint', hidden: true}, 'This scenario has several clusters. Change them under "More settings".'),
     errors = error_box();
   form.show(kept.shown?.values ?? []);
   when('shown', () => {
@@ -57,16 +36,16 @@ function design_sidebar() {
   });
   when('answered', ({origin, errors: all = []}) => {
     if (!kept.wanted) form.show(kept.shown?.values ?? []);
-    show_errors(errors, form.mark(['paste', 'editor', 'advice', 'address'].includes(origin) ? [] : all));
+    show_errors(errors, form.mark(['fields', 'library', 'start', 'tried', 'comparison'].includes(origin) ? all : []));
   });
   return el(
     'div',
     {class: 'sidebar'},
-    el('div', {class: 'start'}, el('div', {class: 'field'}, el('label', {for: 'library'}, 'Start from'), library), action('Paste…', () => dialog.showModal())),
+    el('div', {class: 'start'}, el('div', {class: 'field'}, el('label', {for: 'library'}, 'Start from'), library), action('Paste…', paste)),
     errors,
     form.node,
     several,
-    dialog,
+    settings,
   );
 }
 
@@ -80,10 +59,18 @@ function design_verdict() {
   const [verdict, others] = [el('p', {class: 'verdict'}), el('div', {class: 'remarks'})];
   when('shown', () => {
     const {kind, text, requirements} = found.run.design_verdict,
-      is_judged = kind !== 'met' || requirements > 0;
+      is_judged = kind !== 'met' || requirements > 0,
+      others_said = [];
+    let words = kind === 'met' && is_judged ? text.replace(/\.$/, () => `: ${listed(kept.shown.required)}.`) : text;
+    // The verdict has the first sentence of an alarm that decides it. It gets the others too, so that each alarm appears once.
+    for (const alarm of kept.shown.brief.alarms.filter(one => !text.includes(one))) {
+      const [first] = alarm.split(/(?<=\.) /);
+      if (text.includes(first)) words = words.replace(first, () => without_options(alarm));
+      else others_said.push(without_options(alarm));
+    }
     verdict.className = `verdict ${is_judged ? kind : 'undecided'}`;
-    verdict.textContent = (is_judged ? `${{met: '✓', undecided: '?'}[kind] ?? '✗'} ` : '') + expected(text);
-    refill(others, alarms(kept.shown.brief.alarms.filter(alarm => !text.includes(alarm))));
+    verdict.textContent = (is_judged ? `${{met: '✓', undecided: '?'}[kind] ?? '✗'} ` : '') + expected(words);
+    refill(others, alarms(others_said));
   });
   return [verdict, others];
 }
@@ -94,52 +81,74 @@ function idle_note({note, partitions}) {
 }
 
 const folded_notes = (notes, subject, open) =>
-  notes.length > 0 && el('details', {open}, el('summary', null, `${counted(notes.length, 'note', 'notes')} on ${subject}`), notes.map(note => verbatim('p', null, sentence(note))));
-
-function import_notes({imported, changes}) {
-  const assumed = imported.assumed.filter(one => changes.every(change => change.field !== one.field)).map(one => one.words);
-  return [
-    assumed.length > 0 && verbatim('p', {class: 'assumed'}, `Assumed, because your text does not say it: ${listed(assumed)}.`),
-    folded_notes(imported.notes, 'the imported text', changes.length === 0),
-  ];
-}
+  notes.length > 0 && el('details', {open}, el('summary', null, `${counted(notes.length, 'note', 'notes')} on ${subject}`), notes.map(note => verbatim('p', null, sentence(without_options(note)))));
 
 function incident_note({breakables}) {
   const first = breakables.find(one => one.group === 'Incident');
   return first && el('p', {class: 'assumed'}, 'These figures are for an average year. ', action("Play this scenario's incident", () => break_place(first.on), {class: 'link'}));
 }
 
-function design_heading() {
+function design_heading(name) {
   const [verdict, other_alarms] = design_verdict(),
-    [letter, title, against, notes] = [el('span', {class: 'letter'}), el('h1'), el('span'), el('div', {class: 'remarks'})],
-    safety = el('div', {class: 'safety', 'aria-live': 'polite'}),
+    [letter, title, against] = [el('span', {class: 'letter'}), el('h1'), el('span')],
     pin = action('Pin this design', () => kept.shown && pin_design(kept.shown.id));
-  when('shown', () => {
-    const {shown} = kept;
-    letter.textContent = tried_letter(shown.id);
-    title.textContent = shown.title;
-    refill(
-      notes,
-      shown.idle && idle_note(shown.idle),
-      incident_note(shown),
-      shown.recipe.imported && import_notes(shown.recipe),
-      folded_notes(shown.notes.filter(note => !shown.recipe.imported?.notes.includes(note)), 'the scenario', shown.shows_notes),
-    );
+  when('shown', ({id, recipe, title: words}) => {
+    letter.textContent = tried_letter(id);
+    title.textContent = (recipe.library && recipe.changes.length === 0 ? 'Example, ' : '') + words;
   });
   when('compared', () => {
-    const is_pinned = kept.pinned === kept.shown.id,
-      {alarms: worse, sentences: better} = comparison.differences;
-    against.textContent = is_pinned ? 'Pinned: changes are compared with it' : `Compared with ${tried_letter(kept.pinned)}: ${shortened(tried_name(kept.pinned), 40)}`;
-    refill(safety, worse.map(text => el('p', {class: 'bad'}, tight(text))), better.map(text => el('p', {class: 'good'}, tight(text))));
+    const is_pinned = kept.pinned === kept.shown.id;
+    against.textContent = is_pinned ? 'Pinned: changes are compared with it' : `Compared with ${tried_letter(kept.pinned)}: ${shortened(tried_name(kept.pinned), 50)}`;
     pin.setAttribute('aria-disabled', String(is_pinned));
   });
-  return [el('div', {class: 'titled'}, letter, title), el('div', {class: 'judged'}, verdict, el('p', {class: 'pinning'}, against, pin)), safety, other_alarms, notes];
+  return [el('div', {class: 'titled'}, letter, title, name), el('div', {class: 'judged'}, verdict, el('p', {class: 'pinning'}, against, pin)), other_alarms];
+}
+
+function design_notes() {
+  const node = el('div', {class: 'remarks'});
+  when('shown', shown => {
+    const {imported, changes} = shown.recipe,
+      is_new = note => !shown.brief.alarms.some(alarm => alarm.includes(note));
+    refill(
+      node,
+      shown.idle && idle_note(shown.idle),
+      incident_note(shown),
+      imported && folded_notes(imported.notes.filter(is_new), 'your files as they were imported', changes.length === 0),
+      folded_notes(shown.notes.filter(note => is_new(note) && !imported?.notes.includes(note)), 'the scenario', shown.shows_notes),
+    );
+  });
+  return node;
+}
+
+// The table of failures. A cell says what it was in the pinned design, if that differs.
+function design_losses() {
+  const [losses, terms] = [el('div'), el('dl')],
+    safety = el('div', {class: 'safety', 'aria-live': 'polite'});
+  // A row may join several failures, which need not have been equal in the pinned design.
+  function add_differences(cell, joined) {
+    const is_uniform = joined.every(one => one.words === joined[0].words);
+    for (const {figure, words, mark} of is_uniform ? joined.slice(0, 1) : joined)
+      if (words) cell.append(el('small', {class: `was ${mark}`}, tight(is_uniform ? words : `${figure}: ${words}`)));
+  }
+  when('shown', shown => {
+    refill(losses, losses_table(shown.brief.losses));
+    refill(terms, shown.terms.flatMap(({name, meaning}) => [el('dt', null, name), el('dd', null, sentence(meaning))]));
+  });
+  when('compared', () => {
+    const {alarms: worse, sentences: better} = comparison.differences,
+      rows = refill(losses, losses_table(kept.shown.brief.losses)).querySelectorAll('tbody tr');
+    refill(safety);
+    // Several clusters may each have their own rows, but only the worst one is compared.
+    if (found.clusters.length > 1) return refill(safety, worse.map(text => el('p', {class: 'bad'}, tight(text))), better.map(text => el('p', {class: 'good'}, tight(text))));
+    kept.shown.joined_losses.forEach((joined, i) => [0, 1].forEach(part => add_differences(rows[i].cells[2 + part], joined.map(r => comparison.losses[2 * r + part]))));
+  });
+  return [losses, safety, el('details', {class: 'terms'}, el('summary', null, 'What the terms mean'), terms)];
 }
 
 function design_tiles() {
   const tiles = el('dl', {class: 'tiles', 'aria-live': 'polite'}),
-    tile = ({label, figure, note}) =>
-      el('div', null, el('dt', null, label), el('dd', {class: 'value'}, with_small_unit(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
+    tile = ({label, figure, note}, i) =>
+      el('div', {title: reworded(sentence(kept.shown.terms[i].meaning))}, el('dt', null, label), el('dd', {class: 'value'}, with_small_unit(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
   when('shown', () => refill(tiles, kept.shown.tiles.map(tile)));
   when('compared', () =>
     tiles.querySelectorAll('.change').forEach((node, i) => {
@@ -169,27 +178,26 @@ function design_picture() {
   );
 }
 
-function design_view() {
-  const losses = el('div'),
-    picture = el('div', {class: 'picture'}),
+// `given` has the parts that the modules make: see start.mjs.
+function design_view(given) {
+  const picture = el('div', {class: 'picture'}),
     details = details_part(),
     steps = steps_part(),
     parts = [
-      el('div', {class: 'summary'}, design_heading()),
-      el('div', {class: 'scorecard'}, design_tiles()),
+      el('div', {class: 'summary'}, design_heading(given.name)),
+      el('div', {class: 'scorecard'}, design_tiles(), given.assumed, given.deciding, design_notes()),
       el('div', {class: 'reasons'}, reasons_part(), steps.node),
-      el('div', {class: 'failures'}, losses),
+      el('div', {class: 'failures'}, design_losses()),
       el('div', {class: 'results'}, picture, tried_part(), details),
     ];
   for (const part of parts) part.hidden = true;
   when('shown', () => {
     for (const part of parts) part.hidden = false;
-    refill(losses, losses_table(kept.shown.brief.losses));
     refill(picture, design_picture());
   });
   function enter() {
     settle();
     steps.update();
   }
-  return {node: el('div', {class: 'with-sidebar design'}, parts.slice(0, 2), design_sidebar(), parts.slice(2)), enter};
+  return {node: el('div', {class: 'with-sidebar design'}, parts.slice(0, 2), design_sidebar(given), parts.slice(2)), enter};
 }

@@ -16,14 +16,14 @@ function stepper(field, input, commit) {
 // `help` is 'shown' or 'hint'. `commit` gets the name and the new value.
 function form_field(prefix, field, help, commit) {
   const id = `${prefix}-${field.name}`,
-    common = {id, title: help === 'hint' && field.help, 'aria-describedby': `${id}-about`},
+    common = {id, title: help === 'hint' ? field.help : field.name.match(/^key:(.*)/)?.[1], 'aria-describedby': `${id}-about`},
     label = el('label', {for: id}),
     errors = error_box(),
     moved = el('small', {class: 'moved', role: 'status'});
   const input = {
     choice: () => el('select', common),
     count: () => el('input', {...common, type: 'number', min: 1, max: field.most, inputmode: 'numeric'}),
-    text: () => el('input', {...common, type: 'text', placeholder: field.example && `such as ${field.example}`, autocomplete: 'off', spellcheck: 'false'}),
+    text: () => el('input', {...common, type: 'text', autocomplete: 'off', spellcheck: 'false'}),
   }[field.kind]();
   let is_edited = false; // The user is typing, so an answer that arrives must not replace the text.
   function changed() {
@@ -39,13 +39,16 @@ function form_field(prefix, field, help, commit) {
     field.kind === 'count' ? stepper(field, input, changed) : input,
     el('div', {id: `${id}-about`}, errors, moved, help === 'shown' && verbatim('small', null, field.help)),
   );
-  function show(given) {
+  // The default of a key depends on the design, so `described` may be newer than `field`.
+  function show(given, described = field) {
+    if (field.kind === 'text') input.placeholder = described.usual ? `default: ${described.usual}` : field.example && `such as ${field.example}`;
     node.hidden = !given;
     refill(label, field.label);
     moved.textContent = given?.was ? `Changed too, from ${given.was}` : '';
     if (!given || (is_edited && document.activeElement === input)) return;
-    const choices = JSON.stringify(given.choices);
-    if (field.kind === 'choice' && input.dataset.choices !== choices) refill(input, given.choices.map(({value, text}) => verbatim('option', {value}, text)));
+    const all = given.choices.some(one => one.value === given.value) ? given.choices : [...given.choices, {value: given.value, text: given.value}],
+      choices = JSON.stringify(all);
+    if (field.kind === 'choice' && input.dataset.choices !== choices) refill(input, all.map(({value, text}) => verbatim('option', {value}, text)));
     input.dataset.choices = choices;
     input.value = given.value;
   }
@@ -57,7 +60,6 @@ function form_of(prefix, fields, help, commit) {
   const all = fields.map(field => form_field(prefix, field, help, commit));
   return {
     node: el('div', {class: 'fields'}, all.map(one => one.node)),
-    values: () => Object.fromEntries(all.map(one => [one.name, one.input.value.trim()])),
     show: values => all.forEach(one => one.show(values.find(value => value.name === one.name))),
     mark(errors = []) {
       for (const one of all) show_errors(one.errors, errors.filter(error => error.source === one.name));

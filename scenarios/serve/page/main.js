@@ -1,8 +1,8 @@
 'use strict';
-// The tabs, and the start of the page. A view is {node, enter, leave}.
+// The tabs, and what the address shows. A view is {node, enter, leave}.
 const views = new Map();
 
-function show_view(name, focus) {
+function select_view(name) {
   if (name !== kept.view) {
     views.get(kept.view).leave?.();
     scrollTo(0, 0);
@@ -13,7 +13,12 @@ function show_view(name, focus) {
     tab.tabIndex = one === name ? 0 : -1;
     tab.setAttribute('aria-selected', String(one === name));
   }
+}
+
+function show_view(name, focus) {
+  select_view(name);
   if (focus) views.get(name).tab.focus();
+  if (!kept.shown && !kept.wanted && !['start', 'advise'].includes(name)) open_design(first_recipe(), 'start');
   views.get(name).enter();
 }
 
@@ -42,12 +47,12 @@ function follow_address(notice) {
   // After a reload, there is no `event`, and a change that was not answered yet is asked for again.
   function follow(event) {
     const {view, recipe, is_foreign} = read_address(),
-      foreign = {what: 'This link does not contain its design, which came from a file, a text or an advice. Ask for the saved scenario, and paste it here.'};
+      foreign = {what: 'This link does not contain its design, which came from a file, a text or an advice. Ask for a link from "Take it away", or for the saved file.'};
     show_errors(notice, is_foreign ? [foreign] : []);
     const is_shown = recipe && kept.shown && !(event && kept.wanted) && recipe_key(recipe) === recipe_key(kept.shown.recipe);
     if (recipe && !is_shown) keep({wanted: {...recipe, origin: 'address'}});
-    else if (!kept.shown) keep({wanted: {...first_recipe(), origin: 'start'}});
-    show_view(views.has(view) ? view : 'design');
+    const asks_first = !recipe && !(is_foreign && kept.shown) && setup.example === setup.usual_example;
+    show_view(views.has(view) ? view : asks_first ? 'start' : 'design');
     if (kept.wanted) settle();
     else write_address('replaceState');
   }
@@ -62,22 +67,3 @@ function follow_address(notice) {
   addEventListener('popstate', follow);
   follow();
 }
-
-async function start_page() {
-  // A copy that the browser has saved contains the elements of that moment.
-  for (const id of ['tabs', 'work', 'views']) refill(document.getElementById(id));
-  const main = document.getElementById('views'),
-    {answer, errors} = await ask('start', {}, 'Starting');
-  if (!answer) return main.append(show_errors(error_box(), errors));
-  setup = answer;
-  recall(setup.key);
-  main.append(el('p', {id: 'forgetful', class: 'errors', hidden: true}, 'The browser does not store this page, so a reload loses your changes.'));
-  const notice = main.appendChild(Object.assign(error_box(), {id: 'notice'}));
-  add_view('design', 'Design', design_view());
-  add_view('break', 'Break it', break_view());
-  add_view('advise', 'Advise', advise_view());
-  add_view('take', 'Take it away', take_view());
-  if (kept.shown) show_design();
-  follow_address(notice);
-}
-start_page();

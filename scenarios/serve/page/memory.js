@@ -1,18 +1,22 @@
+/// <reference path="types.d.ts" />
 'use strict';
 // What survives a reload. It is kept for this tab, and for one build of nines with one first design.
+/** @type {Kept} */
 const kept = {
   view: 'design',
   wanted: null, // The recipe of a design that is not answered yet, with its `origin`.
   shown: null, // The server's answer for the design that the page shows, with its `recipe`.
-  tried: [], // {id, recipe, point, product, letter}
+  tried: [],
   letters: 0, // How many were given out.
   own: [], // {key, recipe} of the designs that the address cannot describe.
   pinned: null, // An id of `tried`.
-  is_pin_chosen: false, // Until then, the first design of the shown product is pinned.
+  is_pin_chosen: false, // Until then, the first candidate or design of the shown product is pinned.
   drafts: {}, // Texts that are typed and not applied, by the name of their editor.
   fault: null, // {on, seconds}; 0 seconds stand for "to recovery".
   requirements: null, // The form of the advice, by option.
+  has_own_requirements: false, // The user has filled in that form, or asked for advice.
   advice: null,
+  saved: '', // What identifies the work as it was last saved.
 };
 let memory_key = '';
 

@@ -1,6 +1,8 @@
 'use strict';
 // The design that the page shows, and the designs that were tried. Views change them here, and draw them when they hear an event.
+//   accepted   A design has arrived, and is about to be drawn.
 //   shown      kept.shown is new.
+//   required   kept.requirements are new.
 //   compared   `comparison` is new.
 //   answered   The request {origin, changes} has ended, with `errors` if it failed.
 //   explained  The answer to `explain` for the shown design is known.
@@ -8,8 +10,9 @@
 const session = new EventTarget(),
   announce = (type, detail) => session.dispatchEvent(new CustomEvent(type, {detail})),
   when = (type, listen) => session.addEventListener(type, event => listen(event.detail));
-let setup = null, // The server's answer to `start`.
-  comparison = null, // Its answer to `compare`. Null if that is out of date.
+/** @type {Setup} */
+let setup; // The server's answer to `start`.
+let comparison = null, // Its answer to `compare`. Null if that is out of date.
   under_way = null; // {wanted, done}
 
 const recipe_key = ({library, text, changes, imported}) => JSON.stringify([library, text, changes, imported]);
@@ -35,16 +38,26 @@ function show_design() {
   [found] = report.answers;
   [cluster] = found.clusters;
   document.title = `nines: ${kept.shown.title}`;
-  announce('shown');
+  announce('shown', kept.shown);
 }
 
-async function accept_design(shown, origin) {
-  const {id, recipe, point, product} = shown,
-    is_new = kept.tried.every(one => one.id !== id),
-    tried = is_new ? [...kept.tried, {id, recipe, point, product, letter: letter_at(kept.letters)}] : kept.tried.map(one => (one.id === id ? {...one, recipe} : one));
-  if (tried.length > setup.most_tried) tried.splice(tried.findIndex(one => one.id !== kept.pinned), 1);
-  const pinned = kept.is_pin_chosen ? kept.pinned : tried.find(one => one.product === product).id;
-  keep({shown, tried, pinned, letters: kept.letters + Number(is_new)});
+/** @param {Design} design */
+const tried_entry = ({id, text, recipe, point, product}) => ({id, text, recipe, point, product});
+
+// The oldest design gives way, unless it is in use.
+function add_tried(design) {
+  const entry = tried_entry(design);
+  if (kept.tried.some(one => one.id === entry.id)) return keep({tried: kept.tried.map(one => (one.id === entry.id ? {...one, ...entry} : one))});
+  const oldest = kept.tried.length >= setup.most_tried && kept.tried.find(one => !is_in_use(one));
+  keep({tried: [...kept.tried.filter(one => one !== oldest), {...entry, letter: letter_at(kept.letters)}], letters: kept.letters + 1});
+}
+const is_in_use = ({id, name}) => name || id === kept.pinned || id === kept.shown.id;
+
+async function accept_design(shown, {origin, fields}) {
+  const before = kept.shown;
+  add_tried(shown);
+  keep({shown});
+  announce('accepted', {before, shown, origin, fields});
   write_address(['start', 'address'].includes(origin) ? 'replaceState' : 'pushState');
   comparison = null;
   await fetch_comparison(show_design);
@@ -57,6 +70,7 @@ function with_earlier_values(values, fields = []) {
 }
 
 // As ask(). The answer gets its `recipe`, whose text is the imported scenario, never a pasted file with its secrets.
+/** @param {Recipe} recipe */
 async function ask_design({library, text, changes, imported}) {
   cancel_request();
   const known = known_designs.get(recipe_key({library, text, changes, imported}));
@@ -77,13 +91,15 @@ async function fetch_design(wanted) {
   document.body.classList.remove('solving');
   if (cancelled === 'by another request') return false; // settle() asks again.
   keep({wanted: null});
-  if (answer) await accept_design({...answer, values: with_earlier_values(answer.values, wanted.fields)}, wanted.origin);
+  if (answer) await accept_design({...answer, values: with_earlier_values(answer.values, wanted.fields)}, wanted);
   announce('answered', {...wanted, errors, cancelled});
   return Boolean(answer);
 }
 
 // It takes milliseconds. `draw` is called when it has ended, so that new figures and their differences are painted together.
 async function fetch_comparison(draw) {
+  const alike = kept.tried.filter(one => one.product === kept.shown.product);
+  if (!kept.is_pin_chosen) keep({pinned: (alike.find(one => one.name) ?? alike[0]).id});
   const at = id => kept.tried.findIndex(one => one.id === id),
     points = kept.tried.map(one => one.point);
   const {answer, errors} = await ask('compare', {points, shown: at(kept.shown.id), pinned: at(kept.pinned)}, 'Comparing');
@@ -115,9 +131,10 @@ function open_design(what, origin) {
 }
 
 // Changes that are not answered yet are sent again with this one. `fields` names them.
-function change_design(field, value) {
+function change_design(field, value, origin = 'fields') {
   const {changes, fields = [], ...from} = kept.wanted ?? kept.shown.recipe;
-  keep({wanted: {...from, changes: [...changes, {field, value}], fields: [...fields, field], origin: 'fields'}});
+  const hours = field === 'load' ? [{field: 'hours', value: 'usual'}] : []; // See ../field_change.hpp.
+  keep({wanted: {...from, changes: [...changes, {field, value}, ...hours], fields: [...fields, field], origin}});
   return settle();
 }
 

@@ -33,7 +33,7 @@ function steps_part() {
       return refill(body, show_errors(error_box(), errors), el('p', {class: 'searching'}, 'The search was stopped.', action('Search again', keeping_focus(search_again))));
     const items = answer.steps.map(step => step_item(step, keeping_focus(() => kept.wanted || change_design(step.change.field, step.change.value)))),
       rest = items.splice(first_steps),
-      lack = answer.lacks_remedy ? 'No single change is sure to meet the requirements. ' : items.length === 0 && 'No change that was tried gains enough. ';
+      lack = answer.lacks_remedy ? 'No change that was tried is sure to remove the ✗. ' : items.length === 0 && 'No change that was tried gains enough. ';
     refill(
       body,
       lack && el('p', {class: 'hint'}, lack, action('Get advice on other designs', () => open_view('advise', 'with focus'), {class: 'link'})),

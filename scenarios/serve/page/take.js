@@ -6,16 +6,16 @@ function link_offer() {
   const words = el('span', {role: 'status'}),
     button = action('Copy the link', copy);
   async function copy() {
-    try {
-      await navigator.clipboard.writeText(link_to(kept.shown.recipe));
-      words.textContent = 'The link is copied.';
-    } catch {
-      words.textContent = 'The browser does not allow that. Copy the address of this tab instead.';
-    }
+    if (!(await settle())) return;
+    const {recipe, text} = kept.shown,
+      {answer} = recipe.library ? {answer: recipe} : await ask('bare', {text}, 'Writing the link');
+    if (!answer) return;
+    const field = el('input', {class: 'naming', readonly: true, 'aria-label': 'The link', value: link_to(answer), onfocus: () => field.select()});
+    refill(words, 'Copy it from here: ', field);
+    navigator.clipboard?.writeText(field.value).then(() => (words.firstChild.data = 'The link is copied. '), () => field.focus());
   }
   when('shown', () => {
-    button.disabled = !kept.shown.recipe.library;
-    words.textContent = button.disabled ? 'Only for designs that start from the library. Your own texts never go into a link.' : link_words;
+    words.textContent = link_words + (kept.shown.recipe.library ? '' : ' It contains the scenario below without its comments, and nothing else of your files.');
   });
   return [words, button];
 }
@@ -25,10 +25,8 @@ function take_view() {
   // `request` makes the file from the scenario. Without one, the file is the scenario itself.
   const saver = (name, type, request) => async () => {
     if (!(await settle())) return;
-    const {text} = kept.shown,
-      {answer, errors: all} = request ? await ask(request, {text}, `Writing ${name}`) : {answer: {text}};
-    show_errors(errors, all);
-    if (answer) save_file(name, type, answer.text);
+    if (request) await save_made_file(name, type, request, kept.shown.text, errors);
+    else save_file(name, type, kept.shown.text);
   };
   const offer = (heading, words, button) => el('li', null, el('h2', null, heading), el('p', null, words), button),
     helm_words = el('span'),
@@ -39,6 +37,7 @@ function take_view() {
     offer('Scenario', 'The design as a file for nines, to keep in git and to check in CI.', action('Save the scenario', saver(setup.file, 'text/yaml'), {class: 'action main'})),
     offer('Helm values', helm_words, helm),
     offer('Page', 'The answer with its causes and its bill, as one file that opens offline.', action('Save the page', saver('report.html', 'text/html', 'page'))),
+    offer('Decision paper', 'This design and your other candidates, for those who decide.', action('Go to the paper', () => open_view('compare', 'with focus'))),
     offer('Link', ...link_offer()),
   );
 
@@ -72,7 +71,7 @@ function take_view() {
     files,
     command,
     el('h2', null, 'The text of the scenario'),
-    el('p', {class: 'hint'}, "It can say more than the fields do. A changed field writes it anew, without its comments."),
+    el('p', {class: 'hint'}, "A changed field writes it anew, without its comments. 'More settings' under 'Design' finds and explains every key."),
     editor.node,
     el('div', {class: 'buttons'}, action('Apply', apply, {class: 'action main', title: 'Ctrl+Enter'}), action('Discard edits', editor.discard), state),
     verbatim('p', {class: 'hint'}, `Calculated by nines ${setup.version}.`),

@@ -1,6 +1,6 @@
 'use strict';
 // The designs that were tried: the report's chart, and a table from which one can be opened or pinned.
-const tried_name = id => comparison.names[kept.tried.findIndex(one => one.id === id)];
+const tried_name = id => kept.tried.find(one => one.id === id).name ?? comparison.names[kept.tried.findIndex(one => one.id === id)];
 const tried_letter = id => kept.tried.find(one => one.id === id).letter;
 const open_tried = ({recipe}) => open_design(recipe, 'tried');
 const tried_link = one => verbatim('button', {type: 'button', class: 'link', 'data-key': `open ${one.id}`, onclick: () => open_tried(one)}, tried_name(one.id));
@@ -11,7 +11,7 @@ function tried_table(scene) {
     heading = ({title, unit}) => el('th', {scope: 'col', class: 'right'}, title, el('small', null, unit));
   function line(row) {
     const {id, letter} = row.tried,
-      name = name_of(row),
+      name = tried_name(id),
       pin_word = id === kept.pinned ? 'Pinned' : 'Pin',
       pin = {class: id === kept.pinned ? 'link pinned' : 'link', 'data-key': `pin ${id}`, 'aria-label': `${pin_word} ${name}`};
     return el(
@@ -32,7 +32,7 @@ function tried_table(scene) {
 // The failures in which the designs differ.
 function tried_losses() {
   const losses = all_scores.filter(one => one.loss && one.texts.length > 1).map(score_column),
-    names = [{title: 'Label', show: row => row.tried.letter}, {title: 'Design', show: row => name_of(row)}];
+    names = [{title: 'Label', show: row => row.tried.letter}, {title: 'Design', show: row => tried_name(row.tried.id)}];
   return losses.length > 0 && [...losses_heading('h3'), table([...names, ...losses], designs.rows, {label: 'What each failure does to the designs', chosen: row => row === chosen_row})];
 }
 
@@ -58,7 +58,7 @@ function tried_part() {
     refill(chart, scene.view.panels.length > 0 && figure(scene, {width, room: 460, paint: name => `var(--${name})`, on_point, named: []}));
   }
   function update() {
-    if (!comparison) return;
+    if (comparison?.apart.length !== kept.tried.length) return;
     const focused = document.activeElement,
       key = focused.dataset?.key,
       was_in_chart = chart.contains(focused);
@@ -76,7 +76,7 @@ function tried_part() {
   }
   when('compared', () => after_paint(update));
   on_width(chart, draw);
-  const forget = () => change_tried({tried: kept.tried.filter(one => [kept.shown.id, kept.pinned].includes(one.id))});
+  const forget = () => change_tried({tried: kept.tried.filter(is_in_use)});
   return el(
     'div',
     {class: 'tried'},
@@ -85,7 +85,7 @@ function tried_part() {
       {class: 'heading'},
       el('div', null, el('h2', null, 'Designs that you tried'), hint),
       action('Save chart', () => scene && save('.svg', 'image/svg+xml', chart_as_svg(scene))),
-      action('Forget the others', forget, {title: 'Keeps the shown design and the pinned one'}),
+      action('Forget the others', forget, {title: 'Keeps the shown design, the pinned one, and those with a name'}),
     ),
     el('div', {class: 'holder'}, chart, card),
     rows,

@@ -51,3 +51,27 @@ function framed_page(title, html, prepare, hash) {
   frame.addEventListener('load', start, {once: true});
   return frame;
 }
+
+// The first page of a decision paper, below its buttons and `others`.
+function paper_part(title, page, ...others) {
+  const frame = framed_page('Decision paper', page, paper => paper.body.classList.add('first-sheet')),
+    more = action('Show the details', toggle_details, {'aria-expanded': 'false'});
+  function toggle_details() {
+    const is_short = frame.contentDocument.body.classList.toggle('first-sheet');
+    more.textContent = is_short ? 'Show the details' : 'Hide the details';
+    more.setAttribute('aria-expanded', String(!is_short));
+    if (!is_short) after_paint(() => after_paint(() => frame.contentDocument.querySelector('.sheet + .sheet')?.scrollIntoView()));
+  }
+  const buttons = [more, action('Print', () => frame.contentWindow.print()), action('Save the paper', () => save_file('decision.html', 'text/html', page))];
+  return [el('div', {class: 'heading'}, el('div', null, el('h2', {tabindex: -1}, title)), buttons), ...others, frame];
+}
+
+// Saves the file that `request` makes of a scenario, or shows in `box` why it cannot.
+async function save_made_file(name, type, request, text, box) {
+  const {answer, errors} = await ask(request, {text}, `Writing ${name}`);
+  show_errors(box, errors);
+  if (answer) save_file(name, type, answer.text);
+}
+
+// The page has fields where the command line has options and keys.
+const without_options = text => text.replace(/ Give yours with .*\.$| \(--[\w, -]+\)| See design\.yaml:.*\.$/g, '');

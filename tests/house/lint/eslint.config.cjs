@@ -18,4 +18,6 @@ module.exports = [
       'no-unused-vars': ['error', {vars: 'local'}],
     },
   },
+  // The modules of the workbench use those names too.
+  {files: ['scenarios/serve/page/*.mjs'], rules: {'no-undef': 'off'}},
 ];

@@ -86,7 +86,7 @@ class Served(unittest.TestCase):
     def test_every_field_changes_the_design_and_the_saved_text_gives_its_figures(self):
         wanted = {"product": "camunda-8.8", "region": "eu-central-1", "regions": "1", "zones": "2", "brokers": "5", "replicas": "5", "partitions": "2",
                   "machine": "m6i.large", "load": "20,000/day", "tasks": "10", "backups": "1h", "recovery": "warm", "target": "99.9%"}
-        elsewhere = ("region2", "region3", "min.insync.replicas", "acks")  # They need other designs: see workbench_test.py.
+        elsewhere = ("region2", "region3", "rtt", "min.insync.replicas", "acks")  # They need other designs: see workbench_test.py.
         self.assertEqual(list(wanted), [field["name"] for field in self.start["design_fields"] if field["name"] not in elsewhere])
         design = self.changed(**wanted)
         self.assertEqual(values_of(design), wanted)
@@ -179,14 +179,12 @@ class Served(unittest.TestCase):
         self.assertEqual(self.changed(load="0/s")["id"], without["id"])
         self.assertIn("50/s", self.server.ask("design", text=without["text"], changes=changes(load="50/s"))["text"])
 
-    def test_the_fields_have_the_words_of_the_schema_and_of_the_options(self):
+    def test_the_fields_have_the_limits_of_the_schema_and_help_without_commands(self):
         brokers = json.loads(self.nines("nines schema"))["$defs"]["cluster"]["properties"]["brokers"]
         field = next(one for one in self.start["design_fields"] if one["name"] == "brokers")
-        self.assertEqual((field["help"], field["most"]), (brokers["description"], brokers["maximum"]))
-        options = " ".join(self.nines("nines advise --help").split())
-        self.assertEqual(len(self.start["advice_fields"]), 11)
-        for field in self.start["advice_fields"]:
-            self.assertRegex(options, f"(?i)--{field['name']} [A-Z]+ {re.escape(field['help'][:25])}")
+        self.assertEqual(field["most"], brokers["maximum"])
+        for field in self.start["advice_fields"] + self.start["design_fields"]:
+            self.assertNotRegex(field["help"], "^$|--|'nines ", field["name"])
 
     def test_mistakes_are_reported_with_their_line_or_field(self):
         errors = self.server.refusal("design", text=self.start["text"].replace("replication:", "replicaton:").replace("100/s", "fast"))

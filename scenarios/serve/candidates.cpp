@@ -1,0 +1,65 @@
+#include "scenarios/serve/candidates.hpp"
+
+#include <memory>
+#include <utility>
+
+#include "analysis/report/page.hpp"
+#include "analysis/report/scorecard/views.hpp"
+#include "scenarios/compare/compare.hpp"
+#include "scenarios/compare/decision.hpp"
+#include "scenarios/report/page_data.hpp"
+#include "scenarios/report/paper.hpp"
+
+namespace nines::scenarios::serve {
+namespace {
+
+// One design has no rival, so its paper recommends nothing.
+Paper paper_of_one(Paper paper, const JudgedSide& judged) {
+  paper.subject = "One design";
+  paper.headline = judged.side->name + ": " + analysis::verdict_text(judged.verdict);
+  paper.sentences = {analysis::verdict_said(judged.verdict), "It was not compared with other designs."};
+  return paper;
+}
+
+analysis::ShortAnswer answer_of_sides(const std::vector<Side>& sides) {
+  if (sides.size() > 1) return comparison(sides).answer;
+  analysis::ShortAnswer answer;
+  for (const analysis::Alarm& alarm : sides.front().alarms) answer.alarms.push_back(alarm.text);
+  return answer;
+}
+
+}  // namespace
+
+Result<CandidatesPaper> candidates_paper(const std::vector<NamedDesign>& candidates, const PageMaker& maker) {
+  std::vector<Side> sides;
+  std::vector<analysis::Subject> subjects;
+  for (const auto& [name, source] : candidates) {
+    maker.on_step("Evaluating " + name);
+    const Evaluation evaluation = Evaluator().evaluate(source, maker.request);
+    const analysis::Report& report = evaluation.report();
+    if (!evaluation.broken().empty()) return fail(Place{}, "this is a bug of nines, please report it: " + evaluation.broken().front().what);
+    sides.push_back({.name = name, .operand = name, .metrics = report.metrics, .scenario = &source.scenario(), .alarms = report.raised, .source = &source});
+    subjects.push_back(report.subject);
+  }
+  maker.on_step("Writing the decision paper");
+  const Decision decision = decide(sides);
+  Designs designs = compared_designs(sides, answer_of_sides(sides));
+  designs.version = maker.version;
+  designs.build = maker.build;
+  if (sides.size() == 1) designs.paper = std::make_shared<const Paper>(paper_of_one(*designs.paper, decision.sides.front()));
+
+  std::vector<analysis::NamedScorecard> cards;
+  for (std::size_t i = 0; i < sides.size(); ++i) {
+    const JudgedSide& judged = decision.of(sides[i]);
+    cards.push_back({sides[i].name, analysis::scorecard_of({&judged.metrics, judged.verdict, &subjects[i]})});
+  }
+  analysis::ShortAnswer answer;
+  answer.title = sides.size() == 1 ? designs.paper->headline : decision.headline(decision.sides.front().side->name);
+  answer.sentences = designs.paper->sentences;
+  answer.alarms = designs.paper->alarms;
+  answer.table = analysis::side_by_side(cards);
+  if (!decision.exchange.empty()) answer.table.notes.push_back(decision.exchange);
+  return CandidatesPaper{std::move(answer), analysis::page("report", page_data({}, &designs)), decision.has_one_load && decision.has_same_requirements};
+}
+
+}  // namespace nines::scenarios::serve

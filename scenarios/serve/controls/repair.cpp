@@ -1,0 +1,183 @@
+#include "scenarios/serve/controls/repair.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "analysis/report/words.hpp"
+#include "scenarios/import/values.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
+#include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/translate/support.hpp"
+#include "scenarios/schema/product_rules.hpp"
+#include "scenarios/serve/controls/deciding.hpp"
+#include "scenarios/serve/controls/keys.hpp"
+#include "scenarios/text/quantity.hpp"
+
+namespace nines::scenarios::serve {
+namespace {
+
+using Trial = std::vector<Setting>;
+
+// Multiples and fractions of an amount such as "128Gi", the nearest first.
+std::vector<std::string> other_amounts(const std::string& written) {
+  const std::size_t digits = std::min(written.size(), written.find_first_not_of("0123456789."));
+  const double number = read_number(written.substr(0, digits)).value_or(0);
+  const std::string unit = written.substr(digits);
+  std::vector<std::string> all;
+  const auto add = [&](double other) {
+    const std::string text = fmt::format("{:.0f}{}", std::ceil(other), unit);
+    if (text != written && std::ranges::count(all, text) == 0) all.push_back(text);
+  };
+  if (number <= 0) return all;
+  if (unit.empty()) add(number + 1);
+  for (const double times : {1.5, 2.0, 3.0, 4.0, 6.0, 8.0, 12.0, 16.0, 32.0, 64.0, 128.0, 512.0})
+    add(times * number);
+  if (unit.empty()) add(number - 1);
+  for (const double part : {2, 4, 8}) add(number / part);
+  return all;
+}
+
+// More brokers help only with partitions for them. Whole multiples keep the zones even.
+void add_larger_clusters(const Cluster& cluster, std::vector<Trial>& all) {
+  if (product_of(cluster).is_one_group) return;
+  all.push_back({{"brokers", std::to_string(cluster.brokers + 1)}});
+  for (const int times : {2, 3, 4, 6, 8, 12, 16, 24}) {
+    const int brokers = times * cluster.brokers;
+    Trial& trial = all.emplace_back(Trial{{"brokers", std::to_string(brokers)}});
+    if (cluster.partitions < brokers) trial.push_back({"partitions", std::to_string(brokers)});
+  }
+}
+
+// The values to try for one of the design's own fields.
+std::vector<std::string> values_of_field(const std::string& field, const Source& source) {
+  const Scenario& scenario = source.scenario();
+  const Cluster& cluster = scenario.clusters.front();
+  if (field == "partitions") return other_amounts(std::to_string(cluster.partitions));
+  if (field == "replicas") return {"3", "4", "5"};
+  if (field == "machine" && scenario.prices) return cost::machine_types(*scenario.prices);
+  std::vector<std::string> releases;
+  if (field != "product") return releases;
+  for (const Choice& one : product_choices(source.catalogs())) {
+    const ProfileEntry* entry = source.catalogs().profile(one.value);
+    if (entry != nullptr && product_or_default(entry->product).words.name == product_of(cluster).words.name)
+      releases = {one.value};  // The newest comes last.
+  }
+  return releases;
+}
+
+std::vector<Trial> trials_of(const std::vector<std::string>& keys, const Source& source) {
+  std::vector<Trial> all;
+  for (const std::string& key : keys) {
+    if (key == "brokers") add_larger_clusters(source.scenario().clusters.front(), all);
+    for (const std::string& value : values_of_field(key, source))
+      all.push_back({{key == "product" ? "cluster.profile" : key, value}});
+  }
+  for (const auto& [path, field, now] : key_controls(source, keys)) {
+    for (const Choice& choice : now.choices)
+      if (!choice.value.empty()) all.push_back({{path, choice.value}});
+    const std::string& written = now.value.empty() ? field.usual : now.value;
+    for (const std::string& value : other_amounts(written.empty() ? "1" : written))
+      all.push_back({{path, value}});
+  }
+  return all;
+}
+
+// A design, and what is wrong with it by the checks that need no sampling.
+struct Patient {
+  Source source;
+  Trial settings{};
+  std::vector<analysis::Alarm> obstacles{};
+  double harm = 0;
+  std::optional<double> price{};
+};
+
+class RepairSearch {
+ public:
+  RepairSearch(const Source& source, const analysis::Report& report) : source_(source) {
+    using enum analysis::Alarm::Kind;
+    for (const analysis::Alarm& alarm : report.raised) {
+      first_subjects_.insert(alarm.subjects.begin(), alarm.subjects.end());
+      needs_reserve_ = needs_reserve_ || alarm.kind == too_small || alarm.kind == often_overloaded;
+    }
+  }
+
+  // Each round takes the change that removes the most, and of those the cheapest.
+  std::optional<Trial> settings() const {
+    constexpr int most_rounds = 5;
+    std::optional<Patient> now = examined({});
+    for (int round = 0; round < most_rounds && now && now->harm > 0; ++round) now = improved(*now);
+    if (!now || now->harm > 0 || now->settings.empty()) return std::nullopt;
+    return now->settings;
+  }
+
+ private:
+  std::optional<Patient> examined(const Trial& settings) const {
+    const Source::Loaded source = source_.with(settings);
+    if (!source) return std::nullopt;
+    const Evaluation design = Evaluator().evaluate(*source);
+    Patient patient{*source, settings, obstacles_of(design.scenario(), design.world()), 0, design.price()};
+    for (std::size_t c = 0; c < design.scenario().clusters.size(); ++c) {
+      for (analysis::Alarm& alarm : support_alarms(design.scenario(), design.world(), c))
+        patient.obstacles.push_back(std::move(alarm));
+      add_overload(design, c, patient);
+    }
+    std::erase_if(patient.obstacles,
+                  [](const analysis::Alarm& one) { return one.kind == analysis::Alarm::Kind::conditional; });
+    // A new obstacle counts less, because it may be a step on the way: a larger disk needs more volumes.
+    for (const analysis::Alarm& alarm : patient.obstacles)
+      for (const std::string& subject : alarm.subjects)
+        patient.harm += first_subjects_.contains(subject) ? 1 : 0.75;
+    return patient;
+  }
+
+  void add_overload(const Evaluation& design, std::size_t index, Patient& patient) const {
+    const Cluster& cluster = design.scenario().clusters[index];
+    if (cluster.load.is_assumed || demand_of(cluster) <= 0) return;
+    double use = std::max(demand_of(cluster), cluster.load.peak_per_s) / design.capacity(index);
+    if (needs_reserve_) use = std::max(use, demand_of(cluster) / design.always_carried(index));
+    if (use <= 1) return;
+    patient.harm += 1 + std::log2(use);
+    patient.obstacles.push_back({analysis::Alarm::Kind::too_small, cluster.name, {}});
+  }
+
+  std::optional<Patient> improved(const Patient& now) const {
+    std::set<std::string> keys;
+    for (const analysis::Alarm& alarm : now.obstacles)
+      for (const std::string& key : keys_of_alarm(alarm, now.source.scenario()).remedies) keys.insert(key);
+    std::optional<Patient> best;
+    for (const Trial& trial : trials_of({keys.begin(), keys.end()}, now.source)) {
+      Trial settings = now.settings;
+      std::erase_if(settings, [&](const Setting& one) {
+        return std::ranges::count(trial, one.path, &Setting::path) > 0;
+      });
+      settings.insert(settings.end(), trial.begin(), trial.end());
+      std::optional<Patient> next = examined(settings);
+      if (!next || next->harm >= now.harm || (now.price && !next->price)) continue;
+      if (!best || std::tie(next->harm, next->price) < std::tie(best->harm, best->price))
+        best = std::move(next);
+    }
+    return best;
+  }
+
+  const Source& source_;
+  std::set<std::string> first_subjects_;
+  bool needs_reserve_ = false;  // For brokers that are down, and leaders that have moved.
+};
+
+}  // namespace
+
+std::optional<Improvement> repair_of(const Source& source, const analysis::Report& report) {
+  const std::optional<Trial> settings = RepairSearch(source, report).settings();
+  if (!settings) return std::nullopt;
+  std::vector<std::string> words;
+  for (const Setting& setting : *settings)
+    words.push_back(lowered(key_label(setting.path)) + " to " + setting.value);
+  return Improvement{.what = "set " + analysis::listed(words), .settings = *settings};
+}
+
+}  // namespace nines::scenarios::serve

@@ -1,0 +1,114 @@
+// The view "Compare": the candidates side by side, and their decision paper.
+import {name_design, name_field} from './candidates.mjs';
+
+/**
+ * @typedef {object} Compared
+ * @property {{title: string, sentences: string[], alarms: string[], table: Parameters<typeof answer_table>[0]}} answer
+ * @property {string} page
+ * @property {boolean} has_same_terms
+ */
+
+// The shown design takes part even if it has no name.
+const entrants = () => kept.tried.filter(one => one.name || one.id === kept.shown?.id);
+
+/** @param {Tried} one */
+const title_of = one => one.name ?? `Design ${one.letter}`;
+
+/**
+ * Gives the others the load and the requirements of one candidate.
+ * @param {Tried} model
+ * @returns {Promise<Problem[]>}
+ */
+async function share_demands(model) {
+  /** @type {Answered<Design>} */
+  const {answer, errors = []} = await ask_design(model.recipe);
+  if (!answer) return errors;
+  for (const one of entrants().filter(other => other.id !== model.id)) {
+    /** @type {Answered<Design>} */
+    const changed = await ask_design({...one.recipe, changes: [...one.recipe.changes, ...answer.demands]});
+    if (!changed.answer) return (changed.errors ?? []).map(({what}) => ({what: `${title_of(one)}: ${what}`}));
+    add_tried(changed.answer);
+    if (one.name) name_design(changed.answer.id, one.name);
+    if (one.id === kept.shown?.id) await open_design(changed.answer.recipe, 'tried');
+  }
+  return [];
+}
+
+/** @param {Tried} one */
+function candidate_card(one) {
+  const name = title_of(one);
+  async function open() {
+    if (await open_design(one.recipe, 'tried')) open_view('design', 'with focus');
+  }
+  const save = () => save_file(`${name.toLowerCase().replace(/[^\p{L}\d]+/gu, '-')}.yaml`, 'text/yaml', one.text);
+  async function remove() {
+    const other = entrants().find(rival => rival.id !== one.id);
+    name_design(one.id, '');
+    await (other && one.id === kept.shown?.id ? open_design(other.recipe, 'tried') : change_tried({}));
+  }
+  /** @type {(text: string, act: () => unknown) => HTMLElement} */
+  const link = (text, act) => action(text, act, {class: 'link', 'aria-label': `${text}: ${name}`});
+  return el(
+    'li',
+    null,
+    el('span', {class: 'letter'}, one.letter),
+    name_field(`Name of design ${one.letter}`, () => one.id),
+    el('div', null, link('Open', open), link('Save the scenario', save), entrants().length > 1 && link('Remove', remove)),
+  );
+}
+
+function compare_view() {
+  const [cards, errors, result] = [el('ul', {class: 'candidates'}), error_box(), el('div', {class: 'compared'})];
+  let drawn = '', // The candidates of `result`.
+    is_sharing = false;
+
+  /** @param {Tried} model */
+  async function share(model) {
+    is_sharing = true;
+    const problems = await share_demands(model);
+    is_sharing = false;
+    await change_tried({});
+    show_errors(errors, problems);
+  }
+  function sharing_offer() {
+    if (new Set(entrants().map(one => one.product)).size > 1) return false;
+    const buttons = entrants().map(one => action(title_of(one), () => share(one)));
+    return el('div', {class: 'buttons sharing'}, el('span', null, 'To get a recommendation, give all the load and the requirements of:'), buttons);
+  }
+  /** @param {Compared} compared */
+  function show({answer, page, has_same_terms}) {
+    refill(
+      result,
+      verbatim('h2', null, answer.title),
+      verbatim('p', null, tight(answer.sentences.join(' '))),
+      !has_same_terms && sharing_offer(),
+      answer_table(answer.table, 'The candidates side by side'),
+      el('div', {class: 'remarks'}, alarms(answer.alarms.map(without_options))),
+      el('div', {class: 'advice'}, paper_part('The decision paper', page)),
+    );
+  }
+  async function update() {
+    const candidates = entrants().map(one => ({name: title_of(one), text: one.text})),
+      wanted = JSON.stringify(candidates);
+    if (kept.view !== 'compare' || kept.wanted || is_sharing || candidates.length === 0 || wanted === drawn) return;
+    drawn = wanted;
+    refill(cards, entrants().map(candidate_card));
+    refill(result, el('p', {class: 'empty'}, 'Evaluating the candidates…'));
+    show_errors(errors);
+    /** @type {Answered<Compared>} */
+    const {answer, errors: all} = await ask('candidates', {candidates}, 'Comparing');
+    if (drawn !== wanted) return;
+    if (answer) return show(answer);
+    drawn = '';
+    show_errors(errors, all);
+    refill(result, el('div', {class: 'buttons'}, action('Compare again', update)));
+  }
+  when('compared', update);
+  const hint = 'These are the designs with a name, and the one under "Design". To add one, change a design there and name it, or get advice.';
+  return {
+    node: el('div', null, el('h1', null, 'Your candidates'), el('p', {class: 'hint'}, hint), cards, errors, result),
+    enter: () => settle().then(update),
+  };
+}
+
+export {compare_view};

@@ -1,0 +1,79 @@
+// The view "Start", and the start of the page.
+import {shown_name_field} from './candidates.mjs';
+import {compare_view} from './compare.mjs';
+import {assumed_part, deciding_part, settings_part} from './controls.mjs';
+import {save_work} from './document.mjs';
+import {openers} from './opening.mjs';
+import {change_requirements, requirements_form} from './requirements.mjs';
+
+/** @param {ReturnType<typeof openers>} ways */
+function start_view({paste, choose}) {
+  /** @type {(place: string) => () => void} */
+  const plan = place => () => {
+    change_requirements({place});
+    open_view('advise', 'with focus');
+  };
+  /** @type {(library: string) => () => void} */
+  const show = library => () => {
+    open_design({library}, 'library');
+    show_view('design', 'with focus');
+  };
+  /** @type {(title: string, words: string, ...buttons: HTMLElement[]) => HTMLElement} */
+  const offer = (title, words, ...buttons) => el('li', null, el('h2', null, title), el('p', null, words), el('div', {class: 'buttons'}, buttons));
+  const node = el(
+    'div',
+    {class: 'welcome'},
+    el('h1', null, 'How available is your cluster, and what does it cost?'),
+    el('p', null, 'nines calculates what failures of machines, zones and regions do to Camunda, Kafka, etcd and similar clusters. It never connects to yours.'),
+    el(
+      'ul',
+      {class: 'offers'},
+      offer(
+        'Plan a new cluster',
+        'Give your load and your targets. You get the cheapest design that meets them, and a decision paper.',
+        action('In a cloud', plan('cloud')),
+        action('In own data centres', plan('own')),
+      ),
+      offer(
+        'Check an existing one',
+        'Give its Helm values, manifests or configuration, or drop them here. You see what it survives, and what to change.',
+        action('Paste…', paste),
+        action('Choose files…', choose),
+      ),
+      offer(
+        'Look at an example',
+        'Change it until it resembles yours, or break a part and watch what happens.',
+        action('Camunda', show(setup.usual_example)),
+        action('Kafka', show('kafka-three-zones')),
+        action('Own servers', show('camunda-bare-metal')),
+      ),
+    ),
+    el('p', {class: 'hint'}, '"Save all" puts your requirements and designs into one file, and "Open…" continues from it.'),
+  );
+  return {node, enter() {}};
+}
+
+async function start_page() {
+  // A copy that the browser has saved contains the elements of that moment.
+  const [main, files] = ['views', 'files', 'tabs', 'work'].map(id => refill(document.getElementById(id)));
+  /** @type {Answered<Setup>} */
+  const {answer, errors} = await ask('start', {}, 'Starting');
+  if (!answer) return main.append(show_errors(error_box(), errors));
+  setup = answer;
+  recall(setup.key);
+  const notice = Object.assign(error_box(), {id: 'notice'}),
+    forgetful = el('p', {id: 'forgetful', class: 'errors', hidden: true}, 'The browser does not store this page, so a reload loses what you have not saved.'),
+    ways = openers();
+  main.append(forgetful, notice, ...ways.nodes);
+  files.append(action('Open…', ways.choose), action('Save all', save_work));
+  const parts = {name: shown_name_field(), deciding: deciding_part(), assumed: assumed_part(), settings: settings_part(), paste: ways.paste};
+  add_view('start', 'Start', start_view(ways));
+  add_view('design', 'Design', design_view(parts));
+  add_view('break', 'Break it', break_view());
+  add_view('advise', 'Advise', advise_view(requirements_form()));
+  add_view('compare', 'Compare', compare_view());
+  add_view('take', 'Take it away', take_view());
+  if (kept.shown) show_design();
+  follow_address(notice);
+}
+start_page();
